@@ -2,6 +2,6 @@ import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
 
 export interface KubeOpContext {
   readonly kube: KubeClient;
-  /** For what asks from a process of its own; absent where nothing does. */
+  /** Needed only by operations that call the API from a separate process. */
   readonly connection?: KubeConnection | null;
 }

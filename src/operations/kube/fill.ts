@@ -1,4 +1,4 @@
-// Filling a new cluster, and waiting until what was put into it is there.
+// Populates a new cluster and waits for its objects to become ready.
 import type { KubeClient } from "../../core/kube/client.ts";
 import { type DaemonSet, isNodeReady, type Node, type Workload } from "../../core/kube/objects.ts";
 import { kubeStatusOf } from "../../core/kube/status.ts";
@@ -8,10 +8,10 @@ import type { Manifest } from "./sample-workloads.ts";
 const CALL_MS = 10_000;
 const POLL_EVERY_MS = 100;
 
-/** Called with what is waited for, whenever that changes. */
+/** Called with a description of the current wait whenever it changes. */
 export type OnStage = (what: string) => void;
 
-/** Creates one object. A server that has only just become ready may still lack what it needs, so that is tried again. */
+/** Creates one object, with retries, since a server that just became ready may not be fully initialised. */
 export async function createObject(kube: KubeClient, { resource, object }: Manifest, signal: AbortSignal): Promise<void> {
   const { namespace } = object.metadata;
   await poll(
@@ -23,7 +23,7 @@ export async function createObject(kube: KubeClient, { resource, object }: Manif
         signal.throwIfAborted();
         const code = kubeStatusOf(error)?.code;
         if (code === 409) return true;
-        // No answer, no namespace yet, not yet allowed, too many requests, not yet up: all pass.
+        // All transient here: no response, permissions or namespace not there yet, throttling, server errors.
         if (code === 0 || code === 403 || code === 404 || code === 429 || (code !== undefined && code >= 500)) return undefined;
         throw error;
       }
@@ -32,7 +32,7 @@ export async function createObject(kube: KubeClient, { resource, object }: Manif
   );
 }
 
-/** Until `count` nodes say that they are ready. */
+/** Waits until `count` nodes are ready. */
 export async function untilNodesReady(
   kube: KubeClient,
   count: number,
@@ -52,7 +52,7 @@ export async function untilNodesReady(
   );
 }
 
-/** Until all pods of these workloads are available. */
+/** Waits until all pods of these workloads are available. */
 export async function untilAvailable(
   kube: KubeClient,
   workloads: readonly Manifest[],
@@ -83,7 +83,7 @@ export async function untilAvailable(
   );
 }
 
-/** A call that finds nobody just now is made again at the next look. */
+/** Turns an API error into null, so that the next poll retries. */
 async function orNothing<T>(call: Promise<T>, signal: AbortSignal): Promise<T | null> {
   try {
     return await call;

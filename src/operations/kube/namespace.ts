@@ -8,13 +8,13 @@ import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { heldBy } from "./namespace-held.ts";
 
-/** How long a namespace may take to go. The controller manager starts 5 s after it was deleted (namespaceDeletionGracePeriod). */
+/** Timeout for a namespace's deletion. The controller manager starts 5 s after the request (namespaceDeletionGracePeriod). */
 const NAMESPACE_BUDGET_MS = 60_000;
 const POLL_EVERY_MS = 200;
 
 /**
- * Deletes a namespace of ours and waits until it is gone, or until the cluster says what keeps it: `left` is the reason then. One that is not
- * there is fine, one without our label is not touched.
+ * Deletes one of our namespaces and waits until it is gone, or returns the cluster's reason in `left` if it is stuck. A missing namespace is fine,
+ * and one without our label is never touched.
  */
 export async function deleteNamespace(name: string, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const startedMs = monoMs();
@@ -57,7 +57,7 @@ export async function deleteNamespace(name: string, kube: KubeClient, signal: Ab
   }
 }
 
-/** Writes the cluster's refusal on the namespace, so that whoever finds it knows that it is no trace of a run that died. */
+/** Annotates the namespace with the cluster's refusal, so that it is not mistaken for the leftover of a crashed run. */
 async function noteKept(name: string, kube: KubeClient, why: string, signal: AbortSignal): Promise<boolean> {
   try {
     await kube.patch("namespaces", name, { metadata: { annotations: { [KEPT_ANNOTATION]: why } } }, {}, signal);

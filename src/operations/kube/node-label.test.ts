@@ -15,7 +15,7 @@ function cluster(labels: Record<string, string>) {
   return { kube, labelsNow };
 }
 
-test("a label goes and comes back with its value, once or twice, and is found without a journal", async () => {
+test("removing and restoring a label is idempotent, and a removed label is found without a journal", async () => {
   const { kube, labelsNow } = cluster({ [KEY]: "", other: "x" });
   await performKubeOp(take, { kube }, signal);
   await performKubeOp(take, { kube }, signal);
@@ -30,7 +30,7 @@ test("a label goes and comes back with its value, once or twice, and is found wi
   expect(await findKubeResidue(kube, [], signal)).toEqual([]);
 });
 
-test("a label that somebody set meanwhile stays as it is, and so does one that we never took", async () => {
+test("undo leaves alone a label that was set meanwhile, or that we never removed", async () => {
   const { kube, labelsNow } = cluster({ [KEY]: "old" });
   await performKubeOp({ ...take, value: "ours" }, { kube }, signal);
   expect(labelsNow()).toEqual({ [KEY]: "old" });

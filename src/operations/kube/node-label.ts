@@ -8,14 +8,14 @@ import { isObject, type Json, parseJson } from "../../util/json.ts";
 
 type LabelOp = OpOf<"kube.labelNode">;
 
-/** Labels that a step has taken from a node, with what they were. */
+/** The labels that a step removed from a node, with their former values. */
 export function removedLabels({ metadata }: Node): Readonly<Record<string, string>> {
   const noted = parseJson(metadata.annotations?.[LABELS_ANNOTATION] ?? "");
   if (!isObject(noted)) return {};
   return Object.fromEntries(Object.entries(noted).filter((entry): entry is [string, string] => typeof entry[1] === "string"));
 }
 
-/** Takes a label away and notes what it was in the same write, or the reverse. A node that is gone has none. */
+/** Removes a label and records its value in the same write, or restores it. Does nothing if the node is gone. */
 export async function labelNode(op: LabelOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const { node: name, key, value, tag } = op;
   return retryingCall(say`changing label ${key} of node ${name}`, signal, async (limit) => {
@@ -36,7 +36,7 @@ export async function labelNode(op: LabelOp, kube: KubeClient, signal: AbortSign
     const isMarked = Object.keys(left).length > 0;
     const metadata = {
       resourceVersion: node.metadata.resourceVersion,
-      // Whoever has set it meanwhile knows better.
+      // Never overwrite a value that was set in the meantime.
       labels: { [UNLABELLED_LABEL]: isMarked ? tag : null, ...(value === null || was === undefined ? { [key]: value } : {}) },
       annotations: { [LABELS_ANNOTATION]: isMarked ? JSON.stringify(left) : null },
     };

@@ -31,7 +31,7 @@ function withDeployment(replicas: number) {
   return { kube, web: (): Workload | undefined => kube.all<Workload>("deployments")[0] };
 }
 
-/** The next so many calls of `verb` fail like this. */
+/** Makes the next `times` calls of `verb` fail with this error. */
 function failing(kube: FakeKube, verb: "patch" | "remove" | "get", times: number, error: () => Error): FakeKube {
   const real = kube[verb] as (...args: readonly unknown[]) => Promise<unknown>;
   let left = times;
@@ -41,7 +41,7 @@ function failing(kube: FakeKube, verb: "patch" | "remove" | "get", times: number
 const refusal = (code: number, reason: string): KubeError =>
   new KubeError("KUBE_CALL_FAILED", say`${code} ${reason}`, { code, reason, message: reason, retryAfterS: null, causes: [] });
 
-test("a cordon and its label are one write, and go together; other labels stay", async () => {
+test("a cordon and its label are set in one write and removed together; other labels stay", async () => {
   const { kube, node } = withNode();
   await perform(kube, cordon(true));
   expect(kube.calls.filter((call) => call.startsWith("patch"))).toHaveLength(1);
@@ -55,7 +55,7 @@ test("a cordon and its label are one write, and go together; other labels stay",
   expect(await perform(kube, cordon(false))).toMatchObject({ already: true });
 });
 
-test("a node that somebody else cordoned stays theirs", async () => {
+test("a node that was already cordoned is left alone", async () => {
   const { kube, node } = withNode({ unschedulable: true });
   expect(await perform(kube, cordon(true))).toMatchObject({ already: true });
   expect(node()?.metadata.labels).toEqual({ zone: "a" });
@@ -79,7 +79,7 @@ test("a node that vanished needs no uncordoning, and cannot be cordoned", async 
   expect(await perform(late, cordon(false))).toEqual({ node: "node-1", gone: true });
 });
 
-test("what passes by itself is tried again; what does not is not", async () => {
+test("transient errors are retried, and permanent ones are not", async () => {
   const { kube, node } = withNode();
   await perform(
     failing(kube, "patch", 2, () => refusal(409, "Conflict")),
@@ -103,7 +103,7 @@ test("what passes by itself is tried again; what does not is not", async () => {
   expect(node()?.spec?.unschedulable).toBeUndefined();
 });
 
-test("an abort ends the trying by its own reason", async () => {
+test("an abort stops the retries with its reason", async () => {
   const kube = fakeKube();
   for (const server of kube.servers) kube.down.add(server);
   const stop = new AbortController();
@@ -112,7 +112,7 @@ test("an abort ends the trying by its own reason", async () => {
   await expect(doing).rejects.toThrow("enough");
 });
 
-test("scaling notes what there was, once, and takes its notes off again", async () => {
+test("scaling records the original replica count once, and undo removes the record", async () => {
   const { kube, web } = withDeployment(6);
   expect(await perform(kube, scaleTo(0, "fd-a-1"))).toEqual({ replicas: 0, before: 6 });
   expect(web()).toMatchObject({
@@ -129,7 +129,7 @@ test("scaling notes what there was, once, and takes its notes off again", async 
   expect(web()?.metadata.labels).toEqual({});
 });
 
-test("taking back what was never scaled, or is somebody's again, changes nothing", async () => {
+test("undo changes nothing if the workload is not marked as scaled by us", async () => {
   const { kube, web } = withDeployment(4);
   expect(await perform(kube, scaleTo(6, null))).toEqual({ replicas: 4, already: true });
   expect(web()?.spec?.replicas).toBe(4);
@@ -138,7 +138,7 @@ test("taking back what was never scaled, or is somebody's again, changes nothing
   await expect(perform(kube, scaleTo(0, "fd-a-1"))).rejects.toThrow("deployments demo/web cannot be scaled: it does not exist");
 });
 
-test("pods are deleted by name and uid; one that is another by now stays", async () => {
+test("pods are deleted by name and uid, so a replacement pod stays", async () => {
   const kube = fakeKube();
   const [one, two] = ["a", "b"].map((name) => kube.put("pods", { metadata: { name, namespace: "demo" } }));
   const uids = { a: one?.metadata.uid ?? "", b: two?.metadata.uid ?? "" };
@@ -159,7 +159,7 @@ test("pods are deleted by name and uid; one that is another by now stays", async
 
 const remove: KubeOp = { op: "kube.deleteNamespace", name: "firedrill-ab12" };
 
-test("a namespace of ours is deleted and waited for; one that is gone is fine; one without our label is not touched", async () => {
+test("our namespace is deleted and awaited, a missing one is fine, and an unlabelled one is untouched", async () => {
   const kube = fakeKube();
   expect(await perform(kube, remove)).toEqual({ namespace: "firedrill-ab12", already: true });
   kube.put("namespaces", { metadata: { name: "firedrill-ab12" } });
@@ -189,7 +189,7 @@ test("a namespace of ours is deleted and waited for; one that is gone is fine; o
   expect(asked).toBe(1);
 });
 
-test("a namespace that the cluster refuses to delete keeps the reason, and is told as left", async () => {
+test("a namespace that the cluster refuses to delete is annotated with the reason and reported as left", async () => {
   const kube = fakeKube();
   kube.put("namespaces", { metadata: { name: "firedrill-ab12", labels: { [RUN_LABEL]: "x-ab12" } } });
   const said = { code: 403, reason: "Forbidden", message: "namespaces are protected", retryAfterS: null, causes: [] };
@@ -203,7 +203,7 @@ test("a namespace that the cluster refuses to delete keeps the reason, and is to
   expect(kube.all("namespaces")[0]?.metadata.annotations).toEqual({ [KEPT_ANNOTATION]: "namespaces are protected" });
 });
 
-test("waiting for API servers asks each until it says ok", async () => {
+test("waiting for API servers polls each until it is ready", async () => {
   const kube = fakeKube();
   kube.down.add("apiserver-2");
   const answers = [500, 200];
@@ -223,7 +223,7 @@ test("waiting for API servers asks each until it says ok", async () => {
   await expect(perform(kube, { op: "wait.apiReady", components: ["apiserver-9"] })).rejects.toThrow('there is no API server "apiserver-9"');
 });
 
-test("every operation says in words what it calls", () => {
+test("every operation describes its API calls", () => {
   const drain = {
     op: "kube.drain",
     node: "node-1",

@@ -1,4 +1,4 @@
-// Operations that go through the Kubernetes API. Those an undo may hold are idempotent: cordon, scale, deleteNamespace.
+// Operations that go through the Kubernetes API. Those usable in an undo are idempotent: cordon, scale, deleteNamespace.
 
 import { RUN_LABEL, STEP_LABEL, UNLABELLED_LABEL } from "../../core/kube/client.ts";
 import { floodName } from "../../core/kube/flood.ts";
@@ -23,7 +23,6 @@ import { closeOpened, closeWebhooks, openUnanswered, openWebhooks } from "./webh
 import { addWebhook, removeWebhook } from "./webhooks.ts";
 import { wipeNamespace } from "./wipe.ts";
 
-/** Operations that go through the Kubernetes API. */
 export type KubeOp = Extract<Op, { op: `kube.${string}` | "wait.apiReady" }>;
 
 const CALLS: ApiCalls<KubeOp["op"], KubeOpContext> = {
@@ -133,7 +132,7 @@ const CALLS: ApiCalls<KubeOp["op"], KubeOpContext> = {
   },
 };
 
-/** These operations as part of a target's table. `context` is asked for only when one is carried out. */
+/** These operations as entries of a target's table. `context` is called only when one is performed. */
 export function kubeOps(context: () => KubeOpContext): Pick<OpTable, KubeOp["op"]> {
   return sameEntry(Object.keys(CALLS) as KubeOp["op"][], {
     perform: async (op, signal) => performKubeOp(op, context(), signal),
@@ -142,12 +141,12 @@ export function kubeOps(context: () => KubeOpContext): Pick<OpTable, KubeOp["op"
   });
 }
 
-/** Carries out one operation and gives what was observed. */
+/** Performs one operation and returns its evidence. */
 export async function performKubeOp(op: KubeOp, context: KubeOpContext, signal: AbortSignal): Promise<Json> {
   return (CALLS[op.op] as ApiCall<KubeOp, KubeOpContext>).perform(op, context, signal);
 }
 
-/** The API call in words. */
+/** Describes the operation's API call. */
 export function describeKubeOp(op: KubeOp): string {
   return (CALLS[op.op] as ApiCall<KubeOp, KubeOpContext>).describe(op);
 }

@@ -9,7 +9,7 @@ const READY_BUDGET_MS = 90_000;
 const ASK_EVERY_MS = 100;
 const ANSWER_DEADLINE_MS = 1000;
 
-/** Waits until each of these API servers says that it is ready. */
+/** Waits until each of these API servers reports ready. */
 export async function waitApiReady(components: readonly string[], kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const unknown = components.filter((name) => !kube.servers.includes(name));
   if (unknown.length > 0) {
@@ -44,7 +44,7 @@ export async function waitApiReady(components: readonly string[], kube: KubeClie
   return { readyMs };
 }
 
-/** Why it is not ready; null when it is. */
+/** The reason a server is not ready, or null if it is. */
 async function notReady(name: string, kube: KubeClient, signal: AbortSignal): Promise<Text | null> {
   try {
     const { status, body } = await kube.raw("/readyz", { server: name, deadlineMs: ANSWER_DEADLINE_MS }, signal);

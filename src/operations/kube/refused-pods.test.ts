@@ -4,7 +4,7 @@ import { circleIn, refusedPods } from "./refused-pods.ts";
 
 const { signal } = new AbortController();
 
-test("events tell which webhook refuses whose pods, old ones count no more", async () => {
+test("recent events show which webhook refuses which workload's pods, and old ones are ignored", async () => {
   const kube = fakeKube();
   const event = (name: string, webhook: string, at: string) => ({
     metadata: { name, namespace: "policy" },
@@ -25,7 +25,7 @@ test.each([
   ["behind one that only waits", { c: "w", a: "w" }, { w: "a" }, ["a", "w", "a"]],
   ["a chain that ends", { a: "v" }, { v: "b" }, null],
   ["nobody known to answer", { a: "v" }, {}, null],
-])("a circle: %s", (_, refused, answers, path) => {
+])("cycle detection: %s", (_, refused, answers, path) => {
   const webhooks = Object.entries(answers).map(([name, answeredBy]) => ({ name, answeredBy }));
   expect(circleIn(new Map(Object.entries(refused)), webhooks)).toEqual(path);
 });

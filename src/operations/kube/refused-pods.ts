@@ -1,8 +1,8 @@
-// Why pods are not created after everything was off, and whether they wait for themselves.
+// Explains why pods are not created after a full shutdown, and detects circular dependencies.
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeEvent } from "../../core/kube/objects.ts";
 
-/** Workloads whose pods a webhook refuses, by the events of the last minutes: "demo/web" to the webhook's name. */
+/** Maps each workload ("demo/web") to the webhook that refuses its pods, based on recent events. */
 export async function refusedPods(
   kube: KubeClient,
   workloads: readonly string[],
@@ -15,14 +15,17 @@ export async function refusedPods(
     const webhook = /failed calling webhook "([^"]+)"/.exec(message)?.[1];
     if (webhook === undefined || Date.parse(lastTimestamp ?? eventTime ?? "") < sinceMs) continue;
     const name = `${involvedObject?.namespace ?? ""}/${involvedObject?.name ?? ""}`;
-    // A ReplicaSet is called after its Deployment, and by what its pods are made from.
+    // A ReplicaSet's name is its Deployment's plus a hash of the pod template.
     const workload = workloads.find((each) => name === each || name.replace(/-[a-z0-9]+$/, "") === each);
     if (workload !== undefined) found.set(workload, webhook);
   }
   return found;
 }
 
-/** Pure: "policy/engine → webhook → policy/engine" where workloads wait for pods that are refused until they are there themselves; null without such a circle. */
+/**
+ * Finds workloads whose pods are refused by a webhook that depends on them, as in "policy/engine → webhook → policy/engine". Null if there is no
+ * cycle. Pure.
+ */
 export function circleIn(
   refused: ReadonlyMap<string, string>,
   webhooks: readonly { readonly name: string; readonly answeredBy: string }[],

@@ -15,7 +15,7 @@ const pods = (app: string, count: number): readonly Leaver[] =>
     return leaver("node-1", pod, null);
   });
 
-/** Lanes over budgets whose numbers the test sets. */
+/** Opens lanes over budgets whose numbers the test controls. */
 function lanesOf(
   leavers: readonly Leaver[],
   allowed: Record<string, number>,
@@ -54,7 +54,7 @@ function lanesOf(
   };
 }
 
-test("pods without a budget go many at once; each budget has a lane, one call at a time", () => {
+test("pods without a budget are evicted concurrently, and each budget's lane makes one call at a time", () => {
   const lanes = lanesOf([...pods("free", 40), ...pods("a", 3), ...pods("b", 3)], { a: 3, b: 3 }, SLOW);
   const go = lanes.go();
   expect(go.filter((name) => name.startsWith("demo/free"))).toHaveLength(32);
@@ -62,7 +62,7 @@ test("pods without a budget go many at once; each budget has a lane, one call at
   expect(lanes.go()).toEqual([]);
 });
 
-test("a budget is not asked for more than it allows, until it says more", () => {
+test("a lane sends no more evictions than its budget allows, until the budget is updated", () => {
   const leavers = pods("a", 5);
   const allowed = { a: 2 };
   const lanes = lanesOf(leavers, allowed, SLOW);
@@ -77,7 +77,7 @@ test("a budget is not asked for more than it allows, until it says more", () => 
   expect(lanes.go()).toEqual(["demo/a-2"]);
 });
 
-test("a call that must be asleep does not hold up its lane, up to a number of them", async () => {
+test("stalled calls do not block their lane, up to a limit", async () => {
   const lanes = lanesOf(pods("a", 9), { a: 9 }, { ...SLOW, asleepAfterMs: 5, perBudget: 3 });
   const gone: string[] = [];
   for (let round = 0; round < 6; round++) {
@@ -87,7 +87,7 @@ test("a call that must be asleep does not hold up its lane, up to a number of th
   expect(gone).toEqual(["demo/a-0", "demo/a-1", "demo/a-2"]);
 });
 
-test("a call that the budget has in its books is past colliding, and the next one may start", () => {
+test("the next call may start once the budget has recorded the previous eviction", () => {
   const granted = new Set<string>();
   const lanes = lanesOf(pods("a", 3), { a: 3 }, SLOW, granted);
   expect(lanes.go()).toEqual(["demo/a-0"]);
@@ -96,14 +96,14 @@ test("a call that the budget has in its books is past colliding, and the next on
   granted.add("a-0");
   lanes.changed("demo/a");
   expect(lanes.go()).toEqual(["demo/a-1"]);
-  // Once in the books is enough: the controller takes it out again.
+  // Being recorded once is enough, since the controller removes the entry again.
   granted.clear();
   granted.add("a-1");
   lanes.changed("demo/a");
   expect(lanes.go()).toEqual(["demo/a-2"]);
 });
 
-test("after a refusal the lane waits for news, but not when they came while it was asked", () => {
+test("after a refusal the lane waits for a budget update, unless one arrived during the call", () => {
   const [one, two] = pods("a", 2);
   const leavers = [one, two].filter((each) => each !== undefined);
   const lanes = lanesOf(leavers, { a: 1 }, SLOW);
@@ -112,13 +112,13 @@ test("after a refusal the lane waits for news, but not when they came while it w
   expect(lanes.go()).toEqual([]);
   lanes.changed("demo/a");
   expect(lanes.go()).toEqual(["demo/a-1"]);
-  // The answer was on its way when the budget changed.
+  // The budget changed while the response was in transit.
   lanes.changed("demo/a");
   if (two !== undefined) lanes.answered(two, REFUSED);
   expect(lanes.go()).toEqual(["demo/a-0"]);
 });
 
-test("without news a budget is asked again after a while, one at a time", async () => {
+test("without updates a budget is retried after a delay, one call at a time", async () => {
   const leavers = pods("a", 2);
   const lanes = lanesOf(leavers, { a: 0 }, { ...SLOW, askAgainMs: 20 });
   expect(lanes.next()).toMatchObject({ go: [], againMs: expect.any(Number) as number });
@@ -128,7 +128,7 @@ test("without news a budget is asked again after a while, one at a time", async 
   expect(lanes.go()).toEqual([]);
 });
 
-test("a pod refused by a budget nobody knew of goes into its lane when that is known, and does not wait by itself", () => {
+test("a pod refused by an unknown budget joins its lane once the budget appears, with no extra delay", () => {
   const leavers = pods("a", 1);
   const allowed: Record<string, number> = {};
   const lanes = lanesOf(leavers, allowed, SLOW);
@@ -143,7 +143,7 @@ test("a pod refused by a budget nobody knew of goes into its lane when that is k
   expect(lanes.go()).toEqual(["demo/a-0"]);
 });
 
-test("while nobody answers one call at a time finds out when that is over", async () => {
+test("while the API is unresponsive, one call at a time checks for recovery", async () => {
   const leavers = pods("free", 4);
   const lanes = lanesOf(leavers, {}, SLOW);
   expect(lanes.go()).toHaveLength(4);

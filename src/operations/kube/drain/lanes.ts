@@ -1,9 +1,8 @@
-// In which order pods are asked to go, and how many at once.
+// Decides the order and concurrency of evictions.
 //
-// Evictions of one budget's pods collide inside the API server: each writes the budget's status, as the disruption controller does, and who
-// comes second sleeps 500 ms before it tries again. So there is one lane for each budget, in which the next call starts when the last one
-// was answered, or is seen to have written the budget, or has taken so long that it must be asleep in there. src/targets/README.md has the
-// reasons.
+// Evictions under one budget collide inside the API server: each writes the budget's status, as does the disruption controller, and the loser sleeps
+// 500 ms before retrying. So each budget has a lane. Its next call starts once the previous one has returned, has been recorded in the budget, or
+// has taken so long that it must be sleeping. See src/targets/README.md for the reasons.
 import { allowedNow, goesUnhealthy, needsNoBudget } from "../../../core/kube/budget-rules.ts";
 import { objectName, type Pod } from "../../../core/kube/objects.ts";
 import { monoMs } from "../../../util/clock.ts";
@@ -12,42 +11,42 @@ import type { Answer } from "./call.ts";
 import type { Leaver } from "./pods.ts";
 
 export interface LaneTuning {
-  /** Calls at once for pods without a budget. */
+  /** Concurrent calls for pods without a budget. */
   readonly free: number;
-  /** Calls of one budget at once, sleepers included. */
+  /** Concurrent calls per budget, including sleeping ones. */
   readonly perBudget: number;
-  /** Calls at once in all. */
+  /** Concurrent calls in total. */
   readonly total: number;
-  /** A call of a budget's that takes longer has collided and sleeps, ms. */
+  /** A call under a budget that takes longer is assumed to have collided and be sleeping, ms. */
   readonly asleepAfterMs: number;
-  /** A budget that refuses is asked again after this without any news of it, ms. */
+  /** Retry interval for a refusing budget if no update arrives, ms. */
   readonly askAgainMs: number;
-  /** Pause after a call that failed by something that passes, and the first one while nobody answers, ms. */
+  /** Delay after a transient error, and the initial delay while the API is unresponsive, ms. */
   readonly pauseMs: number;
 }
 
 export const LANE_TUNING: LaneTuning = { free: 32, perBudget: 8, total: 64, asleepAfterMs: 100, askAgainMs: 1000, pauseMs: 250 };
 
-/** Longest pause before a webhook that says "not now" is asked about a pod again, ms: as often as kubectl asks. */
+/** Maximum retry delay after a webhook denial, ms. Matches kubectl's interval. */
 const DENIED_PAUSE_MS = 5000;
-/** Longest pause between two calls while nobody answers, ms. */
+/** Maximum delay between calls while the API is unresponsive, ms. */
 const SILENCE_PAUSE_MS = 2000;
 
 interface Flight {
   readonly startedMs: number;
-  /** The budget has it in its books: what is left of the call does not touch the budget. */
+  /** The budget has recorded this eviction, so the rest of the call cannot collide. */
   granted: boolean;
 }
 
 interface Lane {
-  /** Namespaced name of the budget; null for pods without one. */
+  /** Namespaced name of the budget, or null for pods without one. */
   readonly budget: string | null;
   readonly waiting: Leaver[];
-  /** Calls that were not answered yet. */
+  /** Calls in flight. */
   readonly flying: Map<Leaver, Flight>;
-  /** Calls that the budget will allow, as far as we know. */
+  /** Number of evictions that we expect the budget to allow. */
   credit: number;
-  /** When the budget was last heard of. */
+  /** Time of the budget's last update. */
   newsMs: number;
   askAgainMs: number;
 }
@@ -55,16 +54,16 @@ interface Lane {
 type Picked = { readonly one: Leaver; readonly pays: boolean } | { readonly one?: undefined; readonly again: number };
 
 export interface Lanes {
-  /** Who may be asked now; each is taken out until `answered`. Gives also when to look again, ms from now. */
+  /** The pods to evict now, each dequeued until `answered`, and the delay until the next check. */
   readonly next: () => { readonly go: readonly Leaver[]; readonly againMs: number };
   readonly answered: (one: Leaver, answer: Answer) => void;
-  /** News of one budget, or (null) of which budgets there are. */
+  /** Reports a change to one budget, or with null to the set of budgets. */
   readonly changed: (budget: string | null) => void;
-  /** Why nothing moves at all, if so. */
+  /** The error while the API is unresponsive, otherwise null. */
   readonly silence: () => string | null;
 }
 
-/** Sorts pods into lanes. `isDone` says that a pod needs no (more) asking. */
+/** Sorts pods into lanes. `isDone` is true for a pod that needs no further call. */
 export function openLanes(
   leavers: readonly Leaver[],
   budgets: Pick<Budgets, "guarding" | "get">,
@@ -92,7 +91,7 @@ export function openLanes(
   };
   const queue = (one: Leaver, refusedByBudget: boolean): void => {
     const guarding = budgets.guarding(one.pod).map(objectName);
-    // More than one: the API server refuses to decide, which one call without waiting will tell.
+    // The API server refuses to evict a pod with several budgets, which one immediate call will confirm.
     const lane = laneFor(guarding.length === 1 && (refusedByBudget || !needsNoBudget(one.pod)) ? (guarding[0] ?? null) : null);
     laneOf.set(one, lane);
     lane.waiting.push(one);
@@ -105,7 +104,7 @@ export function openLanes(
   };
   const unhealthy = (lane: Lane, pod: Pod): boolean => lane.budget !== null && goesUnhealthy(pod, budgets.get(lane.budget));
 
-  /** Who of a lane may go now, whether its budget pays for it, and when to look at the lane again. */
+  /** Picks a lane's next pod and whether it uses budget credit, or else the delay until the next check. */
   const pick = (lane: Lane, nowMs: number): Picked => {
     for (let index = lane.waiting.length - 1; index >= 0; index--) {
       const one = lane.waiting[index];
@@ -137,7 +136,7 @@ export function openLanes(
       if (pausedUntilMs > nowMs) return { go: [], againMs: pausedUntilMs - nowMs };
       const go: Leaver[] = [];
       let soonestMs = Number.POSITIVE_INFINITY;
-      // While nobody answers, one call at a time finds out when that is over.
+      // While the API is unresponsive, one call at a time checks for recovery.
       const most = silence === null ? tuning.total : 1;
       for (const lane of lanes.values()) {
         for (;;) {
@@ -172,16 +171,16 @@ export function openLanes(
       if (answer.kind === "again") one.notBeforeMs = nowMs + tuning.pauseMs;
       if (answer.kind === "denied") {
         one.notBeforeMs = nowMs + (answer.afterMs ?? Math.min(DENIED_PAUSE_MS, tuning.askAgainMs * 2 ** Math.min(one.denied - 1, 8)));
-        // Webhooks come first: the budget was not asked, and allows the next pod what it would have allowed this one.
+        // Webhooks run before the budget check, so the credit is still unused.
         if (lane !== undefined && lane.budget !== null && !unhealthy(lane, one.pod)) lane.credit += 1;
       }
       if (!isDone(one)) queue(one, answer.kind === "budget");
       const now = laneOf.get(one);
       if (answer.kind === "budget" && now !== undefined) {
         const afterMs = answer.afterMs ?? tuning.askAgainMs;
-        // A lane's news say when it goes on; who has no lane, or is let through without them, has to wait by himself.
+        // A budget update wakes its lane. A pod without a lane, or one that bypasses the credit, needs its own delay.
         if (now.budget === null || unhealthy(now, one.pod)) one.notBeforeMs = nowMs + afterMs;
-        // News that came while it was asked are newer than its answer.
+        // An update that arrived during the call is newer than the response.
         else if (now === lane && now.newsMs <= askedMs) now.credit = 0;
         now.askAgainMs = nowMs + afterMs;
       }

@@ -1,4 +1,4 @@
-// What a drain is going to do: which pods go, which stay, and whether it may begin at all.
+// Plans a drain: which pods are evicted, which stay, and whether it may start at all.
 
 import { retryingCall } from "../../../clients/kube/retry.ts";
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
@@ -26,11 +26,11 @@ export interface NodePlan {
 
 export interface DrainPlan {
   readonly nodes: readonly NodePlan[];
-  /** The budgets of the namespaces concerned; null when we may not read them, which evicting does not need. */
+  /** The budgets in the affected namespaces. Null if we may not read them, which eviction does not require. */
   readonly budgets: readonly PodDisruptionBudget[] | null;
 }
 
-/** Looks, and changes nothing. Throws DRAIN_REFUSED, naming pods and the parameters that would consent. */
+/** Read-only. Throws DRAIN_REFUSED, naming the pods and the parameters that would allow evicting them. */
 export async function planDrain(
   kube: KubeClient,
   names: readonly string[],
@@ -83,7 +83,7 @@ function sorted(node: string, exists: boolean, pods: readonly Pod[], options: Pa
   );
 }
 
-/** Which of the DaemonSets that these pods name are there. */
+/** Checks which of the DaemonSets that own these pods still exist. */
 async function daemonSetsOf(
   kube: KubeClient,
   pods: readonly Pod[],

@@ -1,4 +1,4 @@
-// The pods on a node, followed until those of a drain are gone.
+// Watches a node's pods until the drained ones are gone.
 import { FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { type KubeObject, objectName, type Pod } from "../../../core/kube/objects.ts";
@@ -6,34 +6,34 @@ import { every, monoMs } from "../../../util/clock.ts";
 import { together } from "../../../util/together.ts";
 import type { Answer } from "./call.ts";
 
-/** A pod on its way out: what is known of it, kept up to date by the watch and by the answers to our calls. */
+/** The state of one pod's eviction, updated from the watch and from call responses. */
 export interface Leaver {
   readonly node: string;
   readonly name: string;
   readonly uid: string;
   /** As last seen. */
   pod: Pod;
-  /** When it was first known that it goes, on the monotonic clock: its eviction was accepted, or it was seen terminating. */
+  /** Monotonic time at which its eviction was accepted or it was first seen terminating. */
   acceptedMs: number | null;
   goneMs: number | null;
-  /** It was terminating before we came, and a grace period was asked for that may be shorter than its own. */
+  /** It was already terminating, and the requested grace period may be shorter than its own. */
   shorten: boolean;
   /** Times a budget refused it. */
   refused: number;
   /** Times an admission webhook refused it. */
   denied: number;
-  /** Who or what the last call without success was refused by, and what it said. */
+  /** The kind and message of the last failed call. */
   last: Exclude<Answer["kind"], "accepted" | "gone"> | null;
   says: string | null;
-  /** When the call was made that was not answered yet. */
+  /** Start time of the call in flight. */
   askedMs: number | null;
-  /** No use in asking again. */
+  /** Retrying cannot succeed. */
   hopeless: boolean;
-  /** Not to be asked before this. */
+  /** Earliest time for the next attempt. */
   notBeforeMs: number;
 }
 
-/** A pod that is to go and was not asked yet. */
+/** The initial state for a pod that is to be evicted. */
 export function leaver(node: string, pod: Pod, gracePeriodSeconds: number | null): Leaver {
   const terminating = pod.metadata.deletionTimestamp !== undefined;
   return {
@@ -58,17 +58,17 @@ export interface NodePods extends Disposable {
   readonly nodeGone: () => boolean;
   /** Pods that came to the node since the drain began. */
   readonly arrived: () => readonly Pod[];
-  /** Why the watch of the pods is lost, if it is. */
+  /** The reason the pod watch is lost, or null. */
   readonly lost: () => string | null;
 }
 
-/** How old news may be before the pods are listed: while the watch is lost, and while it is only silent. */
+/** Time without updates before falling back to a list, for a lost watch and for a silent one. */
 const LOST_MS = 2000;
 const SILENT_MS = 10_000;
 
 /**
- * Follows one node and its pods, and calls `changed` whenever something did. A watch that is lost, or says nothing although pods are
- * expected to go, is helped out by lists: watching is quicker, but a drain must not depend on it.
+ * Follows a node and its pods, and calls `changed` on every change. Falls back to lists if the watch is lost, or silent while pods should be
+ * terminating. A watch is faster, but a drain must not depend on it.
  */
 export function followNode(
   kube: KubeClient,
@@ -136,7 +136,7 @@ export function followNode(
     try {
       sync((await kube.list<Pod>("pods", query, ended.signal)).items);
     } catch (error) {
-      // Asked again before long. Who needs to know why hears it from an eviction.
+      // The list is retried soon, and evictions report the cause anyway.
       if (!(error instanceof FiredrillError) && !ended.signal.aborted) throw error;
     } finally {
       listing = false;

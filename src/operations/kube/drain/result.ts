@@ -1,4 +1,4 @@
-// What a drain did and what stood in its way, as evidence.
+// The evidence of a drain: what it did and what blocked it.
 import { unhealthyCure } from "../../../core/kube/budget-rules.ts";
 import { objectName } from "../../../core/kube/objects.ts";
 import { monoMs } from "../../../util/clock.ts";
@@ -14,19 +14,19 @@ export interface NodeDrained extends NodePlan {
   readonly pods: NodePods;
 }
 
-/** Plain JSON: it is journaled. Times in ms since the drain began. */
+/** Plain JSON, for the journal. Times are ms since the drain began. */
 export type DrainResult = {
-  /** Every pod that was to go is gone, or the node itself is. */
+  /** All pods to evict are gone, or the node itself is. */
   readonly complete: boolean;
   readonly node: string;
   readonly nodeGone: boolean;
   /** Pods that are gone. */
   readonly evicted: number;
   readonly skipped: readonly { readonly pod: string; readonly why: string }[];
-  /** Times a budget answered "not now". */
+  /** Number of refusals by a budget. */
   readonly refusedOnce: number;
   readonly tookMs: number;
-  /** At most 200 of them; `podCount` says how many there were. */
+  /** At most 200. `podCount` has the total. */
   readonly pods: readonly {
     readonly pod: string;
     readonly uid: string;
@@ -36,13 +36,13 @@ export type DrainResult = {
   readonly podCount: number;
   readonly budgets: readonly { readonly pdb: string; readonly minHealthySeen: number | null; readonly desiredHealthy: number | null }[];
   readonly blocked: readonly { readonly pod: string; readonly why: string }[];
-  /** Pods that came to the node while it was drained; they are not evicted, as kubectl does not. */
+  /** Pods that arrived during the drain. As with kubectl, they are not evicted. */
   readonly arrived: readonly string[];
 };
 
-/** What takes so long hangs. */
+/** A call that takes this long counts as hung. */
 const UNANSWERED_MS = 3000;
-/** Most pods that are told one by one. */
+/** Maximum number of pods listed individually. */
 const TOLD = 200;
 
 export function resultOf(
@@ -76,7 +76,7 @@ export function resultOf(
   };
 }
 
-/** What keeps a pod: what holds it once it is being deleted, else what did not let it go. */
+/** Explains why a pod remains: what delays its deletion, or else what blocked its eviction. */
 function whyLeft(one: Leaver, pods: NodePods, budgets: Budgets, lanes: Lanes): string {
   if (one.acceptedMs !== null) return whyNotGone(one, pods);
   const guarding = budgets.guarding(one.pod);
@@ -90,7 +90,7 @@ function whyLeft(one: Leaver, pods: NodePods, budgets: Budgets, lanes: Lanes): s
   if (one.askedMs !== null && monoMs() - one.askedMs >= UNANSWERED_MS) {
     return `its eviction was not answered for ${formatDuration(monoMs() - one.askedMs)}: see whether an admission webhook for pods/eviction answers`;
   }
-  // A call that failed otherwise says more than a budget that would let it go.
+  // Another kind of failure explains more than a budget that would allow the eviction.
   const [budget] = guarding;
   if (budget === undefined || guarding.length > 1 || one.last === "again" || one.last === "busy")
     return one.says ?? "its turn had not come";

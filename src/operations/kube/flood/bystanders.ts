@@ -1,4 +1,4 @@
-// Two clients beside the flood, which tell what it does to others.
+// Two clients that run alongside the flood and measure its effect on others.
 import { setTimeout as sleep } from "node:timers/promises";
 import { openTransport } from "../../../clients/kube/transport.ts";
 import { bystanderGroup, type FloodWindow } from "../../../core/kube/flood.ts";
@@ -18,13 +18,13 @@ interface Bystander {
 }
 
 export interface Bystanders {
-  /** Until every API server lets them in: each learns of new rights by itself. */
+  /** Waits until every API server serves them, since each picks up new permissions separately. */
   readonly waitUntilServed: () => Promise<void>;
-  /** What they got in this time. */
+  /** Measures their latency and errors for this long. */
   readonly watch: (forMs: number) => Promise<Pick<FloodWindow, "ordinary" | "leader">>;
 }
 
-/** `onRefused`: the flood's rights were taken away, as its undo does from anywhere. */
+/** `onRefused` is called when the flood's permissions are revoked, which its undo can do from any machine. */
 export function openBystanders({ connection, tag }: FloodSettings, onRefused: () => void): Bystanders {
   const transport = openTransport(connection);
   const servers = connection.servers.map(({ name }) => name);
@@ -34,7 +34,7 @@ export function openBystanders({ connection, tag }: FloodSettings, onRefused: ()
     deadlineMs: 10_000,
     shots: [],
   };
-  // The leading scheduler itself: only leaders are in this priority level.
+  // Impersonates the leading scheduler, since only leaders are in this priority level.
   const leader: Bystander = { path: LEASE, headers: { "Impersonate-User": "system:kube-scheduler" }, deadlineMs: RENEWAL_MS, shots: [] };
   const ask = async ({ path, headers, deadlineMs }: Bystander, server: string | null): Promise<number> => {
     const permission = { verb: "get", resource: path, namespace: null };

@@ -1,4 +1,4 @@
-// The clients of a flood, in a thread of their own: what they have to read must not delay what is measured beside them.
+// The flood's clients. They run in their own thread, so that reading responses does not delay the measurements.
 import { setPriority } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { openTransport } from "../../../clients/kube/transport.ts";
@@ -6,10 +6,10 @@ import { floodGroup } from "../../../core/kube/flood.ts";
 import { monoMs } from "../../../util/clock.ts";
 import type { FloodSettings } from "./settings.ts";
 
-/** Places in the memory that both threads share. */
+/** Indexes into the memory shared by both threads. */
 export const COUNTERS = { wanted: 0, answered: 1, rejected: 2, failed: 3 } as const;
 
-/** What an agent does on every node that lists and then follows what there is, as telemetry does. */
+/** The requests of a typical per-node telemetry agent, which lists and then watches. */
 const ASKED = [
   "/api/v1/nodes",
   "/api/v1/pods",
@@ -22,9 +22,9 @@ const POLL_EVERY_MS = 100;
 /** After a failure, and after a 429, whose Retry-After is a second. */
 const PAUSE_MS = 1000;
 
-/** Has as many clients ask as are wanted. Never returns: the process ends. */
+/** Runs the requested number of clients until the process ends. */
 export async function runClients({ connection, tag }: FloodSettings, counters: Int32Array): Promise<never> {
-  // Of this thread alone: whoever measures comes first.
+  // Applies to this thread only, so that the measuring thread has priority.
   setPriority(YIELDING);
   const transport = openTransport(connection);
   await transport.ready();
@@ -34,7 +34,7 @@ export async function runClients({ connection, tag }: FloodSettings, counters: I
     const server = servers[(client + turn) % servers.length] ?? null;
     const permission = { verb: "list", resource: "nodes", namespace: null };
     const headers = {
-      // What client-go asks for, and what makes an answer dear.
+      // client-go requests gzip too, and it makes responses expensive.
       "Accept-Encoding": "gzip",
       "Impersonate-User": `firedrill:telemetry-${client}`,
       "Impersonate-Group": floodGroup(tag),
@@ -59,7 +59,7 @@ export async function runClients({ connection, tag }: FloodSettings, counters: I
   }
 }
 
-/** Counts since it was asked last, per second. */
+/** Returns a function that reports the rates since its last call. */
 export function ratesOf(counters: Int32Array): () => { readonly requestsPerS: number; readonly rejectedPercent: number } {
   const read = (): readonly number[] => [counters[1] ?? 0, counters[2] ?? 0, counters[3] ?? 0];
   let last = { atMs: monoMs(), counts: read() };

@@ -1,4 +1,4 @@
-// The flood's own process, against servers in memory.
+// Tests the flood process against in-memory servers.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { execPath } from "node:process";
@@ -18,7 +18,7 @@ beforeAll(async () => {
   pki = await testPki();
   server = await fakeApiServer(pki);
 });
-// One that a failed test has left would meet the next one.
+// A flood left by a failed test would affect the next one.
 afterEach(() => endFlood(TAG));
 afterAll(async () => {
   await server[Symbol.asyncDispose]();
@@ -41,7 +41,7 @@ const countNew = async (): Promise<number> => {
   await sleep(400);
   return server.asked.length - before;
 };
-/** What was sent before it ended may still arrive. */
+/** Requests sent before the flood ended may still arrive. */
 const untilQuiet = async (): Promise<void> => {
   while ((await countNew()) > 0);
 };
@@ -53,12 +53,12 @@ const untilAsked = async (): Promise<void> => {
   while (!server.asked.some(floods)) await sleep(20);
 };
 
-test("rises to its limit where nobody feels it, goes on, and ends when it is told to", async () => {
+test("ramps up to its limit if it has no impact, and continues until stopped", async () => {
   server.answer = serve;
   const risen = await startFlood(settings(), 30_000, never);
   expect(risen).toMatchObject({ felt: false, before: { clients: 0 }, during: { clients: 4, rejectedPercent: 0 } });
   const users = () => new Set(server.asked.filter(floods).map(({ headers }) => headers["impersonate-user"]));
-  // On a busy machine the last one has only been started.
+  // On a busy machine the last client may have only just started.
   while (users().size < 4) await sleep(20);
   expect(users()).toEqual(new Set([0, 1, 2, 3].map((client) => `firedrill:telemetry-${client}`)));
   expect(await countNew()).toBeGreaterThan(0);
@@ -67,19 +67,19 @@ test("rises to its limit where nobody feels it, goes on, and ends when it is tol
   expect(await endFlood(TAG)).toBeNull();
 });
 
-test("stops rising when an ordinary client is rejected", async () => {
+test("stops ramping up when an ordinary client is rejected", async () => {
   server.asked.length = 0;
   server.answer = (asked, response) => {
     const isOrdinary = asked.headers["impersonate-user"] === "firedrill:bystander";
     reply(response, isOrdinary && server.asked.some(floods) ? 429 : 200, {});
   };
-  // Room to rise: on a busy machine the flood's thread starts many windows late.
+  // Leave room to ramp up, since on a busy machine the flood's thread starts many windows late.
   const risen = await startFlood(settings({ from: 1, clients: 64, windowMs: 1000 }), 30_000, never);
   expect(risen.felt).toBe(true);
   await endFlood(TAG);
 });
 
-/** Started by hand, so that its input can end as it does when a runner dies. */
+/** Spawned directly, so that the test can close its stdin as a dying runner would. */
 function started(more: Partial<FloodSettings> = {}): ChildProcess {
   server.asked.length = 0;
   server.answer = serve;
@@ -105,13 +105,13 @@ test("ends by itself when its time is over", async () => {
   expect(await once(child, "exit")).toEqual([0, null]);
 });
 
-test("tells why it could not begin", async () => {
+test("reports why it could not start", async () => {
   server.answer = (_asked, response) => reply(response, 200, {});
   const connection = { ...pki.connection([server]), kubeconfig: "/nowhere" };
   await expect(startFlood(settings({ connection }), 30_000, never)).rejects.toThrow("/nowhere");
 });
 
-test("a request that still waits has waited until now, and slow is slower than before", () => {
+test("a pending request counts its wait so far, and slowness is relative to the baseline", () => {
   const sample = (tookMs: number | null, outcome: Sample["outcome"]): Sample => ({ startedMs: 0, tookMs, outcome });
   const served = servedOf([sample(5, "ok"), sample(7, "rejected"), sample(null, null)], 6000);
   expect(served).toEqual({ p99Ms: 6000, requests: 3, rejected: 1, failed: 0 });

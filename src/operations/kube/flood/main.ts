@@ -1,4 +1,5 @@
-// Entry of a flood's own process: it reads its settings from its first line of input, and ends when that input does, as it does when whoever started it dies.
+// Entry point of the flood process. It reads its settings from the first line of stdin, and exits when stdin closes, as it does when the parent
+// dies.
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { isMainThread, workerData } from "node:worker_threads";
@@ -9,9 +10,9 @@ import { COUNTERS, ratesOf, runClients } from "./clients.ts";
 import { isFelt, isLeaderStarved } from "./rise.ts";
 import type { FloodLine, FloodSettings } from "./settings.ts";
 
-/** One slow answer is a hiccup. */
+/** Consecutive windows that must show an impact. A single one may be a hiccup. */
 const TWICE = 2;
-/** What is measured with the most clients before nobody feels it: answers to the first of them come late. */
+/** Windows to measure at the maximum client count before concluding that there is no impact, since effects lag. */
 const LAST_WINDOWS = 5;
 
 function end(): never {

@@ -1,4 +1,4 @@
-// A flood of requests, and what it takes in the cluster: rights for clients that exist only in their headers, and perhaps a way around the API's own limits.
+// Floods the API with requests. Sets up permissions for the impersonated clients and, optionally, an exemption from the API's rate limits.
 
 import { retryingCall } from "../../../clients/kube/retry.ts";
 import { type KubeClient, type KubeConnection, STEP_LABEL } from "../../../core/kube/client.ts";
@@ -12,7 +12,7 @@ import { endFlood, startFlood } from "./process.ts";
 
 type FloodOp = OpOf<"kube.flood">;
 
-/** In the order in which they go: the API is slow for everybody as long as the flood is exempt from its limits. */
+/** In removal order. The exemption goes first, because the API stays slow while it exists. */
 export const FLOOD_RESOURCES = ["flowschemas", "clusterrolebindings", "clusterroles"] as const;
 const WINDOW_MS = 3000;
 const ROLES = "rbac.authorization.k8s.io";
@@ -34,8 +34,8 @@ export async function flood(op: FloodOp, kube: KubeClient, connection: KubeConne
 }
 
 /**
- * Ends the flood and removes what it took. Each attempt asks another API server, as the last may still be busy. A flood that another process started ends
- * as soon as its rights are gone.
+ * Ends the flood and removes its objects. Each attempt uses a different API server, since the last may still be busy. A flood started by another
+ * process ends once its permissions are gone.
  */
 export async function stopFlood(tag: string, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const last = await endFlood(tag);
@@ -64,7 +64,7 @@ function objectOf(resource: KubeResource, tag: string): KubeObject {
   }
   const spec = {
     priorityLevelConfiguration: { name: "exempt" },
-    // Before every schema that a cluster has for its users.
+    // Takes precedence over every schema that a cluster has for its users.
     matchingPrecedence: 10,
     rules: [
       {

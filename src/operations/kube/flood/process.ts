@@ -1,4 +1,4 @@
-// A flood's process as whoever starts it sees it. It holds on to us by a pipe: when we die, it ends.
+// The parent's side of a flood process. The child exits when its stdin pipe closes, so it dies with us.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { execPath } from "node:process";
@@ -18,11 +18,11 @@ interface Flood {
   last: FloodWindow | null;
 }
 
-/** Those that this process started, by tag. */
+/** Floods started by this process, by tag. */
 const floods = new Map<string, Flood>();
 const END_MS = 2000;
 
-/** Starts one, and gives what it did when it has stopped rising. It goes on until it is ended. */
+/** Starts a flood and returns its evidence once it stops ramping up. It keeps running until it is ended. */
 export async function startFlood(settings: FloodSettings, withinMs: number, signal: AbortSignal): Promise<FloodEvidence> {
   await endFlood(settings.tag);
   const process = spawn(execPath, [programFile("targets/kube/flood")], { stdio: ["pipe", "pipe", "pipe"] });
@@ -34,7 +34,7 @@ export async function startFlood(settings: FloodSettings, withinMs: number, sign
   process.stderr.on("data", (piece: Buffer) => {
     said = `${said}${piece.toString("utf8")}`.slice(-2000);
   });
-  // One that is gone already is told by its end.
+  // If the process has already exited, the close handler reports that.
   process.stdin.on("error", () => undefined);
   process.stdin.write(`${JSON.stringify(settings)}\n`);
   createInterface({ input: process.stdout }).on("line", (line) => {
@@ -57,7 +57,7 @@ export async function startFlood(settings: FloodSettings, withinMs: number, sign
   }
 }
 
-/** Ends a flood that this process started, and gives the last that was measured; null when there is none. */
+/** Ends a flood that this process started. Returns its last measurement, or null if there is none. */
 export async function endFlood(tag: string): Promise<FloodWindow | null> {
   const flood = floods.get(tag);
   if (flood === undefined) return null;

@@ -1,32 +1,32 @@
-// When a flood is strong enough: pure functions over what was measured.
+// Pure functions that decide from measurements whether a flood is strong enough.
 import type { FloodWindow, Served } from "../../../core/kube/flood.ts";
 
-/** As Kubernetes' own objective has it for calls (sig-scalability, API call latency). */
+/** Kubernetes' own SLO for calls (sig-scalability, API call latency). */
 const SLOW_MS = 1000;
-/** Slower than before by this much, so that a cluster that was slow already proves nothing. */
+/** Required slowdown against the baseline, so that an already slow cluster does not count. */
 const TIMES_SLOWER = 3;
 /** A leader's attempt to renew its lease ends after half its renew deadline of 10 s (client-go, leaderelection). */
 export const RENEWAL_MS = 5000;
 
-/** Whether an ordinary client feels the flood. */
+/** Whether the flood affects an ordinary client. */
 export function isFelt(before: FloodWindow, now: FloodWindow): boolean {
   const { p99Ms, rejected } = now.ordinary;
   return (p99Ms > SLOW_MS && p99Ms > before.ordinary.p99Ms * TIMES_SLOWER) || (rejected > 0 && before.ordinary.rejected === 0);
 }
 
-/** Whether a leader would not get its lease renewed. */
+/** Whether a leader would fail to renew its lease. */
 export function isLeaderStarved({ leader }: FloodWindow): boolean {
   return leader.p99Ms >= RENEWAL_MS || (leader.requests > 0 && leader.failed + leader.rejected >= leader.requests);
 }
 
-/** One request: when it began, how long it took, and what became of it. */
+/** One request's start time, duration and outcome. */
 export interface Sample {
   readonly startedMs: number;
   tookMs: number | null;
   outcome: "ok" | "rejected" | "failed" | null;
 }
 
-/** What these requests say. One that waits still has waited until now. */
+/** Summarises these requests. A pending one counts with its wait so far. */
 export function servedOf(samples: readonly Sample[], nowMs: number): Served {
   const times = samples.map(({ startedMs, tookMs }) => tookMs ?? nowMs - startedMs).toSorted((a, b) => a - b);
   const count = (outcome: Sample["outcome"]): number => samples.filter((sample) => sample.outcome === outcome).length;

@@ -1,4 +1,4 @@
-// What the process of a flood is told, and what it tells: one line of JSON each.
+// The flood process's input and output, one JSON line per message.
 
 import type { KubeConnection } from "../../../core/kube/client.ts";
 import type { FloodEvidence, FloodWindow } from "../../../core/kube/flood.ts";
@@ -6,15 +6,15 @@ import type { FloodEvidence, FloodWindow } from "../../../core/kube/flood.ts";
 export interface FloodSettings {
   readonly connection: KubeConnection;
   readonly tag: string;
-  /** Rises until leaders lose their leases, not only until others feel it. */
+  /** Ramps up until leaders lose their leases, not just until other clients are affected. */
   readonly starveLeaders: boolean;
-  /** Most clients at once. */
+  /** Maximum number of concurrent clients. */
   readonly clients: number;
-  /** How many begin. */
+  /** Initial number of clients. */
   readonly from: number;
-  /** How long is measured at a time. */
+  /** Length of one measurement window. */
   readonly windowMs: number;
-  /** It ends by itself after that. */
+  /** The flood ends by itself after this long. */
   readonly lastsMs: number;
 }
 

@@ -1,4 +1,4 @@
-// What a flood of requests had in the cluster, where nobody took it away.
+// Finds objects that a request flood left in the cluster.
 
 import { type KubeClient, STEP_LABEL } from "../../../core/kube/client.ts";
 import { floodName } from "../../../core/kube/flood.ts";
@@ -10,7 +10,7 @@ import { groupBy } from "../../../util/group-by.ts";
 import { FLOOD_RESOURCES } from "../flood/ops.ts";
 import { unlessRefused } from "./webhooks.ts";
 
-/** By step, of those that `count`. Whoever may not list them has left none. */
+/** Groups the objects that pass `counts` by step. Without list permission we cannot have left any. */
 export async function findFloods(
   kube: KubeClient,
   counts: (object: KubeObject) => boolean,
@@ -26,7 +26,7 @@ export async function findFloods(
   );
   return [...groupBy(found.flat(), ({ tag }) => tag)].map(([tag, objects]) => {
     const what = objects.map(({ resource, name }) => `${resource}/${name}`).join(", ");
-    // Under another name they are somebody's who copied our label.
+    // Objects with another name are not ours, even if they carry our label.
     const isOurs = objects.some(({ name }) => name === floodName(tag));
     return {
       kind: "flood",

@@ -27,7 +27,7 @@ const namespace = (name: string, run: string | null): readonly [KubeResource, Ku
   { metadata: { name, labels: run === null ? {} : { [RUN_LABEL]: run } } },
 ];
 
-test("nodes, workloads and namespaces that carry our labels are residue, each with an operation that mends it", async () => {
+test("labelled nodes, workloads and namespaces are residue, each with an operation that fixes it", async () => {
   const kube = cluster([
     node("node-1", "fd-ab12-1"),
     node("node-2", null),
@@ -62,7 +62,7 @@ test("nodes, workloads and namespaces that carry our labels are residue, each wi
   expect(opsSchema.safeParse(found.flatMap(({ fix }) => fix)).success).toBe(true);
 });
 
-test("what a run in progress still needs is no residue, by its step's tag or by its run", async () => {
+test("objects of a run in progress are not residue, whether matched by step tag or by run", async () => {
   const kube = cluster([
     node("node-1", "fd-ab12-1"),
     node("node-2", "fd-ab12-10"),
@@ -79,7 +79,7 @@ test("what a run in progress still needs is no residue, by its step's tag or by 
   expect(await left(["fd-ab12"])).toEqual(["namespace firedrill-ab123 of the run 20261121-ab123"]);
 });
 
-test("what cannot be mended by us says so: no number noted, or a namespace of another name", async () => {
+test("residue has no fix if the replica count is missing or the namespace has a foreign name", async () => {
   const notes: readonly Record<string, string>[] = [{}, { [REPLICAS_ANNOTATION]: "many" }, { [REPLICAS_ANNOTATION]: "-1" }];
   for (const annotations of notes) {
     const [found] = await findKubeResidue(cluster([scaled("deployments", annotations)]), [], never);
@@ -110,13 +110,13 @@ test.each([
   [[said("NamespaceFinalizersRemaining", "True", "example.org/hold in 1 resource instances")], {}, "example.org/hold in 1"],
   [[said("NamespaceContentRemaining", "True", "pods. has 1 resource instances")], {}, "pods. has 1 resource instances"],
   [[gone], { finalizers: ["controller.example.org/namespace"] }, "its own finalizers are still there: controller.example.org/namespace"],
-])("a run's namespace that the cluster is deleting is a remark with its cause: %j %j", async (conditions, meta, says) => {
+])("a run's terminating namespace is harmless and reported with its cause: %j %j", async (conditions, meta, says) => {
   const [found, ...more] = await findKubeResidue(cluster([terminating(conditions, meta)]), [], never);
   expect(more).toEqual([]);
   expect(found).toMatchObject({ kind: "namespace", fix: [], harmless: true, what: expect.stringContaining(says) as string });
 });
 
-test("one that the cluster refused to delete is a remark as well, and can be tried again", async () => {
+test("a namespace that the cluster refused to delete is harmless, and can be retried", async () => {
   const [resource, object] = namespace("firedrill-ab12", "x-ab12");
   const kept = { ...object, metadata: { ...object.metadata, annotations: { [KEPT_ANNOTATION]: "a policy protects it" } } };
   expect(await findKubeResidue(cluster([[resource, kept]]), [], never)).toMatchObject([
@@ -124,7 +124,7 @@ test("one that the cluster refused to delete is a remark as well, and can be tri
   ]);
 });
 
-test("canaries in a namespace of the cluster's own are found by their label, and taken away without it", async () => {
+test("canaries in a user's namespace are found by label and removed, leaving the namespace", async () => {
   const of = (run: string | null, name: string): readonly [KubeResource, KubeObject] => [
     "configmaps",
     { metadata: { name, namespace: "drills", labels: run === null ? {} : { [RUN_LABEL]: run } } },
@@ -138,7 +138,7 @@ test("canaries in a namespace of the cluster's own are found by their label, and
   expect(kube.all("namespaces")).toHaveLength(1);
 });
 
-test("an API that does not answer is the caller's to judge", async () => {
+test("an unreachable API is thrown to the caller", async () => {
   const kube = cluster([]);
   for (const server of kube.servers) kube.down.add(server);
   await expect(findKubeResidue(kube, [], never)).rejects.toMatchObject({ code: "KUBE_UNREACHABLE" });

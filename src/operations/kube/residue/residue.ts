@@ -1,4 +1,4 @@
-// What drills have left behind in the Kubernetes API, found by the labels they put there: no journal is needed.
+// Finds what drills left in the Kubernetes API by their labels, without a journal.
 
 import {
   FENCE_LABEL,
@@ -25,7 +25,7 @@ import { findFences } from "../restore/velero/fence.ts";
 import { findFloods } from "./flood.ts";
 import { findHeldWebhooks, pastWebhooks } from "./webhooks.ts";
 
-/** What `findKubeResidue` takes. */
+/** Permissions that `findKubeResidue` needs. */
 export const RESIDUE_PERMISSIONS: readonly Permission[] = [
   ...(["nodes", "deployments", "statefulsets", "namespaces"] as const).map(
     (on): Permission => ({ verbs: ["list"], on, purpose: say`find what earlier drills left` }),
@@ -42,7 +42,7 @@ export const RESIDUE_PERMISSIONS: readonly Permission[] = [
   ...FLOOD_RESOURCES.map((on): Permission => ({ verbs: ["list"], on, purpose: say`find rights that earlier drills left`, optional: true })),
 ];
 
-/** Nodes that are cordoned, workloads that are scaled and namespaces that are there because of a drill. Throws when the API does not answer. */
+/** Nodes cordoned, workloads scaled and namespaces created by a drill. Throws if the API does not answer. */
 export async function findKubeResidue(kube: KubeClient, ignoreTags: readonly string[], signal: AbortSignal): Promise<readonly Residue[]> {
   const held = { labelSelector: STEP_LABEL };
   const counts = (object: KubeObject): boolean => !isIgnored(stepOf(object), ignoreTags);
@@ -63,13 +63,13 @@ export async function findKubeResidue(kube: KubeClient, ignoreTags: readonly str
     ...statefulSets.items.filter(counts).map(async (workload) => scaledResidue("statefulsets", workload, kube, signal)),
   ]);
   return [
-    // First: as long as one lasts, everything else is slow.
+    // Floods come first, because they slow down everything else.
     ...floods,
     ...nodes.items.filter(counts).map(nodeResidue),
     ...unlabelled.items.flatMap((node) => labelsResidue(node, ignoreTags)),
     ...fenced.items.filter((node) => !isIgnored(fenceOf(node), ignoreTags)).map(fenceResidue),
     ...scaled,
-    // After the workloads that answer for them.
+    // Webhooks come after the workloads that serve them.
     ...webhooks,
     ...namespaces.items
       .filter(({ metadata }) => !isOfIgnoredRun(metadata.name, ignoreTags))
@@ -122,7 +122,7 @@ function fenceOf({ metadata }: KubeObject): string {
   return metadata.labels?.[FENCE_LABEL] ?? "";
 }
 
-/** Whatever is off is started first, by what is found on the machines. */
+/** Stopped machines are started first, by the residue found on the machines themselves. */
 function fenceResidue(node: Node): Residue {
   const [{ name }, tag] = [node.metadata, fenceOf(node)];
   return {
@@ -141,7 +141,7 @@ async function scaledResidue(
   const { name, namespace = "default", annotations } = workload.metadata;
   const noted = annotations?.[REPLICAS_ANNOTATION] ?? "";
   const what = say`${resource === "deployments" ? "Deployment" : "StatefulSet"} ${objectName(workload)} is scaled to ${workload.spec?.replicas ?? 1} by the step ${stepOf(workload)}`;
-  // Without a number that can be believed, how many there were is a person's to say.
+  // Without a valid recorded count, an operator has to choose one.
   if (!/^\d{1,9}$/.test(noted))
     return { kind: "scaled", ...recorded("what", inOne(what, say`how many replicas it had is not noted on it`)), fix: [] };
   const back: Op = { op: "kube.scale", resource, namespace, name, replicas: Number(noted), tag: null };
@@ -152,7 +152,7 @@ async function scaledResidue(
   };
 }
 
-/** Of a run's own namespace nothing but the cluster's own work may be left: that is no damage, and there is nothing to undo. */
+/** If only the cluster's own deletion is pending, a run's namespace is harmless and needs no undo. */
 function namespaceResidue(namespace: Namespace): Residue {
   const { name, labels, annotations, deletionTimestamp } = namespace.metadata;
   const what = say`namespace ${name} of the run ${labels?.[RUN_LABEL] ?? ""}`;
@@ -161,7 +161,7 @@ function namespaceResidue(namespace: Namespace): Residue {
     ...recorded("what", says),
     fix,
   });
-  // One of another name was labelled by somebody else, and holds who knows what.
+  // We did not label a namespace with another name, and it could contain anything.
   if (!name.startsWith("firedrill-")) return told(what, []);
   if (deletionTimestamp !== undefined) {
     const held = heldBy(namespace);

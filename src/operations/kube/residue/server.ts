@@ -8,9 +8,8 @@ import { say, type Text } from "../../../text/say.ts";
 import { findKubeResidue } from "./residue.ts";
 
 /**
- * What drills left in the Kubernetes API. Through one server that says it is ready, and the next when it does not answer after all; not through
- * the front, which may be changing over. Silence is no leftover: that nobody answers is seen elsewhere. A refusal is one: whoever may not look
- * cannot say that nothing is left.
+ * Finds drill residue through a ready API server, trying the next if it does not answer. Avoids the front, which may be failing over. An unreachable
+ * API is reported elsewhere and is not residue. A refusal is, because without access we cannot confirm that nothing is left.
  */
 export async function throughReadyServer(
   kube: KubeClient | null,
@@ -30,7 +29,7 @@ export async function throughReadyServer(
       if (!(error instanceof FiredrillError) || error.code !== "KUBE_UNREACHABLE") throw error;
     }
   }
-  // To somebody with an expired certificate no server says that it is ready.
+  // With an expired client certificate, no server appears ready.
   const silent = components.filter(({ running, paused, ready }) => running && !paused && ready !== true);
   const asked = await Promise.all(silent.map(({ name }) => refusedBy(kube, name, signal)));
   return asked.filter((refused) => refused !== null).slice(0, 1);
@@ -46,7 +45,7 @@ async function refusedBy(kube: KubeClient, server: string, signal: AbortSignal):
   }
 }
 
-/** There is nothing that Firedrill could do about it, so nothing mends it. Null for whatever is no refusal. */
+/** Turns an auth error into residue without a fix, since Firedrill cannot repair it. Null for other errors. */
 function refusalOf(error: unknown): Residue | null {
   if (!(error instanceof FiredrillError) || (error.code !== "KUBE_UNAUTHORIZED" && error.code !== "KUBE_FORBIDDEN")) return null;
   const what = errorText(error);
