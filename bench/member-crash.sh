@@ -34,6 +34,6 @@ for step; do
 		wait $!
 		;;
 	restart) start "$(<victim)" ;;
-	down) kill -KILL $(cat pid?) && rm -rf m? pid? ;;
+	down) cat pid? | xargs kill -KILL && rm -rf m? pid? ;;
 	esac
 done

@@ -58,6 +58,22 @@ const etcdProtocol = {
   },
 };
 
+/** Inlines the files that src/system/read-script.ts would read, because a bundle has no files beside it. */
+const inlineScripts = {
+  name: "inline-scripts",
+  transform: {
+    filter: { id: /\.ts$/, code: "readScript(" },
+    handler(code, id) {
+      if (id.endsWith("read-script.ts")) return null;
+      return code.replace(/\breadScript\((?:\s*import\.meta\.url,\s*"([^"]+)")?/g, (_call, name) => {
+        if (name === undefined) throw new Error(`${id}: call readScript with import.meta.url and a literal file name`);
+        const text = readFileSync(join(dirname(id), name), "utf8");
+        return `/* @__PURE__ */ readScript(${JSON.stringify({ text })}, "${name}"`;
+      });
+    },
+  },
+};
+
 /** Name, version and licence text of every package that something of is in the bundle, as their licences ask for. */
 function licencesOf(modules) {
   const folders = new Set([...modules].flatMap((id) => /^\0?(.*\/node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(id)?.[1] ?? []));
@@ -83,7 +99,7 @@ async function build() {
       transform: { target: "node20.19" },
       // All but its kubeconfigs is unused, and would be most of the package.
       treeshake: { moduleSideEffects: [{ test: /@kubernetes\/client-node/, sideEffects: false }] },
-      plugins: [etcdProtocol],
+      plugins: [etcdProtocol, inlineScripts],
     });
     const { output } = await bundle.write({ dir: at("dist"), ...(whole ? { codeSplitting: false } : IN_CHUNKS) });
     await bundle.close();

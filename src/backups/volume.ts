@@ -11,6 +11,7 @@ import { type VolumeAccess, type VolumePlace, volumePlace } from "../core/data/v
 import { errorOf, FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import { requireSpace } from "../system/free-space.ts";
+import { readScript } from "../system/read-script.ts";
 import { say } from "../text/say.ts";
 import { isIgnoredFolder, MAX_DEPTH } from "./candidates.ts";
 import type { Peek } from "./content.ts";
@@ -43,11 +44,7 @@ interface Entry extends FoundBackup {
 /** Small images have all tools in one program, and no names for them. */
 const TOOLS = `for tool in find head sha256sum stat tail; do command -v $tool >/dev/null || eval "$tool() { busybox $tool \\"\\$@\\"; }"; done\n`;
 /** What a line says: folder or file, readable or not, owner, bytes, when it was written, path. */
-const LIST = `${TOOLS}find -L "$1" -maxdepth "$2" | while IFS= read -r file; do
-  kind=f; may=-
-  if [ -d "$file" ]; then kind=d; [ -r "$file" ] && [ -x "$file" ] && may=r; elif [ -f "$file" ]; then [ -r "$file" ] && may=r; else continue; fi
-  echo "$kind $may $(stat -L -c '%u %s %Y' "$file") $file"
-done`;
+const LIST = `${TOOLS}${readScript(import.meta.url, "list-volume.sh").trim()}`;
 const READ = `${TOOLS}if [ "$2" = 0 ]; then cat "$1"; else tail -c "+$(($2 + 1))" "$1"; fi`;
 const PEEK = `${TOOLS}head -c "$2" "$1"`;
 const DIGEST = `${TOOLS}sha256sum "$1"`;

@@ -7,6 +7,7 @@ import { DeadlineError, deadline, monoMs } from "../util/clock.ts";
 import { type Deferred, deferred } from "../util/deferred.ts";
 import { randomHex } from "../util/random.ts";
 import { type RunningTool, startTool } from "./exec.ts";
+import { readScript } from "./read-script.ts";
 
 export interface ScriptResult {
   readonly exitCode: number;
@@ -29,14 +30,7 @@ export class SessionLost extends Error {
  * Brackets each response with unique markers on both streams. The script runs in a subshell, so variables, `cd` and `exit` don't persist, and it
  * cannot consume later requests from stdin.
  */
-const PREAMBLE = `fd() {
-fd_m=$1; fd_t=$2; shift 2
-printf '%s<\\n' "$fd_m"; printf '%s<\\n' "$fd_m" >&2
-(eval "$fd_t") </dev/null
-fd_c=$?
-printf '\\n%s>%d\\n' "$fd_m" "$fd_c"; printf '\\n%s>\\n' "$fd_m" >&2
-}
-`;
+const PREAMBLE = readScript(import.meta.url, "shell-session.sh");
 /** In a subshell, $$ is still the parent shell's pid. */
 const OWN_GROUP = `read -r fd_l <"/proc/$$/stat" && set -- \${fd_l##*) } && echo "$3"`;
 const MAX_BYTES = 64 * 1024 * 1024;

@@ -2,7 +2,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type SshNode, type SshNodeOptions, sshNode } from "../../src/nodes/access/ssh/node.ts";
+import { type SshNode, sshNode } from "../../src/nodes/access/ssh/node.ts";
+import type { SshNodeOptions } from "../../src/nodes/access/ssh/options.ts";
 import { fakePrograms } from "./fake-programs.ts";
 
 /**

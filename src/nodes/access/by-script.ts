@@ -1,4 +1,6 @@
 // The parts of an access that follow from being able to run a script.
+
+import { readScript } from "../../system/read-script.ts";
 import { say } from "../../text/say.ts";
 import { randomHex } from "../../util/random.ts";
 import { fileTrouble } from "./file-trouble.ts";
@@ -6,9 +8,7 @@ import type { NodeAccess, NodeTools } from "./node-access.ts";
 import { findTools } from "./node-tools.ts";
 
 /** Writes a file whole or not at all: $1 path, $2 base64, $3 mode, $4 something nobody else has. */
-const WRITE = `umask 077
-part="$1.$4.part"
-printf %s "$2" | base64 -d >"$part" && chmod "$3" "$part" && mv -f "$part" "$1" || { c=$?; rm -f "$part"; exit "$c"; }`;
+const WRITE = readScript(import.meta.url, "write-file.sh");
 
 /** A script and its arguments that run a program. */
 export function execScript(argv: readonly string[], input: string | Uint8Array | undefined): readonly [string, readonly string[]] {

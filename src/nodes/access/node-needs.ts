@@ -1,6 +1,7 @@
 // What operations take on a node, asked of the node without changing it.
 
 import { allOf, type Found, type NeedCheck, type Space } from "../../operations/need-checks.ts";
+import { readScript } from "../../system/read-script.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { NodeMachine } from "./node-access.ts";
 import { runScript } from "./run-script.ts";
@@ -76,15 +77,7 @@ export function needsNodeSpace(
 }
 
 /** $1 folder, $2… what is measured, a program by its name. Prints the free KiB, the mount point, and the KiB of each that is there, one a line. */
-const MEASURE = `
-folder=$1
-shift
-while [ ! -d "$folder" ]; do folder=\${folder%/*}; [ -n "$folder" ] || folder=/; done
-df -Pk "$folder" | { read -r line; read -r a b c free d mount; echo "$free"; echo "$mount"; }
-for each in "$@"; do
-  case $each in /*) ;; *) each=$(command -v "$each") || continue ;; esac
-  [ ! -e "$each" ] || du -skL "$each" | { read -r size rest; echo "$size"; }
-done`;
+const MEASURE = readScript(import.meta.url, "measure-space.sh");
 
 async function missingOf(machine: NodeMachine, names: readonly string[], signal: AbortSignal): Promise<readonly string[]> {
   const script = 'for name in "$@"; do command -v "$name" >/dev/null || echo "$name"; done';

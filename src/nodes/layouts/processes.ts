@@ -1,6 +1,7 @@
 // The processes that drills act on, whatever keeps them up.
 
 import { errorOf } from "../../core/errors.ts";
+import { readScript } from "../../system/read-script.ts";
 import { say } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import { lastLine } from "../access/run-script.ts";
@@ -55,18 +56,7 @@ export function named({ machine, role }: Component): { readonly node: string; re
 }
 
 /** Sends signal $3 to process $1 if it is still the one that started at $2 (field 22 of its stat), looked up right before. */
-export const SIGNAL_SCRIPT = `
-pid=$1 started=$2 name=$3
-{ IFS= read -r stat < "/proc/$pid/stat"; } 2>/dev/null || { echo gone; exit 0; }
-# The second field is the command in parentheses and may hold spaces: what counts begins behind the last one.
-set -f
-set -- \${stat##*) }
-[ "$1" != Z ] && [ "\${20}" = "$started" ] || { echo gone; exit 0; }
-if kill -s "$name" "$pid"; then echo sent
-# It may have ended since it was looked at.
-elif [ -d "/proc/$pid" ]; then exit 1
-else echo gone; fi
-`;
+export const SIGNAL_SCRIPT: string = readScript(import.meta.url, "send-signal.sh");
 
 /** Sends a signal to exactly this process on a node; false when it is gone, so that a pid that was used again is never hit. */
 export async function signalOnNode(

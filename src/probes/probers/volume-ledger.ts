@@ -8,6 +8,7 @@ import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeEvent, KubeObject, Toleration } from "../../core/kube/objects.ts";
 import { namespaceForPods, refusedByRules } from "../../core/kube/run-namespace.ts";
 import { SAMPLE } from "../../core/probe.ts";
+import { readScript } from "../../system/read-script.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { deferred } from "../../util/deferred.ts";
@@ -25,18 +26,7 @@ const GONE_AFTER_S = 5;
  * Resumes after the last complete line, whichever pod wrote it. A number is retried until its line is synced, so there are no gaps. dd syncs only
  * this file, whereas `sync` would flush the entire node.
  */
-const WRITE = `f=${LEDGER_FILE}
-[ -z "$(tail -c 1 "$f" 2>/dev/null)" ] || echo >> "$f"
-n=$(grep -E '^[0-9]+ [^ ]+ [^ ]+$' "$f" 2>/dev/null | tail -n 1 | cut -d ' ' -f 1)
-n=$((\${n:-0} + 1))
-while :; do
-  line="$n $WRITER $NODE"
-  if echo "$line" | dd of="$f" oflag=append conv=notrunc,fsync 2>/dev/null; then
-    echo "$line" > ${LEDGER_SYNCED}
-    n=$((n + 1))
-  fi
-  sleep 0.2
-done`;
+const WRITE = readScript(import.meta.url, "volume-writer.sh", { LEDGER_FILE, LEDGER_SYNCED }).trim();
 
 /** Each sample waits for the next line. */
 export function volumeLedgerProber(context: SampleContext, open: OpenKube = openKube): Prober {

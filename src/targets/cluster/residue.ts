@@ -10,6 +10,7 @@ import { CONTROL_PLANE_ROLES } from "../../nodes/layouts/processes.ts";
 import { ignoring, keysResidue, memberResidue, namespacesResidue, undoTimersResidue } from "../../operations/etcd/residue.ts";
 import { findRunKeys, type RunKeys } from "../../operations/etcd/run-keys.ts";
 import { throughReadyServer } from "../../operations/kube/residue/server.ts";
+import { readScript } from "../../system/read-script.ts";
 import type { ClusterContext } from "./context.ts";
 import { type Family, type Leftovers, type NodeLeftovers, REPAIR_ORDER } from "./operations/family.ts";
 import { claimResidue } from "./precautions/claim.ts";
@@ -72,12 +73,7 @@ export function residueOf(seen: {
 }
 
 /** The arguments are folders. */
-const LIST_KEPT = `
-for folder in "$@"; do
-  for path in "$folder"/fd-*; do [ -e "$path" ] && echo "k $path"; done
-done
-true
-`;
+const LIST_KEPT = readScript(import.meta.url, "list-kept.sh");
 
 /** Looks at every node that can be asked. */
 export async function findLeftovers(

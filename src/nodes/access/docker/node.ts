@@ -1,6 +1,7 @@
 // A kind node: a docker container that is a machine. Everything a drill does on it goes through `docker`.
 import { rename, rm } from "node:fs/promises";
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { readScript } from "../../../system/read-script.ts";
 import { SessionLost, ShellSession } from "../../../system/shell-session.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { DeadlineError } from "../../../util/clock.ts";
@@ -132,9 +133,7 @@ const POWER: Readonly<Record<string, NodePower>> = {
   removing: "gone",
 };
 
-const RECEIVE = `umask 077
-part="$1.$2.part"
-cat >"$part" && mv -f "$part" "$1" || { c=$?; rm -f "$part"; exit "$c"; }`;
+const RECEIVE = readScript(import.meta.url, "receive-file.sh");
 
 /** A node whose shell says nothing: paused, or too busy. Which of them is not asked here: a look has no time for it. */
 function silent(node: string, timeoutMs: number): FiredrillError {

@@ -1,5 +1,5 @@
 // The command lines of ssh. What a user's own configuration says about a host (address, keys, jump hosts) is left to it.
-import type { SshNodeOptions } from "./node.ts";
+import type { SshNodeOptions } from "./options.ts";
 
 /**
  * A shell as root. Every login shell reads these words alike. sudo speaks English here, whatever locale came with the login, so that its refusals

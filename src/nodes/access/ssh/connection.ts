@@ -11,7 +11,7 @@ import { makeFolder } from "../../../util/files/make-folder.ts";
 import { randomHex } from "../../../util/random.ts";
 import { loginArgs, SHELL_SETUP, shellArgs } from "./command.ts";
 import { type LoginTrouble, loginTrouble, NOT_ROOT, pathTooLong, tooFewSessions } from "./login-trouble.ts";
-import type { SshNodeOptions } from "./node.ts";
+import type { SshNodeOptions } from "./options.ts";
 import { Slots } from "./slots.ts";
 
 /** sshd turns some away when more than ten are at the door, and all nodes behind a jump host share that door. */

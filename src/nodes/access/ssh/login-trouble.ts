@@ -4,7 +4,7 @@ import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { printArgv } from "../../../system/exec.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { sudoersLine, viaSsh } from "./command.ts";
-import type { SshNodeOptions } from "./node.ts";
+import type { SshNodeOptions } from "./options.ts";
 
 export interface LoginTrouble {
   readonly error: FiredrillError;

@@ -2,16 +2,18 @@
 
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { runTool } from "../../../system/exec.ts";
+import { readScript } from "../../../system/read-script.ts";
 import { SessionLost } from "../../../system/shell-session.ts";
 import { say } from "../../../text/say.ts";
 import { DeadlineError } from "../../../util/clock.ts";
 import { byScript, execScript } from "../by-script.ts";
 import type { NodeAccess, NodePower, NodeResult } from "../node-access.ts";
-import { offCommand, type PowerWay, powerByCommands } from "../power-commands.ts";
+import { offCommand, powerByCommands } from "../power-commands.ts";
 import { SessionPool } from "../session-pool.ts";
 import { settingsArgs, viaSsh, type Way } from "./command.ts";
 import { SshConnection } from "./connection.ts";
 import { fetchFile, sendFile } from "./files.ts";
+import type { SshNodeOptions } from "./options.ts";
 import { Slots } from "./slots.ts";
 
 const DEFAULT_MS = 30_000;
@@ -19,17 +21,6 @@ const POWER_MS = 5_000;
 /** sshd allows ten sessions a connection: the login's own, these, two for copies, and two to spare. */
 const SHELLS = 5;
 const COPIES = 2;
-
-/** How a machine is reached by SSH. */
-export interface SshNodeOptions extends PowerWay {
-  /** What `ssh` is given. */
-  readonly host: string;
-  readonly user: string | null;
-  /** Extra arguments for ssh, e.g. ["-F", "/path/ssh_config"]. */
-  readonly options: readonly string[];
-  /** For the sockets of open connections: private, and with a path of at most 80 characters. Made when it is not there. */
-  readonly controlDir: string;
-}
 
 export interface SshNode extends NodeAccess {
   /** Whether the last login got no answer from the machine. A refusal, such as a crowded jump host's, is an answer. */
@@ -136,12 +127,7 @@ export function sshNode(options: SshNodeOptions): SshNode {
 }
 
 /** sudo keeps from its shell what sshd said about the connection, but not from itself: the nearest parent that has it tells. */
-const OWN_CONNECTION = `fd_p=$$
-while [ "\${fd_p:-0}" -gt 1 ]; do
-  tr '\\0' '\\n' <"/proc/$fd_p/environ" | sed -n 's/^SSH_CONNECTION=//p' | grep . && exit 0
-  fd_p=$(sed -n 's/^PPid:[^0-9]*//p' "/proc/$fd_p/status")
-done 2>/dev/null
-exit 0`;
+const OWN_CONNECTION = readScript(import.meta.url, "own-connection.sh");
 
 /** A connection that ended while something ran: nobody knows how far that came, so it is not tried again here. */
 function lost(options: SshNodeOptions, said: string): FiredrillError {

@@ -3,6 +3,7 @@
 
 import { needsNothing } from "../../../operations/op-table.ts";
 import { printArgv } from "../../../system/exec.ts";
+import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { needsPrograms } from "../../access/node-needs.ts";
@@ -18,18 +19,7 @@ const SCRIPT_MS = 60_000;
  * Each takes the folder `server` and the copy. Rotating and restoring leave backups there, `tls-TIME` with keys and `db/etcd-old-TIME`. `sweep` removes the
  * former if they are newer than the copy, and the latter if they hold no data.
  */
-export const PKI_FUNCTIONS: string = `${COPY_PKI}${RESTORE_PKI}${DISCARD_PKI}
-copy_pki_files() { cp -a "$1/tls" "$1/cred" "$1/token" "$2/"; }
-sweep() {
-  [ -d "$2" ] || return 0
-  fd_copied=$(stat -c %Z "$2/token") || return 1
-  for fd_each in "$1"/tls-[0-9]* "$1"/db/etcd-old-[0-9]*; do
-    [ -d "$fd_each" ] && [ ! -e "$fd_each/member" ] && [ "\${fd_each##*-}" -ge "$fd_copied" ] 2>/dev/null || continue
-    rm -rf "$fd_each" || return 1
-  done
-}
-put_back() { sweep "$1" "$2" && restore_pki "$1" "$2"; }
-throw_away() { sweep "$1" "$2" && discard_pki "$1" "$2"; }`;
+export const PKI_FUNCTIONS: string = `${COPY_PKI}${RESTORE_PKI}${DISCARD_PKI}${readScript(import.meta.url, "pki-functions.sh")}`;
 
 /**
  * $1 the program, $2 its data folder. The supervisor's certificate is left out: all servers share it through a Secret and renew it themselves, so no
@@ -38,33 +28,7 @@ throw_away() { sweep "$1" "$2" && discard_pki "$1" "$2"; }`;
 const ROTATE = `"$1" certificate rotate --data-dir "$2" >&2 && rm -f "$2/server/tls/dynamic-cert-regenerate"`;
 
 /** $1 the data folder, $2 the name of the API server's certificate. Those that kubeadm has too go by its names, which drills and checks know. */
-export const READ_CERTIFICATES = `
-tls=$1/server/tls
-only() { sed -n '/-----BEGIN CERTIFICATE-----/,/-----END CERTIFICATE-----/p'; }
-show() { [ -r "$2" ] && echo "== $1 $2" && only < "$2"; }
-for f in "$tls"/*.crt "$tls"/*/*.crt; do
-  name=\${f#"$tls/"}
-  case $name in
-  *.nochain.crt|temporary-certs/*) continue ;;
-  serving-kube-apiserver.crt) name=$2 ;;
-  client-kube-apiserver.crt) name=apiserver-kubelet-client ;;
-  client-auth-proxy.crt) name=front-proxy-client ;;
-  etcd/server-client.crt) name=etcd-server ;;
-  etcd/peer-server-client.crt) name=etcd-peer ;;
-  etcd/client.crt) name=apiserver-etcd-client ;;
-  etcd/*) name=etcd-\${name#*/} ;;
-  esac
-  name=\${name##*/}
-  show "\${name%.crt}" "$f"
-done
-if [ -r "$tls/dynamic-cert.json" ]; then
-  echo "== supervisor $tls/dynamic-cert.json"
-  sed -n 's/.*"tls.crt": *"\\([^"]*\\)".*/\\1/p' "$tls/dynamic-cert.json" | base64 -d | only
-fi
-show kubelet-client "$1/agent/client-kubelet.crt"
-show kubelet-server "$1/agent/serving-kubelet.crt"
-exit 0
-`;
+export const READ_CERTIFICATES: string = readScript(import.meta.url, "read-certificates.sh");
 
 /** For a dead-man. */
 export function bringBackPki({ dataDir }: Flavour): string {

@@ -1,5 +1,6 @@
 // k3s: one process is a server's etcd, API server, controller manager, scheduler and kubelet. Containers outlive it.
 
+import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import type { Layout } from "../layout.ts";
 import { CONTROL_PLANE_ROLES } from "../processes.ts";
@@ -8,28 +9,10 @@ import { rancherLayout } from "./layout.ts";
 import { printEtcdArguments } from "./shell.ts";
 
 /** `k3s kubectl` has the same name, so the control group decides. */
-const LIST_PROCESSES = `for dir in /proc/[0-9]*; do
-  name=
-  { read -r name < "$dir/comm"; } 2>/dev/null
-  case $name in k3s|k3s-server|k3s-agent) ;; *) continue ;; esac
-  roles=
-  while read -r line; do
-    case $line in
-    */k3s.service) roles="apiserver controller-manager scheduler kubelet" ;;
-    */k3s-agent.service) roles=kubelet ;;
-    esac
-  done 2>/dev/null < "$dir/cgroup"
-  case $roles in apiserver*) ! fd_has_etcd || roles="etcd $roles" ;; esac
-  fd_stat "\${dir#/proc/}"
-  case $state in Z|X|'') continue ;; esac
-  for role in $roles; do echo "p $role \${dir#/proc/} $start $state"; done
-done`;
+const LIST_PROCESSES = readScript(import.meta.url, "list-processes.sh");
 
 /** k3s logs the arguments of its parts as it starts them. */
-const PRINT_LOGGED_ARGUMENTS = `started=$(systemctl show -p InvocationID --value k3s.service)
-journalctl -q -o cat "_SYSTEMD_INVOCATION_ID=\${started:-none}" 2>/dev/null | head -n 5000 |
-  sed -n 's/.*msg="Running kube-\\(apiserver\\|controller-manager\\|scheduler\\) \\(.*\\)"$/\\1 \\2/p' |
-  while read -r role args; do echo "== args $role"; printf '%s\\n' "$args" | tr ' ' '\\n'; done`;
+const PRINT_LOGGED_ARGUMENTS = readScript(import.meta.url, "print-logged-arguments.sh");
 
 export function k3s(dataDir: string): Layout {
   const flavour: Flavour = {

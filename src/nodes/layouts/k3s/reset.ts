@@ -3,6 +3,7 @@
 
 import { isIPv6 } from "node:net";
 import { errorOf } from "../../../core/errors.ts";
+import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { commandOn, runScript } from "../../access/run-script.ts";
@@ -14,18 +15,7 @@ import { serviceFunctions } from "./shell.ts";
 const API_PORT = 6443;
 
 /** $1 is the unit. Prints "reset", or the last error that it logged. Some versions log their success as fatal and exit with 1. */
-const RESET = `
-unit=$1
-shift
-cursor=$(journalctl -q -n 0 --show-cursor | sed -n 's/^-- cursor: //p')
-start_server_with oneshot no "$@" >/dev/null || exit 1
-while [ -n "$(systemctl list-jobs --no-legend "$unit" | grep -F "$unit")" ]; do sleep 0.5; done
-result=$(systemctl show -p Result --value "$unit")
-stop_service term >/dev/null || exit 1
-logged() { journalctl -q -o cat -u "$unit" \${cursor:+--after-cursor "$cursor"}; }
-if [ "$result" = success ] || logged | grep -q 'membership has been reset'; then echo reset
-else logged | sed -n 's/.*level=fatal msg="\\(.*\\)"$/\\1/p' | tail -n 1 | cut -c1-400
-fi`;
+const RESET = readScript(import.meta.url, "reset.sh");
 
 export function resetProcedures(flavour: Flavour): ResetProcedures {
   const { program, title, serverUnit, dataDir, supervisorPort } = flavour;

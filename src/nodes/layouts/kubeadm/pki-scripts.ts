@@ -1,17 +1,11 @@
 // kubeadm's certificates on a node: reading them, and copying them aside and back.
 
+import { readScript } from "../../../system/read-script.ts";
 import { PKI_ASIDES } from "../own-paths.ts";
 import { COPY_PKI, DISCARD_PKI, RESTORE_PKI } from "../pki-copies.ts";
 import { KUBERNETES } from "./paths.ts";
 
-const COPY = `${COPY_PKI}
-copy_pki_files() {
-  mkdir -m 700 "$2/pki" && cp -a "$1/pki/." "$2/pki/" || return 1
-  for f in "$1"/*.conf; do
-    if [ -f "$f" ]; then cp -a "$f" "$2/" || return 1; fi
-  done
-}
-`;
+const COPY = `${COPY_PKI}${readScript(import.meta.url, "scripts/copy-pki-files.sh")}`;
 
 /**
  * For whoever undoes on the node itself: `bring_back_pki TAG` puts the certificates back that a step of this tag copied aside, and removes the
@@ -34,18 +28,4 @@ export const PKI_RENEW = 'mkdir -p -m 700 "$(dirname "$1")" && echo "$$" > "$1" 
  * Prints "== NAME FILE" and the certificates of each. $1 the pki folder, $2 the folder of kubeconfigs, $3 the kubelet's folder. The names are
  * those of `kubeadm certs check-expiration`. What a file holds besides certificates (the kubelet's holds its key) is cut away here, on the node.
  */
-export const READ_CERTIFICATES = `
-only() { sed -n '/-----BEGIN CERTIFICATE-----/,/-----END CERTIFICATE-----/p'; }
-show() { [ -r "$2" ] && echo "== $1 $2" && only < "$2"; }
-for f in "$1"/*.crt; do show "$(basename "$f" .crt)" "$f"; done
-for f in "$1"/etcd/*.crt; do show "etcd-$(basename "$f" .crt)" "$f"; done
-for f in "$2"/*.conf; do
-  [ -r "$f" ] || continue
-  data=$(sed -n 's/^ *client-certificate-data: *//p' "$f" | head -n 1)
-  [ -n "$data" ] && echo "== $(basename "$f") $f" && echo "$data" | base64 -d | only
-done
-show kubelet-client "$3/pki/kubelet-client-current.pem"
-if [ -r "$3/pki/kubelet-server-current.pem" ]; then show kubelet-server "$3/pki/kubelet-server-current.pem"
-else show kubelet-server "$3/pki/kubelet.crt"; fi
-exit 0
-`;
+export const READ_CERTIFICATES: string = readScript(import.meta.url, "scripts/read-certificates.sh");

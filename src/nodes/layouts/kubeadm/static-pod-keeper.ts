@@ -1,37 +1,24 @@
 // The kubelet as a keeper: it runs what has a manifest in its folder.
 
+import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { runScript } from "../../access/run-script.ts";
 import type { EtcdKeeper, EtcdProgram, Keeper } from "../keeper.ts";
 import type { ControlPlaneRole } from "../processes.ts";
 import { HELD, MANIFESTS, ORIGINAL, STATIC_PODS } from "./paths.ts";
-import { type StaticPod, startEditedPod, startPod, stopPod } from "./static-pods.ts";
+import type { StaticPod } from "./static-pod.ts";
+import { startEditedPod, startPod, stopPod } from "./static-pods.ts";
 
 const ASK_MS = 60_000;
 
 /** A reference that containerd takes; it must not look like an option. */
 const IMAGE = /^[\w][\w./:@-]*$/;
 /** The image named by the manifest, wherever that is now. */
-const FIND_IMAGE = `
-for file in "$@"; do
-  [ -f "$file" ] || continue
-  sed -n 's/^ *\\(- \\)\\{0,1\\}image: *["'"'"']\\{0,1\\}\\([^"'"'"' ]*\\).*/\\2/p' "$file" | head -n 1
-  exit 0
-done`;
+const FIND_IMAGE = readScript(import.meta.url, "scripts/find-image.sh");
 
 /** $1 image, $2 folder. Copies its programs there, and prints their names. */
-const UNPACK_PROGRAMS = `
-set -e
-rm -rf "$2"
-mkdir -p "$2/image"
-ctr --namespace k8s.io images mount "$1" "$2/image" >/dev/null
-trap 'ctr --namespace k8s.io images unmount "$2/image" >/dev/null' EXIT
-for program in etcd etcdctl etcdutl; do
-  for folder in usr/local/bin usr/bin bin; do
-    [ ! -f "$2/image/$folder/$program" ] || { cp -L "$2/image/$folder/$program" "$2/$program"; echo "$program"; break; }
-  done
-done`;
+const UNPACK_PROGRAMS = readScript(import.meta.url, "scripts/unpack-programs.sh");
 
 export function staticPodKeeper(machine: NodeMachine, role: ControlPlaneRole): Keeper {
   const pod = staticPod(machine, role);

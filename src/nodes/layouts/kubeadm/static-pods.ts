@@ -7,28 +7,12 @@ import { deadline, monoMs } from "../../../util/clock.ts";
 import type { Json } from "../../../util/json.ts";
 import { poll } from "../../../util/poll.ts";
 import { lastLine } from "../../access/run-script.ts";
-import {
-  type Component,
-  type ControlPlaneRole,
-  identityOf,
-  type NodeProcess,
-  named,
-  ofRole,
-  type ProcessScan,
-  processesOf,
-  type Scanner,
-  signalOnNode,
-} from "../processes.ts";
+import { identityOf, type NodeProcess, named, ofRole, type ProcessScan, processesOf, type Scanner, signalOnNode } from "../processes.ts";
 import { HELD, MANIFESTS, ORIGINAL } from "./paths.ts";
+import type { StaticPod } from "./static-pod.ts";
 import { commandOf, withArguments } from "./static-pod-args.ts";
 import { EDIT_FUNCTION, MANIFEST_FUNCTIONS, THEN_KILL } from "./static-pod-scripts.ts";
 import { ANEW_MS, BUSY_MS, endOrphan, isRuntimeBusy, KUBELET_ANEW, nudge, nudgesAfterMs } from "./stuck-kubelet.ts";
-
-export interface StaticPod extends Component {
-  readonly role: ControlPlaneRole;
-  /** File name in the manifests folder. */
-  readonly manifest: string;
-}
 
 /** A static pod has 30 s to end (kubeadm writes no other grace period, the default is 30 s), and the kubelet looks at its folder at least every 20 s. */
 const STOP_BUDGET_MS = 75_000;

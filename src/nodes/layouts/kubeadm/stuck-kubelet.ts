@@ -3,10 +3,11 @@
 // longer each time that a container ended. That API server can do nothing without its etcd: it is ended, so that it refuses at once, and the kubelet begins
 // anew, which forgets whom it waits for.
 
+import { readScript } from "../../../system/read-script.ts";
 import { monoMs } from "../../../util/clock.ts";
 import { type ProcessScan, signalOnNode } from "../processes.ts";
+import type { StaticPod } from "./static-pod.ts";
 import { RUNTIME_FUNCTION } from "./static-pod-scripts.ts";
-import type { StaticPod } from "./static-pods.ts";
 
 /**
  * After this long without a process the kubelet is started anew, which forgets that it waits (CrashLoopBackOff, 10 s to 5 min: a start takes 1 to 3 s
@@ -34,16 +35,7 @@ export function nudgesAfterMs({ role }: StaticPod, anew: boolean): readonly numb
  * Runs what follows while the kubelet is down: one that is ended later, while it has etcd's sandbox made, loses that pod for a minute. All of it is one
  * script on the node, so that the kubelet comes back whatever becomes of us; give it `ANEW_MS`, for a script that runs out of time is killed.
  */
-export const KUBELET_ANEW = `with_kubelet_anew() {
-  systemctl stop kubelet
-  # Said only at the end: with nobody there to read it, saying it would be the end of this shell.
-  said=$("$@")
-  how=$?
-  systemctl start kubelet
-  [ -z "$said" ] || echo "$said"
-  return "$how"
-}
-with_kubelet_anew `;
+export const KUBELET_ANEW: string = `${readScript(import.meta.url, "scripts/with-kubelet-stopped.sh")}with_kubelet_anew `;
 
 /** Ends the API server beside an etcd that is down. True when there was one: a kubelet that runs there is stuck on it, and has to be started anew. */
 export async function endOrphan(pod: StaticPod, scan: ProcessScan, signal: AbortSignal): Promise<boolean> {

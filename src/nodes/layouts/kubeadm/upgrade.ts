@@ -4,6 +4,7 @@ import { errorAs, errorOf, FiredrillError } from "../../../core/errors.ts";
 import type { OpOf } from "../../../core/operations/index.ts";
 import type { Found, NeedCheck } from "../../../operations/need-checks.ts";
 import { printArgv } from "../../../system/exec.ts";
+import { readScript } from "../../../system/read-script.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import type { Json } from "../../../util/json.ts";
 import type { NodeMachine, NodeResult } from "../../access/node-access.ts";
@@ -171,13 +172,7 @@ function needsNewPrograms(machine: NodeMachine, op: UpgradePlanOp | UpgradeNodeO
 }
 
 /** Prints each image that a manifest names in full and containerd has not. Other runtimes are not asked. */
-const MISSING_IMAGES = `
-command -v ctr >/dev/null || exit 0
-there=$(ctr --namespace k8s.io images ls -q) || exit 0
-sed -n 's/^ *\\(- \\)\\{0,1\\}image: *["'"'"']\\{0,1\\}\\([^"'"'"' ]*\\).*/\\2/p' "$@" 2>/dev/null | sort -u | while read -r image; do
-  case $image in *@*) continue ;; *.*/*:*) ;; *) continue ;; esac
-  printf '%s\\n' "$there" | grep -qxF -e "$image" || echo "$image"
-done`;
+const MISSING_IMAGES = readScript(import.meta.url, "scripts/missing-images.sh");
 
 /** The old control plane's images: after a roll back the kubelet may have no registry to ask. */
 function needsImages(machine: NodeMachine): NeedCheck {

@@ -1,6 +1,7 @@
 // RKE2: k3s's supervisor starts containerd and a kubelet, which runs the control plane as static pods. Those outlive the service, and each start of the
 // service writes their manifests again. Read from RKE2's source (1.36), and never run on it.
 
+import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import type { Flavour } from "../k3s/flavour.ts";
 import { rancherLayout } from "../k3s/layout.ts";
@@ -10,29 +11,9 @@ import type { Layout } from "../layout.ts";
 const PODS = ["apiserver", "controller-manager", "scheduler"] as const;
 
 /** Counts only what lives in the network of the node's first process: a pod may run an etcd of its own. */
-const LIST_PROCESSES = `for dir in /proc/[0-9]*; do
-  name=
-  { read -r name < "$dir/comm"; } 2>/dev/null
-  case $name in
-  etcd|kubelet) role=$name ;;
-  kube-apiserver|kube-scheduler) role=\${name#kube-} ;;
-  kube-controller) role=controller-manager ;;
-  *) continue ;;
-  esac
-  [ "$dir/ns/net" -ef /proc/1/ns/net ] || continue
-  if [ "$role" = etcd ]; then
-    line=
-    { read -r line < "$dir/cmdline"; } 2>/dev/null
-    case $line in *--config-file="$fd_data"/etcd/config*) ;; *) continue ;; esac
-  fi
-  fd_stat "\${dir#/proc/}"
-  case $state in Z|X|'') ;; *) echo "p $role \${dir#/proc/} $start $state" ;; esac
-done`;
+const LIST_PROCESSES = readScript(import.meta.url, "list-processes.sh");
 
-const PRINT_ARGUMENTS = `while [ $# -gt 1 ]; do
-  [ "$1" = etcd ] || { echo "== args $1"; tr '\\000' '\\n' < "/proc/$2/cmdline" 2>/dev/null; }
-  shift 2
-done`;
+const PRINT_ARGUMENTS = readScript(import.meta.url, "print-arguments.sh");
 
 export function rke2(dataDir: string): Layout {
   const manifests = `${dataDir}/agent/pod-manifests`;

@@ -1,6 +1,7 @@
 // systemd as a keeper, of the kubelet and of an etcd that is a service.
 
 import { dirname } from "node:path";
+import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { needsPrograms } from "../../access/node-needs.ts";
@@ -10,13 +11,7 @@ import { startEditedUnit, startUnit, stopUnit, type Unit } from "./units.ts";
 const ASK_MS = 60_000;
 
 /** $1 the folder that a service's etcd is in, $2 folder. Copies its programs there, and prints their names. */
-const COPY_PROGRAMS = `
-set -e
-rm -rf "$2"
-mkdir -p "$2"
-for program in etcd etcdctl etcdutl; do
-  [ ! -f "$1/$program" ] || { cp -L "$1/$program" "$2/$program"; echo "$program"; }
-done`;
+const COPY_PROGRAMS = readScript(import.meta.url, "copy-programs.sh");
 
 export function kubeletKeeper(machine: NodeMachine): Keeper {
   return {

@@ -2,6 +2,7 @@
 // without its client and without waiting for it; any other runtime is asked through crictl.
 import type { NodeContainer } from "../../../core/target/target.ts";
 import type { NodeAccess } from "../../../nodes/access/node-access.ts";
+import { readScript } from "../../../system/read-script.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
 
 const CRICTL_MS = 15_000;
@@ -12,25 +13,7 @@ const CRICTL_MS = 15_000;
  * while pods come back, on the node that has them to start, and a program run for each container was felt there. Exit code 2 where containerd keeps no
  * such folder. $1 is its folder of tasks.
  */
-export const CONTAINERS_SCRIPT: string = `
-cd "$1" 2>/dev/null || exit 2
-for id in *; do
-  pid=
-  { read -r pid < "$id/init.pid"; } 2>/dev/null
-  line=
-  [ -n "$pid" ] && { read -r line < "/proc/$pid/stat"; } 2>/dev/null
-  [ -n "$line" ] || continue
-  set -- \${line##*) }
-  [ "$1" != Z ] || continue
-  mine=
-  while read -r line; do
-    case $line in *"$id"*) mine=yes ;; esac
-  done 2>/dev/null < "/proc/$pid/cgroup"
-  [ -z "$mine" ] || echo "c $id $pid \${20}"
-done
-grep -o '"io\\.kubernetes\\.cri\\.\\(container-name\\|sandbox-name\\|sandbox-namespace\\)" *: *"[^"]*"' */config.json /dev/null
-true
-`;
+export const CONTAINERS_SCRIPT: string = readScript(import.meta.url, "containers.sh");
 
 /** Pure: what the script printed. A sandbox has no container's name, and is left out. */
 export function parseContainers(text: string): readonly NodeContainer[] {
@@ -71,16 +54,7 @@ export async function readWithCrictl(access: NodeAccess, signal: AbortSignal): P
   });
 }
 
-const STARTS = `
-for pid in "$@"; do
-  line=
-  { read -r line < "/proc/$pid/stat"; } 2>/dev/null
-  [ -n "$line" ] || continue
-  set -- \${line##*) }
-  echo "$pid \${20}"
-done
-true
-`;
+const STARTS = readScript(import.meta.url, "start-times.sh");
 
 /** Pure: `crictl inspect` of several containers is one JSON array since 1.30, and one object after another before. */
 export function inspected(text: string): readonly Omit<NodeContainer, "startTime">[] {

@@ -4,6 +4,7 @@ import { errorOf } from "../../../core/errors.ts";
 import { HIDDEN_CONTROL_PLANE, isNodePod } from "../../../core/kube/node-pods.ts";
 import type { MachineReader, NodeContainer } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import type { Places } from "../context.ts";
 import { FIND_NETWORK_SERVICE } from "../operations/routes/scripts.ts";
@@ -22,24 +23,7 @@ const NO_CLIENT = 3;
  * Dials $1 port $2 within $3 seconds, by whichever program the node has. Exit code 0: connected, 3: there is nothing to dial with. Each attempt has
  * a time-out of its own besides, for programs that count in whole seconds or wait for something else.
  */
-const REACH = `
-limit() { if command -v timeout >/dev/null; then timeout -s KILL "$@"; else shift; "$@"; fi; }
-whole=\${3%%.*}
-[ "$whole" = "$3" ] || whole=$((whole + 1))
-if command -v bash >/dev/null && command -v timeout >/dev/null; then
-  timeout -s KILL "$3" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2" </dev/null
-elif command -v nc >/dev/null; then
-  limit "$3" nc -z -w "$whole" "$1" "$2" </dev/null
-elif command -v perl >/dev/null; then
-  limit "$3" perl -MIO::Socket::IP -e 'exit(IO::Socket::IP->new(PeerHost=>$ARGV[0],PeerPort=>$ARGV[1],Timeout=>$ARGV[2]) ? 0 : 1)' "$1" "$2" "$3"
-elif command -v curl >/dev/null; then
-  case $1 in *:*) host="[$1]" ;; *) host=$1 ;; esac
-  curl -s -o /dev/null --connect-timeout "$3" --max-time "$3" -w '%{time_connect}' "telnet://$host:$2" </dev/null | grep -q '[1-9]'
-else
-  exit ${NO_CLIENT}
-fi >/dev/null 2>&1
-[ $? = 0 ] || exit 1
-`;
+const REACH = readScript(import.meta.url, "reach.sh", { NO_CLIENT });
 
 /** The service that looks after the network of a machine. */
 export async function readNetworkService(

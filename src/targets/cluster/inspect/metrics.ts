@@ -11,6 +11,7 @@ import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { runScript } from "../../../nodes/access/run-script.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { componentName } from "../../../nodes/layouts/processes.ts";
+import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import type { ClusterMember } from "../context.ts";
 
@@ -23,26 +24,7 @@ const NOT_RUNNING = 4;
  * Reads the metrics of the program $1, usual port $2, within $3 seconds, with the client certificate $4 that API servers show to kubelets, or else the kubeconfig $5.
  * The certificate at the port was made by the process for itself, and it is on this very machine, so that there is nothing to check it against.
  */
-const READ = `
-found=
-short=$(printf %.15s "$1")
-for each in /proc/[0-9]*; do
-  read -r comm 2>/dev/null <"$each/comm" || continue
-  [ "$comm" = "$short" ] || continue
-  found=$(tr '\\0' '\\n' 2>/dev/null <"$each/cmdline") && [ -n "$found" ] && break
-done
-[ -n "$found" ] || exit ${NOT_RUNNING}
-port=$(printf '%s\\n' "$found" | sed -n -e 's/^--secure-port=//p' -e '/^--secure-port$/{n;p;}' | tail -n 1)
-host=$(printf '%s\\n' "$found" | sed -n -e 's/^--bind-address=//p' -e '/^--bind-address$/{n;p;}' | tail -n 1)
-case $host in ''|0.0.0.0|::) host=127.0.0.1 ;; *:*) host="[$host]" ;; esac
-url="https://$host:\${port:-$2}"
-if command -v curl >/dev/null; then
-  exec curl -sSfk --noproxy '*' --max-time "$3" --cert "$4.crt" --key "$4.key" "$url/metrics"
-elif command -v kubectl >/dev/null; then
-  exec kubectl --kubeconfig "$5" --insecure-skip-tls-verify --server "$url" --request-timeout "$3s" get --raw /metrics
-fi
-exit ${NO_CLIENT}
-`;
+const READ = readScript(import.meta.url, "read-metrics.sh", { NOT_RUNNING, NO_CLIENT });
 
 /** Reads pages of members, API servers, kubelets and the other two. */
 export function clusterMetrics(options: {

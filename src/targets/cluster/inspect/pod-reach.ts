@@ -3,6 +3,7 @@
 import { errorOf } from "../../../core/errors.ts";
 import type { PodAddress } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
+import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 
 const MARGIN_MS = 4_000;
@@ -12,19 +13,7 @@ const NO_TOOLS = 3;
  * From the network of process $1, dials pairs of address and port at the same time, each for $2 seconds, and prints the addresses that answered. A refusal
  * is an answer: it comes from the pod.
  */
-const REACH_PODS = `
-pid=$1 within=$2
-shift 2
-command -v nsenter >/dev/null && command -v bash >/dev/null && command -v timeout >/dev/null || exit ${NO_TOOLS}
-while [ $# -gt 1 ]; do
-  (
-    said=$(LC_ALL=C nsenter -t "$pid" -n timeout -s KILL "$within" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2" 2>&1 </dev/null) && said='Connection refused'
-    case $said in *'Connection refused'*) echo "$1" ;; esac
-  ) &
-  shift 2
-done
-wait
-`;
+const REACH_PODS = readScript(import.meta.url, "reach-pods.sh", { NO_TOOLS });
 
 /** Those of these addresses that answer the pod whose process `pid` is. */
 export async function podsReachedFrom(

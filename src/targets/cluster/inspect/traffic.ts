@@ -3,6 +3,7 @@
 import { type Dialled, type Endpoint, NODE_NETWORK, type TrafficReader } from "../../../core/kube/traffic.ts";
 import type { MachineReader } from "../../../core/target/target.ts";
 import { runScript } from "../../../nodes/access/run-script.ts";
+import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import { isAddress } from "../../../util/ip.ts";
 import type { Places } from "../context.ts";
@@ -15,26 +16,13 @@ const ASK_MS = 45_000;
 const REQUIRE = `require() { for name in "$@"; do command -v "$name" >/dev/null || { echo "$name is not installed" >&2; exit 1; }; done; }`;
 
 /** Asks three times, because a name may rotate through its addresses. */
-const RESOLVE = `${REQUIRE}
-require getent timeout
-for try in 1 2 3; do timeout 5 getent ahosts "$1" || break; done
-true`;
+const RESOLVE = `${REQUIRE}\n${readScript(import.meta.url, "resolve.sh")}`;
 
 /** Prints `PID NETWORK PEER…` for each process given. */
-const NETWORKS = `${REQUIRE}
-require stat sed sort
-for pid in "$@"; do
-  id=$(stat -L -c %i "/proc/$pid/ns/net" 2>/dev/null) && cd "/proc/$pid/net" || continue
-  echo "$pid $id" $(sed -n 's/^ *[0-9]*: [^ ]* \\([^ ]*\\) .*/\\1/p' tcp tcp6 udp udp6 2>/dev/null | sort -u)
-done
-true`;
+const NETWORKS = `${REQUIRE}\n${readScript(import.meta.url, "networks.sh")}`;
 
 /** Arguments: network, address, port, seconds. "dialling" tells a silent peer from a node too busy to try. */
-const DIAL = `${REQUIRE}${OPEN_NETWORK}
-require nsenter bash timeout
-open_network "$1" || exit 0
-LC_ALL=C $fd_enter timeout "$4" bash -c 'echo dialling; TIMEFORMAT="took %3R"; time { true 3<>"/dev/tcp/$0/$1"; }' "$2" "$3" 2>&1 </dev/null
-echo "exit $?"`;
+const DIAL = `${REQUIRE}${OPEN_NETWORK}${readScript(import.meta.url, "dial.sh")}`;
 
 export function trafficReader(
   { layout, machineOf }: Pick<Places, "layout" | "machineOf">,

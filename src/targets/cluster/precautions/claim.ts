@@ -11,6 +11,7 @@ import type { Residue } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { runScript } from "../../../nodes/access/run-script.ts";
 import { OWN } from "../../../nodes/layouts/own-paths.ts";
+import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, sleep } from "../../../util/clock.ts";
 import { groupBy } from "../../../util/group-by.ts";
@@ -51,23 +52,11 @@ interface Found {
 }
 
 /** $1 folder, $2 text, $3 a name of its own, $4 a dead runner's mark to replace. link(2) fails when there is one already. Prints nothing when it was taken. */
-const TAKE = `
-umask 077
-mkdir -p "$1" && printf '%s' "$2" > "$1/new.$3" || exit 1
-[ -z "$4" ] || [ "$(cat "$1/holder" 2>/dev/null)" != "$4" ] || rm -f "$1/holder"
-ln "$1/new.$3" "$1/holder" 2>/dev/null || [ -e "$1/holder" ] || { rm -f "$1/new.$3"; exit 1; }
-rm -f "$1/new.$3"
-[ "$(cat "$1/holder")" = "$2" ] || cat "$1/holder"`;
+const TAKE = readScript(import.meta.url, "claim-take.sh");
 /** Prints the seconds since it was renewed and the text, one a line. */
-const READ = `
-[ -e "$1/holder" ] || exit 0
-echo $(($(date +%s) - $(stat -c %Y "$1/holder")))
-cat "$1/holder"`;
+const READ = readScript(import.meta.url, "claim-read.sh");
 const RENEW = '[ "$(cat "$1/holder" 2>/dev/null)" != "$2" ] || touch "$1/holder"';
-const REMOVE = `
-[ "$(cat "$1/holder" 2>/dev/null)" != "$2" ] || rm -f "$1/holder"
-rmdir "$1" "\${1%/*}" 2>/dev/null
-true`;
+const REMOVE = readScript(import.meta.url, "claim-remove.sh");
 
 type Site = Pick<ClusterContext, "machines" | "kube">;
 

@@ -8,6 +8,7 @@ import type { UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { lastLine } from "../../../nodes/access/run-script.ts";
 import { UNDO_TIMERS_DIR } from "../../../nodes/layouts/own-paths.ts";
+import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { sha256 } from "../../../util/digest.ts";
@@ -25,60 +26,13 @@ export function unitOf(id: string): string {
   return `firedrill-${id.replace(/[^A-Za-z0-9-]+/g, "-").slice(0, 80)}-${sha256(id).slice(0, 8)}`;
 }
 
-const ARM_SCRIPT = `${UNIT_FUNCTIONS}
-dir=$1 unit=$2 seconds=$3 systemd=$4
-: > "$dir/armed" || exit 1
-if [ "$systemd" = yes ]; then
-  # Every daemon-reload and boot starts OnActiveSec over, so the deadline is also set by the node's own clock.
-  if at=$(date -u -d "@$(($(date +%s) + seconds + 2))" '+%Y-%m-%d %H:%M:%S'); then
-    printf '[Timer]\\nOnCalendar=%s UTC\\nPersistent=true\\n' "$at" >> "${UNITS}/$unit.timer"
-  fi
-  set_unit "$unit"
-else
-  setsid sh -c 'sleep "$1"; exec sh "$2"' firedrill "$seconds" "$dir/run.sh" </dev/null >/dev/null 2>&1 &
-  echo $! > "$dir/waiter"
-fi
-`;
+const ARM_SCRIPT = `${UNIT_FUNCTIONS}${readScript(import.meta.url, "arm.sh", { UNITS })}`;
 
 /** Prints `yes` when it was taken back before it fired, `no` when it had fired, `none` when there is none. */
-const DISARM_SCRIPT = `${UNIT_FUNCTIONS}
-dir=$1 unit=$2
-if [ -d "$dir" ]; then
-  if mv "$dir/armed" "$dir/disarmed" 2>/dev/null || [ -e "$dir/disarmed" ]; then took=yes; else took=no; fi
-  while [ "$took" = no ] && [ -e "$dir/firing" ] && kill -0 "$(cat "$dir/firing")" 2>/dev/null; do sleep 0.2; done
-  [ -e "$dir/fired" ] || [ -e "$dir/failed" ] || [ -e "$dir/firing" ] || took=yes
-else took=none
-fi
-drop_unit "$unit"
-# The sleeping process leads a session of its own; it does nothing when it wakes without its folder, so this only tidies.
-if [ "$took" = yes ] && [ -e "$dir/waiter" ]; then
-  read -r waiter < "$dir/waiter"
-  grep -qF "$dir/run.sh" "/proc/$waiter/cmdline" 2>/dev/null && kill -s TERM -- "-$waiter" 2>/dev/null
-fi
-rm -rf "$dir"
-rmdir "\${dir%/*}" 2>/dev/null
-rmdir "\${dir%/*/*}" 2>/dev/null
-echo "$took"
-`;
+const DISARM_SCRIPT = `${UNIT_FUNCTIONS}${readScript(import.meta.url, "disarm.sh")}`;
 
 /** One line a fact: `u UNIT STATE`, `t FIRED-AT`, `l LOG-LINE`, `j OPS`. */
-const LIST_SCRIPT = `
-for dir in ${UNDO_TIMERS_DIR}/*/; do
-  dir=\${dir%/}
-  [ -e "$dir/ops.json" ] || continue
-  state=failed
-  for each in armed fired failed; do [ -e "$dir/$each" ] && state=$each; done
-  [ -e "$dir/disarmed" ] && state=disarmed
-  if [ -e "$dir/firing" ]; then
-    if read -r pid 2>/dev/null < "$dir/firing" && kill -0 "$pid" 2>/dev/null; then state=firing; else state=ended; fi
-  fi
-  echo "u \${dir##*/} $state"
-  [ -e "$dir/firedAt" ] && echo "t $(cat "$dir/firedAt")"
-  [ -e "$dir/log" ] && while IFS= read -r line; do echo "l $line"; done < "$dir/log"
-  echo "j $(cat "$dir/ops.json")"
-done
-true
-`;
+const LIST_SCRIPT = readScript(import.meta.url, "list.sh", { UNDO_TIMERS_DIR });
 
 /** Arms it on one node that has none of the same id. On the node's disk when it returns. */
 export async function armOnNode(machine: NodeMachine, undoTimer: UndoTimer, script: NodeScript, signal: AbortSignal): Promise<void> {

@@ -5,6 +5,7 @@ import { scratchNamespace } from "../../../../core/backup/velero.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import { isPodHealthy, type KubeObject, objectName, type Pod } from "../../../../core/kube/objects.ts";
 import { outputIn } from "../../../../core/kube/pod-output.ts";
+import { readScript } from "../../../../system/read-script.ts";
 import { counted, say, type Text } from "../../../../text/say.ts";
 import { monoMs } from "../../../../util/clock.ts";
 import { isObject } from "../../../../util/json.ts";
@@ -20,9 +21,7 @@ import { isUnsaved, volumesByClaim } from "./storage.ts";
 const COUNT_MS = 120_000;
 const MAX_ERROR_CHARS = 200;
 /** `.velero` is Velero's own mark. A pipe hides the exit code of `find`, so a failure is passed on as a word. */
-const COUNT = `command -v find >/dev/null || via=busybox
-cd "$1" && { $via find . \\( -path ./.velero -o -path ./lost+found \\) -prune -o -type f -exec $via stat -c %s {} + || echo failed; } |
-$via awk '/failed/ { bad = 1 } { files++; bytes += $1 } END { if (!bad) printf "%.0f %.0f", files, bytes }'`;
+const COUNT = readScript(import.meta.url, "count-files.sh").trim();
 /** These hold a node's files, mounted secrets or scratch data, which few teams back up. */
 const RARELY_SAVED = new Set(["hostPath", "csi", "ephemeral", "gitRepo"]);
 /** How Kopia and restic report data that is damaged or gone. Any other failure may come from this cluster. */

@@ -5,6 +5,7 @@ import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
 import type { Layout } from "../../../../nodes/layouts/layout.ts";
 import { pkiAside } from "../../../../nodes/layouts/own-paths.ts";
+import { readScript } from "../../../../system/read-script.ts";
 import { say } from "../../../../text/say.ts";
 import { wallNow } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
@@ -19,11 +20,7 @@ const VALID_MS = 365 * DAY_MS;
 const PUBLIC = 0o644;
 
 /** $1 the authority's key, $2 the digest, $3 what to sign in base64, $4 the copy without which nothing may be changed. */
-export const SIGN = `
-[ -d "$4" ] || { echo "there is no copy of the certificates in $4" >&2; exit 1; }
-[ -r "$1" ] || { echo "the authority's key is not on this node: $1" >&2; exit 1; }
-printf %s "$3" | base64 -d | openssl dgst "-$2" -sign "$1" | base64
-`;
+export const SIGN: string = readScript(import.meta.url, "sign.sh");
 
 /** Has the cluster's authority sign the API server's certificate again, with dates that are over. The server has to read it yet. */
 export async function expireCertificate(

@@ -6,6 +6,7 @@ import { errorOf } from "../../../../core/errors.ts";
 import type { LinkState } from "../../../../core/operations/network.ts";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
+import { readScript } from "../../../../system/read-script.ts";
 import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { PeerEnd } from "../../places.ts";
@@ -25,25 +26,7 @@ const CONNECT_S = 5;
 const CONNECT_MS = 15_000;
 
 /** Dials $1 port $2 a few times within $3 seconds and prints the shortest round trip in ms: on a busy machine one may be late for other reasons. */
-const CONNECT = `
-exec perl - "$@" <<'FD_PERL'
-use strict;
-use Socket qw(:addrinfo SOCK_STREAM);
-my ($host, $port, $seconds) = @ARGV;
-my ($error, $to) = getaddrinfo($host, $port, { socktype => SOCK_STREAM, flags => AI_NUMERICHOST });
-die "$error\\n" if $error;
-my $least;
-alarm $seconds;
-for (1 .. 3) {
-  socket(my $dial, $to->{family}, $to->{socktype}, $to->{protocol}) or die "$!\\n";
-  connect($dial, $to->{addr}) or die "$!\\n";
-  # Counted by the kernel, for there is no clock in the smallest Perl: TCP_INFO, tcpi_rtt in µs at byte 68 (include/uapi/linux/tcp.h).
-  my $took = unpack("L", substr(getsockopt($dial, 6, 11), 68, 4)) / 1000;
-  $least = $took unless defined $least && $least < $took;
-}
-printf "%.1f\\n", $least;
-FD_PERL
-`;
+const CONNECT = `exec perl - "$@" <<'FD_PERL'\n${readScript(import.meta.url, "connect-time.pl")}FD_PERL\n`;
 
 export interface SlowLink extends LinkState {
   /** Address of the member that dials. */

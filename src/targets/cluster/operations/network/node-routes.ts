@@ -4,6 +4,7 @@ import { isIP } from "node:net";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
 import type { Layout } from "../../../../nodes/layouts/layout.ts";
+import { readScript } from "../../../../system/read-script.ts";
 import { say } from "../../../../text/say.ts";
 import { isLocalHost } from "../../../../util/address.ts";
 
@@ -12,19 +13,7 @@ const ROUTES = `
 if command -v ip >/dev/null 2>&1; then ip -o route show; ip -o -6 route show 2>/dev/null; fi
 exit 0`;
 /** Where the kubelet reaches the API by the file $1: host name, then every address of it. The node's own addresses follow. */
-const FRONT = `
-# Each provider keeps it somewhere else.
-[ -e "$1" ] || set -- "$(tr '\\0=' '\\n\\n' < "/proc/$(systemctl show -p MainPID --value kubelet)/cmdline" | sed -n '/^--kubeconfig$/{n;p;}')"
-server=$(sed -n -e 's|^ *server: *https://||p' -e 's|^ *"ServerURL": *"https://\\([^"]*\\).*|\\1|p' "$1" 2>/dev/null | head -n 1)
-case $server in
-\\[*) host=\${server#[}; host=\${host%%]*} ;;
-*) host=\${server%%:*} ;;
-esac
-[ -n "$host" ] || exit 0
-echo "$host"
-getent ahosts "$host" 2>/dev/null | while read -r address rest; do echo "$address"; done
-ip -o address show 2>/dev/null
-exit 0`;
+const FRONT = readScript(import.meta.url, "api-endpoint.sh");
 
 /**
  * Networks that this node reaches through one of these addresses: pods of other nodes where the network of pods is routed. Where it is a tunnel there

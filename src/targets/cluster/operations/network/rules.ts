@@ -6,6 +6,7 @@ import { errorOf } from "../../../../core/errors.ts";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
 import { CUTS_MARKER, NFT_TABLE } from "../../../../nodes/layouts/own-paths.ts";
+import { readScript } from "../../../../system/read-script.ts";
 import { say } from "../../../../text/say.ts";
 import { isNetwork } from "../../../../util/ip.ts";
 import { HEAL_FUNCTIONS } from "./rules-scripts.ts";
@@ -44,11 +45,7 @@ interface RulesState {
 const RULES_MS = 30_000;
 /** xt_comment takes 255 characters, nft 127. */
 const COMMENT = /^firedrill:[a-z0-9][a-z0-9.:-]{0,116}$/;
-const ADD = `
-printf '%s\\n' "$1" > ${CUTS_MARKER} || exit 1
-rules=$2
-shift 2
-printf '%s' "$rules" | "$@"`;
+const ADD = readScript(import.meta.url, "add-rules.sh", { CUTS_MARKER });
 const COUNT: string = `${HEAL_FUNCTIONS}\nlist_rules "$1"`;
 const HEAL: string = `${HEAL_FUNCTIONS}
 for comment in "$@"; do heal_rules "$comment" || exit 1; done`;

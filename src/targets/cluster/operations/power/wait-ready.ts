@@ -5,6 +5,7 @@ import { errorOf, errorText, FiredrillError } from "../../../../core/errors.ts";
 import type { KubeObject, Node } from "../../../../core/kube/objects.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import { type NodeMachine, presenceOn } from "../../../../nodes/access/node-access.ts";
+import { readScript } from "../../../../system/read-script.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
@@ -24,14 +25,7 @@ const CALL_MS = 2_000;
 const LEASE_S = 40;
 
 /** Prints the node's clock and when process $1 began, both in seconds since 1970. A tick is 1/100 s on every Linux that Kubernetes runs on (CLK_TCK). */
-const CLOCK_SCRIPT = `
-read -r up rest < /proc/uptime
-now=$(date +%s)
-{ IFS= read -r stat < "/proc/$1/stat"; } 2>/dev/null || exit 3
-set -f
-set -- \${stat##*) }
-echo "$now $((now - \${up%.*} + \${20} / 100))"
-`;
+const CLOCK_SCRIPT = readScript(import.meta.url, "clock.sh");
 
 /** Waits until each machine runs, its kubelet runs and the API has had word of that very kubelet that its node is ready. */
 export async function waitNodesReady(

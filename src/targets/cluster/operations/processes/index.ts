@@ -7,6 +7,7 @@ import type { EtcdKeeper, Keeper } from "../../../../nodes/layouts/keeper.ts";
 import { type Component, componentName, signalOnNode } from "../../../../nodes/layouts/processes.ts";
 import type { NeedCheck } from "../../../../operations/need-checks.ts";
 import { needsNothing } from "../../../../operations/op-table.ts";
+import { readScript } from "../../../../system/read-script.ts";
 import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { ClusterContext, MachineOf, Places } from "../../context.ts";
@@ -20,11 +21,7 @@ type ProcessOp = Extract<Op, { op: `member.${string}` | `component.${string}` }>
 
 const ROLES = ["apiserver", "controller-manager", "scheduler", "kubelet"] as const;
 
-const RESUME_FUNCTION = `dm_resume() {
-  dm_processes "$1" | while read -r pid start state; do
-    case $state in T|t) dm_signal "$pid" "$start" CONT >/dev/null && echo "SIGCONT to $pid" ;; esac
-  done
-}`;
+const RESUME_FUNCTION = readScript(import.meta.url, "resume.sh");
 
 export function processFamily(context: ClusterContext): Family<NamesOf<typeof processOperations>> {
   const { machineOf, memberOf } = context;
