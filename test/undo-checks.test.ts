@@ -26,7 +26,7 @@ test.each([
     { op: "kube.openWebhooks", resource, name: "policy", webhooks: ["w"] as string[], tag },
     { op: "kube.closeOpened", tag },
   ],
-] as const)("until its undo has worked: %s", async (problem, fault, undo) => {
+] as const)("a problem is reported until its undo has worked: %s", async (problem, fault, undo) => {
   const kube = fakeKube();
   kube.put("nodes", { metadata: { name: "n", labels: { zone: "a" } } });
   const policy: WebhookConfiguration = { metadata: { name: "policy" }, webhooks: [{ name: "w", failurePolicy: "Fail" }] };
@@ -39,7 +39,7 @@ test.each([
   expect(await problems(undo, await findKubeResidue(kube, [], signal))).toEqual([]);
 });
 
-test("a namespace is not back while its objects wait in their file", async () => {
+test("a namespace is not restored while its objects remain in their file", async () => {
   const undo: Op = { op: "etcd.bringNamespaceBack", namespace: "shop", file: "/s/fd-a-1.shop.objects" };
   expect(await problems(undo, namespacesResidue("/s", ["fd-a-1.shop.objects"], []))).toEqual(["namespace shop is not fully restored"]);
   expect(await problems(undo, namespacesResidue("/s", ["fd-a-2.shop.objects"], []))).toEqual([]);

@@ -1,4 +1,4 @@
-// The drill with a policy engine, its real operations on an API in memory that refuses what its webhooks would: the way out has to work from anywhere.
+// Runs the drill's real operations against a policy engine on an in-memory API that enforces its webhooks. The undo must work from any point.
 import { beforeEach, expect, test, vi } from "vitest";
 import type { StepPlan } from "../src/core/drill.ts";
 import { STEP_LABEL, WEBHOOKS_ANNOTATION } from "../src/core/kube/client.ts";
@@ -18,7 +18,7 @@ const RESOURCE = "validatingwebhookconfigurations";
 const VIEW = { clusterId: null, leader: null, members: [], links: [], kube: null };
 let kube: FakeKube;
 
-/** A policy engine in its own namespace, with the webhooks that real ones have. Its pods come and go with its replicas, but only where pods are admitted. */
+/** A policy engine in its own namespace, with realistic webhooks. Its pods follow its replica count, but only while pods are admitted. */
 function policyEngine(): FakeKube {
   const api = fakeKube();
   const labels = { app: "engine" };
@@ -40,7 +40,7 @@ function policyEngine(): FakeKube {
   return api;
 }
 
-/** What the controllers would do with the engine's Deployment. */
+/** Simulates the controllers for the engine's Deployment. */
 async function settle(): Promise<void> {
   const replicas = kube.all<Workload>("deployments")[0]?.spec?.replicas ?? 0;
   const slice = (count: number): EndpointSlice => ({
@@ -69,7 +69,7 @@ const essence = (): unknown => [
     .all<Workload>("deployments")
     .map(({ metadata: { labels, annotations }, spec }) => ({ labels, annotations, replicas: spec?.replicas })),
 ];
-/** Empty marks and none are the same. */
+/** Treats empty labels and annotations as absent. */
 const same = (value: unknown): unknown => JSON.parse(JSON.stringify(value).replaceAll(/"(labels|annotations)":\{\},?/g, ""));
 
 const drill = webhookOutage.bind({ engine: "policy/engine" });
@@ -99,7 +99,7 @@ test("without its pods the engine's webhook refuses every pod, and is named", as
   expect(kube.all("pods")).toEqual([]);
 });
 
-test("scaled back alone it does not return; by its undo it does, from every point, and everything is as it was", async () => {
+test("scaling back alone doesn't revive the engine, but the undo restores everything from any point", async () => {
   const { breaks, undo } = await planned();
   const before = same(essence());
   await perform(breaks);
@@ -114,7 +114,7 @@ test("scaled back alone it does not return; by its undo it does, from every poin
   }
 });
 
-test("what is left without a journal is found, and mended the same way", async () => {
+test("leftovers are found and repaired without a journal", async () => {
   const { breaks, undo } = await planned();
   const before = same(essence());
   for (let done = 0; done < undo.length; done++) {
@@ -130,7 +130,7 @@ test("what is left without a journal is found, and mended the same way", async (
   }
 });
 
-test("an engine that wrote its webhooks anew when it came back keeps what it wrote", async () => {
+test("an engine that rewrote its webhooks on restart keeps its version", async () => {
   const { breaks, undo } = await planned();
   await perform([...breaks, ...undo.slice(0, 2)]);
   const [found] = kube.all<WebhookConfiguration>(RESOURCE);
@@ -142,12 +142,12 @@ test("an engine that wrote its webhooks anew when it came back keeps what it wro
   expect([closed?.metadata.labels?.[STEP_LABEL], closed?.metadata.annotations?.[WEBHOOKS_ANNOTATION]]).toEqual([undefined, undefined]);
 });
 
-test("webhooks stay open until somebody answers for them, or they would refuse their own pods", async () => {
+test("webhooks stay open until their service has endpoints, or they would refuse their own pods", async () => {
   const { breaks, undo } = await planned();
   await perform([...breaks, ...undo.slice(0, 1)]);
   const policies = () => kube.all<WebhookConfiguration>(RESOURCE)[0]?.webhooks?.map(({ failurePolicy }) => failurePolicy);
   const closing = performKubeOp({ op: "kube.closeWebhooks", resource: RESOURCE, name: "engine" }, { kube }, signal);
-  // Asked once, and asked again later.
+  // It has checked once and will poll again.
   await vi.waitFor(() => expect(kube.calls.at(-1)).toBe("list endpointslices"));
   expect(policies()).toEqual(["Ignore", "Ignore"]);
   await perform(undo.filter(({ op }) => op === "kube.scale"));
@@ -173,7 +173,7 @@ test("a webhook of Firedrill's own is named, found without a journal, and gone a
   }
 });
 
-test("asks for what it says, and for nothing else", async () => {
+test("the drill makes exactly the calls it declares", async () => {
   const state = await drill.prepare(look());
   await drill.fingerprint(look(), state);
   const { breaks, undo } = drill.plan(state);
@@ -184,11 +184,11 @@ test("asks for what it says, and for nothing else", async () => {
   const declared = drill.permissions.flatMap(accessesOf);
   expect(kube.accesses.filter((access) => !declared.some((each) => covers(each, access))).map(sayAccess)).toEqual([]);
   const unused = declared.filter((access) => !kube.accesses.some((each) => covers(access, each))).map(sayAccess);
-  // This engine has no webhook that changes what it checks.
+  // This engine has no mutating webhook.
   expect(unused.filter((each) => !each.includes("mutatingwebhookconfigurations"))).toEqual([]);
 });
 
-test("refuses what it cannot do, with the cure", async () => {
+test("the drill refuses what it cannot do, and suggests a fix", async () => {
   const failing = (params: object) => webhookOutage.bind({ ...params }).prepare(look());
   await expect(failing({})).rejects.toMatchObject({ code: "GUARD_REFUSED" });
   await expect(failing({ engine: "policy/none" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });

@@ -1,4 +1,4 @@
-// Evidence is not a verdict about a control or a law: words that make one of it have no place in what we print or write.
+// Evidence is not a verdict on a control or a law, so nothing we print or write may use words that imply one.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -14,7 +14,7 @@ const BANNED =
   /\b(?:complian(?:t|ce)|certif(?:ied|ication)|satisf(?:y|ies|ied|ying)|audit-ready|proves|guarantees?d?|meets (?:the )?(?:SOC|NIST|ISO|DORA|PCI|HIPAA|FedRAMP|requirements?|controls?))\b/i;
 const root = fileURLToPath(new URL("../", import.meta.url));
 
-/** Places with a banned word, with what stands around it. */
+/** Each occurrence of a banned word, with its context. */
 function found(where: string, text: string): readonly string[] {
   return text.split("\n").flatMap((line) => {
     const match = BANNED.exec(line);
@@ -22,7 +22,7 @@ function found(where: string, text: string): readonly string[] {
   });
 }
 
-test("no report of any outcome, in any format", () => {
+test("no report of any outcome or format uses a banned word", () => {
   const records = Object.entries(RECORDS).map(([name, make]) => [name, make()] as const);
   const problems = records.flatMap(([name, record]) => [
     ...FORMATS.filter((format) => format !== "csv").flatMap((format) => found(`${name}.${format}`, renderAs(record, format))),
@@ -37,7 +37,7 @@ test("no report of any outcome, in any format", () => {
   expect([...problems, ...[...together, ...readmes].flatMap((text, index) => found(`together ${index}`, text))]).toEqual([]);
 });
 
-test("no document, playbook or example", () => {
+test("no document, playbook or example uses a banned word", () => {
   const named = ["README.md", "CHANGELOG.md", "CONTRIBUTING.md", "ARCHITECTURE.md"];
   const below = ["docs", "playbooks", "examples", "src/drills"].flatMap((folder) =>
     (readdirSync(join(root, folder), { recursive: true }) as string[]).flatMap((name) =>
@@ -52,12 +52,12 @@ test("no document, playbook or example", () => {
 /** One word for one thing: a disposable cluster, a temporary member, an auto-undo timer. Codes keep their names. */
 const OTHER_WORDS = /throw-away [a-z]|dead-man(?:'s)? [a-z]/i;
 
-test("no help, message or document calls a disposable cluster or an auto-undo timer otherwise", () => {
+test("help, messages and documents use only the terms disposable cluster and auto-undo timer", () => {
   const read = (name: string): readonly string[] => readFileSync(join(root, name), "utf8").split("\n");
   const filesIn = (folder: string, kind: RegExp): readonly string[] =>
     (readdirSync(join(root, folder), { recursive: true }) as string[]).flatMap((name) => (kind.test(name) ? [join(folder, name)] : []));
   const sources = filesIn("src", /(?<!\.test)\.ts$/).flatMap((name) =>
-    // Comments are for us.
+    // Comments are exempt.
     read(name).map((line) => [name, line.replace(/^\s*(?:\/\/|\/?\*).*|\s\/\/ .*/, "")] as const),
   );
   const texts = ["README.md", ...["docs", "playbooks", "examples", "src/drills"].flatMap((folder) => filesIn(folder, /\.(?:md|ya?ml)$/))];
@@ -66,7 +66,7 @@ test("no help, message or document calls a disposable cluster or an auto-undo ti
   expect(lines.filter(([, line]) => OTHER_WORDS.test(line))).toEqual([]);
 });
 
-test("the words are found when they are there", () => {
+test("banned words are detected when present", () => {
   for (const text of [
     "is SOC 2 compliant",
     "this certified run",

@@ -1,4 +1,4 @@
-// What commands that write do where they cannot: the path and the cause are named, the exit code says "not written", and nothing half-written is left.
+// Commands that cannot write must name the path and cause, exit with the "not written" code, and leave no partial files.
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -17,7 +17,7 @@ beforeEach(() => {
 });
 
 const cli = async (...args: readonly string[]): Promise<Ran> => await cliIn(cwd, ...args);
-/** A script in which `firedrill` is a process of its own. A limit of file sizes is what a test can have of a full disk: a write fails half-way. */
+/** Runs a script with `firedrill` as a separate process. A file size limit simulates a full disk, where a write fails half-way. */
 function shell(script: string, ...args: readonly string[]): { readonly status: number | null; readonly stderr: string } {
   const main = fileURLToPath(new URL("../src/cli/main.ts", import.meta.url));
   const start = `import { main } from ${JSON.stringify(main)};\nprocess.on("SIGXFSZ", () => undefined);\nawait main();\n`;
@@ -65,12 +65,12 @@ test.each<readonly [string, (cwd: string) => readonly string[], string, string]>
   expect(parts()).toEqual([]);
 });
 
-test("a key at an impossible path is told by its cause as well", async () => {
+test("a key at an impossible path also reports the cause", async () => {
   const ran = await cli("keys", "init", "--out", "/proc/none/x.key");
   expect([ran.code, ran.err]).toEqual([2, expect.stringContaining("the folder does not exist and cannot be created")]);
 });
 
-test("a reports folder that is a file, and a ledger that is a folder, are wrong arguments", async () => {
+test("a reports folder that is a file, and a ledger that is a folder, are usage errors", async () => {
   for (const args of [
     ["index", "run.pub"],
     ["trend", "--reports", "run.pub"],
@@ -86,7 +86,7 @@ test.each([
   ["report", "index"],
   ["report", "trend", "--openmetrics", "m.prom"],
   ["ledger", "merge", "out.jsonl", "reports/ledger.jsonl"],
-])("no room: %s %s keeps what was there and leaves nothing half-written", (...words) => {
+])("on a full disk, %s %s keeps existing files and leaves no partial ones", (...words) => {
   const args = words.map((word) => (word === "RUN" ? run.run : word));
   const reports = join(cwd, "reports");
   writeFileSync(join(reports, "index.html"), "before");
@@ -105,7 +105,7 @@ test.each([
 test.each([
   ["empty", ""],
   ["binary", "\0\u0001\u0002"],
-])("a journal that is %s gives no report, and the help has that exit code", async (_kind, bytes) => {
+])("a journal that is %s gives no report, and the help lists that exit code", async (_kind, bytes) => {
   writeFileSync(join(cwd, "reports", run.run, "events.jsonl"), bytes);
   const { code, err } = await cli("report", "render", run.run);
   expect([code, err.includes("this is a bug")]).toEqual([3, false]);
@@ -115,7 +115,7 @@ test.each([
 test.each([
   ["a device that is full", "firedrill report trend --json > /dev/full", "ENOSPC"],
   ["a disk with room for a part", `ulimit -f 20; firedrill report render --format html ${run.run} > page.html`, "EFBIG"],
-])("standard output is %s: told, and no success", (_what, script, code) => {
+])("the command reports an error when standard output is %s", (_what, script, code) => {
   const { status, stderr } = shell(script);
   expect(stderr).toBe(
     `firedrill: standard output could not be written (${code}): what is there is not whole\n  next: free some space, or name another path\n`,
@@ -123,7 +123,7 @@ test.each([
   expect(status).toBe(3);
 });
 
-test("a reader that has had enough is no trouble", () => {
+test("a reader that closes the pipe early is not an error", () => {
   const script = `firedrill report render --format csv ${run.run} | head -c 5 > /dev/null; exit "\${PIPESTATUS[0]}"`;
   expect(shell(script)).toMatchObject({ status: 0, stderr: "" });
 });

@@ -9,7 +9,7 @@ const PLAYBOOK = "kind/kubelet-stop";
 const whyNotAsked =
   process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "three runs take ten minutes: npm test -- --project ssh --all ways-in";
 
-describe("every way in gives the same verdict", needs(whyNoMachines ?? whyNotAsked), () => {
+describe("every access method gives the same verdict", needs(whyNoMachines ?? whyNotAsked), () => {
   if (machines === undefined) return test(PLAYBOOK, () => undefined);
   let lab: SshLab;
   beforeAll(async () => {
@@ -26,7 +26,7 @@ describe("every way in gives the same verdict", needs(whyNoMachines ?? whyNotAsk
   test(PLAYBOOK, { timeout: 1_200_000 }, async () => {
     const results = [];
     for (const target of [`kind:${machines.name}`, lab.target, "cluster:by-pod"]) {
-      // The run before has emptied the worker.
+      // The previous run emptied the worker.
       kubectl(machines.kubeconfig, ["-n", "demo", "rollout", "restart", "deployment/web"]);
       kubectl(machines.kubeconfig, ["-n", "demo", "rollout", "status", "deployment/web", "--timeout=180s"]);
       for (const command of [

@@ -5,7 +5,7 @@ import { playbookOf } from "./drill-cases.ts";
 interface Fault {
   readonly drill: string;
   readonly with?: string;
-  /** The start of a line of `readState` that it changes. Absent: the change may be over before anybody looks. */
+  /** Prefix of a `readState` line that the fault changes. Absent if the change may be over before it can be read. */
   readonly changes?: string;
   /** Seconds from arming its timer until the next one is armed or the runner is killed, on a busy machine. */
   readonly takesS: number;
@@ -17,11 +17,11 @@ export interface AbandonedRun {
   readonly after?: Op["op"];
   /** The timer of the first etcd machine fires this much later than the others. */
   readonly lateS?: number;
-  /** Somebody runs `recover` before any timer fires. */
+  /** The test runs `recover` before any timer fires. */
   readonly recovered?: true;
-  /** Of the playbook, in YAML. */
+  /** The playbook's probes, in YAML. */
   readonly probes?: string;
-  /** The plan has to say that the nodes can't undo it. */
+  /** The plan must state that the nodes can't undo it. */
   readonly needsRunner?: true;
   /** Its undo restores a snapshot, which gives etcd a new id. */
   readonly restoresSnapshot?: true;
@@ -135,9 +135,9 @@ export const ABANDONED_RUNS: readonly AbandonedRun[] = [
 
 const RESET: Fault = { drill: "etcd-snapshot-restore", with: "from: backup", changes: "data", takesS: 60 };
 
-/** The first is the short form. */
+/** The short run uses only the first. */
 export const ABANDONED_ON_K3S: readonly AbandonedRun[] = [
-  // The first server has a quorum of its own on the restored data, and so have the other two on the old.
+  // The first server has its own quorum on the restored data, and the other two have one on the old data.
   { faults: [RESET], after: "wait.answers", lateS: 80 },
   { faults: [{ ...RESET, takesS: 400 }], after: "data.rejoin", recovered: true },
   {
@@ -149,7 +149,7 @@ export const ABANDONED_ON_K3S: readonly AbandonedRun[] = [
   { faults: [{ drill: "certificate-renewal", changes: "certificates", takesS: 75 }] },
 ];
 
-/** For the judge to see the faults before the first timer fires. */
+/** Time for the test to observe the faults before the first timer fires. */
 const LOOK_S = 15;
 
 export function runTitle({ faults, after, lateS }: AbandonedRun): string {

@@ -1,4 +1,4 @@
-// Small files as backup jobs leave them. The "database" is a first page that says it is one, and nothing behind it that etcd would read.
+// Small files like those that backup jobs write. The "database" has only a valid first page and nothing that etcd could read.
 
 import { createHash } from "node:crypto";
 import * as zlib from "node:zlib";
@@ -16,7 +16,7 @@ export function snapshotOf(database: Buffer): Buffer {
   return Buffer.concat([database, createHash("sha256").update(database).digest()]);
 }
 
-/** A zip as Go writes it, and so k3s: sizes stand behind the data and in the directory, not in front. */
+/** A zip as Go (and so k3s) writes it, with sizes after the data and in the directory instead of in the header. */
 export function zipOf(files: Readonly<Record<string, Buffer>>, { stored = false } = {}): Buffer {
   const parts: Buffer[] = [];
   const directory: Buffer[] = [];
@@ -25,7 +25,7 @@ export function zipOf(files: Readonly<Record<string, Buffer>>, { stored = false 
     const data = stored ? content : zlib.deflateRawSync(content);
     const common = Buffer.alloc(26);
     common.writeUInt16LE(20, 0);
-    // Flags: bit 3 says that sizes come later. Then the method: stored, or deflated.
+    // Flag bit 3 means that sizes follow the data. The next field is the method, stored or deflated.
     common.writeUInt16LE(stored ? 0 : 8, 2);
     common.writeUInt16LE(stored ? 0 : 8, 4);
     common.writeUInt32LE(stored ? data.length : 0, 14);

@@ -1,4 +1,4 @@
-// Who is where on a cluster that kubeadm made.
+// Locations of members and machines on a kubeadm cluster.
 
 import type { NodeMachine } from "../../src/nodes/access/node-access.ts";
 import { kubeadm } from "../../src/nodes/layouts/kubeadm/index.ts";
@@ -28,7 +28,7 @@ export function usualSetup(machine: NodeMachine): NodeSetup {
   return setupOf(machine, kubeadm, []);
 }
 
-/** What a dead-man that makes these calls is written from. */
+/** The input for an undo timer that makes these calls. */
 export function nodeScript(calls: readonly NodeCall[]): NodeScript {
   return { calls, shell: operationsOn([]).shell, setup: usualSetup(fakeNode("cp-1")) };
 }

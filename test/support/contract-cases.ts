@@ -1,4 +1,4 @@
-// Every drill with everything that changes what it does: what the tests of all drills try.
+// The cases that the contract tests run: every drill, with every parameter that changes its behaviour.
 import type { Drill } from "../../src/core/drill.ts";
 import type { Op } from "../../src/core/operations/index.ts";
 import type { Capability } from "../../src/core/target/target.ts";
@@ -8,7 +8,7 @@ import type { FakeShape } from "./fake-components.ts";
 /** CloudNativePG's objects in the namespace "demo". */
 const DATABASE = ["Cluster demo/db", "Backup demo/monday"];
 
-/** Parameters for drills that cannot do with none. */
+/** Parameters for drills that require some. */
 const GIVEN: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   "backup-rehearsal": { from: "/fake/given.db" },
   command: { argv: ["set", "x"], undo: ["unset", "x"], effect: { argv: ["has", "x"] } },
@@ -27,10 +27,10 @@ const GIVEN: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   "upgrade-rehearsal": { version: "v1.35.0" },
 };
 
-/** Drills that refuse a cluster that is not whole. */
+/** Drills that refuse an unhealthy cluster. */
 const WHOLE_ONLY: ReadonlySet<string> = new Set(["cold-start", "upgrade-rehearsal"]);
 
-/** What only nodes with machines have; drills that need one of these are tried on a kubeadm cluster alone. */
+/** Capabilities that need real machines. Drills that use one are tested only on a kubeadm cluster. */
 const MACHINES: ReadonlySet<Capability> = new Set(["container", "nodePower", "nodeNetwork", "certificates", "upgrade", "server"]);
 
 /** Further parameters that change what a drill does to a Kubernetes layer. */
@@ -46,7 +46,7 @@ const VARIANTS: readonly (readonly [string, Readonly<Record<string, unknown>>])[
   ["pod-kill", { pods: "all" }],
 ];
 
-/** The same on nodes with machines. */
+/** Variants for nodes with machines. */
 const MACHINE_VARIANTS: typeof VARIANTS = [
   ["container-kill", { namespace: "kube-system", selector: undefined, pod: "kube-apiserver-cp-1" }],
   ["dependency-outage", { namespace: "demo", selector: "app=web", how: "refused" }],
@@ -71,7 +71,7 @@ const MACHINE_VARIANTS: typeof VARIANTS = [
   ["upgrade-rehearsal", { afterwards: "rollBack" }],
 ];
 
-/** What is broken already when a drill comes: its undo must not mend it. */
+/** Faults that exist before the drill. Its undo must not repair them. */
 const BROKEN_BEFORE: readonly Op[] = [
   { op: "component.pause", component: "apiserver-3" },
   { op: "component.stop", component: "kubelet-3", how: "kill" },
@@ -79,7 +79,7 @@ const BROKEN_BEFORE: readonly Op[] = [
   { op: "kube.scale", resource: "deployments", namespace: "kube-system", name: "coredns", replicas: 1, tag: null },
 ];
 
-/** The same on nodes with machines. */
+/** Existing faults for nodes with machines. */
 const BROKEN_MACHINES: readonly Op[] = [
   { op: "component.pause", component: "scheduler-cp-3" },
   { op: "component.stop", component: "kubelet-w-2", how: "kill" },
@@ -94,7 +94,7 @@ export interface ContractCase {
   readonly before: readonly Op[];
 }
 
-/** Every drill: without a Kubernetes layer where it needs none, with one, with variants, and with one that is not whole. */
+/** Every drill without a Kubernetes layer (if it needs none), with a healthy one, with an unhealthy one, and with each variant. */
 export const CONTRACT_CASES = drills.flatMap((drill): readonly (readonly [string, ContractCase])[] => {
   const plain = { drill, params: GIVEN[drill.id] ?? {}, before: [] };
   const on: ContractCase = { ...plain, kubernetes: "own" };

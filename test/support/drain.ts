@@ -72,7 +72,10 @@ export const overBudget = (retryAfterS: number | null = null): KubeError =>
     causes: [{ reason: "DisruptionBudget", message: "The disruption budget web needs 5 healthy pods and has 5 currently" }],
   });
 
-/** Keeps a budget as the API server and the disruption controller do: an eviction takes one, its replacement gives it back a little later. */
+/**
+ * Maintains a budget like the API server and the disruption controller: an eviction uses one disruption, and the replacement pod returns it shortly
+ * after.
+ */
 export function keepBudget(
   kube: FakeKube,
   name: string,

@@ -1,27 +1,27 @@
-// Every drill that a cluster of machines can do, and how the tests call it.
+// Every drill that can run on a cluster of machines, with its test parameters.
 
-/** In groups: what a run costs besides its drills is paid once a group. "workers" does without access to etcd. */
+/** Drills run in groups, so a run's overhead is paid once per group. "workers" needs no access to etcd. */
 export const TOURS = ["etcd", "nodes", "workers"] as const;
 
-/** What a fault leaves on a machine, to be found by looking. */
+/** An observable trace that a fault leaves on a machine. */
 export type Mark = "manifest" | "paused process" | "rule" | "stopped kubelet";
 
 export interface DrillCase {
   readonly tour: (typeof TOURS)[number];
   readonly drill: string;
-  /** What is special about it, when a drill is there twice. */
+  /** Distinguishes several cases of the same drill. */
   readonly how: string;
   /** Parameters, as YAML in braces. */
   readonly with: string;
-  /** What has to come before it in a method. */
+  /** Steps that must precede it in a method. */
   readonly before?: string;
-  /** The mark it leaves: which of the other controls the short form takes it for. */
+  /** The trace it leaves. The short run uses the marked cases for the other controls. */
   readonly mark?: Mark;
-  /** What another case does as well: left out of the short form. */
+  /** Overlaps another case, so the short run skips it. */
   readonly again?: boolean;
-  /** Its dead-man's, where breaking alone takes more than ten seconds: it must not fire before everything is in. */
+  /** Undo timer deadline, for faults that take over ten seconds to inject. The timer must not fire before injection ends. */
   readonly deadline?: string;
-  /** Nothing to undo: no dead-man, nothing to recover. */
+  /** Has no undo, so no undo timer and nothing to recover. */
   readonly leavesNothing?: boolean;
 }
 
@@ -89,7 +89,7 @@ export const DRILL_CASES: readonly DrillCase[] = [
     before: "    - { name: objects, drill: etcd-snapshot }\n",
     deadline: "120s",
   },
-  // Minutes of waiting for machines, as a zone that is powered off has some.
+  // Waits minutes for machines, which the powered-off zone already covers.
   { tour: "nodes", drill: "cold-start", how: "", with: "within: 5m", again: true, deadline: "300s" },
   { tour: "nodes", drill: "node-label-remove", how: "of control planes", with: "label: node-role.kubernetes.io/control-plane" },
   { tour: "nodes", drill: "etcd-force-new-cluster", how: "", with: "", deadline: "40s" },
@@ -140,7 +140,7 @@ export const POD_CASES: readonly DrillCase[] = [
   { ...ON_WORKERS, drill: "node-reboot", how: "", with: "node: one", leavesNothing: true },
 ];
 
-/** Drills that a cluster as the tests make it cannot do, and why. */
+/** Drills that the test clusters cannot run, with the reason. */
 export const NOT_HERE: Readonly<Record<string, string>> = {
   "api-overload": "takes the CPUs that everything else is measured on; has tests on a local target",
   "backup-rehearsal": "boots a backup where no cluster is",
@@ -176,12 +176,15 @@ ${GUARDS}${more}  after: { ${after} }
 ${method}`;
 }
 
-/** One drill as a step called "fault". `fields`: of the step besides, such as "hold: 1s". */
+/** One drill as a step called "fault". `fields` are extra step fields, such as "hold: 1s". */
 function faultOf(each: DrillCase, fields: string): string {
   return `${each.before ?? ""}    - { name: fault, drill: ${each.drill}, with: { ${each.with} }, ${fields} }\n`;
 }
 
-/** Several faults at once, each on its place; one alone is as its case has it. `fieldsOf`: fields of a step besides, by how many come after it. */
+/**
+ * A method with several simultaneous faults, each in its place; a single fault keeps its case's parameters. `fieldsOf` gives a step's extra fields
+ * from the number of steps after it.
+ */
 export function methodOf(cases: readonly DrillCase[], places: Readonly<Record<Mark, string>>, fieldsOf: (later: number) => string): string {
   const [only] = cases;
   if (cases.length === 1 && only !== undefined) return faultOf(only, fieldsOf(0));
@@ -196,7 +199,7 @@ export function methodOf(cases: readonly DrillCase[], places: Readonly<Record<Ma
 }
 
 const ETCD_WHOLE = "        - etcd-healthy: {}\n          within: 60s\n";
-/** Workloads too: right after a node is back, nobody there is ready whom the next drill could pick. */
+/** Includes workloads, because a node that just returned has no ready pod for the next drill to pick. */
 const KUBERNETES_WHOLE = `        - api-ready: {}
           within: 120s
         - nodes-ready: {}
@@ -205,7 +208,7 @@ const KUBERNETES_WHOLE = `        - api-ready: {}
           within: 180s
 `;
 
-/** Several drills one after the other in one playbook, each undone and the cluster whole again before the next. */
+/** One playbook that runs several drills in turn, undoing each and waiting for a healthy cluster before the next. */
 export function tourOf(name: string, cases: readonly DrillCase[]): string {
   const steps = cases.map((each) => {
     const title = titleOf(each);
@@ -214,9 +217,9 @@ export function tourOf(name: string, cases: readonly DrillCase[]): string {
       check:
 ${each.tour === "workers" ? "" : ETCD_WHOLE}${each.tour === "etcd" ? "" : KUBERNETES_WHOLE}`;
   });
-  // Takes a second and more each time, since it sees them renewed; that of each drill's own lease is part of its undo.
+  // Checked only at the end, because waiting for a renewal takes over a second. Each drill's undo checks its own lease.
   const leases = `    - name: all is well\n      check:\n${KUBERNETES_WHOLE}        - lease-held: {}\n          within: 60s\n`;
-  // Without a promise about them, lost writes make a run inconclusive; procedures that go back to a snapshot lose some.
+  // Snapshot restores lose writes, which makes a run inconclusive unless it has an RPO.
   const objectives = "  objectives: [{ id: since-the-snapshot, rpo: 10m, source: test }]\n";
   return playbookOf(
     name,

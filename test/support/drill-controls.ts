@@ -1,5 +1,5 @@
-// What holds for every drill on a real cluster, however its machines are reached: it works, nothing passes that did not happen, a runner that is killed is
-// recovered from, and when nobody comes the cluster puts itself back.
+// Controls for every drill on a real cluster, however its machines are reached: the drill works, a fault without effect never passes, `recover`
+// repairs after a killed runner, and otherwise the cluster restores itself.
 import { existsSync, readdirSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { loadRegistry } from "../../src/app/registry.ts";
@@ -18,14 +18,14 @@ export interface DrillLab extends AsyncDisposable {
   readonly cli: Cli;
   /** For --target. */
   readonly target: string;
-  /** Where each mark goes when all are in at once: on a node of its own, as two on one would hide each other's effect. */
+  /** Target of each mark when all faults are active at once. Each gets its own node, since two on one would hide each other's effect. */
   readonly places: Readonly<Record<Mark, string>>;
-  /** Where copies of snapshots are kept for a dead-man. */
+  /** Folder for the snapshot copies that an undo timer needs. */
   readonly snapshots: string;
   readonly open: (signal: AbortSignal) => Promise<Target>;
-  /** `firedrill status` says 0, looked at until it does. */
+  /** Polls `firedrill status` until it exits with 0. */
   readonly whole: () => Promise<void>;
-  /** Nobody gets to the machines for so long; settles when that is over. Absent: they can always be reached. */
+  /** Makes the machines unreachable for this long, then resolves. Absent if they are always reachable. */
   readonly aloneFor?: (seconds: number) => Promise<void>;
 }
 
@@ -34,27 +34,27 @@ export interface Controls {
   readonly cases: readonly DrillCase[];
   /** Every control for every drill, instead of every drill once and the controls for one of each mark. */
   readonly all: boolean;
-  /** Controls that another test has. */
+  /** Controls that another test covers. */
   readonly without?: readonly Control[];
-  /** Which of them the short form has; absent: each. */
+  /** The tours and controls of the short run; absent means all. */
   readonly short?: { readonly tours: readonly Tour[]; readonly controls: readonly Control[] };
 }
 
 type Tour = (typeof TOURS)[number];
 type Control = "without effect" | "killed" | "nobody comes";
 
-/** Declares the tests, inside of a `describe`. */
+/** Declares the tests. Call inside a `describe`. */
 export function drillControls({ start, cases, all, short, without = [] }: Controls): void {
   const tours = TOURS.filter((name) => cases.some(({ tour }) => tour === name) && (all || short?.tours.includes(name) !== false));
   const has = <T>(control: Control, sets: readonly T[]): readonly T[] =>
     !without.includes(control) && (all || short?.controls.includes(control) !== false) ? sets : [];
   const controlled = cases.filter(({ mark, leavesNothing }) => leavesNothing !== true && (all || mark !== undefined));
-  /** All of it: one by one. The short form: all marks at once, which also shows that they do not stand in each other's way. */
+  /** The full run tests each case alone. The short run injects all marks at once, which also shows that they don't interfere. */
   const killedSets: readonly (readonly [title: string, cases: readonly DrillCase[]])[] = all
     ? controlled.map((each) => [titleOf(each), [each]] as const)
     : [[controlled.map(({ mark }) => mark).join(", "), controlled]];
   const idled = cases.filter(({ mark }) => all || mark !== undefined);
-  /** In two runs, since what restores a snapshot needs one that was taken. */
+  /** Two runs, because restoring a snapshot needs a real one. */
   const idledSets: readonly (readonly [title: string, cases: readonly DrillCase[]])[] = all
     ? [
         ["etcd-snapshot", idled.filter(({ drill }) => drill === "etcd-snapshot")],
@@ -68,14 +68,14 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
     lab = await start();
     await lab.whole();
   });
-  // What a failed test left must not fail the next one.
+  // Leftovers of a failed test must not fail the next one.
   afterEach(async () => {
     await lab.cli.run(["recover"]);
   });
   afterAll(() => lab?.[Symbol.asyncDispose]());
 
   if (tours.length > 0)
-    describe("works: proved, undone, verified, nothing left", () => {
+    describe("each drill is proved, undone and verified, with no leftovers", () => {
       test.each(tours)("%s", { timeout: 1_200_000 }, async (name) => {
         const own = cases.filter(({ tour, again }) => tour === name && (all || again !== true));
         const ended = await lab.cli.run(["run", "--target", lab.target, lab.cli.file(`${name}.yaml`, tourOf(name, own))]);
@@ -83,7 +83,7 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
         const record = lab.cli.record();
         const steps = record.steps.filter(({ kind, drill }) => kind === "drill" && drill !== null);
         const titles = own.map(titleOf);
-        // Beside them stand the steps that some need first.
+        // Ignore the preparatory steps that some drills need.
         expect(steps.map(({ name: step }) => step).filter((step) => titles.includes(step))).toEqual(titles);
         for (const step of steps)
           expect([step.name, step.effect?.proved, step.effect?.because]).toEqual([step.name, true, expect.any(String)]);
@@ -133,7 +133,7 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
   test.each(has("killed", killedSets))("%s: the runner dies by SIGKILL, recover restores", async (_title, set) => {
     await pause(1000);
     const method = methodOf(set, lab.places, (later) => (later === 0 ? KILLED_HOLD : "hold: 0s, deadline: 20m"));
-    // With several, as soon as the last one is in: the effects of all of them were seen by the tests above.
+    // With several faults, kill as soon as the last is injected; the tests above checked their effects.
     const when = set.length > 1 ? lastInjected(method) : holding;
     await killAt(lab.cli, when, playbookOf("killed", method), { target: lab.target, timeoutMs: 300_000 });
     expect(await broken(lab, set)).not.toEqual([]);
@@ -143,14 +143,14 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
     expect([again.code, again.stdout]).toEqual([0, "nothing to recover\n"]);
   });
 
-  test.each(has("nobody comes", killedSets))("%s: nobody comes, and the dead-man restores by its deadline", async (_title, set) => {
+  test.each(has("nobody comes", killedSets))("%s: without recover, the undo timer restores by its deadline", async (_title, set) => {
     await pause(1000);
-    // The first of several waits for the others to be broken, so that all come back at about the same time, and none before the last is in.
+    // Earlier faults get longer deadlines, so all are undone at about the same time and none before the last is injected.
     const deadlineOf = (later: number): string => (set.length === 1 && set[0]?.deadline) || `${20 + 6 * later}s`;
     const method = methodOf(set, lab.places, (later) => `deadline: ${deadlineOf(later)}, hold: ${later === 0 ? "10s" : "0s"}`);
-    // To see the effect of some takes longer than the deadline, so the runner dies as soon as the last one is in.
+    // Confirming some effects takes longer than the deadline, so kill the runner as soon as the last fault is injected.
     await killAt(lab.cli, lastInjected(method), playbookOf("nobody-comes", method), { target: lab.target, timeoutMs: 300_000 });
-    // The run stays open until somebody closes it: status says 4 for that alone. What was broken is looked for on the nodes.
+    // Status exits with 4 as long as the run is open, so check for the fault on the nodes instead.
     expect(await broken(lab, set), "it is broken, and nobody has come yet").not.toEqual([]);
     await lab.aloneFor?.(60);
     for (let waited = 0; ; waited += 1000) {
@@ -169,7 +169,7 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
   });
 }
 
-/** Nothing of the drill happens, everything around it does. */
+/** Wraps a drill so that it injects nothing, while everything else still runs. */
 const idle = (drill: Drill): Drill => ({
   ...drill,
   effectWithinMs: 3_000,
@@ -179,16 +179,16 @@ const idle = (drill: Drill): Drill => ({
   },
 });
 
-/** The last drill of a method is in. */
+/** Matches the event that injects a method's last drill. */
 function lastInjected(method: string): (event: RunEvent) => boolean {
   const last = `s${(method.match(/drill: /g) ?? []).length}`;
   return (event) => event.type === "step.injected" && event.data.step === last;
 }
 
-/** Found by looking, and no fault: the dead-man itself, the mark that the cluster is taken, what measuring wrote. */
+/** Residue that is not a fault: the undo timer itself, the claim on the cluster, and measurement data. */
 const NO_FAULT: ReadonlySet<string | undefined> = new Set(["dead-man", "claim", "filler-keys", "namespace"]);
 
-/** What of a fault is found by looking. A snapshot is a file with the runner, and the cluster whole. */
+/** The traces of a fault that a sweep finds. A snapshot leaves only a file on the runner, and the cluster stays healthy. */
 async function broken(lab: DrillLab, cases: readonly DrillCase[]): Promise<readonly string[]> {
   if (cases.every(({ drill }) => drill === "etcd-snapshot")) return existsSync(lab.snapshots) ? readdirSync(lab.snapshots) : [];
   const { stdout } = await lab.cli.run(["recover", "--dry-run", "--json", "--sweep", "--target", lab.target]);

@@ -1,4 +1,4 @@
-// Steps of single drills on the in-memory target, for tests of what is special about one.
+// Runs single drills on the in-memory target, for drill-specific tests.
 import { expect } from "vitest";
 import type { BoundDrill, Proof, StepPlan } from "../../src/core/drill.ts";
 import type { Op } from "../../src/core/operations/index.ts";
@@ -19,20 +19,20 @@ export function bound(id: string, params: Params = {}): BoundDrill {
   return drill.bind(params);
 }
 
-/** What it plans on this target. */
+/** A drill's plan on this target. */
 export async function planOf(target: MemoryTarget, id: string, params: Params = {}, seed = 1): Promise<StepPlan> {
   const drill = bound(id, params);
   return drill.plan(await drill.prepare(contextFor(target, {}, seed)));
 }
 
-/** Carries operations out; what they returned. */
+/** Performs operations and returns their evidence. */
 export async function perform(target: MemoryTarget, ops: readonly Op[]): Promise<readonly Json[]> {
   const evidence: Json[] = [];
   for (const op of ops) evidence.push(await target.perform(op, new AbortController().signal));
   return evidence;
 }
 
-/** The proof after the breaking operations, or after others instead. */
+/** The proof after the drill's breaking operations, or after those from `instead`. */
 export async function proofOf(
   target: MemoryTarget,
   id: string,
@@ -48,7 +48,7 @@ export async function proofOf(
   return drill.prove(before, await drill.fingerprint(look, state), state, evidence);
 }
 
-/** Why it is not proved. */
+/** Asserts that the effect is not proved, and returns the reason. */
 export function why(proof: Proof): string {
   expect(proof.proved).toBe(false);
   return proof.because;
@@ -62,10 +62,10 @@ export function names(ops: readonly Op[]): readonly string[] {
 /** Operations on one component. */
 export const kill = (component: string): Op => ({ op: "component.stop", component, how: "kill" });
 export const start = (component: string): Op => ({ op: "component.start", component });
-/** The Kubernetes layer, which must be there. */
+/** The Kubernetes layer; throws if there is none. */
 export const plane = ({ plane: found }: MemoryTarget) => {
   if (found === null) throw new Error("no Kubernetes here");
   return found;
 };
-/** Which process each component is. */
+/** The pid of each component. */
 export const pids = (target: MemoryTarget) => new Map([...plane(target).components.values()].map(({ name, pid }) => [name, pid]));

@@ -1,4 +1,4 @@
-// An API server of sentences, not of sense: TLS as the real one has it, and whatever answer a test wants.
+// A scripted API server with real TLS, which gives whatever answer a test wants.
 import { webcrypto } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import type { IncomingHttpHeaders, ServerResponse } from "node:http";
@@ -22,35 +22,35 @@ export interface Asked {
 
 export interface FakeApiServer extends AsyncDisposable {
   readonly url: string;
-  /** For what begins as a request and is none. */
+  /** The raw server, for connection upgrades and other non-request traffic. */
   readonly server: Server;
   readonly asked: Asked[];
   /** Connections open now. */
   readonly sockets: Set<Socket>;
-  /** What it does with a request; a test may replace it at any time. */
+  /** Request handler; a test may replace it at any time. */
   answer: (asked: Asked, response: ServerResponse) => void;
-  /** Ends every connection and takes no more, as a process that is killed. */
+  /** Drops every connection and stops listening, like a killed process. */
   readonly kill: () => Promise<void>;
   /** Listens again, at the same port. */
   readonly start: () => Promise<void>;
 }
 
-/** Certificates of one authority, in a folder that goes with it. */
+/** Certificates from one CA, in a folder that is deleted on dispose. */
 export interface TestPki extends Disposable {
   readonly dir: string;
   readonly file: (name: string) => string;
-  /** Writes a kubeconfig with the client certificate `user` and gives a connection with it. */
+  /** Writes a kubeconfig with the client certificate `user` and returns a connection that uses it. */
   readonly connection: (servers: readonly FakeApiServer[], user?: string) => KubeConnection;
 }
 
-/** `dns`: the only name it is for, in place of 127.0.0.1. */
+/** `dns` is the certificate's only name, in place of 127.0.0.1. */
 interface CertificateOptions {
   readonly notBefore: Date;
   readonly notAfter: Date;
   readonly dns?: string;
 }
 
-/** An authority, a certificate for servers ("server") and one for a client ("tester"); further ones, with dates, by name. */
+/** Creates a CA, a server certificate ("server") and a client certificate ("tester"), plus the named `others` with their dates. */
 export async function testPki(others: Readonly<Record<string, CertificateOptions>> = {}): Promise<TestPki> {
   const dir = mkdtempSync(join(tmpdir(), "firedrill-kube-"));
   const file = (name: string): string => join(dir, name);
@@ -99,7 +99,7 @@ async function issue(dir: string, name: string, { dns, ...dates }: CertificateOp
   writeFileSync(join(dir, `${name}.key`), x509.PemConverter.encode(key, "PRIVATE KEY"));
 }
 
-/** Starts one. `clients: "required"`: refuses other clients than its authority's in the handshake, as some load balancers do. */
+/** Starts a fake API server. `clients: "required"` rejects clients from other CAs in the handshake, as some load balancers do. */
 export async function fakeApiServer(
   pki: TestPki,
   options: { readonly certificate?: string; readonly clients?: "required" } = {},
@@ -168,13 +168,13 @@ export async function fakeApiServer(
   return fake;
 }
 
-/** A whole JSON answer. */
+/** Sends a complete JSON response. */
 export function reply(response: ServerResponse, status: number, body: unknown, headers: Readonly<Record<string, string>> = {}): void {
   response.writeHead(status, { "content-type": "application/json", ...headers });
   response.end(JSON.stringify(body));
 }
 
-/** A refusal as the API server writes it. */
+/** Sends a refusal in the API server's format. */
 export function refuse(
   response: ServerResponse,
   code: number,

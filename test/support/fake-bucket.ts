@@ -1,4 +1,4 @@
-// An S3 server in memory, with conditional writes and the troubles of a real one. It checks no signatures: MinIO and moto do.
+// An in-memory S3 server with conditional writes and realistic failures. Unlike MinIO and moto, it checks no signatures.
 import { createHash } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { buffer } from "node:stream/consumers";

@@ -1,5 +1,5 @@
-// An etcd cluster in memory: processes, data folders, member list, keys, links. Just enough raft to tell who leads and what a
-// restart, a restore or a replacement leaves; no timing, no concurrency.
+// An in-memory etcd cluster: processes, data folders, member list, keys and links. It has just enough raft to find the leader and the state after a
+// restart, restore or replacement, with no timing or concurrency.
 import { createHash } from "node:crypto";
 
 export interface FakeData {
@@ -41,7 +41,7 @@ export interface FakeCluster {
   readonly files: Map<string, FakeData>;
   /** Whether packet filter rules between two members' machines hold back peer traffic. */
   separated: (a: string, b: string) => boolean;
-  /** What `command.run` switches: ["set", x], ["unset", x], ["has", x]. */
+  /** Flags that `command.run` toggles: ["set", x], ["unset", x], ["has", x]. */
   readonly switches: Set<string>;
   leader: string | null;
   term: number;
@@ -100,7 +100,7 @@ export function member(cluster: FakeCluster, name: string): FakeMember {
   return found;
 }
 
-/** Elects whoever can reach a quorum of its own list (the old leader if it still can), and lets its followers catch up. */
+/** Elects a member that reaches a quorum of its own list, preferring the old leader, and lets its followers catch up. */
 export function settle(cluster: FakeCluster): void {
   const able = [...cluster.members.values()].filter((candidate) => reaches(cluster, candidate) >= quorum(candidate));
   const best =
@@ -155,7 +155,7 @@ export function leaderData(cluster: FakeCluster): FakeData {
   return data;
 }
 
-/** Sorts pairs by their first part. */
+/** Sorts pairs by their first element. */
 export function byKey(a: readonly [string, ...unknown[]], b: readonly [string, ...unknown[]]): number {
   return a[0] < b[0] ? -1 : 1;
 }
@@ -167,8 +167,8 @@ export function hashOf(data: FakeData): string {
 }
 
 /**
- * What an undo must restore exactly. Left out is what only moves forward or may be anybody's: revision, compaction, term, leader, pid.
- * `ids`: whether member ids count; a replaced member has a new one.
+ * The state that an undo must restore exactly. Omits values that only move forward or are arbitrary: revision, compaction, term, leader, pid. `ids`
+ * includes member IDs, which change when a member is replaced.
  */
 export function essence(cluster: FakeCluster, options: { readonly ids: boolean }): unknown {
   const id = (value: string): string => (options.ids ? value : "id");

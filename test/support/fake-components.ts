@@ -1,5 +1,5 @@
-// A Kubernetes layer in memory above the fake etcd: processes, leases with a takeover that happens at the next look, nodes that fall
-// silent, deployments that are made whole, budgets. Just enough to tell whether a drill had its effect and its undo put things back.
+// An in-memory Kubernetes layer on top of the fake etcd: processes, leases that change hands at the next read, nodes that fall silent, self-healing
+// deployments, and budgets. Just enough to check a drill's effect and its undo.
 import type { KubeComponentView, KubeRole, KubeView } from "../../src/core/kube/client.ts";
 import { FENCE_LABEL, REPLICAS_ANNOTATION, RUN_LABEL, STEP_LABEL } from "../../src/core/kube/client.ts";
 import {
@@ -36,15 +36,15 @@ export interface FakeControlPlane {
   readonly leases: Map<"controller-manager" | "scheduler", { holder: string; identity: string; transitions: number }>;
   /** Null where nodes have no machines, as on the local target. */
   readonly machines: FakeMachines | null;
-  /** What was kept of a namespace, by file. */
+  /** Saved objects of a namespace, by file. */
   readonly kept: Map<string, readonly { readonly resource: KubeResource; readonly object: KubeObject }[]>;
   nextPid: number;
 }
 
-/** "own" and "all": as the local target binds API servers to etcd; "kubeadm": as kubeadm does, on machines. */
+/** "own" and "all" bind API servers to etcd as the local target does; "kubeadm" as kubeadm does, on machines. */
 export type FakeShape = "own" | "all" | "kubeadm";
 
-/** One API server a member, two controller managers and schedulers, five nodes, and the sample workloads. */
+/** One API server per member, two controller managers and schedulers, five nodes, and the sample workloads. */
 export function fakeControlPlane(cluster: FakeCluster, shape: FakeShape = "own"): FakeControlPlane {
   const members = [...cluster.members.keys()];
   const workers = shape === "kubeadm" ? ["w-1", "w-2"] : [];
@@ -142,7 +142,7 @@ function deployment(namespace: string, name: string, labels: Readonly<Record<str
   return { metadata: { name, namespace, labels }, spec: { replicas, selector: { matchLabels: labels } } };
 }
 
-/** What time and the controllers would do: who can be reached, who leads, which nodes are heard of, how many pods there are. */
+/** Simulates time and the controllers: updates reachability, leaders, node readiness and pod counts. */
 export function settlePlane(plane: FakeControlPlane, cluster: FakeCluster): void {
   plane.kube.down.clear();
   for (const component of plane.components.values()) {
@@ -168,7 +168,7 @@ function settleLease(plane: FakeControlPlane, role: "controller-manager" | "sche
   const lease = plane.leases.get(role);
   const holder = plane.components.get(lease?.holder ?? "");
   const identity = (component: FakeComponent): string => `host_${component.pid}`;
-  // A process that was started anew has another identity, and waits like anybody else.
+  // A restarted process has a new identity and competes for the lease like any other.
   if (holder !== undefined && alive(holder) && lease?.identity === identity(holder)) return;
   const next =
     [...plane.components.values()].find((component) => component.role === role && alive(component) && component !== holder) ?? holder;
@@ -230,7 +230,7 @@ function ownedBy(one: Pod, name: string): boolean {
   return one.metadata.ownerReferences?.some((owner) => owner.kind === "ReplicaSet" && owner.name === name) === true;
 }
 
-/** The Kubernetes part of a look. */
+/** The Kubernetes part of a cluster view. */
 export function planeView(plane: FakeControlPlane, cluster: FakeCluster): KubeView {
   const answers = plane.kube.servers.some((name) => !plane.kube.down.has(name));
   return {
@@ -263,7 +263,7 @@ export function planeView(plane: FakeControlPlane, cluster: FakeCluster): KubeVi
   };
 }
 
-/** What an undo must restore exactly. Left out is what only moves forward: pids, leases, which node a pod is on. */
+/** The state that an undo must restore exactly. Omits values that only move forward: pids, leases and pod placement. */
 export function planeEssence(plane: FakeControlPlane): unknown {
   const { kube } = plane;
   return {

@@ -1,8 +1,8 @@
-// Small stand-ins for packet filters, as shell programs that keep rules as the real ones print them: in the file $RULES, one a line.
+// Shell stand-ins for packet filters. They store rules in the file $RULES, one per line, as the real programs print them.
 import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** For iptables-restore: -D takes out the first that is exactly the same. Rules of the mangle table are in a file of their own. */
+/** Fake iptables-restore. -D removes the first exact match. Rules of the mangle table have their own file. */
 export const RESTORE = `#!/bin/sh
 while read -r line; do
   case $line in
@@ -16,7 +16,7 @@ T=$RULES
 case "$*" in *mangle*) T="$RULES.mangle" ;; esac
 [ -f "$T" ] || exit 0
 if [ "$1" = -c ]; then sed 's/^/[3:180] /' "$T"; else cat "$T"; fi`;
-/** For nft. */
+/** Fake nft. */
 export const NFT = `#!/bin/sh
 T="$RULES.nft"
 case "$*" in
@@ -36,20 +36,20 @@ case "$*" in
   done ;;
 esac`;
 
-/** A program in a folder that is on somebody's PATH. */
+/** Writes an executable into a folder that is on PATH. */
 export function program(folder: string, name: string, text: string): void {
   writeFileSync(join(folder, name), text);
   chmodSync(join(folder, name), 0o755);
 }
 
-/** iptables in a folder, and an nft and an IPv6 that do nothing. */
+/** Installs fake iptables in a folder, plus nft and IPv6 tools that do nothing. */
 export function fakeFilters(folder: string): void {
   program(folder, "iptables-save", SAVE);
   program(folder, "iptables-restore", RESTORE);
   for (const name of ["ip6tables-save", "ip6tables-restore", "nft"]) program(folder, name, "#!/bin/sh\nexit 1");
 }
 
-/** Lines of a file that are not empty; none where there is no file. */
+/** Non-empty lines of a file; none if it is missing. */
 export function linesOf(file: string): readonly string[] {
   return existsSync(file)
     ? readFileSync(file, "utf8")

@@ -16,7 +16,7 @@ interface Watcher {
 }
 
 export interface FakeKube extends KubeClient {
-  /** Creates or replaces an object and tells the watches. */
+  /** Creates or replaces an object and notifies the watches. */
   readonly put: (resource: KubeResource, object: KubeObject) => KubeObject;
   readonly drop: (resource: KubeResource, namespace: string | undefined, name: string) => void;
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- a test says what it put there
@@ -25,13 +25,13 @@ export interface FakeKube extends KubeClient {
   readonly down: Set<string>;
   /** Servers whose certificate no client accepts any more. */
   readonly expired: Set<string>;
-  /** What a server's cache holds instead of the truth, by `server/resource`. */
+  /** Stale contents of a server's cache, by `server/resource`. */
   readonly stale: Map<string, readonly KubeObject[]>;
   /** Servers whose watches deliver nothing. */
   readonly deaf: Set<string>;
-  /** What a server says that it is; v1.34.4 when nothing is said here. */
+  /** The version that each server reports; v1.34.4 by default. */
   readonly versions: Map<string, string>;
-  /** What `allows` refuses, as `sayAccess` has it. */
+  /** Accesses that `allows` refuses, in the format of `sayAccess`. */
   readonly forbidden: Set<string>;
   /** Every call as the API server's authorizers see it. */
   readonly accesses: KubeAccess[];
@@ -39,7 +39,7 @@ export interface FakeKube extends KubeClient {
   readonly calls: string[];
   /** Called before an eviction is granted; throw to refuse. */
   onEvict: (pod: { readonly namespace: string; readonly name: string; readonly uid: string }) => void;
-  /** What programs in pods write. */
+  /** Returns the output of a program run in a pod. */
   onExec: (command: PodCommand) => string;
   /** Called after every change. */
   onChange: (type: Type, resource: KubeResource, object: KubeObject) => void;
@@ -104,7 +104,7 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
     const items = (cache ?? [...of(resource).values()]).filter((object) => fits(object, query));
     return { items: structuredClone(items) as readonly KubeObject[] as readonly T[], resourceVersion: String(version) };
   };
-  /** A pod, by the webhooks that fail closed and that nobody answers. */
+  /** Rejects a pod if a fail-closed webhook has no endpoints. */
   const admit = (): void => {
     const served = new Set(
       [...of("endpointslices").values()]

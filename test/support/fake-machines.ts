@@ -1,5 +1,5 @@
-// The machines of nodes in memory: their power, the processes and containers on them, packet filter rules, and kubeadm's certificates.
-// Members are named by their node and components by role and node, as on a cluster that kubeadm made.
+// In-memory node machines: power, processes, containers, packet filter rules and kubeadm's certificates. As on a kubeadm cluster, members are named
+// after their node, and components after role and node.
 
 import { errorOf } from "../../src/core/errors.ts";
 import { KUBE_ROLES } from "../../src/core/kube/client.ts";
@@ -24,7 +24,7 @@ export interface FakeMachine {
   readonly controlPlane: boolean;
   power: "running" | "paused" | "stopped";
   boot: number;
-  /** Processes that the freeze or the shutdown took: they go on, or start again, when it is over. */
+  /** Processes stopped by a freeze or shutdown, which resume or restart afterwards. */
   readonly held: Set<string>;
   readonly cuts: Map<string, { readonly rules: readonly FakeCut[]; packets: number }>;
   readonly outages: Map<string, OpOf<"dependency.cut">>;
@@ -34,7 +34,7 @@ export interface FakeMachine {
   readonly served: Map<string, { readonly pid: number; readonly pki: FakePki }>;
   version: string;
   readonly upgradeAsides: Map<string, string>;
-  /** Whether the routes of the pods are there, and which steps wrote them down. */
+  /** Whether the pod routes exist, and the steps that saved them. */
   routed: boolean;
   readonly keptRoutes: Set<string>;
   networkStarts: number;
@@ -42,7 +42,7 @@ export interface FakeMachine {
 
 export interface FakeMachines {
   readonly all: Map<string, FakeMachine>;
-  /** How often a pod's container was made anew, by the pod's uid. */
+  /** Number of times each pod's container was recreated, by pod uid. */
   readonly containers: Map<string, number>;
 }
 
@@ -52,14 +52,14 @@ interface FakeProcess {
   pid: number;
 }
 
-/** Everything machines have to do with. */
+/** Everything that machines interact with. */
 export interface FakeSite {
   readonly machines: FakeMachines;
   readonly plane: FakeControlPlane;
   readonly cluster: FakeCluster;
 }
 
-/** Static pods of a control plane node: the name of the pod and of its container, and the process it is. */
+/** Static pods of a control plane node, each with its pod and container name and its process. */
 const STATIC = [
   { pod: "etcd", process: (node: string) => node },
   { pod: "kube-apiserver", process: (node: string) => `apiserver-${node}` },
@@ -95,14 +95,14 @@ export function machineNamed(site: Pick<FakeSite, "machines">, name: string): Fa
   return found;
 }
 
-/** The same, when it can be asked. */
+/** Like `machineNamed`, but throws unless the machine is running. */
 export function machineUp(site: Pick<FakeSite, "machines">, name: string): FakeMachine {
   const found = machineNamed(site, name);
   if (found.power !== "running") throw errorOf("TARGET_UNREACHABLE", say`the machine of ${name} is ${found.power}`);
   return found;
 }
 
-/** All pods of a node have one here: what reaches one reaches the others. */
+/** All pods of a node share one address here, so reaching one reaches them all. */
 export function podAddress(node: string): string {
   return `10.244.${Buffer.from(node).reduce((sum, byte) => sum + byte, 0) % 250}.2`;
 }
@@ -121,7 +121,7 @@ export function mirrorPods(node: string): readonly Pod[] {
   }));
 }
 
-/** Every process on a machine, by what Firedrill calls it. */
+/** Every process on a machine, by its Firedrill name. */
 export function processesOn(site: FakeSite, node: string): ReadonlyMap<string, FakeProcess> {
   const found = new Map<string, FakeProcess>();
   const etcd = site.cluster.members.get(node);
@@ -138,7 +138,7 @@ export function nodeOf(site: Pick<FakeSite, "machines">, process: string): strin
   return [...site.machines.all.keys()].find((node) => process === node || KUBE_ROLES.some((role) => process === `${role}-${node}`));
 }
 
-/** Whether rules of ours keep one node's packets to a port of another from arriving; counts them, as a rule does. */
+/** Whether our rules drop one node's packets to a port on another. Counts them, as a real rule does. */
 export function dropped(machines: FakeMachines, from: string, to: string, port: number): boolean {
   let hit = false;
   for (const [here, there] of [
@@ -211,7 +211,7 @@ export function containersOn(site: FakeSite, node: string): readonly NodeContain
   });
 }
 
-/** A container that ended is made anew while the kubelet runs; not otherwise. */
+/** Recreates an exited container, but only while the kubelet runs. */
 export function restartContainer(site: FakeSite, node: string, { namespace, pod: name }: NodeContainer): void {
   const { kube, components } = site.plane;
   const pod = kube.all<Pod>("pods").find(({ metadata }) => metadata.namespace === namespace && metadata.name === name);
@@ -227,7 +227,7 @@ export function restartContainer(site: FakeSite, node: string, { namespace, pod:
   kube.put("pods", { ...pod, status: { ...pod.status, containerStatuses } } as Pod);
 }
 
-/** What a kubelet does on a machine that has booted: every container is a new one. */
+/** Replaces every container, as a kubelet does after a boot. */
 export function renewContainers(site: FakeSite, node: string): void {
   for (const { metadata, spec } of site.plane.kube.all<Pod>("pods")) {
     const uid = metadata.uid ?? "";
@@ -235,7 +235,7 @@ export function renewContainers(site: FakeSite, node: string): void {
   }
 }
 
-/** Processes that started since the last look have read the certificates that are there now. */
+/** Processes that started since the last check load the current certificates. */
 export function settleMachines(site: FakeSite): void {
   for (const machine of site.machines.all.values()) {
     for (const [name, { running, pid }] of processesOn(site, machine.name)) {
@@ -247,7 +247,7 @@ export function settleMachines(site: FakeSite): void {
   }
 }
 
-/** What an undo must restore exactly. Left out is what only moves forward: boots, packets, container ids. */
+/** The state that an undo must restore exactly. Omits values that only move forward: boots, packets and container IDs. */
 export function machinesEssence({ machines: { all }, plane }: Pick<FakeSite, "machines" | "plane">): unknown {
   return [...all.values()].map(({ name, power, cuts, outages, pki, pkiAsides, served, version, upgradeAsides, routed, keptRoutes }) => ({
     name,

@@ -1,25 +1,25 @@
-// A node's machine for tests: what it says is set, what it is asked is kept.
+// A fake node machine with scripted answers, which records its calls.
 
 import { writeFileSync } from "node:fs";
 import { errorOf, FiredrillError } from "../../src/core/errors.ts";
 import type { NodeAccess, NodeMachine, NodePower, NodeResult, NodeTools, OwnConnection } from "../../src/nodes/access/node-access.ts";
 import { say } from "../../src/text/say.ts";
 
-/** What a fake node does. Everything may be changed while it is used. */
+/** A fake node's behaviour. Every field may be changed while it is in use. */
 export interface FakeNode extends NodeMachine {
   power: NodePower;
-  /** Answers for whoever powers it. */
+  /** Answers power status queries. */
   onPower: () => Promise<NodePower>;
-  /** Answers nothing until the caller gives up, though it is said to run. */
+  /** Reports as running, but answers nothing until the caller gives up. */
   silent: boolean;
   readonly files: Map<string, Buffer>;
   /** `fetchFile` works, also on a machine that is off. */
   fetchable: boolean;
-  /** Its access was let go of. */
+  /** Its access was disposed of. */
   disposed: boolean;
   readonly tools: NodeTools;
   ownConnections: readonly OwnConnection[];
-  /** Answers `script`: standard output, or a whole result. */
+  /** Answers `script` with standard output or a full result. */
   onScript: (text: string, args: readonly string[]) => string | NodeResult;
   /** Answers `exec`. */
   onExec: (argv: readonly string[], input: string | Uint8Array | undefined) => string | NodeResult;
@@ -47,7 +47,7 @@ export function fakeNode(
   };
   const resultOf = (answer: string | NodeResult): NodeResult =>
     typeof answer === "string" ? { exitCode: 0, stdout: answer, stderr: "", tookMs: 1 } : answer;
-  /** A silent machine is given up at the call's own deadline. */
+  /** A call to a silent machine fails at its own deadline. */
   const within = async <T>(ms: number | undefined, signal: AbortSignal, work: () => T): Promise<T> => {
     const limit = AbortSignal.timeout(ms ?? 30_000);
     try {

@@ -8,11 +8,11 @@ interface FakeCertified {
   readonly name: string;
   readonly controlPlane: boolean;
   readonly pki: FakePki;
-  /** What each serving process read when it started. */
+  /** The certificates that each serving process read at startup. */
   readonly served: ReadonlyMap<string, { readonly pki: FakePki }>;
 }
 
-/** A certificate by kubeadm's name: whose server presents it, and who renews it. */
+/** Certificates by kubeadm's name, with the server that presents each and how it is renewed. */
 export const CERTIFICATES: readonly {
   readonly name: string;
   readonly kind: "renewed" | "authority" | "kubelet";
@@ -43,12 +43,12 @@ export function freshPki(): FakePki {
   );
 }
 
-/** A date of expiry. */
+/** An expiry date in that year. */
 export function notAfterOf(year: number): string {
   return `${year}-06-01T00:00:00Z`;
 }
 
-/** What is on a node now. `runs`: whether that process does. */
+/** A node's current certificates. `runs` reports whether a process is running. */
 export function certificatesOn(
   { name: node, controlPlane, pki, served }: FakeCertified,
   runs: (process: string) => boolean,

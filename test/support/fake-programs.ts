@@ -1,4 +1,4 @@
-// Programs on PATH that say what a test wants them to say.
+// Fake programs on PATH with scripted output.
 import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,7 +11,7 @@ export interface FakePrograms extends Disposable {
   readonly calls: () => readonly string[];
 }
 
-/** Puts a folder of programs in front of PATH; `alone`: they are all there is, besides the shell's own. */
+/** Prepends a folder of programs to PATH. With `alone`, it replaces PATH, leaving only shell builtins. */
 export function fakePrograms(options: { readonly alone?: boolean } = {}): FakePrograms {
   const dir = mkdtempSync(join(tmpdir(), "fd-fake-"));
   const log = join(dir, "calls");

@@ -1,4 +1,4 @@
-// An `ssh` on PATH that runs everything here, and whatever goes wrong with the real one.
+// A fake `ssh` on PATH that runs everything locally and can simulate the real one's failures.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,8 +7,8 @@ import type { SshNodeOptions } from "../../src/nodes/access/ssh/options.ts";
 import { fakePrograms } from "./fake-programs.ts";
 
 /**
- * Keeps a file at its control path while it lives, as the socket of a real one, and runs the last argument for a user who is not root; `before` runs at
- * each login. One that finds no connection to share says what the real one says when its way there ends at once.
+ * Keeps a file at its control path while it lives, like a real control socket, and runs the last argument as a non-root user. `before` runs at each
+ * login. Without a connection to share, it prints the real error for a connection that closes at once.
  */
 const SSH = (dir: string, before: string): string => `for word in "$@"; do
   case $word in ControlPath=*) path=\${word#*=} ;; ControlMaster=yes) master=1 ;; esac; last=$word
@@ -29,7 +29,7 @@ export interface FakeSsh extends AsyncDisposable {
   readonly dir: string;
   /** Command lines of every ssh that logged in. */
   readonly logins: () => readonly string[];
-  /** What a program on PATH does from now on. */
+  /** Adds or replaces a program on PATH. */
   readonly add: (name: string, script: string) => void;
 }
 

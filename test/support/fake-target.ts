@@ -1,4 +1,4 @@
-// A target whose members are not etcd but a program of ten lines: enough for a supervisor, and up in a blink.
+// A target whose members are a ten-line program instead of etcd. That is enough for a supervisor, and starts instantly.
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ import { spawnSupervisor } from "../../src/targets/local/supervision/spawn-super
 import { type TargetFile, type TargetPaths, targetDir, targetPaths, writeTarget } from "../../src/targets/local/target-file.ts";
 import type { TargetKubernetes } from "../../src/targets/local/target-kubernetes.ts";
 
-/** Listens where etcd would for its peers, says back what it is told, and does the few things tests ask for by argument. */
+/** Listens on etcd's peer port, echoes its input, and supports a few test arguments. */
 const MEMBER = `#!${process.execPath}
 const net = require("node:net");
 const value = (name) => process.argv.find((arg) => arg.startsWith("--" + name + "="))?.slice(name.length + 3);
@@ -21,7 +21,7 @@ const dial = process.argv.find((arg) => arg.startsWith("--dial="));
 if (dial !== undefined) { const socket = net.connect(Number(dial.slice(7)), "127.0.0.1", () => socket.write("hello")); socket.on("error", () => {}); }
 `;
 
-/** Stands for any program of the Kubernetes layer: listens where it is told to, and does the few things tests ask for by argument. */
+/** Stands in for any Kubernetes program: listens on the given port and supports a few test arguments. */
 const COMPONENT = `#!${process.execPath}
 const net = require("node:net");
 const value = (name) => process.argv.find((arg) => arg.startsWith("--" + name + "="))?.slice(name.length + 3);
@@ -71,7 +71,7 @@ export async function fakeTarget(
     readonly name?: string;
     readonly members?: number;
     readonly throwAway?: Pick<TargetFile, "owner" | "graceMs">;
-    /** With an API server, a controller manager and a kubelet that are no more real than the members. */
+    /** Adds an equally fake API server, controller manager and kubelet. */
     readonly kubernetes?: Pick<TargetKubernetes, "controllerManagerArgs">;
   },
   signal: AbortSignal,

@@ -1,4 +1,4 @@
-// One dependency in memory: db.test, which listens on port 5432, and which every node has a connection to.
+// One in-memory dependency: db.test, which listens on port 5432 and has a connection from every node.
 
 import { NODE_NETWORK, type TrafficReader } from "../../src/core/kube/traffic.ts";
 import type { OpOf } from "../../src/core/operations/index.ts";

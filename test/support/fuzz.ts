@@ -1,4 +1,4 @@
-// What Firedrill parses itself, fed with damaged copies of good input. It may refuse them in its own words, and nothing else.
+// Feeds Firedrill's own parsers with damaged copies of valid input. The only allowed failure is one of Firedrill's own errors.
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -22,7 +22,7 @@ import { sampleRuns } from "./signed-run.ts";
 
 interface Format {
   readonly samples: readonly (string | Buffer)[];
-  /** Gives what is wrong with the answer, if anything. */
+  /** Parses the bytes and returns a description of any wrong result. */
   readonly read: (bytes: Buffer, dir: string) => unknown;
 }
 
@@ -134,7 +134,7 @@ export const FORMATS: Readonly<Record<string, Format>> = {
   },
 };
 
-/** One to three changes: a word for an odd one, a byte, a piece left out or repeated, or the end cut off. */
+/** Makes one to three changes: an odd word, a changed byte, a removed or repeated piece, or truncation. */
 function damaged(sample: string | Buffer, random: () => number): Buffer {
   const below = (limit: number): number => Math.floor(random() * limit);
   let text = Buffer.from(sample).toString("latin1");
@@ -156,7 +156,7 @@ function damaged(sample: string | Buffer, random: () => number): Buffer {
   return Buffer.from(text, "latin1");
 }
 
-/** Each finding once, with the seed that gives it alone: `--only FORMAT --count 1 --seed N`. */
+/** Returns each distinct finding with the seed that reproduces it: `--only FORMAT --count 1 --seed N`. */
 export async function fuzz({ samples, read }: Format, firstSeed: number, count: number): Promise<readonly string[]> {
   const [dir, found] = [mkdtempSync(join(tmpdir(), "fd-fuzz-")), new Map<string, number>()];
   for (let seed = firstSeed; seed < firstSeed + count; seed++) {

@@ -1,10 +1,10 @@
-// What no report may ever print, whatever its journal holds: contradictions, and numbers that cannot be.
+// Finds contradictions and impossible numbers, which no report may print whatever its journal holds.
 import type { Recovery, RunRecord } from "../../src/core/records/record.ts";
 
-/** Kept as the runner found them: nobody's measurement. */
+/** Raw data from the runner, not measurements. */
 const RAW: ReadonlySet<string> = new Set(["plan", "run", "facts", "params", "before", "after", "evidence", "op"]);
 
-/** Everything in a record that cannot be; empty for a sane one. */
+/** Every impossible value in a record; empty for a sane one. */
 export function impossibleIn(record: RunRecord): readonly string[] {
   return [
     ...numbers(record, ""),
@@ -31,7 +31,7 @@ export function impossibleIn(record: RunRecord): readonly string[] {
   ];
 }
 
-/** What a rendered report says that it must not. */
+/** Impossible values in a rendered report. */
 export function impossibleText(text: string): readonly string[] {
   const found = text.match(/.{0,60}(?:\b(?:NaN|undefined|Infinity)\b|[^\w.-][-−]\d[\d.]* (?:ms|s|min|h)\b).{0,30}/g);
   return (found ?? []).map((place) => `says: ${place}`);
@@ -54,7 +54,7 @@ function recoveryProblems({ kind, measured, longest, neverLost, sinceRepairMs }:
   ];
 }
 
-/** "No value" for data that was found whole after the fault. */
+/** Finds "no value" for data that was intact after the fault. */
 function dataProblems({ data, steps, plan }: RunRecord): readonly string[] {
   const isWhole = data !== null && data.complete && data.lost === 0 && data.mismatched === 0 && !data.wentBackwards && data.hashesAgree;
   if (!isWhole || plan?.target.components !== undefined) return [];
@@ -65,7 +65,7 @@ function dataProblems({ data, steps, plan }: RunRecord): readonly string[] {
   );
 }
 
-/** A member that is seen to lead between its end and the start that follows. */
+/** Finds a member shown as leader while it was stopped or paused. */
 function deadLeaders({ leaders, steps }: RunRecord): readonly string[] {
   const acts = steps.flatMap((step) => step.acts).toSorted((a, b) => a.startedAtMs - b.startedAtMs);
   return acts.flatMap(({ op, startedAtMs, tookMs }, index) => {

@@ -1,4 +1,4 @@
-// Runs of the index made from records: what a test wants to differ is what it says.
+// Builds index entries from records, so a test specifies only what differs.
 
 import type { ObjectiveSpec } from "../../src/core/objective.ts";
 import type { RunStarted } from "../../src/core/records/event.ts";
@@ -12,7 +12,7 @@ type Started = Omit<Partial<RunStarted>, "playbook" | "target"> & {
   readonly target?: Partial<RunStarted["target"]>;
 };
 
-/** A record with another beginning. */
+/** A record with other run.started data. */
 export function startedAs(record: RunRecord, started: Started): RunRecord {
   const { playbook, target, ...rest } = started;
   return {
@@ -29,7 +29,7 @@ export function promising(record: RunRecord, id: string, spec: Partial<Objective
   };
 }
 
-/** A record whose time until service was restored is another, resolution 20 ms. */
+/** A record with another service recovery time, at 20 ms resolution. */
 export function restoredAfter(record: RunRecord, valueMs: number): RunRecord {
   const measured = { valueMs, lowMs: valueMs - 20, highMs: valueMs + 20, resolutionMs: 20 };
   return {
@@ -47,7 +47,7 @@ export function entry(record: RunRecord, run: string, startedAt: string): IndexE
   return { dir: run, record: summaryOf({ ...startedAs(record, { run }), startedAt }) };
 }
 
-/** The index as of 2026-11-21 unless told otherwise. */
+/** The index as of 2026-11-21 by default. */
 export function model(input: Partial<IndexInput>): IndexModel {
   return indexModel({ runs: [], attempts: [], asOf: "2026-11-21", ...input });
 }

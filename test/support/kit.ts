@@ -1,4 +1,4 @@
-// A copy of /etc/kubernetes as kubeadm leaves it, as far as its eight key files go.
+// A copy of kubeadm's /etc/kubernetes, limited to its eight key files.
 import { generateKeyPairSync } from "node:crypto";
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

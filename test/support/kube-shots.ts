@@ -1,4 +1,4 @@
-// For tests of the Kubernetes probes: a shot's context, and a way to open the fake API instead of a real one.
+// Helpers for tests of the Kubernetes probes: a sample context, and openers for the fake API.
 import type { KubeWatchHandlers } from "../../src/core/kube/client.ts";
 import type { KubeObject } from "../../src/core/kube/objects.ts";
 import type { OpenKube } from "../../src/probes/probers/kube-sample.ts";
@@ -39,7 +39,7 @@ export function opens(fake: FakeKube): OpenKube {
   return () => ({ ...fake, [Symbol.dispose]: () => undefined });
 }
 
-/** Opens the fake and keeps the handlers of its watches, so that a test can say that one was lost; "mute" ones are told nothing at all. */
+/** Opens the fake and keeps its watch handlers, so a test can simulate a lost watch. A "mute" watch receives nothing. */
 export function opensWatched(fake: FakeKube): {
   readonly open: OpenKube;
   readonly watches: { readonly resource: string; readonly handlers: KubeWatchHandlers<KubeObject>; disposed: boolean; mute: boolean }[];

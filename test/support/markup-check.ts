@@ -1,4 +1,4 @@
-// A strict little reader of tags: enough to say whether HTML or XML nests, quotes and escapes as it should, and to look things up in it.
+// A small, strict tag parser that checks the nesting, quoting and escaping of HTML or XML, and supports lookups.
 
 export interface Element {
   readonly name: string;
@@ -11,7 +11,7 @@ const ENTITY = /&(?!(?:amp|lt|gt|quot|#\d+|#x[0-9a-fA-F]+);)/;
 const TAG = /<(\/?)([A-Za-z][A-Za-z0-9-]*)((?:\s+[A-Za-z_:][\w:.-]*(?:="[^"<]*")?)*)\s*(\/?)>/y;
 const ATTRIBUTE = /([A-Za-z_:][\w:.-]*)(?:="([^"]*)")?/g;
 
-/** Parses or throws with the place. `html`: void elements need no end, and `style` holds raw text. */
+/** Parses, or throws with the position. With `html`, void elements need no end tag and `style` holds raw text. */
 export function parseMarkup(text: string, html: boolean): Element {
   const root = { name: "#root", attributes: {}, children: [] as (Element | string)[] };
   const open: { name: string; attributes: Record<string, string>; children: (Element | string)[] }[] = [root];

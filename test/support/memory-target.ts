@@ -25,13 +25,13 @@ export interface MemoryTarget extends Target {
 export interface MemoryOptions {
   readonly members?: number;
   readonly quotaBytes?: number | null;
-  /** Whether etcd's tool raises the revision when it restores; it does by default. */
+  /** Whether etcd's restore tool raises the revision; true by default. */
   readonly restoreRaises?: boolean;
-  /** What every operation takes; nothing by default. */
+  /** Requirements of every operation; none by default. */
   readonly needs?: readonly Need[];
-  /** What its Kubernetes layer is like; none by default. */
+  /** Shape of its Kubernetes layer; none by default. */
   readonly kubernetes?: FakeShape;
-  /** Without these. */
+  /** Capabilities to leave out. */
   readonly lacks?: readonly Capability[];
   /** Disposable by default. */
   readonly environment?: Environment;
@@ -95,7 +95,7 @@ export function memoryTarget(options: MemoryOptions = {}): MemoryTarget {
   };
 }
 
-/** What a drill looks with, on such a target. */
+/** A drill's read context for such a target. */
 export function contextFor(target: Target, outputs: Readonly<Record<string, Json>> = {}, seed = 1): ReadContext {
   return {
     target,

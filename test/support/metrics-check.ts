@@ -1,4 +1,4 @@
-// A strict reader of metrics: what both Prometheus' text format 0.0.4 and OpenMetrics 1.0 accept, and nothing more.
+// A strict metrics parser that accepts only what both Prometheus' text format 0.0.4 and OpenMetrics 1.0 accept.
 
 export interface Sample {
   readonly name: string;

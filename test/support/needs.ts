@@ -1,11 +1,11 @@
-// What a test needs of the machine it runs on. A skipped one carries the reason to whoever reads the results: scripts/test.ts says it.
+// Declares what a test needs from the machine. A skipped test carries its reason, which scripts/test.ts prints.
 
 import { spawnSync } from "node:child_process";
 import type { TestContext } from "vitest";
 
 declare module "vitest" {
   interface TaskMeta {
-    /** Why it was skipped. */
+    /** The reason it was skipped. */
     why?: string;
   }
 }
@@ -15,13 +15,13 @@ export function needs(missing: string | null): { readonly skip: boolean; readonl
   return missing === null ? { skip: false, meta: {} } : { skip: true, meta: { why: missing } };
 }
 
-/** The same for what is known only once a test, or what comes before it, runs. */
+/** Skips a test for a reason that is known only at run time. */
 export function skipBecause(context: TestContext, why: string): never {
   context.task.meta.why = why;
   return context.skip(why);
 }
 
-/** Names those of the programs that this machine lacks; null when it has all. */
+/** Names the programs that this machine lacks; null if it has all. */
 export function missingPrograms(...programs: readonly string[]): string | null {
   const missing = programs.filter((program) => spawnSync("sh", ["-c", 'command -v "$1"', "sh", program]).status !== 0);
   return missing.length === 0 ? null : `${missing.join(", ")} not on PATH`;

@@ -21,11 +21,11 @@ export interface OneEtcd extends AsyncDisposable {
   readonly dataDir: string;
   readonly connection: Connection;
   readonly ctl: (...args: string[]) => Promise<string>;
-  /** SIGTERM, and until it is gone. */
+  /** Sends SIGTERM and waits for the exit. */
   readonly stop: () => Promise<void>;
 }
 
-/** The etcd on this machine; tests that need one fail without it rather than pass by doing nothing. */
+/** The etcd on this machine. Tests that need one fail without it, rather than pass by doing nothing. */
 export async function toolsOnPath(env: NodeJS.ProcessEnv = process.env): Promise<EtcdTools> {
   const options = {
     env: { ...env, FIREDRILL_OFFLINE: "1" },

@@ -1,4 +1,4 @@
-// A kubeadm cluster as its API and its machines show it, with nothing to find: three control plane nodes, two workers, a shop. Tests break it.
+// A kubeadm cluster with no findings, as its API and machines show it: three control plane nodes, two workers and a shop. Tests break it.
 import type { KubeClient } from "../../src/core/kube/client.ts";
 import type { Acceptance, ReadinessReport } from "../../src/core/records/readiness.ts";
 import type { MetricComponent, MetricsPage } from "../../src/core/target/metrics.ts";
@@ -25,20 +25,20 @@ export interface ReadyCluster {
   readonly refused: Record<string, number>;
   readonly members: MemberView[];
   leader: string | null;
-  /** In the member list, and running nowhere. */
+  /** Members that are in the member list but run nowhere. */
   readonly lost: string[];
   quotaBytes: number;
   readonly certificates: NodeCertificate[];
   readonly clocks: ClockOffset[];
   readonly healers: Healer[];
-  /** By component: what it counts between two looks, as lines of its second page; a name without a value is a histogram of 100 seconds each. */
+  /** Metrics that each component counts between two scrapes, as lines of the second one. A name without a value is a histogram of 100 seconds each. */
   readonly counts: Record<MetricComponent, string[]>;
   outside: OutsideCluster;
-  /** False: only a kubeconfig leads to it. */
+  /** False if it is reachable only by kubeconfig. */
   reachable: boolean;
-  /** Every path that was asked for. */
+  /** Every requested path. */
   readonly asked: string[];
-  /** Whose metrics were read once. */
+  /** Processes whose metrics were already scraped once. */
   readonly looked: Set<string>;
 }
 
@@ -125,14 +125,14 @@ export function readyCluster(): ReadyCluster {
   };
 }
 
-/** A hundred observations of just this many seconds. */
+/** A histogram of a hundred observations of exactly this many seconds. */
 export function histogram(name: string, seconds: number, labels = ""): string {
   return [seconds / 2, seconds, seconds * 2, "+Inf"]
     .map((le, index) => `${name}_bucket{${labels}le="${le}"} ${index === 0 ? 0 : 100}`)
     .join("\n");
 }
 
-/** The whole check, from the API's answers to the report. */
+/** Runs the full check, from the API's answers to the report. */
 export async function checkReady(
   cluster: ReadyCluster,
   { accepted = [], language = ENGLISH }: { readonly accepted?: readonly Acceptance[]; readonly language?: Language } = {},
@@ -144,7 +144,7 @@ export async function checkReady(
   return judge({ cluster: look, rules, accepted, target: named, at: NOW }, language);
 }
 
-/** Ids of what is found. */
+/** Severity and ID of each finding. */
 export async function foundIn(cluster: ReadyCluster): Promise<readonly string[]> {
   return (await checkReady(cluster)).findings.map(({ id, severity }) => `${severity} ${id}`);
 }
@@ -190,7 +190,7 @@ function targetOf(cluster: ReadyCluster): Target {
   };
 }
 
-/** The first page of each process counts nothing yet; gauges are on both. */
+/** Counters are zero on a process's first scrape; gauges are set on both. */
 function metricsOf(
   { counts, looked, reachable }: ReadyCluster,
   component: MetricComponent,
@@ -204,7 +204,7 @@ function metricsOf(
   return [{ process: `${component}-1`, text: `process_start_time_seconds 1\n${text}`, why: null }];
 }
 
-/** Answers GETs, in pages as long as `limit` says; everything else is a bug of whoever asks. */
+/** Answers GETs in pages of `limit` items. Any other call is a bug in the caller. */
 export function kubeOf(cluster: ReadyCluster): KubeClient {
   const { api, refused, asked } = cluster;
   const refuse = (): never => {

@@ -1,4 +1,4 @@
-// A command line, or one command of it, run in this process, in a folder, with what it prints kept.
+// Runs the CLI, or one command, in this process and a given folder, capturing its output.
 import { join } from "node:path";
 import type { Io } from "../../src/app/io.ts";
 import type { Command } from "../../src/cli/command.ts";
@@ -13,11 +13,11 @@ export interface Ran<Code = number> {
 
 export interface Kept {
   readonly io: Io;
-  /** What was printed so far, with how it ended. */
+  /** The output so far, with the exit code. */
   readonly ran: <Code>(code: Code) => Ran<Code>;
 }
 
-/** No terminal, nobody to ask, a home below `cwd`. */
+/** Captured I/O with no terminal, no prompts, and a home below `cwd`. */
 export function keptIo(cwd: string, more: Partial<Pick<Io, "env" | "stdin">> = {}): Kept {
   let out = "";
   let err = "";
@@ -43,7 +43,7 @@ export async function cliIn(cwd: string, ...args: readonly string[]): Promise<Ra
   return ran(await runCli(args, io));
 }
 
-/** One command; an error it throws is its code, with message and hint as what it printed. */
+/** Runs one command. A thrown error becomes its code, with message and hint as the output. */
 export async function commandIn({ io, ran }: Kept, command: Pick<Command, "run">, args: readonly string[]): Promise<Ran<number | string>> {
   try {
     return ran(await command.run(args, io));

@@ -1,4 +1,4 @@
-// Reads the source for what it says.
+// Extracts the translatable sentences from the source.
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseAst } from "rolldown/parseAst";
@@ -6,13 +6,13 @@ import { type ESTree, Visitor } from "rolldown/utils";
 import { type Counted, counted, oneOrMany, say } from "../../src/text/say.ts";
 
 export interface Sentences {
-  /** Each sentence with a file that says it. */
+  /** Each sentence, with a file that uses it. */
   readonly said: ReadonlyMap<string, string>;
   /** By sentence, the slots that repeat an earlier value: a translation may leave them out. */
   readonly repeated: ReadonlyMap<string, readonly number[]>;
   /** Plain strings, which a run may store and a report may then translate. */
   readonly plain: ReadonlySet<string>;
-  /** Files with a count whose words cannot be read here: it is not directly in a slot, or they are not literals. */
+  /** Files with a count that can't be extracted, because it is not directly in a slot or its words are not literals. */
   readonly unreadable: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-// A node whose scripts run in a real shell, below a folder that stands for its root. systemctl, journalctl and kill are a few lines each.
+// A node whose scripts run in a real shell, under a folder that acts as its root. systemctl, journalctl and kill are short fakes.
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { onTestFinished } from "vitest";
 import { type FakeNode, fakeNode } from "./fake-node.ts";
 
-/** The unit in `active` has process 100, and stopping it ends those in `stops-with`. A start keeps the addition that it was started with. */
+/** The unit in `active` has process 100, and stopping it also ends those in `stops-with`. A start saves the drop-in that it used. */
 const PROGRAMS = `
 systemctl() {
   case "$1 $3" in
@@ -27,7 +27,7 @@ export interface ShellNode {
   readonly root: string;
   readonly write: (files: Readonly<Record<string, string>>) => void;
   readonly read: (path: string) => string;
-  /** `inPod`: in another network than the node's. */
+  /** `inPod` puts the process in a different network namespace from the node's. */
   readonly addProcess: (pid: number, name: string, more?: { cmdline?: string; cgroup?: string; inPod?: boolean }) => void;
 }
 

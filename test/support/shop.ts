@@ -1,6 +1,6 @@
-// A small web application for probes to ask: busybox's httpd behind a Service.
+// A small web application for probes to call: busybox's httpd behind a Service.
 
-/** `spec` is added to the pods'. They leave a lost node after 5 s instead of 5 min. */
+/** `spec` is merged into the pod spec. The pods leave a lost node after 5 s instead of 5 min. */
 export function webService(name: string, replicas: number, spec: object = {}): readonly object[] {
   const labels = { app: name };
   const command = ["sh", "-c", "echo ok > /tmp/healthz && exec httpd -f -p 8080 -h /tmp"];

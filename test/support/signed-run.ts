@@ -1,4 +1,4 @@
-// A sample run, copied, rendered by today's code and signed with a key of this test, in a folder of its own that goes with the test.
+// A copy of a sample run in a temporary folder, rendered by today's code and signed with a test key.
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,12 +14,12 @@ import { messageJson } from "../../src/text/say.ts";
 const samples = fileURLToPath(new URL("../fixtures/runs/", import.meta.url));
 export const sampleRuns: readonly string[] = readdirSync(samples).filter((name) => /^\d{8}T/.test(name));
 
-/** What `--json` prints of a result: English words in place of messages. */
+/** A result as `--json` prints it, with English text in place of messages. */
 export function inEnglish(result: VerifyResult): Verified {
   return JSON.parse(messageJson(result)) as Verified;
 }
 
-/** A result as JSON has it: in English words. */
+/** A result as JSON, in English. */
 export interface Verified {
   readonly run: string | null;
   readonly ok: boolean;
@@ -42,11 +42,11 @@ export interface SignedRun extends Disposable {
   readonly lines: () => string[];
   readonly writeLines: (lines: readonly string[]) => void;
   readonly verify: (keys?: readonly KnownKey[]) => Verified;
-  /** The same folder and key, for a test that breaks it. */
+  /** Copies the folder and key, for a test that damages them. */
   readonly copy: () => SignedRun;
 }
 
-/** A signed copy of a sample run; the one of the leader's crash unless said otherwise. */
+/** A signed copy of a sample run, by default the leader crash. */
 export function signedRun(run: string = sampleRuns.find((name) => name.includes("leader-crash")) ?? ""): SignedRun {
   const root = mkdtempSync(join(tmpdir(), "fd-evidence-"));
   const dir = join(root, "reports", run);
@@ -86,7 +86,7 @@ function handle(root: string, run: string): SignedRun {
   };
 }
 
-/** Names and details of the checks that do not hold. */
+/** Names and details of the failed checks. */
 export function failures(result: Verified): readonly string[] {
   return result.checks.filter(({ ok }) => !ok).map(({ name, detail }) => `${name}: ${detail}`);
 }

@@ -1,4 +1,4 @@
-// A registry with a drill, a few assertions and probes of its own, so that tests of the parser do not change with the real ones.
+// A small registry of its own drills, assertions and probes, so that parser tests don't change with the real ones.
 import { z } from "zod";
 import { defineAssertion } from "../../src/core/assertion.ts";
 import { defineDrill } from "../../src/core/drill.ts";
@@ -39,7 +39,7 @@ export const smallRegistry: Registry = {
         wait: duration().optional().describe("How long to wait."),
       }),
     ),
-    // Not strict on purpose: the parser refuses unknown keys all the same.
+    // Deliberately not strict, because the parser must still refuse unknown keys.
     drill("fill", z.object({ upTo: size().describe("How much."), count: z.int().min(1).max(5).default(3).describe("How often.") })),
   ],
   assertions: [

@@ -1,11 +1,11 @@
-// Journals made up for tests of measuring and folding: a cluster that behaves as told, sampled as told.
+// Synthetic journals with scripted cluster behaviour and sampling, for tests of measuring and folding.
 
 import type { ObjectiveSpec } from "../../src/core/objective.ts";
 import type { Op } from "../../src/core/operations/index.ts";
 import { SAMPLE } from "../../src/core/probe.ts";
 import type { EventBody, ProbeRow, RunEvent, RunStarted, Sample, SentinelCheck, StepIntent } from "../../src/core/records/event.ts";
 
-/** What becomes of a shot due at `dueMs`: a latency in ms is an ok; a name is a failure known after `afterMs`. */
+/** The result of a sample due at `dueMs`. A number is a success with that latency in ms; a code is a failure known after `afterMs`. */
 export type Behaviour = (dueMs: number) => number | { readonly code: keyof typeof SAMPLE; readonly afterMs?: number };
 
 export const FAILED = { code: "deadline", afterMs: 1000 } as const;
@@ -24,7 +24,7 @@ export function samplesOf({ t0Ms, everyMs }: ProbeRow, untilMs: number, behave: 
   return samples;
 }
 
-/** Requests between `fromMs` and `toMs` are held by the server and answered at `toMs`, unless that is later than `deadlineMs`: then they fail. */
+/** The server holds requests between `fromMs` and `toMs` and answers them at `toMs`. They fail if that exceeds `deadlineMs`. */
 export function held(fromMs: number, toMs: number, deadlineMs = Number.POSITIVE_INFINITY): Behaviour {
   return (dueMs) => {
     if (dueMs < fromMs || dueMs >= toMs) return 2;
@@ -37,7 +37,7 @@ export function down(fromMs: number, toMs: number): Behaviour {
   return (dueMs) => (dueMs >= fromMs && dueMs < toMs ? FAILED : 2);
 }
 
-/** The first that does not answer after 2 ms decides. */
+/** Combines behaviours. The first whose result is not a 2 ms success wins. */
 export function all(...behaviours: readonly Behaviour[]): Behaviour {
   return (dueMs) => behaviours.map((behave) => behave(dueMs)).find((end) => end !== 2) ?? 2;
 }
@@ -153,7 +153,7 @@ export interface CrashOptions {
   readonly seal?: boolean;
 }
 
-/** A leader crash at 10 s, undone at 25 s, sampled until 40 s: the shape most tests change one thing of. */
+/** A leader crash at 10 s, undone at 25 s and sampled until 40 s. Most tests vary one part of it. */
 export function crashRun(options: CrashOptions = {}): readonly RunEvent[] {
   const { untilMs = 40_000, proved = true, undoVerified = true, data = SENTINEL_OK, more = [], seal = true } = options;
   const rows = options.rows ?? [{ row: row(), behave: options.behave ?? held(10_000, 11_240) }];

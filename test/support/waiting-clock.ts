@@ -1,4 +1,4 @@
-// A clock for tests of waiting: time passes only where it is waited for. Use it in place of src/util/clock.ts, by vi.mock.
+// A clock that advances only when code waits on it. Use it in place of src/util/clock.ts, with vi.mock.
 import type { Deadline } from "../../src/util/clock.ts";
 
 interface Due {

@@ -1,4 +1,4 @@
-// A run on a cluster in memory by the real runner, with everything that its central promise is made of in one list, in the order in which it happened.
+// Runs the real runner on an in-memory cluster, and logs in order every event behind its promise to undo each fault.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -21,7 +21,7 @@ import { smallRegistry } from "./small-registry.ts";
 const pidOf = async (target: Target, name: string, signal: AbortSignal): Promise<number | null> =>
   (await target.readState(signal)).members.find((member) => member.name === name)?.pid ?? null;
 
-/** Kills one member, and starts it again to undo that. It can fail to act, or kill nobody. */
+/** Kills one member, and restarts it as the undo. A test can make it fail or have no effect. */
 const kill = defineDrill({
   id: "kill",
   title: "Kill",
@@ -49,25 +49,25 @@ const kill = defineDrill({
 const registry: Registry = { ...smallRegistry, drills: [kill] };
 
 export interface Trouble {
-  /** What becomes of an operation instead of being carried out. */
+  /** Replaces an operation's execution with this behaviour. */
   readonly instead?: (op: Op) => "fails" | "does nothing" | "hangs" | undefined;
-  /** Told of every event: where a test interrupts. */
+  /** Called for every event, so a test can interrupt. */
   readonly onEvent?: (event: RunEvent, interrupt: () => void) => void;
 }
 
 export interface WatchedRun extends Disposable {
-  /** Acts, timers and what the journal says of steps, in order. An act names what stood behind it at that moment. */
+  /** Acts, timers and journalled step results, in order. Each act lists the safeguards in place at that moment. */
   readonly log: readonly string[];
   readonly result: RunResult;
   /** Timers that are still armed on the target. */
   readonly timers: () => readonly string[];
   /** Runs that are open, for `recover` to find. */
   readonly open: () => readonly string[];
-  /** Kills these members once more, cuts the journal off behind the first such event, as a killed runner leaves it, and recovers. What that logs. */
+  /** Simulates a killed runner: kills these members again, truncates the journal after the first matching event, and recovers. Returns the log. */
   readonly recoverFrom: (killed: readonly string[], last: (event: RunEvent) => boolean) => Promise<readonly string[]>;
 }
 
-/** Kills these members one after the other, in a run that ends. `synced`: how many bytes of each file are on the disk for sure. */
+/** Kills these members in turn, in a run that completes. `synced` has the number of bytes of each file that are durably on disk. */
 export async function watchedRun(
   members: readonly string[],
   synced: ReadonlyMap<string, number>,
@@ -101,7 +101,7 @@ export async function watchedRun(
       return trick === undefined ? await cluster.perform(op, signal) : null;
     },
     armUndoTimer: async (undoTimer) => {
-      // A timer that goes off has to be known to whoever reads the journal.
+      // Any timer that can fire must already be in the journal.
       if (!onDisk().some(({ step }) => undoTimer.id.endsWith(step))) log.push("timer armed before the undo is on the disk");
       timers.set(undoTimer.id, undoTimer);
     },
@@ -143,7 +143,7 @@ export async function watchedRun(
   };
 }
 
-/** A cluster that runners take for themselves: logs how. */
+/** Precautions that log how a runner claims and releases the cluster. */
 export function claimed(log: string[]): Precautions {
   return {
     claim: async ({ takeOver }) => {
@@ -164,7 +164,7 @@ spec:
   method: [${members.map((member) => `{ name: Kill ${member}, drill: kill, with: { member: ${member} }, hold: 50ms }`).join(", ")}]
 `;
 
-/** Whether what starts a member again is recorded for good, and held by a timer on the target that goes off when it should. */
+/** Describes whether a member's restart is durably recorded, and armed in a timer on the target with the right deadline. */
 function wayBack(member: string, intents: readonly StepIntent[], timers: readonly UndoTimer[]): string {
   const starts = (ops: readonly Op[]): boolean => ops.some((op) => op.op === "member.start" && op.member === member);
   const intent = intents.find(({ undo }) => starts(undo));

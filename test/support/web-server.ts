@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 
-/** On a free port of `address`. `host` has the port. */
+/** Starts a server on a free port of `address`. `host` includes the port. */
 export async function webServer(answer: RequestListener, address = "127.0.0.1"): Promise<Disposable & { readonly host: string }> {
   const server = createServer(answer);
   await once(server.listen(0, address), "listening");

@@ -1,7 +1,7 @@
 import { type Workload } from "../../src/core/kube/objects.ts";
 import { type Labels } from "../../src/core/kube/workload-status.ts";
 
-/** A Deployment whose status says that all is well. */
+/** A Deployment with a healthy status. */
 export function healthyDeployment(namespace: string, name: string, replicas = 2, labels: Labels = { app: name }): Workload {
   return {
     metadata: { namespace, name, labels },

@@ -1,4 +1,4 @@
-// The state of a cluster as kubectl and the machines' consoles show it, without Firedrill and without SSH. A machine is the container CLUSTER-HOST.
+// Reads a cluster's state through kubectl and the machines' consoles, without Firedrill or SSH. A machine is the container CLUSTER-HOST.
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { execa } from "execa";
@@ -9,13 +9,13 @@ import type { Machines } from "./lab.ts";
 /** One fact a line, each starting with its topic. */
 export type State = ReadonlySet<string>;
 
-/** Power commands for a profile. A container that is stopped may come back with another's address, so these freeze it instead. */
+/** Power commands for a profile that freeze the container, because a stopped one may come back with another's address. */
 export function freezeAsPower({ name }: Machines): object {
   const command = (script: string) => ["sh", "-c", `host=$(echo "$0" | sed s/^${name}-//); ${script}`, "{node}"];
   return { off: command(`docker pause ${name}-$host`), on: command(`docker unpause ${name}-$host || true`) };
 }
 
-/** Nothing in it changes when a process restarts. */
+/** Prints a machine's facts, none of which changes when a process restarts. */
 const MACHINE = String.raw`
 exec 2>/dev/null
 echo power on
@@ -83,7 +83,7 @@ export function changes(before: State, now: State): readonly string[] {
   ];
 }
 
-/** The different member lists of healthy etcd members. More than one is a split brain. */
+/** The distinct member lists of healthy etcd members. More than one is a split brain. */
 export function servingMemberLists(state: State): readonly string[] {
   const facts = [...state].toSorted().map((line) => line.split(" on "));
   const healthy = facts.filter(([fact]) => fact?.includes('"health":"true"')).map(([, host]) => host);
@@ -91,14 +91,14 @@ export function servingMemberLists(state: State): readonly string[] {
   return [...new Set(lists)].filter((list) => list !== "");
 }
 
-/** For each guardian in a home, whether it was there to be killed. */
+/** Kills every guardian of a home, and returns for each whether it was running. */
 export function killGuardians(home: string): readonly boolean[] {
   const files = readdirSync(home, { recursive: true, encoding: "utf8" }).filter((path) => /dead-men\/.*\.json$/.test(path));
   const holders = files.flatMap((file) => readGuardian(join(home, file))?.holder ?? []);
   return holders.map(({ pid, startTime }) => signalExactly(pid, startTime, "SIGKILL"));
 }
 
-/** Nobody gets through the jump host until the result is disposed of. */
+/** Blocks the jump host until the result is disposed of. */
 export async function cutJumpHost({ name }: Machines): Promise<AsyncDisposable> {
   await execa("docker", ["pause", `${name}-jump`]);
   return { [Symbol.asyncDispose]: async () => void (await execa("docker", ["unpause", `${name}-jump`])) };

@@ -6,7 +6,7 @@ const LISTEN = `$s = IO::Socket::INET->new(LocalPort => ${DEPENDENCY_PORT}, List
 
 const docker = (...args: readonly string[]): string => execFileSync("docker", args, { encoding: "utf8" }).trim();
 
-/** `node` is the container whose image and network it gets. */
+/** The server uses the image and network of the container `node`. */
 export function startDependency(node: string): Disposable & { readonly address: string } {
   const [image = "", network = ""] = docker("inspect", "-f", "{{.Config.Image}} {{.HostConfig.NetworkMode}}", node).split(" ");
   const id = docker("run", "-d", "--network", network, "--entrypoint", "perl", image, "-MIO::Socket::INET", "-e", LISTEN);

@@ -1,5 +1,5 @@
-// Clusters that are reached as a user reaches his: by a kubeconfig, and by ssh. FIREDRILL_MACHINES names a folder for each, with ":" in between, which holds
-// `kubeconfig` and `ssh_config`. The way in may lead over a host called "jump"; whatever else is in ssh_config and no node runs etcd.
+// Clusters reached as a user would reach them, by kubeconfig and SSH. FIREDRILL_MACHINES lists one folder per cluster, separated by ":", each with
+// `kubeconfig` and `ssh_config`. Access may go through a host called "jump"; any other host in ssh_config that is not a node runs etcd.
 import { spawnSync } from "node:child_process";
 import { appendFileSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -14,11 +14,11 @@ export interface Machines {
   readonly name: string;
   readonly kubeconfig: string;
   readonly sshConfig: string;
-  /** Hosts by the names that ssh knows them by. */
+  /** Host names from ssh_config. */
   readonly hosts: readonly string[];
   readonly planes: readonly string[];
   readonly workers: readonly string[];
-  /** Hosts that are no nodes: they run etcd. */
+  /** Hosts that run etcd and are not nodes. */
   readonly stores: readonly string[];
   readonly isK3s: boolean;
   /** An image that its nodes have. */
@@ -58,10 +58,10 @@ export const allClusters: readonly Machines[] = (process.env["FIREDRILL_MACHINES
     };
   });
 
-/** Those that kubeadm made. */
+/** The clusters made by kubeadm. */
 export const clusters: readonly Machines[] = allClusters.filter(({ isK3s }) => !isK3s);
 
-/** Why these tests cannot run here; null when they can. */
+/** The reason these tests cannot run here, or null. */
 export const whyNoMachines: string | null =
   clusters.length > 0 ? null : "FIREDRILL_MACHINES names no kubeadm cluster that is reached by ssh";
 
@@ -89,13 +89,13 @@ function dockerPower({ sshConfig, planes, workers }: Machines): object {
   return { off: ["docker", "stop", "--time", "10", "{node}"], on: ["flock", sshConfig, process.execPath, start, "{node}", ...addresses] };
 }
 
-/** A home that knows the cluster, with workloads to drill on. `environment`: what its owner says that it is. */
+/** Creates a home with the cluster registered as `environment`, and deploys workloads to drill on. */
 export async function startSshLab(machines: Machines, environment = "disposable", power: object = dockerPower(machines)): Promise<SshLab> {
   const { name, kubeconfig, sshConfig, hosts, planes, workers, stores } = machines;
-  // A machine that is switched on again lets us in, as one in a data centre does.
+  // Enable SSH at boot, as on a machine in a data centre.
   for (const host of hosts) ssh(machines, host, "sudo systemctl enable --quiet ssh");
   const base = tempCli();
-  // A profile is found from the folder that one works in.
+  // Profiles are found from the working directory.
   const cli: Cli = {
     ...base,
     run: async (args, options) => base.run(args, { cwd: base.dir, ...options }),
@@ -114,7 +114,7 @@ export async function startSshLab(machines: Machines, environment = "disposable"
     ...stores.flatMap((host) => ["--etcd-host", `${host}=${host}`]),
   ]);
   if (added.code !== 0) throw new Error(`target add failed: ${added.stdout}${added.stderr}`);
-  // What switches these machines on and off stands beside them, as it does in a data centre.
+  // Power control is out of band, as in a data centre.
   appendFileSync(join(base.dir, "firedrill.config.yaml"), `    power: ${JSON.stringify(power)}\n`);
   const workloads = demoWorkloads(machines.pauseImage, true).map(({ object }) => object);
   kubectl(kubeconfig, ["apply", "-f", "-"], JSON.stringify({ apiVersion: "v1", kind: "List", items: workloads }));
@@ -145,7 +145,7 @@ export async function startSshLab(machines: Machines, environment = "disposable"
       throw new Error(`${target} is not whole: ${said}`);
     },
     aloneFor: async (seconds) => {
-      // It comes back by itself: nobody could log in to start it.
+      // sshd must restart by itself, because no login is possible while it is down.
       const gone = `systemctl stop ssh ssh.socket; pkill -x sshd; sleep ${seconds}; systemctl start ssh`;
       if (!ssh(machines, "jump", `sudo systemd-run sh -c '${gone}'`)) throw new Error("the jump host does not let us in");
       await pause(seconds * 1000);

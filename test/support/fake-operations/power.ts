@@ -51,7 +51,7 @@ function power(site: FakeSite, machine: FakeMachine, how: OpOf<"node.power">["ho
     }
     machine.power = "stopped";
   } else if (how === "start" && machine.power === "stopped") {
-    // Whatever stopped the kubelet, booting starts it again.
+    // Booting restarts the kubelet, however it was stopped.
     for (const name of new Set([...machine.held, `kubelet-${machine.name}`])) {
       const process = on.get(name);
       if (process !== undefined) Object.assign(process, { running: true, pid: site.plane.nextPid++ });
@@ -59,7 +59,7 @@ function power(site: FakeSite, machine: FakeMachine, how: OpOf<"node.power">["ho
     machine.held.clear();
     machine.boot += 1;
     machine.power = "running";
-    // Packet filter rules are the kernel's, and gone with it.
+    // Packet filter rules live in the kernel, so a reboot clears them.
     machine.cuts.clear();
     renewContainers(site, machine.name);
   } else return { already: machine.power };

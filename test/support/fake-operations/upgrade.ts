@@ -20,7 +20,7 @@ export const upgradeFakes: Fakes<typeof upgradeOperations> = {
   "upgrade.gate": (op, { site }) => {
     const { version } = machineUp(site, op.node);
     if (version !== op.version) throw errorOf("NOT_ACCOMPLISHED", say`${op.node} is at ${version}`);
-    // The one program that there is in memory, and it is given the node's name.
+    // The only in-memory program; it takes the node's name.
     if (op.command?.[0] === "refuse" && op.command[1] === op.node)
       throw errorOf("NOT_ACCOMPLISHED", say`the gate after "${op.node}" stays shut: "refuse" ended with exit code 1`);
     return { node: op.node, version, passed: true };
@@ -44,7 +44,7 @@ export const upgradeFakes: Fakes<typeof upgradeOperations> = {
   "upgrade.discardAside": (op, { site }) => ({ discarded: machineUp(site, op.node).upgradeAsides.delete(op.tag) }),
 };
 
-/** Other programs, and every process of Kubernetes' on the node started anew with them. */
+/** Changes the node's version and restarts every Kubernetes process on it. */
 function moveTo(site: FakeSite, machine: FakeMachine, version: string): Json {
   if (machine.version === version) return { already: version };
   machine.version = version;

@@ -26,7 +26,7 @@ export const webhookFakes: Fakes<typeof webhookOperations> = {
 };
 
 function noPolicyEngine(op: OpOf<"kube.openWebhooks" | "kube.closeWebhooks">): Json {
-  // Their own tests have them on a whole API.
+  // Their own tests run them against a full API.
   throw new Error(`the fake control plane has no policy engine: ${op.op}`);
 }
 

@@ -1,4 +1,4 @@
-// What fake operations act on.
+// The state that fake operations act on.
 
 import { errorOf } from "../../../src/core/errors.ts";
 import { STEP_LABEL } from "../../../src/core/kube/client.ts";
@@ -35,7 +35,7 @@ export function stored(cluster: FakeCluster, name: string): FakeData {
   return data;
 }
 
-/** With our mark, or without it. */
+/** A copy of the object with our step label set, or removed for null. */
 export function marked(object: KubeObject, mark: string | null): KubeObject {
   const { [STEP_LABEL]: _, ...labels } = object.metadata.labels ?? {};
   return { ...object, metadata: { ...object.metadata, labels: mark === null ? labels : { ...labels, [STEP_LABEL]: mark } } };
