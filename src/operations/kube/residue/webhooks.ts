@@ -1,4 +1,4 @@
-// Webhooks that drills have left in a cluster, or left open, and workloads that come back only around webhooks of their own.
+// Finds webhooks that drills added or opened, and handles workloads whose own webhooks would block their recovery.
 
 import { passesByItself } from "../../../clients/kube/retry.ts";
 import { type KubeClient, STEP_LABEL, WEBHOOKS_ANNOTATION } from "../../../core/kube/client.ts";
@@ -10,7 +10,7 @@ import { recorded } from "../../../core/records/recorded.ts";
 import type { Residue } from "../../../core/target/target.ts";
 import { say } from "../../../text/say.ts";
 
-/** Those whose step `counts`. Whoever may not list them has left none. */
+/** Finds the configurations that pass `counts`. Without list permission we cannot have left any. */
 export async function findHeldWebhooks(
   kube: KubeClient,
   counts: (configuration: WebhookConfiguration) => boolean,
@@ -27,7 +27,7 @@ export async function findHeldWebhooks(
   return lists.flat();
 }
 
-/** `back`, and before and after it what gets it past webhooks that only this workload's pods answer. */
+/** Wraps `back` in operations that open and close the webhooks served only by this workload's pods. */
 export async function pastWebhooks(workload: Workload, back: Op, kube: KubeClient, signal: AbortSignal): Promise<readonly Op[]> {
   const closed = await unlessRefused([], signal, async () => failClosedWithout(workload, kube, signal));
   return throughWebhooks(closed, back, workload.metadata.labels?.[STEP_LABEL] ?? "");
@@ -40,12 +40,12 @@ function residueOf(resource: (typeof WEBHOOK_CONFIGURATIONS)[number], { metadata
     const what = recorded("what", say`webhooks of ${name} let everything pass that they cannot check, opened by the step ${tag}`);
     return { kind: "webhook", ...what, tag, fix: [{ op: "kube.closeWebhooks", resource, name }] };
   }
-  // Under another name it is somebody's who copied our label.
+  // A webhook with another name is not ours, even if it carries our label.
   const fix: readonly Op[] = name === deadWebhookName(tag) ? [{ op: "kube.removeWebhook", tag }] : [];
   return { kind: "webhook", ...recorded("what", say`webhook ${name} of the step ${tag} refuses every new pod`), fix };
 }
 
-/** What `ask` gives; `otherwise` where the API refuses it for good. */
+/** The result of `ask`, or `otherwise` on a permanent error. */
 export async function unlessRefused<T>(otherwise: T, signal: AbortSignal, ask: () => Promise<T>): Promise<T> {
   try {
     return await ask();

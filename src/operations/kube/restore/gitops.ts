@@ -1,4 +1,4 @@
-// Deleted namespaces made again by Argo CD or Flux.
+// Rebuilds deleted namespaces through Argo CD or Flux.
 
 import { retryingCall } from "../../../clients/kube/retry.ts";
 import { type Applier, findAppliers } from "../../../core/backup/gitops.ts";
@@ -12,7 +12,7 @@ import { monoMs, sleep } from "../../../util/clock.ts";
 import { objectsIn, readKept } from "./kept-objects.ts";
 
 const POLL_EVERY_MS = 1000;
-/** One that failed may have needed another to go first. */
+/** Retry interval. A failed sync may have depended on another one. */
 const ASK_AGAIN_MS = 15_000;
 
 type Progress = { readonly state: "unasked" | "working" | "done" | "failed"; readonly why: string };
@@ -66,7 +66,7 @@ function request({ resource, object }: Applier, token: string): Readonly<Record<
   return { operation: { initiatedBy: { username: "firedrill" }, info: [{ name: "Firedrill", value: token }], sync } };
 }
 
-/** A status counts only if it answers our request: an older one says that all is well. */
+/** Only a status for our own request counts, since an older one still reports success. */
 export function progressOf({ resource, object }: Applier, token: string | undefined): Progress {
   if (resource === "applications.argoproj.io") {
     const { phase = "", message = "", operation } = object.status?.operationState ?? {};

@@ -1,4 +1,4 @@
-// A namespace's objects in a file: what a rebuild is compared with, and the way back for what git doesn't have.
+// Saves a namespace's objects to a file, to compare a rebuild against and to restore whatever git lacks.
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { kindsOf, pagesOf, said } from "../../../clients/kube/inventory.ts";
@@ -22,19 +22,19 @@ interface Stored extends KubeObject {
 export interface KeptObject {
   /** "Deployment shop/web". */
   readonly what: string;
-  /** Where it is created. */
+  /** The API path to create it at. */
   readonly path: string;
   readonly object: Stored;
 }
 
 const PAGE = 500;
-/** Made by Kubernetes, or, for a Job, not to be run twice. */
+/** Created by Kubernetes itself, plus Jobs, which must not run twice. */
 const OF_THE_CLUSTER = /^(Endpoints|Job) |^ConfigMap .*\/kube-root-ca\.crt$|^ServiceAccount .*\/default$/;
 const MADE_SECRETS = new Set(["helm.sh/release.v1", "kubernetes.io/service-account-token"]);
-/** Others are refused without them. */
+/** Created first, because other objects are rejected without them. */
 const FIRST = /^(Namespace|ServiceAccount|Role) /;
 
-/** Those that somebody applied: what has an owner is its controller's to make. */
+/** Lists the objects that users applied. Owned objects are left to their controllers. */
 export async function objectsIn(namespace: string, kube: KubeClient, signal: AbortSignal): Promise<readonly KeptObject[]> {
   const own = await kube.get("namespaces", namespace, {}, signal);
   if (own === null) return [];
@@ -80,7 +80,7 @@ export async function bringObjectsBack({ namespace, file }: Place, kube: KubeCli
   return { created: missing.length };
 }
 
-/** Without what the cluster had assigned to it. */
+/** Strips the fields that the cluster assigned. */
 function creatable(what: string, { metadata: { name, namespace, labels, annotations = {} }, spec, ...rest }: Stored): object {
   const own = Object.entries(annotations).filter(([key]) => !/^(pv|volume)\.(beta\.)?kubernetes\.io\//.test(key));
   const assigned: Readonly<Record<string, readonly string[]>> = {

@@ -22,7 +22,7 @@ describe("deleting a copy", () => {
     return kube;
   }
 
-  test("it is found without a journal, unless its run lives", async () => {
+  test("a copy is found without a journal, unless its run is still active", async () => {
     expect(await findKubeResidue(withCopy(), [], signal)).toMatchObject([{ kind: "copy", fix: [op] }]);
     expect(await findKubeResidue(withCopy(), ["fd-a"], signal)).toEqual([]);
   });
@@ -37,7 +37,7 @@ describe("deleting a copy", () => {
     expect(kube.all("validatingadmissionpolicies").map((policy) => policy.metadata.name)).toEqual(["a-users-own"]);
   });
 
-  test("a hook that holds the restore is ended by deleting the copy's pods", async () => {
+  test("a hook that blocks the restore is ended by deleting the copy's pods", async () => {
     const kube = withCopy();
     const setPhase = (phase: string): unknown =>
       kube.put("restores.velero.io", { metadata: { name: "firedrill-a-1", namespace: op.velero }, status: { phase } } as KubeObject);
@@ -48,7 +48,7 @@ describe("deleting a copy", () => {
     expect(kube.all("pods").map(({ metadata }) => metadata.namespace)).toEqual(["shop"]);
   });
 
-  test("only disks that were made for it are given up", async () => {
+  test("only disks created for the copy are deleted", async () => {
     const kube = withCopy();
     const volume = (name: string, namespace: string, labels = {}): PersistentVolume => ({
       metadata: { name, labels },
@@ -68,7 +68,7 @@ describe("deleting a copy", () => {
     expect([left.toSorted(), kube.all("namespaces")]).toEqual([["nfs Retain", "pvc-1 Delete", "pvc-2 Retain"], []]);
   });
 
-  test("nothing is deleted while that would take the backup's snapshot along", async () => {
+  test("nothing is deleted if that would also delete the backup's snapshot", async () => {
     const kube = withCopy();
     const content = { metadata: { name: "c", labels: ofRestore }, spec: { deletionPolicy: "Delete" } };
     kube.put("volumesnapshotcontents.snapshot.storage.k8s.io", content);

@@ -1,4 +1,4 @@
-// Namespaces that hold a restored copy, fenced before anything is in them.
+// Scratch namespaces for a restored copy, fenced while they are still empty.
 
 import { EXCLUDED_LABEL } from "../../../core/backup/velero.ts";
 import { errorOf } from "../../../core/errors.ts";
@@ -19,9 +19,9 @@ const POLICY_MS = 30_000;
 const POLL_EVERY_MS = 1000;
 const REACH = 'nc -w 2 "$KUBERNETES_SERVICE_HOST" "$KUBERNETES_SERVICE_PORT" </dev/null >/dev/null 2>&1 && echo open || echo shut';
 
-/** Velero creates an object unmodified when a modifier fails, so what must never happen is also forbidden here. */
+/** Velero creates an object unmodified if a modifier fails, so the critical restrictions are enforced here too. */
 export async function makeScratch(op: Copy, names: readonly string[], kube: KubeClient, signal: AbortSignal): Promise<void> {
-  // Pod Security keeps out host networks, which no network policy holds, and host paths.
+  // Pod Security blocks host paths and host networking, which bypasses network policies.
   const labels = { [RUN_LABEL]: op.tag, [STEP_LABEL]: op.tag, "pod-security.kubernetes.io/enforce": "baseline", [EXCLUDED_LABEL]: "true" };
   const quota = { hard: { "services.loadbalancers": "0", "services.nodeports": "0", "count/jobs.batch": "0" } };
   for (const name of names) {
@@ -46,7 +46,7 @@ export async function makeScratch(op: Copy, names: readonly string[], kube: Kube
   await (op.workloads === "isolated" ? proveFence(names[0] ?? "", op.image, fence, kube, signal) : fence());
 }
 
-/** Many network plugins accept a policy and ignore it. A pod has to reach the API server before the fence, and not after. */
+/** Many network plugins accept a policy and ignore it. So a pod must reach the API server before the fence, and fail to after it. */
 async function proveFence(
   namespace: string,
   image: string,
@@ -91,13 +91,13 @@ async function proveFence(
 
 type ContainerStates = NonNullable<NonNullable<Pod["status"]>["containerStatuses"]>;
 
-/** Init containers first: the others only wait for them. */
+/** Init containers come first, since the others only wait for them. */
 export function containerStates(pod: Pod | null): ContainerStates {
   const status: (Pod["status"] & { readonly initContainerStatuses?: ContainerStates }) | undefined = pod?.status;
   return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
 }
 
-/** In the cluster's own words. */
+/** The reason a pod is not ready, in the cluster's own words. */
 export function whyNotReady(pod: Pod | null): string {
   const states = containerStates(pod)
     .filter(({ ready }) => !ready)
@@ -107,7 +107,7 @@ export function whyNotReady(pod: Pod | null): string {
   return unscheduled ?? said ?? conditionOf(pod ?? {}, "Ready")?.message ?? pod?.status?.phase ?? "Pending";
 }
 
-/** Of the object that asks an operator for a restore. */
+/** The name of the object that requests a restore from an operator. */
 export function copyName(tag: string): string {
   return tag.replace(/^fd/, "firedrill");
 }

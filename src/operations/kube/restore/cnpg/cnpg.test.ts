@@ -56,13 +56,13 @@ describe("the copy", () => {
     [{ "cnpg.io/instanceRole": "primary" }, 5432, "would send clients to the copy"],
     [{ "cnpg.io/instanceRole": "primary", "cnpg.io/cluster": "db" }, 5432, "fine"],
     [{ "app.kubernetes.io/name": "postgresql" }, 9187, "fine"],
-  ])("beside a Service that selects %j on port %i: %s", async (selector, port, said) => {
+  ])("a Service that selects %j on port %i yields: %s", async (selector, port, said) => {
     const kube = fakeKube();
     kube.put("services", named("front", { spec: { selector, ports: [{ port }] } }));
     expect(await refuseWideServices(kube, named("db"), signal).then(() => "fine", String)).toContain(said);
   });
 
-  test("whose image can never come is not waited for, and doesn't fail the backup", async () => {
+  test("an image that can never be pulled ends the wait without failing the backup", async () => {
     const kube = fakeKube();
     const status = { phase: "Pending", initContainerStatuses: [{ state: { waiting: { reason: "InvalidImageName" } } }] };
     kube.put("clusters.postgresql.cnpg.io", named("copy"));
@@ -73,7 +73,7 @@ describe("the copy", () => {
   });
 });
 
-test("newer backups that failed are named, and a schedule is paused only when all are", async () => {
+test("newer failed backups are named, and the schedule counts as paused only if all schedules are", async () => {
   const kube = fakeKube();
   const [cluster, spec] = [named("db"), { cluster: { name: "db" } }];
   kube.put("clusters.postgresql.cnpg.io", cluster);
@@ -118,7 +118,7 @@ describe("a recovery", () => {
     ]);
   });
 
-  test("that reached the archive's end doesn't miss younger rows", () => {
+  test("newer live rows are not missing if recovery reached the archive's end", () => {
     const table = { part: "Database app", name: "public.orders" };
     const counts = (isAtEnd: boolean) =>
       withLiveCounts([{ ...table, unit: "rows", count: 5, live: null }], [{ ...table, rows: 900, isUnlogged: false }], isAtEnd);

@@ -1,4 +1,4 @@
-// CloudNativePG's own recovery, into a Cluster of one instance beside the original: a Backup serves only its own namespace.
+// Runs CloudNativePG's own recovery into a one-instance Cluster next to the original, since a Backup is usable only in its own namespace.
 
 import { retryingCall } from "../../../../clients/kube/retry.ts";
 import { copySpec, librariesLeftOut } from "../../../../core/backup/cnpg-copy.ts";
@@ -23,7 +23,7 @@ import { waitForCopy } from "./wait.ts";
 const CLUSTERS = "clusters.postgresql.cnpg.io";
 const LIVE_QUERY_MS = 60_000;
 const CHECK_EVERY_MS = 2000;
-/** The counts of some 400,000 tables. */
+/** Enough for the row counts of about 400,000 tables. */
 const MAX_ANSWER_CHARS = 16 * 1024 * 1024;
 
 type Inspected = Restored & { readonly inspection: BackupInspection };
@@ -40,7 +40,7 @@ export async function restoreCnpg(op: OpOf<"kube.restoreCnpg">, kube: KubeClient
       return outputIn(kube, pod, { argv, container: "postgres", withinMs, maxChars: MAX_ANSWER_CHARS }, signal);
     };
   const live = psqlIn({ metadata: { name: cluster.status?.currentPrimary ?? "none", namespace: copy.namespace } }, LIVE_QUERY_MS);
-  // Read first: what the primary archives later may come too late for the copy.
+  // Read this first, since WAL archived later may be too late for the copy.
   const before = await readArchiver(live);
 
   const startedMs = monoMs();
@@ -61,7 +61,7 @@ export async function restoreCnpg(op: OpOf<"kube.restoreCnpg">, kube: KubeClient
       findings: [...judgeChoice(backup, newer), ...facts.findings],
     },
   });
-  // Without a recovery nothing shows how far the archive goes, and the base backup's time would make it look stale.
+  // Without a recovery the archive's extent is unknown, and the base backup's time would make it look stale.
   if ("problem" in waited)
     return conclude(missingThings("Database", [waited.problem]), {
       dataAt: null,
@@ -91,7 +91,7 @@ function describeIsolation(cluster: CnpgCluster): BackupInspection["isolation"] 
   return isolation("cluster", leftOut === "" ? own : say`${own}; it doesn't preload ${leftOut}`);
 }
 
-/** Its pods and claims go with it. */
+/** Deletes the copy along with its pods and claims. */
 export async function discardCnpgCopy(
   { tag, namespace }: OpOf<"kube.discardCnpgCopy">,
   kube: KubeClient,

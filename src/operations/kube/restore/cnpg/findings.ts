@@ -1,4 +1,4 @@
-// Findings about a CloudNativePG backup, from what was read of the copy and of the live primary. Pure.
+// Derives findings about a CloudNativePG backup from the copy and the live primary. Pure.
 import { type Amount, type BackupFinding, finding } from "../../../../core/backup/inspection.ts";
 import type { CnpgBackup } from "../../../../core/data/cloudnative-pg.ts";
 import { some } from "../../../../text/lists.ts";
@@ -75,7 +75,7 @@ function judgeReach({ backup, before, end }: Recovery): BackupFinding {
   );
 }
 
-/** A restore outlasts a passing error, so only an archiver that made no step meanwhile is broken. */
+/** A restore outlasts transient errors, so an archiver is broken only if it made no progress meanwhile. */
 function judgeArchiver({ before, after }: Recovery): readonly BackupFinding[] {
   const cure = say`read the primary's log, and repair its access to the store`;
   if (before?.waiting != null && before.waiting === after?.waiting && before.archived === after.archived)
@@ -86,7 +86,7 @@ function judgeArchiver({ before, after }: Recovery): readonly BackupFinding[] {
   return isFailing ? [finding("recent", "warning", say`the primary failed to archive WAL during the rehearsal`, cure)] : [];
 }
 
-/** Recovery that reached the archive's end has every older row, so whatever more the primary has is younger than the backup. */
+/** A recovery that reached the archive's end has every older row, so extra rows on the primary are newer than the backup. */
 export function withLiveCounts(amounts: readonly Amount[], tables: readonly LiveTable[], isAtEnd: boolean): readonly Amount[] {
   const estimates = new Map(tables.map(({ part, name, rows }) => [`${part}\n${name}`, rows]));
   return amounts.map((amount) => {

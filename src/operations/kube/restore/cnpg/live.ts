@@ -1,4 +1,4 @@
-// What the live primary says of its archive and its tables. Only catalogs are read, in read-only transactions.
+// Queries the live primary about its archive and tables. Reads only catalogs, in read-only transactions.
 import { z } from "zod";
 import type { Amount } from "../../../../core/backup/inspection.ts";
 import { databasePart, type Psql } from "../../../../core/data/database-check.ts";
@@ -30,7 +30,7 @@ const archiverShape = z.object({
 });
 export type Archiver = z.output<typeof archiverShape>;
 
-/** The last line of the newest history file says where the copy left the original's timeline. */
+/** The last line of the newest history file records where the copy left the original's timeline. */
 const READ_END = `${OPTIONS} SELECT json_build_object('system', ${SYSTEM}, 'history',
   (SELECT pg_read_file('pg_wal/' || left(pg_walfile_name(pg_current_wal_lsn()), 8) || '.history')))`;
 const endShape = z.object({ system: z.string(), history: z.string() });
@@ -70,7 +70,7 @@ export async function estimateTables(live: Psql, databases: readonly string[]): 
   return tables;
 }
 
-/** Null without a readable answer. */
+/** Null if the query fails or its result is malformed. */
 async function ask<T>(psql: Psql, database: string, sql: string, shape: z.ZodType<T>): Promise<T | null> {
   return shape.safeParse(parseJson(await psql(database, sql).catch(() => ""))).data ?? null;
 }

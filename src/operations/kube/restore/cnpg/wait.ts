@@ -1,4 +1,4 @@
-// Waits for the copy's instance, and ends early when it can never come.
+// Waits for the copy's instance, and gives up early if it can never start.
 
 import { retryingCall } from "../../../../clients/kube/retry.ts";
 import { type BackupFinding, finding } from "../../../../core/backup/inspection.ts";
@@ -11,16 +11,19 @@ import { formatDuration } from "../../../../util/duration.ts";
 import { reportProgress } from "../../../../util/op-progress.ts";
 
 const CHECK_EVERY_MS = 1000;
-/** The operator's Job tries again and again; after so many pods, another won't help. */
+/** The operator's Job keeps retrying. After this many failed pods, another won't help. */
 const MAX_FAILURES = 3;
-/** An autoscaler brings a node, and a registry recovers, within this time. */
+/** Long enough for an autoscaler to add a node or a registry to recover. */
 const MAX_BLOCKED_MS = 300_000;
 const MAX_REASON_CHARS = 200;
 const NEVER_STARTS = /^(ErrImageNeverPull|InvalidImageName)$/;
 const BLOCKED = /^(ErrImagePull|ImagePullBackOff|CreateContainerConfigError|CreateContainerError|CrashLoopBackOff)$/;
-/** The operator's phases in which it makes no pod. */
+/** Phases in which the operator creates no pod. */
 const HALTED = /^(Cluster cannot|Cluster has incomplete|Cluster is unrecoverable|Unable to create|Invalid cluster)/;
-/** What the operator, Barman and PostgreSQL log when the store answers and lacks the data. Nothing else of a log is shown, since it can quote rows. */
+/**
+ * Messages that the operator, Barman and PostgreSQL log when the store is reachable but lacks the data. The rest of a log is never shown, since it
+ * can quote rows.
+ */
 const DAMAGE =
   /first needed WAL in the archive: [^"]*?WAL not found|no target backup found|no backup found with ID|Backup [\w.-]+ for server [\w.-]+ does not exist|Unknown backup|WAL ends before (end of online backup|consistent recovery point)|could not locate (a valid|required) checkpoint record|WAL contains references to invalid pages|archive file \S+ has wrong size|unexpected end of data|invalid page in block \d+/;
 
@@ -55,7 +58,7 @@ export async function waitForCopy(copy: Copy, timeoutMs: number, kube: KubeClien
 
     const failed = pods.filter(({ status }) => status?.phase === "Failed");
     const damage = DAMAGE.exec(failed.map(({ metadata }) => logs.get(metadata.name)).join("\n"))?.[0];
-    // A download that was cut off reads like a damaged file, so it has to happen twice.
+    // A truncated download looks like a damaged file, so require two occurrences.
     if (damage !== undefined && failed.filter(({ metadata }) => DAMAGE.test(logs.get(metadata.name) ?? "")).length > 1)
       return { problem: finding("whole", "no", say`recovery failed: ${damage.slice(0, MAX_REASON_CHARS)}`, say`take a new backup`) };
     if (cluster === null) return notChecked(say`its Cluster was deleted`, copy);
@@ -107,7 +110,7 @@ function replayedAt(log: string): string | null {
   return found === undefined ? null : `${found[1]}T${found[2]}${found[3]}${found[4] ?? ":00"}`;
 }
 
-/** The operator's own last error, which names no row. */
+/** The operator's own last error, which never quotes a row. */
 function lastError(log: string): string {
   return [...log.matchAll(/^\{"level":"error".*?"error":"((?:[^"\\]|\\.)*)"/gm)].at(-1)?.[1]?.slice(0, MAX_REASON_CHARS) ?? "Failed";
 }

@@ -19,7 +19,7 @@ const running: Cleaning = {
   planClaim: () => ({ method: "files", storageClass: "fresh" }),
 };
 
-describe("what a copy gets", () => {
+describe("cleaning a copy's objects", () => {
   test.each(["nfs", "csi", "iscsi", "cephfs", "azureFile", "hostPath", "ephemeral", "typeOfNextYear"])("%s becomes an emptyDir", (type) => {
     const spec = { volumes: [{ name: "share", [type]: {} }] };
     const volumes = [{ name: "share", emptyDir: {} }];
@@ -51,7 +51,7 @@ describe("what a copy gets", () => {
     expect(cleanObject(saved("PersistentVolumeClaim", claim), running).spec).toEqual({ storageClassName: "fresh", volumeMode: "Block" });
   });
 
-  test("a Deployment still tells its current ReplicaSet from one before a restart", () => {
+  test("a Deployment can still distinguish its current ReplicaSet from one before a restart", () => {
     const template = (restartedAt: string, labels = {}): unknown =>
       cleanObject(saved("ReplicaSet", { template: { metadata: { labels, annotations: { restartedAt } } } }), running).spec?.template
         ?.metadata?.annotations;
@@ -59,7 +59,7 @@ describe("what a copy gets", () => {
     expect(template("sunday")).not.toEqual(template("monday"));
   });
 
-  test("the rules repeat no container's environment", () => {
+  test("the rules never contain a container's environment", () => {
     const containers = [{ env: [{ name: "PASSWORD", value: "hunter2" }], ports: [{ hostPort: 80 }] }];
     const objects = [
       saved("Pod", { containers }),
@@ -72,7 +72,7 @@ describe("what a copy gets", () => {
 });
 
 test.each([{ csi: { volumeHandle: "d" } }, { awsElasticBlockStore: { volumeID: "d" } }, { gcePersistentDisk: { pdName: "d" } }])(
-  "the fence knows the original's disk in %j",
+  "the fence identifies the original's disk in %j",
   (spec) => {
     expect(diskIds(saved("PersistentVolume", spec))).toEqual(["d"]);
   },
@@ -102,7 +102,7 @@ describe("the storage class of a copy's claim", () => {
     return problems[0]?.note ?? planClaim("shop", claim).storageClass;
   }
 
-  test("a class that makes new volumes is kept", () => {
+  test("a class that provisions new volumes is kept", () => {
     expect(plan("share", { classes: [...classes, fallback] })).toBe("share");
   });
 
@@ -113,7 +113,7 @@ describe("the storage class of a copy's claim", () => {
     ["exotic", "doesn't know the provisioner"],
     ["absent", "has no storage class"],
     ["", "it has no storage class"],
-  ])('"%s" gives way to the default class, and without one nothing is restored', (own, why) => {
+  ])('"%s" falls back to the default class, and without one nothing is restored', (own, why) => {
     expect([plan(own, { classes: [...classes, fallback] }), plan(own)]).toEqual(["gp3", expect.stringContaining(why)]);
   });
 

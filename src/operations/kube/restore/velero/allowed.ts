@@ -1,10 +1,10 @@
-// The allow-lists of a copy: which kinds, labels, annotations, fields and volume types it gets. Pure.
+// Allow-lists for a copy: kinds, labels, annotations, fields and volume types. Pure.
 import type { LabelSelector } from "../../../../core/kube/objects.ts";
 import { sha256 } from "../../../../util/digest.ts";
 import { stableStringify } from "../../../../util/json.ts";
 import type { Fields, Labels, SavedObject, SavedSpec, SavedTemplate, SavedVolumeSource } from "./contents.ts";
 
-/** By kind. Whatever else there is, such as an Ingress or an operator's object, could make a controller act. */
+/** Resources by kind. Any other object, such as an Ingress or an operator's resource, could trigger a controller. */
 export const RESTORED_KINDS: Readonly<Record<string, string>> = {
   "v1/ConfigMap": "configmaps",
   "v1/LimitRange": "limitranges",
@@ -37,7 +37,7 @@ const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 const LABELS = words(`app app.kubernetes.io/name app.kubernetes.io/component app.kubernetes.io/version pod-template-hash
   controller-revision-hash controller.kubernetes.io/hash statefulset.kubernetes.io/pod-name apps.kubernetes.io/pod-index
   topology.kubernetes.io/zone topology.kubernetes.io/region`);
-/** Argo CD claims whatever carries these, so selectors that need them get them under another key. */
+/** Argo CD adopts objects with these labels, so selectors that need them use another key. */
 const RENAMED_LABELS: Labels = {
   "app.kubernetes.io/instance": "firedrill.dev/instance",
   "argocd.argoproj.io/instance": "firedrill.dev/argocd-instance",
@@ -46,7 +46,7 @@ const ANNOTATIONS = words(`kubernetes.io/service-account.name kubectl.kubernetes
   deployment.kubernetes.io/desired-replicas deployment.kubernetes.io/max-replicas pv.kubernetes.io/provisioned-by
   pv.kubernetes.io/migrated-to`);
 
-/** Among what is left out: a priority could evict live pods, and anti-affinity could keep them off a node. */
+/** Notable omissions: priority, which could evict live pods, and anti-affinity, which could keep them off a node. */
 const POD_FIELDS = words(`containers initContainers volumes restartPolicy terminationGracePeriodSeconds activeDeadlineSeconds dnsPolicy
   dnsConfig nodeSelector tolerations schedulerName serviceAccountName serviceAccount automountServiceAccountToken securityContext
   imagePullSecrets hostname subdomain setHostnameAsFQDN hostAliases hostUsers enableServiceLinks shareProcessNamespace runtimeClassName
@@ -57,7 +57,7 @@ const SERVICE_FIELDS = words(`clusterIP clusterIPs externalName publishNotReadyA
 const PORT_FIELDS = words("name port protocol targetPort appProtocol");
 const CLAIM_FIELDS = words("accessModes resources volumeMode");
 
-/** What Velero itself sets to bring a claim's data back. For any other claim, these fields could reach the live volume. */
+/** The fields that Velero sets to restore a claim's data. On any other claim they could reach the live volume. */
 const FIELDS_BY_METHOD = {
   files: [],
   snapshot: ["dataSource", "dataSourceRef"],
@@ -72,7 +72,7 @@ export interface ClaimPlan {
 }
 
 export interface Cleaning {
-  /** The image of idle pods; null where the backup's own containers run. */
+  /** The image of idle pods. Null if the backup's own containers run. */
   readonly idleImage: string | null;
   /** Label keys that a selector of the namespace uses. */
   readonly selected: ReadonlySet<string>;
@@ -103,7 +103,7 @@ function renameLabels(labels: Labels = {}): Labels {
   return Object.fromEntries(Object.entries(labels).map(([key, value]) => [RENAMED_LABELS[key] ?? key, value]));
 }
 
-/** The labels, annotations and spec that the copy of an object gets. Its containers' host ports are left to a patch of their own. */
+/** The labels, annotations and spec for an object's copy. A separate patch handles container host ports. */
 export function cleanObject(object: SavedObject, cleaning: Cleaning): SavedTemplate {
   const { kind, metadata, spec } = object;
   const isSelected = kind === "Pod" || kind === "ReplicaSet" || kind === "ControllerRevision";
@@ -175,7 +175,7 @@ function renameSelector({ matchLabels, matchExpressions }: LabelSelector): Label
 
 function cleanTemplate({ metadata, spec = {} }: SavedTemplate, cleaning: Cleaning): SavedTemplate {
   const { "pod-template-hash": _hash, ...labels } = metadata?.labels ?? {};
-  // Templates that differed must still differ, or a Deployment would take an old ReplicaSet for its current one.
+  // Keep different templates distinct, or a Deployment would mistake an old ReplicaSet for its current one.
   const digest = sha256(stableStringify([labels, metadata?.annotations ?? {}, spec])).slice(0, 16);
   return {
     metadata: {
@@ -199,7 +199,7 @@ function cleanPod(spec: SavedSpec, { claims }: Cleaning, fields = POD_FIELDS): S
 export const IDLE_CONTAINER = "idle";
 const IDLE_S = "86400";
 
-/** Data is restored into pods, so each comes back with a container that sleeps, and its volumes under /restores. */
+/** Velero restores data into pods, so each gets a sleeping container with its volumes under /restores. */
 function idlePod(spec: SavedSpec, image: string, cleaning: Cleaning): SavedSpec {
   const cleaned = cleanPod(spec, cleaning, IDLE_POD_FIELDS);
   const hasFiles = ({ emptyDir, persistentVolumeClaim: claim }: SavedVolumeSource): boolean =>

@@ -1,4 +1,4 @@
-// What a Velero backup holds of the namespaces that are rehearsed.
+// Reads the contents of a Velero backup for the rehearsed namespaces.
 
 import type { VeleroJob } from "../../../../core/backup/velero.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
@@ -9,9 +9,9 @@ import { readContents, type SavedObject } from "./contents.ts";
 import { DamagedFile, type SavedVolume, type VeleroFiles } from "./files.ts";
 import { flagged, missing, type Outcome } from "./outcome.ts";
 
-/** What runs the cluster gets no second copy. */
+/** System namespaces are never copied. */
 const SYSTEM = /^(kube-|openshift|firedrill|gke-|gmp-)/;
-/** DaemonSets aren't restored, but what they need has to be in the backup. */
+/** DaemonSets aren't restored, but their dependencies must be in the backup. */
 const READ = new Set([...Object.values(RESTORED_KINDS), "daemonsets.apps", "namespaces"]);
 
 export interface Backup {

@@ -51,7 +51,7 @@ describe("a copy's objects against its backup", () => {
     expect(problems(compareObjects({ ...whole, ...change }))).toEqual(expected);
   });
 
-  test("what the playbook ignores is no finding", () => {
+  test("objects that the playbook ignores produce no finding", () => {
     expect(problems(compareObjects({ ...whole, created: {} }), ["Secret shop/tls"])).toEqual([]);
   });
 });
@@ -95,7 +95,7 @@ describe("a volume against its backup", () => {
     expect(problems([compare(saved, facts).outcome])).toEqual([expect.stringMatching(expected)]);
   });
 
-  test("the symbolic links in the size of an incremental backup are not missing", () => {
+  test("symbolic links counted in an incremental backup's size are not reported as missing", () => {
     expect(compare(files, moved("Completed", 999_900)).outcome.state).toBe("back");
   });
 
@@ -124,17 +124,17 @@ describe("a volume against its backup", () => {
     expect(judge([pod, claim, disk], [transfer("files", "Failed")])).toEqual(["no Volume shop/data"]);
   });
 
-  test("a claim that Velero restores without listing it is back, if its PersistentVolume is in the backup", () => {
+  test("a claim that Velero restores without listing it counts as restored if its PersistentVolume is in the backup", () => {
     expect(judge([pod, claim, disk], [transfer("files", "Completed")])).toEqual([]);
     expect(judge([pod, claim], [transfer("files", "Completed")])).toEqual(["no Volume shop/data"]);
   });
 
-  test("a restore waits for this cluster when no transfer runs and one has not started", () => {
+  test("a restore is waiting on this cluster if no transfer is running and one has not started", () => {
     const waits = (...phases: readonly string[]): boolean => isWaitingToCopy(phases.map((phase) => transfer("files", phase)));
     expect([waits("Completed", "Accepted"), waits("InProgress", "New"), waits("Completed")]).toEqual([true, false, false]);
   });
 
-  test("its files are counted, whatever size Velero lists", () => {
+  test("files are counted, regardless of the size that Velero lists", () => {
     const { amounts } = compare(files, {
       ...moved("Completed", 1_000_000),
       counts: new Map([["Volume shop/data", { files: 0, bytes: 0 }]]),
@@ -143,7 +143,7 @@ describe("a volume against its backup", () => {
   });
 });
 
-describe("what a backup never took", () => {
+describe("objects missing from a backup", () => {
   const backup: VeleroJob = { metadata: { name: "b" }, status: { startTimestamp: "2026-03-02T00:00:00Z" } };
   const saved = (kind: string, name: string, rest: object): SavedObject => ({
     kind,
@@ -164,7 +164,7 @@ describe("what a backup never took", () => {
     ]);
   });
 
-  test("the live original's older objects are missed, its younger ones are not, and a namesake is no original", async () => {
+  test("only live objects older than the backup count as missing, and a recreated namespace is not the original", async () => {
     const kube = fakeKube();
     const { metadata } = kube.put("namespaces", { metadata: { name: "shop" } });
     for (const [resource, name, day] of [

@@ -1,4 +1,4 @@
-// A restored copy's objects against what the backup lists. Pure.
+// Compares a restored copy's objects with the backup's list. Pure.
 
 import { thing } from "../../../../core/backup/restored.ts";
 import { scratchNamespace } from "../../../../core/backup/velero.ts";
@@ -16,17 +16,17 @@ export interface Copy {
   readonly errors: readonly string[];
   readonly pods: readonly Pod[];
   readonly obstacles: ReadonlyMap<string, Obstacle>;
-  /** Pods, as "SCRATCH/NAME", that lost a volume or a hook to the fence. */
+  /** Pods, as "SCRATCH/NAME", from which the fence removed a volume or a hook. */
   readonly altered: ReadonlySet<string>;
   readonly isIdle: boolean;
 }
 
-/** Kubernetes and Velero make these themselves. A snapshot comes back under another name, so its claim is judged in its place. */
+/** Kubernetes and Velero create these themselves. A snapshot is restored under another name, so its claim is checked instead. */
 const OF_THE_CLUSTER =
   /^(Event|Endpoints|EndpointSlice|Lease|DataUpload|VolumeSnapshot) |^ConfigMap .*\/(kube-root-ca\.crt|openshift-service-ca\.crt|istio-ca-root-cert)$/;
-/** Any other error of a restore may come from this cluster or from the fence, and so doesn't refute the backup. */
+/** Errors that implicate the backup. Any other may come from this cluster or from the fence. */
 const OF_THE_BACKUP = /error decoding|error checking completion/;
-/** The comparison of volumes reports these. */
+/** The volume comparison reports these. */
 const OF_A_VOLUME = /pod volume restore (failed|canceled)|waiting for all PodVolumeRestores/;
 
 export interface Listed {
@@ -38,7 +38,7 @@ export interface Listed {
   readonly result: string;
 }
 
-/** Only objects in namespaces. */
+/** Parses the list's namespaced objects. */
 export function entriesOf(list: ResourceList): readonly Listed[] {
   return Object.entries(list).flatMap(([key, entries]) => {
     const [parts, kind] = [key.split("/"), key.split("/").at(-1) ?? ""];
@@ -58,7 +58,7 @@ export function isOfTheCluster(what: string): boolean {
   return OF_THE_CLUSTER.test(what);
 }
 
-/** Those of other namespaces are not this rehearsal's. */
+/** Leaves out errors in namespaces that are not being rehearsed. */
 export function errorsOf({ errors }: Results, namespaces: readonly string[]): readonly string[] {
   const lines = [errors?.velero, errors?.cluster, ...namespaces.map((name) => errors?.namespaces?.[name])].flatMap((own) => own ?? []);
   return [...new Set(lines.map((line) => line.trim()))];
@@ -84,7 +84,7 @@ export function compareObjects(copy: Copy): readonly Outcome[] {
       const error = copy.errors.find((line) => line.includes(`${RESTORED_KINDS[type]}/${place}:`));
       unreported.delete(error ?? "");
       if (error !== undefined) return [restoreError(what, error)];
-      // Without an error, it was there already: a controller of this cluster puts it into every namespace.
+      // A failure without an error means that it already existed, because a controller here adds it to every namespace.
       return [thing(what, "leftOut", say`this cluster had already created it`)];
     }
     if (result === "created" || result === "updated" || (result === "skipped" && kind === "ServiceAccount")) {
@@ -95,7 +95,7 @@ export function compareObjects(copy: Copy): readonly Outcome[] {
     if (result === "skipped" || kind === "Pod") return [thing(what, "leftOut", say`Velero skips it, as it does a pod that has finished`)];
     return [missing("whole", what, say`Velero did not restore it`)];
   });
-  // Those that a controller of the copy has made.
+  // Pods created by the copy's controllers.
   const others = [...pods].filter(([, pod]) => !isDone(pod)).map(([name, pod]) => notReady(`Pod ${name}`, pod, copy));
   return [...objects, ...others, ...[...unreported].map((line) => restoreError("Velero", line))];
 }
@@ -104,7 +104,7 @@ function notReady(what: string, pod: Pod, { obstacles, altered, isIdle }: Copy):
   const obstacle = obstacles.get(objectName(pod));
   const note: Text = say`not ready: ${obstacle?.why ?? whyNotReady(pod)}`;
   if (obstacle?.by === "other") return thing(what, "leftOut", note);
-  // An idle pod runs nothing of the backup's.
+  // An idle pod runs no code from the backup.
   if (obstacle?.by !== "cluster" && !isIdle && !altered.has(objectName(pod))) return missing("whole", what, note);
   const isImage = isIdle && /image/i.test(whyNotReady(pod));
   return unchecked(

@@ -1,4 +1,4 @@
-// The objects in a Velero backup's archive, read as it streams by. The data of Secrets and ConfigMaps is dropped at once.
+// Reads the objects in a Velero backup's archive as a stream. Secret and ConfigMap data is dropped immediately.
 import type { KubeObject, LabelSelector } from "../../../../core/kube/objects.ts";
 import { tarPieces } from "../../../../system/tar.ts";
 import { isObject, parseJson } from "../../../../util/json.ts";
@@ -11,12 +11,12 @@ export interface SavedVolumeSource extends Fields {
   readonly persistentVolumeClaim?: { readonly claimName: string };
 }
 
-/** The fields that a rehearsal reads, of all kinds together. */
+/** The union of the fields that a rehearsal reads from all kinds. */
 export interface SavedSpec extends Fields {
   readonly template?: SavedTemplate;
   readonly jobTemplate?: { readonly spec?: { readonly template?: SavedTemplate } };
   readonly volumeClaimTemplates?: readonly (SavedTemplate & { readonly metadata: { readonly name: string } })[];
-  /** A Service's is a plain map. */
+  /** For a Service this is a plain map. */
   readonly selector?: LabelSelector;
   readonly containers?: readonly { readonly ports?: readonly { readonly hostPort?: number }[] }[];
   readonly volumes?: readonly SavedVolumeSource[];
@@ -46,7 +46,7 @@ export interface SavedObject extends KubeObject {
 /** The archive repeats each object in a folder for its API version, which this doesn't match. */
 const ENTRY = /^resources\/([^/]+)\/(?:namespaces\/([^/]+)|cluster)\/[^/]+\.json$/;
 
-/** Throws when the archive is damaged or cut short. `wants` gets null for what has no namespace. */
+/** Throws if the archive is damaged or truncated. `wants` gets a null namespace for cluster-scoped objects. */
 export async function readContents(
   archive: AsyncIterable<Buffer>,
   wants: (resource: string, namespace: string | null) => boolean,
@@ -86,7 +86,7 @@ function slimObject(resource: string, object: Fields): SavedObject {
   };
 }
 
-/** Deprecated, and still wins over `storageClassName`. */
+/** Deprecated, but still overrides `storageClassName`. */
 export const CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
 /** Velero doesn't restore a pod that has finished. */

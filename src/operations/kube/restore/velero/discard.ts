@@ -1,4 +1,4 @@
-// Velero undoes nothing: deleting a Restore leaves all that it made.
+// Removes a copy. Deleting a Velero Restore leaves behind everything that it created.
 
 import { hasEnded, RESTORE_LABEL, SCRATCH_PREFIX, type VeleroJob } from "../../../../core/backup/velero.ts";
 import type { PersistentVolume } from "../../../../core/data/persistent-volume.ts";
@@ -44,7 +44,7 @@ export async function transfersOf(
   return (await Promise.all(lists)).flat();
 }
 
-/** A restore can't be cancelled, but it ends when its volumes do. Gives the restore as it is then; null when it never began. */
+/** A restore can't be cancelled, but it ends once its volume transfers do. Returns its final state, or null if it never started. */
 export async function endRestore(op: Copy, kube: KubeClient, signal: AbortSignal): Promise<VeleroJob | null> {
   const [name, query] = [copyName(op.tag), { namespace: op.velero }];
   using limit = deadline(say`ending the restore`, ENDS_WITHIN_MS, signal);
@@ -56,7 +56,7 @@ export async function endRestore(op: Copy, kube: KubeClient, signal: AbortSignal
       await deletePods(name, kube, signal);
     for (const { resource, transfer } of await transfersOf(op, kube, signal)) {
       const { phase = "New" } = transfer.status ?? {};
-      // No node agent looks at one whose pod has not started.
+      // No node agent handles a transfer whose pod has not started.
       const status = phase === "New" ? { phase: "Failed", message: "its pod did not start" } : undefined;
       if (!/Completed|Failed|Cancel/.test(phase))
         await kube.patch(resource, transfer.metadata.name, { spec: { cancel: true }, status }, query, signal);
@@ -64,7 +64,7 @@ export async function endRestore(op: Copy, kube: KubeClient, signal: AbortSignal
   }
 }
 
-/** A restore hook waits for its container without a limit, and holds up every other restore, until its pod is deleted. */
+/** A restore hook waits indefinitely for its container, blocking all other restores until its pod is deleted. */
 async function deletePods(restore: string, kube: KubeClient, signal: AbortSignal): Promise<void> {
   const { items } = await kube.list("pods", { labelSelector: `${RESTORE_LABEL}=${restore}`, deadlineMs: LIST_MS }, signal);
   for (const { name, namespace = "" } of items.map(({ metadata }) => metadata))
@@ -75,7 +75,7 @@ async function deletePods(restore: string, kube: KubeClient, signal: AbortSignal
 export async function discardVeleroCopy(op: Copy, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const name = copyName(op.tag);
   const restore = await endRestore(op, kube, signal);
-  // It would make the namespaces again, without their fences.
+  // A running restore would recreate the namespaces without their fences.
   if (restore !== null && !hasEnded(restore))
     throw errorOf(
       "TIMED_OUT",
@@ -96,7 +96,7 @@ export async function discardVeleroCopy(op: Copy, kube: KubeClient, signal: Abor
       await kube.patch("persistentvolumes", metadata.name, { spec: { persistentVolumeReclaimPolicy: "Delete" } }, {}, signal);
     else if (isKept && metadata.labels?.[RESTORE_LABEL] === name) await kube.remove("persistentvolumes", metadata.name, {}, signal);
   }
-  // With any other policy, deleting one would delete the backup's own snapshot.
+  // Unless the policy is Retain, deleting one would delete the backup's own snapshot.
   const contents = "volumesnapshotcontents.snapshot.storage.k8s.io";
   type Content = KubeObject & { readonly spec?: { readonly deletionPolicy?: string } };
   for (const { metadata, spec } of await listIfServed<Content>(kube, contents, { labelSelector: `${RESTORE_LABEL}=${name}` }, signal)) {

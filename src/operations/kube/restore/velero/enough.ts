@@ -1,4 +1,4 @@
-// What a backup never took: objects that its workloads need, and objects that the live original has.
+// Finds what a backup lacks: objects that its workloads need, and objects that the live original has.
 import type { Amount } from "../../../../core/backup/inspection.ts";
 import { COMPARED_RESOURCES, EXCLUDED_LABEL, startOf, type VeleroJob } from "../../../../core/backup/velero.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
@@ -14,10 +14,10 @@ import { flagged, missing, type Outcome } from "./outcome.ts";
 
 const LIST_MS = 30_000;
 const WORKLOADS = ["Deployment", "StatefulSet", "DaemonSet", "CronJob", "ReplicaSet", "Pod"];
-/** Controllers make these from other objects, and their number swings with each rollout. */
+/** Controllers derive these from other objects, and their number changes with each rollout. */
 const DERIVED = /^(ReplicaSet|ControllerRevision|PodMetrics|CiliumEndpoint) |^ServiceAccount .*\/default$/;
 
-/** A claim goes by the name of its volume, so that one entry in `ignore` covers both. */
+/** A claim is reported under its volume's name, so that one entry in `ignore` covers both. */
 function reportedName(kind: string, namespace: string, name: string): string {
   return thingName({ kind: kind === "PersistentVolumeClaim" ? "Volume" : kind, namespace, name });
 }
@@ -49,11 +49,11 @@ interface Original {
   readonly namespace: string;
   /** The kinds that could be listed. */
   readonly kinds: readonly string[];
-  /** Metadata only, of what is older than the backup. */
+  /** Metadata only, for objects older than the backup. */
   readonly objects: readonly KubeObject[];
 }
 
-/** Null where this cluster doesn't have the very namespace that was backed up. */
+/** Null unless this cluster has the same namespace (by uid) that was backed up. */
 export async function readOriginal(
   namespace: string,
   objects: readonly SavedObject[],
@@ -98,7 +98,7 @@ export function lackedByBackup({ namespace, objects }: Original, listed: readonl
   });
 }
 
-/** Objects by kind, and a total that exists also when the namespace is empty. */
+/** Object counts by kind, plus a total that is present even for an empty namespace. */
 export function countObjects(
   namespace: string,
   listed: readonly Listed[],
@@ -119,7 +119,7 @@ export function countObjects(
   });
   const kinds = [...new Set([...saved.keys(), ...live.keys()])].toSorted();
   const isRead = (kind: string): boolean => original?.kinds.includes(kind) === true;
-  // Kinds that aren't read count as saved, so that the two totals compare.
+  // Kinds that aren't read count as saved, so that the two totals are comparable.
   const liveTotal = original && original.objects.length + own.filter(({ kind }) => !isRead(kind)).length;
   return [
     amount("", own.length, liveTotal),
