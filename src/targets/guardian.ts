@@ -1,9 +1,10 @@
-// The guardian's process, for every type of target: `guardian HOME TARGET RECORD`, or `guardian --in-pod`. Waits, and does what the record says when its time comes.
+// The guardian process for every target type: `guardian HOME TARGET RECORD`, or `guardian --in-pod`. Waits, then runs the recorded undo when it is
+// due.
 import { runGuardian } from "./cluster/undo-timers/guardian-run.ts";
 
 const [, , home = "", text = "", file = ""] = process.argv;
 const stop = new AbortController();
-// SIGTERM is how it is taken back. A terminal that closes, or Ctrl-C in one, is not.
+// SIGTERM disarms it. A closed terminal or Ctrl-C must not.
 process.on("SIGTERM", () => stop.abort());
 for (const signal of ["SIGINT", "SIGHUP"] as const) process.on(signal, () => undefined);
 
@@ -15,7 +16,7 @@ if (home === "--in-pod") {
 await runGuardian(
   file,
   async (signal) => {
-    // Loaded when it fires, not before: waiting should cost little.
+    // Loaded only when it fires, to keep the waiting process small.
     const { typeOf } = await import("./index.ts");
     const [type = "", name = ""] = text.split(":");
     const host = { home, cwd: home, env: process.env, mayInstall: false, onProgress: () => undefined };

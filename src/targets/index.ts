@@ -1,4 +1,4 @@
-// THE registration point of types of target. Whoever has a target's text ("kind:lab") asks here, and knows no type by name.
+// The only registry of target types. Callers resolve a target such as "kind:lab" here, and never refer to a type by name.
 
 import { errorOf } from "../core/errors.ts";
 import type { TargetName, TargetType } from "../core/target/target-type.ts";
@@ -8,20 +8,20 @@ import { localType } from "./local/type.ts";
 import { clusterType } from "./profile/type.ts";
 import { standaloneType } from "./standalone/type.ts";
 
-/** The first is what is meant where nobody names a type. */
+/** The first is the default. */
 export const targetTypes: readonly [TargetType, ...TargetType[]] = [localType, kindType, clusterType, standaloneType];
 
-/** How people write a target, and as `--target` takes it. */
+/** A target in the form that `--target` takes. */
 export function targetText({ type, name }: TargetName): string {
   return `${type}:${name}`;
 }
 
-/** A type by name; undefined where this version has none. */
+/** Looks up a type by name; undefined if this version lacks it. */
 export function findType(type: string): TargetType | undefined {
   return targetTypes.find((known) => known.type === type);
 }
 
-/** The type of a target that something on the disk speaks of. Throws TARGET_UNKNOWN where this version does not know it. */
+/** The type of a target named in a stored file. Throws TARGET_UNKNOWN if this version does not know it. */
 export function typeOf({ type, name }: TargetName): TargetType {
   const found = findType(type);
   if (found !== undefined) return found;

@@ -1,4 +1,4 @@
-// A cluster of containers that a fake docker speaks of: what Firedrill takes for its own, and what it keeps its hands off.
+// Tests with a fake docker of which clusters Firedrill treats as its own and which it leaves alone.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -48,7 +48,7 @@ const inspected = (boxes: readonly Box[]): string =>
     })),
   );
 
-/** A docker with these containers of cluster "lab"; `more` are further branches of its case. */
+/** Fakes a docker with these containers in cluster "lab"; `more` adds branches to its case statement. */
 function withContainers(boxes: readonly Box[], more = ""): void {
   writeFileSync(join(fake.dir, "inspected"), inspected(boxes));
   fake.add(
@@ -75,7 +75,7 @@ const HA: readonly Box[] = [
   { name: "lab-control-plane", address: "172.18.0.3", port: "40002" },
 ];
 
-test("containers are read: control planes first, the front is the load balancer's", () => {
+test("containers are parsed with control planes first, and the front is the load balancer", () => {
   const containers = parseContainers(inspected(HA));
   expect(containers.map(({ name, role }) => [name, role])).toEqual([
     ["lab-control-plane", "control-plane"],
@@ -96,14 +96,14 @@ async function machines(boxes: readonly Box[], repairs = false): Promise<readonl
   return found.map(({ name, address }) => [name, address]);
 }
 
-test("addresses are remembered: of a node that is stopped, and of one whose container is gone", async () => {
+test("the addresses of stopped and deleted nodes are remembered", async () => {
   await machines(HA);
   const stopped = HA.map((box) => (box.name === "lab-worker" ? { ...box, state: "exited", address: "" } : box));
   expect(await machines(stopped)).toContainEqual(["lab-worker", "172.18.0.5"]);
   expect(await machines(HA.filter(({ name }) => name !== "lab-worker"))).toContainEqual(["lab-worker", "172.18.0.5"]);
 });
 
-test("a new cluster of the same name is not taken for the old one", async () => {
+test("a new cluster with the same name is not mistaken for the old one", async () => {
   await machines(HA);
   const anew = HA.filter(({ name }) => name !== "lab-worker").map((box) => ({ ...box, id: `new-${box.name}`, address: `${box.address}0` }));
   expect(await machines(anew)).toEqual([
@@ -117,7 +117,7 @@ const SWAPPED = HA.map((box) => ({
   address: box.address === "172.18.0.3" ? "172.18.0.4" : box.address === "172.18.0.4" ? "172.18.0.3" : (box.address ?? ""),
 }));
 
-test("control planes whose addresses docker swapped are an error that says how to put them back", async () => {
+test("swapped control plane addresses are an error that explains how to restore them", async () => {
   await machines(HA);
   await expect(machines(SWAPPED)).rejects.toMatchObject({
     code: "TARGET_UNREACHABLE",
@@ -126,7 +126,7 @@ test("control planes whose addresses docker swapped are an error that says how t
   });
 });
 
-test("repair stops the control planes that moved, all of them, before it starts any", async () => {
+test("repair stops all moved control planes before it starts any", async () => {
   await machines(HA);
   expect(await machines(SWAPPED, true)).toContainEqual(["lab-control-plane", "172.18.0.3"]);
   const changes = fake.calls().filter((call) => /^docker (?:stop|start)/.test(call));
@@ -143,7 +143,7 @@ const at = (addresses: Readonly<Record<string, string>>): readonly Box[] =>
     return address === "" ? { ...box, address, state: "exited" } : { ...box, address };
   });
 
-test("who sits on a control plane's address goes first, and comes back last: a worker where it was, the load balancer anywhere", async () => {
+test("containers on a control plane's address stop first and start last, a worker at its old address and the load balancer at any", async () => {
   await machines(HA);
   const round = at({
     "lab-control-plane": "172.18.0.6",
@@ -161,7 +161,7 @@ test("who sits on a control plane's address goes first, and comes back last: a w
   ]);
 });
 
-test("a control plane that is off while a worker has its address is put back, too; one that is just off is a drill's", async () => {
+test("a stopped control plane is restored only if a worker took its address", async () => {
   await machines(HA);
   const robbed = at({ "lab-control-plane": "", "lab-worker": "172.18.0.3" });
   await expect(machines(robbed)).rejects.toMatchObject({ message: expect.stringContaining("lab-control-plane has none") });
@@ -176,7 +176,7 @@ test("a control plane that is off while a worker has its address is put back, to
   expect(await machines(at({ "lab-control-plane": "" }))).toContainEqual(["lab-control-plane", "172.18.0.3"]);
 });
 
-test("a worker, or an only control plane, that moved is just remembered anew", async () => {
+test("a moved worker or sole control plane just has its new address recorded", async () => {
   await machines(HA);
   expect(await machines(HA.map((box) => (box.role === "worker" ? { ...box, address: "172.18.0.9" } : box)))).toContainEqual([
     "lab-worker",
@@ -214,7 +214,7 @@ test("a cluster that does not come up leaves nothing behind", async () => {
   expect(fake.calls().find((call) => call.startsWith("kind create"))).toContain(`--kubeconfig ${home}/kind/lab/kubeconfig`);
 });
 
-test("a name that is taken is refused before kind is asked", async () => {
+test("a name that is taken is refused before kind runs", async () => {
   withContainers(HA);
   fake.add("kind", "exit 1");
   await expect(createKind({ ...spec, home, configFile: configuration() }, never)).rejects.toMatchObject({
@@ -229,7 +229,7 @@ test("a name that is taken is refused before kind is asked", async () => {
   expect(fake.calls().filter((call) => call.startsWith("kind"))).toEqual([]);
 });
 
-test("down keeps its hands off a cluster that Firedrill did not make, unless it is forced to", async () => {
+test("down refuses a cluster that Firedrill did not create unless forced", async () => {
   withContainers(HA);
   fake.add("kind", ":");
   await expect(destroyKind({ home, name: "lab", force: false }, never)).rejects.toMatchObject({ code: "GUARD_REFUSED" });
@@ -238,7 +238,7 @@ test("down keeps its hands off a cluster that Firedrill did not make, unless it 
   expect(fake.calls().filter((call) => call.startsWith("kind delete cluster --name lab"))).toHaveLength(1);
 });
 
-test("a cluster that somebody made anew under the name of ours is theirs", async () => {
+test("a cluster recreated by someone else under the same name is not Firedrill's", async () => {
   writeRecord(home, {
     format: 1,
     name: "lab",
@@ -254,7 +254,7 @@ test("a cluster that somebody made anew under the name of ours is theirs", async
   await expect(destroyKind({ home, name: "lab", force: false }, never)).rejects.toMatchObject({ code: "GUARD_REFUSED" });
 });
 
-test("down ends the guardians of what it deletes", async () => {
+test("down stops the guardians of the cluster that it deletes", async () => {
   withContainers(HA);
   fake.add("kind", ":");
   const guardian = spawn("sleep", ["60"], { stdio: "ignore" });
@@ -268,7 +268,7 @@ test("down ends the guardians of what it deletes", async () => {
   expect((await ended)[1]).toBe("SIGTERM");
 });
 
-test("down thaws what is frozen, deletes without kind, and forgets", async () => {
+test("down unpauses frozen containers, deletes them without kind, and removes the record", async () => {
   withContainers(HA.map((box) => (box.role === "worker" ? { ...box, state: "paused" } : box)));
   fake.add("kind", "exit 1");
   writeRecord(home, {
@@ -287,7 +287,7 @@ test("down thaws what is frozen, deletes without kind, and forgets", async () =>
   expect(readRecord(home, "lab")).toBeNull();
 });
 
-test("a cluster of ours that somebody deleted is forgotten by down", async () => {
+test("down forgets a Firedrill cluster that was deleted externally", async () => {
   withContainers([]);
   writeRecord(home, {
     format: 1,
@@ -303,7 +303,7 @@ test("a cluster of ours that somebody deleted is forgotten by down", async () =>
   await expect(destroyKind({ home, name: "lab", force: false }, never)).rejects.toMatchObject({ code: "TARGET_UNKNOWN" });
 });
 
-test("a name that no kind cluster has, and one that is another tool's", async () => {
+test("opening an unknown name or another tool's cluster fails", async () => {
   withContainers([], '*"label=k3d.cluster=dev") echo abc;;');
   await expect(openKind({ home, name: "lap" }, never)).rejects.toMatchObject({
     code: "TARGET_UNKNOWN",

@@ -1,4 +1,4 @@
-// What docker knows of kind clusters: their containers, by the labels that kind puts on them.
+// Finds the containers of kind clusters in docker by kind's labels.
 import { z } from "zod";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { dockerDone } from "../../nodes/access/docker/command.ts";
@@ -8,23 +8,22 @@ import { parseJson } from "../../util/json.ts";
 
 const CLUSTER_LABEL = "io.x-k8s.kind.cluster";
 const ROLE_LABEL = "io.x-k8s.kind.role";
-/** Labels by which other tools mark the containers of their clusters, all of which run in docker. */
+/** Labels that other tools put on their clusters' docker containers. */
 const OTHERS = [
   { tool: "k3d", label: "k3d.cluster" },
   { tool: "minikube", label: "name.minikube.sigs.k8s.io" },
 ] as const;
 
-/** A container of a kind cluster. */
 export interface KindContainer {
   readonly name: string;
   readonly id: string;
   readonly role: "control-plane" | "worker" | "load-balancer";
-  /** As docker says: running, paused, exited … */
+  /** Docker's state: running, paused, exited … */
   readonly state: string;
   readonly image: string;
   /** Empty while it is stopped. */
   readonly address: string;
-  /** Where its API server or load balancer is published on this machine: "127.0.0.1:41533"; null when it is not. */
+  /** Published address of its API server or load balancer on this machine, such as "127.0.0.1:41533"; null if unpublished. */
   readonly published: string | null;
 }
 
@@ -48,7 +47,7 @@ export async function kindClusters(signal: AbortSignal): Promise<readonly string
   return [...new Set(stdout.split("\n").filter((line) => line !== ""))].toSorted();
 }
 
-/** The containers of a cluster, control planes first, each group by name; empty when there is none of that name. */
+/** A cluster's containers, control planes first and then by name; empty if there is no such cluster. */
 export async function kindContainers(name: string, signal: AbortSignal): Promise<readonly KindContainer[]> {
   const { stdout } = await dockerDone(["ps", "--all", "--quiet", "--filter", `label=${CLUSTER_LABEL}=${name}`], {}, signal);
   const ids = stdout.split("\n").filter((line) => line !== "");
@@ -59,7 +58,7 @@ export async function kindContainers(name: string, signal: AbortSignal): Promise
 
 const ORDER = ["control-plane", "worker", "load-balancer"] as const;
 
-/** Reads `docker container inspect` of a kind cluster's containers. */
+/** Parses `docker container inspect` output for a kind cluster. */
 export function parseContainers(stdout: string): readonly KindContainer[] {
   const containers = inspectSchema.parse(parseJson(stdout)).map((found): KindContainer => {
     const label = found.Config.Labels[ROLE_LABEL] ?? "";
@@ -82,7 +81,7 @@ function hostOf(address: string): string {
   return address.includes(":") ? `[${address}]` : address;
 }
 
-/** Where clients reach the API of a cluster: kind's load balancer, or its only control plane, as published on this machine. */
+/** A cluster's API URL on this machine: kind's load balancer, or its only control plane. */
 export function frontOf(containers: readonly KindContainer[]): string {
   const balancer = containers.find(({ role }) => role === "load-balancer");
   const only = containers.find(({ role }) => role === "control-plane");
@@ -90,7 +89,7 @@ export function frontOf(containers: readonly KindContainer[]): string {
   return `https://${place}`;
 }
 
-/** The error for a name that no kind cluster has; says so when it is another tool's. */
+/** The error for an unknown cluster name, which mentions if it belongs to another tool. */
 export async function unknownCluster(name: string, signal: AbortSignal): Promise<FiredrillError> {
   for (const { tool, label } of OTHERS) {
     const { stdout } = await dockerDone(["ps", "--all", "--quiet", "--filter", `label=${label}=${name}`], {}, signal);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { networkToInstall } from "./config-check.ts";
 
-test("a configuration without a network is named before minutes are spent on it", () => {
+test("a configuration without a network plugin is detected before the cluster is created", () => {
   expect(networkToInstall("kind: Cluster\nnetworking:\n  disableDefaultCNI: false # disableDefaultCNI: true\n", true)).toBeNull();
   expect(networkToInstall("networking: { disableDefaultCNI: true, kubeProxyMode: none }\n", false)).toBe(
     "disableDefaultCNI: true, kubeProxyMode: none",
@@ -9,7 +9,7 @@ test("a configuration without a network is named before minutes are spent on it"
   expect(() => networkToInstall('networking:\n  kubeProxyMode: "none"\n', true)).toThrow(/kubeProxyMode: none.*never be ready/);
 });
 
-test("nodes have to have IPv4 addresses", () => {
+test("an IPv6-only configuration is rejected", () => {
   expect(networkToInstall("networking: { ipFamily: dual }\n", true)).toBeNull();
   expect(() => networkToInstall("networking:\n  ipFamily: ipv6\n", false)).toThrow(/ipFamily: ipv6/);
 });

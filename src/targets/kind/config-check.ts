@@ -1,4 +1,4 @@
-// What of a kind configuration keeps a cluster from ever becoming ready, told before it is made: kind waits for minutes and then says nothing of it.
+// Detects kind settings that keep a cluster from ever becoming ready. kind itself waits for minutes and doesn't name the cause.
 import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 
@@ -10,8 +10,8 @@ const OWN_NETWORK: readonly { readonly setting: RegExp; readonly named: string }
 const IPV6 = /\bipFamily["']?\s*:\s*["']?ipv6\b/i;
 
 /**
- * The setting that leaves the network to whoever makes the cluster; null when kind sees to it. Throws USAGE for what cannot work here, among it such a
- * setting for a throw-away cluster, where nobody could install anything.
+ * The setting that leaves networking to the user; null if kind provides it. Throws USAGE for unsupported configurations, including such a setting on
+ * a disposable cluster, where the user can't install anything.
  */
 export function networkToInstall(config: string, throwAway: boolean): string | null {
   const text = config.replaceAll(/(?:^|\s)#.*$/gm, "");

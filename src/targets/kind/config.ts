@@ -8,7 +8,7 @@ import { packageFile } from "../../util/files/package-files.ts";
 /** Firedrill's own layouts; each is a file in kind-configs/. */
 export const LAYOUTS = ["single", "ha", "ha-upgrade", "ci-small"] as const;
 
-/** The file of a layout, or of a configuration of the user's own. Throws USAGE when there is none. */
+/** Path of a layout or of the user's own configuration. Throws USAGE if it doesn't exist. */
 export function configFile(config: string, cwd: string): string {
   if (LAYOUTS.some((layout) => layout === config)) return packageFile(`kind-configs/${config}.yaml`);
   const file = resolve(cwd, config);

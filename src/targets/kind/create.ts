@@ -1,4 +1,4 @@
-// Making a kind cluster: kind's own work, and then what makes it a target: marker, workloads, record.
+// Creates a kind cluster, then adds what makes it a target: marker, workloads and record.
 
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -28,17 +28,17 @@ import { remoteDaemon, requireRoute } from "./route.ts";
 export interface CreateKindOptions {
   readonly home: string;
   readonly name: string;
-  /** Layout or file as it was asked for, for the record. */
+  /** Layout or file as requested, for the record. */
   readonly config: string;
   readonly configFile: string;
-  /** Null: kind's own. */
+  /** Null uses kind's default. */
   readonly image: string | null;
   readonly throwAway: boolean;
   readonly onProgress: (what: Text) => void;
 }
 
 const CREATE_MS = 900_000;
-/** Longest kind itself waits for the control plane, after it has started everything. */
+/** kind's timeout for the control plane after it has started everything. */
 const KIND_WAIT = "5m";
 const READY_MS = 600_000;
 const UNDO_MS = 120_000;
@@ -46,7 +46,7 @@ const POLL_EVERY_MS = 500;
 const LATE_NODE_MS = 1000;
 const MAX_LINES = 4000;
 
-/** Makes a cluster, marks it as disposable, and waits until its nodes and sample workloads are ready. What fails leaves nothing behind. */
+/** Creates a cluster, marks it as disposable, and waits until its nodes and sample workloads are ready. A failure leaves nothing behind. */
 export async function createKind(options: CreateKindOptions, signal: AbortSignal): Promise<void> {
   const { home, name, image, onProgress } = options;
   const config = configText(options.configFile);
@@ -73,7 +73,7 @@ export async function createKind(options: CreateKindOptions, signal: AbortSignal
   const startedMs = monoMs();
   mkdirSync(kindDir(home, name), { recursive: true, mode: 0o700 });
   writeRecord(home, record);
-  // kind reads UTF-8 only, and people save files otherwise.
+  // kind only reads UTF-8, and the user's file may have another encoding.
   const configFile = join(kindDir(home, name), "config.yaml");
   writeFileAtomic(configFile, config);
   try {
@@ -99,7 +99,7 @@ async function requireFree(home: string, name: string, signal: AbortSignal): Pro
       ours ? say`use it: --target kind:${name}; or take it down: firedrill down kind:${name}` : say`choose another name`,
     );
   }
-  // Docker has one name space for all: a container of somebody else's can be in the way.
+  // Docker container names are global, so an unrelated container may have this one.
   const { exitCode } = await docker(["container", "inspect", `${name}-control-plane`], {}, signal);
   if (exitCode !== 0) return;
   throw errorOf(
@@ -119,7 +119,7 @@ function installCommand({ home, name }: CreateKindOptions): string {
   return `kubectl --kubeconfig ${kindKubeconfig(home, name)} apply -f YOUR-CNI.yaml`;
 }
 
-/** `untilReady`: whether kind waits for the control plane, which takes a network. */
+/** `untilReady` makes kind wait for the control plane, which requires a network. */
 async function runKind(
   { home, name, configFile, image, onProgress }: CreateKindOptions,
   untilReady: boolean,
@@ -147,12 +147,12 @@ async function runKind(
   if (result.exitCode !== 0) throw createFailed(name, image, said.join("\n"));
 }
 
-/** kind's progress without the pictures behind it. */
+/** Strips emoji from kind's progress lines. */
 function withoutPictures(text: string): string {
   return text.replaceAll(/[\p{Extended_Pictographic}\u{FE0F}]/gu, "").trim();
 }
 
-/** Marker, workloads, addresses: in this order, so that a cluster that is half made can be taken for ours. */
+/** Sets up the marker, workloads and addresses. The marker comes first, so that a half-created cluster is recognized as Firedrill's. */
 async function furnish(
   { home, name, onProgress }: CreateKindOptions,
   record: KindRecord,
@@ -198,16 +198,16 @@ async function furnish(
 }
 
 async function takeBack(home: string, name: string): Promise<void> {
-  // Deaf to the interruption that may be why we are here.
+  // Ignores the abort signal, which may be the reason for this cleanup.
   using budget = deadline(say`taking the unfinished cluster down`, UNDO_MS);
   const args = ["delete", "cluster", "--name", name, "--kubeconfig", kindKubeconfig(home, name)];
   try {
     await kind(args, { timeoutMs: UNDO_MS }, budget.signal);
-    // A node that docker was just starting for kind can come up after kind has ended.
+    // A node that docker was already starting can come up after kind has exited.
     await sleep(LATE_NODE_MS, budget.signal);
     if ((await kindContainers(name, budget.signal)).length > 0) await kind(args, { timeoutMs: UNDO_MS }, budget.signal);
   } catch {
-    // The error that brought us here is what is told; the record stays, so that `down` finds what is left.
+    // Report the original error, and keep the record so that `down` finds what is left.
     return;
   }
   rmSync(kindDir(home, name), { recursive: true, force: true });

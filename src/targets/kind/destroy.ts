@@ -13,8 +13,8 @@ import { isOurs, kindDir, kindKubeconfig, readRecord } from "./record.ts";
 const DELETE_MS = 180_000;
 
 /**
- * Deletes a kind cluster and what Firedrill kept of it. One that neither this home nor its own marker calls ours is refused unless `force`.
- * Throws TARGET_UNKNOWN when there is nothing of that name.
+ * Deletes a kind cluster and Firedrill's files for it. Without `force`, refuses one that neither this home's record nor its marker identifies as
+ * Firedrill's. Throws TARGET_UNKNOWN for an unknown name.
  */
 export async function destroyKind(
   request: { readonly home: string; readonly name: string; readonly force: boolean },
@@ -36,7 +36,7 @@ export async function destroyKind(
       say`delete it yourself: kind delete cluster --name ${name}; or: firedrill down --force kind:${name}`,
     );
   }
-  // A container that is frozen cannot be killed.
+  // A paused container cannot be killed.
   const frozen = containers.filter(({ state }) => state === "paused").map((container) => container.name);
   if (frozen.length > 0) await docker(["unpause", ...frozen], {}, signal);
   endGuardians(dir);
@@ -72,7 +72,7 @@ async function remove(
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError)) throw error;
   }
-  // Without kind, or when it does not manage: it does no more than this either.
+  // Fallback if kind is missing or fails. This is all that it would do.
   const ids = containers.map(({ id }) => id);
   await dockerDone(["rm", "--force", "--volumes", ...ids], { timeoutMs: DELETE_MS }, signal);
 }

@@ -1,4 +1,4 @@
-// Whether a kind cluster that docker does not list was deleted. Another docker context, or another user's docker, lists none of its containers either.
+// Determines whether a kind cluster that docker doesn't list was deleted. Another docker context or another user's docker wouldn't list it either.
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
@@ -12,16 +12,16 @@ import { kindDir } from "./record.ts";
 
 const whereSchema = z.strictObject({
   format: z.literal(1),
-  /** By the cluster's fingerprint: a name is used again. */
+  /** Keyed by fingerprint, since names are reused. */
   clusters: z.array(z.strictObject({ fingerprint: z.string(), daemon: z.string(), containers: z.array(z.string()) })),
 });
 type Where = z.output<typeof whereSchema>["clusters"][number];
 
-/** Clusters of one name that are remembered. */
+/** Number of clusters remembered per name. */
 const MAX_COUNT = 10;
 const CHOOSE = "choose that one (docker context use, or DOCKER_HOST)";
 
-/** Notes on which docker daemon a cluster's containers are, while they are there. */
+/** Records which docker daemon has a cluster's containers. */
 export async function noteDaemon(
   home: string,
   name: string,
@@ -44,7 +44,7 @@ export async function noteDaemon(
   );
 }
 
-/** Throws TARGET_UNREACHABLE where the cluster's containers are on another docker daemon than the one that answers. */
+/** Throws TARGET_UNREACHABLE if the cluster's containers are on a different docker daemon from the current one. */
 export async function requireOwnDaemon(home: string, name: string, signal: AbortSignal): Promise<void> {
   const last = readWhere(home, name).at(-1);
   if (last === undefined) return;
@@ -57,7 +57,7 @@ export async function requireOwnDaemon(home: string, name: string, signal: Abort
   );
 }
 
-/** Gone: the daemon that had its containers answers, and knows none of them. */
+/** A cluster is gone if the daemon that had its containers responds and has none of them. */
 export async function kindExistence(home: string, { name, fingerprint }: TargetOfRun, signal: AbortSignal): Promise<TargetExistence> {
   const where = readWhere(home, name).find((each) => each.fingerprint === fingerprint);
   if (where === undefined) return { gone: false, why: say`nothing tells which docker daemon its containers were on` };

@@ -5,7 +5,7 @@ import { checkMachine, nodesIn, requireDocker } from "./preflight.ts";
 
 const never = new AbortController().signal;
 
-// What kind 0.30 and docker print, shortened.
+// Shortened output of kind 0.30 and docker.
 test.each([
   [
     'ERROR: failed to create cluster: failed to pull image "kindest/node:v9.9.9": command "docker pull kindest/node:v9.9.9" failed with error: exit status 1',
@@ -36,7 +36,7 @@ test.each([
   expect(error.hint).toBeDefined();
 });
 
-test("kind that is missing, docker that is missing, and a daemon that is down are told apart", async () => {
+test("a missing kind, a missing docker and a stopped daemon give different errors", async () => {
   {
     using _none = fakePrograms({ alone: true });
     await expect(kind(["version"], { timeoutMs: 5000 }, never)).rejects.toMatchObject({
@@ -50,7 +50,7 @@ test("kind that is missing, docker that is missing, and a daemon that is down ar
   await expect(requireDocker(never)).rejects.toMatchObject({ message: "the docker daemon does not answer" });
 });
 
-test("the machine is looked at before kind is started", () => {
+test("inotify and memory limits are checked before kind starts", () => {
   const plenty = { inotifyInstances: 512, freeBytes: 8 * 1024 ** 3 };
   expect(checkMachine(5, plenty)).toEqual([]);
   expect(() => checkMachine(5, { ...plenty, inotifyInstances: 128 })).toThrow(
@@ -62,7 +62,7 @@ test("the machine is looked at before kind is started", () => {
   expect(checkMachine(5, { ...plenty, inotifyInstances: null })).toEqual([]);
 });
 
-test("nodes are counted in a configuration", () => {
+test("counts the nodes in a configuration", () => {
   expect(nodesIn("kind: Cluster\n")).toBe(1);
   expect(nodesIn("nodes:\n- role: control-plane\n- role: worker\n  labels: { role: worker }\n- image: x\n  role: worker\n")).toBe(3);
 });

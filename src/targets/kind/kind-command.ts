@@ -1,17 +1,17 @@
-// kind's command line, and what its failures mean.
+// Runs kind and explains its failures.
 
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { runTool, type ToolResult } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
 
-/** Runs kind; gives the result also when it failed. Throws TOOL_MISSING without kind. */
+/** Runs kind and returns the result even on failure. Throws TOOL_MISSING if kind isn't installed. */
 export async function kind(
   args: readonly string[],
   options: { readonly timeoutMs: number; readonly onLine?: (line: string) => void },
   signal: AbortSignal,
 ): Promise<ToolResult> {
   try {
-    // A provider that the user's shell asks for may be podman's: the nodes are reached by docker.
+    // The user's shell may select podman, but Firedrill reaches the nodes through docker.
     const env = { KIND_EXPERIMENTAL_PROVIDER: "docker" };
     return await runTool("kind", args, { ...options, env, allowFailure: true, ownGroup: true }, signal);
   } catch (error) {
@@ -78,7 +78,7 @@ const MEANINGS: readonly Meaning[] = [
   },
 ];
 
-/** What a failed `kind create cluster` means. `stderr` is all that it said. */
+/** Explains a failed `kind create cluster` from its full `stderr`. */
 export function createFailed(name: string, image: string | null, stderr: string): FiredrillError {
   for (const { said, code, message, hint } of MEANINGS) {
     const match = said.exec(stderr);

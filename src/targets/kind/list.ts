@@ -1,18 +1,18 @@
 import { kindClusters } from "./cluster.ts";
 import { kindRecords } from "./record.ts";
 
-/** A kind cluster in a list. */
+/** Summary of a kind cluster for listings. */
 export interface KindInfo {
   readonly name: string;
-  /** Made from this home; null for one that somebody else made. */
+  /** Null if it was not created from this home. */
   readonly createdAt: string | null;
   readonly throwAway: boolean;
   readonly config: string | null;
-  /** Docker knows containers of it. */
+  /** Whether docker has any of its containers. */
   readonly there: boolean;
 }
 
-/** Clusters made from this home, also those that somebody deleted. Asks docker only when there is one. */
+/** Clusters created from this home, including externally deleted ones. Queries docker only if there are any. */
 export async function listKind(home: string, signal: AbortSignal): Promise<readonly KindInfo[]> {
   const records = kindRecords(home);
   if (records.length === 0) return [];

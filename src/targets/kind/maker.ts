@@ -1,4 +1,4 @@
-// How kind clusters are asked for: by a playbook, by the options of `run`, and by `firedrill up`.
+// Creates kind clusters as requested by a playbook, the options of `run`, or `firedrill up`.
 import type { KindTargetSpec, TargetSpec } from "../../core/playbook.ts";
 import type { Started, StartRequest, TargetHost, TargetMaker } from "../../core/target/target-type.ts";
 import { say } from "../../text/say.ts";
@@ -7,7 +7,7 @@ import { randomHex } from "../../util/random.ts";
 /** The smallest layout on which every drill has what it needs. */
 const DEFAULT_KIND: KindTargetSpec = { type: "kind", config: "ha", image: null, name: null };
 
-/** Layouts, each with everything that those after it have. */
+/** Each layout has everything that the later ones have. */
 const LARGER_FIRST: readonly string[] = ["ha", "single", "ci-small"];
 
 export const kindMaker: TargetMaker = {
@@ -40,7 +40,7 @@ function kindSpec(asked: TargetSpec | null): KindTargetSpec {
   return asked?.type === "kind" ? asked : DEFAULT_KIND;
 }
 
-/** Makes a cluster that stays, unless one of ours is there by that name. */
+/** Creates a persistent cluster, unless Firedrill already has one of that name. */
 async function start(host: TargetHost, request: StartRequest, signal: AbortSignal): Promise<Started> {
   const { name } = request;
   const spec = { ...DEFAULT_KIND, name, config: request.config ?? DEFAULT_KIND.config, image: request.image ?? null };
@@ -66,7 +66,7 @@ async function start(host: TargetHost, request: StartRequest, signal: AbortSigna
   };
 }
 
-/** True when it was made. */
+/** Returns true if it created the cluster. */
 async function ensureKind(host: TargetHost, spec: KindTargetSpec & { readonly name: string }, signal: AbortSignal): Promise<boolean> {
   const [{ kindContainers }, { isOurs, readRecord }] = await Promise.all([import("./cluster.ts"), import("./record.ts")]);
   const record = readRecord(host.home, spec.name);

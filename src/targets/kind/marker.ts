@@ -1,15 +1,15 @@
-// What says that a cluster may be broken: on its control planes, because that is where nobody's kubectl apply can copy it to another cluster.
+// The marker of a disposable cluster. It is a file on the control planes, so that kubectl apply can't copy it to another cluster.
 import { dirname } from "node:path/posix";
 import type { NodeMachine } from "../../nodes/access/node-access.ts";
 import type { Manifest } from "../../operations/kube/sample-workloads.ts";
 
-/** Present on the control plane nodes of clusters that Firedrill made: they may be broken without approval. */
+/** Present on the control plane nodes of clusters that Firedrill created, which may be broken without approval. */
 const DISPOSABLE = "/etc/kubernetes/firedrill/disposable";
 const WRITE = `mkdir -p "$1" && chmod 700 "$1" && printf '%s\\n' "$3" >"$2"`;
-/** Longest a control plane is waited for when it is only asked whether the marker is there. */
+/** Timeout for checking a control plane for the marker. */
 const ASK_MS = 3000;
 
-/** Marks a cluster of ours. */
+/** Marks a cluster as disposable. */
 export async function mark(machines: readonly NodeMachine[], signal: AbortSignal): Promise<void> {
   const text = "Made by Firedrill. It may be broken at any time without asking anybody.";
   for (const { access, controlPlane } of machines) {
@@ -17,7 +17,7 @@ export async function mark(machines: readonly NodeMachine[], signal: AbortSignal
   }
 }
 
-/** The same for people who look at it with kubectl. It is not what is asked. */
+/** An informational copy of the marker for kubectl users. Firedrill never relies on it. */
 export function markerObject(createdAt: string): Manifest {
   return {
     resource: "configmaps",
@@ -30,7 +30,7 @@ export function markerObject(createdAt: string): Manifest {
   };
 }
 
-/** Whether the marker is on a control plane that can be asked; null when none can. */
+/** Whether a reachable control plane has the marker; null if none is reachable. */
 export async function isMarked(machines: readonly NodeMachine[], signal: AbortSignal): Promise<boolean | null> {
   for (const { access, controlPlane } of machines) {
     if (!controlPlane) continue;

@@ -7,7 +7,7 @@ import type { KindContainer } from "./cluster.ts";
 import { planPutBack, putBack, refuseMoved } from "./put-back.ts";
 import { type KnownAddress, readAddresses, writeAddresses } from "./record.ts";
 
-/** A node as it was when the cluster was last seen whole, or as it is. */
+/** A node's current or last known address. */
 interface Place {
   readonly name: string;
   readonly controlPlane: boolean;
@@ -15,8 +15,8 @@ interface Place {
 }
 
 /**
- * The cluster's nodes. One whose container was deleted is among them when it was seen before. `repair`: control planes that docker gave other
- * addresses are stopped and started with those they had, and it is told so; null: they are an error, because etcd's members know each other by address.
+ * The cluster's nodes, including known ones whose container was deleted. With `repair`, control planes that docker gave new addresses are restarted
+ * with their old ones and reported. Without it they are an error, because etcd members know each other by address.
  */
 export async function kindMachines(
   request: {
@@ -40,7 +40,7 @@ export async function kindMachines(
   const places: Place[] = [];
   for (const container of containers) {
     const before = known.get(container.name)?.address;
-    // A worker, or an only control plane, gets along with another address: the node puts its own files right when it starts.
+    // A worker or a sole control plane tolerates a new address, because the node fixes its own files on start.
     const address = plan.moved.includes(container) || container.address === "" ? before : container.address;
     places.push({
       name: container.name,
@@ -63,7 +63,7 @@ export async function kindMachines(
     }));
 }
 
-/** Entries of this very cluster: a new one of the same name has other containers. */
+/** The entries for this exact cluster. A new one with the same name has different containers. */
 function knownOf(entries: readonly KnownAddress[], containers: readonly KindContainer[]): ReadonlyMap<string, KnownAddress> {
   const isSame = entries.some((entry) => containers.some(({ id }) => id === entry.container));
   const valid = entries.filter((entry) => {
@@ -82,7 +82,7 @@ function remember(home: string, name: string, containers: readonly KindContainer
   if (JSON.stringify(nodes) !== JSON.stringify(before)) writeAddresses(home, name, nodes);
 }
 
-/** The address a stopped node had, as kind's own entrypoint noted it when the node last started; null when nobody knows. */
+/** A stopped node's address, as saved by kind's entrypoint at its last start; null if unknown. */
 async function lastAddress(node: string, signal: AbortSignal): Promise<string | null> {
   const { stdout, exitCode } = await docker(["cp", `${node}:/kind/old-ipv4`, "-"], {}, signal);
   return exitCode === 0 ? (/\d+\.\d+\.\d+\.\d+/.exec(stdout)?.[0] ?? null) : null;

@@ -1,4 +1,4 @@
-// A kind cluster as a target: what docker and kind know of it. The rest is what every kubeadm cluster is.
+// Opens a kind cluster as a target. Only the docker and kind specifics are here; the rest is shared with every kubeadm cluster.
 
 import type { Target } from "../../core/target/target.ts";
 import { LAYOUTS } from "../../nodes/layouts/index.ts";
@@ -18,20 +18,20 @@ import { remoteDaemon, requireRoute } from "./route.ts";
 export interface OpenKindOptions {
   readonly home: string;
   readonly name: string;
-  /** Asks a person; without it the target cannot do manual steps. */
+  /** Prompts a person. Without it the target cannot run manual steps. */
   readonly onPrompt?: (text: string, signal: AbortSignal) => Promise<string>;
-  /** Finds etcd's programs on this machine, when first needed; by default where `env` says and in the cache. */
+  /** Finds etcd's programs on this machine when first needed. By default it searches according to `env`, and in the cache. */
   readonly tools?: (signal: AbortSignal) => Promise<EtcdTools>;
-  /** The environment to look for programs by (PATH, FIREDRILL_OFFLINE and the like). */
+  /** Environment used to find programs (PATH, FIREDRILL_OFFLINE and the like). */
   readonly env?: Readonly<Record<string, string | undefined>>;
-  /** With it, nodes that docker gave other addresses are put back to those they had, and it is told which; without it they are an error. */
+  /** If set, nodes that docker gave new addresses get their old ones back and are reported here. Otherwise they are an error. */
   readonly repair?: (repaired: string) => void;
   readonly inAnyState?: boolean;
 }
 
 /**
- * A kind cluster by name, whoever made it. One that carries no marker of ours counts as staging.
- * Throws TARGET_UNKNOWN when docker knows no such cluster, TARGET_UNREACHABLE when none of its control planes can be asked.
+ * Opens any kind cluster by name. One without Firedrill's marker counts as staging. Throws TARGET_UNKNOWN if docker has no such cluster, and
+ * TARGET_UNREACHABLE if none of its control planes is reachable.
  */
 export async function openKind(options: OpenKindOptions, signal: AbortSignal): Promise<Target> {
   const { home, name, onPrompt, repair = null } = options;
@@ -44,9 +44,9 @@ export async function openKind(options: OpenKindOptions, signal: AbortSignal): P
   await using opening = opened();
   for (const { access } of machines) opening.use(access);
   const record = readRecord(home, name);
-  // Where no control plane can be asked, what this home recorded is as good: it names a cluster by containers that it made.
+  // If no control plane is reachable, this home's record is just as reliable, since it identifies a cluster by its container ids.
   const disposable = (await isMarked(machines, signal)) ?? isOurs(record, containers);
-  // From here on it is for openCluster to let go of them.
+  // openCluster is responsible for disposing of them from here on.
   opening.keep();
   const target = await openCluster(
     {

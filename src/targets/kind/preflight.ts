@@ -1,4 +1,4 @@
-// What a machine must have before kind is started on it. Finding out afterwards takes minutes and ends in a page of logs.
+// Checks the machine before starting kind. A failure afterwards takes minutes and ends in a page of logs.
 import { readFileSync } from "node:fs";
 import { freemem } from "node:os";
 import { errorOf } from "../../core/errors.ts";
@@ -8,11 +8,11 @@ import { formatSize } from "../../util/size.ts";
 
 /** kind's own advice for clusters of several nodes (known issues: "Pod errors due to too many open files"). */
 const ADVISED_INSTANCES = 512;
-/** systemd, containerd and the kubelet of one node hold about forty; the usual limit of 128 is for all containers of a user together. */
+/** One node's systemd, containerd and kubelet use about forty. The usual limit of 128 is shared by all of a user's containers. */
 const INSTANCES_A_NODE = 40;
 const BYTES_A_NODE = 400 * 1024 * 1024;
 
-/** What one look at the machine tells. */
+/** The machine's relevant limits. */
 export interface Machine {
   readonly inotifyInstances: number | null;
   readonly freeBytes: number;
@@ -23,7 +23,7 @@ export function thisMachine(): Machine {
   return { inotifyInstances: readNumber("/proc/sys/fs/inotify/max_user_instances"), freeBytes: availableBytes() };
 }
 
-/** Things that may keep `nodes` more nodes from coming up, one sentence each. Throws TARGET_FAILED_TO_START when they cannot. */
+/** Warnings that `nodes` more nodes may not start, one sentence each. Throws TARGET_FAILED_TO_START if they certainly can't. */
 export function checkMachine(nodes: number, machine: Machine): readonly string[] {
   const { inotifyInstances, freeBytes } = machine;
   if (inotifyInstances !== null && inotifyInstances < nodes * INSTANCES_A_NODE) {
@@ -48,13 +48,13 @@ export async function requireDocker(signal: AbortSignal): Promise<void> {
   await dockerDone(["version", "--format", "{{.Server.Version}}"], {}, signal);
 }
 
-/** How many nodes a kind configuration asks for: one, when it lists none. */
+/** Number of nodes in a kind configuration; one if it lists none. */
 export function nodesIn(config: string): number {
   return Math.max(1, [...config.matchAll(/^\s*-?\s*role:\s*(?:control-plane|worker)\b/gm)].length);
 }
 
 function availableBytes(): number {
-  // What is cached can be had back: MemAvailable and not MemFree.
+  // Use MemAvailable rather than MemFree, since cache can be reclaimed.
   const kib = /^MemAvailable:\s+(\d+) kB$/m.exec(readText("/proc/meminfo") ?? "")?.[1];
   return kib === undefined ? freemem() : Number(kib) * 1024;
 }

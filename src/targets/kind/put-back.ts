@@ -1,4 +1,4 @@
-// Nodes that docker gave other addresses, as it does when it is restarted, back to those that the cluster knows them by.
+// Restores the addresses that the cluster knows its nodes by, after docker reassigned them (as it does on restart).
 
 import { errorOf } from "../../core/errors.ts";
 import { startWithAddress } from "../../nodes/access/docker/addresses.ts";
@@ -10,15 +10,15 @@ import type { KindContainer } from "./cluster.ts";
 const STOP_MS = 90_000;
 const START_MS = 90_000;
 
-/** What has to be stopped so that control planes can have their addresses. */
+/** Containers to stop so that control planes can get their addresses back. */
 export interface PutBack {
-  /** Control planes that have another address than the cluster knows, or are off while somebody else of the cluster has theirs. */
+  /** Control planes that have the wrong address, or are stopped while another container of the cluster has theirs. */
   readonly moved: readonly KindContainer[];
-  /** Others of the cluster that have such an address now: workers and the load balancer get along with any. */
+  /** Workers or the load balancer that now have such an address. They work with any address. */
   readonly squatters: readonly KindContainer[];
 }
 
-/** Pure: who must go where, with the addresses that are known by name. Nothing for one control plane: its node puts its own files right. */
+/** Plans the moves from the known addresses, without side effects. A sole control plane needs none, because its node fixes its own files. */
 export function planPutBack(containers: readonly KindContainer[], known: ReadonlyMap<string, string>): PutBack {
   const controlPlanes = containers.filter(({ role }) => role === "control-plane");
   if (controlPlanes.length < 2) return { moved: [], squatters: [] };
@@ -31,7 +31,7 @@ export function planPutBack(containers: readonly KindContainer[], known: Readonl
   return { moved, squatters: squatting.filter((each) => !moved.includes(each)) };
 }
 
-/** Throws TARGET_UNREACHABLE with what is where; the hint is who puts it back. */
+/** Throws TARGET_UNREACHABLE, listing the changed addresses and the command that restores them. */
 export function refuseMoved(cluster: string, { moved }: PutBack, known: ReadonlyMap<string, string>): never {
   const each = moved.map(({ name: node, address }) => {
     const before = known.get(node) ?? "?";
@@ -44,13 +44,13 @@ export function refuseMoved(cluster: string, { moved }: PutBack, known: Readonly
   );
 }
 
-/** Stops all of them, starts the control planes with their addresses, and then the others, with those they had where these are free. */
+/** Stops them all, starts the control planes with their addresses, then starts the others with their old ones if free. */
 export async function putBack({ moved, squatters }: PutBack, known: ReadonlyMap<string, string>, signal: AbortSignal): Promise<void> {
   const running = [...moved, ...squatters].filter(({ address }) => address !== "").map(({ name }) => name);
   if (running.length > 0) await dockerDone(["stop", "--time", "30", ...running], { timeoutMs: STOP_MS }, signal);
   for (const { name } of moved) await startWithAddress(name, known.get(name) ?? null, signal);
   for (const { name } of squatters) {
-    // Better somewhere else than off. Docker's own start comes last: it takes whatever is free.
+    // A different address is better than staying down, so fall back to docker's own start, which takes any free one.
     const before = known.get(name);
     const started = before !== undefined && (await startWithAddress(name, before, signal).then(yes, no));
     if (!started) await docker(["start", name], { timeoutMs: START_MS }, signal);

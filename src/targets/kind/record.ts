@@ -1,4 +1,4 @@
-// What Firedrill remembers of kind clusters, in its home: which it made, and the addresses of nodes, which nobody can tell while a node is stopped.
+// Records of kind clusters in Firedrill's home: which ones it created, and node addresses, which docker doesn't report for a stopped node.
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { z } from "zod";
@@ -16,9 +16,9 @@ const recordSchema = z.strictObject({
   config: z.string(),
   image: z.string().nullable(),
   throwAway: z.boolean(),
-  /** False while it is being made: an interrupted creation leaves something to take down. */
+  /** False during creation, so that an interrupted one can still be taken down. */
   complete: z.boolean(),
-  /** Ids of its containers: a cluster of the same name with other ones is somebody else's. */
+  /** Ids of its containers, which distinguish it from another cluster with the same name. */
   containers: z.array(z.string()),
 });
 export type KindRecord = z.output<typeof recordSchema>;
@@ -29,7 +29,7 @@ const addressesSchema = z.strictObject({
 });
 export type KnownAddress = z.output<typeof addressesSchema>["nodes"][number];
 
-/** The folder of a cluster's things in Firedrill's home, absolute. Throws USAGE for what cannot be a name. */
+/** Absolute path of a cluster's folder in Firedrill's home. Throws USAGE for an invalid name. */
 export function kindDir(home: string, name: string): string {
   if (!NAME.test(name)) {
     throw errorOf("USAGE", say`"${name}" cannot be a kind cluster's name`, say`use up to 40 lower-case letters, digits and dashes`);
@@ -37,12 +37,12 @@ export function kindDir(home: string, name: string): string {
   return join(resolve(home), "kind", name);
 }
 
-/** The kubeconfig that kind writes for a cluster of ours; the user's own is left alone. */
+/** The kubeconfig that kind writes for a Firedrill cluster. The user's own is left alone. */
 export function kindKubeconfig(home: string, name: string): string {
   return join(kindDir(home, name), "kubeconfig");
 }
 
-/** The clusters that were made from this home, by name. */
+/** Records of the clusters created from this home, sorted by name. */
 export function kindRecords(home: string): readonly KindRecord[] {
   const folder = join(resolve(home), "kind");
   if (!existsSync(folder)) return [];
@@ -55,30 +55,28 @@ export function kindRecords(home: string): readonly KindRecord[] {
     });
 }
 
-/** What is recorded of a cluster; null when it was not made from this home. */
+/** A cluster's record; null if it was not created from this home. */
 export function readRecord(home: string, name: string): KindRecord | null {
   const parsed = recordSchema.safeParse(readJson(join(kindDir(home, name), "target.json")));
   return parsed.success ? parsed.data : null;
 }
 
-/** Whether the cluster that docker has by this name is the one that was made from this home. */
+/** Whether docker's cluster of this name is the one created from this home. */
 export function isOurs(record: KindRecord | null, containers: readonly { readonly id: string }[]): boolean {
   if (record === null) return false;
   return !record.complete || containers.length === 0 || containers.some(({ id }) => record.containers.includes(id));
 }
 
-/** Notes a cluster of ours. */
 export function writeRecord(home: string, record: KindRecord): void {
   write(kindDir(home, record.name), "target.json", record);
 }
 
-/** Addresses as they were when the cluster was last seen whole. */
+/** The last recorded node addresses. */
 export function readAddresses(home: string, name: string): readonly KnownAddress[] {
   const parsed = addressesSchema.safeParse(readJson(join(kindDir(home, name), "addresses.json")));
   return parsed.success ? parsed.data.nodes : [];
 }
 
-/** Notes addresses. */
 export function writeAddresses(home: string, name: string, nodes: readonly KnownAddress[]): void {
   write(kindDir(home, name), "addresses.json", { format: 1, nodes });
 }

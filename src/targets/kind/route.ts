@@ -1,4 +1,4 @@
-// Probes connect to the containers' own addresses. Docker on another host, in a VM or without root often has no route to them.
+// Probes connect to the containers' own addresses, which are often unreachable if Docker is remote, in a VM or rootless.
 import { once } from "node:events";
 import { connect } from "node:net";
 import { hostOf } from "../../clients/kube/agents.ts";
@@ -17,7 +17,7 @@ export async function remoteDaemon(signal: AbortSignal): Promise<string | null> 
   return /^(?:|localhost|127\.[\d.]+|\[::1\])$/.test(host) ? null : host;
 }
 
-/** Throws TARGET_UNREACHABLE unless `front` takes a connection. It is tried, not guessed: some remote daemons do have a route. */
+/** Throws TARGET_UNREACHABLE unless `front` accepts a connection. This is tested because some remote daemons do have a route. */
 export async function requireRoute(front: string, signal: AbortSignal, withinMs = CONNECT_MS): Promise<void> {
   const url = new URL(front);
   using budget = deadline(say`connecting to ${url.host}`, withinMs, signal);

@@ -1,4 +1,4 @@
-// The type "kind": clusters of docker containers, made by kind.
+// The "kind" target type: clusters of docker containers created by kind.
 import type { ListedTarget, TargetType } from "../../core/target/target-type.ts";
 import { findOptions } from "../../system/assets/find-options.ts";
 import { kindMaker } from "./maker.ts";

@@ -6,7 +6,7 @@ import { type CommandAccess, surroundedArgv } from "../../system/command-surroun
 import { say } from "../../text/say.ts";
 import type { Control } from "./supervision/control-client.ts";
 
-/** Arms a timer at the supervisor, also at one that was started by version 0.1 and takes commands without surroundings only. */
+/** Arms a timer in the supervisor. Falls back to commands without `surroundings` for a supervisor started by version 0.1. */
 export async function armUndoTimer(
   control: Pick<Control, "arm">,
   undoTimer: UndoTimer,
@@ -23,7 +23,7 @@ export async function armUndoTimer(
   }
 }
 
-/** The supervisor watches the runner's pid, so it needs no heartbeat. One that an earlier version started refuses. */
+/** The supervisor watches the runner's pid, so it needs no heartbeat. One started by an earlier version refuses the request. */
 export function supervisorWatch(control: Pick<Control, "watch">): RunnerWatch {
   return {
     covers: async () => true,

@@ -19,16 +19,15 @@ import { spawnSupervisor } from "./supervision/spawn-supervisor.ts";
 import { type TargetFile, type TargetPaths, targetDir, targetPaths, writeTarget } from "./target-file.ts";
 import { contextFor } from "./view.ts";
 
-/** How often other ports are tried when somebody took one between looking and listening. */
+/** Attempts with different ports, in case one is taken between the check and the listen. */
 const TRIES = 3;
-/** From processes running to everybody agreeing on a leader; seconds on an idle machine. */
+/** Timeout from process start until all members agree on a leader, which takes seconds on an idle machine. */
 const HEALTHY_BUDGET_MS = 60_000;
 const UNDO_BUDGET_MS = 30_000;
 
 /**
- * Makes a target and starts it: done when all members answer and agree on a leader, and Kubernetes is up where there is to be one. Leaves
- * nothing behind when it fails.
- * Throws TARGET_EXISTS, TARGET_FAILED_TO_START, PORT_TAKEN or DATA_DIR_UNUSABLE.
+ * Creates and starts a target. Resolves when all members respond and agree on a leader, and Kubernetes, if requested, is up. A failure leaves
+ * nothing behind. Throws TARGET_EXISTS, TARGET_FAILED_TO_START, PORT_TAKEN or DATA_DIR_UNUSABLE.
  */
 export async function createLocal(options: CreateOptions, signal: AbortSignal): Promise<void> {
   const { home, name, spec } = options;
@@ -58,7 +57,7 @@ function requireKubeTools({ spec, kubernetes = null }: CreateOptions): void {
   );
 }
 
-/** Making the folder is what decides between two that want the same name. */
+/** Creating the folder settles a race between two processes that want the same name. */
 function claimFolder(dir: string, name: string): void {
   if (existsSync(dir)) throw targetExists(name);
   makeFolder(targetDirParent(dir));
@@ -87,7 +86,7 @@ async function build(options: CreateOptions, dir: string, signal: AbortSignal): 
   const paths = targetPaths(dir);
   const names = Array.from({ length: spec.members }, (_, index) => `m${index + 1}`);
   const beganMs = monoMs();
-  // Its own folders first: a target that cannot keep data must fail before anything runs.
+  // Create the folders first, so that a target that can't store data fails before anything runs.
   for (const member of names) mkdirSync(`${dir}/members/${member}`, { recursive: true, mode: 0o700 });
   for (const folder of [paths.snapshotDir, paths.scratchDir, `${dir}/logs`]) mkdirSync(folder, { recursive: true, mode: 0o700 });
   requireOwnFolder(dir);
@@ -113,7 +112,7 @@ async function build(options: CreateOptions, dir: string, signal: AbortSignal): 
   }
 }
 
-/** Starts the supervisor, then everything else at once: no member gets far without the others, and API servers wait for etcd by themselves. */
+/** Starts the supervisor, then all members at once since they need each other, then Kubernetes. */
 async function start(target: TargetFile, paths: TargetPaths, onProgress: (what: Text) => void, outer: AbortSignal): Promise<void> {
   await spawnSupervisor(target, paths, outer);
   const control = connectControl(target.socket);
@@ -131,7 +130,7 @@ async function start(target: TargetFile, paths: TargetPaths, onProgress: (what: 
   try {
     await Promise.all(parts);
   } catch (error) {
-    // The first to fail says why; the others end before anything is taken away under them.
+    // Report the first failure, and let the others finish before cleaning up under them.
     failing.abort(error);
     await Promise.allSettled(parts);
     throw error;
@@ -193,7 +192,7 @@ function failedToStart(what: string, paths: TargetPaths, member: string): Firedr
   );
 }
 
-/** A relay says so with a code, an etcd in its log. */
+/** A relay reports this with an error code, etcd in its log. */
 function isPortTaken(error: unknown): boolean {
   return error instanceof FiredrillError && (error.code === "PORT_TAKEN" || error.message.includes("address already in use"));
 }

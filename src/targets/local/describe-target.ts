@@ -1,4 +1,4 @@
-// What a new target will be: names, ports and settings, before anything runs.
+// Chooses the names, ports and settings of a new target before anything runs.
 
 import type { Limits } from "../../core/limits.ts";
 import type { LocalKubernetesSpec, LocalTargetSpec } from "../../core/playbook.ts";
@@ -15,10 +15,10 @@ import type { TargetKubernetes } from "./target-kubernetes.ts";
 const DEFAULT_GRACE_MS = 600_000;
 /** A client port, a peer port and a relay port. */
 const PORTS_EACH = 3;
-/** Of controller managers and of schedulers: one leads, one stands by. */
+/** Instances each of controller manager and scheduler: one leader and one standby. */
 const INSTANCES = 2;
 
-/** The description of a target with the members `names`, on ports that are free now. */
+/** Describes a target with the members `names`, on ports that are free now. */
 export async function describeTarget(options: CreateOptions, dir: string, names: readonly string[]): Promise<TargetFile> {
   const { name, spec, tools, basePort } = options;
   const kubePorts = spec.kubernetes === null ? 0 : names.length + 2 * INSTANCES + 1;
@@ -49,7 +49,7 @@ export async function describeTarget(options: CreateOptions, dir: string, names:
   };
 }
 
-/** Lists that may be written to, as the file's schema has them. */
+/** Mutable copies, as the file's schema requires. */
 function keptLimits({ limits, limitTexts }: Limits): { limits: string[]; limitTexts: Text[] | undefined } {
   return { limits: [...limits], limitTexts: limitTexts && [...limitTexts] };
 }
@@ -68,7 +68,7 @@ function describeKubernetes(
     Array.from({ length: INSTANCES }, (_, index) => ({
       name: `${what}-${index + 1}`,
       port: next(),
-      // Its own API server, as on a control plane node of its own.
+      // Each uses one API server, as it would on its own control plane node.
       apiServer: servers[index % servers.length] ?? "",
     }));
   return {
@@ -94,12 +94,12 @@ export interface CreateOptions {
   readonly name: string;
   readonly spec: LocalTargetSpec;
   readonly tools: EtcdTools;
-  /** The programs for `spec.kubernetes`; not needed without. */
+  /** The programs for `spec.kubernetes`, if that is set. */
   readonly kubernetes?: KubeTools | null;
-  /** It goes away with its owner: `graceMs` after that process ended, when no dead-man is waiting. */
+  /** It is destroyed `graceMs` after its owner exits, unless an undo timer is pending. */
   readonly throwAway: boolean;
   readonly owner: { readonly pid: number; readonly startTime: string };
-  /** First of the ports to use; without it free ones are found. */
+  /** First port to use; by default free ports are picked. */
   readonly basePort?: number;
   /** Default: 10 minutes. */
   readonly graceMs?: number;

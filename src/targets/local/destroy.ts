@@ -10,7 +10,7 @@ import { connectControl } from "./supervision/control-client.ts";
 import { removeSocket, socketPath } from "./supervision/socket-path.ts";
 import { readTargetFile, targetDir, targetPaths, unknownTarget } from "./target-file.ts";
 
-/** A supervisor ends everything in well under a second; one that takes longer is not waited for. */
+/** A supervisor normally stops everything in well under a second, so don't wait longer than this. */
 const ASK_BUDGET_MS = 15_000;
 const GONE_BUDGET_MS = 10_000;
 
@@ -20,7 +20,7 @@ interface Found {
   readonly startTime: string;
 }
 
-/** Ends a target's processes and removes its folder, with its supervisor's help or without. Gives the members and components that were running. */
+/** Stops a target's processes and removes its folder, with or without its supervisor. Returns the members and components that were running. */
 export async function destroyLocal(home: string, name: string, signal: AbortSignal): Promise<{ readonly stopped: readonly string[] }> {
   const dir = targetDir(home, name);
   if (!existsSync(dir)) throw unknownTarget(home, name);
@@ -39,14 +39,14 @@ async function askSupervisor(dir: string, signal: AbortSignal): Promise<readonly
     using budget = deadline(say`the supervisor taking the target down`, ASK_BUDGET_MS, signal);
     return await connectControl(socket).down(true, budget.signal);
   } catch {
-    // It is gone or does not answer: what it owned is found without it.
+    // The supervisor is gone or unresponsive, so its processes are found without it.
     signal.throwIfAborted();
     removeSocket(socket);
     return null;
   }
 }
 
-/** What a supervisor that is gone has left: first itself, so that it starts nothing, then the processes it noted and those it could not. */
+/** Kills the supervisor first so that it starts nothing more, then its processes, recorded or not. */
 async function killWhatIsLeft(dir: string, signal: AbortSignal): Promise<readonly string[]> {
   const state = readState(targetPaths(dir).stateFile);
   const noted = state === null || state.bootId !== bootId() ? null : state;
@@ -58,7 +58,7 @@ async function killWhatIsLeft(dir: string, signal: AbortSignal): Promise<readonl
   return [...new Set(killed)];
 }
 
-/** Processes of the target in `dir` that run on this machine, its supervisor among them. */
+/** Running processes of the target in `dir`, including its supervisor. */
 export function processesOf(dir: string): readonly Found[] {
   return [...findSupervisors(dir), ...findByDataDir(dir), ...findComponents(dir)];
 }
@@ -82,12 +82,12 @@ async function killAll(processes: readonly Found[], signal: AbortSignal): Promis
   return hit.map(({ name }) => name);
 }
 
-/** Members of this target, noted or not: they have its data folders on their command line. */
+/** Finds this target's members, recorded or not, by the data folder on their command line. */
 function findByDataDir(dir: string): readonly Found[] {
   return findProcesses((args) => firstFolder(args, `--data-dir=${join(dir, "members")}/`));
 }
 
-/** Processes of its Kubernetes layer likewise, by a folder or a kubeconfig of their own; a kubectl that was lent one manages no nodes. */
+/** Finds Kubernetes processes by their folder or kubeconfig. A kubectl using that kubeconfig is excluded because it manages no nodes. */
 function findComponents(dir: string): readonly Found[] {
   const { kube } = targetPaths(dir);
   const own = `--cert-dir=${kube.runDir("")}`;
@@ -106,7 +106,7 @@ function firstFolder(args: readonly string[], start: string): string | undefined
     .split("/")[0];
 }
 
-/** A supervisor that is only just starting has noted nothing yet. */
+/** Finds supervisors by command line, since one that is just starting has recorded nothing yet. */
 function findSupervisors(dir: string): readonly Found[] {
   return findProcesses((args) => (args.at(-1) === dir && /[/]supervisor[.][jt]s$/.test(args.at(-2) ?? "") ? "the supervisor" : undefined));
 }

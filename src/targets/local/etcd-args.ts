@@ -2,17 +2,17 @@ import type { Pki } from "./pki.ts";
 import { clientUrl, peerUrl, type TargetFile } from "./target-file.ts";
 
 export interface MemberStart {
-  /** "new" bootstraps, "existing" joins; etcd looks at it only when the data folder is empty. */
+  /** "new" bootstraps, "existing" joins. etcd only uses it when the data folder is empty. */
   readonly clusterState: "new" | "existing";
-  /** `name=url,…`; null: all members of the target. A joining member must name exactly the members there are. */
+  /** `name=url,…`; null means all members of the target. A joining member must list exactly the current members. */
   readonly initialCluster: string | null;
   /** For this start only. */
   readonly extraArgs: readonly string[];
 }
 
 /**
- * The whole command line of one member, without the program. Client and peer traffic use TLS and both sides show a certificate.
- * A member listens for its peers on one port and advertises another, its relay's. The logging flags are understood by etcd 3.4 to 3.6.
+ * All arguments of one member. Client and peer traffic use mutual TLS. A member listens for peers on one port and advertises its relay's port. The
+ * logging flags work with etcd 3.4 to 3.6.
  */
 export function etcdArgs(target: TargetFile, name: string, dataDir: string, pki: Pki, start: MemberStart): readonly string[] {
   const member = target.members.find((each) => each.name === name);

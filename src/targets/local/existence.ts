@@ -1,4 +1,4 @@
-// Whether a local target that is not found was taken away, or is on another machine that shares this home.
+// Determines whether a missing local target was destroyed, or is on another machine that shares this home.
 import { existsSync } from "node:fs";
 import { hostname } from "node:os";
 import type { TargetExistence, TargetOfRun } from "../../core/target/target-type.ts";
@@ -7,7 +7,7 @@ import { bootId } from "../../util/process-identity.ts";
 import { processesOf } from "./destroy.ts";
 import { targetDir } from "./target-file.ts";
 
-/** Gone: its folder is, and so are its processes, which can only be told where they ran. */
+/** A target is gone if its folder and processes are. The processes can only be checked on the machine where they ran. */
 export function localExistence(home: string, run: TargetOfRun): TargetExistence {
   const dir = targetDir(home, run.name);
   if (existsSync(dir))

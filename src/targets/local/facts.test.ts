@@ -3,14 +3,14 @@ import { flagOf } from "../../system/flag-of.ts";
 import { kubeFacts } from "./kube/facts.ts";
 import type { TargetKubernetes } from "./target-kubernetes.ts";
 
-test("a flag's value in either form; the last one counts", () => {
+test("a flag's value is read in either form, and the last one wins", () => {
   expect(flagOf(["etcd", "--election-timeout=500", "--name", "m1"], "election-timeout")).toBe("500");
   expect(flagOf(["--election-timeout", "700", "--election-timeout=900"], "election-timeout")).toBe("900");
   expect(flagOf(["--quota-backend-bytes=5"], "election-timeout")).toBeUndefined();
   expect(flagOf(["--listen=a=b"], "listen")).toBe("a=b");
 });
 
-test("constants of Kubernetes: what was asked for, else the default of that version", () => {
+test("Kubernetes constants come from the arguments, or else from that version's defaults", () => {
   const kubernetes = (version: string, controllerManagerArgs: readonly string[]) =>
     ({
       tools: { version, kwokVersion: null, limits: [], source: "test" },

@@ -5,7 +5,7 @@ import { processArguments } from "../../util/process-identity.ts";
 import type { SupervisorStatus } from "./supervision/control-protocol.ts";
 import type { TargetFile } from "./target-file.ts";
 
-/** What recovery times depend on, as the running processes were really started; of a member that runs, else of the target's description. */
+/** Settings that recovery times depend on, from a running member's actual arguments or else from the target's description. */
 export async function localFacts(target: TargetFile, processes: SupervisorStatus): Promise<TargetFacts> {
   const etcd = etcdFacts(target, processes);
   if (target.kubernetes === null) return etcd;

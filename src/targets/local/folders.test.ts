@@ -17,19 +17,19 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-test("our own folder is fine, and so is one that is still to be made in it", () => {
+test("accepts the user's own folder, and a missing folder inside it", () => {
   requireOwnFolder(folder);
   requireOwnFolder(join(folder, "not", "there"));
   makeFolder(join(folder, "a", "b"));
   requireOwnFolder(join(folder, "a", "b"));
 });
 
-test("a file where a folder should be", () => {
+test("rejects a file where a folder is needed", () => {
   writeFileSync(join(folder, "file"), "");
   expect(() => makeFolder(join(folder, "file", "targets"))).toThrow(`"${join(folder, "file")}" is a file, and a folder is needed there`);
 });
 
-test("somebody else's data folder, with the owner's name and what to do", needs(isRoot ? null : "only root can give a folder away"), () => {
+test("rejects another user's data folder, naming the owner and the fix", needs(isRoot ? null : "only root can give a folder away"), () => {
   mkdirSync(join(folder, "data"));
   chownSync(join(folder, "data"), NOBODY, NOBODY);
   expect(() => requireOwnFolder(join(folder, "data"))).toThrow(
@@ -37,11 +37,11 @@ test("somebody else's data folder, with the owner's name and what to do", needs(
   );
 });
 
-test("a folder that cannot be written", needs(isRoot ? "root can write everywhere" : null), () => {
+test("rejects an unwritable folder", needs(isRoot ? "root can write everywhere" : null), () => {
   chmodSync(folder, 0o500);
   expect(() => makeFolder(join(folder, "targets"))).toThrow("cannot be written by you");
 });
 
-test("a user without a name is a number", () => {
+test("a user without a name is shown by uid", () => {
   expect(userName(4_000_000_000)).toBe("user 4000000000");
 });

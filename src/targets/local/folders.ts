@@ -5,7 +5,7 @@ import { say } from "../../text/say.ts";
 import { systemCode } from "../../util/files/write-error.ts";
 import { ownUid, ownUserName } from "../../util/user.ts";
 
-/** Throws DATA_DIR_UNUSABLE unless the folder, or the nearest one above it that exists, is ours and can be written. */
+/** Throws DATA_DIR_UNUSABLE unless the folder, or its nearest existing ancestor, is owned by this user and writable. */
 export function requireOwnFolder(folder: string): void {
   let there = folder;
   while (!existsSync(there) && dirname(there) !== there) there = dirname(there);
@@ -20,7 +20,7 @@ export function requireOwnFolder(folder: string): void {
   requireWritable(there);
 }
 
-/** Makes a folder and those above it for this user alone. Throws DATA_DIR_UNUSABLE naming the one in the way and its owner. */
+/** Creates a private folder and its parents. Throws DATA_DIR_UNUSABLE, naming the blocking folder and its owner. */
 export function makeFolder(folder: string): void {
   let there = folder;
   while (!existsSync(there) && dirname(there) !== there) there = dirname(there);
@@ -65,7 +65,7 @@ function requireWritable(folder: string): void {
   }
 }
 
-/** The name of a user as /etc/passwd has it, else the number. */
+/** A user's name from /etc/passwd, or else the uid. */
 export function userName(uid: number): string {
   try {
     const line = readFileSync("/etc/passwd", "utf8")

@@ -15,13 +15,13 @@ export interface LocalTargetInfo {
   readonly etcdVersion: string;
   /** Null: etcd only. */
   readonly kubernetesVersion: string | null;
-  /** Processes of the Kubernetes layer. */
+  /** Number of Kubernetes processes. */
   readonly components: number;
-  /** Resident memory of the supervisor, the members and the components that run; null when none does. */
+  /** Resident memory of the running supervisor, members and components; null if none is running. */
   readonly memoryBytes: number | null;
 }
 
-/** The targets under `home`, by name. Reads files only: it answers even when a supervisor does not. */
+/** The targets under `home`, by name. Reads only files, so it works even if a supervisor is unresponsive. */
 export async function listLocal(home: string): Promise<readonly LocalTargetInfo[]> {
   return targetNames(home).flatMap((name): readonly LocalTargetInfo[] => {
     const dir = targetDir(home, name);
@@ -47,7 +47,7 @@ export async function listLocal(home: string): Promise<readonly LocalTargetInfo[
         },
       ];
     } catch {
-      // Taken down between the two looks, or of another version: not one that can be used.
+      // It was taken down between the two reads, or is from another version, so it is unusable.
       return [];
     }
   });

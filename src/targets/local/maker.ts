@@ -1,4 +1,4 @@
-// How local targets are asked for: by a playbook, by the options of `run`, and by `firedrill up`.
+// Creates local targets as requested by a playbook, the options of `run`, or `firedrill up`.
 
 import { joinLimits, withoutRestoreAdvice } from "../../core/limits.ts";
 import type { LocalKubernetesSpec, LocalTargetSpec, TargetSpec } from "../../core/playbook.ts";
@@ -116,7 +116,7 @@ async function start(host: TargetHost, request: StartRequest, signal: AbortSigna
   };
 }
 
-/** Finds etcd and, where it is asked for, Kubernetes on this machine, or gets them. */
+/** Finds or installs etcd and, if requested, Kubernetes. */
 async function programsFor(
   host: TargetHost,
   spec: LocalTargetSpec,

@@ -1,4 +1,4 @@
-// Metrics pages of a local target: every process listens on this machine.
+// Metrics pages of a local target, whose processes all listen on this machine.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { EtcdClients } from "../../clients/etcd/client.ts";
@@ -21,7 +21,7 @@ export function localMetrics(options: {
   const read = async ({ name, role, port }: ComponentSpec, signal: AbortSignal): Promise<string> => {
     if (role === "kubelet") throw new Error("the nodes of a local target are simulated, and count nothing");
     const pki = kubePkiAt(paths.pkiDir);
-    // Each makes a certificate of its own for this port when it starts.
+    // Each process generates its own certificate for this port at startup.
     const own = join(paths.kube.runDir(name), `kube-${role}.crt`);
     const tls = {
       ...(existsSync(own) ? { ca: readFileSync(own) } : {}),

@@ -7,7 +7,7 @@ import { componentArgs, type KubeFiles } from "./args.ts";
 import { kubePkiAt } from "./pki.ts";
 
 const DIR = "/h/targets/lab";
-// Only what arguments are made of.
+// Only the fields that arguments are built from.
 const target = {
   name: "lab",
   members: ["m1", "m2"].map((name, index) => ({ name, clientPort: 100 + index, peerPort: 200, relayPort: 300 })),
@@ -32,13 +32,13 @@ function argsOf(component: string, change: Partial<TargetKubernetes> = {}): read
   return spec === undefined ? [] : componentArgs(spec, files);
 }
 
-test("an API server is bound to its own member, or to all of them, and shows a member's certificate", () => {
+test("an API server connects to its own member or to all, using a member's certificate", () => {
   expect(flagOf(argsOf("apiserver-1"), "etcd-servers")).toBe("https://127.0.0.1:100");
   expect(flagOf(argsOf("apiserver-2"), "etcd-servers")).toBe("https://127.0.0.1:100,https://127.0.0.1:101");
   expect(flagOf(argsOf("apiserver-1"), "etcd-certfile")).toBe(`${DIR}/pki/member-m1.crt`);
 });
 
-test("the user's own arguments count", () => {
+test("the user's arguments override the defaults", () => {
   const args = argsOf("apiserver-1", { apiServerArgs: ["--authorization-mode=AlwaysAllow"] });
   expect(flagOf(args, "authorization-mode")).toBe("AlwaysAllow");
   expect(
@@ -56,7 +56,7 @@ test("everything is bound to loopback, and nothing is written outside the target
   expect(flagOf(argsOf("controller-manager-1"), "kubeconfig")).toBe(`${DIR}/kube/controller-manager-1.kubeconfig`);
 });
 
-test("a kubelet manages its one node, the last all that are labelled; no two share a range of addresses", () => {
+test("each kubelet manages one node, the last manages all labelled nodes, and address ranges don't overlap", () => {
   expect(flagOf(argsOf("kubelet-3"), "manage-single-node")).toBe("node-3");
   expect(flagOf(argsOf("kubelet-rest"), "manage-nodes-with-label-selector")).toBe("firedrill.dev/kubelet=rest");
   const ranges = ["kubelet-1", "kubelet-2", "kubelet-rest"].map((name) => flagOf(argsOf(name), "cidr"));

@@ -1,11 +1,11 @@
-// Command lines of the Kubernetes programs, without the program: what kubeadm gives them, where it makes sense for processes on one machine.
+// Arguments of the Kubernetes programs. They follow kubeadm's where that makes sense on a single machine.
 
 import type { Pki } from "../pki.ts";
 import { clientUrl, type TargetFile, type TargetPaths } from "../target-file.ts";
 import { type ComponentSpec, type KubePaths, REST_KUBELET, REST_LABEL, type TargetKubernetes } from "../target-kubernetes.ts";
 import type { KubePki } from "./pki.ts";
 
-/** Services get their addresses from here; the first is the API's own (kubeadm's default). */
+/** Service address range (kubeadm's default). The first address belongs to the API. */
 const SERVICE_RANGE = "10.96.0.0/16";
 const ISSUER = "https://kubernetes.default.svc.cluster.local";
 /**
@@ -13,8 +13,8 @@ const ISSUER = "https://kubernetes.default.svc.cluster.local";
  */
 export const NODE_LEASE_S = 40;
 /**
- * Of nodes with a kubelet process of their own. A kubelet goes on with its node's lease at once; a KWOK that was started again takes itself
- * for another and waits until the lease has run out (41 s seen with 40 s), too near to the grace period of 50 s.
+ * Lease duration of nodes with their own kubelet process. A real kubelet resumes its lease at once, but a restarted KWOK has a new identity and
+ * waits for it to expire (41 s observed with 40 s), too close to the 50 s grace period.
  */
 const OWN_NODE_LEASE_S = 20;
 
@@ -26,7 +26,7 @@ export interface KubeFiles {
   readonly kubePki: KubePki;
 }
 
-/** The whole command line of one component. Arguments of the user's own come last, so that they count. */
+/** All arguments of one component. The user's come last, so that they take precedence. */
 export function componentArgs(spec: ComponentSpec, files: KubeFiles): readonly string[] {
   switch (spec.role) {
     case "apiserver":
@@ -69,7 +69,7 @@ export interface Serving {
   readonly serviceRange: string;
 }
 
-/** Of any API server on loopback, whatever etcd is behind it. */
+/** Arguments for any API server on loopback, whichever etcd it uses. */
 export function servingArgs({ port, pki, kubePki, paths, certDir, serviceRange }: Serving): readonly string[] {
   return [
     "--bind-address=127.0.0.1",
@@ -78,7 +78,7 @@ export function servingArgs({ port, pki, kubePki, paths, certDir, serviceRange }
     `--tls-cert-file=${kubePki.serverCertFile}`,
     `--tls-private-key-file=${kubePki.serverKeyFile}`,
     `--client-ca-file=${pki.caFile}`,
-    // Nobody has a certificate of that name: only so that controller managers and schedulers find what they look for at their start.
+    // No certificate has this name. The flags only exist because controller managers and schedulers look for these settings at startup.
     `--requestheader-client-ca-file=${pki.caFile}`,
     "--requestheader-allowed-names=front-proxy-client",
     "--requestheader-username-headers=X-Remote-User",
@@ -113,7 +113,7 @@ function controllerManagerArgs(spec: ComponentSpec, files: KubeFiles): readonly 
   ];
 }
 
-/** What controller manager and scheduler have in common. */
+/** Arguments shared by controller manager and scheduler. */
 function clientOfApi(spec: ComponentSpec, { paths }: KubeFiles): readonly string[] {
   const kubeconfig = paths.kube.kubeconfig(spec.name);
   return [
@@ -130,7 +130,7 @@ function clientOfApi(spec: ComponentSpec, { paths }: KubeFiles): readonly string
 
 function kubeletArgs(spec: ComponentSpec, { paths }: KubeFiles): readonly string[] {
   const rest = spec.name === REST_KUBELET;
-  // A range of pod addresses for each process: they do not know of each other's.
+  // Each process gets its own pod address range, since they don't coordinate.
   const range = rest ? "10.128.0.1/10" : `10.${100 + Number(spec.name.replace(/^\D+/, ""))}.0.1/16`;
   return [
     rest ? `--manage-nodes-with-label-selector=${REST_LABEL.name}=${REST_LABEL.value}` : `--manage-single-node=${spec.nodes[0] ?? ""}`,

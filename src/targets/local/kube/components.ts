@@ -1,5 +1,5 @@
-// The processes of the Kubernetes layer. Unlike etcd members they are started again when they end by themselves, as kubelet does with
-// static pods: controller managers and schedulers end by design when their API server is gone for long.
+// The Kubernetes processes. Unlike etcd members, they are restarted when they exit, as kubelet does with static pods. Controller managers and
+// schedulers exit by design after a long API server outage.
 import { mkdirSync } from "node:fs";
 import type { KubeRole } from "../../../core/kube/client.ts";
 import { printArgv } from "../../../system/exec.ts";
@@ -14,8 +14,8 @@ import { componentArgs, type KubeFiles } from "./args.ts";
 import { kubePkiAt } from "./pki.ts";
 
 /**
- * What kubelet gives a static pod between SIGTERM and SIGKILL (terminationGracePeriodSeconds, 30 s by default). An API server that has
- * watches open needs it: by itself it takes a minute to end.
+ * kubelet's grace period between SIGTERM and SIGKILL for a static pod (terminationGracePeriodSeconds, 30 s by default). An API server with open
+ * watches needs the SIGKILL, since it otherwise takes a minute to exit.
  */
 const GRACE_MS = 30_000;
 const COMMON = {
@@ -32,12 +32,11 @@ const KINDS: Readonly<Record<KubeRole, ProcessKind>> = {
   kubelet: { ...COMMON, program: "kwok", settleMs: 300 },
 };
 
-/** All processes of the Kubernetes layer; none where there is no such layer. */
+/** All Kubernetes processes; empty for an etcd-only target. */
 export interface Components extends Pick<Fleet, "states" | "end"> {
   readonly act: (op: ComponentOp) => Promise<Json>;
 }
 
-/** The program of a component. */
 export function programOf(role: KubeRole, { tools }: TargetKubernetes): string {
   if (role === "apiserver") return tools.apiServer;
   if (role === "controller-manager") return tools.controllerManager;
@@ -61,10 +60,10 @@ export function createComponents(options: {
       const { name, role } = spec;
       const home = paths.kube.runDir(name);
       mkdirSync(home, { recursive: true, mode: 0o700 });
-      // KWOK reads ~/.kwok: the user's own settings must not become settings of our nodes.
+      // KWOK reads ~/.kwok, and the user's settings must not affect these nodes.
       const env = { ...options.env, HOME: home };
       const program = programOf(role, kubernetes);
-      // Only of an API server is it waited for: the others listen when they have reached one, and none may be there yet.
+      // Wait for the port of API servers only. The others listen once they reach an API server, which may not be up yet.
       const port = role === "apiserver" ? spec.port : null;
       processes.set(name, superviseProcess({ name, kind: KINDS[role], program, port, logFile: paths.logFile(name), env, log, onChange }));
       argsOf.set(name, () => componentArgs(spec, files));

@@ -1,4 +1,4 @@
-// What is put into a new cluster, and waiting until it is there.
+// Creates the initial objects of a new cluster and waits until they are ready.
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { createObject, type OnStage, untilAvailable, untilNodesReady } from "../../../operations/kube/fill.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
@@ -9,14 +9,14 @@ import { nodeManifest, SAMPLE_WORKLOADS } from "./sample-workloads.ts";
 const CALL_MS = 10_000;
 const AT_ONCE = 50;
 const POLL_EVERY_MS = 100;
-/** Lists of many nodes are work for the server that is to make them ready. */
+/** Poll less often with many nodes, since listing them loads the server that has to make them ready. */
 const LOOK_EVERY_MANY_MS = 500;
 const MANY_NODES = 50;
-/** What an API server binds its built-in roles to, written by itself when it starts (plugin/pkg/auth/authorizer/rbac/bootstrappolicy). */
+/** The built-in role bindings, which an API server creates at startup (plugin/pkg/auth/authorizer/rbac/bootstrappolicy). */
 const BUILT_IN_BINDINGS =
   "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings?labelSelector=kubernetes.io%2Fbootstrapping%3Drbac-defaults";
 
-/** A new cluster that is to be filled. */
+/** A new cluster to populate. */
 export interface Filling {
   readonly kubernetes: TargetKubernetes;
   readonly kube: KubeClient;
@@ -24,8 +24,8 @@ export interface Filling {
 }
 
 /**
- * The service accounts of the controllers. A controller manager makes those that are missing, one after the other within its own limit of
- * 20 requests a second: on a cluster without any that is three seconds that no later start takes.
+ * Pre-creates the controllers' service accounts. A controller manager would create them one by one at 20 requests per second, adding three seconds
+ * to the first start.
  */
 export async function createServiceAccounts({ kube }: Filling, signal: AbortSignal): Promise<void> {
   const { body } = await kube.raw(BUILT_IN_BINDINGS, { deadlineMs: CALL_MS }, signal);
@@ -50,7 +50,7 @@ function serviceAccountsOf(binding: unknown): readonly string[] {
   );
 }
 
-/** The nodes, and the sample workloads when they are asked for. */
+/** Creates the nodes and, if requested, the sample workloads. */
 export async function createContents({ kubernetes, kube, onProgress }: Filling, signal: AbortSignal): Promise<void> {
   const rest = new Set(componentSpecs(kubernetes).find(({ name }) => name === REST_KUBELET)?.nodes);
   const nodes = nodeNames(kubernetes.nodes).map((name) => nodeManifest(name, rest.has(name)));
@@ -59,13 +59,13 @@ export async function createContents({ kubernetes, kube, onProgress }: Filling, 
   if (kubernetes.sample) for (const manifest of SAMPLE_WORKLOADS) await createObject(kube, manifest, signal);
 }
 
-/** Until the kubelets say of every node that it is ready. */
+/** Waits until every node is ready. */
 export async function untilOwnNodesReady({ kube, kubernetes }: Filling, signal: AbortSignal, onStage: OnStage): Promise<void> {
   if (kubernetes.nodes === 0) return;
   await untilNodesReady(kube, kubernetes.nodes, kubernetes.nodes > MANY_NODES ? LOOK_EVERY_MANY_MS : POLL_EVERY_MS, signal, onStage);
 }
 
-/** Until all pods of the sample workloads are available. */
+/** Waits until all pods of the sample workloads are available. */
 export async function untilSampleAvailable({ kube }: Filling, signal: AbortSignal, onStage: OnStage): Promise<void> {
   await untilAvailable(kube, SAMPLE_WORKLOADS, signal, onStage);
 }

@@ -1,4 +1,4 @@
-// Bringing up the Kubernetes layer of a new target: API servers with etcd, the rest as soon as there is a server to talk to.
+// Starts the Kubernetes layer of a new target: API servers first, the rest as soon as one is ready.
 
 import { openKube } from "../../../clients/kube/client.ts";
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
@@ -15,12 +15,12 @@ import { type ComponentSpec, componentSpecs, type TargetKubernetes } from "../ta
 import { createContents, createServiceAccounts, type Filling, untilOwnNodesReady, untilSampleAvailable } from "./contents.ts";
 import { createKubeReader } from "./view.ts";
 
-/** From processes running to everything there, on a busy machine. */
+/** Timeout from process start until everything is ready, on a busy machine. */
 const UP_BUDGET_MS = 180_000;
-/** A DaemonSet's pod a node, at a controller manager's 20 requests a second, is 50 ms by itself. */
+/** One DaemonSet pod per node already takes 50 ms at a controller manager's 20 requests per second. */
 const UP_BUDGET_MS_A_NODE = 200;
 const POLL_EVERY_MS = 100;
-/** Once or twice is a race with the API server's own start. */
+/** One or two restarts are just a race with the API server's startup. */
 const TOO_MANY_RESTARTS = 3;
 const LOOPING_LOOK_MS = 250;
 
@@ -31,9 +31,8 @@ interface Bringing extends Filling {
 }
 
 /**
- * Starts and fills the Kubernetes layer of a target whose etcd has a leader: an API server that finds none waits a second between two
- * tries on each of its hundred connections. Done when every API server says it is ready, both leases are held, all
- * nodes are ready and the sample workloads are available.
+ * Starts and populates the Kubernetes layer. etcd must already have a leader, or an API server waits a second between retries on each of its hundred
+ * connections. Resolves when all API servers and nodes are ready, both leases are held and the sample workloads are available.
  */
 export async function bringUpKubernetes(
   options: Omit<Bringing, "kube" | "kubernetes">,
@@ -64,7 +63,7 @@ export async function bringUpKubernetes(
       error,
     );
   } finally {
-    // Neither goes on behind our back.
+    // Don't leave either task running in the background.
     ending.abort(new Error("the start is over"));
     await Promise.allSettled([stages, looping]);
   }
@@ -84,7 +83,7 @@ async function inStages(bringing: Bringing, outer: AbortSignal, onStage: OnStage
   try {
     await Promise.all([...servers, rest]);
   } catch (error) {
-    // The first to fail says why.
+    // Report the first failure.
     failing.abort(error);
     await Promise.allSettled([...servers, rest]);
     throw error;
@@ -97,7 +96,7 @@ async function inStages(bringing: Bringing, outer: AbortSignal, onStage: OnStage
   if (kubernetes.sample) await untilSampleAvailable(bringing, outer, onStage);
 }
 
-/** Everything but the API servers, from the first of them that is ready: what the rest waits for first, what stands by last. */
+/** Starts the other components once the first API server is ready: prerequisites first, standbys last. */
 async function startTheRest(bringing: Bringing, servers: readonly Promise<string>[], signal: AbortSignal): Promise<void> {
   const specs = componentSpecs(bringing.kubernetes);
   const startAll = (chosen: readonly ComponentSpec[]): Promise<unknown> =>
@@ -106,7 +105,7 @@ async function startTheRest(bringing: Bringing, servers: readonly Promise<string
   try {
     first = await Promise.any(servers);
   } catch {
-    // None came up: each says so itself.
+    // No server came up, and each reports its own error.
     return;
   }
   const clients = specs.filter(({ apiServer }) => apiServer !== null);
@@ -122,7 +121,7 @@ async function startTheRest(bringing: Bringing, servers: readonly Promise<string
 
 async function start({ control }: Bringing, component: string, signal: AbortSignal): Promise<void> {
   const result = await control.act({ op: "component.start", component }, null, signal);
-  // An API server has all it needs; what the others need may come a moment later.
+  // An API server's exit is fatal. The others' dependencies may still start.
   const ended = isObject(result) && typeof result["ended"] === "string" ? result["ended"] : null;
   if (ended !== null && component.startsWith("apiserver")) throw failedToStart(say`${ended}`);
 }
@@ -135,7 +134,7 @@ function failedToStart(message: Message): FiredrillError {
   );
 }
 
-/** Never comes to an end by itself; throws when one of the processes ends again and again. */
+/** Never resolves. Throws when a process is crash-looping. */
 async function untilLooping({ control, paths }: Bringing, signal: AbortSignal): Promise<never> {
   return poll<never>(
     async () => {
@@ -155,7 +154,7 @@ async function untilReady({ kube }: Bringing, server: string, signal: AbortSigna
       return (await kube.raw("/readyz", { server, deadlineMs: 2_000 }, signal)).status === 200 ? true : undefined;
     } catch (error) {
       signal.throwIfAborted();
-      // A certificate or kubeconfig that is wrong does not get better by waiting.
+      // Waiting won't fix a wrong certificate or kubeconfig.
       if (error instanceof FiredrillError && error.code !== "KUBE_UNREACHABLE") throw error;
       return undefined;
     }
@@ -178,7 +177,7 @@ async function untilLed(bringing: Bringing, signal: AbortSignal, onStage: OnStag
   );
 }
 
-/** What the logs say last, of one process of each kind. */
+/** The last log line of one process of each role. */
 function tails({ kubernetes, paths }: Bringing): string {
   const firsts = new Map(
     componentSpecs(kubernetes)

@@ -1,4 +1,4 @@
-// What recovery times depend on in the Kubernetes layer, as the running processes were really started; else the documented default.
+// Kubernetes settings that recovery times depend on, from the running processes' actual arguments or else the documented defaults.
 import type { KubeRole } from "../../../core/kube/client.ts";
 import { joinLimits } from "../../../core/limits.ts";
 import type { TargetFacts } from "../../../core/target/target.ts";
@@ -39,7 +39,7 @@ export function kubeFacts(kubernetes: TargetKubernetes, components: readonly Pro
   };
 }
 
-/** Arguments of the first process of a role that runs; of none, what the target's description adds to our own. */
+/** Arguments of a role's first running process. If none is running, the extra arguments from the target's description. */
 function argsOf(role: KubeRole, kubernetes: TargetKubernetes, components: readonly ProcessState[]): readonly string[] {
   const names = new Set(componentSpecs(kubernetes).flatMap((spec) => (spec.role === role ? [spec.name] : [])));
   const pid = components.find((each) => each.running && names.has(each.name))?.pid ?? null;

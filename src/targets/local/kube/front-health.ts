@@ -1,10 +1,10 @@
-// Whether an API server is fit to get connections, as a load balancer before API servers finds out: by asking /readyz over a connection
-// of its own each time. A paused server still completes TCP handshakes, so only an answer counts.
+// Health checks of API servers, made as a load balancer would: /readyz on a new connection each time. A paused server still completes TCP
+// handshakes, so only a response counts.
 import { request } from "node:https";
 import { say } from "../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../util/clock.ts";
 
-/** How often a server is asked, how long it may take to answer, and how many answers in a row change what is thought of it. */
+/** Interval, timeout and thresholds of a health check. */
 export interface HealthCheck {
   readonly everyMs: number;
   readonly timeoutMs: number;
@@ -16,19 +16,19 @@ export interface HealthCheck {
 
 export interface HealthOptions {
   readonly port: number;
-  /** The authority that the server's certificate must be of, PEM. */
+  /** The CA that must have signed the server's certificate, as PEM. */
   readonly ca: Buffer;
   readonly check: HealthCheck;
-  /** Called when a server that counted as healthy no longer does, with the reason of the last failure, or the other way round. */
+  /** Called when a server's health changes, with the reason for the last failure. */
   readonly changed: (healthy: boolean, why: string) => void;
 }
 
-/** Checks a server until disposed. It counts as healthy until the checks say otherwise. */
+/** Checks a server until disposed. It starts out as healthy. */
 export function watchHealth(options: HealthOptions): AsyncDisposable {
   const stop = new AbortController();
   const { check } = options;
   let healthy = true;
-  /** Results in a row that speak against what is thought now. */
+  /** Consecutive results that contradict the current state. */
   let against = 0;
   const watch = async (): Promise<void> => {
     while (!stop.signal.aborted) {
@@ -41,7 +41,7 @@ export function watchHealth(options: HealthOptions): AsyncDisposable {
         against = 0;
         options.changed(healthy, why ?? "it answers");
       }
-      // A check that took its whole time is followed by the next at once: detection is not to wait for another interval.
+      // After a check that timed out, run the next at once so that detection isn't delayed by another interval.
       await sleep(startedMs + check.everyMs - monoMs(), stop.signal).catch(() => undefined);
     }
   };
@@ -54,7 +54,7 @@ export function watchHealth(options: HealthOptions): AsyncDisposable {
   };
 }
 
-/** One check: null when the server says that it is ready, else why it does not count as healthy. */
+/** Runs one check. Returns null if the server is ready, otherwise the reason. */
 async function failureOf({ port, ca, check }: HealthOptions, signal: AbortSignal): Promise<string | null> {
   using limit = deadline(say`the health check`, check.timeoutMs, signal);
   return await new Promise((resolve) => {
@@ -62,7 +62,7 @@ async function failureOf({ port, ca, check }: HealthOptions, signal: AbortSignal
       host: "127.0.0.1",
       port,
       path: "/readyz",
-      // No agent and so neither a connection nor a TLS session that outlives the check.
+      // No agent, so that no connection or TLS session outlives the check.
       agent: false,
       ca,
       rejectUnauthorized: true,

@@ -17,17 +17,17 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(dir, { recursive: true }));
 
-/** Short intervals; the time-out has room for a busy machine. */
+/** Short intervals, with a timeout that allows for a busy machine. */
 const CHECK = { everyMs: 20, timeoutMs: 800, fall: 2, rise: 1 } as const;
 
-/** An API server as far as a front sees one: TLS, /readyz, says its name to everything else. */
+/** A fake API server with TLS and /readyz, which answers any other request with its name. */
 interface Fake {
   readonly name: string;
   readonly port: number;
   ready: boolean;
-  /** The next check alone fails. */
+  /** Fails only the next check. */
   failOnce: boolean;
-  /** Takes connections and never answers, as a paused process. */
+  /** Accepts connections and never responds, like a paused process. */
   silent: boolean;
   checks: number;
   kill: () => Promise<void>;
@@ -107,7 +107,7 @@ async function front(
   return { port, front: opened };
 }
 
-/** One request over a connection of its own: who answered, or the error's code. */
+/** Sends one request on a new connection. Returns the server's name or the error code. */
 function ask(port: number): Promise<string> {
   return new Promise((resolve) => {
     const asked = request({ host: "127.0.0.1", port, path: "/who", agent: false, ca: readFileSync(pki.caFile) }, (answer) => {
@@ -136,7 +136,7 @@ const health = (opened: Front): string =>
     .map(({ name, healthy }) => `${name} ${healthy ? "up" : "down"}`)
     .join(", ");
 
-/** A server without TLS. A connection is a client's when it says "go" first; the front's checks, which say something else, get nothing. */
+/** A server without TLS. It treats a connection that starts with "go" as a client, and ignores the front's checks. */
 async function plainServer(onClient: (socket: Socket) => void): Promise<number> {
   const server = createServer({ allowHalfOpen: true }, (socket) => {
     sockets.push(socket);
@@ -150,7 +150,7 @@ async function plainServer(onClient: (socket: Socket) => void): Promise<number> 
   return (server.address() as AddressInfo).port;
 }
 
-/** Checks so far apart that what is behind the front stays healthy, whatever it is. */
+/** Checks so infrequent that any backend stays healthy. */
 const RARELY = { everyMs: 600_000, timeoutMs: 600_000, fall: 2, rise: 1 } as unknown as typeof CHECK;
 
 function dial(port: number): Socket {
@@ -167,7 +167,7 @@ test("connections go round robin to the healthy servers", async () => {
   expect(await who(port, 6)).toEqual(["s1", "s1", "s2", "s2", "s3", "s3"]);
 });
 
-test("without checks all count as healthy, and a server that refuses is passed by on the same connection", async () => {
+test("all servers start as healthy, and a refusing one is skipped for the same connection", async () => {
   const servers = await fakeServers(3);
   await servers[1]?.kill();
   const { port, front: opened } = await front(servers, RARELY);
@@ -175,7 +175,7 @@ test("without checks all count as healthy, and a server that refuses is passed b
   expect(health(opened)).toBe("s1 up, s2 up, s3 up");
 });
 
-test("a killed server is marked down after its failures, gets nothing, and is up again after one success", async () => {
+test("a killed server is marked down after its failures, gets no traffic, and is up again after one success", async () => {
   const servers = await fakeServers(3);
   const { port, front: opened } = await front(servers);
   await servers[0]?.kill();
@@ -187,13 +187,13 @@ test("a killed server is marked down after its failures, gets nothing, and is up
   expect(await who(port, 3)).toEqual(["s1", "s2", "s3"]);
 });
 
-test("a server that takes connections and never answers is marked down, and what clients have open to it is closed", async () => {
+test("a server that accepts connections but never responds is marked down, and its client connections are closed", async () => {
   const servers = await fakeServers(2);
   const [paused] = servers;
   if (paused === undefined) throw new Error("no server");
   const { port, front: opened } = await front(servers);
   paused.silent = true;
-  // One of two goes to the silent one: it must be ended by the front, not by the client's patience.
+  // One of the two goes to the silent server. The front must end it, not a client timeout.
   const answers = await Promise.all([ask(port), ask(port)]);
   expect(answers.toSorted()).toEqual(["ECONNRESET", "s2"]);
   expect(health(opened)).toBe("s1 down, s2 up");
@@ -203,13 +203,13 @@ test("a server that takes connections and never answers is marked down, and what
   await until(() => health(opened) === "s1 up, s2 up");
 });
 
-test("a process that stands still is found out although the kernel still takes connections for it", async () => {
+test("a frozen process is detected although the kernel still accepts its connections", async () => {
   const { front: opened } = await front([{ name: "s1", port: await plainServer(() => undefined) }]);
   await until(() => health(opened) === "s1 down");
   expect(lines[0]).toMatch(/no answer within 800 ms/);
 });
 
-test("one failed check is not yet down", async () => {
+test("a single failed check does not mark a server down", async () => {
   const [server] = await fakeServers(1);
   if (server === undefined) throw new Error("no server");
   const { front: opened } = await front([server]);
@@ -224,14 +224,14 @@ test("one failed check is not yet down", async () => {
   expect(lines).toEqual(["front: s1 is down (it answers 500); connections closed: 0"]);
 });
 
-test("a server whose certificate is of another authority is not healthy", async () => {
+test("a server with a certificate from another CA is unhealthy", async () => {
   const [port = 0] = await pickFreePorts(1, Math.random);
   const { front: opened } = await front([await fakeServer("s1", port, otherPki)]);
   await until(() => health(opened) === "s1 down");
   expect(lines[0]).toMatch(/certificate/);
 });
 
-test("with no healthy server all are tried, and a client is told at once when none is there", async () => {
+test("with no healthy server all are tried, and a client is reset at once if none accepts", async () => {
   const servers = await fakeServers(2);
   for (const server of servers) server.ready = false;
   const { port, front: opened } = await front(servers);
@@ -249,12 +249,12 @@ test("with no healthy server all are tried, and a client is told at once when no
   expect(await who(port, 2)).toEqual(["s1", "s2"]);
 });
 
-test("a check is one connection, and none is left behind", async () => {
+test("each check uses one connection and closes it", async () => {
   const open = new Set<Socket>();
   let made = 0;
   const [server] = await fakeServers(1);
   if (server === undefined) throw new Error("no server");
-  // In between, a relay of plain TCP that counts.
+  // A plain TCP relay in between counts the connections.
   const relay = createServer((socket) => {
     made += 1;
     open.add(socket);
@@ -274,7 +274,7 @@ test("a check is one connection, and none is left behind", async () => {
   await until(() => open.size === 0);
 });
 
-test("64 MB arrive whole; while the receiver does not read, the sender is slowed down", async () => {
+test("64 MB arrive intact, with backpressure while the receiver is not reading", async () => {
   const size = 64 * 1024 * 1024;
   let sent = 0;
   const port = await plainServer((socket) => {
@@ -294,7 +294,7 @@ test("64 MB arrive whole; while the receiver does not read, the sender is slowed
     before = sent;
     await pause(200);
   }
-  // What is on its way fits into the buffers of three pairs of sockets; the rest has not left.
+  // Data in flight fits in the buffers of three socket pairs; the rest has not been sent.
   expect(sent).toBeGreaterThan(0);
   expect(sent).toBeLessThan(size / 2);
   let got = 0;
@@ -310,7 +310,7 @@ test("64 MB arrive whole; while the receiver does not read, the sender is slowed
   await closed(client);
 });
 
-test("a client that has ended what it sends still gets the whole answer", async () => {
+test("a client that half-closes still gets the full response", async () => {
   const port = await plainServer((socket) => {
     socket.on("end", () => setTimeout(() => socket.end("it took a while"), 50));
   });
@@ -323,7 +323,7 @@ test("a client that has ended what it sends still gets the whole answer", async 
   expect(text).toBe("it took a while");
 });
 
-test("when one half breaks the other is closed, whichever it is", async () => {
+test("when either side of a connection breaks, the other is closed", async () => {
   const accepted: Socket[] = [];
   const port = await plainServer((socket) => accepted.push(socket));
   const { port: frontPort } = await front([{ name: "s1", port }], RARELY);
@@ -336,13 +336,13 @@ test("when one half breaks the other is closed, whichever it is", async () => {
   await until(() => accepted.length === 2);
   accepted[0]?.resume();
   first.resetAndDestroy();
-  // To the server it looks like an end: it may still answer, and learns then that nobody is there.
+  // The server sees a normal close. It may still respond, and only then finds that the client is gone.
   await until(() => accepted[0]?.readableEnded === true || accepted[0]?.destroyed === true);
   accepted[1]?.resetAndDestroy();
   await new Promise<void>((done) => second.once("end", done));
 });
 
-test("a port in use is refused, and a front that is closed leaves nothing open", async () => {
+test("a port in use is refused, and a closed front leaves nothing open", async () => {
   const taken = await plainServer(() => undefined);
   await expect(openFront({ port: taken, servers: [], caFile: pki.caFile, log: () => undefined })).rejects.toMatchObject({
     code: "PORT_TAKEN",
@@ -362,6 +362,6 @@ test("a port in use is refused, and a front that is closed leaves nothing open",
   expect(await ask(port)).toBe("ECONNREFUSED");
 });
 
-test("the constants are what the report says", () => {
+test("the health check constants match those in the report", () => {
   expect(FRONT_CHECK).toEqual({ everyMs: 1000, timeoutMs: 1000, fall: 2, rise: 1 });
 });

@@ -1,5 +1,4 @@
-// The address clients of a control plane are given: a TCP load balancer as people put before API servers. Bytes pass through untouched,
-// TLS stays between client and server.
+// The control plane's client-facing address: a TCP load balancer in front of the API servers. Bytes pass through untouched, so TLS is end to end.
 import { readFile } from "node:fs/promises";
 import { connect, createServer, type Server, type Socket } from "node:net";
 import { errorOf } from "../../../core/errors.ts";
@@ -8,27 +7,27 @@ import { deadline } from "../../../util/clock.ts";
 import { type HealthCheck, watchHealth } from "./front-health.ts";
 
 const LOOPBACK = "127.0.0.1";
-/** A paused server takes connections until its backlog is full; then dialling it hangs. */
+/** A paused server accepts connections until its backlog is full, after which dialling hangs. */
 const DIAL_MS = 1000;
 
 /**
- * The checks of a front. After a server went silent a client may see failures for `everyMs` × `fall` + `timeoutMs` at worst. A killed one
- * refuses and is passed by at once: only what was open to it fails.
+ * The front's health checks. After a server hangs, clients may see failures for up to `everyMs` × `fall` + `timeoutMs`. A killed one refuses
+ * connections and is skipped at once, so only its open connections fail.
  */
 export const FRONT_CHECK = { everyMs: 1000, timeoutMs: 1000, fall: 2, rise: 1 } as const satisfies HealthCheck;
 
 export interface FrontOptions {
   readonly port: number;
   readonly servers: readonly { readonly name: string; readonly port: number }[];
-  /** The authority that the servers' certificates must be of. */
+  /** The CA that must have signed the servers' certificates. */
   readonly caFile: string;
   readonly log: (line: string) => void;
-  /** FRONT_CHECK unless given. */
+  /** Defaults to FRONT_CHECK. */
   readonly check?: HealthCheck;
 }
 
 export interface Front extends AsyncDisposable {
-  /** What the checks say now, in the order given. */
+  /** Current health of the servers, in the order given. */
   readonly servers: () => readonly { readonly name: string; readonly healthy: boolean }[];
 }
 
@@ -36,7 +35,7 @@ interface Backend {
   readonly name: string;
   readonly port: number;
   healthy: boolean;
-  /** Ends one connection that goes to this server, both halves. */
+  /** One function per connection to this server, which closes both halves. */
   readonly connections: Set<() => void>;
 }
 
@@ -92,7 +91,7 @@ async function listen(server: Server, options: FrontOptions): Promise<void> {
   server.on("error", (error) => options.log(`front: ${error.message}`));
 }
 
-/** Who is to be tried for a connection, in order: the healthy ones, each first in its turn; all of them when none is. */
+/** Round-robin order of the servers to try for a connection: the healthy ones, or all if none is healthy. */
 function turns(backends: readonly Backend[]): () => readonly Backend[] {
   let next = 0;
   return () => {
@@ -110,7 +109,7 @@ function mark(backend: Backend, healthy: boolean, why: string, log: (line: strin
     log(`front: ${backend.name} is up`);
     return;
   }
-  // What a client has open to a server that went silent would hang for as long as the client waits.
+  // Open connections to a hung server would otherwise block for as long as the client waits.
   log(`front: ${backend.name} is down (${why}); connections closed: ${backend.connections.size}`);
   for (const end of Array.from(backend.connections)) end();
 }
@@ -130,11 +129,11 @@ async function accept(client: Socket, candidates: readonly Backend[], keep: (soc
     join(client, upstream, backend);
     return;
   }
-  // As if nobody listened here.
+  // Behave like a closed port.
   client.resetAndDestroy();
 }
 
-/** Connects to a server; null when it refuses or does not take the connection in time. */
+/** Connects to a server; null if it refuses or times out. */
 async function dial(port: number, keep: (socket: Socket) => void): Promise<Socket | null> {
   using limit = deadline(say`dialling a server`, DIAL_MS);
   const upstream = connect({ host: LOOPBACK, port, allowHalfOpen: true });
@@ -147,7 +146,7 @@ async function dial(port: number, keep: (socket: Socket) => void): Promise<Socke
   return connected ? upstream : null;
 }
 
-/** Ties two halves together. Each may end what it sends and still receive; when one breaks, the other is closed. */
+/** Connects the two halves. Each may half-close and still receive; if one breaks, the other is closed. */
 function join(client: Socket, upstream: Socket, backend: Backend): void {
   const end = (): void => {
     client.destroy();
@@ -159,14 +158,14 @@ function join(client: Socket, upstream: Socket, backend: Backend): void {
     [upstream, client],
   ] as const) {
     const gone = (): void => {
-      // Closed in order: its end was passed on, and what it sent before is still on its way. Otherwise the connection broke.
+      // After an orderly close, the end was forwarded and earlier data is still in flight. Otherwise the connection broke.
       if (!(socket.readableEnded && socket.writableFinished)) other.destroy();
       if (client.closed && upstream.closed) backend.connections.delete(end);
     };
     if (socket.closed) gone();
     else socket.on("close", gone);
   }
-  // Slows the sender down when the receiver does not read, and passes an end on.
+  // Piping provides backpressure and forwards the end of the stream.
   client.pipe(upstream);
   upstream.pipe(client);
 }

@@ -11,7 +11,7 @@ export interface KubeconfigOptions {
   readonly keyFile: string;
 }
 
-/** Writes a kubeconfig that holds all it needs, so that it can be copied elsewhere; for its owner's eyes only. */
+/** Writes a self-contained kubeconfig that can be copied elsewhere. Only its owner can read it. */
 export function writeKubeconfig(file: string, { name, server, caFile, certFile, keyFile }: KubeconfigOptions): void {
   const data = (path: string): string => readFileSync(path).toString("base64");
   const text = kubeconfigText({ name, server, ca: data(caFile), cert: data(certFile), key: data(keyFile) });

@@ -1,4 +1,4 @@
-// What KWOK does with the pods of its nodes: a kubelet's part in a pod's life, as far as drills see it.
+// KWOK stages that simulate the kubelet's part of a pod's lifecycle, as far as drills need it.
 
 const running = (again: boolean): string => `{{ $now := Now }}
 conditions:
@@ -37,9 +37,8 @@ const STAYS = key(".metadata.deletionTimestamp", "DoesNotExist");
 const READY = '.status.conditions.[] | select( .type == "Ready" ) | .status';
 
 /**
- * The stages, as KWOK's configuration file holds them (JSON is YAML). KWOK's own make a pod ready once: one whose node was silent for a
- * while would stay not ready for good, where a kubelet says anew how its pods are. And they take every finalizer off a pod that goes, which
- * no kubelet does.
+ * The stages as a KWOK configuration file (JSON is valid YAML). KWOK's defaults differ from a kubelet in two ways: they make a pod ready only once,
+ * so it stays unready after its node was silent, and they strip all finalizers from a deleted pod.
  */
 export function kwokStages(): string {
   const stages = [

@@ -22,18 +22,18 @@ function candidate(name: string, log: string, change: Partial<Candidate> = {}): 
 }
 const holder = (identity: string, candidates: readonly Candidate[]): string | null => holders.watching(LEASE, candidates)(identity);
 
-test("the holder is the process whose log says so; of two, the one that says so last", () => {
+test("the lease holder is the process that most recently logged acquiring it", () => {
   const one = candidate("s-1", `I1121 10:00:00.000001 x] something\n${acquired("10:00:01.000000")}`);
   const two = candidate("s-2", "");
   expect(holder("a", [one, two])).toBe("s-1");
-  // The first was paused: it lives, and the lease has gone on to the other.
+  // The first was paused, so it is still alive but the lease has moved to the other.
   appendFileSync(two.logFile, acquired("10:00:20.000000"));
   expect(holder("b", [one, two])).toBe("s-2");
   expect(holder("a", [one, two])).toBe("s-1");
   expect(createLeaseHolders().watching(LEASE, [one, two])("b")).toBe("s-2");
 });
 
-test("nobody, while no log says so: a new identity is never taken for an old one", () => {
+test("a new identity has no holder until a log reports acquiring the lease", () => {
   const one = candidate("s-1", acquired("10:00:01.000000"));
   const two = candidate("s-2", "");
   expect(holder("a", [one, two])).toBe("s-1");
@@ -41,7 +41,7 @@ test("nobody, while no log says so: a new identity is never taken for an old one
   expect(holder("b", [])).toBeNull();
 });
 
-test("what an earlier process wrote to the same log does not count", () => {
+test("an earlier process's lines in the same log are ignored", () => {
   const before = acquired("10:00:01.000000");
   const one = candidate("s-1", before, { logFrom: before.length });
   expect(holder("a", [one])).toBeNull();
@@ -49,7 +49,7 @@ test("what an earlier process wrote to the same log does not count", () => {
   expect(holder("a", [one])).toBe("s-1");
 });
 
-test("a line is read whole though it was written in two parts, and other leases are not this one", () => {
+test("a line written in two parts is read as one, and other leases are ignored", () => {
   const line = acquired("10:00:01.000000");
   const one = candidate("s-1", `${line.replace(LEASE, "kube-system/other")}${line.slice(0, 60)}`);
   expect(holder("a", [one])).toBeNull();
@@ -57,10 +57,10 @@ test("a line is read whole though it was written in two parts, and other leases 
   expect(holder("a", [one])).toBe("s-1");
 });
 
-test("a lease that was read before its new holder wrote so still names the old one, and binds nobody else to that identity", () => {
+test("a lease read before its new holder logged does not bind that holder to the old identity", () => {
   const old = candidate("s-1", acquired("10:00:01.000000"));
   expect(holder("a", [old])).toBe("s-1");
-  // It ended; another runs and acquires between our look into its log and our look at the lease, or just after both.
+  // It exited. Another process acquires the lease between the log read and the lease read, or just after both.
   const other = candidate("s-2", "");
   const seen = holders.watching(LEASE, [other]);
   appendFileSync(other.logFile, acquired("10:00:20.000000"));

@@ -1,5 +1,5 @@
-// Which of our processes holds a leader-election lease. The lease names its holder `<host>_<uuid>`, and which process drew that uuid
-// only the processes' own logs tell: client-go says so when it acquires a lease (tools/leaderelection/leaderelection.go).
+// Finds which local process holds a leader-election lease. The lease names its holder as `<host>_<uuid>`, which only the logs can link to a process:
+// client-go logs when it acquires a lease (tools/leaderelection/leaderelection.go).
 import { closeSync, openSync, readSync } from "node:fs";
 import { logSize } from "../supervision/log-tail.ts";
 
@@ -10,31 +10,30 @@ export interface Candidate {
   readonly pid: number;
   readonly startTime: string;
   readonly logFile: string;
-  /** Where in its log this very process begins. */
+  /** Log offset at which this process's output begins. */
   readonly logFrom: number;
 }
 
 export interface LeaseHolders {
   /**
-   * Reads the candidates' logs, and gives what then tells the holder from the identity in the lease: its name, or null when none of them can be told to.
-   * To be called before the lease is read: a process seen in its log to have acquired is in a lease that is read later. The other way round, the lease
-   * may still name the one before, and the new holder would be taken for it.
+   * Reads the candidates' logs, and returns a function from a lease's identity to its holder's name (null if unknown). Call it before reading the
+   * lease. In the other order, the lease may still name the previous holder, and the new one would be mistaken for it.
    */
   readonly watching: (lease: string, candidates: readonly Candidate[]) => (identity: string) => string | null;
 }
 
 interface Reading {
   offset: number;
-  /** The beginning of a line whose end is not written yet. */
+  /** The start of an incomplete line. */
   rest: string;
-  /** klog's time of day of the line that says so; null as long as there is none. */
+  /** klog timestamp of the "acquired" line; null until there is one. */
   acquiredAt: string | null;
 }
 
-/** Reads only what was written since the last look. A process acquires a lease at most once: it ends when it loses it. */
+/** Reads only what was logged since the last call. A process acquires a lease at most once, since it exits when it loses it. */
 export function createLeaseHolders(): LeaseHolders {
   const readings = new Map<string, Reading>();
-  /** Process to the identity it holds a lease under: an identity is drawn once a process. */
+  /** Maps each process to its lease identity, which is generated once per process. */
   const bound = new Map<string, string>();
   return {
     watching: (lease, candidates) => {

@@ -19,7 +19,7 @@ afterAll(() => rmSync(dir, { recursive: true }));
 
 const certificate = (file: string): X509Certificate => new X509Certificate(readFileSync(file));
 
-test("the API servers' certificate has the names that clients in a cluster use", () => {
+test("the API servers' certificate has the in-cluster host names", () => {
   const server = certificate(files.serverCertFile);
   expect(server.verify(certificate(pki.caFile).publicKey)).toBe(true);
   for (const name of ["localhost", "kubernetes", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local"])
@@ -28,7 +28,7 @@ test("the API servers' certificate has the names that clients in a cluster use",
   expect(server.checkHost("example.org")).toBeUndefined();
 });
 
-test("clients are who RBAC's built-in bindings speak of, and no servers", () => {
+test("client certificates have the subjects of RBAC's built-in bindings and are not valid for servers", () => {
   const subject = (who: Parameters<KubePki["clientCertFile"]>[0]) => certificate(files.clientCertFile(who)).subject;
   expect(subject("admin")).toBe("O=system:masters\nCN=firedrill-admin");
   expect(subject("controller-manager")).toBe("CN=system:kube-controller-manager");
@@ -37,7 +37,7 @@ test("clients are who RBAC's built-in bindings speak of, and no servers", () => 
   expect(certificate(pki.clientCertFile).subject).toBe("CN=firedrill client");
 });
 
-test("kubeconfigs hold all they need, are their owner's alone, and lead each to its own server", () => {
+test("kubeconfigs are self-contained, private, and each points to its own server", () => {
   const paths = kubePaths(dir);
   const kubernetes = {
     apiServers: [{ name: "apiserver-1", port: 11, etcd: [] }],
@@ -57,7 +57,7 @@ test("kubeconfigs hold all they need, are their owner's alone, and lead each to 
   expect(statSync(paths.kubeconfig("admin")).mode & 0o777).toBe(0o600);
 });
 
-test("service account tokens are signed with a key of a pair", () => {
+test("the service account signing key matches its public key", () => {
   const paths = kubePaths(dir);
   writeServiceAccountKeys(paths);
   const own = createPublicKey(createPrivateKey(readFileSync(paths.serviceAccountKey))).export({ type: "spki", format: "pem" });

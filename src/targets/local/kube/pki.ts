@@ -1,5 +1,5 @@
-// What the Kubernetes layer needs besides etcd's certificates, all from the target's own authority: a serving certificate, one client
-// certificate for each kind of client, and the keys that service account tokens are signed with.
+// Kubernetes credentials, all from the target's own CA: a serving certificate, one client certificate per kind of client, and the signing keys for
+// service account tokens.
 import { generateKeyPairSync } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -15,12 +15,12 @@ export interface KubePki {
   readonly clientKeyFile: (who: KubeClientName) => string;
 }
 
-/** Who the API servers know, by certificate. */
+/** Certificate subjects of the API servers' clients. */
 const CLIENTS = {
   admin: { commonName: "firedrill-admin", organization: "system:masters" },
   "controller-manager": { commonName: "system:kube-controller-manager" },
   scheduler: { commonName: "system:kube-scheduler" },
-  // It writes nodes, pods and leases of all its nodes, which no built-in role allows: KWOK is given every right.
+  // KWOK writes nodes, pods and leases for many nodes, which no built-in role allows, so it gets full access.
   kubelet: { commonName: "firedrill-kwok", organization: "system:masters" },
 } as const;
 export type KubeClientName = keyof typeof CLIENTS;
@@ -29,7 +29,7 @@ export type KubeClientName = keyof typeof CLIENTS;
 const SERVER_NAMES = ["kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local"];
 const SERVICE_ADDRESS = "10.96.0.1";
 
-/** The paths, without looking whether they exist. */
+/** The file paths, which may not exist yet. */
 export function kubePkiAt(pkiDir: string): KubePki {
   return {
     serverCertFile: join(pkiDir, "kube-apiserver.crt"),
@@ -39,7 +39,7 @@ export function kubePkiAt(pkiDir: string): KubePki {
   };
 }
 
-/** The certificates to ask the target's authority for. */
+/** The certificates to request from the target's CA. */
 export function kubeCertificates(pkiDir: string): readonly CertificateRequest[] {
   const files = kubePkiAt(pkiDir);
   return [
@@ -57,7 +57,7 @@ export function kubeCertificates(pkiDir: string): readonly CertificateRequest[] 
   ];
 }
 
-/** The pair that service account tokens are signed and checked with. */
+/** Writes the key pair that signs and verifies service account tokens. */
 export function writeServiceAccountKeys(paths: KubePaths): void {
   mkdirSync(paths.dir, { recursive: true, mode: 0o700 });
   const { privateKey, publicKey } = generateKeyPairSync("ec", {
@@ -69,7 +69,7 @@ export function writeServiceAccountKeys(paths: KubePaths): void {
   writeFileAtomic(paths.serviceAccountPublicKey, publicKey, 0o644);
 }
 
-/** A kubeconfig for people, and one for every component that is a client of the API. */
+/** Writes a kubeconfig for users, and one for every component that is a client of the API. */
 export function writeKubeconfigs(name: string, kubernetes: TargetKubernetes, paths: KubePaths, pki: Pki, kubePki: KubePki): void {
   const write = (file: string, who: KubeClientName, apiServer: string | null): void =>
     writeKubeconfig(paths.kubeconfig(file), {

@@ -1,9 +1,9 @@
-// What a target has to drill with: nodes that KWOK plays, and a few workloads as people run them.
+// Objects to drill with: nodes simulated by KWOK, and a few typical workloads.
 import { PAUSE_IMAGE } from "../../../core/kube/canaries.ts";
 import { demoWorkloads, deployment, type Manifest } from "../../../operations/kube/sample-workloads.ts";
 import { REST_LABEL } from "../target-kubernetes.ts";
 
-/** A node as a kubelet would register it; `rest`: one of those that share a kubelet. */
+/** A node as a kubelet would register it. `rest` marks the nodes that share a kubelet. */
 export function nodeManifest(name: string, rest: boolean): Manifest {
   const resources = { cpu: "32", memory: "256Gi", pods: "110" };
   return {

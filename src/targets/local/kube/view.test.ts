@@ -70,7 +70,7 @@ function lead(role: "controller-manager" | "scheduler", component: string, ident
   );
 }
 
-test("who is up, who is ready, who leads", async () => {
+test("the view shows running and ready components and the lease holders", async () => {
   lead("controller-manager", "controller-manager-1", "host_1", 0);
   lead("scheduler", "scheduler-1", "host_2", 0);
   const view = await look();
@@ -90,7 +90,7 @@ test("who is up, who is ready, who leads", async () => {
   ]);
 });
 
-test("a server that does not answer is not ready, and the leases are read through another", async () => {
+test("an unresponsive server is not ready, and the leases are read through another", async () => {
   lead("scheduler", "scheduler-1", "host_2", 0);
   kube.down.add("apiserver-1");
   const view = await look();
@@ -98,7 +98,7 @@ test("a server that does not answer is not ready, and the leases are read throug
   expect(view.leases.map(({ holder }) => holder)).toEqual(["scheduler-1"]);
 });
 
-test("a server that is down or paused is not asked at all", async () => {
+test("a server that is down or paused is not queried", async () => {
   change("apiserver-1", down);
   change("apiserver-2", { paused: true });
   const view = await look();
@@ -107,7 +107,7 @@ test("a server that is down or paused is not asked at all", async () => {
   expect(kube.calls).toEqual([]);
 });
 
-test("a holder that was killed holds nothing, though the lease still has its identity; then the other does", async () => {
+test("a killed process is no longer the holder, even while the lease has its identity", async () => {
   lead("controller-manager", "controller-manager-1", "host_1", 0);
   expect((await look()).leases[0]?.holder).toBe("controller-manager-1");
   change("controller-manager-1", down);

@@ -1,4 +1,4 @@
-// What the Kubernetes layer looks like just now: its processes from the supervisor, the rest from the API servers.
+// Current state of the Kubernetes layer: processes from the supervisor, the rest from the API servers.
 
 import { askStanding } from "../../../clients/kube/control-plane-status.ts";
 import type { KubeClient, KubeComponentView, KubeView } from "../../../core/kube/client.ts";
@@ -14,7 +14,7 @@ export interface KubeReadOptions {
   readonly kube: KubeClient;
 }
 
-/** Looks again and again; remembers how far it has read the logs. */
+/** Creates a reusable reader that remembers its position in the logs. */
 export function createKubeReader(options: KubeReadOptions): (processes: SupervisorStatus, signal: AbortSignal) => Promise<KubeView> {
   const { kubernetes, paths, kube } = options;
   const specs = componentSpecs(kubernetes);

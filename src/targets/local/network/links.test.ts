@@ -4,13 +4,13 @@ import { createLinks } from "./links.ts";
 const MEMBERS = ["m1", "m2", "m3"];
 const cut = (from: string, to: string) => ({ from, to, cut: true, delayMs: 0, jitterMs: 0, rateBytes: 0 });
 
-test("there is one link each way between every two members, all clear", () => {
+test("every pair of members starts with a clear link in each direction", () => {
   const views = createLinks(MEMBERS, 1).views();
   expect(views.map(({ from, to }) => `${from}${to}`)).toEqual(["m1m2", "m1m3", "m2m1", "m2m3", "m3m1", "m3m2"]);
   expect(views.every((link) => !link.cut && link.carriedBytes === 0 && link.heldMs === null)).toBe(true);
 });
 
-test("a cut is directed", () => {
+test("a cut affects only one direction", () => {
   const links = createLinks(MEMBERS, 1);
   links.set([cut("m1", "m2")]);
   expect(links.of("m1", "m2").isCut()).toBe(true);
@@ -27,13 +27,13 @@ test("an unknown dialler is cut off only when every known link is", () => {
   expect(links.of(null, "m2").isCut()).toBe(false);
 });
 
-test("a link that does not exist is an error and changes nothing", () => {
+test("setting an unknown link throws and changes nothing", () => {
   const links = createLinks(MEMBERS, 1);
   expect(() => links.set([cut("m1", "m2"), cut("m1", "m9")])).toThrow('no link from "m1" to "m9"');
   expect(links.of("m1", "m2").isCut()).toBe(false);
 });
 
-test("a rate spaces chunks by their size, and setting it anew forgets what was queued", () => {
+test("a rate limit spaces chunks by size, and setting it again resets the queue", () => {
   const links = createLinks(MEMBERS, 1);
   const link = links.of("m1", "m2");
   links.set([{ ...cut("m1", "m2"), cut: false, rateBytes: 1000 }]);

@@ -7,11 +7,11 @@ import { say } from "../../../text/say.ts";
 import { monoMs } from "../../../util/clock.ts";
 import { seeded } from "../../../util/random.ts";
 
-/** What `heldMs` looks back on, ms, and how many chunks of it are kept. */
+/** Time window and number of chunks used to compute `heldMs`. */
 const HELD_WINDOW_MS = 2_000;
 const HELD_SAMPLES = 1_024;
 
-/** Something on a link that has to be told when the link changes: a pipe, or a connection that was held back. */
+/** A listener for link changes: a pipe, or a blocked connection. */
 export interface LinkUser {
   readonly changed: () => void;
 }
@@ -22,14 +22,14 @@ export interface Link {
   readonly isCut: () => boolean;
   /** Neither cut nor slowed: bytes go straight through. */
   readonly isClear: () => boolean;
-  /** When a chunk that arrives now may leave, on the monotonic clock. Takes up the link's rate. */
+  /** The monotonic time at which a chunk arriving now may leave. Consumes the link's bandwidth. */
   readonly dueMs: (bytes: number) => number;
   readonly carried: (bytes: number, heldMs: number) => void;
   readonly blocked: () => void;
   readonly join: (user: LinkUser) => Disposable;
 }
 
-/** Why a link's owner may change it, and how it looks from outside. */
+/** A link with its owner's methods to change and inspect it. */
 interface OwnedLink extends Link {
   readonly set: (state: Omit<LinkState, "from" | "to">) => void;
   readonly view: () => LinkView;
@@ -38,15 +38,15 @@ interface OwnedLink extends Link {
 const CLEAR = { cut: false, delayMs: 0, jitterMs: 0, rateBytes: 0 } as const;
 
 export interface Links {
-  /** The link from a member, or from somebody unknown (null): that one is cut only while all known links to `to` are. */
+  /** The link from a member. One from an unknown source (null) is cut only while all known links to `to` are. */
   readonly of: (from: string | null, to: string) => Link;
   readonly set: (states: readonly LinkState[]) => void;
-  /** Some link to this member is cut: only then does it matter who dials before the member does. */
+  /** Whether any link to this member is cut. Only then must the dialler be identified before connecting to the member. */
   readonly anyCutTo: (to: string) => boolean;
   readonly views: () => readonly LinkView[];
 }
 
-/** All links between the members, clear at first. `seed` decides jitter. */
+/** Creates all links between the members, initially clear. `seed` determines the jitter. */
 export function createLinks(members: readonly string[], seed: number): Links {
   const random = seeded(seed);
   const links = new Map<string, OwnedLink>();
@@ -90,7 +90,7 @@ function createLink(from: string, to: string, random: () => number): OwnedLink {
     isClear: () => !state.cut && state.delayMs === 0 && state.jitterMs === 0 && state.rateBytes === 0,
     dueMs: (bytes) => {
       const nowMs = monoMs();
-      // Like a wire: first the bytes have to get onto it one after the other (rate), then they travel (delay).
+      // As on a wire, bytes are first serialized (rate) and then travel (delay).
       const sentMs = state.rateBytes === 0 ? nowMs : Math.max(nowMs, freeAtMs) + (bytes / state.rateBytes) * 1000;
       freeAtMs = sentMs;
       return sentMs + Math.max(0, state.delayMs + (random() * 2 - 1) * state.jitterMs);
@@ -108,7 +108,7 @@ function createLink(from: string, to: string, random: () => number): OwnedLink {
       return { [Symbol.dispose]: () => users.delete(user) };
     },
     set: ({ cut, delayMs, jitterMs, rateBytes }) => {
-      // How long chunks were held under other settings says nothing about these.
+      // Discard hold times measured under other settings.
       if (delayMs !== state.delayMs || jitterMs !== state.jitterMs || rateBytes !== state.rateBytes) held = [];
       state = { cut, delayMs, jitterMs, rateBytes };
       freeAtMs = 0;
@@ -122,7 +122,7 @@ function createLink(from: string, to: string, random: () => number): OwnedLink {
   };
 }
 
-/** Middle value, of two the lower, rounded to a hundredth; null of nothing. */
+/** Lower median, rounded to two decimals; null for an empty list. */
 function median(values: readonly number[]): number | null {
   const middle = values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)];
   return middle === undefined ? null : Math.round(middle * 100) / 100;

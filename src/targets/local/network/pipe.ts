@@ -2,7 +2,7 @@ import type { Socket } from "node:net";
 import { monoMs, sleep } from "../../../util/clock.ts";
 import type { Link } from "./links.ts";
 
-/** A direction of one connection stops reading when it holds this much; TCP then slows the sender down. */
+/** Each direction of a connection stops reading once it holds this much, so that TCP slows the sender. */
 const MAX_HELD_BYTES = 1024 * 1024;
 
 interface Chunk {
@@ -12,13 +12,13 @@ interface Chunk {
 }
 
 export interface Pipe extends Disposable {
-  /** The link was cut, healed, slowed or sped up. */
+  /** Called when the link is cut, healed, slowed or sped up. */
   readonly changed: () => void;
 }
 
 /**
- * Carries bytes from `source` to `sink` as the link allows, in order. While the link is cut nothing is read and nothing is written, and
- * both ends stay open: to the two processes the network has gone silent.
+ * Carries bytes in order from `source` to `sink`, as the link allows. While it is cut, nothing is read or written and both ends stay open, so the
+ * processes see a silent network.
  */
 export function openPipe(source: Socket, sink: Socket, link: Link): Pipe {
   let held: Chunk[] = [];
@@ -29,7 +29,7 @@ export function openPipe(source: Socket, sink: Socket, link: Link): Pipe {
   let full = false;
   let waiting: AbortController | null = null;
 
-  /** Reads on, unless something speaks against it. */
+  /** Pauses or resumes reading. */
   const flow = (): void => {
     if (closed) return;
     if (link.isCut() || full || heldBytes >= MAX_HELD_BYTES) source.pause();
@@ -50,7 +50,7 @@ export function openPipe(source: Socket, sink: Socket, link: Link): Pipe {
       const earlyMs = head.dueMs - monoMs();
       if (earlyMs > 0) {
         waiting = new AbortController();
-        // Woken when the link changes: what was due in a minute may then be due now.
+        // A link change interrupts the sleep, since the chunk may then be due sooner.
         await sleep(earlyMs, waiting.signal).catch(() => undefined);
         continue;
       }
@@ -87,7 +87,7 @@ export function openPipe(source: Socket, sink: Socket, link: Link): Pipe {
   return {
     changed: () => {
       if (!link.isCut()) {
-        // Under the new settings nothing already held may be later than it would be if it arrived now, nor earlier than its turn.
+        // Under the new settings, a held chunk leaves no later than one arriving now would, and still in order.
         for (const chunk of held) chunk.dueMs = Math.min(chunk.dueMs, link.dueMs(chunk.bytes.length));
       }
       waiting?.abort();

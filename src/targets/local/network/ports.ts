@@ -4,13 +4,13 @@ import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { listenerOn } from "./proc-net.ts";
 
-/** Below: services that people run. */
+/** Lower ports are left to other services. */
 const LOWEST = 10_240;
-/** From here on Kubernetes hands out node ports (its default --service-node-port-range). */
+/** Start of Kubernetes' default --service-node-port-range. */
 const HIGHEST = 30_000;
 const TRIES = 2_000;
 
-/** True when nothing on this machine listens where a member of ours would. */
+/** Whether a member could listen on this port. */
 export async function isFree(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const server = createServer();
@@ -20,8 +20,8 @@ export async function isFree(port: number): Promise<boolean> {
 }
 
 /**
- * `count` ports that are free now. Taken from below the kernel's own range for outgoing connections: a member that is down would else
- * find its port used as the source of somebody's connection, or a client that keeps dialling the dead port would reach itself.
+ * Picks `count` free ports below the kernel's ephemeral range. Otherwise a stopped member's port could become another connection's source port, or a
+ * client redialling it could connect to itself.
  */
 export async function pickFreePorts(count: number, random: () => number): Promise<readonly number[]> {
   const below = Math.min(HIGHEST, outgoingPortsFrom());
@@ -40,7 +40,7 @@ export async function pickFreePorts(count: number, random: () => number): Promis
   return [...picked];
 }
 
-/** `count` ports from `basePort` on. Throws PORT_TAKEN naming the first that is in use, and by whom. */
+/** `count` consecutive ports from `basePort`. Throws PORT_TAKEN, naming the first in use and its listener. */
 export async function fixedPorts(basePort: number, count: number): Promise<readonly number[]> {
   const ports = Array.from({ length: count }, (_, index) => basePort + index);
   for (const port of ports) {
@@ -58,7 +58,7 @@ export async function fixedPorts(basePort: number, count: number): Promise<reado
   return ports;
 }
 
-/** First port the kernel uses for outgoing connections; its documented default where it cannot be read (ip-sysctl). */
+/** First port of the kernel's ephemeral range, with a fallback if it can't be read (ip-sysctl). */
 function outgoingPortsFrom(): number {
   try {
     const low = Number(readFileSync("/proc/sys/net/ipv4/ip_local_port_range", "utf8").trim().split(/\s+/)[0]);

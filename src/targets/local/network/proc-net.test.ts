@@ -21,14 +21,14 @@ const TABLE = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->whe
    2: 0100007F:C350 0100007F:1F90 06 00000000:00000000 03:00000F5B 00000000     0        0 0 3 0000000000000000
 `;
 
-test("rows of the kernel's table are found by their local port, not by the remote one", () => {
+test("rows of the kernel's TCP table are matched by local port, not remote port", () => {
   expect(rowsAt(TABLE, 8080)).toEqual([{ localPort: 8080, remotePort: 50_000, listening: false, inode: 123_456 }]);
   expect(rowsAt(TABLE, 22)).toEqual([{ localPort: 22, remotePort: 0, listening: true, inode: 99 }]);
   expect(rowsAt(TABLE, 50_000)).toEqual([{ localPort: 50_000, remotePort: 8080, listening: false, inode: 0 }]);
   expect(rowsAt(TABLE, 1)).toEqual([]);
 });
 
-test("a table that is read while others ask is read once more for all of them", async () => {
+test("requests made during a table read share one further read", async () => {
   server = createServer();
   const asked = Array.from({ length: 50 }, () => isListening(1));
   const port = await new Promise<number>((resolve) => {
@@ -37,12 +37,12 @@ test("a table that is read while others ask is read once more for all of them", 
       resolve(typeof address === "object" && address !== null ? address.port : 0);
     });
   });
-  // Asked after it listens, while readings are on their way: an answer from before would be wrong.
+  // Requested after it listens, while reads are in flight, so a stale result would be wrong.
   expect(await isListening(port)).toBe(true);
   expect(await Promise.all(asked)).toEqual(asked.map(() => false));
 });
 
-test("the process that dialled is found by its source port, and only among those asked about", async () => {
+test("the dialling process is found by source port, only among the given pids", async () => {
   const arrived = deferred<Socket>();
   server = createServer((each) => arrived.resolve(each));
   const port = await new Promise<number>((resolve) => {
