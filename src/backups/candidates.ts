@@ -1,4 +1,4 @@
-// The files at a place, each with its content and the best time that is known for it.
+// The files at a backup location, each with its content type and best known time.
 import { posix } from "node:path";
 import type { BackupInspection } from "../core/backup/inspection.ts";
 import { asDirectory, type Content, contentOf, type Peek } from "./content.ts";
@@ -6,7 +6,7 @@ import { DUMP_PART } from "./dump-header.ts";
 import type { FoundBackup } from "./found.ts";
 import { seriesName, timeInName } from "./names.ts";
 
-/** How deep below a folder backups are: many jobs file them by database, year, month and day. */
+/** Maximum search depth below a folder; many jobs file backups by database, year, month and day. */
 export const MAX_DEPTH = 6;
 
 /** Folders that hold no backups. `member` is a copy of etcd's data folder. */
@@ -67,7 +67,10 @@ export async function readCandidate<B extends FoundBackup>(
   return { backup, content, series: seriesName(backup.file.slice(from.length)), ...dating };
 }
 
-/** Null when the content tells no better than `outside`. gzip's time is that of a file, which may have been copied before it was packed. */
+/**
+ * The time from a file's content; null if it is no better than `outside`. gzip records the file's mtime, which a copy before compression may have
+ * reset.
+ */
 export function dateInside({ at, packedAt }: Content, outside: Dating | null): Dating | null {
   if (at !== undefined) return { at, datedBy: "content" };
   const isRepacked = packedAt !== undefined && outside?.datedBy === "name" && packedAt.getTime() - outside.at.getTime() > MAX_ZONE_MS;
@@ -76,15 +79,18 @@ export function dateInside({ at, packedAt }: Content, outside: Dating | null): D
 
 /** The time that a listing shows: the one in the name, or else the last write. */
 export function dateOutside({ file, takenAt }: FoundBackup, from: string): Dating {
-  // A file that was named exactly may have its date in the folder above it.
+  // An explicitly named file may have its date in its parent folder's name.
   const at = timeInName(file.slice(from.length) || file.split("/").slice(-2).join("/"), takenAt);
   return at === null ? { at: takenAt, datedBy: "file" } : { at, datedBy: "name" };
 }
 
-/** The farthest that two time zones are apart. */
+/** Largest offset between two time zones. */
 const MAX_ZONE_MS = 26 * 3_600_000;
 
-/** Names and dump headers have no zone. A time shortly after the last write comes from a zone further east, and would hide the backup's age. */
+/**
+ * Names and dump headers have no time zone. A time shortly after the last write comes from a zone further east and would understate the backup's
+ * age.
+ */
 export function dataTime({ at, backup: { takenAt } }: { readonly at: Date; readonly backup: Pick<FoundBackup, "takenAt"> }): Date {
   const aheadMs = at.getTime() - takenAt.getTime();
   return aheadMs > 0 && aheadMs <= MAX_ZONE_MS ? takenAt : at;

@@ -1,4 +1,4 @@
-// "Is it the right one?": which backup was read, and what lay beside it.
+// Answers "Is it the right one?": which backup was read, and which other files were present.
 import { posix } from "node:path";
 import { type BackupFinding, type BackupInspection, finding } from "../core/backup/inspection.ts";
 import { some } from "../text/lists.ts";
@@ -42,7 +42,7 @@ export function describeChoice(choice: Choice, from: string, kind: BackupKind): 
   };
 }
 
-/** Encrypted files, which a custom command opens, are a series too. */
+/** Whether a file resembles the chosen one, so that encrypted files opened by a custom command form a series too. */
 function looksLike(one: Candidate, chosen: Candidate, kind: BackupKind): boolean {
   return mayBeBackup(one, kind) && one.content.kind === chosen.content.kind;
 }
@@ -105,7 +105,7 @@ function holdsData(one: Candidate): boolean {
   return isBackup(one, "etcd") || isBackup(one, "dump");
 }
 
-/** Only text and known formats are plainly no backup. */
+/** Whether a file might be a backup; only text and known formats are ruled out. */
 function isUnaccounted(one: Candidate, kind: BackupKind): boolean {
   const { backup, content } = one;
   if (NOTE_NAME.test(backup.file)) return false;
@@ -123,7 +123,7 @@ function isAlias(one: Candidate, other: Candidate): boolean {
   );
 }
 
-/** The newest file of each. The members of one etcd differ only in their numbers, and hold the same data. */
+/** The newest file of each other series. Snapshots from members of one etcd differ only by number, and hold the same data. */
 function otherSeries(chosen: Candidate, others: readonly Candidate[], kind: BackupKind): readonly Candidate[] {
   const twins = [chosen, ...others.filter((one) => isAlias(one, chosen))];
   const heads: Candidate[] = [];

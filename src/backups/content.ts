@@ -1,4 +1,4 @@
-// What a file holds, by its first bytes: cheap enough to ask of many files, also in a bucket.
+// Identifies a file's content by its first bytes, cheaply enough for many files, even in a bucket.
 import { createReadStream } from "node:fs";
 import { beginsLikeDatabase } from "../clients/etcd/database.ts";
 import { errorText, errorWhat, FiredrillError } from "../core/errors.ts";
@@ -13,12 +13,12 @@ export type Content = {
   readonly archive?: "tar" | "zip";
   /** From a dump's header. */
   readonly at?: Date;
-  /** From gzip's header: when the file inside was last written. */
+  /** Modification time of the inner file, from gzip's header. */
   readonly packedAt?: Date;
 } & (
   | { readonly kind: "snapshot" }
   | { readonly kind: "dump"; readonly format: DumpFormat; readonly database: string | null }
-  /** It may hold a backup, and Firedrill can't see inside. */
+  /** May hold a backup, but Firedrill can't read it. */
   | { readonly kind: "opaque"; readonly why: Text; readonly cure?: Text | undefined }
   /** sqlite, mysql: other programs' backups. other: text, nothing, or an archive of other things. binary: bytes of no known format. */
   | { readonly kind: "sqlite" | "mysql" | "other" | "binary" }
@@ -28,19 +28,19 @@ export type Content = {
 export type Peek = (sizeBytes: number) => Promise<Buffer>;
 
 const PLAIN_BYTES = 4096;
-/** zstd gives nothing before a whole block of up to 128 KiB. */
+/** zstd outputs nothing until it has a full block of up to 128 KiB. */
 const BLOCK_BYTES = 256 * 1024;
 /** Room for a cluster's certificates and manifests in front of its snapshot. */
 const ARCHIVE_BYTES = 1024 ** 2;
 const UNPACKED_BYTES = 8 * ARCHIVE_BYTES;
 
 const WRAPPERS = String.raw`(\.(gz|zip|zstd?|xz|bz2|lz4|enc|gpg|pgp|age|aes))*$`;
-/** Names that promise a backup. */
+/** File names that indicate a backup. */
 export const BACKUP_NAME: Readonly<Record<BackupKind, RegExp>> = {
   etcd: new RegExp(String.raw`\.(db|snap|snapshot)${WRAPPERS}`, "i"),
   dump: new RegExp(String.raw`\.(p?sql|pgsql|dump|dmp|pgdump|backup)${WRAPPERS}`, "i"),
 };
-/** A raw cipher leaves no mark in the file. */
+/** Raw ciphertext has no signature, so only the name shows it. */
 const ENCRYPTED_NAME = /\.(enc|encrypted|aes|kms|crypt|gpg|pgp)$/i;
 
 export function kindOf({ kind }: Content): BackupKind | null {
@@ -91,7 +91,7 @@ async function tarContent(file: string, head: Buffer, goesOn: boolean): Promise<
   return fallback;
 }
 
-/** A directory dump, with what its toc.dat says. */
+/** A directory dump, with the details from its toc.dat. */
 export function asDirectory(toc: Content): Content {
   return toc.kind === "dump" ? { ...toc, format: "directory" } : { kind: "dump", format: "directory", database: null };
 }
@@ -113,14 +113,14 @@ function plainContent(file: string, head: Buffer): Content {
   return { kind: head.subarray(0, PLAIN_BYTES).some((byte) => byte < 7) ? "binary" : "other" };
 }
 
-/** Whether this piece starts an archive's backup, whole or not. `member` is a copy of etcd's data folder, and `._` files are macOS metadata. */
+/** Whether this piece starts an archive's backup, intact or not. `member` is a copy of etcd's data folder, and `._` files are macOS metadata. */
 export function startsBackup(kind: BackupKind, { name, bytes, isFirst }: EntryPiece): boolean {
   if (!isFirst || /(^|\/)(member\/|\._)/.test(name)) return false;
   const content = plainContent(name, bytes);
   return kindOf(content) === kind || (!isForeign(content, kind) && BACKUP_NAME[kind].test(name));
 }
 
-/** Whether it is known to be something else, whatever its name says. */
+/** Whether the content is known to be something else, regardless of its name. */
 export function isForeign(content: Content, kind: BackupKind): boolean {
   return content.kind === "sqlite" || content.kind === "mysql" || (kindOf(content) ?? kind) !== kind;
 }
@@ -129,7 +129,7 @@ export function peekFile(file: string): Peek {
   return (sizeBytes) => firstBytes(createReadStream(file, { end: sizeBytes - 1 }), sizeBytes);
 }
 
-/** Stops reading once it has that many. */
+/** Reads until it has at least `sizeBytes`. */
 export async function firstBytes(source: AsyncIterable<Uint8Array>, sizeBytes: number): Promise<Buffer> {
   const pieces: Uint8Array[] = [];
   let readBytes = 0;
@@ -141,7 +141,7 @@ export async function firstBytes(source: AsyncIterable<Uint8Array>, sizeBytes: n
   return Buffer.concat(pieces);
 }
 
-/** The start of a file ends in the middle of something, which is no error here. A missing program is. */
+/** Ignores the errors from reading a truncated prefix of a file, but not a missing program. */
 async function* untilDamage<T>(source: AsyncIterable<T> | Iterable<T>): AsyncGenerator<T, void, void> {
   try {
     yield* source;

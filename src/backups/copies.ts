@@ -6,9 +6,9 @@ import { unpack } from "./extract.ts";
 import type { FoundBackup } from "./found.ts";
 
 export interface Copies {
-  /** The backup on this machine: unpacked if it was read for its time, else as it is stored. */
+  /** Local path of the backup: unpacked if it was read for its time, otherwise as stored. */
   readonly fetch: (backup: FoundBackup) => Promise<string>;
-  /** Null when it has no time inside, or can't be opened: the rehearsal says why if it comes to this one. */
+  /** Null if it has no embedded time or can't be opened; the rehearsal reports why if this backup is chosen. */
   readonly readTime: (backup: FoundBackup) => Promise<Date | null>;
 }
 

@@ -1,4 +1,4 @@
-// A backup that comes over a line, into a file: taken up where it broke, given up when nothing comes any more.
+// Downloads a backup to a file, resuming after interruptions and giving up when no more data arrives.
 import { open } from "node:fs/promises";
 import { reasonOf } from "../clients/s3/objects.ts";
 import { errorOf, FiredrillError } from "../core/errors.ts";
@@ -6,21 +6,21 @@ import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 
 export interface Download {
-  /** As messages name it. */
+  /** Name used in messages. */
   readonly name: string;
   readonly sizeBytes: number;
-  /** What there is from this byte on. */
+  /** Streams the content from this byte on. */
   readonly read: (fromByte: number, signal: AbortSignal) => Promise<AsyncIterable<Uint8Array>>;
-  /** What to do when it does not come. */
+  /** Advice to show if the download fails. */
   readonly cure: Message;
 }
 
-/** Longest without a byte. */
+/** Longest wait for the next byte. */
 const SILENT_MS = 60_000;
 const TRIES = 5;
 const PAUSE_MS = 1_000;
 
-/** Writes it to `file`, which nobody else may read. Throws BACKUP_UNREACHABLE. */
+/** Downloads to `file`, readable only by its owner. Throws BACKUP_UNREACHABLE. */
 export async function download({ name, sizeBytes, read, cure }: Download, file: string, signal: AbortSignal): Promise<void> {
   await using handle = await open(file, "wx", 0o600);
   let done = 0;
@@ -44,12 +44,12 @@ export async function download({ name, sizeBytes, read, cure }: Download, file: 
   }
 }
 
-/** A refusal does not get better by asking again. */
+/** Retrying won't fix a refusal. */
 function isFinal(error: unknown): boolean {
   return error instanceof FiredrillError && (error.code === "BACKUP_UNREACHABLE" || error.code === "BUCKET_UNREACHABLE");
 }
 
-/** Aborts when nothing was heard for too long. */
+/** Aborts if no data arrives for too long. */
 function watchSilence(outer: AbortSignal): Disposable & { readonly signal: AbortSignal; readonly heard: () => void } {
   const silent = new AbortController();
   const timer = setTimeout(() => silent.abort(errorOf("DOWNLOAD_FAILED", say`nothing came for ${`${SILENT_MS / 1000} s`}`)), SILENT_MS);

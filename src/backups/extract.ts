@@ -1,4 +1,4 @@
-// Unpacks a backup, and takes it out of a backup job's archive. The keys and certificates beside it are never written to disk.
+// Unpacks a backup and extracts it from a backup job's archive. Keys and certificates in the archive are never written to disk.
 import { createReadStream, existsSync } from "node:fs";
 import { type FileHandle, mkdir, open, rm, stat } from "node:fs/promises";
 import { join, posix } from "node:path";
@@ -14,10 +14,10 @@ import { DUMP_PART } from "./dump-header.ts";
 import type { BackupKind, FoundBackup } from "./found.ts";
 
 export interface Unpacking {
-  /** As messages name the backup. */
+  /** Name of the backup in messages. */
   readonly name: string;
   readonly kind: BackupKind;
-  /** Gets what is unpacked. */
+  /** Destination for unpacked files. */
   readonly folder: string;
 }
 
@@ -32,7 +32,7 @@ const MAX_LAYERS = 3;
 export const MIN_FREE_BYTES = 256 * 1024 ** 2;
 const SPACE_CHECK_BYTES = 64 * 1024 ** 2;
 
-/** `path` itself when that is a plain backup. Throws BACKUP_UNREACHABLE when Firedrill cannot look inside, SNAPSHOT_INVALID for what is empty or damaged. */
+/** Returns `path` itself for a plain backup. Throws BACKUP_UNREACHABLE if Firedrill can't open it, SNAPSHOT_INVALID if it is empty or damaged. */
 export async function unpack(path: string, unpacking: Unpacking, signal: AbortSignal, layer = 0): Promise<Unpacked> {
   const { name, folder } = unpacking;
   const info = await stat(path);
@@ -58,7 +58,7 @@ async function directoryContent(name: string, path: string, signal: AbortSignal)
   return asDirectory(content);
 }
 
-/** Writes the one backup among the pieces to `path`, and gives its entry's name. */
+/** Writes the single backup among the pieces to `path`, and returns its entry's name. */
 async function writeEntries(pieces: AsyncIterable<EntryPiece>, isArchive: boolean, path: string, unpacking: Unpacking): Promise<string> {
   const { name: archive, kind, folder } = unpacking;
   let handle: FileHandle | null = null;
@@ -131,7 +131,7 @@ async function* entryPieces(name: string, source: AsyncIterable<Buffer> | Iterab
   if (isFirst) yield { name, bytes: Buffer.alloc(0), isFirst };
 }
 
-/** As `split` and 7-Zip number the pieces of a file. */
+/** Suffixes that `split` and 7-Zip give the pieces of a file. */
 const PIECE_NAME = /\.(db|sql|dump|gz|tgz|tar|zip|zst|xz)[._-](part[._-]?(\d+|[a-z]{2})|a[a-z]|00?\d)$/i;
 
 /** For a backup that looks damaged: throws BACKUP_UNREACHABLE if Firedrill has seen only a part of it. */

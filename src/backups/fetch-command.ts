@@ -1,4 +1,4 @@
-// `--fetch COMMAND`: the user's shell command writes a backup to its standard output, from a store or through a cipher that Firedrill doesn't know.
+// `--fetch COMMAND`: the user's shell command writes a backup to standard output, for stores or ciphers that Firedrill doesn't support.
 import { existsSync } from "node:fs";
 import { mkdir, stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -13,7 +13,7 @@ export interface FetchCommand {
   readonly command: string;
   /** The picked file or the address: the command's $1 and $FIREDRILL_BACKUP. */
   readonly backup: string;
-  /** The only place where it may write. */
+  /** The only folder that the command may write to. */
   readonly folder: string;
   /** Ends the command once it has written this much. */
   readonly maxBytes?: number;
@@ -23,7 +23,7 @@ const FETCH_MS = 6 * 3_600_000;
 const SPACE_CHECK_MS = 200;
 const SHOWN_LINES = 3;
 
-/** Throws BACKUP_UNREACHABLE when the command fails or writes nothing, neither of which says anything about the backup. */
+/** Throws BACKUP_UNREACHABLE if the command fails or writes nothing, since neither shows that the backup is bad. */
 export async function runFetchCommand(
   { command, backup, folder, maxBytes }: FetchCommand,
   signal: AbortSignal,
@@ -62,7 +62,7 @@ export async function runFetchCommand(
   return { file, isolation: sandbox.isolation() };
 }
 
-/** Aborts when the file system runs short: nothing tells beforehand how much a command will write. */
+/** Aborts when disk space runs low, since a command's output size is unknown in advance. */
 function watchSpace(folder: string, outer: AbortSignal): Disposable & { readonly signal: AbortSignal } {
   const full = new AbortController();
   const timer = setInterval(() => void requireSpace(folder, MIN_FREE_BYTES).catch((error: unknown) => full.abort(error)), SPACE_CHECK_MS);

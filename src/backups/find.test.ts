@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
-/** A file written so many hours ago. */
+/** Creates a file with an mtime `hoursAgo` hours in the past. */
 function put(name: string, hoursAgo: number, text: string | Buffer = SNAPSHOT): string {
   const file = join(dir, name);
   mkdirSync(dirname(file), { recursive: true });
@@ -24,7 +24,7 @@ function put(name: string, hoursAgo: number, text: string | Buffer = SNAPSHOT): 
   return file;
 }
 
-test("a folder stands for its newest snapshot, as k3s and kubespray keep them", async () => {
+test("a folder resolves to its newest snapshot, in k3s and kubespray layouts", async () => {
   put("etcd-snapshot-cp-1-1695830400", 5);
   const zip = put("on-demand-cp-1-1695830500.zip", 3);
   put("on-demand-cp-1-1695830500.zip.sha256", 2, "0123");
@@ -39,14 +39,14 @@ test("a folder stands for its newest snapshot, as k3s and kubespray keep them", 
   expect((await findBackup(dir, {}, never)).file).toBe(nested);
 });
 
-test("an empty newest file is the backup: the job that wrote it has to be told", async () => {
+test("an empty newest file is picked, so that the failed job is reported", async () => {
   put("good.db", 9);
   const empty = put("last-night.db", 1, "");
   symlinkSync(join(dir, "rotated-away.db"), join(dir, "latest"));
   expect(await findBackup(dir, {}, never)).toMatchObject({ file: empty, sizeBytes: 0 });
 });
 
-test("nothing there, and nothing in it", async () => {
+test("a missing path and a folder without snapshots are reported differently", async () => {
   await expect(findBackup(join(dir, "gone"), {}, never)).rejects.toThrow(/there is no file or folder ".*gone"/);
   put("notes.txt", 1, "see the wiki");
   await expect(findBackup(dir, {}, never)).rejects.toThrow(/there is no snapshot in/);
@@ -76,13 +76,13 @@ test.each<readonly [string, string | Buffer]>([
   ["nightly-22.enc", "Salted__12345678"],
   ["all.tgz", gzipSync(tarOf({ ...certificates, data: SNAPSHOT }))],
   ["on-demand", zipOf({ data: SNAPSHOT })],
-])("an older snapshot never stands in for the newest backup: %s (%#)", async (name, content) => {
+])("an older snapshot is never picked instead of the newest backup: %s (%#)", async (name, content) => {
   put("nightly-21", 9);
   const newest = put(name, 1, content);
   expect((await findBackup(dir, {}, never)).file).toBe(newest);
 });
 
-test("a folder of other things holds no backup", async () => {
+test("a folder of unrelated files holds no backup", async () => {
   put("dpkg.status.0", 1, "Package: etcd");
   put("alternatives.tar.0", 2, tarOf(certificates));
   await expect(findBackup(dir, {}, never)).rejects.toThrow(/there is no snapshot in/);

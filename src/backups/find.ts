@@ -1,4 +1,4 @@
-// Where backups are: a file, an object in a bucket, or a folder of either that a backup job fills.
+// Locates backups: a file, an object in a bucket, or a folder of either that a backup job fills.
 
 import type { Dirent } from "node:fs";
 import { mkdir, readdir, stat } from "node:fs/promises";
@@ -18,20 +18,20 @@ import { fetchObject, objectsAt, peekObject } from "./s3.ts";
 export { bucketPlace };
 
 export interface Listing {
-  /** As the files' paths begin. */
+  /** Common prefix of the files' paths. */
   readonly from: string;
   readonly files: readonly FoundBackup[];
   readonly peek: (backup: FoundBackup) => Peek;
 }
 
-/** Throws SNAPSHOT_INVALID when nothing is there, BACKUP_UNREACHABLE when the place cannot be read. */
+/** Throws SNAPSHOT_INVALID if the location doesn't exist, BACKUP_UNREACHABLE if it can't be read. */
 export async function listPlace(from: string, env: Env, signal: AbortSignal): Promise<Listing> {
   const place = bucketPlace(from);
   if (place === null) return { from: normalize(from), files: await filesAt(normalize(from)), peek: ({ file }) => peekFile(file) };
   return { from, files: await objectsAt(place, env, signal), peek: (object) => peekObject(object, env, signal) };
 }
 
-/** The newest snapshot of etcd, as far as that shows without fetching or unpacking any. Throws as `listPlace`, also when no snapshot is there. */
+/** The newest etcd snapshot, as far as can be told without fetching or unpacking any. Throws like `listPlace`, and also if there is no snapshot. */
 export async function findBackup(
   address: string,
   env: Env,
@@ -74,7 +74,7 @@ async function filesIn(folder: string, deeper: number): Promise<readonly FoundBa
 async function foundAt(folder: string, entry: Dirent, deeper: number): Promise<readonly FoundBackup[]> {
   const file = join(folder, entry.name);
   if (entry.isDirectory()) return deeper > 0 && !isIgnoredFolder(entry.name) ? filesIn(file, deeper - 1) : [];
-  // A link to the newest one is common, and may lead nowhere after that was rotated away.
+  // A link to the newest backup is common, and may dangle after rotation.
   const info = await stat(file).catch(() => null);
   // A linked folder is read one level deep, since it may lead back up.
   if (info?.isDirectory() === true) return deeper > 0 && !isIgnoredFolder(entry.name) ? filesIn(file, 0) : [];

@@ -1,14 +1,14 @@
-/** What a rehearsal restores: a snapshot of etcd, or a dump of PostgreSQL. */
+/** The kind of backup that a rehearsal restores: an etcd snapshot or a PostgreSQL dump. */
 export type BackupKind = "etcd" | "dump";
 
-/** One file, or one directory dump, before anything is read of it. */
+/** One file or directory dump, as listed and not yet read. */
 export interface FoundBackup {
-  /** Its whole path, or its address: s3://BUCKET/KEY. */
+  /** Full path, or an address such as s3://BUCKET/KEY. */
   readonly file: string;
   readonly sizeBytes: number;
-  /** When it was last written. */
+  /** Modification time. */
   readonly takenAt: Date;
-  /** The version of an object that was listed. */
+  /** Version of the object when it was listed. */
   readonly etag?: string;
   /** The files of a directory dump. */
   readonly parts?: readonly FoundBackup[];

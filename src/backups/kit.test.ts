@@ -36,7 +36,7 @@ function copyWith(...foreign: readonly string[]): { readonly root: string; reado
   return { root, pki };
 }
 
-test("the cluster's own keys fit, and those that nothing in the snapshot can check are named", async () => {
+test("the cluster's own keys fit, and keys that the snapshot can't verify are named", async () => {
   for (const kit of [own.dir, own.file(""), copyWith().root])
     expect(await check(kit)).toEqual([
       "yes: the kit's ca.crt, ca.key, front-proxy-ca.crt, front-proxy-ca.key, sa.pub, sa.key fit this snapshot",
@@ -55,7 +55,7 @@ test.each([
   expect((await check(copyWith(...foreign).root))[0]).toContain(`no: the kit's ${note}`);
 });
 
-test("a file that is missing or cut is named, and not quoted; an external etcd's keys are not asked for", async () => {
+test("a missing or truncated file is named but not quoted, and an external etcd's keys are not required", async () => {
   const { root, pki } = copyWith();
   rmSync(join(pki, "etcd"), { recursive: true });
   expect((await check(root, { ...locks, hasExternalEtcd: true })).join()).not.toContain("no: ");

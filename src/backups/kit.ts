@@ -1,4 +1,4 @@
-// "Could you open it on the day?": whether the keys kept beside a snapshot are the ones of its cluster. Only file names leave this module.
+// Answers "Could you open it on the day?": checks that the keys kept with a snapshot belong to its cluster. Only file names leave this module.
 // Source: kubeadm's certificate layout; k3s pkg/cluster/encrypt.go and pkg/clientaccess/token.go.
 import { createPrivateKey, createPublicKey, type KeyObject, verify, X509Certificate } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
@@ -9,7 +9,7 @@ import { joinTexts } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 
-/** What a snapshot has to check a kit against. Empty where it has nothing, or holds it encrypted. */
+/** Data from a snapshot to check a kit against. Empty if the snapshot lacks it or holds it encrypted. */
 export type KitLocks =
   | { readonly kind: "k3s"; readonly bootstrapKeys: readonly string[] }
   | {
@@ -36,13 +36,13 @@ export async function checkKit(kit: string, locks: KitLocks): Promise<readonly B
   }
 }
 
-/** Where `path` would be if the kit were a copy of any folder on the way to it, the nearest first. */
+/** Candidate locations of `path` if the kit is a copy of one of its parent folders, nearest first. */
 function placesIn(kit: string, path: string): readonly string[] {
   const names = path.split("/");
   return [kit, ...names.map((_name, index) => join(kit, ...names.slice(-1 - index)))];
 }
 
-/** Null when no such file is there. */
+/** Null if the file doesn't exist. */
 async function readKey(file: string): Promise<string | null> {
   try {
     const info = await stat(file);
@@ -79,7 +79,7 @@ async function checkPki(kit: string, locks: Extract<KitLocks, { kind: "kubeadm" 
   const pairs: readonly KeyPair[] = [
     { files: ["ca.crt", "ca.key"], isUsed: (key) => isAmong(key, locks.clusterCa) },
     { files: ["front-proxy-ca.crt", "front-proxy-ca.key"], isUsed: (key) => isAmong(key, locks.frontProxyCa) },
-    // The authority of an external etcd stays on its own machines.
+    // An external etcd's CA stays on its own machines.
     ...(locks.hasExternalEtcd ? [] : [{ files: ["etcd/ca.crt", "etcd/ca.key"] as const, isUsed: () => null }]),
     {
       files: ["sa.pub", "sa.key"],
@@ -118,7 +118,7 @@ async function checkPki(kit: string, locks: Extract<KitLocks, { kind: "kubeadm" 
   ].filter((one) => one !== false);
 }
 
-/** True when it fits the snapshot, null when only its halves fit each other, or else what is wrong. */
+/** True if the pair fits the snapshot, null if its halves can only be checked against each other, otherwise the problem. */
 function checkPair({ files: [publicName, privateName], isUsed }: KeyPair, read: (name: string) => string): true | null | Text {
   const shown = read(publicName);
   const publicKeys = publicName.endsWith(".crt") ? certifiedKeys(shown) : orNone(() => createPublicKey(shown));
@@ -130,7 +130,7 @@ function checkPair({ files: [publicName, privateName], isUsed }: KeyPair, read: 
   return used === false ? say`the kit's ${publicName} and ${privateName} are not the ones of this snapshot's cluster` : used;
 }
 
-/** Compares keys, since an authority that is renewed keeps its key and gets another certificate. */
+/** Compares keys, since a renewed CA keeps its key and gets a new certificate. */
 function isAmong(key: KeyObject, bundle: string): boolean | null {
   const keys = certifiedKeys(bundle);
   return keys.length === 0 ? null : keys.some((one) => isSameKey(one, key));

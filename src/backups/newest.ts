@@ -1,4 +1,4 @@
-// Which of the files at a place is the backup that is meant: by its own time, then the time in its name, and its last write only after those.
+// Picks the newest backup at a location: by its embedded time, then the time in its name, then its modification time.
 import { posix } from "node:path";
 import { errorOf } from "../core/errors.ts";
 import { say } from "../text/say.ts";
@@ -14,7 +14,7 @@ export interface Search<B extends FoundBackup> {
   /** A custom command opens what Firedrill can't. */
   readonly opensAnything?: boolean;
   readonly peek: (backup: FoundBackup) => Peek;
-  /** The time inside a snapshot, which takes the whole file to read. Null when it has none. */
+  /** The time inside a snapshot, which requires reading the whole file. Null if it has none. */
   readonly readTime: (backup: B) => Promise<Date | null>;
 }
 
@@ -25,7 +25,7 @@ export interface Choice<B extends FoundBackup = FoundBackup> {
   readonly others: readonly Candidate<B>[];
 }
 
-/** Bounds of the files opened at one place: in a bucket each costs a request. */
+/** Bounds on the number of files opened, since each costs a request in a bucket. */
 const MIN_OPENED = 64;
 const MAX_OPENED = 1000;
 const OPENED_AT_ONCE = 8;
@@ -72,12 +72,12 @@ export function isBackup({ content }: Candidate, kind: BackupKind): boolean {
   return kindOf(content) === kind && !(content.kind === "dump" && content.format === "globals");
 }
 
-/** Neither a backup nor known to be something else. */
+/** Whether a file is neither recognized as a backup nor known to be something else. */
 export function mayBeBackup({ backup, content }: Candidate, kind: BackupKind): boolean {
   return kindOf(content) === null && !isForeign(content, kind) && !NOTE_NAME.test(backup.file);
 }
 
-/** Compares like with like as well, since the time inside a dump may be from another zone. */
+/** Also compares listing times, since the time inside a dump may be from another zone. */
 export function isNewer(one: Candidate, other: Candidate, from: string): boolean {
   const outsideMs = one.datedBy === "content" ? Number.POSITIVE_INFINITY : dateOutside(other.backup, from).at.getTime();
   return one.at.getTime() > Math.min(other.at.getTime(), outsideMs);
@@ -103,7 +103,7 @@ async function openNewest<B extends FoundBackup>(backups: readonly B[], search: 
   for (let next = waiting[0]; next !== undefined; next = waiting[opened.length]) {
     if (opened.length >= MIN_OPENED && next.latestMs <= bestMs) break;
     if (opened.length >= MAX_OPENED) {
-      // A bucket that was copied as a whole has one write time throughout, and the names still tell.
+      // In a bucket that was copied in bulk all objects have the same write time, but their names still date them.
       const rest = waiting.slice(opened.length).map(({ backup }) => ({ backup, ...dateOutside(backup, from) }));
       const later = rest.filter(({ at }) => at.getTime() > bestMs);
       if (later.length > MAX_OPENED || later.some(({ datedBy }) => datedBy === "file")) throw tooMany(from);
@@ -119,7 +119,7 @@ async function openNewest<B extends FoundBackup>(backups: readonly B[], search: 
   return opened;
 }
 
-/** Sorts newest first. A snapshot is no newer inside than it looks from outside, so only the leading one has to be read, until one stays in the lead. */
+/** Sorts newest first. A snapshot's embedded time is never later than its listing time, so only the leading one is read, until it stays in the lead. */
 async function dateSnapshots<B extends FoundBackup>(opened: Candidate<B>[], { from, kind, readTime }: Search<B>): Promise<Candidate<B>[]> {
   const read = new Set<B>();
   const rankMs = (one: Candidate<B>): number => (kind === "etcd" && !read.has(one.backup) ? dataTime(one) : one.at).getTime();

@@ -85,13 +85,13 @@ test.each([
   ["shop-2024-03-20.log", "done", /^right warning: .*\.log/],
   ["globals-2024-03-20.sql", GLOBALS, /^right warning: .*globals/],
   ["etcd-2024-03-20.db", snapshotAt(night(20)), /^right warning: other series .*etcd-2024/],
-])("a newer %s is never passed over in silence (%#)", async (name, content, note) => {
+])("a newer %s is never skipped silently (%#)", async (name, content, note) => {
   put("shop-2024-03-01.sql", 1, PLAIN);
   put(name, 20, content);
   expect((await obtain()).notes).toEqual([expect.stringMatching(note)]);
 });
 
-test("of two databases one is read with its own series, and the other is named", async () => {
+test("with two databases, one is read with its own series and the other is named", async () => {
   for (const day of [17, 18, 19]) put(`shop/2024-03-${day}.dump`, day, archiveAt(day));
   put("shop/latest.dump", 19, archiveAt(19));
   put("blog/2024-03-12.dump", 12, archiveAt(12, "blog"));
@@ -102,7 +102,7 @@ test("of two databases one is read with its own series, and the other is named",
   expect((await obtain({ database: "blog" })).name).toBe("blog/2024-03-12.dump");
 });
 
-test("a link to the newest, file or folder, is no series of its own", async () => {
+test("a link to the newest file or folder is not a separate series", async () => {
   for (const day of [18, 19]) put(`etcd-202403${day}-0259.db`, day, snapshotAt(night(day)));
   symlinkSync("etcd-20240319-0259.db", join(place, "latest.db"));
   expect(await obtain({ kind: "etcd" })).toMatchObject({ seriesAt: { length: 2 }, notes: [] });
@@ -143,7 +143,7 @@ test("a fetch command opens the newest of a folder of encrypted files, or any ad
 });
 
 test.each(["echo no key >&2; exit 4", "true", '(head -c 30 "$1"; exit 1) | cat'])(
-  "a fetch command that fails shows nothing: %s",
+  "a failing fetch command is inconclusive: %s",
   async (fetch) => {
     put("shop.sql", 1, PLAIN);
     expect(await obtain({ fetch })).toMatchObject({
@@ -159,7 +159,7 @@ test.each([
   ["a.sql.gz", "", "dump"],
   ["a.sql.age", CIPHER, "dump"],
   ["a.db.age", CIPHER, "etcd"],
-])("the kind of %s (%#)", async (name, content, kind) => {
+])("detects the backup kind of %s (%#)", async (name, content, kind) => {
   const file = put(name, 1, content);
   expect(await Promise.all([file, place].map((from) => detectBackupKind(from, { env: {} }, never)))).toEqual([kind, kind]);
 });
@@ -170,6 +170,6 @@ test.each([
   ["daily/2024/03/20/shop.dump", "2024-03-20T00:00:00", "shop"],
   ["shop-20240320-0315.sql", "2024-03-20T03:15:00", "shop"],
   ["Full-0-208.gz", null, "Full"],
-])("the time and series of %s", (name, at, series) => {
+])("parses the time and series of %s", (name, at, series) => {
   expect([timeInName(name, night(1)), seriesName(name)]).toEqual([at === null ? null : new Date(at), series]);
 });

@@ -1,4 +1,4 @@
-// From the address that a user names to a plain backup on this machine, with the evidence that it is the right one.
+// Resolves a user's address to a plain local backup, with evidence that it is the right one.
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -33,23 +33,26 @@ export interface BackupRequest {
   readonly fetch?: string | undefined;
   /** Among several series of dumps, the one of this database comes first. */
   readonly database?: string | undefined;
-  /** How a claim is read. */
+  /** Options for reading a volume claim. */
   readonly volume?: Pick<VolumeOptions, "access" | "run" | "note">;
 }
 
 export interface ObtainedBackup {
   readonly facts: ChoiceFacts;
-  /** Null when nothing is there, or only the fetch command knows the place. */
+  /** Null if nothing was found, or if only the fetch command understands the address. */
   readonly found: FoundBackup | null;
-  /** Newer files that were not taken. */
+  /** Newer files that were skipped. */
   readonly skipped: readonly string[];
-  /** Unpacked in the scratch folder, or the user's own plain file. Null when the findings say why not. "unknown": it has no header of the wanted kind. */
+  /**
+   * The unpacked copy in the scratch folder, or the user's own plain file. Null if it couldn't be opened, as the findings explain. "unknown" means
+   * no header of the wanted kind.
+   */
   readonly opened: { readonly path: string; readonly format: "snapshot" | DumpFormat | "unknown" } | null;
-  /** How the fetch command was confined; null without one. */
+  /** Isolation of the fetch command; null without one. */
   readonly isolation: Isolation | null;
 }
 
-/** What is wrong with a backup, or keeps it closed, is a finding. Throws when its place can't be listed, or this machine has no room. */
+/** A damaged or unreadable backup is returned as a finding. Throws if its location can't be listed, or this machine is out of space. */
 export async function obtainBackup(request: BackupRequest, signal: AbortSignal): Promise<ObtainedBackup> {
   const { from, kind, fetch } = request;
   const folder = join(request.folder, "backup");
@@ -83,7 +86,7 @@ export async function obtainBackup(request: BackupRequest, signal: AbortSignal):
   }
 }
 
-/** The finding for a backup that is damaged, or that Firedrill can't see all of. Throws any other error again. */
+/** The finding for a backup that is damaged or not fully readable. Rethrows any other error. */
 export async function explainClosed(error: unknown, found: FoundBackup | null): Promise<BackupFinding> {
   if (!(error instanceof FiredrillError) || (error.code !== "SNAPSHOT_INVALID" && error.code !== "BACKUP_UNREACHABLE")) throw error;
   if (error.code === "BACKUP_UNREACHABLE") return finding("whole", "unknown", errorWhat(error), error.cure ?? null);
@@ -99,7 +102,7 @@ interface Located {
   readonly from: string;
   /** Null for an address that only the fetch command understands. */
   readonly choice: Choice | null;
-  /** Gives a path on this machine, or the address that the fetch command gets. */
+  /** Returns a local path, or the address to pass to the fetch command. */
   readonly fetch: () => Promise<string>;
 }
 
@@ -123,7 +126,7 @@ async function locate(request: BackupRequest, signal: AbortSignal): Promise<Loca
   return { from, choice, fetch: async () => (opensAnything && backup.sizeBytes > 0 ? backup.file : copies.fetch(backup)) };
 }
 
-/** Null for a place that is left to the fetch command: it may have a protocol, credentials or a server that Firedrill lacks. */
+/** Null for a location that is left to the fetch command, which may have a protocol, credentials or a server that Firedrill lacks. */
 async function listIfKnown(
   from: string,
   { env, fetch }: Pick<BackupRequest, "env" | "fetch">,
@@ -137,7 +140,7 @@ async function listIfKnown(
   });
 }
 
-/** An address that ends like a file names a backup. At any other, the command chooses. */
+/** An address that ends like a file name is a specific backup; for any other, the command chooses. */
 function describeAddress(from: string): ChoiceFacts {
   const at = timeInName(posix.basename(from), wallNow());
   return {
@@ -158,7 +161,7 @@ function redate(facts: ChoiceFacts, content: Content, backup: FoundBackup | null
   return { ...facts, dataAt: dataTime({ ...inside, backup: { takenAt: backup?.takenAt ?? wallNow() } }).toISOString(), datedBy: "content" };
 }
 
-/** A good backup of something else is not a broken one. */
+/** A valid backup of another kind is reported as unreadable, not as broken. */
 function formatOf({ content }: Unpacked, source: string, kind: BackupKind): NonNullable<ObtainedBackup["opened"]>["format"] {
   if (content.kind === "mysql") throw errorOf("BACKUP_UNREACHABLE", say`"${source}" is a dump of MySQL`, say`name one of PostgreSQL`);
   if (content.kind === "sqlite")
@@ -176,7 +179,7 @@ function formatOf({ content }: Unpacked, source: string, kind: BackupKind): NonN
 
 const DETECTED_BYTES = 1024 ** 2;
 
-/** The kind of the newest backup at an address: by its content, else by its name. "etcd" where nothing tells, whose rehearsal then says what is wrong. */
+/** The kind of the newest backup at an address, by content or else by name. Defaults to "etcd", whose rehearsal then reports what is wrong. */
 export async function detectBackupKind(
   address: string,
   { env, fetch }: Pick<BackupRequest, "env" | "fetch">,

@@ -38,7 +38,7 @@ test.each([
     "f0e8bdb87c964420e857bd35b5d6ed310bd44f0170aba48dd91039c6036bdb41",
   ],
   ["https://examplebucket.s3.amazonaws.com/?max-keys=2&prefix=J", {}, "34b48302e7b5fa45bde8084f4b7868a86f0a534bc59db6670ed5711ef69dc6f7"],
-])("the signature of %s", (url, headers, signature) => {
+])("signs %s as in Amazon's example", (url, headers, signature) => {
   const credentials = {
     accessKeyId: "AKIAIOSFODNN7EXAMPLE",
     secretAccessKey: "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY",
@@ -58,7 +58,7 @@ function listing(keys: readonly (readonly [key: string, hour: number])[], next =
   return `<?xml version="1.0"?><ListBucketResult><EncodingType>url</EncodingType><IsTruncated>${next !== ""}</IsTruncated>${more}${contents.join("")}</ListBucketResult>`;
 }
 
-test("the newest backup below a prefix, from a bucket that answers in pages", async () => {
+test("the newest backup under a prefix is found across listing pages", async () => {
   const pages: Readonly<Record<string, string>> = {
     "": listing(
       [
@@ -84,7 +84,7 @@ test("the newest backup below a prefix, from a bucket that answers in pages", as
   await expect(findBackup("s3://backups/etcd", env, never)).rejects.toThrow('there is no snapshot in "s3://backups/etcd"');
 });
 
-test("an object is fetched whole, over a line that breaks", async () => {
+test("an interrupted download resumes and completes", async () => {
   const ranges: (string | undefined)[] = [];
   answer = (_url, { headers: { range } }, response) => {
     ranges.push(range);
@@ -108,7 +108,7 @@ test("a download is not resumed from another version of the object", async () =>
 test.each([
   ["a-2.db", "whole"],
   ["other", "right"],
-])("a newer archived object %s could not be checked, and the cure is to restore it", async (name, question) => {
+])("a newer archived object %s is reported as unchecked, with advice to restore it", async (name, question) => {
   const list = listing([
     ["k/a-1.db", 1],
     [`k/${name}`, 2],
@@ -121,7 +121,7 @@ test.each([
   expect(facts.findings.at(-1)).toMatchObject({ question, answer: "unknown", cure: expect.stringContaining("restore-object") as string });
 });
 
-test("a bucket that refuses is told with its words and what to do, once and without a secret", async () => {
+test("a bucket's refusal is reported with its message and a hint, without retries or secrets", async () => {
   let asked = 0;
   answer = (_url, _request, response) => {
     asked += 1;
@@ -155,7 +155,7 @@ test("credentials come from a profile's files, as other clients read them", asyn
   await expect(findBackup("s3://backups/a.db", of("sso"), never)).rejects.toThrow(/gets its credentials by sso_session/);
 });
 
-test("the newest object that is a snapshot is taken, and what only may be listed is not called one", async () => {
+test("the newest snapshot object is picked, and an object that can only be listed is opaque", async () => {
   const list = listing([
     ["k/on-demand-1", 1],
     ["k/.metadata/on-demand-1", 2],

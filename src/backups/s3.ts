@@ -1,4 +1,4 @@
-// Backups in a bucket: found, and fetched into a file.
+// Lists and downloads backups in a bucket.
 
 import type { Env } from "../clients/s3/aws-settings.ts";
 import { listObjects, patiently } from "../clients/s3/objects.ts";
@@ -9,14 +9,14 @@ import { firstBytes, type Peek } from "./content.ts";
 import { download } from "./download.ts";
 import type { FoundBackup } from "./found.ts";
 
-/** Every object that the key stands for: itself, or all that lie below it. Empty: there is none. Throws BACKUP_UNREACHABLE. */
+/** The object at the key, or all objects below it; empty if there are none. Throws BACKUP_UNREACHABLE. */
 export async function objectsAt(place: BucketPlace, env: Env, signal: AbortSignal): Promise<readonly FoundBackup[]> {
   const listed = await withServer(env, (server) => listObjects(server, place, false, signal));
-  // "backup" stands for "backup" and "backup/…", and not for "backup-of-something-else".
+  // "backup" matches "backup" and "backup/…", but not "backup-of-something-else".
   const isBelow = place.key === "" || place.key.endsWith("/");
   return (
     listed
-      // Consoles make empty objects that stand for folders.
+      // Consoles create empty objects as folder placeholders.
       .filter(({ key }) => !key.endsWith("/") && (isBelow || key === place.key || key.startsWith(`${place.key}/`)))
       .map(({ key, sizeBytes, modifiedAt, etag }) => ({ file: `s3://${place.bucket}/${key}`, sizeBytes, takenAt: modifiedAt, etag }))
   );

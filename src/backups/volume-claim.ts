@@ -1,4 +1,4 @@
-// The claim that a backup is in, as its cluster has it: whether it can be mounted, where, and with which image.
+// Inspects the volume claim that holds a backup: whether it can be mounted, on which node and with which image.
 import { isAbsolute, resolve } from "node:path";
 import { readKubeconfig } from "../clients/kube/config.ts";
 import { mergeKubeconfigs, readKubeconfigFiles } from "../clients/kube/kubeconfig-files.ts";
@@ -9,16 +9,16 @@ import type { KubeClient } from "../core/kube/client.ts";
 import type { KubeObject, Node, Pod } from "../core/kube/objects.ts";
 import { type Message, say } from "../text/say.ts";
 
-/** Which cluster: enough for another process to find it again. */
+/** Identifies a cluster well enough for another process to find it again. */
 export interface SourceCluster {
-  /** Whole paths, as KUBECONFIG lists them. */
+  /** Absolute paths, joined as in KUBECONFIG. */
   readonly kubeconfig: string;
   readonly context: string;
   readonly front: string;
 }
 
 export interface ClaimLook {
-  /** Whoever uses the claim now is on this node: a volume that one node at a time can have is read there. Null: nobody uses it. */
+  /** Node of the pod now using the claim, where a single-node volume must be read; null if it is unused. */
   readonly node: string | null;
   readonly image: string;
 }
@@ -28,12 +28,12 @@ interface Claim extends KubeObject {
   readonly status?: { readonly phase?: string };
 }
 
-/** Where no node has one that is known to do. */
+/** Fallback if no node has a suitable image. */
 const IMAGE = "docker.io/library/busybox:1.37";
-/** With a shell and the tools of busybox or coreutils, the smallest first: k3s, RKE2 and kind have one for their own volumes. */
+/** Images with a shell and busybox or coreutils, smallest first. k3s, RKE2 and kind have one for their own volumes. */
 const KNOWN = [/(^|[/-])busybox:/, /(^|\/)alpine:/, /\/local-path-helper:/, /(^|\/)(debian|ubuntu):/];
 
-/** The cluster of a context, by the kubeconfig that kubectl would use. Throws KUBECONFIG_INVALID. */
+/** Resolves a context's cluster from the kubeconfig that kubectl would use. Throws KUBECONFIG_INVALID. */
 export async function sourceCluster(env: Env, context: string | undefined): Promise<SourceCluster> {
   const list = env["KUBECONFIG"] || `${env["HOME"] ?? ""}/.kube/config`;
   const files = await readKubeconfigFiles(list);
@@ -43,7 +43,7 @@ export async function sourceCluster(env: Env, context: string | undefined): Prom
   return { kubeconfig, context: current, front: server };
 }
 
-/** Throws BACKUP_UNREACHABLE when the claim cannot be mounted, with the cure. Changes nothing. */
+/** Throws BACKUP_UNREACHABLE with a hint if the claim can't be mounted. Changes nothing. */
 export async function lookAtClaim(
   kube: Pick<KubeClient, "get" | "list">,
   { namespace, claim }: VolumePlace,
@@ -77,7 +77,7 @@ function isUsing({ spec, status }: Pod, claim: string): boolean {
   return spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === claim) === true;
 }
 
-/** One that will do and is on the node, or on the most nodes. Null: none is known, or nodes may not be listed. */
+/** A suitable image on the given node, or on the most nodes. Null if none is known or nodes can't be listed. */
 async function imageOn(kube: Pick<KubeClient, "list">, node: string | null, signal: AbortSignal): Promise<string | null> {
   const nodes = await kube.list<Node>("nodes", {}, signal).catch((error: unknown) => {
     signal.throwIfAborted();

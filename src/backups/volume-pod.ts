@@ -1,4 +1,4 @@
-// The pod that reads a volume claim: it mounts it read-only, does nothing by itself, and ends by itself when nobody is left to delete it.
+// The pod that reads a volume claim. It mounts the claim read-only, only sleeps, and exits by itself if it is never deleted.
 import { readFile, rm } from "node:fs/promises";
 import { openKube } from "../clients/kube/client.ts";
 import { errorOf, FiredrillError } from "../core/errors.ts";
@@ -14,11 +14,11 @@ import { poll } from "../util/poll.ts";
 import { randomHex } from "../util/random.ts";
 import type { ClaimLook, SourceCluster } from "./volume-claim.ts";
 
-/** Where the claim is in the pod. */
+/** Mount path of the claim in the pod. */
 export const MOUNT = "/backups";
-/** Whoever is nobody's owner. */
+/** An unprivileged uid that owns no files. */
 export const NOBODY = 65_535;
-/** 8 GiB at 2 MiB/s take that long. */
+/** Long enough for 8 GiB at 2 MiB/s. */
 const LIVES_S = 3600;
 /** A disk that has to be attached first takes a minute or two, and so may an image. */
 const STARTS_WITHIN_MS = 180_000;
@@ -30,14 +30,14 @@ export interface ReaderOptions extends ClaimLook {
   readonly cluster: SourceCluster;
   readonly namespace: string;
   readonly claim: string;
-  /** What the pod is labelled with, as canaries are with their run. */
+  /** Run label for the pod, as on canaries. */
   readonly run: string;
   readonly user: number;
-  /** Where it is written down which pod there is, before there is one. */
+  /** File that records the pod before it is created. */
   readonly note: string;
 }
 
-/** Starts one and waits until it runs; it is deleted when it is disposed of. Throws BACKUP_UNREACHABLE with the reason and the cure. */
+/** Starts a reader pod and waits until it runs; disposing it deletes the pod. Throws BACKUP_UNREACHABLE with the reason and a hint. */
 export async function openReader(
   kube: KubeClient,
   options: ReaderOptions,
@@ -54,13 +54,13 @@ export async function openReader(
     await untilRunning(kube, name, options, signal);
     return opened;
   } catch (error) {
-    // The undo of the step tries again, by the same note.
+    // The step's undo retries the deletion from the same note.
     await opened[Symbol.asyncDispose]().catch(() => undefined);
     throw error;
   }
 }
 
-/** Deletes the pod that a note tells of, in whatever process; false when there is no note. */
+/** Deletes the pod recorded in a note, from any process; false if there is no note. */
 export async function removeReader(note: string): Promise<boolean> {
   const noted = parseJson(await readFile(note, "utf8").catch(() => ""));
   if (!isObject(noted)) return false;
@@ -92,7 +92,7 @@ function readerPod(name: string, { run, image, claim, node, user }: ReaderOption
         {
           ...container,
           command: ["sleep", `${LIVES_S}`],
-          // Not the volume itself: its driver would mount it read-only for whoever shares the node.
+          // Only the mount is read-only: a read-only volume would make its driver mount it that way for other pods on the node.
           volumeMounts: [{ name: "backups", mountPath: MOUNT, readOnly: true }],
         },
       ],
@@ -101,7 +101,7 @@ function readerPod(name: string, { run, image, claim, node, user }: ReaderOption
   };
 }
 
-/** Null: it is no rule of the cluster that refuses it. */
+/** Null unless a cluster policy refused the pod. */
 function refusedPod({ namespace, user }: ReaderOptions, error: unknown): FiredrillError | null {
   const status = kubeStatusOf(error);
   if (status === undefined || !(error instanceof FiredrillError) || error.code === "KUBE_FORBIDDEN") return null;
@@ -145,7 +145,7 @@ async function untilRunning(kube: KubeClient, name: string, options: ReaderOptio
   }
 }
 
-/** What the cluster says of a pod that it cannot start: no node fits, a volume that cannot be attached. */
+/** The last warning event of a pod that can't start, such as no fitting node or a failed volume attach. */
 async function lastWarning(kube: KubeClient, namespace: string, name: string, signal: AbortSignal): Promise<Text> {
   const query = { namespace, fieldSelector: `involvedObject.name=${name}` };
   const events = await kube.list<KubeEvent>("events", query, signal).catch(() => ({ items: [] }));

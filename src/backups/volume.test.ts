@@ -1,4 +1,4 @@
-// Against an API server whose pods are processes on this machine: the whole way, from the kubeconfig to the bytes.
+// End-to-end tests, from kubeconfig to bytes, against an API server whose pods are local processes.
 import { spawn } from "node:child_process";
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,7 +14,7 @@ const never = new AbortController().signal;
 let pki: TestPki;
 let server: FakeApiServer;
 let dir = "";
-/** What goes over the line before it breaks; null: everything. */
+/** Bytes sent before the connection breaks; null for no break. */
 let breaksAfter: number | null = null;
 /** The API server's objects. */
 let claim: object | null = null;
@@ -84,7 +84,7 @@ async function fetched(from: string, access: object = {}) {
   return { found: choice.chosen.backup, file };
 }
 
-test("the newest snapshot comes whole over a line that breaks, and the pod goes", async () => {
+test("the newest snapshot is fetched completely despite a broken connection, and the pod is deleted", async () => {
   const content = "snapshot ".repeat(5000);
   put("daily/old.db", "old", 1);
   put("daily/new.db", content, 3);
@@ -97,7 +97,7 @@ test("the newest snapshot comes whole over a line that breaks, and the pod goes"
   expect(existsSync(join(dir, "note.json"))).toBe(false);
 });
 
-test("the pod is on the node that has the volume, marked as ours, and as Pod Security's restricted wants it", async () => {
+test("the reader pod runs on the volume's node, is labelled, and meets the restricted Pod Security level", async () => {
   put("a.db", "a", 1);
   pods = [{ metadata: { name: "job" }, spec: { nodeName: "w-2", volumes: [{ name: "b", persistentVolumeClaim: { claimName: "etcd" } }] } }];
   await fetched("pvc://backups/etcd/a.db");
@@ -121,7 +121,7 @@ test("the pod is on the node that has the volume, marked as ours, and as Pod Sec
   ]);
 });
 
-test("a snapshot that is written while it is read is not taken", async () => {
+test("a snapshot that changes while it is read is refused", async () => {
   put("a.db", "first".repeat(2000), 1);
   breaksAfter = 5000;
   const until = setInterval(() => breaksAfter === null && put("a.db", "other".repeat(2000), 1), 5);
@@ -136,7 +136,7 @@ test.each([
   ["a claim that is not there", () => (claim = null), "BACKUP_UNREACHABLE", /does not exist/],
   ["a claim without a volume", () => (claim = { metadata: {}, status: { phase: "Pending" } }), "BACKUP_UNREACHABLE", /it is Pending/],
   ["a claim without a snapshot", () => chmodSync(dir, 0o755), "SNAPSHOT_INVALID", /there is no snapshot/],
-])("%s is told with the cure, and no pod stays", async (_what, prepare, code, message) => {
+])("%s is reported with a hint, and no pod is left", async (_what, prepare, code, message) => {
   prepare();
   const error = await fetched("pvc://backups/etcd/").then(
     () => null,
@@ -159,7 +159,7 @@ test("a pod that a killed rehearsal left is deleted by its note, once", async ()
   ]);
 });
 
-test("an address of a claim", () => {
+test("volumePlace parses claim addresses", () => {
   expect(["pvc://a/b", "pvc://a/b/", "pvc://a/b/c/d.db", "pvc://a", "/a/b", "pvc://A/b"].map(volumePlace)).toEqual([
     { namespace: "a", claim: "b", path: "" },
     { namespace: "a", claim: "b", path: "" },

@@ -1,4 +1,4 @@
-// Backups in a PersistentVolumeClaim: read through a pod of ours, and compared with what is there.
+// Reads backups from a PersistentVolumeClaim through a reader pod, and verifies the copy against the original.
 
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
@@ -25,9 +25,9 @@ import { MOUNT, NOBODY, openReader } from "./volume-pod.ts";
 export interface VolumeOptions {
   readonly access: VolumeAccess;
   readonly env: Env;
-  /** What the pod is labelled with. */
+  /** Run label for the pod. */
   readonly run: string;
-  /** Gets the backup. */
+  /** Destination for the backup. */
   readonly folder: string;
   /** See ReaderOptions. */
   readonly note: string;
@@ -41,15 +41,15 @@ interface Entry extends FoundBackup {
   readonly owner: number;
 }
 
-/** Small images have all tools in one program, and no names for them. */
+/** Small images have all tools in the busybox binary, without links for them. */
 const TOOLS = `for tool in find head sha256sum stat tail; do command -v $tool >/dev/null || eval "$tool() { busybox $tool \\"\\$@\\"; }"; done\n`;
-/** What a line says: folder or file, readable or not, owner, bytes, when it was written, path. */
+/** Prints one line per entry: folder or file, readable or not, owner, bytes, mtime, path. */
 const LIST = `${TOOLS}${readScript(import.meta.url, "list-volume.sh").trim()}`;
 const READ = `${TOOLS}if [ "$2" = 0 ]; then cat "$1"; else tail -c "+$(($2 + 1))" "$1"; fi`;
 const PEEK = `${TOOLS}head -c "$2" "$1"`;
 const DIGEST = `${TOOLS}sha256sum "$1"`;
 
-/** Fetches the snapshot that `from` stands for. Throws SNAPSHOT_INVALID when there is none, BACKUP_UNREACHABLE when it cannot be read. */
+/** Fetches the snapshot that `from` resolves to. Throws SNAPSHOT_INVALID if there is none, BACKUP_UNREACHABLE if it can't be read. */
 export async function fetchFromVolume(
   from: string,
   options: VolumeOptions,
@@ -70,13 +70,13 @@ export async function fetchFromVolume(
     const choice = await newestIn(reader, place, { from, readTime: copies.readTime, opensAnything }, signal);
     const found = "chosen" in choice ? choice.chosen.backup : choice;
     if ("chosen" in choice && found.isReadable) return { choice, file: await copies.fetch(found) };
-    // Whoever wrote it may read it. Only root is more than anybody may be without being asked.
+    // Retry as the file's owner. Only root requires explicit consent.
     if (tried.has(found.owner) || (found.owner === 0 && !access.asRoot)) throw unreadable(found);
     user = found.owner;
   }
 }
 
-/** Whether the claim can be mounted, and with which image: one sentence. Throws as `lookAtClaim`; changes nothing. */
+/** One sentence on whether the claim can be mounted, and with which image. Throws like `inspectClaim`; changes nothing. */
 export async function findClaim(place: VolumePlace, access: VolumeAccess, env: Env, signal: AbortSignal): Promise<string> {
   const cluster = await sourceCluster(env, access.context);
   using kube = openKube({ ...cluster, servers: [] });
@@ -95,7 +95,7 @@ function placeOf(from: string): VolumePlace {
 const addressOf = ({ namespace, claim }: VolumePlace, path: string): string => `pvc://${namespace}/${claim}${path}`;
 const pathOf = ({ file }: FoundBackup): string => file.replace(/^pvc:\/\/[^/]+\/[^/]+/, MOUNT);
 
-/** The newest backup; or what keeps us from knowing which that is. */
+/** The newest backup, or the unreadable folder that prevents finding it. */
 async function newestIn(
   reader: Reader,
   place: VolumePlace,

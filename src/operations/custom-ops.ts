@@ -1,4 +1,4 @@
-// The escape hatches: a program on the runner's machine, and a person. The same on every target.
+// Custom operations, the same on every target: a program on the runner's machine, or a manual step.
 import { basename } from "node:path";
 import { errorOf } from "../core/errors.ts";
 import { customOperations } from "../core/operations/custom.ts";
@@ -15,7 +15,7 @@ import { needsCommand } from "./runner-needs.ts";
 export type CustomOp = OpOf<"command.run" | "manual.prompt">;
 
 export interface CustomContext extends CommandAccess {
-  /** Asks a person and gives the answer; null where there is nobody to ask. */
+  /** Prompts the operator and returns the answer; null if there is no operator. */
   readonly prompt: ((text: string, signal: AbortSignal) => Promise<string>) | null;
 }
 
@@ -28,7 +28,7 @@ export function customOps(context: CustomContext): Pick<OpTable, CustomOp["op"]>
   });
 }
 
-/** Runs the program, or waits for the person's answer until the operation's own time is up. */
+/** Runs the program, or waits for the operator's answer until the operation times out. */
 export async function performCustomOp(op: CustomOp, context: CustomContext, signal: AbortSignal): Promise<Json> {
   if (op.op === "command.run") {
     const [file = "", ...args] = op.argv;
@@ -44,13 +44,13 @@ export async function performCustomOp(op: CustomOp, context: CustomContext, sign
   return { text: op.text, answer: await prompt(op.text, budget.signal) };
 }
 
-/** The command line, or what the person is asked. */
+/** The command line, or the prompt text. */
 export function describeCustomOp(op: CustomOp): string {
   if (op.op === "manual.prompt") return `ask the operator: ${op.text}`;
   return `${printArgv(op.argv)}${op.inheritKubeconfig === true ? " (with the kubeconfig of the shell)" : ""}`;
 }
 
-/** The program of a command, unless an earlier command names it, and so may make it. A person is a capability. */
+/** Requires a command's program, unless an earlier command names it and so may create it. An operator is a capability, not a need. */
 function customNeeds(op: CustomOp, before: readonly Op[]): readonly NeedCheck[] {
   if (op.op !== "command.run") return [];
   const name = basename(op.argv[0] ?? "");

@@ -14,7 +14,7 @@ import type { WalRequest } from "./scratch-wal.ts";
 export interface DataFolder {
   /** The name of the newest segment, where the archive can be listed. */
   readonly archiveEnd: string | null;
-  /** When the base backup ended, where its tool says so. */
+  /** End time of the base backup, if its tool reports one. */
   readonly stoppedAt: Date | null;
   /** Runs before PostgreSQL changes a file. */
   readonly verify?: (bin: string) => Promise<void>;
@@ -33,7 +33,7 @@ const SETTINGS = [
   "fsync=off",
   "autovacuum=off",
 ];
-/** The archiver tries again each minute, so this outlasts a passing error. */
+/** The archiver retries every minute, so this outlasts a transient error. */
 const MAX_STUCK_S = 300;
 /** The backup's data isn't at fault when its settings don't fit this machine. */
 const UNFIT_SETTINGS =
@@ -55,7 +55,7 @@ export async function recoverDataFolder(context: LoadContext, { archiveEnd, stop
   await verify?.(bin);
   const options = { allowFailure: true, owner: undefined, env: { TZ: "UTC" } };
   const { stdout: control } = await server.run(join(bin, "pg_controldata"), [server.data], options);
-  // An idle database has no late commit, but each backup begins with a checkpoint.
+  // An idle database has no recent commit, but each backup begins with a checkpoint.
   const checkpointAt = new Date(`${/^Time of latest checkpoint: +(.*)/m.exec(control)?.[1]} UTC`);
   describe({ dataAt: latest([checkpointAt, stoppedAt]), datedBy: "content" });
 
@@ -88,7 +88,7 @@ export async function recoverDataFolder(context: LoadContext, { archiveEnd, stop
   return { psql, holds: "files" };
 }
 
-/** Recovery follows the highest timeline, also one that a test restore has archived beside the original's. */
+/** Recovery follows the highest timeline, even one that a test restore archived next to the original's. */
 function judgeTimeline(first: number, last: number, live: number | null): readonly BackupFinding[] {
   const cure = say`find out which server archived that timeline, and switch archiving off in test restores`;
   if (live !== null && last > live)

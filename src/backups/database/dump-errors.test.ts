@@ -7,6 +7,6 @@ test.each([
   ["22023", 'security label provider "anon" is not loaded', "SECURITY LABEL FOR anon ON ROLE app IS 'MASKED';", true],
   ["42704", 'collation "pg_catalog.C.UTF-8" for encoding "UTF8" does not exist', "CREATE TABLE public.t (", true],
   ["22P02", 'invalid input syntax for type integer: "out of memory"', "COPY public.t (a) FROM stdin;", false],
-])("%s %s: this machine is at fault or not", (sqlState, text, statement, isLack) => {
+])("%s %s: the error is attributed to this machine or to the dump", (sqlState, text, statement, isLack) => {
   expect(cureForScriptError({ sqlState, text, statement }, null) !== null).toBe(isLack);
 });

@@ -1,4 +1,4 @@
-// Which errors of a dump's SQL mean nothing in an empty server. Any other ends the restore.
+// Identifies the SQL errors that are harmless when loading a dump into an empty server. Any other ends the restore.
 import { cureForLack, installExtension, parseSqlError, type SqlError } from "../../core/data/database-errors.ts";
 import { say, type Text } from "../../text/say.ts";
 
@@ -11,11 +11,11 @@ export interface ScriptError extends SqlError {
 const ABSENT = ["3D000", "3F000", "42P01", "42883", "42704"];
 
 /**
- * SQLSTATEs from appendix A of PostgreSQL's manual, and the statements for which they are harmless. Where such an error is about a missing
- * object instead of a missing role, that object's own CREATE has failed before.
+ * SQLSTATEs from appendix A of PostgreSQL's manual, and the statements for which they are harmless. If such an error is about a missing object
+ * instead of a role, that object's CREATE has already failed.
  */
 const HARMLESS: readonly (readonly [readonly string[], RegExp])[] = [
-  // --clean drops what isn't there yet, what is in use, and what initdb has made.
+  // --clean drops objects that don't exist yet, are in use, or were created by initdb.
   [[...ABSENT, "55006", "2BP01", "42809"], /^DROP /],
   [ABSENT, /^ALTER (FOREIGN )?TABLE .* DROP (CONSTRAINT|DEFAULT)\b|^SELECT pg_catalog\.lo_unlink\(/],
   [["42P04", "42P06", "42710"], /^CREATE (DATABASE|SCHEMA|ROLE|EXTENSION|(PROCEDURAL )?LANGUAGE) /],
@@ -34,7 +34,7 @@ const HARMLESS: readonly (readonly [readonly string[], RegExp])[] = [
 /** psql from before August 2025 doesn't know the guard that newer dumps begin and end with. */
 const UNKNOWN_GUARD = /^invalid command \\(un)?restrict$/;
 
-/** The sandbox shows no other server or file, and the roles of a user mapping are left out. */
+/** The sandbox hides other servers and files, and the roles of a user mapping are left out. */
 function needsOutside({ sqlState, text }: SqlError): boolean {
   return /^(08|HV|2F003|58P01)/.test(sqlState) || text.startsWith("user mapping not found");
 }
@@ -46,7 +46,7 @@ export interface ErrorWatch {
   readonly onLine: (line: string) => void;
   /** The first error that isn't harmless. Later ones are mostly its consequences. */
   readonly first: () => ScriptError | null;
-  /** An error is judged by the statement that follows it, so the last may still be open. */
+  /** Judges the last error, which may still be waiting for its statement. */
   readonly finish: () => void;
 }
 
@@ -64,7 +64,7 @@ export function watchErrors(): ErrorWatch {
   const onLine = (printed: string): void => {
     const [, label, text = ""] = /^psql:<stdin>:\d+: (ERROR|FATAL|PANIC|STATEMENT|error): +(.*)/.exec(printed) ?? [];
     if (label === undefined) return;
-    // Only a failure is echoed, so one counts even where its error wasn't understood.
+    // Only failed statements are echoed, so one counts even if its error wasn't parsed.
     if (label === "STATEMENT") open ??= { sqlState: "", text: "ERROR", statement: "" };
     judge(label === "STATEMENT" ? text : "");
     if (label === "STATEMENT" || UNKNOWN_GUARD.test(text)) return;
@@ -73,19 +73,19 @@ export function watchErrors(): ErrorWatch {
   return { onLine, unfilled, first: () => first ?? null, finish: () => judge("") };
 }
 
-/** Null when the dump is at fault. `otherMajor` is the version that wrote it, where the server has another. */
+/** Null if the dump is at fault. `otherMajor` is the version that wrote it, if the server's differs. */
 export function cureForScriptError({ sqlState, text, statement }: ScriptError, otherMajor: number | null): Text | null {
-  // An extension's script is this machine's, whatever it complains of.
+  // An extension's script comes from this machine, whatever its error.
   const extension = /^CREATE EXTENSION (?:IF NOT EXISTS )?"?([\w-]+)/.exec(statement)?.[1];
   if (extension !== undefined && sqlState !== "42601") return cureForLack(text) ?? installExtension(extension);
   // The message of a bad row can quote anything.
   const lack = /^2[23](?!023)/.test(sqlState) ? null : cureForLack(text);
-  // Another version may not know the syntax, functions or options; it knows bad rows.
+  // Another version may lack syntax, functions or options, but bad rows are bad in any version.
   const isUnknown = otherMajor !== null && /^(42|0A|22023)/.test(sqlState);
   return lack ?? (isUnknown ? say`install PostgreSQL ${otherMajor}, which wrote the dump` : null);
 }
 
-/** Its verb and the name after it: the rest may be a row. */
+/** A statement's verb and object name, since the rest may be row data. */
 export function statementHead(statement: string): string {
   return /^(?:COPY|INSERT INTO|(?:CREATE|ALTER|REFRESH|COMMENT)(?: [A-Z]+)+) (?:"[^"]*"|[\w.$])+/.exec(statement)?.[0] ?? "SQL";
 }

@@ -1,4 +1,4 @@
-// Whether a directory dump's files were written to their end. pg_restore takes the end of a table's file for the end of its rows.
+// Checks that a directory dump's files are complete, because pg_restore treats the end of a table's file as the end of its rows.
 import { readdirSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { extname, join } from "node:path";
@@ -10,7 +10,7 @@ const MIN_GZIP_BYTES = 18;
 
 const ENDS: Readonly<Record<string, (file: string) => Promise<boolean>>> = {
   ".dat": async (file) => /(\\\.|;|^)\n\n+$/.test((await readPart(file, -END_BYTES)).toString()),
-  // zlib notices any other cut, but reads a file without its header as plain text.
+  // zlib detects any other truncation, but reads a file without a header as plain text.
   ".gz": async (file) => (await readPart(file, MIN_GZIP_BYTES)).length === MIN_GZIP_BYTES,
   ".lz4": hasLz4End,
   ".zst": hasZstdEnd,

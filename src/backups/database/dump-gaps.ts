@@ -1,4 +1,4 @@
-// What a dump that was taken by sections can lack, although it loads without an error.
+// Finds what a dump taken by sections can lack, even though it loads without errors.
 import { z } from "zod";
 import { type BackupFinding, finding } from "../../core/backup/inspection.ts";
 import { type DatabaseFacts, databasePart, type Psql } from "../../core/data/database-check.ts";

@@ -22,7 +22,7 @@ COPY empty (a) FROM stdin;
 ${ROWS}-- PostgreSQL database dump complete
 `;
 
-test.each([1, 2, 3, 7, 4096])("statements are fitted and rows are left alone, in chunks of %i bytes", async (size) => {
+test.each([1, 2, 3, 7, 4096])("statements are adapted and rows are left alone, in chunks of %i bytes", async (size) => {
   const bytes = Buffer.from(SCRIPT);
   const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, index) => bytes.subarray(index * size, (index + 1) * size));
   const tally = { unfinished: 0 };

@@ -1,4 +1,4 @@
-// A dump's SQL on its way to psql: fitted to this machine, and counted for the marks that pg_dump writes at each start and end.
+// Adapts a dump's SQL to this machine while streaming it to psql, and counts pg_dump's start and end markers.
 
 export interface ScriptFitting {
   /** The superuser that loads the dump. */
@@ -8,7 +8,7 @@ export interface ScriptFitting {
 }
 
 export interface ScriptTally {
-  /** Dumps that began and didn't end. pg_dumpall holds one for each database, inside its own. */
+  /** Dumps that began and didn't end. pg_dumpall nests one per database inside its own. */
   unfinished: number;
   /** pg_dump ran with --enable-row-security. Only a plain dump shows it. */
   obeysPolicies?: true;
@@ -59,9 +59,9 @@ export async function* fitScript(source: AsyncIterable<Buffer>, fitting: ScriptF
 }
 
 function fitLine(line: string, { user, replaceLocale }: ScriptFitting): string {
-  // A tablespace's folder is the original machine's, and its tables do as well in the default one.
+  // A tablespace's folder belongs to the original machine, and its tables work in the default one.
   if (/^CREATE TABLESPACE .* LOCATION '.*;\s*$/.test(line)) return "";
-  // In the original this role may be no superuser, or unable to log in.
+  // In the original, this role may not be a superuser or able to log in.
   const role = OWN_ROLE.exec(line)?.[1];
   if (role !== undefined) return role.replace(/^"|"$/g, "") === Buffer.from(user).toString("latin1") ? "" : line;
   const [, create, options] = CREATE_DATABASE.exec(line) ?? [];

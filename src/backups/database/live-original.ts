@@ -30,7 +30,7 @@ const READ_SERVER = `SELECT json_build_object(
   'databases', (SELECT json_object_agg(datname, oid::bigint) FROM pg_database WHERE datallowconn AND NOT datistemplate))`;
 const READ_SYSTEM_ID = "SELECT to_json(system_identifier::text) FROM pg_control_system()";
 const READ_CREATED = `SELECT json_object_agg(datname, (pg_stat_file('base/' || oid || '/PG_VERSION', true)).modification) FROM pg_database`;
-/** The oldest segment that waits, and the seconds since it or the archiver last moved. An archive_command that isn't found counts no failure. */
+/** The oldest waiting segment, and the seconds since it or the archiver last changed. A missing archive_command program is not counted as a failure. */
 const READ_QUEUE = `SELECT coalesce((SELECT json_build_object('segment', left(name, 24), 'stuckS', coalesce(extract(epoch FROM now() -
     greatest((pg_stat_file('pg_wal/archive_status/' || name, true)).modification, last_archived_time)), 0))
   FROM pg_ls_dir('pg_wal/archive_status') name, pg_stat_archiver
@@ -81,7 +81,7 @@ export interface LiveServer extends z.output<typeof serverShape> {
   readonly readEstimates: (database: string) => Promise<Estimates>;
 }
 
-/** Null when it doesn't answer, which is recorded. */
+/** Null if the server doesn't respond, which is recorded as a finding. */
 export async function readLiveServer(
   against: string,
   record: (found: BackupFinding) => void,
@@ -190,7 +190,7 @@ export async function compareWithLive(
   };
 }
 
-/** Tells whether a live table that a dump lacks was there before it. OIDs grow, but a table that the dump has may have been made again since. */
+/** Returns a test of whether a live table missing from a dump predates it. OIDs grow, but a table in the dump may have been recreated since. */
 function olderTableTest(live: Estimates, held: ReadonlyMap<string, unknown>, dataAt: string | null): (table: Estimates[number]) => boolean {
   const shared = live.filter(({ name }) => held.has(name));
   // The dump may hold it under an earlier name.
@@ -200,7 +200,7 @@ function olderTableTest(live: Estimates, held: ReadonlyMap<string, unknown>, dat
   return ({ oid, seenAt, isView }) => !isView && !mayBeRenamed && (isBefore(seenAt, dataAt, 0) || oid < (witness?.oid ?? 0));
 }
 
-/** One that is older than the backup is listed as empty, which fails the backup unless it is ignored. */
+/** A missing database that predates the backup is listed as empty, which fails the backup unless it is ignored. */
 async function findAbsentDatabases(
   held: readonly string[],
   { live, dataAt }: Comparison,

@@ -1,4 +1,4 @@
-// command://PROGRAM: a program of the team's fills PGDATA.
+// command://PROGRAM: a user-supplied program fills PGDATA.
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { finding } from "../../core/backup/inspection.ts";

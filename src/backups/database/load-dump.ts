@@ -20,7 +20,7 @@ const HEAD_BYTES = 64 * 1024;
 const END_BYTES = 4096;
 const CHUNK_BYTES = 256 * 1024;
 const MAX_NAME_CHARS = 63;
-/** The copy is thrown away, so it needn't survive a crash. */
+/** The copy is disposable, so it needn't survive a crash. */
 const SETTINGS = [
   "fsync=off",
   "full_page_writes=off",
@@ -34,7 +34,7 @@ interface Dump {
   readonly context: LoadContext;
   readonly bin: string;
   readonly fitting: ScriptFitting;
-  /** Where the SQL begins to run. */
+  /** The database in which the script starts. */
   readonly database: string;
   /** The major version of the pg_dump that wrote it, where that isn't the server's. */
   readonly otherMajor: number | null;
@@ -85,16 +85,16 @@ function cutShort(): BackupFinding {
   return finding("whole", "no", say`it doesn't end as a dump of PostgreSQL does: it is cut short, or something else`, cure);
 }
 
-/** psql takes a file that ends early without a word. */
+/** psql silently accepts a truncated file. */
 async function endsComplete(file: string): Promise<boolean> {
   return /^-- PostgreSQL database (cluster )?dump complete/m.test((await readPart(file, -END_BYTES)).toString());
 }
 
-/** A plain dump doesn't name its database, but its file mostly does. */
+/** A plain dump doesn't name its database, but its file name usually does. */
 function nameFromFile(source: string): string {
   const name = seriesName(basename(source));
   const stem = basename(source).replace(/\..*/s, "");
-  // The series has lost the underscores of a name such as my_shop.
+  // The series name drops the underscores of a name such as my_shop.
   const spelled = stem.slice(0, name.length).replace(/[_ ]/g, "-") === name ? stem.slice(0, name.length) : name;
   return /^\w[\w-]*$/.test(spelled) && !/^template[01]$/.test(spelled) ? spelled.slice(0, MAX_NAME_CHARS) : "postgres";
 }

@@ -10,7 +10,7 @@ import { parseJson } from "../../util/json.ts";
 import { recoverDataFolder } from "./data-folder.ts";
 import { killedFinding, type Load, lastLines, restoreFailure, wasKilled } from "./load.ts";
 
-/** A database's `id` counts the upgrades of a stanza, in each repository by itself. */
+/** A database's `id` counts a stanza's upgrades, separately for each repository. */
 const database = z.object({ id: z.number(), "repo-key": z.number().default(1) });
 const status = z.object({ code: z.number(), message: z.string() });
 const stanzaShape = z.object({
@@ -131,7 +131,7 @@ async function findArchiveEnd(stanza: Stanza, backup: Backup, address: PgBackRes
   const archive = archives.toSorted((a, b) => ((a.max ?? "") < (b.max ?? "") ? -1 : 1)).at(-1);
   if (archive === undefined || archive.min?.slice(0, 8) === archive.max?.slice(0, 8)) return archive?.max ?? null;
 
-  // A test restore that archived leaves a higher timeline than the one that the live server goes on with, so only the times tell.
+  // A test restore that archived leaves a higher timeline than the live server's, so only file times identify the newest segment.
   const list = async (path: string): Promise<z.output<typeof listingShape>> => {
     const { stdout } = await pgbackrest(`--repo=${archive.database["repo-key"]}`, "--output=json", "repo-ls", path);
     return listingShape.safeParse(parseJson(stdout)).data ?? {};

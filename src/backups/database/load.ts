@@ -1,4 +1,4 @@
-// What the ways to restore a PostgreSQL backup share.
+// Types and helpers shared by the PostgreSQL restore methods.
 import { type BackupFinding, type BackupInspection, finding } from "../../core/backup/inspection.ts";
 import type { Psql } from "../../core/data/database-check.ts";
 import { cureForLack } from "../../core/data/database-errors.ts";
@@ -12,11 +12,11 @@ import type { ScratchPostgres } from "./scratch-postgres.ts";
 export type BackupOrigin = Pick<BackupInspection, "source" | "picked" | "dataAt" | "datedBy" | "seriesAt" | "isolation">;
 
 export interface LoadContext {
-  /** Holds the settings of buckets. */
+  /** Environment with the bucket settings. */
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly op: OpOf<"backup.restoreDatabase">;
   readonly server: ScratchPostgres;
-  /** As it was before the restore began. Null without `against`, or when it didn't answer. */
+  /** The live server's state before the restore. Null without `against`, or if it didn't respond. */
   readonly live: LiveServer | null;
   /** A loader records as it goes, so that a timeout keeps what was known by then. */
   readonly describe: (origin: Partial<BackupOrigin>) => void;
@@ -31,10 +31,10 @@ export interface Loaded {
   readonly holds: "files" | "cluster" | "databases";
 }
 
-/** Null when no server runs on all of the backup; a finding then says why. */
+/** Returns null unless a server runs on the complete backup; a finding then gives the reason. */
 export type Load = (place: string, context: LoadContext) => Promise<Loaded | null>;
 
-/** These win over the defaults of a role or database, whose language would hide every error, and which may forbid the load. */
+/** These override role and database defaults, whose language could hide every error and which may forbid the load. */
 export const SESSION_ENV: Readonly<Record<string, string>> = {
   PGOPTIONS: "-c lc_messages=C -c statement_timeout=0 -c default_transaction_read_only=off",
 };

@@ -1,4 +1,4 @@
-// Whether recovery reached the end of the WAL archive. PostgreSQL takes the first segment that it can't get or read for the end, and opens.
+// Checks that recovery reached the end of the WAL archive. PostgreSQL treats the first missing or unreadable segment as the end, and opens.
 import { z } from "zod";
 import { type BackupFinding, finding } from "../../core/backup/inspection.ts";
 import type { Psql } from "../../core/data/database-check.ts";
@@ -13,7 +13,7 @@ export interface RecoveryEnd {
   readonly segmentBytes: number;
   /** The segment of the last record that was replayed; null when there was none. */
   readonly segment: number | null;
-  /** The timeline that recovery ended on, and before it those that it descends from. */
+  /** The final timeline of recovery, preceded by its ancestors. */
   readonly timelines: readonly number[];
   /** The recovery target that ended it, in PostgreSQL's words. */
   readonly target: string | null;
@@ -22,7 +22,7 @@ export interface RecoveryEnd {
 type Archive = Pick<ScratchPostgres, "fetchWal" | "walRequests" | "log">;
 
 const SEGMENT_NAME = /^[0-9A-F]{24}$/;
-/** How far behind the first absent segment others are looked for, in an archive that can't be listed. */
+/** Offsets past the first missing segment at which to probe an archive that can't be listed. */
 const PROBED_AHEAD = [1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 14, 16, 20, 24, 32, 48, 64, 128, 256, 1024];
 const LOG_END_BYTES = 64 * 1024;
 
@@ -73,7 +73,7 @@ export async function judgeRecoveryEnd(end: RecoveryEnd, knownEnds: readonly str
   const cure = say`take a new backup now, then find out what happened to the archive`;
   const refusal = requests.findLast(({ name }) => name === nameOf(wanted));
   const isShort = knownEnds.some((last) => numberOf(last) >= wanted);
-  // An archive that doesn't answer looks like one that ends, so a segment that it delivered before has to come again.
+  // An unresponsive archive looks like one that has ended, so refetch a segment that it delivered before.
   if (isShort || knownEnds.length === 0) {
     const control = requests.findLast(({ exitCode }) => exitCode === 0);
     if (control === undefined) {
@@ -108,7 +108,7 @@ export async function judgeRecoveryEnd(end: RecoveryEnd, knownEnds: readonly str
   for (const ahead of PROBED_AHEAD) {
     absent = await archive.fetchWal(nameOf(wanted + ahead));
     if (absent?.exitCode !== 0) continue;
-    // The live server has gone on archiving, if the segment that was absent is there by now.
+    // If the missing segment exists by now, the live server has simply kept archiving.
     if (!isStuckInside && (await archive.fetchWal(nameOf(wanted)))?.exitCode === 0)
       return finding("whole", "yes", say`recovery reached the end of the WAL archive, in segment ${reached}`);
     const later = nameOf(wanted + ahead);
@@ -127,7 +127,7 @@ export async function judgeRecoveryEnd(end: RecoveryEnd, knownEnds: readonly str
           say`recovery ended inside WAL segment ${nameOf(wanted)}, whose rest is empty, as in one that is still being written`,
         )
       : finding("whole", "no", say`recovery stopped at a damaged record in WAL segment ${nameOf(wanted)}`, cure);
-  // A segment that can't be unpacked fails in another way than one that isn't there.
+  // A segment that can't be unpacked fails differently from a missing one.
   if (refusal !== undefined && absent !== null && failureKind(refusal) !== failureKind(absent)) {
     const note = say`WAL segment ${nameOf(wanted)} could not be fetched: ${lastLines(refusal.stderrTail, 1)}`;
     return finding("whole", refusal.exitCode === absent.exitCode ? "unknown" : "no", note, say`run the restore_command for it by hand`);

@@ -1,4 +1,4 @@
-// A PostgreSQL backup restored on this machine and read: a dump, pgBackRest's, or whatever a program of the team's fetches.
+// Restores and reads a PostgreSQL backup on this machine: a dump, a pgBackRest backup, or the output of a user's program.
 import { join } from "node:path";
 import { type BackupFinding, type BackupInspection, finding } from "../../core/backup/inspection.ts";
 import { type Restored, restored } from "../../core/backup/restored.ts";
@@ -17,7 +17,7 @@ import { makeScratchPostgres, removeScratchPostgres, type ScratchPostgres } from
 
 const LOADERS = { dump: loadDump, pgbackrest: loadPgBackRest, command: loadByCommand } satisfies Record<string, Load>;
 
-/** What is wrong with a backup, and what this machine lacks for it, are findings of the inspection. */
+/** Problems with the backup, and anything this machine lacks for it, are returned as findings. */
 export async function restoreDatabase(
   op: LoadContext["op"],
   { note, env }: { readonly note: string; readonly env: LoadContext["env"] },
@@ -70,7 +70,7 @@ export async function restoreDatabase(
   }
 }
 
-/** A restore that misses its time limit has failed. Throws what is neither that nor this machine's trouble with a program. */
+/** Turns a timeout (a failed restore) or a missing or failing program into a finding, and rethrows other errors. */
 function explainError(error: unknown, isLate: boolean): BackupFinding {
   if (isLate) return finding("whole", "no", errorWhat(error), say`find out what slows the restore, or allow more time with --within`);
   if (error instanceof FiredrillError && (error.code === "TOOL_MISSING" || error.code === "TOOL_FAILED"))
@@ -78,7 +78,7 @@ function explainError(error: unknown, isLate: boolean): BackupFinding {
   throw error;
 }
 
-/** Its error holds all that psql said, and not the command. */
+/** Errors contain psql's full output, but not the command. */
 function psqlOf(server: ScratchPostgres, bin: string): Psql {
   return async (database, sql) => {
     const { exitCode, stdout, stderrTail } = await server.run(join(bin, "psql"), [...server.login(database), "-c", sql], {

@@ -1,4 +1,4 @@
-// Restored data names paths of the machine that it came from. On that very machine they lead to the live files.
+// Restored data contains paths from its original machine. On that same machine they point to the live files.
 import {
   closeSync,
   existsSync,
@@ -20,7 +20,7 @@ import { isFolder } from "../../util/files/is-folder.ts";
 
 const TAIL_BYTES = 64 * 1024;
 
-/** Leaves no link or tablespace in `data` that leads out of `dir`. Throws GUARD_REFUSED for a link that the data can't do without. */
+/** Ensures that no link or tablespace in `data` points outside `dir`. Throws GUARD_REFUSED for a link that the data needs. */
 export async function confineData(data: string, dir: string, makeFolder: () => string): Promise<void> {
   const seen = new Set<string>();
   const checkLink = async (link: string): Promise<void> => {
@@ -48,7 +48,7 @@ export async function confineData(data: string, dir: string, makeFolder: () => s
   rmSync(join(data, "standby.signal"), { force: true });
 }
 
-/** At its start the server replaces the links in pg_tblspc by what this file says. */
+/** At startup the server replaces the links in pg_tblspc with the paths in tablespace_map. */
 function remapTablespaces(data: string, dir: string, makeFolder: () => string): void {
   const map = join(data, "tablespace_map");
   if (!existsSync(map)) return;

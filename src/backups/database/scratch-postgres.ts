@@ -51,7 +51,7 @@ const QUIET = [
   "dynamic_shared_memory_type=mmap",
   "shared_buffers=128MB",
   "lc_messages=C",
-  // So it accepts connections only once it has recovered, and needs no limits as high as the original's.
+  // Without hot standby it accepts connections only after recovery, and needn't match the original's limits.
   "hot_standby=off",
 ];
 
@@ -62,13 +62,13 @@ export interface ScratchPostgres {
   readonly data: string;
   /** The file with the server's log. */
   readonly log: string;
-  /** In `dir`, as the server's user unless `owner` is undefined. It has no network, and sees only the system, `dir` and `reads`. */
+  /** Runs a program in `dir`, as the server's user unless `owner` is undefined. It has no network, and sees only the system, `dir` and `reads`. */
   readonly run: Run;
-  /** The same for a program that gets the backup: it has the network and reads what its user can, but writes only to `dir`. */
+  /** Like `run`, for a program that fetches the backup: it has network access and reads what its user can, but writes only to `dir`. */
   readonly fetch: Run;
-  /** The arguments by which psql reaches it. */
+  /** Connection arguments for psql. */
   readonly login: (database: string) => readonly string[];
-  /** Null when it accepts connections; else the end of its log. Each setting is "name=value". */
+  /** Returns null once the server accepts connections, otherwise the end of its log. Each setting is "name=value". */
   readonly start: (bin: string, settings?: readonly string[]) => Promise<string | null>;
   /** Asks the archive for one more file after `start`. Null when the data names no restore_command. */
   readonly fetchWal: (name: string) => Promise<WalRequest | null>;
@@ -77,13 +77,13 @@ export interface ScratchPostgres {
   readonly isolation: () => Isolation;
 }
 
-/** Where the programs of this major version are, or those of the newest. Throws TOOL_MISSING. */
+/** The bin folder of this major version, or of the newest one. Throws TOOL_MISSING. */
 export async function postgresFolder(major: string | null, signal: AbortSignal): Promise<string> {
   const below = (parent: string, name: RegExp): readonly string[] =>
     (isFolder(parent) ? readdirSync(parent) : []).filter((each) => name.test(each)).map((each) => join(parent, each, "bin"));
   const folders = [...programFolders(), ...below("/usr/lib/postgresql", /^\d+$/), ...below("/usr", /^pgsql-\d+$/)];
   const found: { readonly bin: string; readonly version: number }[] = [];
-  // On PATH there may be links to only some of them.
+  // PATH may have links to only some of the programs.
   const programs = folders.map((each) => join(each, "pg_ctl")).filter((file) => existsSync(file));
   for (const bin of new Set(programs.map((file) => dirname(realpathSync(file))))) {
     const { stdout } = await runTool(join(bin, "pg_ctl"), ["--version"], { timeoutMs: 10_000 }, signal);
@@ -98,7 +98,7 @@ export async function postgresFolder(major: string | null, signal: AbortSignal):
   );
 }
 
-/** `note` says where it is before it exists. It lies in the temporary folder, which the server's user can enter. */
+/** Writes the folder's path to `note` before creating it. The folder is under the temporary folder, which the server's user can enter. */
 export async function makeScratchPostgres(note: string, user: string, timeoutMs: number, signal: AbortSignal): Promise<ScratchPostgres> {
   const dir = join(realpathSync(tmpdir()), `firedrill-postgres-${randomHex(6)}`);
   const [data, log] = [join(dir, "data"), join(dir, "server.log")];
@@ -142,7 +142,7 @@ export async function makeScratchPostgres(note: string, user: string, timeoutMs:
   const requests: WalRequest[] = [];
   let fetchWal: ReturnType<typeof walFetcher> | null = null;
 
-  /** Ends when it accepts connections, or has ended. */
+  /** Resolves when the server accepts connections or exits. */
   const launch = async (bin: string): Promise<boolean> => {
     const inspect = sandbox.method === null && sandbox.spareUser() === null ? tablespaceFinder() : null;
     const refuseTablespaces = (file: string): void => {
@@ -225,16 +225,16 @@ export async function makeScratchPostgres(note: string, user: string, timeoutMs:
   };
 }
 
-/** Recovery stops at a tablespace whose folder it can't use, and goes on at the next start when the sandbox shows one there. */
+/** Recovery stops at a tablespace whose folder is unusable, and continues at the next start once the sandbox provides one. */
 const NEW_TABLESPACE = /FATAL: .*\n(?:.*HINT: .*\n)?.*CONTEXT: +WAL redo at \S+ for Tablespace\/CREATE: \d+ "(\/.*)"$/m;
 
-/** pgBackRest's usual places are those of the live server, whose queue it would empty at a restore. */
+/** pgBackRest's default paths are the live server's, whose queue a restore would empty. */
 function pgBackRestEnv(dir: string): Readonly<Record<string, string>> {
   return {
     PGBACKREST_SPOOL_PATH: join(dir, "spool"),
     PGBACKREST_LOCK_PATH: join(dir, "lock-path"),
     PGBACKREST_LOG_LEVEL_FILE: "off",
-    // A process that fetches ahead would end with each sandbox.
+    // A prefetching process would be killed with each sandbox.
     PGBACKREST_ARCHIVE_ASYNC: "n",
   };
 }
@@ -255,7 +255,7 @@ function ownSettings(dir: string, data: string, sandbox: Sandbox): readonly stri
   ];
 }
 
-/** These files have the last word. Debian keeps the first outside of the data. */
+/** These files take precedence. Debian keeps postgresql.conf outside the data folder. */
 function appendSettings(data: string, settings: readonly string[]): void {
   const quote = (value: string): string => value.replace(/['\\]/g, "$&$&");
   const lines = settings.map((setting) => setting.replace(/=(.*)/s, (_, value: string) => ` = '${quote(value)}'`));
@@ -267,7 +267,7 @@ function lastErrors(log: string): string {
   return errors.slice(-2).join(" ") || log.trim().split("\n").slice(-2).join(" ");
 }
 
-/** No file mode keeps a dump's \connect or dblink from a server that trusts its local users. */
+/** File permissions can't stop a dump's \connect or dblink from reaching a server that trusts local users. */
 function refuseBesideLiveServer(): void {
   const scratch = join(realpathSync(tmpdir()), "firedrill-postgres-");
   const live = boundSockets().find((socket) => basename(socket).startsWith(".s.PGSQL.") && !socket.startsWith(scratch));
@@ -280,12 +280,12 @@ async function serverUser(signal: AbortSignal): Promise<Owner> {
   return { uid: (await id("-u")) || NOBODY.uid, gid: (await id("-g")) || NOBODY.gid };
 }
 
-/** Ends whatever works in its folder, and deletes that; false when there is no note. */
+/** Stops all processes in the scratch folder and deletes it; false if there is no note. */
 export async function removeScratchPostgres(note: string): Promise<boolean> {
   if (!existsSync(note)) return false;
   const dir = readFileSync(note, "utf8");
   using limit = deadline(say`cleaning up`, STOP_MS);
-  // SIGQUIT is PostgreSQL's immediate shutdown, which gives its shared memory back. The processes around a sandbox ignore it.
+  // SIGQUIT is PostgreSQL's immediate shutdown, which releases its shared memory. The sandbox's wrapper processes ignore it.
   while (signalAllIn(dir, "SIGQUIT", isServer) && !limit.expired()) await sleep(100, limit.signal).catch(() => undefined);
   signalAllIn(dir, "SIGKILL");
   await rm(dir, { recursive: true, force: true, maxRetries: 10 });
@@ -293,7 +293,7 @@ export async function removeScratchPostgres(note: string): Promise<boolean> {
   return true;
 }
 
-/** False when no process works there. */
+/** Signals the processes whose working folder is in `dir`; false if there are none. */
 function signalAllIn(dir: string, signal: NodeJS.Signals, isMeant: (pid: number) => boolean = () => true): boolean {
   const pids = readdirSync("/proc").map(Number).filter(Number.isInteger);
   const hit = pids.filter((pid) => isWithin(folderOf(pid), dir) && isMeant(pid) && signalExactly(pid, processStartTime(pid) ?? "", signal));

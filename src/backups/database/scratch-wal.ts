@@ -19,14 +19,14 @@ interface WalService extends AsyncDisposable {
   readonly throwIfFailed: () => void;
 }
 
-/** They go into a shell's command line. */
+/** Restricts the values, since they go into a shell command. */
 const REQUEST = /^([\w.]+) (pg_wal\/\w+) (\w+)$/;
-/** PostgreSQL takes an exit code above 125 for a reason to stop, and any other for the end of the archive. */
+/** PostgreSQL stops on an exit code above 125, and treats any other failure as the end of the archive. */
 const STOP_RECOVERY = 126;
 
 const pipesIn = (dir: string): readonly [string, string] => [join(dir, "wal-request"), join(dir, "wal-reply")];
 
-/** The server's own restore_command. It prints what the real one did, so the log reads as it would on the day. */
+/** The scratch server's restore_command. It prints the real command's errors, so the log reads as in a real restore. */
 export function walRequestCommand(dir: string): string {
   const [request, reply] = pipesIn(dir).map((path) => `'${path.replaceAll("'", `'\\''`).replaceAll("%", "%%")}'`);
   return `echo %f %p %r > ${request} && read -r code said < ${reply} || exit ${STOP_RECOVERY}; [ -z "$said" ] || printf '%%s\\n' "$said" >&2; exit "$code"`;
@@ -45,7 +45,7 @@ export function walFetcher(command: string, runShell: (line: string) => Promise<
   };
 }
 
-/** Answers the server's requests, one at a time. After an error of `fetch`, the server stops without having seen that file. */
+/** Serves the server's WAL requests one at a time. If `fetch` throws, the server stops without seeing that file. */
 export async function serveWal(dir: string, signal: AbortSignal, fetch: FetchWal): Promise<WalService> {
   const [request, reply] = pipesIn(dir);
   for (const pipe of [request, reply]) rmSync(pipe, { force: true });

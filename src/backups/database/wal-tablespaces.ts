@@ -1,4 +1,4 @@
-// Finds CREATE TABLESPACE in the WAL before a server without a sandbox replays it. The layout is that of xlog_internal.h and xlogrecord.h.
+// Finds CREATE TABLESPACE in the WAL before a server without a sandbox replays it. The layout follows xlog_internal.h and xlogrecord.h.
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { endianness } from "node:os";
 
@@ -10,12 +10,12 @@ const [INFO_AT, MANAGER_AT] = [16, 17];
 const TABLESPACE_MANAGER = 5;
 /** Header, the two optional ids, the data's length, the tablespace's id and a path of MAXPGPATH. */
 const MAX_RECORD_BYTES = 1088;
-/** What follows the header, in latin1: origin, top-level transaction, short or long length, id, and an absolute path. */
+/** The bytes after the header, in latin1: origin, top-level transaction, short or long length, id, and an absolute path. */
 const CREATE_DATA = /^(?:\xfd.{2})?(?:\xfc.{4})?(?:\xff.|\xfe.{4}).{4}(\/[^\0]*)/s;
 
 /**
- * Gives a function that takes the segments in the order of replay, and names the first tablespace that one creates. It tries every aligned position
- * instead of following the records, so damage can make it see one too many but never one too few.
+ * Returns a function that takes segments in replay order and returns the first tablespace path that one creates. It tries every aligned position
+ * instead of following the records, so damage can cause a false positive but never a false negative.
  */
 export function tablespaceFinder(): (segment: string) => string | null {
   // A record can span pages and segments.
@@ -27,7 +27,7 @@ export function tablespaceFinder(): (segment: string) => string | null {
       const head = Buffer.alloc(SEGMENT_HEADER_BYTES);
       readSync(fd, head, 0, head.length, 0);
       const pageBytes = endianness() === "LE" ? head.readUInt32LE(PAGE_SIZE_AT) : head.readUInt32BE(PAGE_SIZE_AT);
-      // The server replays no file without a page size that it could have been built with.
+      // The server won't replay a file with an impossible page size.
       if (pageBytes < 1024 || pageBytes > 65_536) return null;
       const page = Buffer.alloc(pageBytes);
       for (let at = 0; readSync(fd, page, 0, pageBytes, at) === pageBytes; at += pageBytes) {

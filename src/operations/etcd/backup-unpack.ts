@@ -1,4 +1,4 @@
-// Compressed backups are restored from an unpacked copy, which is deleted with everything else that a step leaves.
+// Compressed backups are restored from an unpacked copy, which is deleted with the step's other leftovers.
 import { open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type EtcdLogins, requireLogins } from "../../clients/etcd/auth.ts";
@@ -17,7 +17,7 @@ type UnpackOp = OpOf<"snapshot.unpack">;
 
 const PROGRAMS = { gzip: ["gzip", "-dc"], zip: ["unzip", "-p"], zstd: ["zstd", "-dc"], xz: ["xz", "-dc"] } as const;
 
-/** A backup that can be restored, with room in `scratchDir` to unpack it, and that lets everybody in who has to get in. */
+/** Checks that a backup can be restored, fits in `scratchDir` when unpacked, and accepts all required logins. */
 export async function backupFor(logins: EtcdLogins, scratchDir: string, file: string, signal: AbortSignal): Promise<Backup> {
   if ((await packingAt(file)) === null) {
     const backup = await readBackup(file, signal);
@@ -36,19 +36,19 @@ async function dateBackup(snapshot: string, file: string): Promise<BackupDate> {
   return renewed === null ? { at: (await stat(file)).mtime.toISOString(), by: "file" } : { at: renewed.toISOString(), by: "content" };
 }
 
-/** The command line that does the same, for a plan. */
+/** The equivalent command line, for a plan. */
 export function describeUnpack({ backup, packing, file }: UnpackOp): string {
   return `${printArgv([...PROGRAMS[packing], backup])} > ${printArgv([file])}`;
 }
 
-/** Done again it makes the file anew. */
+/** Repeating it recreates the file. */
 export async function unpackBackup({ backup, file }: UnpackOp, signal: AbortSignal): Promise<Json> {
   const startedMs = monoMs();
   const { packing, sizeBytes } = await unpackTo(file, backup, signal);
   return { file, packing, sizeBytes, tookMs: Math.round(monoMs() - startedMs) };
 }
 
-/** What is not a whole snapshot leaves no file. */
+/** An invalid or incomplete snapshot leaves no file. */
 async function unpackTo(file: string, backup: string, signal: AbortSignal): Promise<Backup> {
   const part = `${file}.part`;
   try {

@@ -23,7 +23,7 @@ function fileOf(name: string, bytes: Buffer): string {
   return file;
 }
 
-// Names say nothing, or lie.
+// File names are meaningless or misleading.
 const packed: readonly (readonly [name: string, bytes: Buffer, packing: Packing])[] = [
   ["nightly", zlib.gzipSync(snapshot), "gzip"],
   ["two-members.zip", Buffer.concat([zlib.gzipSync(snapshot.subarray(0, 5000)), zlib.gzipSync(snapshot.subarray(5000))]), "gzip"],
@@ -41,7 +41,7 @@ test.each(packed)("a compressed backup is read, whatever it is called: %s", asyn
   expect(statSync(file).mode & 0o777).toBe(0o600);
 });
 
-test("a snapshot is taken as it is", async () => {
+test("an uncompressed snapshot is read as it is", async () => {
   expect(await readBackup(fileOf("plain.gz", snapshot), never)).toEqual({ packing: null, sizeBytes: snapshot.length });
 });
 
@@ -65,7 +65,7 @@ test.each([
   ["short.txt", Buffer.from("moved\n"), /is not a snapshot of etcd$/],
   ["backup.tar", tar, /is not a snapshot of etcd: it is a tar archive/],
   ["backup.tgz", zlib.gzipSync(tar), /what ".*" \(gzip\) holds is not a snapshot of etcd: it is a tar archive/],
-])("refused with its reason, and a cure: %s", async (name, bytes, message) => {
+])("an invalid backup is refused with a reason and a hint: %s", async (name, bytes, message) => {
   await expect(readBackup(fileOf(name, bytes), never)).rejects.toMatchObject({
     code: "SNAPSHOT_INVALID",
     message: expect.stringMatching(message) as string,
@@ -78,7 +78,7 @@ test("a missing file and a folder are told apart", async () => {
   await expect(readBackup(dir, never)).rejects.toThrow(/is a folder/);
 });
 
-test("what unpacks to more than the limit is refused", async () => {
+test("a backup that unpacks to more than the limit is refused", async () => {
   const backup = fileOf("large", zlib.gzipSync(snapshot));
   await expect(readBackup(backup, never, { maxBytes: 20_000 })).rejects.toMatchObject({
     code: "BACKUP_UNREACHABLE",
@@ -86,7 +86,7 @@ test("what unpacks to more than the limit is refused", async () => {
   });
 });
 
-test("what is no snapshot is not unpacked, and leaves nothing", async () => {
+test("a file that is not a snapshot is not unpacked, and leaves nothing behind", async () => {
   const backup = fileOf("replaced", zlib.gzipSync(database));
   const file = join(dir, "never.db");
   await expect(unpackBackup({ op: "snapshot.unpack", backup, packing: "gzip", file }, never)).rejects.toThrow(/checksum .* is missing/);

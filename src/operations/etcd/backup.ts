@@ -1,4 +1,4 @@
-// A backup that somebody names: whether it can be restored is known before anything is broken for it.
+// Checks that a user-supplied backup can be restored before anything is broken for it.
 import { createReadStream } from "node:fs";
 import { open, stat } from "node:fs/promises";
 import { beginsLikeDatabase, DATABASE_HEAD_BYTES, declaredBytes } from "../../clients/etcd/database.ts";
@@ -10,22 +10,22 @@ import { type Message, say } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";
 import { trailerTally } from "./snapshot/trailer.ts";
 
-/** Twice what etcd's guide recommends as the largest database: what unpacks to more is a mistake, or a trap. */
+/** Twice the largest database that etcd's guide recommends; anything larger is a mistake or a decompression bomb. */
 export const MAX_UNPACKED_BYTES: number = 16 * 1024 ** 3;
 
 export const NAME_ANOTHER: Message = say`name another backup, and look at the job that wrote this one`;
 
 export interface ReadOptions {
-  /** Gets the snapshot piece by piece, unpacked; without it nothing is kept. */
+  /** Receives the unpacked snapshot piece by piece; without it nothing is kept. */
   readonly keep?: (piece: Buffer) => Promise<void>;
   readonly maxBytes?: number;
-  /** How messages name a copy: by the backup that it came from. */
+  /** Name for messages, so that a copy is reported as its original. */
   readonly name?: string;
 }
 
 /**
- * Reads the whole file, unpacked where it is compressed, and compares its checksum. Throws SNAPSHOT_INVALID with what is wrong with the file and what to do
- * about it, and BACKUP_UNREACHABLE for one that may be good and cannot be checked.
+ * Reads the whole file, unpacking it if needed, and verifies its checksum. Throws SNAPSHOT_INVALID with the problem and a hint, or
+ * BACKUP_UNREACHABLE for a file that may be good but can't be checked.
  */
 export async function readBackup(
   path: string,
@@ -38,7 +38,7 @@ export async function readBackup(
   for await (const piece of snapshotIn(path, packing, signal, maxBytes)) {
     if (head.length < DATABASE_HEAD_BYTES) {
       head = Buffer.concat([head, piece.subarray(0, HEAD_BYTES)]);
-      // Said at once: it may be the image of a disk.
+      // Fail early, since it may be a huge disk image.
       if (head.length >= DATABASE_HEAD_BYTES && !beginsLikeDatabase(head)) throw foreign(file, packing, head);
     }
     tally.add(piece);
@@ -50,7 +50,7 @@ export async function readBackup(
   if (head.length < DATABASE_HEAD_BYTES) throw foreign(file, packing, head);
   if (ok) return { packing, sizeBytes };
   if (sizeBytes % SMALLEST_PAGE === 0) {
-    // With all its pages it may well restore, which only the checksum could show.
+    // With all its pages present it may well restore, but only the checksum could prove that.
     throw errorOf(
       sizeBytes >= declaredBytes(head) ? "BACKUP_UNREACHABLE" : "SNAPSHOT_INVALID",
       say`"${file}" is a member's database, or was cut short: the checksum that \`etcdctl snapshot save\` puts behind a snapshot is missing`,
@@ -60,7 +60,7 @@ export async function readBackup(
   throw unusable(say`the snapshot "${file}" is damaged: ${detail}`, NAME_ANOTHER);
 }
 
-/** The snapshot in a backup, piece by piece, whatever it is packed with. */
+/** Streams the snapshot in a backup, whatever its compression. */
 async function* snapshotIn(
   file: string,
   packing: Packing | null,
@@ -94,7 +94,7 @@ async function* snapshotIn(
 const SMALLEST_PAGE = 512;
 const HEAD_BYTES = 512;
 
-/** How a file is packed, after the look that tells whether it can be read at all. */
+/** Checks that a file is readable and detects its compression. */
 export async function packingAt(file: string): Promise<Packing | null> {
   try {
     const info = await stat(file);
@@ -111,7 +111,7 @@ export async function packingAt(file: string): Promise<Packing | null> {
   }
 }
 
-/** Other things that backup jobs write, by their first bytes. */
+/** Magic bytes of other formats that backup jobs write. */
 const OTHERS: readonly (readonly [magic: string, at: number, kind: Message])[] = [
   ["ustar", 257, say`a tar archive`],
   ["BZh", 0, say`compressed with ${"bzip2"}`],
@@ -132,7 +132,7 @@ const OTHERS: readonly (readonly [magic: string, at: number, kind: Message])[] =
   ["-----BEGIN PKCS7", 0, say`encrypted with ${"openssl"}`],
   ["-----BEGIN CMS", 0, say`encrypted with ${"openssl"}`],
   ['{\n\t"data": "ENC[', 0, say`encrypted with ${"sops"}`],
-  // How a gzip file and a database begin in base64.
+  // The start of a gzip file and of a database, in base64.
   ["H4sI", 0, say`encoded as base64`],
   ["AAAAAAAAAAAEAAAAAAAAAO3aDO0", 0, say`encoded as base64`],
   ["version https://git-lfs", 0, say`a Git LFS pointer`],

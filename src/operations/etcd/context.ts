@@ -1,4 +1,4 @@
-// What etcd operations share: who answers, who leads, and how long to keep trying.
+// Helpers shared by etcd operations: member status, leader lookup and retries.
 
 import type { EtcdClients, EtcdMember, MemberClient, MemberStatus } from "../../clients/etcd/client.ts";
 import { EtcdCallError, GRPC } from "../../clients/etcd/errors.ts";
@@ -17,22 +17,22 @@ export interface EtcdOpContext {
   readonly perform: (op: Op, signal: AbortSignal) => Promise<Json>;
 }
 
-/** Longest wait for one status answer: a member that does not answer is data. */
+/** Timeout for one status call; a member that doesn't respond is a result, not an error. */
 export const STATUS_DEADLINE_MS = 800;
 /** Longest wait for one call that goes through raft: etcd's own limit is 7 s (5 s + 2 × election time-out). */
 export const CALL_DEADLINE_MS = 8000;
-/** Longest time one operation keeps trying, whatever its caller allows. */
+/** Maximum retry time of one operation, whatever its caller allows. */
 const OP_BUDGET_MS = 120_000;
 const RETRY_EVERY_MS = 100;
 
 export interface Standing {
   readonly name: string;
   readonly client: MemberClient;
-  /** null: no answer. */
+  /** Null if the member didn't respond. */
   readonly status: MemberStatus | null;
 }
 
-/** Every member's status at once. */
+/** Queries every member's status concurrently. */
 export async function standings(context: EtcdOpContext): Promise<readonly Standing[]> {
   return Promise.all(
     context.clients.names.map(async (name) => {
@@ -43,7 +43,7 @@ export async function standings(context: EtcdOpContext): Promise<readonly Standi
   );
 }
 
-/** The leader's client, found by asking everybody; throws, to be retried, while there is none that answers. */
+/** Finds the leader by querying all members. Throws a retryable error while no leader responds. */
 export async function leaderOf(context: EtcdOpContext): Promise<Standing & { readonly status: MemberStatus }> {
   const all = await standings(context);
   for (const { name, client, status } of all) {
@@ -58,7 +58,7 @@ export async function leaderOf(context: EtcdOpContext): Promise<Standing & { rea
   );
 }
 
-/** The entry of a member in the leader's list. One that never started has no name there, and is known by its peer URL. */
+/** A member's entry in the leader's list. One that never started has no name there, and is matched by its peer URL. */
 export async function entryOf(
   context: EtcdOpContext,
   member: string,
@@ -71,8 +71,8 @@ export async function entryOf(
 }
 
 /**
- * Tries until `attempt` gives a value other than undefined. Errors that pass by themselves (no leader yet, a member that is starting,
- * a learner that is not in sync) are tried again until the signal or the budget ends it; every other error ends it at once.
+ * Retries until `attempt` returns a value other than undefined. Transient errors (no leader yet, a starting member, a learner that is not in sync)
+ * are retried until the signal or the budget ends it; any other error is thrown at once.
  */
 export async function retrying<T>(
   what: Message,
@@ -95,7 +95,7 @@ export async function retrying<T>(
     }
   } catch (error) {
     if (!limit.signal.aborted) throw error;
-    // The caller's own reason (a step's deadline, an abort) passes through; what was last seen is added to our own.
+    // The caller's abort reason (a step's deadline, an abort) passes through; our own timeout gets the last error added.
     if (!limit.expired()) throw limit.signal.reason;
     const time = `${OP_BUDGET_MS / 1000} s`;
     throw errorOf(
@@ -108,7 +108,7 @@ export async function retrying<T>(
 }
 
 const TRANSIENT_CODES: ReadonlySet<number> = new Set([GRPC.unavailable, GRPC.deadlineExceeded, GRPC.cancelled]);
-/** FAILED_PRECONDITION and UNKNOWN texts that stop being true by themselves. */
+/** FAILED_PRECONDITION and UNKNOWN messages that are transient. */
 const TRANSIENT_TEXTS = ["not leader", "in sync with leader", "not enough started members", "raft proposal dropped", "leader changed"];
 
 function passesByItself(error: unknown): boolean {

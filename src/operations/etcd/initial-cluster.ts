@@ -3,11 +3,11 @@ import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
 
-/** How long a joining member's entry may take to show in a member list, ms. */
+/** Time allowed for a joining member to appear in a member list. */
 const JOIN_LIST_BUDGET_MS = 15_000;
 const LIST_DEADLINE_MS = 800;
 
-/** The value of --initial-cluster for a member that joins: exactly the members there are, itself included, or etcd refuses to start. */
+/** The value of --initial-cluster for a joining member: exactly the current members including itself, or etcd refuses to start. */
 export async function initialClusterFor(
   member: string,
   members: readonly { readonly name: string; readonly peerUrl: string }[],

@@ -2,7 +2,7 @@ import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { CALL_DEADLINE_MS, type EtcdOpContext, leaderOf, retrying, STATUS_DEADLINE_MS, standings } from "./context.ts";
 
-/** Hands leadership to `to` and waits until every member that answers agrees. Already leading is fine. */
+/** Moves leadership to `to` and waits until all responding members agree. Succeeds if it already leads. */
 export async function moveLeader(to: string, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   let from: string | null = null;
   return retrying(say`moving the leader to "${to}"`, signal, async () => {

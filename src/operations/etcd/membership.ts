@@ -4,7 +4,7 @@ import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { CALL_DEADLINE_MS, type EtcdOpContext, entryOf, retrying } from "./context.ts";
 
-/** Removes a member from the member list, by name. Absent is fine. */
+/** Removes a member from the member list, by name. Succeeds if it is already absent. */
 export async function removeMember(member: string, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   let removedId: string | null = null;
   return retrying(say`removing "${member}" from the member list`, signal, async () => {
@@ -16,7 +16,7 @@ export async function removeMember(member: string, context: EtcdOpContext, signa
   });
 }
 
-/** Puts a member on the member list under its peer URL. Already there is fine. */
+/** Adds a member to the member list under its peer URL. Succeeds if it is already listed. */
 export async function addMember(member: string, learner: boolean, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   let added = false;
   return retrying(say`adding "${member}" to the member list`, signal, async () => {
@@ -26,15 +26,15 @@ export async function addMember(member: string, learner: boolean, context: EtcdO
       await leader.memberAdd([context.peerUrl(member)], learner, CALL_DEADLINE_MS);
       added = true;
     } catch (error) {
-      // etcd makes the new id from the peer URL and the time in whole seconds: within the second in which the same URL was added and
-      // removed, it comes to the removed id, which etcd refuses by this text. A second later it does not.
+      // etcd derives the new id from the peer URL and the time in whole seconds. Re-adding a URL within the same second yields the removed id, which
+      // etcd refuses with this message; a second later it works.
       if (!(error instanceof EtcdCallError && error.details.includes("member not found"))) throw error;
     }
     return undefined;
   });
 }
 
-/** Makes a learner a voter, waiting until it is in sync with the leader. A voter already is fine. */
+/** Promotes a learner, waiting until it is in sync with the leader. Succeeds if it is already a voter. */
 export async function promoteMember(member: string, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   return retrying(say`promoting "${member}"`, signal, async () => {
     const { leader, entry } = await entryOf(context, member);

@@ -18,7 +18,7 @@ let context: EtcdOpContext;
 function field(number: number, value: Buffer | string | number): Buffer {
   if (typeof value === "number") return Buffer.from([number * 8, value]);
   const bytes = Buffer.from(value);
-  // Lengths of two bytes, which every reader takes.
+  // Always use two-byte lengths, which every reader accepts.
   return Buffer.concat([Buffer.from([number * 8 + 2, (bytes.length & 0x7f) | 0x80, bytes.length >> 7]), bytes]);
 }
 
@@ -62,7 +62,7 @@ afterAll(async () => {
 const keysLeft = async (): Promise<readonly string[]> =>
   (await clients.of("m1").rangePage("/registry/", { limit: 100, revision: 0, keysOnly: true }, 8000)).kvs.map(({ key }) => key);
 
-test("a namespace comes back from a snapshot byte for byte, and from what was kept where that has more", async () => {
+test("a namespace is restored byte for byte from a snapshot, and the rest from the kept objects", async () => {
   const snapshot = join(etcd.dir, "backup.db");
   const file = join(etcd.dir, "fd-a-1.demo.objects");
   await clients.of("m1").snapshot(snapshot, never);
@@ -78,7 +78,7 @@ test("a namespace comes back from a snapshot byte for byte, and from what was ke
   const web = OBJECTS.find(([key]) => key === "/registry/deployments/demo/web")?.[1];
   expect((await clients.of("m1").read("/registry/deployments/demo/web", 0, 8000))?.value).toEqual(web);
 
-  // What is there stays, what is missing comes, and the file is gone: twice is like once.
+  // Idempotent: existing objects stay, missing ones are restored, and the file is deleted.
   const back = { op: "etcd.bringNamespaceBack", namespace: "demo", file } as const;
   expect(await performEtcdOp(back, context, never)).toMatchObject({ restored: 1 });
   expect(await performEtcdOp(back, context, never)).toMatchObject({ already: true });
@@ -89,7 +89,7 @@ test("a namespace comes back from a snapshot byte for byte, and from what was ke
   await expect(performEtcdOp(other, context, never)).rejects.toMatchObject({ code: "NOT_ACCOMPLISHED" });
 });
 
-test("owners go first, and what controllers make anew stays away", () => {
+test("owners are restored first, and objects that controllers recreate are skipped", () => {
   const objects = OBJECTS.map(([key, value], index) => ({ key, value, created: 10 - index }));
   expect(inOrder("demo", objects).map(({ key }) => placeIn("demo", key)?.resource)).toEqual([
     "serviceaccounts",
@@ -107,11 +107,11 @@ test.each([
   ["/registry/pods/demo2/a", null],
   ["/registry/minions/demo", null],
   ["/firedrill/pods/demo/a", null],
-])("%s in namespace demo", (key, place) => {
+])("parses the key %s for namespace demo", (key, place) => {
   expect(placeIn("demo", key)).toEqual(place);
 });
 
-test("a status is no difference, a Secret's type is", () => {
+test("object comparison ignores status but not a Secret's type", () => {
   const content = (kind: string, status: string): string => readStored(stored(kind, { status })).content;
   expect(content("Deployment", "a")).toBe(content("Deployment", "b"));
   expect(content("Secret", "a")).not.toBe(content("Secret", "b"));

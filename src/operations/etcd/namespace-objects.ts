@@ -1,4 +1,4 @@
-// The objects of one namespace as etcd has them: in a cluster, in a snapshot, or in the file that a drill keeps them in.
+// Reads one namespace's objects as etcd stores them: from a cluster, a snapshot or a drill's saved file.
 import { readFile } from "node:fs/promises";
 import { openDatabase } from "../../clients/etcd/database.ts";
 import type { MemberClient } from "../../clients/etcd/member.ts";
@@ -6,23 +6,23 @@ import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { fieldsOf } from "./stored-object.ts";
 
-/** Where Kubernetes keeps its objects: kube-apiserver's default, and OpenShift's. */
+/** etcd prefixes of Kubernetes objects: kube-apiserver's default, and OpenShift's. */
 export const KUBE_PREFIXES = ["/registry", "/kubernetes.io"] as const;
 
 export interface NamespaceObject {
   readonly key: string;
   readonly value: Buffer;
-  /** The revision at which it was made: owners are older than what they own. */
+  /** Creation revision; owners are older than the objects they own. */
   readonly created: number;
 }
 
 const PAGE_KEYS = 1000;
 const READS_AT_ONCE = 16;
 const READ_MS = 8000;
-/** Eight bytes of revision, "_", eight bytes of number within it; a deletion has one byte more. */
+/** Eight bytes of revision, "_", and eight bytes of sub-revision; a deletion has one more byte. */
 const REVISION_BYTES = 17;
 
-/** What an object is, "deployments" or "apps.example.com/shops", and its name; null for one of another namespace. The namespace itself is one, too. */
+/** A key's resource ("deployments" or "apps.example.com/shops") and name; null if it is in another namespace. The namespace's own object counts too. */
 export function placeIn(namespace: string, key: string): { readonly resource: string; readonly name: string } | null {
   const prefix = KUBE_PREFIXES.find((each) => key.startsWith(`${each}/`));
   if (prefix === undefined) return null;
@@ -30,12 +30,12 @@ export function placeIn(namespace: string, key: string): { readonly resource: st
   const [name = "", within, ...rest] = parts.toReversed();
   const resource = rest.toReversed().join("/");
   if (parts.length === 2 && within === "namespaces" && name === namespace) return { resource: within, name };
-  // A group and a resource without a namespace look alike but for the group's dot.
+  // A cluster-scoped key with a group looks like a namespaced one, except for the group's dot.
   const isScoped = rest.length > 1 || (rest.length === 1 && !resource.includes("."));
   return isScoped && within === namespace ? { resource, name } : null;
 }
 
-/** All at one revision. */
+/** Reads all objects at one revision. */
 export async function objectsInCluster(client: MemberClient, namespace: string, signal: AbortSignal): Promise<readonly NamespaceObject[]> {
   const found: string[] = [];
   let revision = 0;
@@ -64,7 +64,7 @@ export async function objectsInCluster(client: MemberClient, namespace: string, 
   return objects;
 }
 
-/** The newest of each that the snapshot has. */
+/** The newest version of each object in the snapshot. */
 export async function objectsInSnapshot(file: string, namespace: string, signal: AbortSignal): Promise<readonly NamespaceObject[]> {
   await using database = await openDatabase(file);
   const records = await database.bucket("key");
@@ -80,13 +80,13 @@ export async function objectsInSnapshot(file: string, namespace: string, signal:
     }
     if (placeIn(namespace, key) === null) continue;
     if (revision.length > REVISION_BYTES) found.delete(key);
-    // A copy: the page that it lies in has the objects of others, too.
+    // Copy it, since its page also holds other objects.
     else found.set(key, { key, value: Buffer.from(value), created });
   }
   return [...found.values()];
 }
 
-/** Secrets are among them, so nobody else may read the file. */
+/** The objects include Secrets, so the file is readable only by its owner. */
 export function keepObjects(file: string, objects: readonly NamespaceObject[]): void {
   writeFileAtomic(file, objects.map(({ value, ...rest }) => `${JSON.stringify({ ...rest, value: value.toString("base64") })}\n`).join(""));
 }

@@ -1,4 +1,4 @@
-// Bringing back a namespace that was deleted, object by object.
+// Restores a deleted namespace, object by object.
 import { rm } from "node:fs/promises";
 import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
@@ -20,16 +20,16 @@ interface InNamespace {
   readonly namespace: string;
 }
 
-/** A deletion ends pods gracefully, and some take their time. */
+/** Deletion stops pods gracefully, which can take a while. */
 const GOING_MS = 300_000;
 const POLL_EVERY_MS = 250;
-/** Of passing use, and gone long before anybody restores a backup. */
+/** Short-lived resources, obsolete long before a backup is restored. */
 const PASSING: ReadonlySet<string> = new Set(["events", "leases"]);
-/** Made anew by controllers, for the nodes and addresses that there are now. */
+/** Recreated by controllers for the current nodes and addresses. */
 const MADE_ANEW: ReadonlySet<string> = new Set(["pods", "endpointslices"]);
-/** What they say follows from others. */
+/** Resources whose content is derived from others. */
 const FOLLOWING: ReadonlySet<string> = new Set([...PASSING, ...MADE_ANEW, "services/endpoints"]);
-/** Controllers make these for every new namespace: there first, they are not made twice. */
+/** Controllers create these in every new namespace, so restore them first to keep them from being recreated. */
 const MADE_FOR_NAMESPACES: ReadonlySet<string> = new Set(["serviceaccounts/default", "configmaps/kube-root-ca.crt"]);
 const MAX_NAMED = 20;
 
@@ -77,7 +77,7 @@ export async function restoreNamespace(
   return { namespace: op.namespace, restored, ...differing, tookMs: Math.round(monoMs() - startedMs) };
 }
 
-/** Pure: what a backup lacks of what there was, and what it has in another form. */
+/** Lists the objects that a backup lacks or has in a different version. No side effects. */
 export function compareObjects(
   namespace: string,
   before: readonly NamespaceObject[],
@@ -102,7 +102,7 @@ function shortened(names: readonly string[]): readonly string[] {
   return names.length <= MAX_NAMED ? names : [...names.slice(0, MAX_NAMED), `… ${names.length - MAX_NAMED} more`];
 }
 
-/** Pure: what is to be put back, in an order in which nobody is there before its owner. */
+/** The objects to restore, owners first. No side effects. */
 export function inOrder(namespace: string, objects: readonly NamespaceObject[]): readonly NamespaceObject[] {
   const rank = ({ key }: NamespaceObject): number => {
     const place = placeIn(namespace, key);
@@ -137,7 +137,7 @@ async function putMissing(
   });
 }
 
-/** What is put into a namespace that is being deleted goes with it. */
+/** Objects written to a terminating namespace would be deleted with it. */
 async function untilNotGoing(namespace: string, context: EtcdOpContext, signal: AbortSignal): Promise<void> {
   using limit = deadline(say`the namespace being gone`, GOING_MS, signal);
   while (await isGoing(namespace, context, limit.signal)) {

@@ -1,4 +1,4 @@
-// Operations that go through etcd's API. Each is idempotent, and done only when looking shows that it is.
+// Operations through etcd's API. Each is idempotent, and finishes only once its result is verified.
 import type { Op } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
@@ -88,7 +88,7 @@ const CALLS: ApiCalls<EtcdOp["op"], EtcdOpContext> = {
   },
 };
 
-/** These operations as part of a target's table. `context` is asked for only when one is carried out. */
+/** These operations as part of a target's table. `context` is called only when one is performed. */
 export function etcdOps(context: () => EtcdOpContext): Pick<OpTable, EtcdOp["op"]> {
   return sameEntry(Object.keys(CALLS) as EtcdOp["op"][], {
     perform: async (op, signal) => performEtcdOp(op, context(), signal),
@@ -97,12 +97,12 @@ export function etcdOps(context: () => EtcdOpContext): Pick<OpTable, EtcdOp["op"
   });
 }
 
-/** Carries out one operation and gives what was observed. */
+/** Performs one operation and returns what was observed. */
 export async function performEtcdOp(op: EtcdOp, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   return (CALLS[op.op] as ApiCall<EtcdOp, EtcdOpContext>).perform(op, context, signal);
 }
 
-/** The API call in words. */
+/** Describes the API call. */
 function describeEtcdOp(op: EtcdOp): string {
   return (CALLS[op.op] as ApiCall<EtcdOp, EtcdOpContext>).describe(op);
 }

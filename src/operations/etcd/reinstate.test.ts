@@ -1,4 +1,4 @@
-// A replacement whose recovery was killed half-way. test/e2e/etcd-ops.test.ts has the stages on a real etcd.
+// Tests a replacement whose recovery was killed halfway. test/e2e/etcd-ops.test.ts covers the stages on a real etcd.
 import { expect, test, vi } from "vitest";
 import type { EtcdOpContext } from "./context.ts";
 import { reinstate } from "./reinstate.ts";
@@ -16,7 +16,7 @@ test.each([
   ["running with the settings for joining", { id: "new", name: "m2" }, "new", /^member.start promote/],
   ["started, but not yet known by name", { id: "new", name: "" }, null, /remove add .* promote/],
   ["answering as a cluster of its own", { id: "new", name: "m2" }, "alone", /remove add .* promote/],
-])("a member that is %s", async (_state, entry, answersAs, expected) => {
+])("reinstates a member that is %s", async (_state, entry, answersAs, expected) => {
   done.length = 0;
   const client = (name: string) => ({
     status: async () => ({ memberId: name === "m1" ? "leader" : answersAs, leaderId: "leader" }),

@@ -5,15 +5,15 @@ import { type EtcdOpContext, entryOf, retrying, STATUS_DEADLINE_MS } from "./con
 import { waitAnswers } from "./leader.ts";
 import { addMember, promoteMember, removeMember } from "./membership.ts";
 
-/** How long a member that has joined under a new id is given to come up with the data it has, before it joins once more. */
+/** Time for a member that joined under a new id to start with its own data, before it is rejoined. */
 const OWN_DATA_MS = 15_000;
 
 /**
  * Makes a member a running voter again, whatever stage a replacement was interrupted at:
- * 1. its old id is still listed and it answers under it: it keeps running;
- * 2. its old id is still listed: its old data comes back and it starts;
- * 3. it joined under a new id before: it starts with the data it has, if it can;
- * 4. otherwise it joins as a learner with an empty folder, and is promoted; its old data is of no use any more and goes.
+ * 1. Old id listed and responding: it keeps running.
+ * 2. Old id listed: its old data is restored and it starts.
+ * 3. Already joined under a new id: it starts with its own data, if it can.
+ * 4. Otherwise it joins as a learner with an empty folder and is promoted; its old data is discarded.
  */
 export async function reinstate(
   op: { readonly member: string; readonly oldId: string; readonly tag: string },
@@ -54,7 +54,7 @@ export async function reinstate(
   return { member, id: await answersAs(), way: joined ? "new id, own data" : "joined anew" };
 }
 
-/** A member that answers may still carry what an interrupted attempt put on it: a hold, or the settings for joining. A plain start removes both. */
+/** A responding member may still have a hold or join settings from an interrupted attempt. A plain start removes both. */
 async function startPlainly(member: string, context: EtcdOpContext, signal: AbortSignal): Promise<void> {
   await context.perform({ op: "member.start", member }, signal);
   await waitAnswers([member], false, context, signal);
@@ -70,7 +70,7 @@ async function startsWithOwnData(member: string, context: EtcdOpContext, signal:
     return true;
   } catch {
     signal.throwIfAborted();
-    // Its folder is empty, or belongs to an id that was removed: no error, it joins anew.
+    // Its folder is empty or belongs to a removed id. That is not an error: it rejoins.
     return false;
   }
 }
@@ -78,10 +78,10 @@ async function startsWithOwnData(member: string, context: EtcdOpContext, signal:
 async function joinAnew(op: { readonly member: string; readonly tag: string }, context: EtcdOpContext, signal: AbortSignal): Promise<void> {
   const { member } = op;
   await context.perform({ op: "member.stop", member, how: "kill" }, signal);
-  // An id that has been used cannot be used again with an empty folder: etcd would vote twice. One without a name may have been used too.
+  // A used id can't be reused with an empty folder, or etcd would vote twice. An id without a name may have been used too.
   await removeMember(member, context, signal);
   await addMember(member, true, context, signal);
-  // First what an interrupted attempt may have left under this tag, then the folder itself.
+  // Discard what an interrupted attempt may have left under this tag, then the folder itself.
   const scratch = `${op.tag}-x`;
   await context.perform({ op: "data.discardAside", member, tag: scratch }, signal);
   await context.perform({ op: "data.setAside", member, tag: scratch }, signal);

@@ -1,4 +1,4 @@
-// What a look tells of what drills have left behind, the same for every kind of target. Pure.
+// Derives the residue of drills from observed state, for every kind of target. No side effects.
 
 import { repairCorrupted } from "../../core/operations/builders.ts";
 import type { Op } from "../../core/operations/index.ts";
@@ -19,19 +19,19 @@ export function ignoring(ignoreTags: readonly string[]): (tag: string) => boolea
   return (tag) => ignoreTags.some((ignore) => tag === ignore || tag.startsWith(`${ignore}-`));
 }
 
-/** Dead-men that are armed, or fired and did not get all of it done. */
+/** Undo timers that are armed, or that fired and did not complete. */
 export function undoTimersResidue(undoTimers: readonly UndoTimerState[], ignoreTags: readonly string[]): readonly Residue[] {
   const ignored = ignoring(ignoreTags);
   return undoTimers.filter(({ id }) => !ignored(tagOf(id))).flatMap(undoTimerResidue);
 }
 
-/** A dead-man's id is `<run>/<step>`, the tag of what that step set aside `fd-<run>-<step>`. */
+/** An undo timer's id is `<run>/<step>`, and the tag of that step's set-aside data is `fd-<run>-<step>`. */
 function tagOf(id: string): string {
   return `fd-${id.replace("/", "-")}`;
 }
 
 function undoTimerResidue(undoTimer: UndoTimerState): readonly Residue[] {
-  // One that fired has put everything back: what it says is history, nothing is left to mend.
+  // A timer that fired has undone everything, so nothing is left to repair.
   if (undoTimer.state === "fired") return [];
   const { id, state, detail: did, ops: fix } = undoTimer;
   const pending = state === "armed" ? say`the auto-undo timer ${id} is armed` : say`the auto-undo timer ${id} fires just now`;
@@ -55,7 +55,7 @@ export function asidesResidue(
 }
 
 function asideResidue({ member, tag, path }: AsideFound, running: boolean): Residue {
-  // A member that runs has data of its own, and what was set aside is of no more use; one that is down may need it back.
+  // A running member has its own data, so the set-aside copy is obsolete; one that is down may need it back.
   const fix: readonly Op[] = running
     ? [{ op: "data.discardAside", member, tag }]
     : [
@@ -65,7 +65,7 @@ function asideResidue({ member, tag, path }: AsideFound, running: boolean): Resi
   return { kind: "data-aside", ...recorded("what", say`data of ${member} set aside as ${tag}: ${path}`), fix };
 }
 
-/** The operation that mends a process. */
+/** The operation that repairs a process. */
 export function repairProcess(what: "member" | "component", name: string, how: "resume" | "start"): readonly Op[] {
   return what === "member" ? [{ op: `member.${how}`, member: name }] : [{ op: `component.${how}`, component: name }];
 }
@@ -83,7 +83,7 @@ export function linkResidue(
     }));
 }
 
-/** Learners, and alarms of etcd's. */
+/** Learners and etcd alarms. */
 export function memberResidue(view: ClusterView): readonly Residue[] {
   const found: Residue[] = [];
   for (const { name, learner, answers } of view.members) {
@@ -110,13 +110,13 @@ export function memberResidue(view: ClusterView): readonly Residue[] {
     });
   }
   const corrupt = alarmed("CORRUPT");
-  // Which copy is right is a person's decision; taking the alarm back would only hide it.
+  // An operator must decide which copy is right; disarming the alarm would only hide the problem.
   if (corrupt.length > 0)
     found.push({ kind: "alarm", ...recorded("what", say`${"CORRUPT"} is raised for ${corrupt.join(", ")}`), fix: [] });
   return found;
 }
 
-/** Objects of namespaces that drills have deleted, by the files in which they keep them: `<tag>.<namespace>.objects`. */
+/** Namespaces that drills deleted, found by their saved files: `<tag>.<namespace>.objects`. */
 export function namespacesResidue(snapshotDir: string, files: readonly string[], ignoreTags: readonly string[]): readonly Residue[] {
   const ignored = ignoring(ignoreTags);
   return files.flatMap((name): readonly Residue[] => {
@@ -133,7 +133,7 @@ export function keysResidue(keys: readonly RunKeys[], ignoreTags: readonly strin
   return keys
     .filter(({ prefix }) => !ignoreTags.some((tag) => tag.startsWith(`fd-${prefix.slice(KEY_PREFIX.length, -1)}-`)))
     .map(({ prefix, count, corrupted }) =>
-      // Its marker alone tells who it is: keys that are only deleted would leave a member that differs, and nobody who knows.
+      // Only the marker identifies the corrupted member, so deleting the keys alone would leave it diverged and untraceable.
       corrupted === null
         ? {
             kind: "filler-keys",

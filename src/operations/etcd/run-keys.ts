@@ -3,26 +3,26 @@ import { type CorruptedMember, corruptedFolder, corruptedMemberOf } from "../../
 
 /** Everything Firedrill writes is below this. */
 export const KEY_PREFIX = "/firedrill/";
-/** Names the run that has a cluster where nothing else can be marked. */
+/** Key that names the run holding a cluster, if nothing else can be marked. */
 export const CLAIM_KEY = "/firedrill/.claim";
 const KEYS_DEADLINE_MS = 2_500;
 
 export interface RunKeys {
-  /** Everything up to and with the run's name: `/firedrill/<run>/`. */
+  /** The prefix including the run's name: `/firedrill/<run>/`. */
   readonly prefix: string;
   readonly count: number;
   /** Set when one of them marks a member whose database was changed. */
   readonly corrupted: CorruptedMember | null;
 }
 
-/** The runs that have keys, and how many each: one key is read of each run, the rest are counted. Empty when nobody answers. */
+/** The runs that have keys, with their counts. Reads one key per run and counts the rest. Empty if no member responds. */
 export async function findRunKeys(clients: EtcdClients, answering: readonly string[], signal: AbortSignal): Promise<readonly RunKeys[]> {
   for (const name of answering) {
     signal.throwIfAborted();
     try {
       return await runKeysAt(clients.of(name), signal);
     } catch {
-      // Without quorum nobody can say; what is down is residue enough then.
+      // Keys can't be read without quorum, and the members that are down are reported as residue anyway.
     }
   }
   return [];
@@ -42,7 +42,7 @@ async function runKeysAt(client: MemberClient, signal: AbortSignal): Promise<rea
     const marker = kvs[0]?.key;
     const corrupted = marker === undefined ? null : corruptedMemberOf(marker);
     if (key !== CLAIM_KEY) found.push({ prefix, count: (await client.count(prefix, KEYS_DEADLINE_MS)).count, corrupted });
-    // The first key that does not begin with the prefix: its last character, "/" or another, one higher.
+    // The first key after the prefix: increment its last character, "/" or another.
     const next = Buffer.from(prefix);
     next[next.length - 1] = (next.at(-1) ?? 0) + 1;
     fromKey = next;

@@ -1,11 +1,11 @@
-// What a throw-away member is asked for, by etcdctl.
+// etcdctl calls against a disposable member.
 
 import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
 import type { ScratchMember } from "./member.ts";
 
-/** What one read showed: the first key in the order asked for, and how many there are. */
+/** Result of one read: the first key in the requested order, and the key count. */
 export interface ScratchRead {
   readonly argv: readonly string[];
   readonly revision: number;
@@ -16,7 +16,7 @@ export interface ScratchRead {
 const READ_MS = 60_000;
 /** Compacting and saving go through the whole database. */
 const LONG_MS = 600_000;
-/** What etcdctl allows itself: less than we allow it, so that its own message is what is told. */
+/** etcdctl's own timeout is shorter than ours, so that its error message is the one reported. */
 const within = (timeoutMs: number): string => `--command-timeout=${timeoutMs / 1000 - 10}s`;
 
 /** Linearizable read of what is under `prefix` ("" is all): its count, and its first key, or its last when `last`. */
@@ -37,7 +37,7 @@ export async function readScratch(member: ScratchMember, prefix: string, last: b
   };
 }
 
-/** Compacts up to its newest revision, until that is done on disk, and saves a snapshot of it. */
+/** Physically compacts up to the newest revision, then saves a snapshot. */
 export async function saveCompacted(member: ScratchMember, file: string, signal: AbortSignal): Promise<void> {
   const { revision } = await readScratch(member, "", false, signal);
   await member.ctl([within(LONG_MS), "compact", String(revision), "--physical"], LONG_MS, signal);

@@ -29,19 +29,19 @@ export interface ScratchMember extends AsyncDisposable {
 export type ScratchStart = { readonly member: ScratchMember } | { readonly why: Text };
 
 export const SCRATCH_NAME = "scratch";
-/** Goes into the restored member list and is never dialled: a single member has no peers. */
+/** Goes into the restored member list and is never dialled, since a single member has no peers. */
 export const SCRATCH_PEER_URL = "http://127.0.0.1:2380";
 
 /** Up to 3.5, etcd wants the name of a socket to look like a host and a port. */
 const [CLIENT_SOCKET, PEER_SOCKET] = ["client:0", "peer:0"];
-/** Our reserved port can be taken by somebody else before etcd binds it. */
+/** Another process can take the reserved port before etcd binds it. */
 const PORT_TRIES = 3;
 /** Above etcd's own limit for the read that /health makes. */
 const HEALTH_MS = 10_000;
 /** Larger than any database etcd supports (8 GiB is its suggested maximum): the copy must never raise NOSPACE by itself. */
 const QUOTA_BYTES = 16 * 1024 ** 3;
 
-/** Starts etcd on a restored data folder. `why` when it does not serve that data; throws when the fault is ours (no port, aborted). */
+/** Starts etcd on a restored data folder. Returns `why` if it can't serve that data; throws for problems on our side (no port, aborted). */
 export async function startScratchMember(tools: EtcdTools, folder: string, dataDir: string, signal: AbortSignal): Promise<ScratchStart> {
   let why: Text = "";
   for (let attempt = 0; attempt < PORT_TRIES; attempt += 1) {
@@ -67,7 +67,7 @@ async function startOnce(tools: EtcdTools, folder: string, dataDir: string, sign
     relay?.[Symbol.dispose]();
     throw error;
   });
-  // No await may come before `untilAnswers`, which would miss an early exit.
+  // No await may come before `waitForHealth`, which would miss an early exit.
   const child = startTied(command, folder, log);
   const stop = async (): Promise<void> => {
     relay?.[Symbol.dispose]();
@@ -89,7 +89,7 @@ async function startOnce(tools: EtcdTools, folder: string, dataDir: string, sign
   }
 }
 
-/** JSON is YAML. With a file etcd looks at no ETCD_… variable, so the user's own settings cannot change what is tested. */
+/** JSON is valid YAML. With a config file etcd ignores ETCD_… variables, so the user's settings can't affect the test. */
 function configOf(url: string, peerUrl: string, dataDir: string): object {
   return {
     name: SCRATCH_NAME,
@@ -125,8 +125,8 @@ async function untilAnswers(child: ChildProcess, url: string, withinMs: number, 
 }
 
 /**
- * etcd serves clients only once it is ready, leader included, so any answer will do. Health "false" is one: alarms are part of a
- * snapshot, and the reads that follow show whether they matter.
+ * etcd serves clients only once it is ready and has a leader, so any response will do, even health "false": alarms are part of a snapshot, and the
+ * following reads show whether they matter.
  */
 async function answers(url: string, signal: AbortSignal): Promise<boolean> {
   try {

@@ -8,7 +8,7 @@ import { type Message, say } from "../../../text/say.ts";
 import { timeForSize } from "../../../util/size.ts";
 import { SCRATCH_NAME, SCRATCH_PEER_URL } from "./member.ts";
 
-/** Restores a snapshot into a folder that a throw-away member can be started on. A file that is refused is a result, not an error. */
+/** Restores a snapshot into a folder for a disposable member. A refused file is a result, not an error. */
 export async function restoreScratch(tool: string, file: string, data: string, signal: AbortSignal): Promise<ToolResult> {
   const args = [
     "snapshot",
@@ -16,7 +16,7 @@ export async function restoreScratch(tool: string, file: string, data: string, s
     file,
     `--name=${SCRATCH_NAME}`,
     `--initial-cluster=${SCRATCH_NAME}=${SCRATCH_PEER_URL}`,
-    // As two arguments: the journal takes everything that reads "token=…" for a secret, and this one is none.
+    // Two arguments, because the journal would redact "token=…" although this one is not a secret.
     "--initial-cluster-token",
     "firedrill-scratch",
     `--initial-advertise-peer-urls=${SCRATCH_PEER_URL}`,
@@ -52,7 +52,7 @@ export async function readSnapshot(
   return result;
 }
 
-/** How a program of etcd's failed, with what it said at its end. */
+/** Describes an etcd program's failure, with its last output. */
 export function failureOf({ exitCode, stderrTail }: ToolResult): Message {
   // Go's panics end in a long trace; its first line says what happened.
   const panic = /^panic: .*$/m.exec(stderrTail)?.[0];
