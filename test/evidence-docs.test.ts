@@ -1,4 +1,4 @@
-// Every command of docs/evidence.md that is marked for it, run as a reader would: on a signed run it succeeds, on a changed one it does not.
+// Runs every marked command in docs/evidence.md as a reader would. Each must succeed on a signed run and fail on a tampered one.
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ const blocks = new Map([...page.matchAll(/^```sh test=(\w+)\n([\s\S]*?)^```$/gm)
 const run = signedRun();
 afterAll(() => run[Symbol.dispose]());
 
-/** What the block needs, and a change that it has to notice. */
+/** The programs that each block needs, and a change that it must detect. */
 const CASES: Readonly<Record<string, { readonly programs: readonly string[]; readonly spoil: (run: SignedRun) => void }>> = {
   files: { programs: ["sha256sum"], spoil: (run) => flip(run, "report.md") },
   added: { programs: ["find", "sed", "diff"], spoil: (run) => run.write("notes.txt", "x") },
@@ -27,7 +27,7 @@ const CASES: Readonly<Record<string, { readonly programs: readonly string[]; rea
   ledger: { programs: ["jq", "sha256sum"], spoil: (run) => run.writeLines(run.lines().slice(0, -1)) },
 };
 
-test("every marked block has a test here, and the other way round", () => {
+test("marked blocks and test cases match one to one", () => {
   expect([...blocks.keys()].toSorted()).toEqual(Object.keys(CASES).toSorted());
 });
 
@@ -40,7 +40,7 @@ for (const [name, { programs, spoil }] of Object.entries(CASES)) {
   });
 }
 
-test("verify.py names what does not hold, line by line", needsPrograms("python3"), () => {
+test("verify.py names each problem with its line", needsPrograms("python3"), () => {
   const told = (change: (run: SignedRun) => void): string => {
     using copy = run.copy();
     change(copy);

@@ -1,4 +1,4 @@
-// One byte of each kind, in each file of a signed and reviewed run, and in its ledger: verify finds every one and names the file.
+// Flips one byte of each kind in every file of a signed, reviewed run and in its ledger. verify must detect each and name the file.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test, vi } from "vitest";
@@ -9,10 +9,10 @@ import { recordReview, reviewedRun } from "../src/evidence/review/run.ts";
 import { CHINESE } from "../src/text/languages.ts";
 import { failures, signedRun } from "./support/signed-run.ts";
 
-// The sample runs are of this version, and judged by it every difference is a change. What another version says is tested in released.test.ts.
+// Use the sample runs' version, so that every difference counts as tampering. released.test.ts covers other versions.
 vi.mock("../src/util/version.ts", () => ({ version: () => "0.1.0" }));
 
-/** Kinds of bytes: where the first one from the file's middle is, and what becomes of it. */
+/** Kinds of bytes, each with a pattern that finds the first one after the middle of the file, and its flip. */
 const KINDS: readonly { readonly kind: string; readonly pattern: RegExp; readonly flip: (byte: number) => number }[] = [
   { kind: "digit", pattern: /\d/g, flip: (byte) => byte ^ 1 },
   { kind: "letter's case", pattern: /[A-Za-z]/g, flip: (byte) => byte ^ 0x20 },
@@ -29,7 +29,7 @@ const KINDS: readonly { readonly kind: string; readonly pattern: RegExp; readonl
     flip: (byte) => (byte === 0x41 ? 0x42 : 0x41),
   },
   { kind: "base64 of a signature", pattern: /(?<="sig": ?"[A-Za-z0-9+/]{20,})[A-Za-z0-9]/g, flip: (byte) => (byte === 0x41 ? 0x42 : 0x41) },
-  // The two bits before one "=" decode to nothing: a lenient reader does not see them change.
+  // The two bits before a single "=" decode to nothing, so a lenient reader misses changes to them.
   { kind: "unused bits of base64", pattern: /[A-Za-z0-9+/](?==+")/g, flip: (byte) => byte + 1 },
   { kind: "high bit", pattern: /[a-z]/g, flip: (byte) => byte ^ 0x80 },
 ];
@@ -52,14 +52,14 @@ function flipsOf(bytes: Buffer): readonly Flip[] {
   return places.filter(({ at, to }) => bytes[at] !== to);
 }
 
-// Made while the tests are collected: its files are the list of tests.
+// Created at collection time, because its files determine the tests.
 const run = signedRun();
 afterAll(() => run[Symbol.dispose]());
 writeTranslated(run.dir, CHINESE);
 const keys = [...run.keys, reviewed()];
 const FILES = readdirSync(run.dir).toSorted();
 
-/** Puts a signed review beside the run, and gives the public half of its key. */
+/** Adds a signed review to the run and returns its public key. */
 function reviewed(): KnownKey {
   const { privatePem, publicPem } = generateKey(undefined);
   const finding = { title: "Writes came back late", severity: "high", owner: "platform", due: "2026-12-31", ticket: "OPS-1" } as const;
@@ -73,18 +73,18 @@ function reviewed(): KnownKey {
   return { keyId: publicKey.keyId, name: "reviewer", publicKey, notBefore: null, notAfter: null, roles: ["review"] };
 }
 
-test("nothing flipped: everything holds", () => {
+test("an unmodified run verifies", () => {
   expect(failures(run.verify(keys))).toEqual([]);
   for (const name of ["events.jsonl", "run.json", "report.html", "SHA256SUMS", "SHA256SUMS.sig", "run.att.sigstore.json"])
     expect(FILES).toContain(name);
   for (const name of ["review.json", "review.json.sig", "report.zh-CN.html", "report.zh-CN.md"]) expect(FILES).toContain(name);
 });
 
-/** Of a review and its signature nobody can say which of the two was changed: both are told as the review. */
+/** A changed review can't be told from a changed signature, so both are reported as the review. */
 const namedBy = (file: string): string => (file === "review.json.sig" ? "review.json" : file);
 
 describe.each(FILES)("%s", (file) => {
-  test("every flip is found, and the file is named", () => {
+  test("every flip is detected and names the file", () => {
     const whole = run.read(file);
     const flips = flipsOf(whole);
     expect(flips.length).toBeGreaterThanOrEqual(3);
@@ -101,8 +101,8 @@ describe.each(FILES)("%s", (file) => {
   });
 });
 
-// The run's own two lines. What stands behind the last line of a ledger vouches for it: nothing yet, but a digest kept elsewhere (--head).
-test("ledger.jsonl: every flip in the run's lines is found", () => {
+// Flips the run's own two lines. Nothing protects a ledger's last line except a digest kept elsewhere (--head).
+test("ledger.jsonl: every flip in the run's lines is detected", () => {
   const file = join(run.root, "reports", "ledger.jsonl");
   const whole = readFileSync(file);
   const mine = whole.subarray(0, whole.indexOf("\n", whole.indexOf("\n") + 1) + 1);
@@ -117,11 +117,11 @@ test("ledger.jsonl: every flip in the run's lines is found", () => {
   expect(run.verify(keys).ok).toBe(true);
 });
 
-// Without a key nobody knows who signed, but every byte of what was signed is still compared with the journal.
-// A review holds nothing that the journal gives: without its key nobody can say what it was.
+// Without a key the signer is unknown, but every signed byte is still compared with the journal. A review doesn't derive from the journal, so it
+// can't be checked without its key.
 const NO_KEY = FILES.filter((file) => file !== "SHA256SUMS.sig" && !file.startsWith("review.json"));
 describe.each(NO_KEY)("%s, without a key", (file) => {
-  test("every flip is found, but in the signature itself", () => {
+  test("every flip outside the signature itself is detected", () => {
     const whole = run.read(file);
     for (const { kind, at, to } of flipsOf(whole).filter((flip) => flip.kind !== "base64 of a signature")) {
       const changed = Buffer.from(whole);

@@ -1,4 +1,4 @@
-// Keys, signatures and the attestation, held against openssl, coreutils and the fields that the published formats ask for.
+// Checks keys, signatures and the attestation against openssl, coreutils and the fields that the published formats require.
 import { execFileSync, spawnSync } from "node:child_process";
 import { generateKeyPairSync } from "node:crypto";
 import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -40,7 +40,7 @@ const openssl = (...args: readonly string[]): string =>
   execFileSync("openssl", args, { encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] });
 
 describe("keys", () => {
-  test("init: the private key is its owner's alone, the id is that of the public key's DER, openssl reads both", async () => {
+  test("init writes an owner-only private key, derives the id from the public key's DER, and openssl reads both", async () => {
     const { code, out } = await cli(init, ["--out", "a.key"]);
     expect(code).toBe(0);
     expect(statSync(join(cwd, "a.key")).mode & 0o777).toBe(0o600);
@@ -51,7 +51,7 @@ describe("keys", () => {
     expect(out).not.toContain("PRIVATE KEY");
   });
 
-  test("init: nothing is overwritten, and nothing is left behind by halves", async () => {
+  test("init overwrites nothing and leaves no partial files", async () => {
     await cli(init, ["--out", "a.key"]);
     const before = readFileSync(join(cwd, "a.key"), "utf8");
     expect(await cli(init, ["--out", "a.key", "--public", "b.pub"])).toMatchObject({
@@ -67,7 +67,7 @@ describe("keys", () => {
     for (const name of ["b.key", "b.pub"]) expect(() => statSync(join(cwd, name))).toThrow("ENOENT");
   });
 
-  test("a passphrase encrypts the key; without it or with another the key is not usable, and no message shows either", async () => {
+  test("a passphrase encrypts the key, a missing or wrong one fails, and no message reveals a secret", async () => {
     const env = { FIREDRILL_KEY_PASSPHRASE: "correct horse" };
     await cli(init, ["--out", "a.key"], env);
     const pem = readFileSync(join(cwd, "a.key"), "utf8");
@@ -86,13 +86,13 @@ describe("keys", () => {
     ["secp256k1", generateKeyPairSync("ec", { namedCurve: "secp256k1" })],
     ["ed25519", generateKeyPairSync("ed25519")],
     ["rsa", generateKeyPairSync("rsa", { modulusLength: 2048 })],
-  ])("%s is refused in one sentence, private and public", (_name, { privateKey, publicKey }) => {
+  ])("%s is refused in one sentence, as a private and as a public key", (_name, { privateKey, publicKey }) => {
     const privatePem = privateKey.export({ type: "pkcs8", format: "pem" }) as string;
     expect(() => parseSigner(privatePem, '"x"', undefined)).toThrow(/^the key "x" is \w+, and only P-256 is used$/);
     expect(() => parsePublicKey(publicKey.export({ type: "spki", format: "pem" }) as string, '"x"')).toThrow(/and only P-256 is used$/);
   });
 
-  test("show: the public half of a private key, an entry for a list, and nothing private", async () => {
+  test("show prints the public key or a key list entry, and never private material", async () => {
     await cli(init, ["--out", "a.key"]);
     const shown = await cli(show, ["a.key"]);
     expect(shown.out).toBe(readFileSync(join(cwd, "a.pub"), "utf8"));
@@ -105,7 +105,7 @@ describe("keys", () => {
   });
 });
 
-describe("where the key comes from", () => {
+describe("signing key lookup", () => {
   const pem = run.signer.publicPem;
   const file = join(run.root, "run.key");
   const secret = readFileSync(file, "utf8");
@@ -115,7 +115,7 @@ describe("where the key comes from", () => {
     return { id: signer?.publicPem ?? null, err };
   };
 
-  test("--key, then the file in the environment, then the text in it, then none", () => {
+  test("prefers --key, then the key file variable, then the key variable", () => {
     expect(find(undefined, {}).id).toBeNull();
     expect(find(undefined, { FIREDRILL_SIGNING_KEY: secret }).id).toBe(pem);
     expect(find(undefined, { FIREDRILL_SIGNING_KEY: secret.replaceAll("\n", "\\n") }).id).toBe(pem);
@@ -124,7 +124,7 @@ describe("where the key comes from", () => {
     expect(find(undefined, { FIREDRILL_SIGNING_KEY_FILE: "", FIREDRILL_SIGNING_KEY: "" }).id).toBeNull();
   });
 
-  test("key material given as a file's name is refused and not repeated", () => {
+  test("key material passed as a file name is refused and not echoed", () => {
     for (const [flag, env] of [
       [secret, {}],
       [undefined, { FIREDRILL_SIGNING_KEY_FILE: secret }],
@@ -136,7 +136,7 @@ describe("where the key comes from", () => {
     );
   });
 
-  test("a key that others can read is used with a warning; without one it is silent", () => {
+  test("a key that others can read causes a warning, and a private one does not", () => {
     const open = join(cwd, "open.key");
     writeFileSync(open, secret);
     chmodSync(open, 0o640);
@@ -144,7 +144,7 @@ describe("where the key comes from", () => {
     expect(find(file, {}).err).toBe("");
   });
 
-  test("what a drill starts does not inherit a key or a passphrase", () => {
+  test("child processes inherit neither a key nor a passphrase", () => {
     const main = new URL("../src/cli/main.ts", import.meta.url).href;
     const script = `process.exit = () => {}; process.argv.splice(1, 0, "x");
       const { main } = await import(${JSON.stringify(main)}); await main(); console.log(JSON.stringify(process.env))`;
@@ -160,7 +160,7 @@ describe("where the key comes from", () => {
     expect(stdout).not.toMatch(/"s[123]"/);
   });
 
-  test("putting back goes on without a key that cannot be used", () => {
+  test("recovery continues unsigned if the key is unusable", () => {
     let err = "";
     const io = {
       cwd,
@@ -171,15 +171,15 @@ describe("where the key comes from", () => {
     expect(err).toBe('warning: not signed: the key "/nowhere" cannot be read (ENOENT) (KEY_UNUSABLE)\n');
   });
 
-  test("a folder that cannot be sealed is told, and ends nothing", () => {
+  test("a folder that cannot be sealed causes a warning, not a failure", () => {
     const told: string[] = [];
     sealFolder({ cwd }, join(cwd, "nowhere"), null, (text) => void told.push(text));
     expect(told).toEqual([expect.stringContaining("nowhere could not be sealed: ")]);
   });
 });
 
-describe("by others' programs", () => {
-  test("sha256sum and openssl take what was written; neither takes it after a change", () => {
+describe("third-party tools", () => {
+  test("sha256sum and openssl accept the evidence and reject it after a change", () => {
     using copy = run.copy();
     const check = (): readonly (number | null)[] => [
       spawnSync("sha256sum", ["-c", "--strict", "--quiet", "SHA256SUMS"], { cwd: copy.dir }).status,
@@ -200,7 +200,7 @@ describe("by others' programs", () => {
     expect(check()).toEqual([0, 1]);
   });
 
-  test("names that coreutils escapes are escaped alike", async () => {
+  test("file names are escaped as coreutils does", async () => {
     using copy = run.copy();
     const { sha256Sums } = await import("../src/evidence/sums.ts");
     copy.write("back\\slash", "1");
@@ -226,7 +226,7 @@ describe("by others' programs", () => {
   });
 });
 
-// The fields as ../shared/reports.md gives them: the published definitions are protocol buffers and prose.
+// The fields are transcribed by hand, because the published definitions are protocol buffers and prose.
 const hex64 = z.string().regex(/^[0-9a-f]{64}$/);
 const base64 = z.string().regex(/^[A-Za-z0-9+/]+={0,2}$/);
 const bundleSchema = z.strictObject({
@@ -282,7 +282,7 @@ describe("the attestation", () => {
     expect(statement.subject.map(({ name, digest }) => [digest.sha256, name])).toEqual(listed);
   });
 
-  test.each(Object.keys(RECORDS))("of a run that ended as %s: only a run that passed is PASSED", (name) => {
+  test.each(Object.keys(RECORDS))("is PASSED only for a passed run: %s", (name) => {
     const record = RECORDS[name]?.();
     if (record === undefined) throw new Error(name);
     const { predicate } = statementSchema.parse(statementOf(record, new Map([["run.json", "0".repeat(64)]]), "1".repeat(64)));
@@ -295,7 +295,7 @@ describe("the attestation", () => {
 });
 
 describe("report render", () => {
-  test("seals; with --key signs; over a signature and without a key it leaves all of it alone and says so", async () => {
+  test("seals the run, signs it with --key, and without a key warns and leaves an existing signature alone", async () => {
     using copy = run.copy();
     for (const name of ["SHA256SUMS", "SHA256SUMS.sig", "run.att.sigstore.json"]) rmSync(join(copy.dir, name));
     expect(await cli(render, [copy.dir])).toMatchObject({ code: 0, err: "" });
@@ -314,7 +314,7 @@ describe("report render", () => {
 describe("report verify", () => {
   const args = ["--key", join(run.root, "run.pub"), run.dir];
 
-  test("0 when all holds, 1 when something does not, 2 for a run or a key that is not there", async () => {
+  test("exits 0 if all checks pass, 1 if one fails, and 2 for a missing run or key", async () => {
     const good = await cli(verify, args);
     expect([good.code, good.out.trimEnd().split("\n").at(-1)]).toEqual([0, "holds, as far as checked"]);
     using copy = run.copy();
@@ -337,7 +337,7 @@ describe("report verify", () => {
     });
   });
 
-  test("a folder without its journal is looked at, and a ledger elsewhere is taken", async () => {
+  test("checks a folder without its journal, and accepts a ledger elsewhere", async () => {
     using copy = run.copy();
     rmSync(join(copy.dir, "events.jsonl"));
     expect(await cli(verify, [copy.dir])).toMatchObject({
@@ -351,12 +351,12 @@ describe("report verify", () => {
     });
   });
 
-  test("JSON: one object a run", async () => {
+  test("--json prints one object per run", async () => {
     const { out } = await cli(verify, ["--json", ...args]);
     expect(JSON.parse(out)).toMatchObject({ schema: "firedrill.dev/verify/v1", run: run.run, ok: true, firstProblem: null });
   });
 
-  test("names of files cannot act on the terminal", async () => {
+  test("file names cannot inject terminal control characters", async () => {
     using copy = run.copy();
     copy.write("\u001b[31mred\u202e.txt", "x");
     const { code, out } = await cli(verify, [copy.dir]);

@@ -1,4 +1,4 @@
-// Evidence that went through git for Windows, a Windows share, or the artifacts of CI.
+// Evidence that passed through Git for Windows, a Windows share or CI artifacts.
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -7,7 +7,7 @@ import { signedRun } from "./support/signed-run.ts";
 
 const replaceIn = (file: string, from: string, to: string): void => writeFileSync(file, readFileSync(file, "utf8").replaceAll(from, to));
 
-test.each(["", "report.md", "ledger.jsonl"])("CRLF in *%s could not be checked, and hides no edit", async (ending) => {
+test.each(["", "report.md", "ledger.jsonl"])("CRLF in *%s is reported as uncheckable and hides no edit", async (ending) => {
   using run = signedRun();
   const files = [join(run.root, "reports", "ledger.jsonl"), ...readdirSync(run.dir).map((name) => join(run.dir, name))];
   for (const file of files.filter((name) => name.endsWith(ending) && !name.endsWith(".sig"))) replaceIn(file, "\n", "\r\n");
@@ -22,19 +22,19 @@ test.each(["", "report.md", "ledger.jsonl"])("CRLF in *%s could not be checked, 
   expect((await cliIn(run.root, "ledger", "verify")).code).toBe(1);
 });
 
-test("no report is made of a converted journal", async () => {
+test("report render refuses a journal converted to CRLF", async () => {
   using run = signedRun();
   replaceIn(join(run.dir, "events.jsonl"), "\n", "\r\n");
   expect(await cliIn(run.root, "report", "render", run.dir)).toMatchObject({ code: 3, err: expect.stringContaining("CRLF") });
 });
 
-test("what Explorer leaves is named, and is not an edit", () => {
+test("files left by Windows Explorer are listed but don't count as an edit", () => {
   using run = signedRun();
   for (const name of ["Thumbs.db", "desktop.ini"]) run.write(name, "");
   expect(run.verify()).toMatchObject({ ok: true, notChecked: expect.arrayContaining([expect.stringContaining("Thumbs.db")]) });
 });
 
-test.each(["index", "trend", "pack --quarter 2026Q4"])("report %s says where runs lie further down", async (command) => {
+test.each(["index", "trend", "pack --quarter 2026Q4"])("report %s points to runs in nested folders", async (command) => {
   using run = signedRun();
   const report = async (dir: string) => await cliIn(run.root, "report", ...command.split(" "), "--reports", dir);
   cpSync(join(run.root, "reports"), join(run.root, "all/week-47/reports"), { recursive: true });
@@ -43,7 +43,7 @@ test.each(["index", "trend", "pack --quarter 2026Q4"])("report %s says where run
   expect(await report("all")).toMatchObject({ code: 0, err: expect.stringContaining("week-47") });
 });
 
-test("neither zipped artifacts nor a single run give an empty index", async () => {
+test("zipped artifacts or a single run folder give an error instead of an empty index", async () => {
   using run = signedRun();
   cpSync(join(run.dir, "run.json"), join(run.root, "all/week-47.zip"));
   expect(await cliIn(run.root, "report", "index", "all")).toMatchObject({ code: 2, err: expect.stringContaining("week-47.zip") });

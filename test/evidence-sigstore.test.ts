@@ -1,4 +1,4 @@
-// The attestation as Sigstore's own verifier reads it: somebody else's code, with nothing of ours but the file and the public key.
+// Checks the attestation with Sigstore's own verifier, given only the file and the public key.
 import { createPublicKey } from "node:crypto";
 import { bundleFromJSON } from "@sigstore/bundle";
 import { toSignedEntity, Verifier } from "@sigstore/verify";
@@ -17,7 +17,7 @@ function verify(text: string, publicPem: string, hints: string[] = []): void {
   );
 }
 
-test("Sigstore's verifier takes the bundle with our key, and with no other; not with another payload", () => {
+test("Sigstore's verifier accepts the bundle with our key, and rejects another key or payload", () => {
   using run = signedRun();
   const text = run.read("run.att.sigstore.json").toString("utf8");
   const hints: string[] = [];

@@ -1,4 +1,4 @@
-// A signed run that somebody changed: every change is found and named, and what cannot be found is said.
+// Tampering with a signed run: every change is detected and named, and anything that can't be checked is reported.
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test, vi } from "vitest";
@@ -14,7 +14,7 @@ import { isMessage, messageText } from "../src/text/say.ts";
 import { sha256 } from "../src/util/digest.ts";
 import { failures, inEnglish, type SignedRun, sampleRuns, signedRun } from "./support/signed-run.ts";
 
-// The sample runs are of this version, and judged by it every difference is a change. What another version says is tested in released.test.ts.
+// Use the sample runs' version, so that every difference counts as tampering. released.test.ts covers other versions.
 vi.mock("../src/util/version.ts", () => ({ version: () => "0.1.0" }));
 
 const whole = signedRun();
@@ -24,7 +24,7 @@ afterAll(() => {
   second[Symbol.dispose]();
 });
 
-/** What is told after `change` to a copy of the whole run. */
+/** The verification result after applying `change` to a copy of the intact run. */
 interface After {
   readonly first: string | null;
   readonly all: string;
@@ -49,7 +49,7 @@ function stranger(): { readonly known: KnownKey; readonly sign: (bytes: Uint8Arr
   };
 }
 
-test("a whole run holds, and what no file can show is said all the same", () => {
+test("an intact run verifies and still lists what files cannot prove", () => {
   const result = whole.verify();
   expect(failures(result)).toEqual([]);
   expect(result.run).toBe(whole.run);
@@ -73,12 +73,12 @@ test("a whole run holds, and what no file can show is said all the same", () => 
 });
 
 describe("files", () => {
-  test.each(readdirSync(whole.dir))("%s removed", (name) => {
+  test.each(readdirSync(whole.dir))("a missing %s is detected", (name) => {
     const { all } = after((run) => rmSync(join(run.dir, name)));
     expect(all).toContain(name);
   });
 
-  test("a file added, in a folder below too", () => {
+  test("an added file is detected, also in a subfolder", () => {
     expect(after((run) => run.write("notes.txt", "x")).first).toBe("files that SHA256SUMS does not list: notes.txt");
     expect(
       after((run) => {
@@ -88,7 +88,7 @@ describe("files", () => {
     ).toBe("files that SHA256SUMS does not list: logs/m1.log");
   });
 
-  test("a link in place of a file, and one beside them", () => {
+  test("a symlink is detected, whether it replaces a file or is added", () => {
     const { all } = after((run) => {
       renameSync(join(run.dir, "report.md"), join(run.root, "elsewhere.md"));
       symlinkSync(join(run.root, "elsewhere.md"), join(run.dir, "report.md"));
@@ -97,22 +97,22 @@ describe("files", () => {
     expect(after((run) => symlinkSync("/etc/hostname", join(run.dir, "also.md"))).first).toContain("also.md");
   });
 
-  test("a report in a language that is not what the journal gives", () => {
+  test("an added report in another language is detected", () => {
     expect(after((run) => run.write("report.xx.html", "<p>passed</p>")).first).toBe("files that SHA256SUMS does not list: report.xx.html");
   });
 
-  test("hidden files are not covered, and that is said", () => {
+  test("hidden files are reported as not checked", () => {
     using run = whole.copy();
     run.write(".DS_Store", "x");
     const result = run.verify();
     expect([result.ok, result.notChecked[0]]).toEqual([true, ".DS_Store (SHA256SUMS leaves out hidden, lock and partial files)"]);
   });
 
-  test("a line of SHA256SUMS that reaches out of the folder", () => {
+  test("a SHA256SUMS line that points outside the folder is rejected", () => {
     expect(after((run) => run.write("SHA256SUMS", `${"0".repeat(64)}  ../../ledger.jsonl\n`)).first).toContain("SHA256SUMS, line 1");
   });
 
-  test("a file that no journal gives is held to its digest alone", () => {
+  test("a file not derived from the journal is checked by its digest alone", () => {
     const { first } = after((run) => {
       run.write("notes.txt", "kept with the run");
       sealRun(run.dir, run.signer);
@@ -121,7 +121,7 @@ describe("files", () => {
     expect(first).toBe("files changed after SHA256SUMS was written: notes.txt");
   });
 
-  test("SHA256SUMS in another order, with a line twice, without its last line end", () => {
+  test("reordering SHA256SUMS, repeating a line or dropping the final newline is detected", () => {
     const rewritten = (change: (lines: readonly string[]) => readonly string[], end = "\n") =>
       after((run) => {
         rmSync(join(run.dir, "SHA256SUMS.sig"));
@@ -137,7 +137,7 @@ describe("files", () => {
       expect(first).toBe("SHA256SUMS was edited: check its order, line endings and repeated names");
   });
 
-  test("an edited report whose digest was put into an unsigned SHA256SUMS: the journal gives another", () => {
+  test("an edited report with an updated, unsigned SHA256SUMS still fails against the journal", () => {
     const { first } = after((run) => {
       for (const name of ["SHA256SUMS.sig", "run.att.sigstore.json"]) rmSync(join(run.dir, name));
       run.write("run.json", run.read("run.json").toString("utf8").replace('"outcome": "passed"', '"outcome": "failed"'));
@@ -146,7 +146,7 @@ describe("files", () => {
     expect(first).toMatch(/^run\.json does not match the journal \(line \d+, byte \d+\)$/);
   });
 
-  test("the same, where another version made the run: told, and no fault", () => {
+  test("a report that differs from the journal is only noted if another version made the run", () => {
     using run = whole.copy();
     for (const name of ["SHA256SUMS.sig", "run.att.sigstore.json"]) rmSync(join(run.dir, name));
     run.write("report.md", "of an earlier version\n");
@@ -233,7 +233,7 @@ describe("journal", () => {
     else expect(all).toMatch(expected);
   });
 
-  test("a whole chain of nonsense is told as that, and no crash", () => {
+  test("a valid chain of nonsense events is reported without a crash", () => {
     const { all } = after((run) => {
       const first = JSON.stringify({ seq: 0, ts: "x", atMs: 0, prev: "0".repeat(64), type: "run.started", data: { run: 7 } });
       run.writeLines([
@@ -245,7 +245,7 @@ describe("journal", () => {
     expect(all).toContain("events.jsonl");
   });
 
-  test("a killed run is incomplete", () => {
+  test("a killed run is reported as incomplete", () => {
     const { first } = after((run) => {
       for (const name of readdirSync(run.dir)) if (name !== "events.jsonl") rmSync(join(run.dir, name));
       run.writeLines(run.lines().slice(0, 300));
@@ -256,26 +256,26 @@ describe("journal", () => {
   });
 });
 
-describe("who and where", () => {
-  test("no key: not checked, and said", () => {
+describe("signer and location", () => {
+  test("without a key, the signature is reported as not checked", () => {
     const result = whole.verify([]);
     expect(result.ok).toBe(true);
     expect(result.notChecked.join("\n")).toContain(`it names key ${whole.signer.keyId}, but no public key was given`);
   });
 
-  test("a key, and nothing is signed", () => {
+  test("an unsigned run fails if a key is given", () => {
     const unsign = (run: SignedRun): void => ["SHA256SUMS.sig", "run.att.sigstore.json"].forEach((name) => rmSync(join(run.dir, name)));
     expect(after(unsign).first).toBe("SHA256SUMS.sig is missing: the run is not signed");
     expect(after(unsign, []).first).toBeNull();
   });
 
-  test("a foreign key", () => {
+  test("a run signed by an unknown key fails", () => {
     const { first, notChecked } = after(() => undefined, [stranger().known]);
     expect(notChecked.filter((what) => what.includes("none of the keys given made the signature"))).toHaveLength(2);
     expect(first).toBe(`SHA256SUMS.sig names key ${whole.signer.keyId}, which is not among the keys given`);
   });
 
-  test("one of the two files is missing, or both: what hangs on them is told as not checked", () => {
+  test("if a signature file is missing, the checks that depend on it are reported as not checked", () => {
     for (const [gone, text] of [
       [["SHA256SUMS.sig"], "the key, the envelope and the attestation (SHA256SUMS.sig is missing)"],
       [["run.att.sigstore.json"], "the key, the envelope and the attestation (run.att.sigstore.json is missing)"],
@@ -286,12 +286,12 @@ describe("who and where", () => {
     }
   });
 
-  test("a stranger's signature under the hint of a known key", () => {
+  test("another key's signature under a known key's hint fails", () => {
     const { first } = after((run) => run.write("SHA256SUMS.sig", stranger().sign(run.read("SHA256SUMS"))));
     expect(first).toContain("SHA256SUMS.sig does not fit SHA256SUMS");
   });
 
-  test("a known key that may sign reviews only", () => {
+  test("a key that may only sign reviews fails for a run", () => {
     const { first } = after(
       () => undefined,
       whole.keys.map((key) => ({ ...key, roles: ["review" as const] })),
@@ -299,7 +299,7 @@ describe("who and where", () => {
     expect(first).toContain('key "run.pub" may sign reviews, not runs');
   });
 
-  test("expired, and not yet valid, by the run's own time", () => {
+  test("a key that was expired or not yet valid at the run's time fails", () => {
     const finished = Date.parse("2026-11-21T07:49:59.389Z");
     const within = (notBefore: number | null, notAfter: number | null) =>
       after(
@@ -311,7 +311,7 @@ describe("who and where", () => {
     expect(within(finished + 1, null)).toContain("it is valid from 2026-11-21T07:49:59.390Z");
   });
 
-  test("the signature of another run by the same key", () => {
+  test("the same key's signature from another run fails", () => {
     using other = whole.copy();
     other.write("extra.txt", "x");
     sealRun(other.dir, other.signer);
@@ -323,7 +323,7 @@ describe("who and where", () => {
     );
   });
 
-  test("one of the two signatures is by another key", () => {
+  test("signatures by two different keys fail", () => {
     const { pem } = stranger();
     const { all } = after((run) => {
       const kept = run.read("SHA256SUMS.sig");
@@ -333,7 +333,7 @@ describe("who and where", () => {
     expect(all).toContain("but another key made SHA256SUMS.sig");
   });
 
-  test("an attestation that says passed of a run that did not", () => {
+  test("an attestation that contradicts the run's result fails", () => {
     const { all } = after((run) => {
       const bundle = run.read("run.att.sigstore.json").toString("utf8");
       const payload = /"payload": "([^"]+)"/.exec(bundle)?.[1] ?? "";
@@ -344,7 +344,7 @@ describe("who and where", () => {
     expect(all).toContain("run.att.sigstore.json: the signature does not fit its payload");
   });
 
-  /** The run with another statement, signed by the run's own key or with the signature as it was. */
+  /** Changes the run's statement, and either re-signs it with the run's key or keeps the old signature. */
   const restated = (change: (statement: string) => string, signed: boolean) => (run: SignedRun) => {
     const opened = openBundle(run.read("run.att.sigstore.json").toString("utf8"));
     if (isMessage(opened)) throw new Error(messageText(opened));
@@ -353,19 +353,19 @@ describe("who and where", () => {
     run.write("run.att.sigstore.json", signBundle(payload, { ...run.signer, sign }));
   };
 
-  test("an attestation of another kind, though well signed", () => {
+  test("a validly signed attestation of another type fails", () => {
     const change = restated((statement) => statement.replace("test-result/v0.1", "test-result/v0.2"), true);
     expect(after(change).first).toBe("run.att.sigstore.json: predicateType is not https://in-toto.io/attestation/test-result/v0.1");
     const other = restated((statement) => statement.replace("Statement/v1", "Statement/v0.1"), true);
     expect(after(other).first).toBe("run.att.sigstore.json: _type is not https://in-toto.io/Statement/v1");
   });
 
-  test("an attestation that claims more than the run gives, seen without a key", () => {
+  test("an attestation that claims more than the run shows fails even without a key", () => {
     const change = restated((statement) => statement.replace('"passedTests":[', '"passedTests":["everything: always",'), false);
     expect(after(change, []).first).toBe("run.att.sigstore.json does not describe this run");
   });
 
-  test("a folder under the name of another run; a name that is no run's id is not compared", () => {
+  test("a folder named after another run fails, and a name that is not a run id is not compared", () => {
     using run = whole.copy();
     const moved = join(run.root, "reports", second.run);
     renameSync(run.dir, moved);
@@ -378,7 +378,7 @@ describe("who and where", () => {
     expect([result.ok, result.notChecked[0]]).toEqual([true, "which run this is (the folder's name \"evidence\" is not a run's id)"]);
   });
 
-  test("the ledger: the run not in it, not closed, closed with another journal, edited, not there", () => {
+  test("a ledger that is missing, edited, or lacks or contradicts the run's entries is reported", () => {
     const ledger = (change: (lines: readonly string[]) => readonly string[]) =>
       after((run) => {
         const file = join(run.root, "reports", "ledger.jsonl");
@@ -401,7 +401,7 @@ describe("who and where", () => {
     expect(run.verify().notChecked[0]).toContain("the ledger of attempts (none was given");
   });
 
-  test("a review's signature without a review", () => {
+  test("a review signature without its review fails", () => {
     expect(after((run) => run.write("review.json.sig", "x")).first).toBe("review.json is missing, although its signature is here");
   });
 });
@@ -413,7 +413,7 @@ describe("a list of keys", () => {
     return readKnownKeys("keys.json", whole.root);
   };
 
-  test("dates count from their first to their last moment, UTC", () => {
+  test("validity dates include their whole day, in UTC", () => {
     const [key] = list([entry]);
     expect([key?.keyId, key?.notBefore, key?.notAfter]).toEqual([
       whole.signer.keyId,
@@ -442,7 +442,7 @@ describe("sealing", () => {
       .toSorted()
       .map((name) => `${name} ${sha256(run.read(name))}`);
 
-  test("again with the same key, or without one: no byte changes", () => {
+  test("resealing with the same key or without one changes nothing", () => {
     using run = whole.copy();
     const before = bytes(run);
     writeReports(run.dir);
@@ -451,7 +451,7 @@ describe("sealing", () => {
     expect(bytes(run)).toEqual(before);
   });
 
-  test("a damaged signature is made anew with the key", () => {
+  test("a damaged signature is regenerated with the key", () => {
     using run = whole.copy();
     run.write("SHA256SUMS.sig", "x");
     sealRun(run.dir, run.signer);
@@ -461,7 +461,7 @@ describe("sealing", () => {
     expect(run.verify().ok).toBe(true);
   });
 
-  test("another key signs anew, and says so", () => {
+  test("another key re-signs the run with a warning", () => {
     using run = whole.copy();
     const { known, pem } = stranger();
     expect(sealRun(run.dir, parseSigner(pem, "x", undefined)).warnings).toEqual([
@@ -470,7 +470,7 @@ describe("sealing", () => {
     expect([run.verify().ok, run.verify([known]).ok]).toEqual([false, true]);
   });
 
-  test("signed files that changed, and no key: nothing is written, and it is said", () => {
+  test("changed signed files are not resealed without a key, and cause a warning", () => {
     using run = whole.copy();
     run.write("report.md", "by a later version\n");
     const before = bytes(run);
@@ -483,7 +483,7 @@ describe("sealing", () => {
     expect(failures(run.verify())).toEqual([expect.stringContaining("reports: report.md does not match the journal")]);
   });
 
-  test("a changed journal is never given fresh digests, signed or not", () => {
+  test("a changed journal never gets fresh digests, signed or not", () => {
     using run = whole.copy();
     rmSync(join(run.dir, "SHA256SUMS.sig"));
     rmSync(join(run.dir, "run.att.sigstore.json"));
@@ -511,11 +511,11 @@ describe("sealing", () => {
     expect(result.checks.find(({ name }) => name === "sealed")?.detail).toBe(
       "sealed after 668 lines; a recovery continued it after line 666",
     );
-    // The ledger's closing line is the recovery's to write.
+    // Writing the ledger's closing line is the recovery's job.
     expect(failures(result)).toEqual([expect.stringContaining("ledger: ledger.jsonl lists the run's end with journal digest")]);
   });
 
-  test("a journal without a seal is not closed", () => {
+  test("a run whose journal has no seal is not sealed", () => {
     using run = whole.copy();
     for (const name of ["SHA256SUMS", "SHA256SUMS.sig", "run.att.sigstore.json"]) rmSync(join(run.dir, name));
     run.writeLines(run.lines().slice(0, 300));
@@ -533,7 +533,7 @@ function exchange(lines: readonly string[], a: number, b: number): readonly stri
   return lines.with(a, lines[b] ?? "").with(b, lines[a] ?? "");
 }
 
-/** A line that follows from the lines before it, as somebody who knows the format would write it. */
+/** A forged line that chains correctly to the lines before it. */
 function chainedAfter(lines: readonly string[], body: object): string {
   const last = JSON.parse(lines.at(-1) || '{"ts":"2026-11-21T07:49:59.390Z","atMs":1}') as { readonly ts: string; readonly atMs: number };
   return JSON.stringify({ seq: lines.length, ts: last.ts, atMs: last.atMs, prev: sha256(lines.at(-1) ?? ""), ...body });

@@ -1,4 +1,4 @@
-// The CI examples, and every command line in the pages: valid YAML, options that exist, playbooks that exist, results where they are looked for.
+// Checks the CI examples and every command line in the docs: valid YAML, existing options and playbooks, and correct result paths.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -45,7 +45,7 @@ function stringsIn(value: unknown): readonly string[] {
   return Object.values(value).flatMap(stringsIn);
 }
 
-/** Arguments after `firedrill` in each line of shell that calls it. */
+/** The arguments after `firedrill` in each shell line that calls it. */
 function callsIn(text: string): readonly (readonly string[])[] {
   return text.split("\n").flatMap((line) => {
     const found = /^\s*(?:\$INSIDE |exec )?(?:npx )?firedrill +(.*)$/.exec(line)?.[1]?.split(/ #| \|\|? | && /)[0];
@@ -53,7 +53,7 @@ function callsIn(text: string): readonly (readonly string[])[] {
   });
 }
 
-/** The options of a command line of ours; throws what the command line itself would. */
+/** Parses a Firedrill command line, throwing the same errors as the CLI. */
 async function understood(argv: readonly string[]): Promise<ReturnType<typeof parseOptions>> {
   const { name, args } = splitCommand(argv);
   const { help } = await findCommand(name);
@@ -66,7 +66,7 @@ async function understood(argv: readonly string[]): Promise<ReturnType<typeof pa
 }
 
 test.each([...examples.map((name) => `examples/${name}`), "templates/firedrill.yml"])(
-  "%s calls Firedrill by options that exist",
+  "%s calls Firedrill with existing options",
   async (file) => {
     const calls = stringsIn(textOf(file).split("\n---\n").map(yamlOf)).flatMap(callsIn);
     expect(calls.length).toBeGreaterThan(0);
@@ -77,7 +77,7 @@ test.each([...examples.map((name) => `examples/${name}`), "templates/firedrill.y
 test.each([
   ["github-actions.yml", "action.yml", /uses: \.\/\n +with:\n((?: +\S.*\n)+)/g],
   ["gitlab-ci.yml", "templates/firedrill.yml", /inputs: \{(.*)\}/g],
-])("%s gives %s inputs that it has", (example, used, inputs) => {
+])("%s passes only inputs that %s defines", (example, used, inputs) => {
   const given = [...textOf(`examples/${example}`).matchAll(inputs)].flatMap(([, text = ""]) => text.match(/[\w-]+(?=: )/g) ?? []);
   const { spec, ...action } = yamlOf(textOf(used).split("\n---\n")[0] ?? "") as { spec?: { inputs: object }; inputs: object };
   expect(given.length).toBeGreaterThan(2);
@@ -97,7 +97,7 @@ test.each(["weekly", "quarterly"])("suites/%s runs on one kind cluster in CI", a
   expect(new Set(specs).size, "clusters that this run would make").toBe(1);
 });
 
-test("schedules: every week and every quarter, and the quarterly one is the one that picks the quarterly suite", () => {
+test("the example has a weekly and a quarterly schedule, and the latter picks the quarterly suite", () => {
   const text = textOf("examples/github-actions.yml");
   const { on } = yamlOf(text) as { readonly on: { readonly schedule: readonly { readonly cron: string }[] } };
   expect(on.schedule.map(({ cron }) => cron.split(" ").slice(2).join(" "))).toEqual(["* * 1", "1 1,4,7,10 *"]);
@@ -119,7 +119,7 @@ test.each(fences)("$page: firedrill $line", async ({ call }) => {
   }
 });
 
-test("files that the pages link to are there", () => {
+test("files linked from the docs exist", () => {
   const missing = pages.flatMap((page) =>
     [...textOf(page).matchAll(/\]\(([^)#:\s]+)\)/g)]
       .filter(([, link = ""]) => !existsSync(join(root, dirname(page), link)))

@@ -35,12 +35,12 @@ test("a missed limit fails the exercise, is its worst recovery, and comes first 
   ]);
 });
 
-test("a loss without a limit is still the worst loss", () => {
+test("a loss without a limit still counts as the worst loss", () => {
   const loss = figuresOf(foldWith({ objectives: [], data: { ...run.data, lost: 7 } }))[2];
   expect([messageText(loss?.value ?? ""), loss?.verdict]).toEqual(["7 writes", "inconclusive"]);
 });
 
-test("promises say which limits are examples, and that a drill failed although it kept them", () => {
+test("the promises figure flags example limits, and a drill that failed despite meeting them", () => {
   const objectives = run.run.objectives.map((spec) => ({ ...spec, source: "Replace this with your own" }));
   const [promises] = figuresOf(foldWith({ outcome: "failed", run: { ...run.run, objectives } }));
   expect(messageText(promises?.about ?? "")).toMatch(/^1 drill failed for a reason other than a limit · example values, not agreed limits/);
@@ -49,7 +49,7 @@ test("promises say which limits are examples, and that a drill failed although i
 test.each([
   ["fired", /for 2 min 30 s \(planned: .*\), until the auto-undo timer undid it/],
   ["failed", /for up to 5 min .*until bob recovered the run/],
-])("a fault that outlived its runner is in the verdict, the timeline and the proposals: the timer %s", (state, words) => {
+])("a fault that outlived its runner appears in the verdict, timeline and proposals: the timer %s", (state, words) => {
   const all = readJournal(join(runBeside(dir, id), "events.jsonl")).events;
   const before = all.slice(0, all.findIndex(({ type }) => type === "hold") + 1);
   const [intent] = openIntents(before);
@@ -67,7 +67,7 @@ test.each([
   expect(death.lastSeenAt).toBe(before.at(-1)?.ts);
 });
 
-test("the board shows a fault until it is undone, and the whole stop command, on 80 by 24", () => {
+test("the board shows a fault until it is undone, and the full stop command, within 80 by 24", () => {
   const board = exerciseBoard(ENGLISH, true);
   const screens = readJournal(join(runBeside(dir, id), "events.jsonl")).events.flatMap((event) => {
     board.event(event);

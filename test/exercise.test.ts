@@ -1,4 +1,4 @@
-// An exercise through the command line, on a cluster in memory. test/e2e/exercise.test.ts kills a real runner.
+// An exercise through the CLI, on an in-memory cluster. test/e2e/exercise.test.ts kills a real runner.
 import { execFileSync } from "node:child_process";
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -24,7 +24,7 @@ vi.mock("../src/app/target/open-target.ts", async (original) => ({
   ...(await original<object>()),
   openTarget: async () => ({ ...memory, type: "cluster", name: "shop", throwAway: false, ...differences }),
 }));
-// Four minutes for a cluster to become whole is for real ones.
+// Only real clusters need four minutes to become healthy.
 vi.mock("../src/runner/health.ts", async (original) => {
   const { provedHealthy } = await original<typeof import("../src/runner/health.ts")>();
   return { provedHealthy: (target: Target, signal: AbortSignal) => provedHealthy(target, signal, 500) };
@@ -88,8 +88,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(cwd, { recursive: true, force: true }));
 
-describe("the plan", () => {
-  test("names the worst moment and what can't run, and touches nothing", async () => {
+describe("the exercise plan", () => {
+  test("names the worst moment and the drills that can't run, and changes nothing", async () => {
     playbook("five", 'requires: { etcd: { members: ">=5" } }');
     suite("a.yaml, five.yaml, { playbook: a.yaml, set: { hold: 2s } }");
     expect((await plan()).code).toBe(5);
@@ -100,20 +100,20 @@ describe("the plan", () => {
     expect(memory.performed).toEqual([]);
   });
 
-  test("of what init writes for production leaves nothing out", async () => {
+  test("includes every drill that init writes for production", async () => {
     memory = memoryTarget({ kubernetes: "kubeadm", environment: "production" });
     expect((await cli("init", "--for", "cluster:shop")).out).toContain("left out: node-drain");
     expect(await cli("plan", "exercises/shop.yaml", "--target", "cluster:shop")).toMatchObject({ code: 0 });
   });
 
-  test("a wrong value has its place in the suite", async () => {
+  test("reports a wrong value with its position in the suite", async () => {
     suite("a.yaml, { playbook: b.yaml, set: { hlod: 2s } }");
     expect((await plan()).err).toMatch(/^suite.yaml:6:\d+: no parameter "hlod"/);
     suite("a.yaml, b.yaml");
     expect((await plan("--set", "rto=1s")).err).toContain('no parameter "rto" in any of the playbooks');
   });
 
-  test("is refused when it was edited, and with everything that changed since", async () => {
+  test("is refused if it was edited, or with a list of everything that changed since", async () => {
     await plan();
     rmSync(join(cwd, "a.yaml"));
     appendFileSync(join(cwd, "b.yaml"), "# more\n");
@@ -125,7 +125,7 @@ describe("the plan", () => {
   });
 });
 
-test("the index, the clauses and a pack have the exercise; a redacted pack leaves it out", async () => {
+test("the index, clauses and pack include the exercise, and a redacted pack omits it", async () => {
   await plan();
   await run();
   const { id, startedAt, endedAt } = record();
@@ -158,7 +158,7 @@ test("the index, the clauses and a pack have the exercise; a redacted pack leave
   });
 });
 
-test("a new leader voids no later drill; the evidence covers every run; the next exercise compares", async () => {
+test("a leader change invalidates no later drill, the evidence covers every run, and the next exercise compares results", async () => {
   await plan();
   const ended = await run();
   expect(ended.code, ended.out + ended.err).toBe(0);
@@ -174,7 +174,7 @@ test("a new leader voids no later drill; the evidence covers every run; the next
   expect(read("report.md")).toMatch(/Last exercise, \S+: 2 of 2 drills passed/);
 });
 
-test("the first answer counts, stop undoes at once, and the interrupted drill runs again", async () => {
+test("the first answer wins, stop undoes immediately, and the interrupted drill reruns", async () => {
   await plan("--set", "hold=10m");
   const running = start(["--step"]);
   await running.until("firedrill answer 1");
@@ -198,7 +198,7 @@ test("the first answer counts, stop undoes at once, and the interrupted drill ru
   expect(await run()).toMatchObject({ code: 5, err: expect.stringContaining("files changed") });
 });
 
-test("a later drill is skipped ahead with a reason, which answers no open question and leaves its assumption open", async () => {
+test("skipping a later drill in advance records the reason, answers no open question and leaves its assumption open", async () => {
   const stated = "assumptions: [{ assumption: A holds, testedBy: [a] }, { assumption: B holds, testedBy: [b] }, C holds], scenario:";
   write("suite.yaml", readFileSync(join(cwd, "suite.yaml"), "utf8").replace("scenario:", stated));
   await plan();
@@ -212,7 +212,7 @@ test("a later drill is skipped ahead with a reason, which answers no open questi
   expect(read("report.md")).toMatch(/A holds → held[^]*B holds → still open[^]*C holds → not answered[^]*Skip drill 2: storage is away/);
 });
 
-test("no drill starts that might outlast the window, and a freeze ends the one that runs", async () => {
+test("no drill starts that might outlast the window, and a freeze stops the running one", async () => {
   suite("a.yaml, { playbook: b.yaml, set: { hold: 20m } }");
   await plan();
   expect((await run("--until", new Date(Date.now() + 900_000).toISOString())).code).toBe(5);
@@ -247,7 +247,7 @@ test.each([
   expect(await cli("report", "verify", folder())).toMatchObject({ code: 0, out: expect.not.stringContaining("there is no review.json") });
 });
 
-test("one approval covers all drills and a continuation, and no second exercise", needsPrograms("ssh-keygen"), async () => {
+test("one approval covers all drills and a continuation, but not a second exercise", needsPrograms("ssh-keygen"), async () => {
   for (const name of ["ada", "bob"]) {
     execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", join(cwd, name)]);
     appendFileSync(join(cwd, "signers"), `${name} ${readFileSync(join(cwd, `${name}.pub`), "utf8")}`);

@@ -1,4 +1,4 @@
-// The examples that `explain` prints are made from the schemas; each must be accepted when pasted into a playbook.
+// The examples that `explain` prints are generated from the schemas. Each must be valid when pasted into a playbook.
 import { expect, test } from "vitest";
 import { loadRegistry } from "../src/app/registry.ts";
 import { allFields } from "../src/playbook/fields.ts";
@@ -16,19 +16,19 @@ function problems(text: string): readonly string[] {
   return "problems" in result ? result.problems.map(({ message }) => message) : [];
 }
 
-test.each(registry.drills)("drill $id", (drill) => {
+test.each(registry.drills)("the example of drill $id is valid", (drill) => {
   expect(problems(`${HEAD}  method:\n${indented(explainDrill(drill).example)}\n`)).toEqual([]);
 });
 
-test.each(registry.assertions)("assertion $id", (assertion) => {
+test.each(registry.assertions)("the example of assertion $id is valid", (assertion) => {
   expect(problems(`${HEAD}${CRASH}  steadyState:\n${indented(explainAssertion(assertion).example)}\n`)).toEqual([]);
 });
 
-test.each(registry.probes)("probe $id", (probe) => {
+test.each(registry.probes)("the example of probe $id is valid", (probe) => {
   expect(problems(`${HEAD}${CRASH}  probes:\n${indented(explainProbe(probe).example)}\n`)).toEqual([]);
 });
 
-test("every fact is there in text and in Markdown, and text fits a terminal", () => {
+test("text and Markdown both contain every fact, and the text fits a terminal", () => {
   for (const drill of registry.drills) {
     const explanation = explainDrill(drill);
     for (const text of [explanationText(explanation), explanationMarkdown(explanation, 2)]) {
@@ -47,7 +47,7 @@ test("every fact is there in text and in Markdown, and text fits a terminal", ()
   }
 });
 
-test("every part of the format has fields, each with a description", () => {
+test("every part of the playbook format lists described fields", () => {
   const fields = allFields(registry);
   expect(fields.map(({ name }) => name)).toEqual(
     expect.arrayContaining(["metadata", "spec", "spec.objectives", "spec.probes", "spec.guards", "spec.method", "spec.after"]),

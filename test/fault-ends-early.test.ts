@@ -33,7 +33,7 @@ async function scaledDown() {
   return { kube, events, scaleUp, open: [{ step: "s1", breaks: [DOWN] }], faults: watchFaults({ journal, kube, lastLook: () => null }) };
 }
 
-test("who scales a workload back is named once, and the undo keeps their number", async () => {
+test("a controller that scales a workload back is named once, and the undo keeps its replica count", async () => {
   const { kube, events, scaleUp, open, faults } = await scaledDown();
   await faults.during(open, async () => undefined, signal);
   expect(events).toEqual([]);
@@ -45,7 +45,7 @@ test("who scales a workload back is named once, and the undo keeps their number"
   expect(JSON.stringify(kube.all("deployments"))).not.toContain("firedrill.dev");
 });
 
-test("neither a silent API nor the playbook's own repair ends a fault early", async () => {
+test("neither an unreachable API nor the playbook's own repair ends a fault early", async () => {
   const { kube, events, scaleUp, open, faults } = await scaledDown();
   for (const server of kube.servers) kube.down.add(server);
   await faults.during(open, async () => undefined, signal);
@@ -56,7 +56,7 @@ test("neither a silent API nor the playbook's own repair ends a fault early", as
   expect(events).toEqual([]);
 });
 
-test("a fault of several parts has healed only when all are back", async () => {
+test("a multi-part fault has healed only when all parts are back", async () => {
   const { kube, events, scaleUp, faults } = await scaledDown();
   const second = { ...DOWN, name: "second" };
   kube.put("deployments", healthyDeployment("a", "second"));

@@ -1,4 +1,4 @@
-// RPO by counting: what was acknowledged after the snapshot is lost, exactly that.
+// Measures RPO by counting: exactly the writes acknowledged after the snapshot are lost.
 import { expect, test } from "vitest";
 import { WRITE } from "../../src/core/probe.ts";
 import { eventsOfType, tempCli } from "./support/cli.ts";
@@ -15,9 +15,9 @@ test("total-loss-restore reports exactly the acknowledged writes after the snaps
   const destroyedAtMs = record.steps.find(({ drill }) => drill === "etcd-snapshot-restore")?.faultAtMs ?? 0;
   const acked = eventsOfType(dir, "sentinel").flatMap(({ data }) => data.writes.filter(([, code]) => code === WRITE.acked));
   const raise = eventsOfType(dir, "act").find(({ data }) => data.op.op === "snapshot.raise");
-  // An etcd that cannot raise the revision when it restores gets a raised snapshot.
+  // An etcd that can't bump the revision on restore gets a snapshot that is already bumped.
   const raisedTo = (raise?.data.evidence as { revision: number } | undefined)?.revision ?? 1_000_000_000;
-  // Acknowledged before the destruction was done, with a revision the snapshot does not have.
+  // Writes acknowledged before the data was destroyed, at revisions the snapshot doesn't have.
   const lost = acked.filter(([, , revision]) => revision > snapshotRevision && revision < raisedTo);
   expect(lost.length).toBeGreaterThan(0);
   expect(lost.every(([, , , sentMs]) => sentMs < destroyedAtMs + 5000)).toBe(true);

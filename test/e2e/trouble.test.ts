@@ -1,4 +1,4 @@
-// Bad input and trouble: each with a sentence, the right exit code, and nothing lost or left.
+// Bad input and failures: each gives a clear message and the right exit code, and loses or leaves nothing.
 import { spawnSync } from "node:child_process";
 import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { createServer } from "node:net";
@@ -16,7 +16,7 @@ metadata: { name: trouble, title: Trouble }
 spec:
 `;
 
-test("a bad playbook gets all its problems at once, with their places, exit 2, and no cluster is started", async () => {
+test("a bad playbook reports all problems with their positions, exits 2 and starts no cluster", async () => {
   await using cli = tempCli();
   const file = cli.file(
     "bad.yaml",
@@ -55,7 +55,7 @@ test.each([
   expect(ended.stderr).not.toContain("this is a bug");
 });
 
-test("a role that fits nobody is an error, exit 5: a drill that does nothing is no drill", async () => {
+test("a role that matches no member is refused with exit 5", async () => {
   await using cli = tempCli();
   const file = cli.file(
     "empty.yaml",
@@ -67,7 +67,7 @@ test("a role that fits nobody is an error, exit 5: a drill that does nothing is 
   expect(eventsOfType(cli.newestRun(), "act")).toEqual([]);
 });
 
-test("etcd missing: one sentence that says what was tried, exit 3", async () => {
+test("a missing etcd exits 3 with a message that lists what was tried", async () => {
   await using cli = tempCli();
   const ended = await cli.run(["up"], {
     env: { PATH: join(cli.dir, "nothing"), XDG_CACHE_HOME: join(cli.dir, "cache"), FIREDRILL_ASSETS: join(cli.dir, "nothing") },
@@ -77,7 +77,7 @@ test("etcd missing: one sentence that says what was tried, exit 3", async () => 
   expect(ended.stderr).toMatch(/next: .*(PATH|FIREDRILL_ASSETS)/s);
 });
 
-test("a taken port is named, exit 2, and nothing is left of the target", async () => {
+test("a port in use is named, exits 2 and leaves no target behind", async () => {
   await using cli = tempCli();
   const server = createServer().listen(0, "127.0.0.1");
   await new Promise((resolve) => server.once("listening", resolve));
@@ -89,7 +89,7 @@ test("a taken port is named, exit 2, and nothing is left of the target", async (
   expect(readdirSync(join(cli.home, "targets"))).toEqual([]);
 });
 
-test("a member that never starts: its own last words are shown, exit 3, and nothing is left", async () => {
+test("a member that fails to start shows its last output, exits 3 and leaves nothing behind", async () => {
   await using cli = tempCli();
   const ended = await cli.run(["up", "--etcd-arg=--no-such-flag"]);
   expect(ended.code, ended.stderr).toBe(3);
@@ -98,7 +98,7 @@ test("a member that never starts: its own last words are shown, exit 3, and noth
 });
 
 test(
-  "a data folder that came to belong to someone else: the undo fails and says whose it is, exit 4; mended, recover puts it back",
+  "the undo fails with exit 4 and names the owner if a data folder changed owner, and recover succeeds once that is fixed",
   needs(notRoot),
   async () => {
     await using cli = tempCli();
@@ -123,7 +123,7 @@ test(
   },
 );
 
-test("a disk that fills up while journaling ends the run and undoes; the journal holds what was done", needs(notRoot), async () => {
+test("a disk that fills up during journaling stops and undoes the run, and the journal records what was done", needs(notRoot), async () => {
   await using cli = tempCli();
   const small = join(cli.dir, "small");
   mkdirSync(small);
@@ -166,7 +166,7 @@ test("unknown commands, options and targets get a did-you-mean, exit 2", async (
 
 test("a wall clock that jumps back two hours in the middle of a run changes no duration, no order and no verdict", async () => {
   await using cli = tempCli();
-  // Loaded before anything else into every process and thread of ours: once the marker is there, Date says two hours less.
+  // Preloaded into all of Firedrill's processes and threads. Once the marker exists, Date returns two hours earlier.
   const marker = join(cli.dir, "jump-now");
   const shim = cli.file(
     "jump.mjs",

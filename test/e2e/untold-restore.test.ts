@@ -1,4 +1,4 @@
-// A restore that nobody is told of: the cluster goes back to revisions that it had handed out before.
+// A restore that clients can't notice: the cluster goes back to revisions it had already issued.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

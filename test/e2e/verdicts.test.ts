@@ -1,4 +1,4 @@
-// What a drill may not do: pass without having happened, or pass with a promise broken.
+// A drill must not pass without its fault taking effect, or with a guarantee violated.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -6,7 +6,7 @@ import { root, tempCli } from "./support/cli.ts";
 
 const leaderCrash = (): string => readFileSync(join(root, "playbooks", "leader-crash.yaml"), "utf8");
 
-test("the same playbook with the crash replaced by a no-op is inconclusive, exit 3", async () => {
+test("leader-crash with the crash replaced by a no-op is inconclusive, exit 3", async () => {
   await using cli = tempCli();
   const text = leaderCrash()
     .replace(/drill: etcd-member-crash\n(\s+)with:.*\n/, 'drill: command\n$1with: { argv: ["true"], undo: ["true"] }\n')
@@ -20,7 +20,7 @@ test("the same playbook with the crash replaced by a no-op is inconclusive, exit
   expect(record.objectives.every(({ verdict }) => verdict !== "missed")).toBe(true);
 });
 
-test("quorum loss without an undo step and an RTO of 1 s is failed, exit 1, and still put back", async () => {
+test("quorum loss without an undo step misses an RTO of 1 s, exits 1 and is still undone", async () => {
   await using cli = tempCli();
   const file = cli.file(
     "quorum.yaml",
@@ -44,13 +44,13 @@ spec:
   const record = cli.record();
   expect(record.outcome).toBe("failed");
   expect(record.objectives[0]?.verdict).toBe("missed");
-  // At least as long as it was held.
+  // At least as long as the hold.
   expect(record.objectives[0]?.measuredValue).toBeGreaterThan(4000);
   expect(record.steps[0]?.undo?.verified).toBe(true);
   expect(record.leftBroken).toBe(false);
 });
 
-test("losing quorum is refused unless the playbook says so, exit 5, nothing touched", async () => {
+test("losing quorum is refused with exit 5 before any change, unless the playbook allows it", async () => {
   await using cli = tempCli();
   const file = cli.file(
     "refused.yaml",

@@ -1,4 +1,4 @@
-// A small etcd cluster over plain HTTP for tests of the client and the probes. No relays, no supervisor: just processes.
+// A small etcd cluster over plain HTTP for client and probe tests: bare processes, without relays or a supervisor.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -23,11 +23,11 @@ export interface PlainEtcd extends AsyncDisposable {
   readonly kill: (member: string, signal?: NodeJS.Signals) => Promise<void>;
   /** Sends a signal and does not wait. */
   readonly signal: (member: string, signal: NodeJS.Signals) => void;
-  /** Adds a member to the tables, without starting it. */
+  /** The value of --initial-cluster. */
   readonly initialCluster: string;
 }
 
-/** Starts `count` members named m1, m2, …; resolves when each answers its health page. */
+/** Starts `count` members named m1, m2, … and resolves when each reports healthy. */
 export async function startPlainEtcd(count: number, extraArgs: readonly string[] = []): Promise<PlainEtcd> {
   const dir = await mkdtemp(join(tmpdir(), "firedrill-test-etcd-"));
   // The kernel may hand out a port again once it is free.

@@ -1,25 +1,25 @@
-// Which playbooks are run by which test.
+// Assigns the shipped playbooks to tests.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { type Cli, type Ended, root } from "./cli.ts";
 
-/** They have limits of 3 to 10 s through the API, so they get the machine to themselves. */
+/** These have API limits of 3 to 10 s, so they need the machine to themselves. */
 export const SHORT_LIMITS: readonly string[] = ["apiserver-kill.yaml", "apiserver-pause.yaml", "outages/skyscanner-2021.yaml"];
 
-/** Run by tests of their own. */
+/** Playbooks that have their own tests. */
 const ELSEWHERE: ReadonlySet<string> = new Set([
   "demo.yaml",
   "leader-crash.yaml",
   "total-loss-restore.yaml",
   "manual.yaml",
   "backup-rehearsal.yaml",
-  // The same drill, on a backup as well.
+  // The same drill, also on a backup.
   "outages/spotify-2018.yaml",
   ...SHORT_LIMITS,
-  // Wants a thousand nodes, and the machine to itself.
+  // Needs a thousand nodes and the machine to itself.
   "api-overload.yaml",
-  // Wants a Prometheus and an Alertmanager.
+  // Needs Prometheus and Alertmanager.
   "alarm-reaches-somebody.yaml",
 ]);
 const MAX_TRIES = 3;
@@ -30,7 +30,7 @@ const all = ["", "outages"]
   .filter((name) => name.endsWith(".yaml") && !ELSEWHERE.has(name) && !needsNodes(name));
 const needsKubernetes = (name: string): boolean => /^ {2}requires:.*kubernetes:/m.test(textOf(name));
 
-/** Runs it again, as its report advises, when this machine was too busy to measure. */
+/** Runs a shipped playbook, and retries as its report advises if this machine was too busy to measure. */
 export async function runShipped(cli: Cli, name: string, ...options: readonly string[]): Promise<Ended> {
   for (let tries = 1; ; tries++) {
     const ended = await cli.run(runPlaybookArgs(name, ...options));
@@ -38,10 +38,13 @@ export async function runShipped(cli: Cli, name: string, ...options: readonly st
   }
 }
 
-/** `run` of a playbook that is shipped, which holds its fault for 3 s where that is a parameter. A node's has to last longer: what is measured happens in it. */
+/**
+ * Arguments to run a shipped playbook, with a 3 s hold where that is a parameter. A node fault keeps its longer hold, because the measured events
+ * happen during it.
+ */
 function runPlaybookArgs(name: string, ...options: readonly string[]): readonly string[] {
   const holds = name !== "node-offline.yaml" && /^ {4}hold: \{ type: duration/m.test(textOf(name));
-  // How quick the disks of a test machine are is not what is tested.
+  // The speed of the test machine's disks is not under test.
   const limits = name === "metrics-after-crash.yaml" ? ["--set", "fsync=5s", "--set", "commit=5s", "--set", "stop=8s"] : [];
   return ["run", ...options, ...(holds ? ["--set", "hold=3s"] : []), ...limits, join("playbooks", name)];
 }
@@ -49,7 +52,7 @@ function runPlaybookArgs(name: string, ...options: readonly string[]): readonly 
 export const KUBE_PLAYBOOKS: readonly string[] = all.filter(needsKubernetes);
 export const ETCD_PLAYBOOKS: readonly string[] = all.filter((name) => !needsKubernetes(name));
 
-/** Exit 0, every effect proved, objectives judged, nothing left. */
+/** Expects exit 0, every effect proved, objectives evaluated and no leftovers. */
 export function expectPassed(cli: Cli, ended: Ended): void {
   expect(ended.code, ended.stdout + ended.stderr).toBe(0);
   const record = cli.record();

@@ -1,4 +1,4 @@
-// A PostgreSQL of this machine's own packages, with TLS, 42 orders, and WAL archived by pgBackRest.
+// A PostgreSQL from this machine's packages, with TLS, 42 orders, and WAL archived by pgBackRest.
 
 import { execFileSync } from "node:child_process";
 import { appendFileSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
@@ -14,14 +14,14 @@ export const whyNoPostgres: string | null = existsSync(join(BIN, "initdb"))
   : "PostgreSQL is not installed";
 export const PASSWORD = "of-the-shop-77c1";
 
-/** Small segments keep backups quick, and checksums show a damaged page. */
+/** Small segments keep backups fast, and checksums reveal damaged pages. */
 const SMALL = ["--wal-segsize=1", "--data-checksums"];
 
 export interface Postgres extends Disposable {
   readonly dir: string;
   readonly port: number;
   readonly env: Readonly<Record<string, string>>;
-  /** In `dir`, as the server's user. */
+  /** Runs a program in `dir` as the server's user. */
   readonly run: (file: string, ...args: readonly string[]) => string;
   readonly sql: (sql: string) => string;
 }

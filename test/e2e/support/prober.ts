@@ -1,5 +1,5 @@
-// An independent prober: etcd's JSON gateway over HTTPS, a put to every member each 20 ms, none of Firedrill's code. It knows only
-// when each put was sent and acknowledged.
+// An independent prober that uses none of Firedrill's code. It sends a put to every member every 20 ms through etcd's JSON gateway over HTTPS, and
+// records only when each was sent and acknowledged.
 import { readFileSync } from "node:fs";
 import { Agent, request } from "node:https";
 import type { Call } from "./calls.ts";
@@ -12,7 +12,7 @@ export interface ProberTarget {
 export interface Prober extends AsyncDisposable {
   /** Puts that were acknowledged, on the machine's monotonic clock. */
   readonly calls: () => readonly Call[];
-  /** How late the prober's own ticks were at worst around a moment, ms: what it saw then may be late by as much. */
+  /** The prober's worst tick lag around a moment, in ms. Its observations then may be late by that much. */
   readonly lagAround: (ms: number) => number;
 }
 
@@ -51,7 +51,7 @@ export function startProber(target: ProberTarget): Prober {
   };
   const t0 = nowMs();
   let n = 0;
-  // Each member every 20 ms, one after the other.
+  // Probe each member every 20 ms, staggered.
   const turnMs = EVERY_MS / target.members.length;
   const ticks: number[] = [];
   const timer = setInterval(() => {
