@@ -14,7 +14,7 @@ function space(purpose: string, neededBytes: number, fileSystem = "/"): NeedChec
   return { on: "cp-1", purpose, measure: async () => ({ folder: "/var/lib/etcd", fileSystem, freeBytes: 100 * MIB, neededBytes }) };
 }
 
-test("what several operations take is asked once on each node, and all that is missing is told", async () => {
+test("a need shared by several operations is checked once per node, and everything missing is reported", async () => {
   let asked = 0;
   const missing = async () => {
     asked++;
@@ -43,7 +43,7 @@ test("space on one file system is added up", async () => {
   ]);
 });
 
-test("a node that does not answer keeps nobody from a drill that may bring it back; a bug is no answer", async () => {
+test("an unreachable node does not block a drill that may restore it, but an internal error is thrown", async () => {
   const away = async () => Promise.reject(errorOf("TARGET_UNREACHABLE", say`it is off`));
   expect(await findNeeds([tool("cp-1", away)], signal)).toMatchObject([
     { ok: true, found: expect.stringContaining("not checked") as string },

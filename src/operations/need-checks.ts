@@ -1,17 +1,17 @@
-// What operations take, asked for before the first of them: whoever carries an operation out also says what it needs (OpEntry.needs).
+// Checks the prerequisites of all operations before the first one runs. Each operation declares its own (OpEntry.needs).
 
 import { errorWhat, FiredrillError } from "../core/errors.ts";
 import { type Need, type NeedTexts, needOf } from "../core/target/need.ts";
 import { messageText, say, type Text } from "../text/say.ts";
 import { formatSize } from "../util/size.ts";
 
-/** A question whose answer is a need. Two with the same `on` and `what` are asked once. */
+/** A check for one prerequisite. Checks with the same `on` and `what` run once. */
 export type NeedCheck = ToolCheck | SpaceCheck;
 
 export type Found = Pick<Need, "ok"> & Pick<NeedTexts, "found" | "cure">;
 
 interface ToolCheck extends Pick<Need, "on">, Pick<NeedTexts, "what" | "purpose"> {
-  /** Touches nothing. */
+  /** Read-only. */
   readonly find: (signal: AbortSignal) => Promise<Found>;
 }
 
@@ -21,13 +21,13 @@ interface SpaceCheck extends Pick<Need, "on">, Pick<NeedTexts, "purpose"> {
 
 export interface Space {
   readonly folder: string;
-  /** Names the file system: what goes to the same one is added up. */
+  /** Identifies the file system, so that needs on the same one are added up. */
   readonly fileSystem: string;
   readonly freeBytes: number;
   readonly neededBytes: number;
 }
 
-/** Asks all of them at once. */
+/** Runs all checks concurrently. */
 export async function findNeeds(checks: readonly NeedCheck[], signal: AbortSignal): Promise<readonly Need[]> {
   const tools = new Map<string, ToolCheck>();
   const spaces: SpaceCheck[] = [];
@@ -46,7 +46,7 @@ function keyOf({ on, what }: Pick<ToolCheck, "on" | "what">): string {
   return `${on}: ${messageText(what)}`;
 }
 
-/** A node that cannot be asked now is taken to be like the others: a drill may be there to bring it back. */
+/** An unreachable node is assumed to match the others, since the drill may be meant to bring it back. */
 async function answerOf(find: () => Promise<Found>, signal: AbortSignal): Promise<Found> {
   try {
     return await find();

@@ -1,26 +1,26 @@
-// What a kind of target does for each operation. A table, so that what carries one out stands beside what describes it.
+// A target type's handlers for each operation. The table keeps each implementation next to its description.
 
 import type { Op, OpOf } from "../core/operations/index.ts";
 import type { Need } from "../core/target/need.ts";
 import type { Json } from "../util/json.ts";
 import { findNeeds, type NeedCheck } from "./need-checks.ts";
 
-/** One kind of operation, or several that the same part carries out. */
+/** The handlers for one kind of operation, or for several that share an implementation. */
 export interface OpEntry<O extends Op> {
-  /** Carries it out; gives what was observed. */
+  /** Performs the operation and returns its evidence. */
   readonly perform: (op: O, signal: AbortSignal) => Promise<Json>;
   /** The exact command line or API call that `perform` would make. */
   readonly describe: (op: O) => string;
-  /** What it takes besides the target itself; asked for before the first operation of a run. `before` are those that come earlier. */
+  /** Its prerequisites besides the target, checked before a run's first operation. `before` holds the earlier operations. */
   readonly needs: (op: O, before: readonly Op[]) => readonly NeedCheck[];
 }
 
-/** For an operation that takes nothing but the target. */
+/** For an operation that needs only the target. */
 export function needsNothing(): readonly NeedCheck[] {
   return [];
 }
 
-/** An entry for every kind of operation there is. */
+/** An entry for every kind of operation. */
 export type OpTable = { readonly [K in Op["op"]]: OpEntry<OpOf<K>> };
 
 /** The same entry for every operation of a family. */
@@ -46,13 +46,12 @@ export interface ApiCall<O extends Op, Context> {
 
 export type ApiCalls<Name extends Op["op"], Context> = { readonly [K in Name]: ApiCall<OpOf<K>, Context> };
 
-/** The entry of an operation. */
 export function entryFor(table: OpTable, op: Op): OpEntry<Op> {
-  // The table's type says that the entry under an operation's name takes that very operation.
+  // The table's type guarantees that each entry accepts the operation it is keyed by.
   return table[op.op] as OpEntry<Op>;
 }
 
-/** What all of these operations take, asked for at once. */
+/** Checks the prerequisites of all these operations concurrently. */
 export async function needsOf(table: OpTable, ops: readonly Op[], signal: AbortSignal): Promise<readonly Need[]> {
   return findNeeds(
     ops.flatMap((op, index) => entryFor(table, op).needs(op, ops.slice(0, index))),

@@ -1,4 +1,4 @@
-// What operations take on the runner's own machine.
+// Prerequisites on the runner's own machine.
 import { constants } from "node:fs";
 import { access, stat, statfs } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
@@ -9,7 +9,7 @@ import { programFolders } from "../system/exec.ts";
 import { type Message, say } from "../text/say.ts";
 import type { Found, NeedCheck } from "./need-checks.ts";
 
-/** A program by its whole path, as it was found when the target was made. */
+/** Requires a program at the absolute path found when the target was created. */
 export function needsProgram(file: string, purpose: Message): NeedCheck {
   return {
     on: THIS_MACHINE,
@@ -19,13 +19,13 @@ export function needsProgram(file: string, purpose: Message): NeedCheck {
   };
 }
 
-/** Whether a program that was there when it was looked for still is. */
+/** Checks that a previously found program still exists. */
 export async function findFile(file: string, version = ""): Promise<Found> {
   if (await isProgram(file)) return { ok: true, found: `${file} ${version}`.trim() };
   return { ok: false, found: say`${file} is gone{@file}`, cure: say`put it back` };
 }
 
-/** The program of a command of the user's, where that command will look for it. */
+/** Requires the program of a user's command, searching where that command will. */
 export function needsCommand([file = ""]: readonly string[], surroundings: Surroundings | undefined): NeedCheck {
   return {
     on: THIS_MACHINE,
@@ -51,7 +51,7 @@ async function isProgram(file: string): Promise<boolean> {
   );
 }
 
-/** Free space where `folder` is, or will be. */
+/** Requires free space on the file system of `folder`, which need not exist yet. */
 export function needsSpace(folder: string, purpose: Message, neededBytes: (signal: AbortSignal) => Promise<number>): NeedCheck {
   return {
     on: THIS_MACHINE,

@@ -1,19 +1,19 @@
-// Workloads to drill with, as people run them: a Deployment with a budget, and a DaemonSet. Their image is the one that the nodes have for
-// the sandboxes of pods, and they comply with Pod Security's "restricted".
+// Typical workloads for drills: a Deployment with a budget, and a DaemonSet. They use the nodes' pod sandbox image and comply with Pod Security's
+// "restricted".
 import { restrictedPod } from "../../core/kube/canaries.ts";
 import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
 
-/** What is created. A manifest may hold more than the fields Firedrill itself looks at. */
+/** An object to create. It may have more fields than Firedrill itself reads. */
 export interface Manifest {
   readonly resource: KubeResource;
   readonly object: KubeObject & Readonly<Record<string, unknown>>;
 }
 
 const NAMESPACE = "demo";
-/** How long pods stay on a node that is gone: Kubernetes' default of 300 s would make every drill of a lost node six minutes long. */
+/** Toleration for a lost node. Kubernetes' default of 300 s would make every lost-node drill take six minutes. */
 const STAY_S = 30;
 
-/** Namespace demo with Deployment web and DaemonSet agent; the namespace first. `anywhere`: also on control planes, for a cluster that has no other node. */
+/** Namespace demo, followed by Deployment web and DaemonSet agent. `anywhere` also allows control planes, for a cluster with no other nodes. */
 export const demoWorkloads = (image: string, anywhere = false): readonly Manifest[] => [
   { resource: "namespaces", object: { apiVersion: "v1", kind: "Namespace", metadata: { name: NAMESPACE } } },
   {
@@ -37,7 +37,7 @@ export const demoWorkloads = (image: string, anywhere = false): readonly Manifes
   },
 ];
 
-/** A Deployment of pods that do nothing, and leave a node that is gone after half a minute. */
+/** A Deployment of idle pods that are evicted from a lost node after 30 s. */
 export function deployment(
   namespace: string,
   name: string,

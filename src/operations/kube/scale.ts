@@ -9,15 +9,15 @@ import type { Json } from "../../util/json.ts";
 type ScaleOp = OpOf<"kube.scale">;
 
 /**
- * Sets a workload's replicas. With a tag, the tag and the number it had are put on it in the same write; with null they are taken off, and
- * a workload that carries no mark is left alone: it was never scaled by us, or is somebody's again.
+ * Sets a workload's replicas. With a tag, the same write records the tag and the previous count. With null it removes them, and leaves an unmarked
+ * workload alone, since we never scaled it or no longer own the change.
  */
 export async function scale(op: ScaleOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const name = `${op.resource} ${op.namespace}/${op.name}`;
   return retryingCall(say`scaling ${name}`, signal, async (limit) => {
     const workload = await kube.get<Workload>(op.resource, op.name, { namespace: op.namespace }, limit);
     if (workload === null) {
-      // Taking our marks off what is not there any more is done.
+      // A deleted workload needs no undo.
       if (op.tag === null) return { gone: true };
       const command = `kubectl get ${op.resource} -n ${op.namespace}`;
       throw errorOf("KUBE_CALL_FAILED", say`${name} cannot be scaled: it does not exist`, say`see what there is: ${command}`);
@@ -36,10 +36,10 @@ export async function scale(op: ScaleOp, kube: KubeClient, signal: AbortSignal):
     const metadata = {
       resourceVersion: workload.metadata.resourceVersion,
       labels: { [STEP_LABEL]: op.tag },
-      // Scaled twice by one step: what it had in the beginning is what counts.
+      // If one step scales twice, keep the original count.
       annotations: { [REPLICAS_ANNOTATION]: op.tag === null ? null : (noted ?? String(before)) },
     };
-    // Drills scale to 0, so any other number is somebody else's newer decision.
+    // Drills scale to 0, so any other count is a newer change that we must keep.
     const replicas = op.tag === null && before !== 0 ? before : op.replicas;
     await kube.patch<Workload>(op.resource, op.name, { metadata, spec: { replicas } }, { namespace: op.namespace }, limit);
     return { replicas, before };

@@ -1,4 +1,4 @@
-// Webhooks of somebody else's that fail closed: let everything pass while nobody answers for them, and be as they were afterwards.
+// Temporarily opens third-party webhooks that fail closed while their backends are down, and restores them afterwards.
 
 import { retryingCall } from "../../clients/kube/retry.ts";
 import { errorOf } from "../../core/errors.ts";
@@ -13,14 +13,17 @@ import { isObject, type Json, parseJson } from "../../util/json.ts";
 type OpenOp = OpOf<"kube.openWebhooks">;
 type CloseOp = OpOf<"kube.closeWebhooks">;
 
-/** By then there are pods again that are ready. A webhook that checks leases too has ended the controller managers, which make them: those come back first. */
+/**
+ * Time for the backend's pods to become ready. A webhook that also checks leases has stopped the controller managers, which must recover first to
+ * create the pods.
+ */
 const ANSWERED_MS = 240_000;
 const ASK_EVERY_MS = 500;
-/** With the default of 10 s each, a request that several webhooks do not answer would outlast its client's patience. */
+/** At the default of 10 s each, several unresponsive webhooks would exceed a client's timeout. */
 const OPEN = { failurePolicy: "Ignore", timeoutSeconds: 1 } as const;
 const DEFAULT_TIMEOUT_S = 10;
 
-/** Nothing for a configuration that is gone: some engines remove theirs when they go. */
+/** Does nothing if the configuration is gone, since some engines remove theirs on shutdown. */
 export async function openWebhooks(op: OpenOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const { resource, name, tag } = op;
   return retryingCall(say`opening the webhooks of ${name}`, signal, async (limit) => {
@@ -36,7 +39,7 @@ export async function openWebhooks(op: OpenOp, kube: KubeClient, signal: AbortSi
   });
 }
 
-/** Whoever answers for them may be waiting for pods that they refuse. */
+/** Opens every webhook without a ready backend, since it may be rejecting that backend's own pods. */
 export async function openUnanswered(tag: string, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const opened: Json[] = [];
   for (const resource of WEBHOOK_CONFIGURATIONS) {
@@ -78,7 +81,7 @@ function listWebhooks(
   );
 }
 
-/** Only what is still as we left it: an engine that is back may have written its own configuration anew. */
+/** Closes only webhooks that are still as we left them, since a recovered engine may have rewritten its configuration. */
 export async function closeWebhooks({ resource, name }: CloseOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const opened = await retryingCall(say`reading the webhooks of ${name}`, signal, async (limit) =>
     kube.get<WebhookConfiguration>(resource, name, {}, limit),
@@ -104,7 +107,7 @@ function marks({ metadata }: WebhookConfiguration, tag: string | null, noted: st
   return { resourceVersion, labels: { [STEP_LABEL]: tag }, annotations: { [WEBHOOKS_ANNOTATION]: noted } };
 }
 
-/** Seconds by webhook, as noted when they were opened. */
+/** The original timeouts in seconds by webhook, as recorded when they were opened. */
 function timeoutsOf({ metadata }: WebhookConfiguration): Readonly<Record<string, number>> {
   const noted = parseJson(metadata.annotations?.[WEBHOOKS_ANNOTATION] ?? "");
   if (!isObject(noted)) return {};
@@ -117,7 +120,7 @@ function isOpenedIn(configuration: WebhookConfiguration): (webhook: AdmissionWeb
     Object.hasOwn(timeouts, name) && failurePolicy === OPEN.failurePolicy && timeoutSeconds === OPEN.timeoutSeconds;
 }
 
-/** Closed too early they would refuse the very pods that are to answer for them. */
+/** If closed too early, they would reject their own backend's pods. */
 async function waitAnswered(configuration: WebhookConfiguration, kube: KubeClient, signal: AbortSignal): Promise<void> {
   const services = (configuration.webhooks ?? [])
     .filter(isOpenedIn(configuration))

@@ -1,4 +1,4 @@
-// A webhook of ours that fails closed: what is left of a policy engine whose pods are gone.
+// Adds a webhook that fails closed, simulating a policy engine whose pods are gone.
 
 import { retryingCall } from "../../clients/kube/retry.ts";
 import { type KubeClient, STEP_LABEL } from "../../core/kube/client.ts";
@@ -10,7 +10,7 @@ import type { Json } from "../../util/json.ts";
 
 const RESOURCE = "validatingwebhookconfigurations";
 
-/** One that is there already is the same one. */
+/** Idempotent, since an existing webhook of this name is identical. */
 export async function addWebhook(tag: string, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   const name = deadWebhookName(tag);
   return retryingCall(say`adding the webhook ${name}`, signal, async (limit) => {
@@ -39,7 +39,7 @@ function configurationOf(name: string, tag: string): KubeObject {
     sideEffects: "None",
     failurePolicy: "Fail",
     timeoutSeconds: 1,
-    // No such service: the API server knows at once that there is nobody to ask.
+    // The service does not exist, so the API server fails immediately.
     clientConfig: { service: { namespace: "default", name: "firedrill-webhook-outage" } },
     rules: [{ operations: ["CREATE"], apiGroups: [""], apiVersions: ["v1"], resources: ["pods"], scope: "Namespaced" }],
   };

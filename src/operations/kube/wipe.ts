@@ -7,11 +7,11 @@ import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { heldBy } from "./namespace-held.ts";
 
-/** Pods end gracefully, and some take their time. */
+/** Pods terminate gracefully, and some are slow. */
 const GONE_WITHIN_MS = 240_000;
 const POLL_EVERY_MS = 250;
 
-/** Deletes a namespace with everything in it, when it is still that very one. Gone already is fine. */
+/** Deletes a namespace and its content if the uid still matches. Succeeds if it is already gone. */
 export async function wipeNamespace(
   { name, uid }: { readonly name: string; readonly uid: string },
   kube: KubeClient,

@@ -1,4 +1,4 @@
-// The second fence. Velero creates an object unchanged when a modifier fails, so the API server has to reject it.
+// The second fence, an admission policy. Velero creates an object unchanged if a modifier fails, so the API server must reject it.
 
 import { RESTORE_LABEL } from "../../../../core/backup/velero.ts";
 import { errorOf, errorText } from "../../../../core/errors.ts";
@@ -21,10 +21,10 @@ const POLICIES = "validatingadmissionpolicies";
 const BINDINGS = "validatingadmissionpolicybindings";
 const TAKES_EFFECT_MS = 45_000;
 const ASK_EVERY_MS = 400;
-/** Each API server loads policies once a second, and a load balancer may hide several. */
+/** Each API server reloads policies once a second, and there may be several behind a load balancer. */
 const MIN_REJECTIONS = 5;
 const FOREIGN_VOLUME = "a copy may not mount this type of volume";
-/** Where a PersistentVolume names its disk. Velero keeps the original's when it finds no record of the snapshot. */
+/** The fields that identify a PersistentVolume's disk. Velero keeps the original's if it finds no record of the snapshot. */
 const DISK_FIELDS = Object.entries({
   csi: "volumeHandle",
   awsElasticBlockStore: "volumeID",
@@ -40,7 +40,7 @@ interface Fence {
   readonly image: string;
   readonly scratch: readonly string[];
   readonly classes: readonly string[];
-  /** What Velero makes from the cloud's snapshots: claims as "SCRATCH/NAME", volumes by their original names. */
+  /** Objects that Velero creates from cloud snapshots: claims as "SCRATCH/NAME", volumes by their original names. */
   readonly native: { readonly claims: readonly string[]; readonly volumes: readonly string[] };
   /** The IDs of the original's disks. */
   readonly handles: readonly string[];
@@ -53,7 +53,7 @@ export function diskIds({ spec }: SavedObject): readonly string[] {
   });
 }
 
-/** In CEL. The messages end up in Velero's errors. */
+/** The policy's CEL rules. Their messages end up in Velero's errors. */
 function validations({ tag, classes, native, handles }: Fence): readonly object[] {
   const list = (values: readonly string[]): string => JSON.stringify(values);
   const rule = (kind: string, message: string, expression: string): object => ({
@@ -95,7 +95,7 @@ function validations({ tag, classes, native, handles }: Fence): readonly object[
   ];
 }
 
-/** Throws GUARD_REFUSED unless the API server is seen to enforce it. The scratch namespaces must exist. */
+/** Creates the policy, and throws GUARD_REFUSED unless the API server demonstrably enforces it. The scratch namespaces must exist. */
 export async function raiseFence(fence: Fence, kube: KubeClient, signal: AbortSignal): Promise<void> {
   const { tag, velero, scratch } = fence;
   const name = copyName(tag);
@@ -121,7 +121,7 @@ export async function raiseFence(fence: Fence, kube: KubeClient, signal: AbortSi
     );
   // API servers see bindings in order, so proving the second proves the first.
   await bind("volumes", { ...creating("persistentvolumes", "Cluster"), objectSelector: { matchLabels: { [RESTORE_LABEL]: name } } });
-  // By name, since Velero would make a deleted namespace again without our labels.
+  // Match by name, since Velero would recreate a deleted namespace without our labels.
   const matchExpressions = [{ key: "kubernetes.io/metadata.name", operator: "In", values: scratch }];
   await bind("namespaces", { ...creating("*", "Namespaced"), namespaceSelector: { matchExpressions } });
   await proveFence(fence, kube, signal);
@@ -152,13 +152,13 @@ async function proveFence({ tag, image, scratch }: Fence, kube: KubeClient, sign
   }
 }
 
-/** An account that may not list policies has made none: roles of 0.3.0 can still undo their runs. */
+/** Without list permission we cannot have created any policies. This lets the roles of 0.3.0 still undo their runs. */
 async function listFences(labelSelector: string, kube: KubeClient, signal: AbortSignal) {
   const lists = ([BINDINGS, POLICIES] as const).map(async (resource) => {
     const items = await unlessRefused([], signal, async () => (await kube.list(resource, { labelSelector }, signal)).items);
     return items.map((object) => ({ resource, object, tag: object.metadata.labels?.[STEP_LABEL] ?? "" }));
   });
-  // Under another name, it only carries a copy of our label.
+  // An object with another name is not ours, even if it carries our label.
   return (await Promise.all(lists)).flat().filter(({ object, tag }) => object.metadata.name.startsWith(copyName(tag)));
 }
 
@@ -167,7 +167,7 @@ export async function removeFence(tag: string, kube: KubeClient, signal: AbortSi
     await kube.remove(resource, object.metadata.name, {}, signal);
 }
 
-/** One for each step, of those that `count`. */
+/** One residue per step, for the objects that pass `counts`. */
 export async function findFences(
   kube: KubeClient,
   counts: (object: KubeObject) => boolean,

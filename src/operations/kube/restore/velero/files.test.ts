@@ -59,7 +59,7 @@ test("a Secret's data is dropped as the archive is read", async () => {
   ]);
 });
 
-test("an archive that is cut short is damaged, and a connection that is cut short is not", async () => {
+test("a truncated archive counts as damaged, but a dropped connection does not", async () => {
   const cut = archive.subarray(0, -20);
   expect(await readServed(cut)).toBeInstanceOf(DamagedFile);
   const broken = await readServed(cut, archive.length);
@@ -70,7 +70,7 @@ test("Velero 1.14 is refused, since its modifiers fail", async () => {
   await expect(veleroFiles(backup, fakeVelero("v1.14.1"), null, signal)).rejects.toThrow('Velero "v1.14.1" is too old');
 });
 
-test("the authority is read from the Secret that caCertRef names", async () => {
+test("the CA is read from the Secret that caCertRef names", async () => {
   const kube = fakeVelero("main", "", { caCertRef: { name: "ca", key: "ca.crt" } });
   await expect(veleroFiles(backup, kube, null, signal)).rejects.toThrow('the key "ca.crt" of Secret "ca"');
   kube.put("secrets", { metadata: { name: "ca", namespace: "velero" }, data: { "ca.crt": "" } } as KubeObject);

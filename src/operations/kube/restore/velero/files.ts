@@ -1,4 +1,4 @@
-// What Velero keeps in its bucket about a backup or a restore.
+// Fetches the files that Velero stores in its bucket for a backup or restore.
 import { Agent } from "node:http";
 import { type Duplex, pipeline } from "node:stream";
 import { createGunzip } from "node:zlib";
@@ -37,7 +37,7 @@ const volume = z.object({
 });
 export type SavedVolume = z.output<typeof volume>;
 
-/** By "apps/v1/Deployment": "shop/web", after a restore "shop/web(created)". */
+/** Entries by type, such as "apps/v1/Deployment". An entry is "shop/web", or "shop/web(created)" after a restore. */
 const list = z.record(z.string(), z.array(z.string()));
 export type ResourceList = z.output<typeof list>;
 
@@ -61,7 +61,7 @@ export interface VeleroFiles {
   readonly readArchive: <T>(name: string, read: (archive: AsyncIterable<Buffer>) => Promise<T>) => Promise<T>;
 }
 
-/** The bucket answered, and the backup's file is gone or can't be unpacked. */
+/** The bucket responded, but the backup's file is missing or can't be unpacked. */
 export class DamagedFile extends FiredrillError {}
 
 interface Location extends KubeObject {
@@ -94,7 +94,7 @@ export async function veleroFiles(
   ): Promise<T> => {
     using limit = deadline(say`fetching ${kind} from Velero`, withinMs, signal);
     const url = await signedAddress(kube, namespace, { kind, name }, limit.signal);
-    // The address itself is a credential.
+    // Show only the host, since the signed URL is a credential.
     const unread = (why: unknown): Message => say`${kind} of "${name}" can't be read from ${url.host}: ${errorText(why)}`;
     const isOfBackup = kind.startsWith("Backup");
     try {
@@ -125,10 +125,10 @@ export async function veleroFiles(
   };
 }
 
-/** All bytes arrived that were asked for, and they make no sense. */
+/** The download completed, but its content is invalid. */
 class BadBytes extends Error {}
 
-/** Tells a damaged file from a broken connection, which says nothing about the backup. */
+/** Distinguishes a damaged file from a broken connection, which is not the backup's fault. */
 async function unpack<T>(body: AsyncIterable<Uint8Array>, read: (bytes: AsyncIterable<Buffer>) => Promise<T>): Promise<T> {
   const connection = { isBroken: false };
   async function* received(): AsyncGenerator<Uint8Array> {
@@ -175,7 +175,7 @@ async function authorityOf({ metadata, spec }: Location, kube: KubeClient, signa
   );
 }
 
-/** Before 1.15, a modifier's condition on a field that is absent is an error of the restore. Velero deletes the request itself. */
+/** Before 1.15, a modifier condition on an absent field fails the restore. Velero deletes the status request itself. */
 async function checkVersion(namespace: string, kube: KubeClient, signal: AbortSignal): Promise<void> {
   type Request = KubeObject & { readonly status?: { readonly phase?: string; readonly serverVersion?: string } };
   const [resource, name] = ["serverstatusrequests.velero.io", `firedrill-${randomHex(6)}`] as const;
@@ -190,7 +190,7 @@ async function checkVersion(namespace: string, kube: KubeClient, signal: AbortSi
     throw errorOf("TARGET_LACKS_CAPABILITY", say`Velero "${version}" is too old to make a copy harmless`, say`upgrade it to 1.15 or newer`);
 }
 
-/** Velero deletes the request when its address expires. */
+/** Velero deletes the request once its URL expires. */
 async function signedAddress(kube: KubeClient, namespace: string, target: object, signal: AbortSignal): Promise<URL> {
   type Request = KubeObject & { readonly status?: { readonly downloadURL?: string } };
   const [resource, name] = ["downloadrequests.velero.io", `firedrill-${randomHex(6)}`] as const;

@@ -1,10 +1,10 @@
-// What became of each thing in a Velero backup, as the report's list and as findings for the verdict. Pure.
+// The outcome for each item in a Velero backup, both as the report's list and as findings for the verdict. Pure.
 import { type BackupFinding, finding, type Question } from "../../../../core/backup/inspection.ts";
 import { type Thing, thing } from "../../../../core/backup/restored.ts";
 import { counted, say, type Text } from "../../../../text/say.ts";
 import { groupBy } from "../../../../util/group-by.ts";
 
-/** For each question and answer. The list of things has them all. */
+/** Limit per question and answer. The report's item list is always complete. */
 const MAX_FINDINGS = 10;
 
 export interface Outcome extends Thing {

@@ -7,7 +7,7 @@ import type { Fields, SavedObject } from "./contents.ts";
 import type { SavedVolume } from "./files.ts";
 import { isNative, type StoragePlan } from "./storage.ts";
 
-/** No claim can be in this namespace, so a volume that is reserved for it is never mounted. */
+/** No claim can exist in this namespace, so a volume reserved for it is never mounted. */
 export const NOWHERE = "firedrill-nowhere";
 
 /** Velero renames these before it applies the rules. */
@@ -42,7 +42,7 @@ export function modifierRules({ objects, volumes, storage, idleImage }: RuleInpu
 
 interface Change {
   readonly object: SavedObject;
-  /** False: it applies to every object of the kind. */
+  /** If false, the patch applies to every object of the kind. */
   readonly isNamed: boolean;
   readonly patch: object;
 }
@@ -78,7 +78,7 @@ function withoutTokenVolumes(object: SavedObject): SavedObject {
   return { ...object, spec: { ...spec, volumes } };
 }
 
-/** The merge patch (RFC 7396) that turns one into the other. It leaves alone what Velero adds meanwhile. */
+/** The merge patch (RFC 7396) from one object to the other. It preserves fields that Velero adds in the meantime. */
 function mergeDiff(from: Fields, to: Fields): Fields {
   const removed = Object.keys(from).flatMap((key) => (key in to || from[key] === null ? [] : [[key, null] as const]));
   const changed = Object.entries(to).flatMap(([key, value]) => {
@@ -89,7 +89,7 @@ function mergeDiff(from: Fields, to: Fields): Fields {
   return Object.fromEntries<unknown>([...removed, ...changed]);
 }
 
-/** By position: a merge patch would have to repeat the containers, whose environment may hold passwords. */
+/** Patches by position, because a merge patch would have to repeat the containers, whose environment may hold passwords. */
 function withoutHostPorts({ kind, spec }: SavedObject): readonly object[] {
   const [path, pod] =
     kind === "Pod"
@@ -117,7 +117,7 @@ function roomForShares({ kind, metadata, spec }: SavedObject, volumes: readonly 
   return sizeBytes === 0 ? [] : [{ patches: [{ operation: "add", path, value: `${Math.ceil(sizeBytes / 1024)}Ki` }] }];
 }
 
-/** Velero brings a volume that it didn't snapshot back as it was, so in another cluster the copy would mount production's disk. */
+/** Velero restores a volume without a snapshot unchanged, so in another cluster the copy would mount production's disk. */
 function parked(): object {
   return merge({ spec: { persistentVolumeReclaimPolicy: "Retain", claimRef: { namespace: NOWHERE, name: "none", uid: null } } });
 }
@@ -141,9 +141,9 @@ function groupRules(changes: readonly Change[]): readonly object[] {
   });
 }
 
-/** An idle pod loses its init containers, but for the one that holds it until Velero has filled its volumes. */
+/** An idle pod loses all init containers except the one that waits for Velero to fill its volumes. */
 function aroundRestoreWait(rules: readonly object[]): readonly object[] {
-  // Velero gives it the rights of the pod's first container.
+  // Velero gives it the privileges of the pod's first container.
   const securityContext = { privileged: null, capabilities: { add: null }, procMount: null };
   return [
     { conditions: HAS_DATA, patches: [{ operation: "copy", from: "/spec/initContainers/0", path: "/kept" }] },

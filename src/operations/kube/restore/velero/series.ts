@@ -1,4 +1,4 @@
-// Which backup was picked, what else its schedule has made, and how often that runs.
+// Describes the chosen backup, the other backups of its schedule, and the schedule's interval.
 import { type BackupFinding, type BackupInspection, finding } from "../../../../core/backup/inspection.ts";
 import { SCHEDULE_LABEL, startOf, VELERO_ADDRESS, type VeleroJob } from "../../../../core/backup/velero.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";

@@ -1,4 +1,4 @@
-// Which storage class each claim of a copy gets. A class is used only if it makes a new, empty volume for every claim. Pure.
+// Chooses a storage class for each claim of a copy. A class qualifies only if it provisions a new, empty volume for every claim. Pure.
 import { type KubeObject, objectName } from "../../../../core/kube/objects.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import type { ClaimMethod, ClaimPlan } from "./allowed.ts";
@@ -15,14 +15,14 @@ export interface ExistingVolume extends KubeObject {
   readonly spec?: { readonly storageClassName?: string; readonly claimRef?: object };
 }
 
-/** By the end of their names, since Rook and Helm put a prefix before them. */
+/** Matched by suffix, since Rook and Helm add a prefix. */
 const PROVISIONERS = `ebs.csi.aws.com ebs.csi.eks.amazonaws.com efs.csi.aws.com kubernetes.io/aws-ebs pd.csi.storage.gke.io
   filestore.csi.storage.gke.io kubernetes.io/gce-pd disk.csi.azure.com file.csi.azure.com kubernetes.io/azure-disk kubernetes.io/azure-file
   cinder.csi.openstack.org csi.vsphere.vmware.com rbd.csi.ceph.com cephfs.csi.ceph.com driver.longhorn.io dobs.csi.digitalocean.com
   csi.hetzner.cloud linodebs.csi.linode.com diskplugin.csi.alibabacloud.com topolvm.io hostpath.csi.k8s.io nfs.csi.k8s.io
   nfs-subdir-external-provisioner rancher.io/local-path`.split(/\s+/);
 
-/** In lower case. None of these names a folder, share or disk that a claim would get in place of a new one. */
+/** Safe parameters, in lower case. None of them points a claim at an existing folder, share or disk. */
 const PARAMETERS = new Set(
   `type fstype encrypted kmskeyid iops iopspergb throughput allowautoiopspergbincrease provisioningmode filesystemid directoryperms basepath
   uid gid gidrangestart gidrangeend replication-type disk-encryption-kms-key provisioned-iops-on-create provisioned-throughput-on-create
@@ -31,13 +31,13 @@ const PARAMETERS = new Set(
   unmapmarksnapchainremoved backuptargetname performancelevel server share mountpermissions ondelete archiveondelete nodepath`.split(/\s+/),
 );
 const SIDECAR_PARAMETER = /^(csi\.storage\.k8s\.io\/|tagspecification_)/;
-/** These are known to choose the place, so they rule a class out even when the user names it. */
+/** These select a fixed location, so they disqualify a class even if the user names it. */
 const PLACING_PARAMETER = /^(pathpattern|subpathpattern|subdir|sharename|foldername|containername|diskname|bucket|reuseaccesspoint)$/;
 const DEFAULT_ANNOTATION = "storageclass.kubernetes.io/is-default-class";
 
 export interface StoragePlan {
   readonly planClaim: (namespace: string, claim: SavedTemplate) => ClaimPlan;
-  /** The classes that make new volumes. */
+  /** The classes that provision new volumes. */
   readonly classes: readonly string[];
   /** Claims for which there is no such class. */
   readonly problems: readonly Outcome[];
@@ -56,7 +56,7 @@ export function isUnsaved({ skipped, result }: SavedVolume): boolean {
   return skipped === true || result === "failed";
 }
 
-/** Velero makes a new disk from the cloud's snapshot, and a PersistentVolume for it. */
+/** Whether Velero creates a new disk and PersistentVolume from a cloud snapshot. */
 export function isNative(volume: SavedVolume): boolean {
   return volume.backupMethod === "NativeSnapshot" && !isUnsaved(volume);
 }
@@ -99,7 +99,7 @@ export function planStorage(facts: StorageFacts): StoragePlan {
   return { planClaim, classes: names, problems };
 }
 
-/** When the cloud makes no disk from the snapshot, the claim still names the original's volume. */
+/** If the cloud creates no disk from the snapshot, the claim still refers to the original's volume. */
 function whyOriginalBinds(name: string | undefined, { existing }: StorageFacts): Text | null {
   const free = existing.find(({ metadata, spec }) => metadata.name === name && spec?.claimRef === undefined);
   return free === undefined ? null : say`the original's volume "${free.metadata.name}" is free to be bound`;

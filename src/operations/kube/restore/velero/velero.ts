@@ -1,4 +1,4 @@
-// A Velero backup restored beside the original.
+// Restores a Velero backup next to the original.
 import { type BackupInspection, finding, isolation } from "../../../../core/backup/inspection.ts";
 import { type Restored, restored } from "../../../../core/backup/restored.ts";
 import { failureOf, findVeleroBackup, scratchNamespace, type VeleroJob } from "../../../../core/backup/velero.ts";
@@ -43,7 +43,7 @@ interface Found extends Partial<Pick<BackupInspection, "amounts" | "findings" | 
   readonly tookMs?: number;
 }
 
-/** What doesn't come back is a finding in the evidence, and no error. */
+/** Anything that is not restored becomes a finding in the evidence, not an error. */
 export async function restoreVelero(
   op: Op,
   kube: KubeClient,
@@ -88,7 +88,7 @@ async function rehearse(op: Op, job: VeleroJob, kube: KubeClient, api: KubeConne
   const counts = originals.flatMap((original, at) => {
     const namespace = namespaces[at] ?? "";
     const amounts = countObjects(namespace, listed, objects, original);
-    // Most clusters have an unused namespace, which says nothing about a backup of all of them.
+    // Most clusters have an unused namespace, which should not count against a cluster-wide backup.
     return amounts.length === 1 && !isNamed(namespace) ? [] : amounts;
   });
 
@@ -176,7 +176,7 @@ async function restoreCopy(
   };
 }
 
-/** `within` is an objective of the user's, unless the restore waited for this cluster. */
+/** Exceeding `within` misses the user's objective, unless the restore was waiting on this cluster. */
 function lateRestore({ timeoutMs }: Op, phase: string, isHindered: boolean): Outcome {
   const note = say`the restore was still in phase ${phase} after ${formatDuration(timeoutMs)}`;
   const cure = say`allow more time with --within`;
@@ -206,7 +206,7 @@ async function createRestore(
 ): Promise<void> {
   const metadata = { name: copyName(op.tag), namespace: op.velero, labels: { [STEP_LABEL]: op.tag } };
   await kube.create("configmaps", { metadata, data: { rules } }, {}, signal);
-  // Velero works on one restore at a time, and would wait four hours for a volume. This holds without us.
+  // Velero runs one restore at a time and would wait four hours for a volume. This timeout applies even if we die.
   const timeout = `${Math.ceil(op.timeoutMs / 1000)}s`;
   const spec = {
     backupName,

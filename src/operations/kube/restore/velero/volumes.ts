@@ -1,4 +1,4 @@
-// Whether each volume's data came back, and how much of it there is.
+// Checks whether each volume's data was restored, and measures its size.
 import type { Amount } from "../../../../core/backup/inspection.ts";
 import { thing } from "../../../../core/backup/restored.ts";
 import { scratchNamespace } from "../../../../core/backup/velero.ts";
@@ -20,7 +20,7 @@ import { isUnsaved, volumesByClaim } from "./storage.ts";
 /** For all volumes together. */
 const COUNT_MS = 120_000;
 const MAX_ERROR_CHARS = 200;
-/** `.velero` is Velero's own mark. A pipe hides the exit code of `find`, so a failure is passed on as a word. */
+/** `.velero` is Velero's own marker. The pipe hides the exit code of `find`, so a failure is passed on as text. */
 const COUNT = readScript(import.meta.url, "count-files.sh").trim();
 /** These hold a node's files, mounted secrets or scratch data, which few teams back up. */
 const RARELY_SAVED = new Set(["hostPath", "csi", "ephemeral", "gitRepo"]);
@@ -36,7 +36,7 @@ export interface Claim extends KubeObject {
   readonly status?: { readonly phase?: string };
 }
 
-/** A claim, or a share that a pod mounts without one. */
+/** A claim, or a share that a pod mounts directly. */
 interface DataVolume {
   readonly what: string;
   readonly namespace: string;
@@ -64,7 +64,7 @@ export function dataVolumes(objects: readonly SavedObject[], volumes: readonly S
   return [...claims, ...new Map(savedLast.map((share) => [share.what, share])).values()];
 }
 
-/** By its workload: a pod's own name changes with each rollout, so `ignore` couldn't name it. */
+/** Named after the workload, because pod names change with each rollout and `ignore` couldn't match them. */
 function podVolumeName({ name, namespace, labels, ownerReferences }: KubeObject["metadata"], volume: string): string {
   return `Volume ${namespace}/${ownerReferences?.[0]?.name.replace(`-${labels?.["pod-template-hash"]}`, "") ?? name}/${volume}`;
 }
@@ -80,7 +80,7 @@ function podTransfers(objects: readonly SavedObject[], transfers: readonly Trans
   });
 }
 
-/** Velero leaves a volume out of its list when the pod is gone before the backup ends, and still restores it. */
+/** Velero omits a volume from its list if the pod is gone before the backup ends, but still restores it. */
 export function unlistedVolumes(
   objects: readonly SavedObject[],
   volumes: readonly SavedVolume[],
@@ -99,7 +99,7 @@ export function unlistedVolumes(
   });
 }
 
-/** Unfinished transfers that no data volume accounts for: of an emptyDir, such as one with a dump, or of a further replica's share. */
+/** Unfinished transfers that match no data volume, such as an emptyDir holding a dump or another replica's share. */
 export function compareOtherTransfers(
   objects: readonly SavedObject[],
   volumes: readonly DataVolume[],
@@ -130,7 +130,7 @@ function sharesOf({ metadata, spec }: SavedObject, volumes: readonly SavedVolume
     });
 }
 
-/** Only idle pods can count: they have the tools, and nothing has written to their volumes. */
+/** Counts only in idle pods, which have the tools and have not written to their volumes. */
 export async function countFiles(
   volumes: readonly DataVolume[],
   idlePods: readonly Pod[],
@@ -197,7 +197,7 @@ function notRestored(what: string, transfer: Transfer | undefined): Outcome {
   return phase === "Failed" && DAMAGE.test(message) ? missing("whole", what, note) : unchecked(what, note, elsewhere());
 }
 
-/** Made from a snapshot, or so empty that Velero stored nothing. */
+/** A volume created from a snapshot, or one so empty that Velero stored nothing. */
 function uncopiedVolume({ what, namespace, saved, claim }: DataVolume, { claims }: VolumeFacts, count: Counted | undefined): Outcome {
   const copy = claims.find((one) => objectName(one) === `${scratchNamespace(namespace)}/${claim}`);
   // Without its CSI feature, Velero gives the claim an empty volume and reports no error.
@@ -224,7 +224,7 @@ function notSaved({ what, saved, share }: DataVolume): Outcome {
   return missing("enough", what, say`the backup has none of its data: ${why}`, cure);
 }
 
-/** Velero says "opted out due to annotation" also of a pod that has no annotation. */
+/** Velero reports "opted out due to annotation" even for a pod without an annotation. */
 function explainSkip(reason: string): readonly [Text, Text] {
   const optIn = say`list the volume in its pod's annotation backup.velero.io/backup-volumes, or back up with --default-volumes-to-fs-backup`;
   if (/opted out/.test(reason)) return [say`the volume is not opted in to file-system backup, and no snapshot was taken`, optIn];
@@ -236,7 +236,7 @@ function explainSkip(reason: string): readonly [Text, Text] {
   return [reason.replace(/;$/, ""), say`check the backup job`];
 }
 
-/** Kopia wraps its error many times over. The file and the innermost cause are what matters. */
+/** Kopia wraps its errors many times. Keep only the file and the innermost cause. */
 function shortenError(message: string): string {
   if (message.length <= MAX_ERROR_CHARS) return message;
   const file = /\/([^/\s:"]+)"?: /.exec(message)?.[1];

@@ -1,4 +1,4 @@
-// Follows a restore until its pods are ready, can never be, or the time is over.
+// Follows a restore until its pods are ready, can never be ready, or it times out.
 
 import { retryingCall } from "../../../../clients/kube/retry.ts";
 import { failureOf, hasEnded, type VeleroJob } from "../../../../core/backup/velero.ts";
@@ -25,13 +25,13 @@ const CHECK_EVERY_MS = 1000;
 const EVENTS_EVERY_MS = 10_000;
 const MIN_PROGRESS_MS = 10_000;
 const MAX_PROGRESS_MS = 60_000;
-/** The kubelet tries again in this time, so an object that Velero is just creating doesn't count as absent. */
+/** The kubelet retries within this time, so an object that Velero is still creating doesn't count as absent. */
 const CONFIG_PATIENCE_MS = 15_000;
 const CLUSTER_PATIENCE_MS = 60_000;
 const ENDING_MS = 120_000;
 const MAX_RESTARTS = 5;
 
-/** `by`: the cluster lacks something, the pod itself fails, or its cause is reported as a thing of its own. */
+/** `by` is "cluster" if the cluster lacks something, "pod" if the pod itself fails, and "other" if the cause is reported separately. */
 export interface Obstacle {
   readonly by: "cluster" | "pod" | "other";
   readonly why: Text;
@@ -44,7 +44,7 @@ interface Watched {
   readonly pods: readonly Pod[];
   /** By "SCRATCH/POD". */
   readonly obstacles: ReadonlyMap<string, Obstacle>;
-  /** The phase that the restore was in when the time was over; null if it wasn't. */
+  /** The restore's phase at the timeout, or null if it did not time out. */
   readonly lateIn: string | null;
   /** The restore was waiting for this cluster. */
   readonly isHindered: boolean;
@@ -103,7 +103,7 @@ export async function watchRestore(
     if (isHopeless || nowMs > op.timeoutMs) {
       const [first] = stuck;
       if (isHopeless && first !== undefined) reportProgress(say`ending the restore early: pod ${first[0]} can't start: ${first[1].why}`);
-      // Velero writes down how far it got only when the restore ends.
+      // Velero records its progress only when the restore ends.
       const ended =
         (await retryingCall(say`ending the restore`, signal, async (inner) => endRestore(op, kube, inner), ENDING_MS)) ?? restore;
       return { restore: ended, pods, obstacles, lateIn: isHopeless ? null : (restore.status?.phase ?? "New"), isHindered };
@@ -118,7 +118,7 @@ function isCopying(transfers: readonly Transfer[]): boolean {
   return transfers.some(({ status }) => status?.phase === "InProgress" || status?.phase === "Prepared");
 }
 
-/** The data mover waits like this for a claim that no pod mounts, where the class binds only for a pod. */
+/** The data mover waits like this if no pod mounts a claim whose class binds only on first use. */
 export function isWaitingToCopy(transfers: readonly Transfer[]): boolean {
   return !isCopying(transfers) && transfers.some(({ status }) => /^(New|Accepted)$/.test(status?.phase ?? "New"));
 }
