@@ -1,6 +1,6 @@
 // This version can read everything that a released version stored: runs, ledgers, reviews, packs, plans, keys, playbooks and targets.
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -109,7 +109,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
 
   test("the plan keeps its digest with today's wording", () => {
     const { plan, digest } = readPlanFile(keptIo(cwd).io, "plan.json") as SavedPlan;
-    const today = JSON.stringify(plan).replaceAll(" answer Maintenance", " answers Maintenance");
+    const today = JSON.stringify(plan).replaceAll(/(?<=until \S+ )answer(?= Maintenance)/g, "answers");
     expect(today).toContain(" answers ");
     expect(planDigest(JSON.parse(today) as typeof plan)).toBe(digest);
   });
@@ -148,7 +148,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     await good("keys", "show", "test-run.key");
     await good("validate", ...["crash", "quorum", "refused"].map((name) => `playbooks/${name}.yaml`));
     expect(readPlanFile(keptIo(cwd).io, "plan.json")).toMatchObject({ plan: { seed: 7 } });
-    writeFileSync(join(cwd, "plan.json"), readFileSync(join(cwd, "plan.json"), "utf8").replace('"holdMs": 2000', '"holdMs": 9000'));
+    writeFileSync(join(cwd, "plan.json"), readFileSync(join(cwd, "plan.json"), "utf8").replace(/"holdMs": \d+/, '"holdMs": 9000'));
     expect(() => readPlanFile(keptIo(cwd).io, "plan.json")).toThrow("was changed");
   });
 
@@ -182,6 +182,17 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     await good("report", "render", open);
     await good("report", "verify", open);
   });
+
+  test.runIf(existsSync(join(stored, "exercises")))(
+    "an exercise verifies, and its plan is read with the digest that was approved",
+    async () => {
+      const [exercise = ""] = readdirSync(join(cwd, "exercises")).filter((name) => name.includes("yearly"));
+      expect(await good("report", "verify", "--key", "test-run.pub", join("exercises", exercise))).toMatch(/ok +signature/);
+      const { digest } = readPlanFile(keptIo(cwd).io, "exercise.json");
+      expect(await good("approve", "--show", "exercise.json")).toContain(digest);
+      expect(readFileSync(join(cwd, "exercise.approval.json"), "utf8")).toContain(digest);
+    },
+  );
 
   test("a kind cluster's stored records are read", () => {
     expect(kindRecords(join(cwd, "home"))).toMatchObject([{ name: "fixture-lab", config: "single", complete: true }]);
