@@ -3,7 +3,7 @@
 //
 //   npm run bench                      all groups; takes half an hour, most of it filling a cluster of 1,000 nodes
 //   npm run bench -- --only process    one group, or all with this prefix: process, experiment, growth, report, history, fleet, snapshot, database,
-// observer, machines-off, drain-5, drain-1000
+//                                      observer, machines-off, drain-5, drain-1000
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { arch, availableParallelism, platform } from "node:os";
 import { fileURLToPath } from "node:url";

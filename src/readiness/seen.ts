@@ -76,7 +76,7 @@ export interface SeenWorkload extends Workload {
 }
 
 export interface Webhook {
-  /** e.g. "ValidatingWebhookConfiguration kyverno-resource, webhook validate.kyverno.svc-fail". */
+  /** Name of the webhook configuration. */
   readonly configuration: string;
   readonly name: string;
   readonly failClosed: boolean;
