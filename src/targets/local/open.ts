@@ -35,14 +35,14 @@ function capabilitiesOf({ kubernetes }: TargetFile, canAsk: boolean): ReadonlySe
   ]);
 }
 
-/** A local target that is up. Throws TARGET_UNKNOWN when there is none of that name, TARGET_UNREACHABLE when its supervisor is gone. */
+/** Opens a running local target. Throws TARGET_UNKNOWN for an unknown name, and TARGET_UNREACHABLE if its supervisor is gone. */
 export async function openLocal(
   options: {
     readonly home: string;
     readonly name: string;
-    /** Asks a person; without it the target cannot do manual steps. */
+    /** Prompts a person. Without it the target cannot run manual steps. */
     readonly onPrompt?: (text: string, signal: AbortSignal) => Promise<string>;
-    /** What rehearsing a backup takes; without it there is none. */
+    /** Dependencies of backup rehearsals, which are unavailable without it. */
     readonly rehearsal?: LocalContext["rehearsal"];
   },
   signal: AbortSignal,
@@ -65,7 +65,7 @@ export async function openLocal(
     rehearsal: options.rehearsal ?? null,
   });
   await firstRead({ readState: performer.readState, clients, kube }, signal);
-  // Local API servers show etcd the certificate of a member.
+  // Local API servers authenticate to etcd with a member's certificate.
   const apiServers = target.kubernetes === null ? [] : target.members.map((member) => member.name);
   return {
     type: "local",

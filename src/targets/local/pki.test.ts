@@ -16,7 +16,7 @@ afterAll(() => rmSync(dir, { recursive: true }));
 
 const certificate = (file: string): X509Certificate => new X509Certificate(readFileSync(file));
 
-test("every certificate is of the authority, which is nobody else's", () => {
+test("every certificate is signed by the target's self-signed CA", () => {
   const ca = certificate(pki.caFile);
   expect(ca.ca).toBe(true);
   expect(ca.verify(ca.publicKey)).toBe(true);
@@ -37,12 +37,12 @@ test("a member's certificate is for loopback only, and valid for a year from fiv
   expect(certificate(pki.clientCertFile).keyUsage).toEqual(["1.3.6.1.5.5.7.3.2"]);
 });
 
-test("keys are for their owner alone, certificates for all", () => {
+test("keys are private and certificates are world-readable", () => {
   for (const file of [pki.memberKeyFile("m1"), pki.clientKeyFile, join(dir, "ca.key")]) expect(statSync(file).mode & 0o777).toBe(0o600);
   for (const file of [pki.caFile, pki.memberCertFile("m1")]) expect(statSync(file).mode & 0o777).toBe(0o644);
 });
 
-test("pkiAt names the same files", () => {
+test("pkiPaths returns the files that createPki wrote", () => {
   const again = pkiAt(dir);
   expect(again.caFile).toBe(pki.caFile);
   expect(again.memberKeyFile("m2")).toBe(pki.memberKeyFile("m2"));

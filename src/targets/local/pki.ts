@@ -1,5 +1,4 @@
-// Certificates for a target that lives on this machine: one authority of its own, so that its members talk TLS as real ones do and
-// nothing outside trusts them.
+// Certificates for a local target. It has its own CA, so its members use TLS like real ones and nothing outside trusts them.
 import { webcrypto } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -8,7 +7,7 @@ import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { randomHex } from "../../util/random.ts";
 import { ensureReflectMetadata } from "./reflect-metadata.ts";
 
-/** Where the certificates and keys of a target are; paths only, key material is never read into the runner. */
+/** Paths of a target's certificates and keys. Key material is never read into the runner. */
 export interface Pki {
   readonly caFile: string;
   readonly caKeyFile: string;
@@ -18,11 +17,11 @@ export interface Pki {
   readonly memberKeyFile: (name: string) => string;
 }
 
-/** One certificate to make, with its key. */
+/** One certificate to issue, with its key. */
 export interface CertificateRequest {
   readonly commonName: string;
   readonly organization?: string;
-  /** Null or absent: a client only. Else also a server, under the loopback names and these. */
+  /** Makes it a server certificate too, for the loopback names and these. Otherwise it is client-only. */
   readonly serves?: { readonly dns: readonly string[]; readonly ips: readonly string[] } | null;
   readonly certFile: string;
   readonly keyFile: string;
@@ -38,14 +37,14 @@ interface Authority {
 }
 
 const ALGORITHM = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as const;
-/** Clocks of two processes on one machine agree, but a stepped clock must not make a fresh certificate "not yet valid". */
+/** Backdated so that a clock step can't make a fresh certificate "not yet valid". */
 const BACKDATED_MS = 5 * 60_000;
 const VALID_MS = 365 * 24 * 3_600_000;
 const AUTHORITY_NAME = "CN=firedrill local target CA";
 const SECRET = 0o600;
 const PUBLIC = 0o644;
 
-/** The paths that `createPki` uses under `dir`, without looking whether they exist. */
+/** The paths that `createPki` uses under `dir`, which may not exist yet. */
 export function pkiAt(dir: string): Pki {
   return {
     caFile: join(dir, "ca.crt"),
@@ -57,7 +56,7 @@ export function pkiAt(dir: string): Pki {
   };
 }
 
-/** Makes an authority, one certificate a member (server and peer, for loopback names only), one client certificate, and what else is asked for. */
+/** Creates a CA, one certificate per member (server and peer, loopback names only), one client certificate, and any `others`. */
 export async function createPki(dir: string, members: readonly string[], others: readonly CertificateRequest[] = []): Promise<Pki> {
   mkdirSync(dir, { recursive: true, mode: 0o700 });
   ensureReflectMetadata();
@@ -99,7 +98,7 @@ async function issue(authority: Authority, request: CertificateRequest): Promise
   const { x509 } = authority;
   const { commonName, organization, serves = null, certFile, keyFile } = request;
   const keys = await newKeys();
-  // A member is a client too: of its peers, and (through its gRPC gateway) of itself.
+  // A member is also a client of its peers and, through its gRPC gateway, of itself.
   const usages =
     serves !== null ? [x509.ExtendedKeyUsage.serverAuth, x509.ExtendedKeyUsage.clientAuth] : [x509.ExtendedKeyUsage.clientAuth];
   const certificate = await x509.X509CertificateGenerator.create({
@@ -145,7 +144,7 @@ async function privatePem(x509: X509, keys: webcrypto.CryptoKeyPair): Promise<st
   return `${x509.PemConverter.encode(await webcrypto.subtle.exportKey("pkcs8", keys.privateKey), "PRIVATE KEY")}\n`;
 }
 
-/** Positive and random, as RFC 5280 section 4.1.2.2 asks: the first byte stays below 0x80. */
+/** Random and positive (first byte below 0x80), as RFC 5280 section 4.1.2.2 requires. */
 function serialNumber(): string {
   return `4${randomHex(16).slice(1)}`;
 }

@@ -1,5 +1,5 @@
-// The certificate library's container asks for the metadata half of Reflect, a proposal that engines never took up. It uses three
-// functions of it, at load time and on its own classes only; these are enough, and step aside when a full version is there.
+// Minimal polyfill of Reflect's metadata API, a proposal that engines never adopted. The certificate library's DI container uses three of its
+// functions, only at load time and on its own classes.
 type Key = string | symbol;
 type Table = Map<Key, unknown>;
 interface MetadataReflect {
@@ -8,7 +8,7 @@ interface MetadataReflect {
   getMetadata?: (key: Key, on: object) => unknown;
 }
 
-/** Gives the global Reflect the metadata functions that are missing; does nothing when they are there. */
+/** Adds the metadata functions to the global Reflect, unless they already exist. */
 export function ensureReflectMetadata(): void {
   const reflect = Reflect as MetadataReflect;
   if (reflect.getMetadata !== undefined) return;

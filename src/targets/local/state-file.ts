@@ -1,4 +1,4 @@
-// Which processes a supervisor started: what lets somebody else clean up after a supervisor that was killed.
+// Records the processes that a supervisor started, so that they can be cleaned up if it is killed.
 import { existsSync, readFileSync } from "node:fs";
 import { z } from "zod";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
@@ -8,7 +8,7 @@ const processSchema = z.strictObject({ pid: z.number().int(), startTime: z.strin
 
 const ownedSchema = z.strictObject({
   name: z.string(),
-  /** What it was last told to be. A member that crashed stays "up" here and down in fact. */
+  /** The last requested state. A crashed member stays "up" here. */
   desired: z.enum(["up", "down"]),
   process: processSchema.nullable(),
 });
@@ -17,14 +17,14 @@ const stateSchema = z.strictObject({
   bootId: z.string(),
   supervisor: processSchema,
   members: z.array(ownedSchema),
-  /** Processes of the Kubernetes layer. */
+  /** Kubernetes processes. */
   components: z.array(ownedSchema).default([]),
 });
 
 export type SupervisorState = z.output<typeof stateSchema>;
 export type OwnedProcess = z.output<typeof ownedSchema>;
 
-/** What the supervisor last wrote; null when there is nothing that can be read. */
+/** The supervisor's last saved state; null if it is missing or unreadable. */
 export function readState(file: string): SupervisorState | null {
   if (!existsSync(file)) return null;
   const parsed = stateSchema.safeParse(parseJson(readFileSync(file, "utf8")));

@@ -1,4 +1,4 @@
-// Entry of the supervisor's own process: node supervisor.ts <target folder>. Started by createLocal with its output going to a log file.
+// Entry point of the supervisor process: node supervisor.ts <target folder>. createLocal starts it with its output going to a log file.
 import { writeSync } from "node:fs";
 import { errorLine } from "../../core/errors.ts";
 import { wallNow } from "../../util/clock.ts";
@@ -12,13 +12,13 @@ function log(line: string): void {
   try {
     writeSync(1, `${wallNow().toISOString()} ${line}\n`);
   } catch {
-    // A full disk must not end the process that puts things back.
+    // A full disk must not kill the process that undoes faults.
   }
 }
 
-/** Loaded when a dead-man fires, not before: the etcd client costs memory and start-up time that a supervisor does not need. */
+/** Imports lazily when an undo timer fires, since the etcd client costs memory and startup time. */
 const perform: SuperviseOptions["perform"] = async (op, target, supervision, signal) => {
-  // What needs no etcd client must not fail for want of one: starting a process again is what most undos come down to.
+  // Most undos only restart a process, and must not fail for lack of an etcd client.
   if (isProcessOp(op) && !(op.op === "member.start" && op.joining === true)) return supervision.act(op, null, signal);
   const { connectionOf, localPerformer } = await import("./operations/perform.ts");
   const { connectEtcd } = await import("../../clients/etcd/client.ts");
@@ -27,19 +27,19 @@ const perform: SuperviseOptions["perform"] = async (op, target, supervision, sig
   const connection = connectionOf(target, paths);
   using clients = connectEtcd(connection);
   using kube = connection.kube === null ? null : openKube(connection.kube);
-  // Awaited here: the clients are closed when this function is left.
+  // Awaited here, because the clients are closed when this function returns.
   return await localPerformer({ target, paths, supervision, clients, kube, prompt: null, rehearsal: null }).perform(op, signal);
 };
 
 const dir = process.argv[2] ?? "";
 const stop = new AbortController();
-// What is left of a bug must still be able to put things back: say it, and go on.
+// Log bugs and keep running, since the supervisor must still be able to undo faults.
 process.on("uncaughtException", (error) => log(`bug: ${error.stack ?? error.message}`));
 process.on("unhandledRejection", (reason) => log(`bug: ${reason instanceof Error ? (reason.stack ?? reason.message) : String(reason)}`));
 for (const signal of ["SIGTERM", "SIGINT"] as const) process.on(signal, () => stop.abort());
 process.on("SIGHUP", () => undefined);
 
-// ETCD_…, KUBE… and KWOK… variables are settings to the programs: those of the user's own shell must not become settings of ours.
+// ETCD_…, KUBE… and KWOK… variables configure the programs, so drop those from the user's shell.
 const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(ETCD|KUBE|KWOK)/.test(name)));
 try {
   using _alive = takeLock(targetPaths(dir).supervisorLock);
@@ -48,5 +48,5 @@ try {
   log(`cannot supervise: ${errorLine(error)}`);
   process.exit(1);
 }
-// The control socket stays open where its path belongs to a successor by now. Exiting at once would cut off the answer to `down`.
+// The control socket stays open if a successor now owns its path. Exiting at once would cut off the response to `down`.
 setTimeout(() => process.exit(0), 2000).unref();

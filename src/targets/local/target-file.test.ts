@@ -35,12 +35,12 @@ function written(value: unknown): string {
   return file;
 }
 
-test("a target made before there was Kubernetes opens, and so does its state", () => {
+test("target and state files from before Kubernetes support can be read", () => {
   expect(readTargetFile(written(OLD_TARGET))).toEqual({ ...OLD_TARGET, kubernetes: null });
   expect(readState(written(OLD_STATE))).toEqual({ ...OLD_STATE, components: [] });
 });
 
-test("one of another version is refused by name", () => {
+test("a target file from another version is rejected", () => {
   expect(() => readTargetFile(written({ ...OLD_TARGET, kubernetes: { nodes: 3 } }))).toThrow("is not a target description of this version");
   expect(readFileSync(join(folder, "file.json"), "utf8")).toContain("lab");
 });
@@ -68,7 +68,7 @@ const kubernetes = kubernetesSchema.parse({
   schedulerArgs: [],
 });
 
-test("five nodes have a kubelet of their own, the others share one", () => {
+test("the first five nodes have their own kubelet, and the others share one", () => {
   const kubelets = (nodes: number) =>
     componentSpecs({ ...kubernetes, nodes }).flatMap(({ name, role, nodes: own }) => (role === "kubelet" ? [[name, ...own]] : []));
   expect(kubelets(7)).toEqual([

@@ -1,4 +1,4 @@
-// Who is on the other end of a connection on this machine: the kernel's socket table, and the open files of processes. Linux only.
+// Identifies the process at the other end of a local connection, from the kernel's socket table and processes' open files. Linux only.
 import { readdirSync, readlinkSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 
@@ -13,11 +13,11 @@ export interface SocketRow {
   readonly inode: number;
 }
 
-/** /proc/net/tcp and /proc/net/tcp6. Listeners may be in either, whoever dialled 127.0.0.1 is in the first. */
+/** /proc/net/tcp and /proc/net/tcp6. Listeners may be in either; connections to 127.0.0.1 are in the first. */
 const TABLES = ["tcp", "tcp6"] as const;
 
 interface Reading {
-  /** Begins when the one in progress has ended: whoever asks meanwhile shares it. */
+  /** The next read, which starts when the current one ends and is shared by all callers until then. */
   coming: Promise<string> | null;
   inProgress: Promise<unknown>;
 }
@@ -28,8 +28,8 @@ function idle(): Reading {
 }
 
 /**
- * One of the kernel's tables as it is after now. One reading at a time, however many ask: on a machine with thousands of closed connections in TIME_WAIT a
- * table is megabytes, and members that find their dials slow dial more often.
+ * Reads a kernel table, starting no earlier than this call. Only one read runs at a time, because thousands of TIME_WAIT connections make a table
+ * megabytes long, and members dial more often when dials are slow.
  */
 function readTable(name: (typeof TABLES)[number]): Promise<string> {
   const reading = readings[name];
@@ -42,7 +42,7 @@ function readTable(name: (typeof TABLES)[number]): Promise<string> {
   return reading.coming;
 }
 
-/** The sockets with this local port. Only their rows are taken apart. */
+/** The sockets with this local port. Only their rows are parsed. */
 async function socketsAt(localPort: number): Promise<readonly SocketRow[]> {
   return (await Promise.all(TABLES.map(readTable))).flatMap((table) => rowsAt(table, localPort));
 }
@@ -65,13 +65,13 @@ function portOf(address: string): number {
   return Number.parseInt(address.slice(address.lastIndexOf(":") + 1), 16);
 }
 
-/** Which of `pids` holds the socket; null when none does. Synchronous: a hundred links take 2 ms so, and 4 ms of CPU by way of other threads. */
+/** The one of `pids` that holds the socket, or null. Synchronous, because a hundred links take 2 ms this way and 4 ms of CPU through the thread pool. */
 export function holderOfSocket(inode: number, pids: readonly number[]): number | null {
   const wanted = `socket:[${inode}]`;
   return pids.find((pid) => filesOf(pid).includes(wanted)) ?? null;
 }
 
-/** What the open files of a process are; none when it is gone or somebody else's. */
+/** A process's open files; empty if it is gone or belongs to another user. */
 function filesOf(pid: number): readonly string[] {
   const folder = `/proc/${pid}/fd`;
   try {
@@ -91,7 +91,7 @@ function linkAt(path: string): string {
 
 export type Dialler = { readonly kind: "pid"; readonly pid: number } | { readonly kind: "other" } | { readonly kind: "gone" };
 
-/** Who dialled: the process among `pids` that holds the socket from `sourcePort` to `destinationPort`. */
+/** Finds the process among `pids` that holds the socket from `sourcePort` to `destinationPort`. */
 export async function findDialler(sourcePort: number, destinationPort: number, pids: readonly number[]): Promise<Dialler> {
   const row = await dialledFrom(sourcePort, destinationPort);
   if (row === undefined || row.inode === 0) return { kind: "gone" };
@@ -99,7 +99,7 @@ export async function findDialler(sourcePort: number, destinationPort: number, p
   return pid === null ? { kind: "other" } : { kind: "pid", pid };
 }
 
-/** Looks in the second table only when the first has no such row: members dial one another all the time, and reading a table takes up to 8 ms of CPU. */
+/** Reads the second table only if the first has no match, since members dial constantly and a read takes up to 8 ms of CPU. */
 async function dialledFrom(sourcePort: number, destinationPort: number): Promise<SocketRow | undefined> {
   for (const name of TABLES) {
     const found = rowsAt(await readTable(name), sourcePort).find((each) => each.remotePort === destinationPort);
@@ -108,12 +108,12 @@ async function dialledFrom(sourcePort: number, destinationPort: number): Promise
   return undefined;
 }
 
-/** True when some process listens on this TCP port. Looks without connecting, which would leave a TLS error in the listener's log. */
+/** Whether a process listens on this TCP port. Doesn't connect, which would leave a TLS error in the listener's log. */
 export async function isListening(port: number): Promise<boolean> {
   return (await socketsAt(port)).some((row) => row.listening);
 }
 
-/** Name and pid of the process that listens on a port, as far as it may be seen; null when unknown. */
+/** Name and pid of the process that listens on a port; null if it can't be determined. */
 export async function listenerOn(port: number): Promise<string | null> {
   const row = (await socketsAt(port)).find((each) => each.listening);
   if (row === undefined) return null;

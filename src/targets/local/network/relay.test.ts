@@ -5,7 +5,7 @@ import { createLinks, type Links } from "./links.ts";
 import { pickFreePorts } from "./ports.ts";
 import { openRelay, type Relay } from "./relay.ts";
 
-// A relay of m2 before a server that says back what it hears. The dialler is whoever `dialler` says.
+// A relay for m2 in front of an echo server. `dialler` sets the identity of the caller.
 const MEMBERS = ["m1", "m2", "m3"];
 let links: Links;
 let relay: Relay;
@@ -78,10 +78,10 @@ function dial(): Client {
   return { socket, text: () => text, until, closed };
 }
 
-/** Long enough for bytes to get through on a busy machine, were they let through. */
+/** Long enough for unblocked bytes to arrive on a busy machine. */
 const aWhile = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 150));
 
-test("bytes pass both ways, are counted, and an end is passed on", async () => {
+test("the relay forwards and counts bytes both ways, and forwards a close", async () => {
   const client = dial();
   client.socket.write("hello");
   await client.until("hello");
@@ -91,7 +91,7 @@ test("bytes pass both ways, are counted, and an end is passed on", async () => {
   expect(await client.closed).toBe("closed");
 });
 
-test("a megabyte arrives whole and in order through delay, jitter and rate", async () => {
+test("a megabyte arrives intact and in order despite delay, jitter and a rate limit", async () => {
   links.set([state({ delayMs: 5, jitterMs: 5, rateBytes: 20_000_000 })]);
   const client = dial();
   const sent = Array.from({ length: 100_000 }, (_, index) => String(index).padStart(10, "0")).join("");
@@ -111,7 +111,7 @@ test("a delay holds bytes for at least that long each way", async () => {
   expect(view()?.heldMs).toBeGreaterThanOrEqual(59);
 });
 
-test("taking a long delay away lets go of what it still holds", async () => {
+test("removing a long delay releases the held bytes", async () => {
   links.set([state({ delayMs: 3_600_000 })]);
   const client = dial();
   client.socket.write("free");
@@ -121,7 +121,7 @@ test("taking a long delay away lets go of what it still holds", async () => {
   await client.until("free");
 });
 
-test("a cut freezes an open connection both ways, and it goes on where it was", async () => {
+test("a cut freezes an open connection both ways, and it resumes after healing", async () => {
   const client = dial();
   client.socket.write("one");
   await client.until("one");
@@ -136,11 +136,11 @@ test("a cut freezes an open connection both ways, and it goes on where it was", 
   await client.until("back");
 });
 
-test("what a slow link holds when it is cut stays held", async () => {
+test("bytes held on a slow link stay held when it is cut", async () => {
   links.set([state({ delayMs: 100 })]);
   const client = dial();
   client.socket.write("late");
-  // Connected through the relay, its bytes are held there or not read yet: either way none may pass now.
+  // Once connected, its bytes are either held in the relay or unread. None may pass now.
   while (accepted.length === 0) await new Promise((resolve) => setTimeout(resolve, 5));
   links.set([state({ cut: true, delayMs: 100 })]);
   await aWhile();
@@ -162,7 +162,7 @@ test("a new connection through a cut stays silent, is counted, and ends when the
   expect(await client.closed).toBe("closed");
 });
 
-test("through a cut, one side learns of the other's end only when it heals", async () => {
+test("a close is not forwarded through a cut until it heals", async () => {
   const client = dial();
   client.socket.write("one");
   await client.until("one");
@@ -174,7 +174,7 @@ test("through a cut, one side learns of the other's end only when it heals", asy
   await client.closed;
 });
 
-test("another member's connection and a stranger's pass a cut that is not theirs", async () => {
+test("a cut does not affect other members' or unknown connections", async () => {
   links.set([state({ cut: true })]);
   for (const who of ["m3", null]) {
     dialler = who;
@@ -184,7 +184,7 @@ test("another member's connection and a stranger's pass a cut that is not theirs
   }
 });
 
-test("the dialler of a member that is down is refused", async () => {
+test("a connection to a member that is down is reset", async () => {
   await new Promise<void>((resolve) => server.close(() => resolve()));
   expect(await dial().closed).toBe("ECONNRESET");
   server = await listen(memberPort);

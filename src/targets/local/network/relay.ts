@@ -1,4 +1,4 @@
-// One member's peer port as its peers see it. Bytes pass through untouched: TLS stays between the members.
+// Relays one member's peer port. Bytes pass through untouched, so TLS is end to end.
 import { connect, createServer, type Server, type Socket } from "node:net";
 import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
@@ -12,10 +12,10 @@ export interface RelayOptions {
   readonly member: string;
   /** The advertised port. */
   readonly port: number;
-  /** Where the member really listens. */
+  /** The port that the member actually listens on. */
   readonly memberPort: number;
   readonly links: Links;
-  /** Who holds the other end of a connection; a member's name, "other" or "gone". */
+  /** Identifies the other end of a connection as a member, "other" or "gone". */
   readonly identify: (sourcePort: number, relayPort: number) => Promise<{ readonly member: string } | Exclude<Dialler, { kind: "pid" }>>;
   readonly log: (line: string) => void;
 }
@@ -69,8 +69,8 @@ async function listen(server: Server, options: RelayOptions): Promise<void> {
 }
 
 async function accept(client: Socket, options: RelayOptions, keep: (socket: Socket) => void): Promise<void> {
-  // Peers of a dead member dial it many times a second, and finding out who dialled reads a good part of /proc: while nothing is cut,
-  // the member is dialled first, so that a refusal costs nothing that would slow the links of the living.
+  // Peers dial a dead member many times a second, and identifying the dialler reads much of /proc. So unless a link is cut, dial the member first,
+  // which keeps refusals from slowing the healthy links.
   const early = options.links.anyCutTo(options.member) ? null : await dial(options, keep);
   if (early === "refused") {
     client.resetAndDestroy();
@@ -97,7 +97,7 @@ async function accept(client: Socket, options: RelayOptions, keep: (socket: Sock
   join(client, upstream, link);
 }
 
-/** Connects to the member; refused as if the relay were not there when it is dead. */
+/** Connects to the member; "refused" if it is down. */
 async function dial(options: RelayOptions, keep: (socket: Socket) => void): Promise<Socket | "refused"> {
   const upstream = connect({ host: LOOPBACK, port: options.memberPort, allowHalfOpen: true });
   keep(upstream);
@@ -108,7 +108,7 @@ async function dial(options: RelayOptions, keep: (socket: Socket) => void): Prom
   return connected ? upstream : "refused";
 }
 
-/** A connection made through a cut: it stays open and silent, and is gone when the link heals, so that the dialler tries again. */
+/** Holds a connection made through a cut open and silent. It is closed when the link heals, so that the dialler retries. */
 function holdBack(client: Socket, link: Link): void {
   link.blocked();
   const place = link.join({
@@ -117,7 +117,7 @@ function holdBack(client: Socket, link: Link): void {
     },
   });
   client.on("close", () => place[Symbol.dispose]());
-  // Read and thrown away, because only a socket that is read tells when the other side gives up.
+  // Read and discard, because a socket only reports the peer's close while it is being read.
   client.on("data", () => undefined);
   client.on("end", () => client.destroy());
   client.resume();
@@ -127,7 +127,7 @@ function join(client: Socket, upstream: Socket, link: Link): void {
   const pipes = [openPipe(client, upstream, link), openPipe(upstream, client, link)];
   let lost = false;
   const settle = (): void => {
-    // Through a cut the other side learns nothing, also not that this side is gone.
+    // A cut also hides from the other side that this side is gone.
     if (lost && !link.isCut()) for (const socket of [client, upstream]) socket.destroy();
     if (!client.closed || !upstream.closed) return;
     for (const pipe of pipes) pipe[Symbol.dispose]();
@@ -140,7 +140,7 @@ function join(client: Socket, upstream: Socket, link: Link): void {
   const place = link.join({ changed });
   for (const socket of [client, upstream]) {
     const gone = (): void => {
-      // Closed in order: what it sent is still on its way, its end included. Otherwise the connection broke.
+      // After an orderly close, its data and end are still in flight. Otherwise the connection broke.
       lost ||= !(socket.readableEnded && socket.writableFinished);
       settle();
     };

@@ -1,4 +1,4 @@
-// Copying and searching the files of an etcd data folder, so that what was copied survives a power cut.
+// Durable copying and searching of the files in an etcd data folder.
 import { constants, createReadStream } from "node:fs";
 import { chown, copyFile, lstat, mkdir, open, readdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,18 +6,18 @@ import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { fsyncFolder } from "../../../util/files/atomic-file.ts";
 
-/** Bytes of all files below a folder. */
+/** Total size of all files below a folder. */
 export async function treeSize(folder: string, signal: AbortSignal): Promise<number> {
   let sizeBytes = 0;
   for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
     signal.throwIfAborted();
-    // A running etcd renames and removes files meanwhile.
+    // A running etcd may rename or remove files during the scan.
     if (entry.isFile()) sizeBytes += (await lstat(join(entry.parentPath, entry.name)).catch(() => null))?.size ?? 0;
   }
   return sizeBytes;
 }
 
-/** Copies folders and plain files with modes and owners; every file and folder is synced. etcd's data folder holds nothing else. */
+/** Copies and syncs folders and regular files, with modes and owners. etcd's data folder holds nothing else. */
 export async function copyTree(from: string, to: string, signal: AbortSignal): Promise<void> {
   signal.throwIfAborted();
   const info = await lstat(from);
@@ -51,7 +51,7 @@ async function giveSameOwner(path: string, owner: { readonly uid: number; readon
   if (now.uid !== owner.uid || now.gid !== owner.gid) await chown(path, owner.uid, owner.gid);
 }
 
-/** Offsets at which `marker` begins in a file, found chunk by chunk: a database may be larger than memory. */
+/** Offsets of `marker` in a file. Reads in chunks, since a database may be larger than memory. */
 export async function findOffsets(file: string, marker: Buffer, signal: AbortSignal): Promise<readonly number[]> {
   const offsets: number[] = [];
   let kept: Buffer = Buffer.alloc(0);

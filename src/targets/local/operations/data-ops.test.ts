@@ -54,7 +54,7 @@ const flip = async (marker: string): Promise<unknown> => performDataOp({ op: "da
 const content = (): string => readFileSync(db, "utf8");
 const beside = (): readonly string[] => readdirSync(join(home, "m1")).toSorted();
 
-test("set aside and brought back, each as often as you like", async () => {
+test("setAside and bringBack are idempotent", async () => {
   expect(await perform("setAside")).toEqual({ path: aside, did: "renamed" });
   expect(await perform("setAside")).toEqual({ path: aside, did: "already aside" });
   expect(beside()).toEqual([`data.${TAG}`]);
@@ -64,7 +64,7 @@ test("set aside and brought back, each as often as you like", async () => {
   expect(content()).toBe("original");
 });
 
-test("what was put in place meanwhile gives way to what was aside", async () => {
+test("bringBack replaces data that was put in place meanwhile", async () => {
   await perform("setAside");
   fill("restored");
   await perform("bringBack");
@@ -72,7 +72,7 @@ test("what was put in place meanwhile gives way to what was aside", async () => 
   expect(beside()).toEqual(["data"]);
 });
 
-test("an empty folder in place does not hinder, data in place does", async () => {
+test("a repeated setAside tolerates an empty data folder but refuses one with data", async () => {
   await perform("setAside");
   mkdirSync(data);
   expect(await perform("setAside")).toEqual({ path: aside, did: "already aside" });
@@ -85,13 +85,13 @@ test("an empty folder in place does not hinder, data in place does", async () =>
   expect(content()).toBe("other");
 });
 
-test("nothing to set aside is what setting aside is for; nothing to copy is an error", async () => {
+test("without data, setAside succeeds and copyAside fails", async () => {
   rmSync(data, { recursive: true });
   expect(await perform("setAside")).toMatchObject({ did: "nothing: there was no data" });
   await expect(perform("copyAside")).rejects.toMatchObject({ code: "DATA_DIR_UNUSABLE" });
 });
 
-test("a copy is a copy: the original stays, changes to it do not reach the copy, modes are kept", async () => {
+test("copyAside keeps the original and makes an independent copy with the same modes", async () => {
   expect(await perform("copyAside")).toEqual({ path: aside, did: "copied", sizeBytes: 8 });
   writeFileSync(db, "changed");
   expect(await perform("copyAside")).toEqual({ path: aside, did: "already aside" });
@@ -103,7 +103,7 @@ test("a copy is a copy: the original stays, changes to it do not reach the copy,
   expect(content()).toBe("original");
 });
 
-test("a link inside a data folder is not followed", async () => {
+test("a symlink inside a data folder is not followed", async () => {
   symlinkSync("/etc/hostname", join(data, "member", "link"));
   await expect(perform("copyAside")).rejects.toMatchObject({
     code: "DATA_DIR_UNUSABLE",
@@ -112,7 +112,7 @@ test("a link inside a data folder is not followed", async () => {
   expect(existsSync(aside)).toBe(false);
 });
 
-test("a copy that was interrupted is begun again", async () => {
+test("an interrupted copy starts over", async () => {
   mkdirSync(`${aside}.part`);
   writeFileSync(join(`${aside}.part`, "half"), "");
   await perform("copyAside");
@@ -120,19 +120,19 @@ test("a copy that was interrupted is begun again", async () => {
   expect(beside()).toEqual(["data", `data.${TAG}`]);
 });
 
-test("bringing back goes on from wherever it was interrupted", async () => {
-  // Killed after the first of its steps: what was in place is out of the way, the aside not yet back.
+test("bringBack resumes from wherever it was interrupted", async () => {
+  // Killed after step 1: the current data is moved away, and the aside is not back yet.
   await perform("setAside");
   mkdirSync(`${aside}.discarded`);
   await perform("bringBack");
   expect([beside(), content()]).toEqual([["data"], "original"]);
-  // Killed after the second: the aside is back, what was in place not yet deleted.
+  // Killed after step 2: the aside is back, and the displaced data is not deleted yet.
   mkdirSync(`${aside}.discarded`);
   await perform("bringBack");
   expect([beside(), content()]).toEqual([["data"], "original"]);
 });
 
-test("bringing back never deletes the only data there is", async () => {
+test("bringBack never deletes the only remaining data", async () => {
   await perform("setAside");
   const { renameSync } = await import("node:fs");
   renameSync(aside, `${aside}.discarded`);
@@ -140,7 +140,7 @@ test("bringing back never deletes the only data there is", async () => {
   expect([beside(), content()]).toEqual([["data"], "original"]);
 });
 
-test("everything but discarding refuses while the member runs", async () => {
+test("every operation except discardAside is refused while the member runs", async () => {
   running = true;
   const ops: readonly DataOp[] = [
     { op: "data.setAside", member: "m1", tag: TAG },
@@ -156,7 +156,7 @@ test("everything but discarding refuses while the member runs", async () => {
   expect([beside(), content()]).toEqual([["data"], "original"]);
 });
 
-test("flip changes one bit of every occurrence, across the borders of reads, and nothing else", async () => {
+test("flip changes exactly one bit in every occurrence, including across chunk boundaries", async () => {
   const marker = "firedrill-marker-0001";
   const bytes = Buffer.alloc(3 << 20, ".");
   const places = [0, (1 << 20) - 10, (2 << 20) - marker.length, (3 << 20) - marker.length];
@@ -180,7 +180,7 @@ test("flip without the marker, or without a database, is an error", async () => 
   await expect(flip("a marker of sixteen")).rejects.toMatchObject({ code: "DATA_DIR_UNUSABLE", message: `there is no "${db}"` });
 });
 
-test("asides are found by looking, one entry a tag, and nothing else is", async () => {
+test("findAsides lists one entry per tag and ignores other folders", async () => {
   for (const name of [`data.${TAG}`, `data.${TAG}.discarded`, "data.fd-run2-x.part", "data.old", "data.restore-part", "data.fd-Upper"]) {
     mkdirSync(join(home, "m1", name));
   }
@@ -190,7 +190,7 @@ test("asides are found by looking, one entry a tag, and nothing else is", async 
   ]);
 });
 
-test("a plan shows what will be done", () => {
+test("describeDataOp shows the commands that will run", () => {
   const restore: DataOp = {
     op: "data.restore",
     member: "m1",
@@ -211,7 +211,7 @@ test("a plan shows what will be done", () => {
   expect(describeDataOp({ op: "data.setAside", member: "m1", tag: TAG }, context)).toBe(`mv ${data} ${aside}`);
 });
 
-test("a real snapshot is restored with its revision raised; over data, or from nothing, it is not", async () => {
+test("a real snapshot is restored with a bumped revision, but not over existing data or from a missing file", async () => {
   const real = await toolsOnPath();
   await using etcd = await startOneEtcd(real);
   await etcd.ctl("put", "/a", "1");

@@ -1,6 +1,6 @@
-// What drills do to a member's data folder while the member is down. Every change takes its final name by one rename, so that a runner
-// killed in between leaves either the old state or the new one, and doing the same operation again finishes it.
-// `data` is the member's folder, `data.<tag>` what was set aside of it, `data.<tag>.part` and `data.<tag>.discarded` are unfinished work.
+// Operations on a stopped member's data folder. Every change is committed by one rename, so a killed runner leaves either the old or the new state,
+// and repeating the operation finishes it. `data` is the member's folder, `data.<tag>` the copy set aside, and `data.<tag>.part` and
+// `data.<tag>.discarded` are unfinished work.
 
 import { lstat, readdir, rename, rm, rmdir } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
@@ -16,15 +16,15 @@ import { copyTree, findOffsets, flipBits, treeSize } from "./data-files.ts";
 import type { DataContext, DataOp } from "./data-restore.ts";
 import { describeRestore, restoreData, restorePart } from "./data-restore.ts";
 
-/** What a running etcd may need besides a copy of its data: it reserves write-ahead log in pieces of 64 MB (SegmentSizeBytes). */
+/** Free space that a running etcd needs besides the copy, since it preallocates its write-ahead log in 64 MB segments (SegmentSizeBytes). */
 export const HEADROOM_BYTES = 64 * 1024 * 1024;
 const ASIDE = /^(fd-[a-z0-9-]+)(?:\.part|\.discarded)?$/;
 const SHOWN_OFFSETS = 20;
 
-/** Carries out one operation on a data folder; gives what was done. Refuses while the member runs, but for `data.discardAside`. */
+/** Runs one operation on a data folder and returns what it did. Refuses while the member runs, except for `data.discardAside`. */
 export async function performDataOp(op: DataOp, context: DataContext, signal: AbortSignal): Promise<Json> {
   signal.throwIfAborted();
-  // Removing what was set aside does not touch the folder in use, and is done when the drill is over and members run again.
+  // Discarding doesn't touch the folder in use, and happens after the drill when members are running again.
   if (op.op !== "data.discardAside" && (await context.isRunning(op.member))) {
     const { member } = op;
     throw errorOf(
@@ -57,7 +57,7 @@ export async function performDataOp(op: DataOp, context: DataContext, signal: Ab
   }
 }
 
-/** The command line that does the same as `performDataOp`, for a plan. */
+/** The command line equivalent to `performDataOp`, for a plan. */
 export function describeDataOp(op: DataOp, context: DataContext): string {
   const data = context.dataDir(op.member);
   switch (op.op) {
@@ -76,7 +76,7 @@ export function describeDataOp(op: DataOp, context: DataContext): string {
   }
 }
 
-/** Everything set aside that lies beside the members' data folders, one entry a tag, found by looking. */
+/** Scans for data set aside next to the members' data folders, one entry per tag. */
 export async function findAsides(
   context: DataContext,
   members: readonly string[],
@@ -105,7 +105,7 @@ async function setAside(data: string, aside: string): Promise<Json> {
     if (there) await rmdir(data);
     return { path: aside, did: "already aside" };
   }
-  // What matters holds already: no data under the member's own name. A replacement interrupted before its first start looks like this.
+  // The goal is already met, as after a replacement that was interrupted before its first start.
   if (!there) return { path: aside, did: "nothing: there was no data" };
   await renameDurably(data, aside);
   return { path: aside, did: "renamed" };
@@ -127,17 +127,17 @@ async function bringBack(data: string, aside: string): Promise<Json> {
   const discarded = `${aside}.discarded`;
   for (const part of [`${aside}.part`, restorePart(data)]) await rm(part, { recursive: true, force: true });
   if (!(await exists(aside))) {
-    // Without an aside there is nothing newer to prefer: what was about to be discarded is all there is.
+    // Without an aside, the data that was about to be discarded may be the only copy.
     if ((await exists(discarded)) && !(await exists(data))) await renameDurably(discarded, data);
     else await rm(discarded, { recursive: true, force: true });
     return { path: data, did: "nothing: nothing was aside" };
   }
-  // 1. What is there now goes out of the way. If we die here, the next try finds the aside and goes on with 2.
+  // 1. Move the current data away. After a crash here, the retry finds the aside and continues with 2.
   if (await exists(data)) {
     await rm(discarded, { recursive: true, force: true });
     await renameDurably(data, discarded);
   }
-  // 2. The aside takes its place back. If we die here, the next try finds no aside and does 3.
+  // 2. Move the aside back. After a crash here, the retry finds no aside and does 3.
   await renameDurably(aside, data);
   // 3. Only now is anything deleted.
   await rm(discarded, { recursive: true, force: true });
@@ -162,7 +162,7 @@ async function flip(file: string, marker: string, signal: AbortSignal): Promise<
       say`write the marker and let etcd commit it (it does so every 100 ms) before its member is stopped`,
     );
   }
-  // The last byte of the marker: its length stays, so the database stays readable and only its content is wrong.
+  // Flip the marker's last byte. Its length is unchanged, so the database stays readable and only its content is wrong.
   await flipBits(
     file,
     offsets.map((offset) => offset + bytes.length - 1),
@@ -174,7 +174,7 @@ function asideOf(data: string, tag: string): string {
   return `${data}.${tag}`;
 }
 
-/** A plan may be printed where no tool fits; carrying it out says so then. */
+/** A plan can be printed even without a suitable tool; running it reports the problem. */
 function describedTool(tools: EtcdTools): string {
   try {
     return snapshotTool(tools);

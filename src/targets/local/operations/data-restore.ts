@@ -18,10 +18,10 @@ import { timeForSize } from "../../../util/size.ts";
 
 type RestoreOp = Extract<DataOp, { op: "data.restore" }>;
 
-/** The restored folder holds one segment of write-ahead log, reserved in full (etcd's SegmentSizeBytes, 64 MB). */
+/** The restored folder holds one preallocated write-ahead log segment (etcd's SegmentSizeBytes, 64 MB). */
 const LOG_SEGMENT_BYTES = 64 * 1024 * 1024;
 
-/** What a restore into a folder that is renamed to `data` afterwards runs, for a plan. */
+/** The restore commands for a plan. They write to a folder that is then renamed to `data`. */
 export function describeRestore(op: RestoreOp, data: string, context: DataContext, tool: string): string {
   const { raise, restore } = raisedFirst(op, raisedPart(data), context.tools.can.bumpRevision);
   return [...(raise === null ? [] : [describeRaise(raise)]), printArgv(restoreArgv(restore, data, context, tool))].join("; ");
@@ -35,22 +35,22 @@ function restoreArgv(op: RestoreOp, data: string, context: DataContext, tool: st
     op.snapshot,
     `--name=${op.member}`,
     `--initial-cluster=${op.members.map((member) => `${member}=${context.peerUrl(member)}`).join(",")}`,
-    // As two arguments: the journal takes everything that reads "token=…" for a secret, and this one is none.
+    // Two arguments, because the journal would redact "token=…" although this is not a secret.
     "--initial-cluster-token",
     op.token,
     `--initial-advertise-peer-urls=${context.peerUrl(op.member)}`,
     `--data-dir=${restorePart(data)}`,
-    // etcd refuses either of the two without the other.
+    // etcd requires these two flags together.
     ...(op.bumpRevision > 0 ? [`--bump-revision=${op.bumpRevision}`, "--mark-compacted"] : []),
   ];
 }
 
-/** What a restored folder takes. */
+/** Disk space needed for a restored folder. */
 export function restoreBytes(snapshotBytes: number): number {
   return snapshotBytes + LOG_SEGMENT_BYTES;
 }
 
-/** Restores; `data` must be absent or empty. */
+/** Restores a snapshot; `data` must be absent or empty. */
 export async function restoreData(op: RestoreOp, data: string, context: DataContext, signal: AbortSignal): Promise<Json> {
   const { tools } = context;
   const { raise, restore } = raisedFirst(op, raisedPart(data), tools.can.bumpRevision);
@@ -72,12 +72,12 @@ export async function restoreData(op: RestoreOp, data: string, context: DataCont
   }
 }
 
-/** Where the raised copy of a snapshot is while it is restored. */
+/** Temporary path of the snapshot copy with the bumped revision. */
 function raisedPart(data: string): string {
   return `${restorePart(data)}.db`;
 }
 
-/** Where a restore works until it is whole. */
+/** Working folder of a restore until it is complete. */
 export function restorePart(data: string): string {
   return `${data}.restore-part`;
 }

@@ -1,4 +1,4 @@
-// What the operations on a local target take: its programs, which may have gone since it was made, and room on the disk.
+// Prerequisites of operations on a local target: disk space, and its programs, which may have been removed since it was created.
 
 import type { Op, OpOf } from "../../../core/operations/index.ts";
 import type { ClusterView } from "../../../core/target/view.ts";
@@ -14,7 +14,6 @@ import { HEADROOM_BYTES } from "./data-ops.ts";
 import type { DataOp } from "./data-restore.ts";
 import { restoreBytes } from "./data-restore.ts";
 
-/** What is known of the target. */
 export interface LocalNeeds {
   readonly target: TargetFile;
   readonly paths: TargetPaths;

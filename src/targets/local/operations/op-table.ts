@@ -1,4 +1,4 @@
-// Which part of the local target carries out which operation. The runner and the supervisor's dead-men go through here, so that both do the same thing.
+// Maps each operation to its handler on a local target. The runner and the supervisor's undo timers share this table, so they behave the same.
 
 import type { EtcdClients } from "../../../clients/etcd/client.ts";
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
@@ -35,15 +35,15 @@ export interface LocalContext {
   readonly paths: TargetPaths;
   readonly supervision: Supervision;
   readonly clients: EtcdClients;
-  /** Null where there is no Kubernetes. */
+  /** Null without Kubernetes. */
   readonly kube: KubeClient | null;
-  /** Asks a person and gives the answer; null where there is nobody to ask. */
+  /** Prompts a person and returns the answer; null if prompting is unavailable. */
   readonly prompt: ((text: string, signal: AbortSignal) => Promise<string>) | null;
-  /** What rehearsing a backup takes besides; null for who only puts back. */
+  /** Dependencies of backup rehearsals; null for callers that only undo. */
   readonly rehearsal: Pick<RehearsalContext, "kubeTools" | "env"> | null;
 }
 
-/** What the parts need besides the target itself. */
+/** Context that the handlers need besides the target. */
 export interface LocalParts {
   readonly data: DataContext;
   readonly snapshots: SnapshotContext;
@@ -52,7 +52,7 @@ export interface LocalParts {
   readonly clusterOf: (member: string, signal: AbortSignal) => Promise<string>;
 }
 
-/** The table of one local target. */
+/** The operation table of one local target. */
 export function localOps(context: LocalContext, parts: LocalParts): OpTable {
   const { target, paths, supervision, kube } = context;
   const act = (op: Exclude<MemberOp, OpOf<"member.start">> | ComponentOp | Links, signal: AbortSignal) => supervision.act(op, null, signal);
@@ -105,7 +105,7 @@ export function localOps(context: LocalContext, parts: LocalParts): OpTable {
   };
 }
 
-/** Whatever a local target does not offer needs a node's machine, and its nodes have none. */
+/** Every operation that a local target lacks needs a node's machine, and its nodes have none. */
 const refusal: OpEntry<Op> = {
   perform: async (op) => {
     throw errorOf(

@@ -1,4 +1,4 @@
-// Carries out operations on a local target, and looks at it.
+// Runs operations on a local target and reads its state.
 
 import { LOOK_DEADLINE_MS } from "../../../clients/etcd/view.ts";
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
@@ -27,7 +27,7 @@ export interface LocalPerformer {
   readonly dataContext: DataContext;
 }
 
-/** How the members and API servers of a target are reached. Keys by path only. */
+/** Connection details of a target's members and API servers. Keys are referenced by path only. */
 export function connectionOf(target: TargetFile, paths: TargetPaths): Connection {
   const pki = pkiAt(paths.pkiDir);
   const { kubernetes } = target;
@@ -46,7 +46,7 @@ export function connectionOf(target: TargetFile, paths: TargetPaths): Connection
   };
 }
 
-/** Carries out and describes every kind of operation on one target. */
+/** Runs and describes every kind of operation on one target. */
 export function localPerformer(context: LocalContext): LocalPerformer {
   const { target, paths, supervision, clients, kube } = context;
   const lookAtKube = target.kubernetes === null || kube === null ? null : createKubeReader({ kubernetes: target.kubernetes, paths, kube });

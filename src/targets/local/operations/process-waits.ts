@@ -1,10 +1,10 @@
-// Waiting for a process to end, and the sentence about one that never was up.
+// Waiting for a process to exit, and the error for one that never started.
 
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 
-/** `work`, but no longer than its budget. Throws TIMED_OUT when it took longer, the signal's reason when aborted. */
+/** Awaits `work` for at most `budgetMs`. Throws TIMED_OUT, or the signal's reason on abort. */
 export async function within<T>(what: Message, budgetMs: number, signal: AbortSignal, work: Promise<T>): Promise<T> {
   using budget = deadline(what, budgetMs, signal);
   const late = new Promise<never>((_resolve, reject) => {
@@ -26,7 +26,7 @@ export async function within<T>(what: Message, budgetMs: number, signal: AbortSi
   }
 }
 
-/** The error for a process that ended before it was up, with what it said last. */
+/** The error for a process that exited during startup, with its last log lines. */
 export function neverStarted(name: string, program: string, exit: ProcessExit, tail: readonly string[]): FiredrillError {
   const said: Message = tail.length === 0 ? say`its log says nothing` : say`its log ends: ${tail.join(" | ")}`;
   const ended: Message =

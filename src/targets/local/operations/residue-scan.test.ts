@@ -43,7 +43,7 @@ const withCordoned = () => {
   return kube;
 };
 
-test("what is left in the API is found, whichever server answers", async () => {
+test("residue in the API is found through any responding server", async () => {
   expect(await scan(withCordoned(), [true, true])).toMatchObject([{ kind: "node-cordoned" }]);
   const kube = withCordoned();
   // It was ready a moment ago.
@@ -51,7 +51,7 @@ test("what is left in the API is found, whichever server answers", async () => {
   expect(await scan(kube, [true, true])).toMatchObject([{ kind: "node-cordoned" }]);
 });
 
-test("the front is not asked: it may be changing over to another server just then", async () => {
+test("the scan bypasses the front, which may be failing over", async () => {
   const kube = withCordoned();
   const asked: (string | undefined)[] = [];
   const list: typeof kube.list = (resource, query, signal) => {
@@ -62,7 +62,7 @@ test("the front is not asked: it may be changing over to another server just the
   expect(new Set(asked)).toEqual(new Set(["apiserver-2"]));
 });
 
-test("nobody answers: nothing is found, and nothing throws", async () => {
+test("with no responding server the scan finds nothing and does not throw", async () => {
   const kube = withCordoned();
   for (const server of SERVERS) kube.down.add(server);
   expect(await scan(kube, [true, true])).toEqual([]);
@@ -79,13 +79,13 @@ const refusing = (code: "KUBE_UNAUTHORIZED" | "KUBE_FORBIDDEN", by: readonly str
   return { ...kube, list };
 };
 
-test("who is not let in cannot say that nothing is left: that is a leftover nobody mends, whether a server says that it is ready or not", async () => {
+test("denied API access is reported as residue without a fix, whether or not a server is ready", async () => {
   const what = 'the Kubernetes API could not be searched: API server "apiserver-1" says no (KUBE_UNAUTHORIZED) (renew it)';
   expect(await scan(refusing("KUBE_UNAUTHORIZED"), [false, false])).toMatchObject([{ kind: "api-refused", what, fix: [] }]);
   expect(await scan(refusing("KUBE_UNAUTHORIZED"), [true, true])).toMatchObject([{ kind: "api-refused", what, fix: [] }]);
   expect(await scan(refusing("KUBE_FORBIDDEN"), [true, true])).toMatchObject([{ kind: "api-refused" }]);
 });
 
-test("one server that refuses is not asked when another is ready", async () => {
+test("a refusing server is not queried when another is ready", async () => {
   expect(await scan(refusing("KUBE_UNAUTHORIZED", ["apiserver-1"]), [false, true])).toMatchObject([{ kind: "node-cordoned" }]);
 });

@@ -1,4 +1,4 @@
-// Looking for what drills have left on a local target, wherever it may be. What it means is residue.ts's business.
+// Scans a local target for anything that drills left behind. residue.ts interprets the results.
 import { readdir } from "node:fs/promises";
 import type { EtcdClients } from "../../../clients/etcd/client.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
@@ -12,7 +12,7 @@ import { findAsides } from "./data-ops.ts";
 import type { LocalPerformer } from "./perform.ts";
 import { residueOf } from "./residue.ts";
 
-/** Everything of ours that is found by looking. What cannot be reached is not searched: that it is down is residue enough then. */
+/** Finds everything that Firedrill left behind. Unreachable parts are skipped, since being down is residue in itself. */
 export async function findResidue(
   where: {
     readonly target: TargetFile;

@@ -73,11 +73,11 @@ const undoTimer = (state: UndoTimerState["state"]): UndoTimerState => ({
   detail: "why",
 });
 
-test("a clean target has none", () => {
+test("a clean target has no residue", () => {
   expect(residue({ links: [link({})] })).toEqual([]);
 });
 
-test("a member that is down, and why if it ended by itself", () => {
+test("a member that is down is reported, with the cause if it crashed", () => {
   const exit = { code: null, signal: "SIGSEGV", at: "now" };
   expect(residue({ members: [member("m1", { running: false, desired: "up", exit })] })).toMatchObject([
     { kind: "member-down", what: "m1 is down; it ended by itself (SIGSEGV) at now", fix: [{ op: "member.start", member: "m1" }] },
@@ -88,14 +88,14 @@ test("a paused member is resumed", () => {
   expect(residue({ members: [member("m1", { paused: true })] })).toMatchObject([{ kind: "member-paused", fix: [{ op: "member.resume" }] }]);
 });
 
-test("links that are cut or slow are set clear", () => {
+test("cut or slow links are reset", () => {
   expect(residue({ links: [link({ cut: true }), link({ from: "m2", to: "m1", rateBytes: 5 })] })).toMatchObject([
     { kind: "link-cut", fix: [{ op: "links.set", links: [{ from: "m1", to: "m2", cut: false }] }] },
     { kind: "link-slow", fix: [{ op: "links.set", links: [{ from: "m2", to: "m1", rateBytes: 0 }] }] },
   ]);
 });
 
-test("what was set aside comes back to a member that is down, and goes from one that runs; both names are said", () => {
+test("data set aside is restored for a stopped member and discarded for a running one, naming both paths", () => {
   const aside = { member: "m1", tag: "fd-abc-2-kill", path: "/x/data.fd-abc-2-kill" };
   expect(residue({ asides: [aside] })).toMatchObject([
     {
@@ -108,7 +108,7 @@ test("what was set aside comes back to a member that is down, and goes from one 
   expect(first?.fix.map(({ op }) => op)).toEqual(["data.bringBack", "member.start"]);
 });
 
-test("what a run in progress still needs is left out: its step's data, timer and keys, and nobody else's", () => {
+test("only the data, timer and keys of a run in progress are ignored", () => {
   const seen = {
     asides: [
       { member: "m1", tag: "fd-abc-2-kill", path: "/a" },
@@ -128,7 +128,7 @@ test("what a run in progress still needs is left out: its step's data, timer and
   ]);
 });
 
-test("keys that name a member whose database was changed are not just deleted: the member is mended", () => {
+test("a corruption marker leads to repairing its member, not just deleting the keys", () => {
   const corrupted = corruptedMember("/firedrill/abc/", "fd-abc-2", "m2");
   expect(corruptedMemberOf(markerKey(corrupted))).toEqual(corrupted);
   const [found, ...others] = residue({ keys: [{ prefix: "/firedrill/abc/", count: 3, corrupted }] });
@@ -143,7 +143,7 @@ test("keys that name a member whose database was changed are not just deleted: t
   expect(fix.at(-1)).toEqual({ op: "etcd.deletePrefix", prefix: "/firedrill/abc/" });
 });
 
-test("a timer that is armed or failed is left over; one that put everything back is not", () => {
+test("an armed or failed timer is residue, but one that completed its undo is not", () => {
   expect(residue({ undoTimers: [undoTimer("fired")] })).toEqual([]);
   expect(residue({ undoTimers: [undoTimer("armed"), undoTimer("failed")] })).toMatchObject([
     { kind: "dead-man", fix: [{ op: "member.start" }] },
@@ -151,7 +151,7 @@ test("a timer that is armed or failed is left over; one that put everything back
   ]);
 });
 
-test("a full member is emptied, compacted, defragmented and disarmed; a corrupt one is for a person", () => {
+test("a full member is emptied, compacted, defragmented and disarmed, and a corrupt one needs a person", () => {
   const found = residue({ members: [member("m1", { alarms: ["NOSPACE", "CORRUPT"] }), member("m2", { learner: true })] });
   expect(found.map(({ kind, fix }) => [kind, fix.map(({ op }) => op)])).toEqual([
     ["learner", ["etcd.memberPromote"]],

@@ -1,4 +1,4 @@
-// What drills have left behind, found by looking: no journal is needed, so that any machine that reaches the target can clean it.
+// Derives residue from the observed state. It needs no journal, so any machine that reaches the target can clean it.
 
 import { inOne, recorded } from "../../../core/records/recorded.ts";
 import type { Residue } from "../../../core/target/target.ts";
@@ -17,13 +17,13 @@ import { say } from "../../../text/say.ts";
 import type { SupervisorStatus } from "../supervision/control-protocol.ts";
 import type { ProcessState } from "../supervision/supervised-process.ts";
 
-/** Pure: what was seen that is not as it should be, each with the operations that would mend it. */
+/** Lists the abnormal observations, each with the operations that repair it. No side effects. */
 export function residueOf(seen: {
   readonly view: ClusterView;
   readonly processes: SupervisorStatus;
   readonly asides: readonly AsideFound[];
   readonly keys: readonly RunKeys[];
-  /** What was found through the Kubernetes API. */
+  /** Residue found through the Kubernetes API. */
   readonly kube?: readonly Residue[];
   readonly ignoreTags: readonly string[];
 }): readonly Residue[] {

@@ -1,5 +1,5 @@
-// An API server on a restored backup. It runs in a sandbox and is given no way out: what the backup says of webhooks, aggregated APIs and kubelets
-// are real addresses of the cluster that it came from.
+// Runs an API server on a restored backup. It is sandboxed with no outbound access, because the backup's webhooks, aggregated APIs and kubelets are
+// real addresses in the original cluster.
 
 import type { ChildProcess } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -25,29 +25,29 @@ export interface ScratchApiOptions {
   /** kube-apiserver. */
   readonly program: string;
   readonly etcdUrl: string;
-  /** What it writes goes there. */
+  /** Folder for its files. */
   readonly folder: string;
-  /** Where in etcd Kubernetes keeps its objects. */
+  /** etcd prefix of the Kubernetes objects. */
   readonly etcdPrefix: string;
-  /** The range that the backup's services have their addresses from. */
+  /** Address range of the backup's services. */
   readonly serviceRange: string;
-  /** What Secrets were encrypted with; null: nothing was given. */
+  /** Encryption configuration for Secrets; null if none was given. */
   readonly encryptionConfig: string | null;
 }
 
 export interface ScratchApi extends AsyncDisposable {
   readonly kube: KubeClient;
   readonly isolation: Isolation;
-  /** When it said that it is ready, on the monotonic clock. */
+  /** Monotonic time at which it reported ready. */
   readonly readyAtMs: number;
 }
 
-/** An API server reads what it caches first: every object of the busiest kinds. */
+/** At startup an API server reads every object of the busiest kinds into its caches. */
 const READY_MS = 300_000;
 const POLL_EVERY_MS = 200;
 const NAME = "apiserver";
 
-/** `why` when it does not serve the backup. */
+/** Returns `why` if the server can't serve the backup. */
 export async function startScratchApi(options: ScratchApiOptions, signal: AbortSignal): Promise<ScratchApi | { readonly why: Message }> {
   const { folder } = options;
   const log = join(folder, "apiserver.log");
@@ -69,9 +69,9 @@ export async function startScratchApi(options: ScratchApiOptions, signal: AbortS
     `--etcd-prefix=${options.etcdPrefix}`,
     ...servingArgs({ port, pki, kubePki, paths, certDir: paths.runDir(NAME), serviceRange: options.serviceRange }),
     `--egress-selector-config-file=${writeNoWayOut(folder)}`,
-    // Gigabytes stay on the disk: what is listed is read from etcd, a page at a time.
+    // Keep gigabytes out of memory by paging lists directly from etcd.
     "--watch-cache=false",
-    // A webhook that cannot be asked must not keep the server from writing what it needs to start.
+    // An unreachable webhook must not block the writes that the server needs in order to start.
     "--disable-admission-plugins=MutatingAdmissionWebhook,ValidatingAdmissionWebhook",
     ...(encryptionConfig === null ? [] : [`--encryption-provider-config=${encryptionConfig}`]),
   ];
@@ -111,7 +111,7 @@ interface Relays {
   readonly close: () => void;
 }
 
-/** An API server speaks only TCP. In a sandbox, its own port and etcd's are all that cross the wall. */
+/** An API server only speaks TCP. Its own port and etcd's are the only ones relayed across the sandbox boundary. */
 async function openRelays(sandbox: Sandbox, { program, folder, etcdUrl }: ScratchApiOptions, signal: AbortSignal): Promise<Relays> {
   if (sandbox.method === null) {
     const start: Relays["start"] = async (args, _reads, log) =>
@@ -138,7 +138,7 @@ function keyFiles(config: string | null): readonly string[] {
   return [config, ...Array.from(readFileSync(config, "utf8").matchAll(/unix:\/\/(\/[^\s"',}]+)/g), ([, path = ""]) => path)];
 }
 
-/** Without the informers: one of them waits for Secrets, which nobody can read without their key. */
+/** Excludes the informer check, since one informer waits for Secrets, which are unreadable without their key. */
 async function isReady(kube: KubeClient, signal: AbortSignal): Promise<boolean> {
   try {
     return (await kube.raw("/readyz?exclude=informer-sync", { deadlineMs: 5_000 }, signal)).status === 200;
@@ -149,7 +149,7 @@ async function isReady(kube: KubeClient, signal: AbortSignal): Promise<boolean> 
   }
 }
 
-/** Everything but etcd goes through a proxy that is not there. */
+/** Routes all egress except etcd to a proxy that doesn't exist. */
 function writeNoWayOut(folder: string): string {
   const file = join(folder, "no-way-out.json");
   const connection = { proxyProtocol: "HTTPConnect", transport: { uds: { udsName: join(folder, "nowhere.sock") } } };
@@ -160,7 +160,7 @@ function writeNoWayOut(folder: string): string {
   return file;
 }
 
-/** What ended it: the last error, which goes before a trace. */
+/** The cause of the exit: the last error line, which precedes any stack trace. */
 function reasonIn(lines: readonly string[]): string {
   const error = lines.findLast((line) => /^E\d{4} |^Error: |"command failed"|^F\d{4} /.test(line)) ?? lines.at(-1) ?? "nothing was written";
   return error.replace(/^[EF]\d{4} [\d:.]+ +\d+ /, "").slice(0, 400);

@@ -1,4 +1,4 @@
-// Boots a backup alone on this machine: one etcd with a new cluster token and no peers, in a folder that goes when it was read.
+// Boots a backup in isolation on this machine: one etcd with a new cluster token and no peers, in a folder that is deleted afterwards.
 
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -29,23 +29,23 @@ export type RehearseOp = OpOf<"backup.rehearse">;
 
 export interface RehearsalContext {
   readonly tools: EtcdTools;
-  /** Looks for them on this machine, or gets them. */
+  /** Finds or installs the Kubernetes programs. */
   readonly kubeTools: (signal: AbortSignal) => Promise<KubeTools>;
   readonly scratchDir: string;
-  /** Where the settings of buckets are. */
+  /** Source of the bucket settings. */
   readonly env: Env;
 }
 
 type Rehearsal = BackupEvidence & { readonly inspection: BackupInspection };
 
-/** What a snapshot showed while a member served it. */
+/** Facts read from a snapshot while a member served it. */
 interface Inside {
   readonly stored: StoredCluster;
   readonly ofKit: readonly BackupFinding[];
   readonly contents: ReadContents | null;
 }
 
-/** What is wrong with a backup is a finding. Throws when the backup is not to blame: no room, no program, a place that can't be listed, aborted. */
+/** A problem with the backup is a finding. Throws for any other cause: no space, a missing program, a location that can't be listed, or an abort. */
 export async function rehearseBackup(op: RehearseOp, context: RehearsalContext, signal: AbortSignal): Promise<Rehearsal> {
   const { scratchDir: folder, env } = context;
   const [startedAt, startedMs] = [wallNow().toISOString(), monoMs()];
@@ -69,7 +69,7 @@ export async function rehearseBackup(op: RehearseOp, context: RehearsalContext, 
   }
 }
 
-/** Beside the folder of a rehearsal: which pod reads its backup, as long as there is one. */
+/** File next to a rehearsal's folder that names the pod reading its backup, while that exists. */
 export function readerNote(folder: string): string {
   return `${folder}.pod.json`;
 }
@@ -103,7 +103,7 @@ function withFindings(rehearsal: Rehearsal, more: readonly BackupFinding[]): Reh
 interface Run {
   readonly op: RehearseOp;
   readonly context: RehearsalContext;
-  /** When the rehearsal began, on the monotonic clock. */
+  /** Start of the rehearsal, on the monotonic clock. */
   readonly startedMs: number;
 }
 

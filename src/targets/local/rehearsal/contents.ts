@@ -1,4 +1,4 @@
-// What is in a restored backup of Kubernetes: looked at in etcd first, then as an API server reads it.
+// Reads the contents of a restored Kubernetes backup, first from etcd and then through an API server.
 
 import { readCertificates, readLeases } from "../../../clients/kube/dates.ts";
 import { clusterUid } from "../../../clients/kube/inventory.ts";
@@ -11,7 +11,7 @@ import { startScratchApi } from "./api.ts";
 import { type ObjectSurvey, surveyObjects } from "./objects.ts";
 import { readKeys } from "./stored.ts";
 
-/** kubeadm's, for a backup that does not say. */
+/** kubeadm's default, for a backup that doesn't record its range. */
 const USUAL_RANGE = "10.96.0.0/12";
 
 export interface ContentsOptions {
@@ -19,7 +19,7 @@ export interface ContentsOptions {
   readonly encryptionConfig: string | null;
   readonly folder: string;
   readonly etcdPrefix: string;
-  /** When the rehearsal began, on the monotonic clock. */
+  /** Start of the rehearsal, on the monotonic clock. */
   readonly startedMs: number;
 }
 
@@ -75,14 +75,14 @@ export async function readContents(
   return { kubernetes, survey };
 }
 
-/** The provider that a Secret says it was encrypted with, such as "aescbc"; null for plain ones. Its content goes nowhere. */
+/** The encryption provider in a Secret's prefix, such as "aescbc"; null if unencrypted. The content is discarded. */
 async function encryptionOf(member: ScratchMember, prefix: string, signal: AbortSignal): Promise<string | null> {
-  // The one written last: encryption that was switched on later leaves older ones as they are.
+  // Use the newest Secret, since enabling encryption leaves older ones unchanged.
   const value = await readFirst(member, prefix, ["--sort-by=MODIFY", "--order=DESCEND"], signal);
   return /^k8s:enc:([a-z0-9]+):/.exec(value)?.[1] ?? null;
 }
 
-/** An API server looks after the addresses of services, and takes those of another range for mistakes. */
+/** An API server checks Service addresses, and treats those outside its range as errors. */
 async function serviceRangeIn(member: ScratchMember, prefix: string, signal: AbortSignal): Promise<string> {
   for (const key of [`${prefix}/servicecidrs/kubernetes`, `${prefix}/ranges/serviceips`]) {
     const value = await readFirst(member, key, [], signal);
@@ -97,7 +97,7 @@ async function readFirst(member: ScratchMember, prefix: string, order: readonly 
   return first?.value.toString("latin1") ?? "";
 }
 
-/** The result, or why a server refused it. */
+/** Returns the result, or the reason that the server refused. */
 async function orWhy<T extends object>(look: () => Promise<T>, signal: AbortSignal): Promise<T | string> {
   try {
     return await look();

@@ -34,11 +34,11 @@ test.each<readonly [Partial<BackupContents>, string | null, readonly string[]]>(
   [{ ...unreadable("failed to decrypt DEK"), encryptedWith: "kms" }, "/enc.yaml", ["whole unknown"]],
   [{ notServed: "it ended by itself; its log ends: cannot decode the range of services" }, null, ["whole no"]],
   [{ notServed: "it ended by itself; its log ends: error opening encryption provider configuration" }, "/enc.yaml", ["whole unknown"]],
-])("what an API server makes of %j", (contents, encryptionConfig, expected) => {
+])("findings for the API server result %j", (contents, encryptionConfig, expected) => {
   expect(answers({ ...served, kubernetes: { ...kubernetes, ...contents } }, { ...given, encryptionConfig })).toEqual(expected);
 });
 
-test("another cluster is the wrong one, also without an API server; a new one or a bare etcd is not enough either", () => {
+test("a backup of another cluster is wrong even without an API server, and a new cluster or bare etcd is also not enough", () => {
   const other = { ...given, compareWith: { ...live, cluster: "b" } };
   const etcdOnly = { ...served, kubernetes: null, survey: null };
   expect(answers(etcdOnly, { ...given, compareWith: live })).toEqual(["right yes"]);
@@ -47,7 +47,7 @@ test("another cluster is the wrong one, also without an API server; a new one or
   expect(answers({ ...served, survey: { ...survey, hasUserObjects: false } }, other)).toContain("enough no");
 });
 
-test("amounts leave out what Kubernetes creates, on both sides", () => {
+test("amounts exclude Kubernetes' built-in objects from both backup and live counts", () => {
   expect(countAmounts(served, { ...given, compareWith: live })?.map((one) => [one.name, one.count, one.live])).toEqual([
     ["namespaces", 1, 26],
     ["secrets", 3, 3],
@@ -59,6 +59,6 @@ test.each([
   ["1.35", ["whole yes", "whole warning"]],
   ["1.34", ["whole yes"]],
   ["1.9", ["whole yes"]],
-])("nodes of Kubernetes %s, read by API server 1.34", (release, expected) => {
+])("findings for Kubernetes %s nodes read by API server 1.34", (release, expected) => {
   expect(answers({ ...served, survey: { ...survey, release } }, given)).toEqual(expected);
 });

@@ -1,4 +1,4 @@
-// What a restored snapshot's contents show about it, as findings and amounts for the verdict. Pure.
+// Turns a restored snapshot's contents into findings and amounts for the verdict. No side effects.
 import type { BackupContents, Comparison } from "../../../core/backup/evidence.ts";
 import { type Amount, type BackupFinding, finding } from "../../../core/backup/inspection.ts";
 import { some } from "../../../text/lists.ts";
@@ -9,9 +9,9 @@ import type { StoredCluster } from "./stored.ts";
 export interface Served {
   readonly keys: number;
   readonly stored: StoredCluster;
-  /** Null: no API server was started. */
+  /** Null if no API server was started. */
   readonly kubernetes: BackupContents | null;
-  /** Null: none served it. */
+  /** Null if no API server served it. */
   readonly survey: ObjectSurvey | null;
 }
 
@@ -21,11 +21,11 @@ export interface Given {
 }
 
 const PART = "etcd";
-/** Controllers create and delete these all day, so another count says nothing about a backup. */
+/** Controllers constantly create and delete these, so a different count is meaningless. */
 const DERIVED =
   /^(pods|endpoints|(replicasets|controllerrevisions)\.apps|jobs\.batch|endpointslices\.discovery\.k8s\.io|certificatesigningrequests\.certificates\.k8s\.io|volumeattachments\.storage\.k8s\.io)$/;
 
-/** Null when an API server should have counted, and didn't. */
+/** Null if an API server should have counted the objects but didn't. */
 export function countAmounts({ keys, kubernetes, survey }: Served, { compareWith }: Given): Amount[] | null {
   if (kubernetes === null) return [{ part: PART, name: "", unit: "keys", count: keys, live: null }];
   if (survey === null) return null;
@@ -45,7 +45,7 @@ export function countAmounts({ keys, kubernetes, survey }: Served, { compareWith
     return amount.count > 0 || (amount.live ?? 0) > 0 ? [amount] : [];
   });
   const hasNone = amounts.every(({ count }) => count === 0);
-  // What can't be read may be all that it holds.
+  // The unreadable kinds may be all that it holds.
   if (hasNone && unread.size > 0) return null;
   return amounts.length > 0 ? amounts : [{ part: PART, name: "", unit: "objects", count: 0, live: null }];
 }
@@ -72,7 +72,7 @@ const CHECK_JOB = say`see which cluster the backup job reads`;
 function compareCluster({ stored, kubernetes, survey }: Served, { compareWith }: Given): readonly BackupFinding[] {
   if (compareWith?.cluster == null) return [];
   const { what, cluster, mustMatch } = compareWith;
-  // An API server creates the namespace where the snapshot has none, so etcd's copy comes first.
+  // Prefer etcd's copy, because an API server creates the namespace if the snapshot lacks it.
   const uid = stored.uid ?? kubernetes?.cluster ?? null;
   if (uid === cluster) return mustMatch ? [finding("right", "yes", say`it is a backup of ${what}`)] : [];
   if (uid === null && stored.prefix !== null)
@@ -82,12 +82,12 @@ function compareCluster({ stored, kubernetes, survey }: Served, { compareWith }:
   return mustMatch && isBare ? [other, finding("enough", "no", say`it holds none of the workloads of ${what}`, CHECK_JOB)] : [other];
 }
 
-/** A webhook that converts objects ran in the cluster, and does not in a rehearsal. */
+/** The cluster's conversion webhooks don't run in a rehearsal. */
 const WEBHOOK = /conversion webhook/;
 const ENCRYPTION = /encrypt|decrypt|transform|no matching (prefix|key)/i;
 const KEY_SERVICE = /kms/i;
 const OTHER_VERSION = /no kind .* is registered for version/;
-/** What stops an API server on any backup. */
+/** Errors that would stop an API server on any backup. */
 const THIS_MACHINE =
   /took longer|timed out|deadline|address already in use|no space left|too many open files|cannot allocate memory|unknown flag/i;
 
@@ -131,7 +131,7 @@ function judgeReading(contents: BackupContents, { encryptionConfig }: Given): re
 function judgeSurvey({ dangling, referenceCount, hasUserObjects }: ObjectSurvey): readonly BackupFinding[] {
   return [
     !hasUserObjects && finding("enough", "warning", say`it holds nothing outside the system namespaces, like a new cluster`, CHECK_JOB),
-    // A snapshot is one moment of the whole cluster, so what it lacks was missing there too.
+    // A snapshot is a point-in-time copy of the cluster, so anything it lacks was missing there too.
     dangling.length > 0 &&
       finding(
         "enough",

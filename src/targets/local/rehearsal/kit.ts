@@ -1,4 +1,4 @@
-// Reads from a restored snapshot what its cluster's keys can be checked against.
+// Reads the data from a restored snapshot that its cluster's keys are checked against.
 
 import { checkKit } from "../../../backups/kit.ts";
 import { openDatabase } from "../../../clients/etcd/database.ts";
@@ -17,7 +17,7 @@ const AUTHENTICATION = "extension-apiserver-authentication";
 const TOKEN_TYPE = "kubernetes.io/service-account-token";
 const MAX_TOKENS = 20;
 
-/** Call it before an API server starts on the member: that adds its own authorities. */
+/** Call this before an API server starts on the member, since that adds its own CAs. */
 export async function judgeKit(
   kit: string,
   { file, member, stored }: RestoredSnapshot,
@@ -37,7 +37,7 @@ export async function judgeKit(
   });
 }
 
-/** The newest tokens in Secrets of service accounts. It reads the file, since etcd can't filter by value and Secrets may be gigabytes. */
+/** The newest tokens in service account Secrets. Reads the file, since etcd can't filter by value and Secrets may total gigabytes. */
 async function readTokens(file: string, secrets: string, signal: AbortSignal): Promise<readonly string[]> {
   await using pages = await openDatabase(file);
   const bucket = await pages.bucket("key");

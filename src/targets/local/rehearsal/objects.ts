@@ -1,4 +1,4 @@
-// Reads every object of a restored cluster, a page at a time: how many there are, which can't be decoded, and what its workloads refer to in vain.
+// Pages through every object of a restored cluster to count them and to find undecodable objects and dangling references.
 import { z } from "zod";
 import { countObjects, type Inventory, kindsOf, pagesOf } from "../../../clients/kube/inventory.ts";
 import { FiredrillError } from "../../../core/errors.ts";
@@ -6,14 +6,14 @@ import type { KubeClient } from "../../../core/kube/client.ts";
 import { type PodReference, podReferences } from "../../../core/kube/pod-references.ts";
 
 export interface ObjectSurvey extends Inventory {
-  /** By kind: the objects that every API server creates by itself. */
+  /** Counts, by kind, of the objects that every API server creates itself. */
   readonly builtIn: Readonly<Record<string, number>>;
-  /** Whether anything lies outside the namespaces that come with a cluster, as a user's objects do. */
+  /** Whether any object exists outside the system namespaces. */
   readonly hasUserObjects: boolean;
   readonly referenceCount: number;
   /** "Secret shop/login (Deployment web)". */
   readonly dangling: readonly string[];
-  /** The newest kubelet's minor release, as "1.35": the cluster's API servers were at least that. Absent without nodes. */
+  /** The newest kubelet's minor release, as "1.35". The cluster's API servers were at least that new. Absent without nodes. */
   readonly release?: string;
 }
 
@@ -21,7 +21,7 @@ type Reader = Pick<KubeClient, "raw">;
 
 const CALL_MS = 60_000;
 const PAGE = 200;
-/** These have up to 1 MiB each. */
+/** These objects can be up to 1 MiB each. */
 const LARGE_KINDS: ReadonlySet<string> = new Set(["secrets", "configmaps", "customresourcedefinitions.apiextensions.k8s.io"]);
 const LARGE_PAGE = 20;
 
@@ -58,7 +58,7 @@ export async function surveyObjects(kube: Reader, signal: AbortSignal): Promise<
   const inventory = await countObjects(kube, signal);
   const unreadable = [...inventory.unreadable];
   const builtIn: Record<string, number> = {};
-  /** By the path of what is referred to. */
+  /** Keyed by the API path of the referenced object. */
   const references = new Map<string, string>();
   let hasUserObjects = false;
   const releases = new Set<string>();
@@ -78,7 +78,7 @@ export async function surveyObjects(kube: Reader, signal: AbortSignal): Promise<
     if (why !== null) unreadable.push({ what: name, why });
   }
   const dangling: string[] = [];
-  // A Secret that can't be decrypted answers 500, and is there all the same.
+  // A Secret that can't be decrypted returns 500, but it still exists.
   for (const [path, what] of references) if ((await kube.raw(path, { deadlineMs: CALL_MS }, signal)).status === 404) dangling.push(what);
   const release = [...releases].toSorted(compareReleases).at(-1);
   return {
@@ -92,7 +92,7 @@ export async function surveyObjects(kube: Reader, signal: AbortSignal): Promise<
   };
 }
 
-/** "1.35" of "v1.35.2+k3s1". */
+/** The minor release of a version: "1.35" for "v1.35.2+k3s1". */
 export function releaseOf(version: string): string | undefined {
   return /\d+\.\d+/.exec(version)?.[0];
 }
@@ -101,7 +101,7 @@ export function compareReleases(a: string, b: string): number {
   return a.localeCompare(b, "en", { numeric: true });
 }
 
-/** Gives why no version of the kind can be read to its end, or null. */
+/** Returns null on success, or the reason that no version of the kind could be fully read. */
 async function readAll(
   kube: Reader,
   paths: readonly string[],

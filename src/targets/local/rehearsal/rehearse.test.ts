@@ -1,4 +1,4 @@
-// What is wrong with a backup is told without an etcd; test/e2e/rehearse-backup.test.ts boots good ones.
+// Bad backups are diagnosed without an etcd; test/e2e/rehearse-backup.test.ts boots good ones.
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -57,7 +57,7 @@ test.each([
   ["empty, in a tar", tarOf({ "snapshot.db": Buffer.alloc(0) }), /is empty/],
   ["in a tar that is cut", tarOf({ data: good }).subarray(0, 9000), /cannot be unpacked/],
   ["compressed and cut", gzipSync(good).subarray(0, 60), /cannot be unpacked/],
-])("a backup that is %s is a finding with a cure, and leaves nothing", async (_what, bytes, why) => {
+])("a backup that is %s yields a finding with a fix and leaves nothing behind", async (_what, bytes, why) => {
   const from = join(dir, "backup.db");
   writeFileSync(from, bytes);
   const entry = backupEntry({ tools: async () => tools, rehearsal, scratchDir: join(dir, "scratch") });
@@ -67,7 +67,7 @@ test.each([
   expect(existsSync(join(dir, "scratch", "fd-a-1"))).toBe(false);
 });
 
-test("what a killed rehearsal left is removed, once", async () => {
+test("discard removes a killed rehearsal's leftovers and is idempotent", async () => {
   const entry = backupEntry({ tools: async () => tools, rehearsal, scratchDir: dir });
   mkdirSync(join(dir, "fd-a-1", "scratch-1-2-aa"), { recursive: true });
   mkdirSync(join(dir, "fd-b-1"));
@@ -76,7 +76,7 @@ test("what a killed rehearsal left is removed, once", async () => {
   expect(existsSync(join(dir, "fd-b-1"))).toBe(true);
 });
 
-test("a disk that is too small is known before: a packed backup takes its room twice", async () => {
+test("the space check requires twice the size for a compressed backup", async () => {
   const entry = backupEntry({ tools: async () => tools, rehearsal, scratchDir: dir });
   const needed = async (name: string, bytes: Buffer): Promise<number> => {
     const from = join(dir, name);
@@ -97,7 +97,7 @@ test.each([
   [Buffer.from(gzipSync(good).toString("base64")), /encoded as base64/],
   [databaseOfPages(8), /a member's database/],
   [tarOf({ main: good, events: good }), /more than one backup/],
-])("a backup that cannot be opened is not called broken (%#)", async (bytes, why) => {
+])("a backup that cannot be opened is not reported as broken (%#)", async (bytes, why) => {
   const from = join(dir, "backup");
   writeFileSync(from, bytes);
   const entry = backupEntry({ tools: async () => tools, rehearsal, scratchDir: join(dir, "scratch") });
@@ -108,7 +108,7 @@ test.each([
   });
 });
 
-test("neither a piece of a backup nor one that still grows is called broken", async () => {
+test("a split or still growing backup is not reported as broken", async () => {
   const [piece, growing] = [join(dir, "snapshot.db.part-aa"), join(dir, "growing.db")];
   for (const file of [piece, growing]) writeFileSync(file, good.subarray(0, 9000));
   const entry = backupEntry({ tools: async () => tools, rehearsal, scratchDir: join(dir, "scratch") });
@@ -117,7 +117,7 @@ test("neither a piece of a backup nor one that still grows is called broken", as
   await expect(requireWholeFile({ file: growing, sizeBytes: 4096, takenAt: new Date(0) })).rejects.toThrow("changed while");
 });
 
-/** Eight pages, of a database that says it has this many. */
+/** An eight-page database whose header declares this many pages. */
 function databaseOfPages(declared: number): Buffer {
   const bytes = databaseFile(8);
   bytes.writeUInt32LE(4096, 24);

@@ -1,4 +1,4 @@
-// The operations on backups, for the local target's table.
+// Backup operations for the local target's operation table.
 
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -26,9 +26,9 @@ import type { Json } from "../../../util/json.ts";
 import { type BackupOp, type RehearsalContext, type RehearseOp, readerNote, rehearseBackup } from "./backup.ts";
 
 export interface BackupOptions extends Pick<RehearsalContext, "scratchDir"> {
-  /** Asked for only when a snapshot is rehearsed. */
+  /** Called only when a snapshot is rehearsed. */
   readonly tools: (signal: AbortSignal) => Promise<EtcdTools>;
-  /** Null for who only puts back. */
+  /** Null for callers that only undo. */
   readonly rehearsal: Pick<RehearsalContext, "kubeTools" | "env"> | null;
 }
 
@@ -58,7 +58,7 @@ export function backupEntry({ rehearsal, ...options }: BackupOptions): OpEntry<B
   };
 }
 
-/** What a rehearsal does besides restoring. */
+/** Describes what a rehearsal does besides restoring. */
 function readingOf({ from, fetch, kit }: RehearseOp): string {
   const place = volumePlace(from);
   return [
@@ -68,7 +68,7 @@ function readingOf({ from, fetch, kit }: RehearseOp): string {
   ].join("");
 }
 
-/** Whether the claim can be mounted; nothing is asked for a backup that is elsewhere. */
+/** Checks that the claim can be mounted; empty for a backup stored elsewhere. */
 function claimNeeds({ from, volume = volumeAccess.parse({}) }: RehearseOp, env: Env): readonly NeedCheck[] {
   const place = volumePlace(from);
   if (place === null) return [];
@@ -108,9 +108,9 @@ function rehearsalNeeds(op: RehearseOp, { scratchDir, tools, kubeTools, env }: C
   ];
 }
 
-/** The restored copy with its log, and the snapshot where it is fetched or unpacked. What is wrong with a backup is for the rehearsal to tell. */
+/** Space for the restored copy and its log, plus the snapshot if it is fetched or unpacked. The rehearsal itself reports an invalid backup. */
 async function neededBytes({ from, fetch }: RehearseOp, env: Env, signal: AbortSignal): Promise<number> {
-  // Its size shows only when the claim is mounted, or the command has run.
+  // Its size is unknown until the claim is mounted or the command has run.
   if (volumePlace(from) !== null || fetch !== undefined) return SCRATCH_LOG_BYTES;
   try {
     const { file, sizeBytes, content } = await findBackup(from, env, signal);

@@ -1,4 +1,4 @@
-// What a restored snapshot says about its cluster, read from etcd before an API server rewrites any of it.
+// Reads facts about a snapshot's cluster from etcd, before an API server rewrites them.
 // Source: generated.proto of k8s.io/api core/v1 and apimachinery meta/v1; k3s pkg/cluster/storage.go.
 
 import { KUBE_PREFIXES } from "../../../operations/etcd/namespace-objects.ts";
@@ -7,7 +7,7 @@ import { bytesAt, fieldsOf } from "../../../operations/etcd/stored-object.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
 
 export interface StoredCluster {
-  /** Where in etcd Kubernetes keeps its objects; null for an etcd without Kubernetes. */
+  /** etcd prefix of the Kubernetes objects; null without Kubernetes. */
   readonly prefix: string | null;
   /** The uid of the namespace kube-system; null when that is absent or encrypted. */
   readonly uid: string | null;
@@ -16,7 +16,7 @@ export interface StoredCluster {
 }
 
 const READ_MS = 60_000;
-/** Behind the mark "k8s\0": the envelope's object, its metadata, its uid. */
+/** Protobuf field path after the "k8s\0" prefix: the envelope's object, its metadata, its uid. */
 const UID = [2, 1, 5];
 const CONFIG_MAP_DATA = 2;
 
@@ -47,7 +47,7 @@ export async function readSystemSetting(
   return found === undefined ? "" : bytesAt(found.bytes, [2]).toString("utf8");
 }
 
-/** Protobuf without its mark, or parsed JSON: API servers store either. */
+/** Returns protobuf without its prefix, or parsed JSON, since API servers can store either. */
 async function readObject(member: ScratchMember, key: string, signal: AbortSignal): Promise<unknown> {
   const [found] = await readKeys(member, [key], signal);
   if (found === undefined) return undefined;
@@ -59,7 +59,7 @@ function textAt(object: unknown, ...path: readonly string[]): string {
   return typeof value === "string" ? value : "";
 }
 
-/** What `etcdctl get` gives for these arguments. */
+/** Runs `etcdctl get` with these arguments. */
 export async function readKeys(
   member: ScratchMember,
   args: readonly string[],

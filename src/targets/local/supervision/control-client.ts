@@ -10,12 +10,12 @@ import { ownProcess } from "../../../util/process-end.ts";
 import type { Request, Supervision, SupervisorStatus } from "./control-protocol.ts";
 import { requirePrivateFolder } from "./socket-path.ts";
 
-/** Answered from memory: later than this is no answer. */
+/** Timeout for requests that are answered from memory. */
 const QUICK_MS = 5_000;
-/** Longer than the longest thing a supervisor does, which has a deadline of its own. */
+/** Longer than the supervisor's slowest operation, which has its own deadline. */
 const SLOW_MS = 60_000;
 
-/** A supervisor in another process. */
+/** Client of a supervisor in another process. */
 export interface Control extends Supervision {
   readonly arm: (undoTimer: UndoTimer, signal: AbortSignal) => Promise<void>;
   /** False when the supervisor can't watch this process for that timer. */
@@ -24,11 +24,11 @@ export interface Control extends Supervision {
   readonly down: (remove: boolean, signal: AbortSignal) => Promise<readonly string[]>;
 }
 
-/** Speaks to the supervisor behind `socket`. Every call opens a connection of its own, so that a long one keeps no other waiting. */
+/** Connects to the supervisor at `socket`. Every call opens its own connection, so a slow one blocks no other. */
 export function connectControl(socket: string): Control {
   const call = (request: Request, budgetMs: number, signal: AbortSignal): Promise<Json> => ask(socket, request, budgetMs, signal);
   return {
-    // Both ends are of one version: the supervisor is started from the program that made the target.
+    // Both ends have the same version, since the supervisor is started by the program that created the target.
     status: async (signal) => (await call({ method: "status" }, QUICK_MS, signal)) as unknown as SupervisorStatus,
     act: (op, initialCluster, signal) => call({ method: "act", op, initialCluster }, SLOW_MS, signal),
     arm: async ({ id, afterMs, ops }, signal) => {
@@ -50,7 +50,7 @@ async function ask(socket: string, request: Request, budgetMs: number, signal: A
   if (!isObject(reply) || typeof reply["message"] !== "string") throw unreachable(say`answered "${line.slice(0, 80)}"`);
   const code = typeof reply["code"] === "string" && reply["code"] in ERROR_CODES ? (reply["code"] as ErrorCode) : "TARGET_UNREACHABLE";
   const hint = typeof reply["hint"] === "string" ? reply["hint"] : undefined;
-  // A supervisor of version 0.1 sends English words alone.
+  // A version 0.1 supervisor sends only English text.
   throw errorOf(code, storedMessage(reply["said"]) ?? say`${reply["message"]}`, storedMessage(reply["cure"]) ?? hint);
 }
 

@@ -1,4 +1,4 @@
-// What is said over a supervisor's socket: one request a connection, one line of JSON each way.
+// The supervisor's socket protocol: one request per connection, one line of JSON each way.
 
 import { z } from "zod";
 import { type Op, type OpOf, opSchema } from "../../../core/operations/index.ts";
@@ -11,7 +11,7 @@ import { undoTimerSchema } from "./undo-timers.ts";
 
 export type MemberOp = OpOf<"member.start" | "member.stop" | "member.pause" | "member.resume">;
 export type ComponentOp = OpOf<"component.start" | "component.stop" | "component.pause" | "component.resume">;
-/** Operations only the owner of the processes can carry out. */
+/** Operations that only the owner of the processes can run. */
 export type ProcessOp = MemberOp | ComponentOp | OpOf<"links.set">;
 
 export const requestSchema = z.discriminatedUnion("method", [
@@ -20,7 +20,7 @@ export const requestSchema = z.discriminatedUnion("method", [
   z.strictObject({ method: z.literal("deadman.arm"), deadMan: undoTimerSchema }),
   z.strictObject({ method: z.literal("deadman.watch"), id: z.string(), pid: z.number().int().positive(), startTime: z.string() }),
   z.strictObject({ method: z.literal("deadman.disarm"), id: z.string() }),
-  /** Ends members, relays and the supervisor; `remove` takes the target's folder away, too. */
+  /** Stops members, relays and the supervisor. `remove` also deletes the target's folder. */
   z.strictObject({ method: z.literal("down"), remove: z.boolean() }),
 ]);
 
@@ -30,7 +30,7 @@ export interface SupervisorStatus {
   readonly pid: number;
   readonly startTime: string;
   readonly members: readonly ProcessState[];
-  /** Processes of the Kubernetes layer; empty where there is none. */
+  /** Kubernetes processes; empty without Kubernetes. */
   readonly components: readonly ProcessState[];
   readonly links: readonly LinkView[];
   /** Undo timers. The key keeps its spelling, since a supervisor of an earlier release may answer. */
@@ -44,19 +44,19 @@ export type Reply =
       readonly code: string;
       readonly message: string;
       readonly hint: string | null;
-      /** What message and hint were made from. */
+      /** Structured forms of message and hint. */
       readonly said?: Message | undefined;
       readonly cure?: Text | undefined;
     };
 
-/** What a supervisor does for others: directly within its own process, over the socket from elsewhere. */
+/** The supervisor's API, called directly in its own process and over the socket from others. */
 export interface Supervision {
   readonly status: (signal: AbortSignal) => Promise<SupervisorStatus>;
   /** `initialCluster` is for a joining member's start. */
   readonly act: (op: ProcessOp, initialCluster: string | null, signal: AbortSignal) => Promise<Json>;
 }
 
-/** Whether an operation is the supervisor's to carry out. */
+/** Whether the supervisor runs this operation. */
 export function isProcessOp(op: Op): op is ProcessOp {
   return isMemberOp(op) || isComponentOp(op) || op.op === "links.set";
 }
@@ -65,7 +65,7 @@ function isMemberOp(op: Op): op is MemberOp {
   return op.op === "member.start" || op.op === "member.stop" || op.op === "member.pause" || op.op === "member.resume";
 }
 
-/** Whether an operation is one on a process of the Kubernetes layer. */
+/** Whether an operation acts on a Kubernetes process. */
 export function isComponentOp(op: Op): op is ComponentOp {
   return op.op === "component.start" || op.op === "component.stop" || op.op === "component.pause" || op.op === "component.resume";
 }

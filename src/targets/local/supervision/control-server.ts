@@ -5,13 +5,13 @@ import { type Json, parseJson } from "../../../util/json.ts";
 import { type Reply, type Request, requestSchema } from "./control-protocol.ts";
 import { makeSocketFolder } from "./socket-path.ts";
 
-/** The largest request taken: an undo of a five-member restore with its operations is a few KiB. */
+/** Request size limit. The undo of a five-member restore is only a few KiB. */
 const MAX_REQUEST_BYTES = 4 * 1024 * 1024;
 
 const LISTEN_TRIES = 3;
 
 export interface ControlServer {
-  /** Takes no more requests. Does not wait for the answer being given just now. */
+  /** Stops accepting requests, without waiting for a response in progress. */
   readonly close: () => void;
 }
 
@@ -42,7 +42,7 @@ export async function serveControl(
       });
       break;
     } catch (error) {
-      // The supervisor of the last other target takes the folder with it when it goes, perhaps just now.
+      // The last other supervisor removes the folder when it exits, which may have just happened.
       if (attempt === LISTEN_TRIES || !(error instanceof Error && (error as NodeJS.ErrnoException).code === "ENOENT")) throw error;
     }
   }

@@ -1,15 +1,15 @@
-// A CI runner that wipes its workspace takes a target's folder with it. No command can find that target again, so its supervisor has to notice.
+// A CI runner that wipes its workspace deletes a target's folder. No command can then find the target, so its supervisor has to notice.
 import { closeSync, fstatSync, openSync, statSync } from "node:fs";
 import { systemCode } from "../../../util/files/write-error.ts";
 import type { TargetPaths } from "../target-file.ts";
 
 export interface FolderWatch extends Disposable {
-  /** "replaced": another folder has the path now, and with it the path of the control socket. */
+  /** "replaced": another folder now has this path, and therefore the control socket's path too. */
   readonly state: () => "kept" | "deleted" | "replaced";
 }
 
 export function watchFolder({ dir, targetFile }: TargetPaths): FolderWatch {
-  // An open folder keeps its inode number from being given to its successor.
+  // Keeping the folder open prevents its inode number from being reused.
   const handle = openSync(dir, "r");
   const own = fstatSync(handle, { bigint: true });
   return {
@@ -19,7 +19,7 @@ export function watchFolder({ dir, targetFile }: TargetPaths): FolderWatch {
         const now = statSync(dir, { bigint: true });
         return now.ino === own.ino && now.dev === own.dev ? "kept" : "replaced";
       } catch (error) {
-        // A disk that fails to answer is no reason to end a cluster.
+        // A disk error is not a reason to shut down a cluster.
         return systemCode(error) === "ENOENT" ? "deleted" : "kept";
       }
     },

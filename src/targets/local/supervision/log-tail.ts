@@ -1,10 +1,10 @@
 import { closeSync, fstatSync, openSync, readSync, statSync } from "node:fs";
 import { isObject, parseJson } from "../../../util/json.ts";
 
-/** How much of a log is looked at for its last lines, bytes. */
+/** Bytes of a log that are read to find its last lines. */
 const TAIL_BYTES = 16 * 1024;
 
-/** Size of a log now, to read on from later; 0 when there is none. */
+/** Current size of a log, as an offset for later reads; 0 if it doesn't exist. */
 export function logSize(file: string): number {
   try {
     return statSync(file).size;
@@ -13,7 +13,7 @@ export function logSize(file: string): number {
   }
 }
 
-/** The last lines written to a log behind `fromBytes`, etcd's JSON lines shortened to what they say. */
+/** The last lines of a log after `fromBytes`, with etcd's JSON lines reduced to their message. */
 export function logTail(file: string, fromBytes: number, lines: number): readonly string[] {
   let handle: number;
   try {
@@ -23,7 +23,7 @@ export function logTail(file: string, fromBytes: number, lines: number): readonl
   }
   try {
     const size = fstatSync(handle).size;
-    // A program that does not know a flag says so first, and then prints its whole usage.
+    // A program prints an unknown-flag error first, and then its entire usage.
     const beginning = readText(handle, fromBytes, Math.min(TAIL_BYTES, size - fromBytes));
     const usageAt = beginning.search(/^Usage:/m);
     const start = Math.max(fromBytes, size - TAIL_BYTES);

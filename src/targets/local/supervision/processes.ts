@@ -1,4 +1,4 @@
-// Several supervised processes by name, and what is told of each after an operation on it.
+// A set of supervised processes by name, and the evidence returned by each operation.
 
 import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
@@ -6,18 +6,18 @@ import { monoMs } from "../../../util/clock.ts";
 import type { Json } from "../../../util/json.ts";
 import type { ProcessState, SupervisedProcess } from "./supervised-process.ts";
 
-/** Operations on one process run one after the other; on different ones at once. Each gives what was seen. */
+/** Operations run in sequence for one process and concurrently for different ones. Each returns its evidence. */
 export interface Fleet {
   readonly states: () => readonly ProcessState[];
-  /** `args` are asked for when it is this operation's turn. */
+  /** `args` is called when this operation's turn comes. */
   readonly start: (name: string, args: () => readonly string[]) => Promise<Json>;
   readonly stop: (name: string, how: "term" | "kill") => Promise<Json>;
   readonly freeze: (name: string, pausing: boolean) => Promise<Json>;
-  /** Ends all of them for good and gives the names of those that ran. Nothing can be started afterwards. */
+  /** Kills them all permanently and returns the names of those that were running. */
   readonly end: () => Promise<readonly string[]>;
 }
 
-/** `what` they are is how evidence and messages call them. */
+/** `what` is their name in evidence and messages. */
 export function createFleet(
   what: "member" | "component",
   processes: ReadonlyMap<string, SupervisedProcess>,

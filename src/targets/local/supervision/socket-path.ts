@@ -6,23 +6,23 @@ import { say } from "../../../text/say.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { ownUid } from "../../../util/user.ts";
 
-/** A socket's path must fit sun_path of 108 bytes with its final zero (unix(7)). */
+/** A socket path must fit in sun_path's 108 bytes, including the final zero (unix(7)). */
 const MAX_PATH_BYTES = 107;
 
-/** Where a target's control socket goes: a short path in a folder of our own, whatever the length of the target's own path. */
+/** A short path for a target's control socket in a per-user folder, however long the target's own path is. */
 export function socketPath(targetDir: string): string {
   const name = join(`firedrill-${ownUid()}`, `${sha256(targetDir).slice(0, 16)}.sock`);
   const path = join(tmpdir(), name);
   return Buffer.byteLength(path) <= MAX_PATH_BYTES ? path : join("/tmp", name);
 }
 
-/** Makes the folder of a control socket, or sees that the one there is ours. */
+/** Creates the folder of a control socket, or verifies that the existing one is private. */
 export function makeSocketFolder(socket: string): void {
   mkdirSync(dirname(socket), { recursive: true, mode: 0o700 });
   requirePrivateFolder(socket);
 }
 
-/** Throws unless a socket's folder is one of ours that nobody else can enter: whoever can put a socket there can pretend to be a supervisor. */
+/** Throws unless a socket's folder is private to this user, since anyone who can create a socket there can impersonate a supervisor. */
 export function requirePrivateFolder(socket: string): void {
   const folder = dirname(socket);
   const found = lstatSync(folder);
@@ -34,12 +34,12 @@ export function requirePrivateFolder(socket: string): void {
   );
 }
 
-/** Takes a socket away, and its folder when it was the last in it. */
+/** Removes a socket, and its folder if that is now empty. */
 export function removeSocket(socket: string): void {
   rmSync(socket, { force: true });
   try {
     rmdirSync(dirname(socket));
   } catch {
-    // Other targets' sockets are in it, or it is gone already.
+    // It holds other targets' sockets, or is already gone.
   }
 }

@@ -10,10 +10,10 @@ import type { TargetFile, TargetPaths } from "../target-file.ts";
 import { connectControl } from "./control-client.ts";
 import { logSize, logTail } from "./log-tail.ts";
 
-/** Loading the program from a cold disk on a busy machine. */
+/** Allows for loading the program from a cold disk on a busy machine. */
 const READY_BUDGET_MS = 20_000;
 
-/** Starts a target's supervisor in a session of its own, so that it outlives us; done when it answers. */
+/** Starts a target's supervisor in its own session, so that it outlives this process. Resolves when it responds. */
 export async function spawnSupervisor(target: TargetFile, paths: TargetPaths, signal: AbortSignal): Promise<void> {
   const logFrom = logSize(paths.supervisorLog);
   const log = openSync(paths.supervisorLog, "a", 0o600);

@@ -1,4 +1,4 @@
-// The supervisor over the processes of the Kubernetes layer, which are no more real here than the members are.
+// Supervision of the Kubernetes processes, which are fakes here, like the members.
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { type FakeTarget, fakeTarget, freshHome } from "../../../../test/support/fake-target.ts";
@@ -11,7 +11,7 @@ import { readState } from "../state-file.ts";
 import { targetNames } from "../target-file.ts";
 import type { ProcessState } from "./supervised-process.ts";
 
-// Processes are started: on a machine that has other things to do a second can take ten.
+// These tests start processes, which can be ten times slower on a busy machine.
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 
 const NAMES = ["apiserver-1", "controller-manager-1", "kubelet-1"];
@@ -41,7 +41,7 @@ const until = (target: FakeTarget, name: string, wanted: (state: ProcessState) =
     { everyMs: 20, signal },
   );
 
-test("start, pause, resume, stop; one that is killed from outside comes back, one that was stopped does not", async () => {
+test("components start, pause, resume and stop, and are restarted after an external kill but not after a stop", async () => {
   const target = await open();
   const { control } = target;
   expect((await control.status(signal)).components.map(({ name }) => name)).toEqual(NAMES);
@@ -68,14 +68,14 @@ test("start, pause, resume, stop; one that is killed from outside comes back, on
   );
 });
 
-test("one that ends at its start is no error: it is started again and again", async () => {
+test("a component that exits at startup is restarted repeatedly without an error", async () => {
   const target = await open(["--refuse"]);
-  // On a busy machine it may end only after the start has been answered: what that says of it is tested in supervised-process.test.ts.
+  // On a busy machine it may exit only after the start has returned. supervised-process.test.ts tests that result.
   expect(await start(target, "controller-manager-1")).toMatchObject({ started: true });
   await until(target, "controller-manager-1", ({ restarts, exit }) => restarts >= 2 && exit?.code === 3);
 });
 
-test("programs have a home of their own and nothing of the user's Kubernetes settings", async () => {
+test("programs get their own HOME and none of the user's Kubernetes settings", async () => {
   process.env["KUBECONFIG"] = "/nonexistent";
   try {
     const target = await open();
@@ -87,7 +87,7 @@ test("programs have a home of their own and nothing of the user's Kubernetes set
   }
 });
 
-test("what a plan prints is what runs", async () => {
+test("the command printed in a plan is the one that runs", async () => {
   const target = await open();
   await start(target, "apiserver-1");
   const { pid } = (await stateOf(target, "apiserver-1")) ?? {};
@@ -110,14 +110,14 @@ test("what a plan prints is what runs", async () => {
   });
 });
 
-test("taken down, nothing is left; also when the supervisor was killed and its notes are lost", async () => {
+test("destroying a target leaves nothing, even if the supervisor was killed and its state file is lost", async () => {
   const target = await open();
   const [before] = await listLocal(home);
   for (const name of NAMES) await start(target, name);
   const { pid, startTime, components } = await target.control.status(signal);
   const [info] = await listLocal(home);
   expect(info).toMatchObject({ kubernetesVersion: "1.34.4", components: 3 });
-  // Three programs, each a Node of its own.
+  // Three programs, each a separate Node process.
   expect((info?.memoryBytes ?? 0) - (before?.memoryBytes ?? 0)).toBeGreaterThan(60 * 1024 * 1024);
   signalExactly(pid, startTime, "SIGKILL");
   rmSync(target.paths.stateFile);

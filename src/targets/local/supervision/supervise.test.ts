@@ -15,7 +15,7 @@ import { readState } from "../state-file.ts";
 import { readTarget, targetDir, targetNames, targetPaths } from "../target-file.ts";
 import { connectControl } from "./control-client.ts";
 
-// Processes are started: on a machine that has other things to do a second can take ten.
+// These tests start processes, which can be ten times slower on a busy machine.
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 
 let home: string;
@@ -39,7 +39,7 @@ const stateOf = async ({ control }: FakeTarget, name: string) =>
   (await control.status(signal)).members.find((member) => member.name === name);
 const until = <T>(look: () => Promise<T | undefined>): Promise<T> => poll(look, { everyMs: 20, signal });
 
-test("start, pause, resume, stop: each is seen to have happened, and doing it again is fine", async () => {
+test("member start, pause, resume and stop are confirmed and idempotent", async () => {
   const target = await fakeTarget({ home }, signal);
   const { control } = target;
   expect(await start(target, "m1")).toMatchObject({ started: true });
@@ -75,7 +75,7 @@ test("a member that never starts fails with the last lines of its log", async ()
   expect(await stateOf(target, "m1")).toMatchObject({ running: false });
 });
 
-test("a member that crashes stays down and says how it ended", async () => {
+test("a member that crashes stays down and reports how it exited", async () => {
   const target = await fakeTarget({ home, members: 1 }, signal);
   await start(target, "m1");
   const { pid, startTime } = (await stateOf(target, "m1")) ?? {};
@@ -87,7 +87,7 @@ test("a member that crashes stays down and says how it ended", async () => {
   expect(down).toMatchObject({ desired: "up", exit: { signal: "SIGSEGV" } });
 });
 
-test("settings for etcd in our own environment do not reach members", async () => {
+test("ETCD_ variables in the environment do not reach members", async () => {
   process.env["ETCD_NAME"] = "somebody-else";
   try {
     const target = await fakeTarget({ home, members: 1 }, signal);
@@ -97,7 +97,7 @@ test("settings for etcd in our own environment do not reach members", async () =
   }
 });
 
-test("the relay knows which member dialled", async () => {
+test("the relay identifies the member that dialled", async () => {
   const target = await fakeTarget({ home }, signal);
   const relayOf = (name: string) => target.target.members.find((member) => member.name === name)?.relayPort ?? 0;
   await start(target, "m2");
@@ -109,7 +109,7 @@ test("the relay knows which member dialled", async () => {
   expect(carried.map(({ from, to }) => `${from}→${to}`)).toEqual(["m1→m2"]);
   const cut: LinkState = { from: "m1", to: "m2", cut: true, delayMs: 0, jitterMs: 0, rateBytes: 0 };
   await target.control.act({ op: "links.set", links: [cut] }, null, signal);
-  // A connection of this process is no member's: it passes.
+  // This process is not a member, so its connection passes.
   const stranger = connect(relayOf("m2"), "127.0.0.1");
   const answer = await new Promise<string>((resolve) => {
     stranger.on("data", (bytes: Buffer) => resolve(bytes.toString()));
@@ -119,8 +119,8 @@ test("the relay knows which member dialled", async () => {
   expect(answer).toBe("hi");
 });
 
-test("a supervisor and its dead-man outlive the process that started them, killed with SIGKILL", async () => {
-  // Another process makes the target, stops a member, arms the timer, and is killed.
+test("a supervisor and its undo timer survive a SIGKILL of the process that started them", async () => {
+  // Another process creates the target, stops a member, arms the timer, and is killed.
   const script = `
     import { fakeTarget } from ${JSON.stringify(fileURLToPath(new URL("../../../../test/support/fake-target.ts", import.meta.url)))};
     const signal = new AbortController().signal;
@@ -147,7 +147,7 @@ test("a supervisor and its dead-man outlive the process that started them, kille
   expect(await control.disarm("run/step", signal)).toBe(false);
 });
 
-test("two targets side by side: taking one down leaves the other, and nothing of its own", async () => {
+test("destroying one of two targets removes it completely and leaves the other running", async () => {
   const [one, two] = await Promise.all([fakeTarget({ home, name: "one" }, signal), fakeTarget({ home, name: "two" }, signal)]);
   for (const target of [one, two]) await start(target, "m1");
   expect((await listLocal(home)).map(({ name, supervisor }) => `${name} ${supervisor}`)).toEqual(["one running", "two running"]);
@@ -178,7 +178,7 @@ test("a target whose supervisor was killed can be taken down, members included",
   expect(existsSync(target.target.socket)).toBe(false);
 });
 
-test("a throw-away target stays while a dead-man waits for its dead owner, and goes after", async () => {
+test("a disposable target outlives its dead owner only while an undo timer is pending", async () => {
   const owner = spawn(process.execPath, ["-e", "setInterval(() => {}, 1000)"], { stdio: "ignore" });
   children.push(owner);
   const pid = owner.pid ?? 0;
@@ -189,7 +189,7 @@ test("a throw-away target stays while a dead-man waits for its dead owner, and g
   await target.control.arm({ id: "run/step", afterMs: 3_600_000, ops: [] }, signal);
   owner.kill("SIGKILL");
   await until(async () => (isAlive(pid, throwAway.owner.startTime) ? undefined : true));
-  // More than two of the supervisor's looks.
+  // More than two of the supervisor's checks.
   await new Promise((resolve) => setTimeout(resolve, 2_500));
   expect(await stateOf(target, "m1")).toMatchObject({ running: true });
   await target.control.disarm("run/step", signal);
@@ -198,12 +198,12 @@ test("a throw-away target stays while a dead-man waits for its dead owner, and g
   expect(readdirSync(dirname(targetDir(home, "fake")))).toEqual([]);
 });
 
-test("names that are no names never become paths", async () => {
+test("invalid target names never become paths", async () => {
   await expect(destroyLocal(home, "../..", signal)).rejects.toThrow('"../.." cannot be a target\'s name');
   await expect(destroyLocal(home, "", signal)).rejects.toThrow("cannot be a target's name");
 });
 
-test("a target whose folder is deleted goes, although its undo timer waits", async () => {
+test("a target shuts down when its folder is deleted, even with an undo timer pending", async () => {
   const target = await fakeTarget({ home, members: 1 }, signal);
   await start(target, "m1");
   await target.control.arm({ id: "run/step", afterMs: 3_600_000, ops: [] }, signal);

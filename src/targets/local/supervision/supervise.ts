@@ -1,5 +1,5 @@
-// The owner of a local target's processes and peer network. It lives in a process of its own, so that what a drill broke can be put back
-// after the drill's process is gone. Who is started again after a crash and who is not: members.ts and components.ts.
+// Owns a local target's processes and peer network. It runs as a separate process, so that faults can be undone after the runner is gone. Restart
+// rules are in members.ts and components.ts.
 
 import { rmSync } from "node:fs";
 import { errorLine, errorOf } from "../../../core/errors.ts";
@@ -26,20 +26,20 @@ import { removeSocket } from "./socket-path.ts";
 import type { ProcessState } from "./supervised-process.ts";
 import { openUndoTimers } from "./undo-timers.ts";
 
-/** How often a throw-away target looks whether its owner still lives, ms. */
+/** Interval at which a disposable target checks that its owner is alive. */
 const OWNER_LOOK_MS = 1_000;
 
 export interface SuperviseOptions {
   readonly dir: string;
   readonly identity: { readonly pid: number; readonly startTime: string };
-  /** What the processes inherit. */
+  /** Environment that the processes inherit. */
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly log: (line: string) => void;
-  /** Carries out an operation of a dead-man, process operations through `supervision`. */
+  /** Runs an undo timer's operation, using `supervision` for process operations. */
   readonly perform: (op: Op, target: TargetFile, supervision: Supervision, signal: AbortSignal) => Promise<Json>;
 }
 
-/** Serves one target until it is taken down, by request, by its owner's end, by the loss of its folder, or by `stop`. Members are started by request only. */
+/** Serves one target until a `down` request, its owner's exit, the loss of its folder, or `stop`. Members are only started on request. */
 export async function supervise(options: SuperviseOptions, stop: AbortSignal): Promise<void> {
   const { dir, identity, log } = options;
   const paths = targetPaths(dir);
@@ -105,7 +105,7 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
 
   const goDown = async (remove: boolean): Promise<readonly string[]> => {
     log(`going down${remove ? "; the folder is removed" : ""}`);
-    // Processes first: a dead-man that fires just now must not start what is being ended.
+    // Stop the processes first, so that an undo timer firing now can't start them again.
     const stopped = (await Promise.all([members.end(), components.end()])).flat();
     await undoTimers[Symbol.asyncDispose]();
     await front?.[Symbol.asyncDispose]();

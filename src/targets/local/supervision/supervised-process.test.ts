@@ -6,10 +6,10 @@ import { poll } from "../../../util/poll.ts";
 import { isAlive, signalExactly } from "../../../util/process-identity.ts";
 import { type ProcessKind, type ProcessState, type SupervisedProcess, superviseProcess } from "./supervised-process.ts";
 
-// Processes are started: on a machine that has other things to do a second can take ten.
+// These tests start processes, which can be ten times slower on a busy machine.
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 
-// A shell is a program that is up at once.
+// A shell starts instantly.
 const FOREVER = ["-c", "exec sleep 600"];
 const DEAF = ["-c", "trap '' TERM; while :; do sleep 0.1; done"];
 const kept: ProcessKind = {
@@ -48,7 +48,7 @@ const killed = (state: ProcessState): boolean => signalExactly(state.pid ?? 0, s
 const until = (process: SupervisedProcess, wanted: (state: ProcessState) => boolean): Promise<ProcessState> =>
   poll(async () => (wanted(process.state()) ? process.state() : undefined), { everyMs: 5, signal });
 
-test("one that is kept up and ends by itself is started again, and another time only after a pause", async () => {
+test("a kept-up process that exits is restarted at once, and the next time after a delay", async () => {
   const process = make(kept);
   expect(await process.start(() => FOREVER, signal)).toEqual({ started: true, ended: null });
   killed(process.state());
@@ -60,12 +60,12 @@ test("one that is kept up and ends by itself is started again, and another time 
     "p ended by itself (SIGKILL); it is started again at once",
     "p ended by itself (SIGKILL); it is started again in 1 s",
   ]);
-  // Asked for, it does not wait.
+  // An explicit start skips the delay.
   expect(await process.start(() => FOREVER, signal)).toEqual({ started: true, ended: null });
   expect(process.state()).toMatchObject({ running: true, restarts: 1 });
 });
 
-test("one that was told to be down stays down, also when it was about to be started again", async () => {
+test("a stopped process stays down, even if a restart was pending", async () => {
   const process = make(kept);
   await process.start(() => FOREVER, signal);
   const first = process.state();
@@ -80,7 +80,7 @@ test("one that was told to be down stays down, also when it was about to be star
   expect(process.state()).toMatchObject({ running: false, desired: "down", restarts: 1 });
 });
 
-test("one that is not kept up stays down, and its failed start is an error", async () => {
+test("a process that is not kept up stays down, and its failed start is an error", async () => {
   const process = make({ ...kept, keptUp: false });
   await process.start(() => FOREVER, signal);
   killed(process.state());
@@ -92,7 +92,7 @@ test("one that is not kept up stays down, and its failed start is an error", asy
   );
 });
 
-test("one that is kept up and ends at its start is told of, not thrown: what it misses may come", async () => {
+test("a kept-up process that exits at startup is reported instead of throwing", async () => {
   const process = make(kept);
   const flag = join(folder, "there");
   const started = await process.start(() => ["-c", `[ -e ${flag} ] || { echo nobody there; exit 1; }; exec sleep 600`], signal);
@@ -104,7 +104,7 @@ test("one that is kept up and ends at its start is told of, not thrown: what it 
   await until(process, ({ running, restarts }) => running && restarts > 0);
 });
 
-test("what does not act on SIGTERM is killed when its time is up, where it is kept up; else it still runs", async () => {
+test("a process that ignores SIGTERM is killed at the timeout only if it is kept up", async () => {
   const process = make(kept);
   await process.start(() => DEAF, signal);
   expect(await process.stop("term", signal)).toBe(true);
@@ -115,7 +115,7 @@ test("what does not act on SIGTERM is killed when its time is up, where it is ke
   expect(other.state().running).toBe(true);
 });
 
-test("a state says where in the log its process begins", async () => {
+test("the state has the log offset of the current process", async () => {
   const process = make(kept);
   await process.start(() => ["-c", "echo first; exec sleep 600"], signal);
   await process.stop("kill", signal);
@@ -130,6 +130,6 @@ test("a state says where in the log its process begins", async () => {
   expect(text).toBe("second\n");
 });
 
-test("a program that is gone is said so", async () => {
+test("starting a missing program fails", async () => {
   await expect(make(kept, join(folder, "none")).start(() => [], signal)).rejects.toMatchObject({ code: "TARGET_FAILED_TO_START" });
 });

@@ -1,5 +1,5 @@
-// One process of a target, whatever it is: started, stopped and paused when told, each confirmed by looking. It is started on its own
-// account only when it is one that is kept up, ended by itself, and was not told to be down.
+// One process of a target. It is started, stopped and paused on request, and each change is confirmed. It restarts automatically only if it is kept
+// up, exited by itself, and was not asked to stop.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, mkdirSync, openSync } from "node:fs";
@@ -23,52 +23,52 @@ const SIGNAL_LOOK_MS = 10;
 
 export interface ProcessState {
   readonly name: string;
-  /** What it was last told to be. */
+  /** The last requested state. */
   readonly desired: "up" | "down";
   readonly running: boolean;
   readonly paused: boolean;
   readonly pid: number | null;
   readonly startTime: string | null;
-  /** How its last process ended; null before any did. */
+  /** The last exit; null before the first. */
   readonly exit: ProcessExit | null;
-  /** Times it ended by itself and was started again. */
+  /** Number of automatic restarts. */
   readonly restarts: number;
-  /** Where in its log the running process begins, bytes. */
+  /** Log offset in bytes at which the running process's output begins. */
   readonly logFrom: number;
 }
 
 export interface Started {
-  /** False when it ran already. */
+  /** False if it was already running. */
   readonly started: boolean;
-  /** What became of one that is kept up and ended at once: it is being started again. Null when it is up. */
+  /** Describes the immediate exit of a kept-up process, which is being restarted. Null if it is up. */
   readonly ended: string | null;
 }
 
 export interface SupervisedProcess {
   readonly state: () => ProcessState;
-  /** Done when the process is up as far as `ProcessKind` says. */
+  /** Resolves when the process is up, as defined by its `ProcessKind`. */
   readonly start: (args: () => readonly string[], signal: AbortSignal) => Promise<Started>;
-  /** Done when the process is gone. False when there was none. */
+  /** Resolves when the process is gone; false if none was running. */
   readonly stop: (how: "term" | "kill", signal: AbortSignal) => Promise<boolean>;
   readonly pause: (signal: AbortSignal) => Promise<boolean>;
   readonly resume: (signal: AbortSignal) => Promise<boolean>;
 }
 
-/** What differs between the programs. */
+/** Settings that differ between programs. */
 export interface ProcessKind {
-  /** Ended by itself, it is started again while it should be up; and what does not end in time on SIGTERM is killed, as kubelet does it. */
+  /** As with kubelet, restart it when it exits unexpectedly, and kill it if SIGTERM times out. */
   readonly keptUp: boolean;
-  /** Longest time from start to listening on its port, ms. */
+  /** Timeout from start until it listens on its port. */
   readonly listenBudgetMs: number;
-  /** Pause between two looks at its port, ms. */
+  /** Interval between checks of its port. */
   readonly pollEveryMs: number;
-  /** It listens before it has checked all of its settings, or on no port at all: it must outlive this, too, ms. */
+  /** It must also stay up for this long, since it may listen before validating its settings, or have no port. */
   readonly settleMs: number;
-  /** Longest time from SIGTERM to its end, ms. */
+  /** Timeout from SIGTERM until it exits. */
   readonly stopBudgetMs: number;
-  /** How much it yields to others, 0 to 19: on one machine what is measured must not starve what measures it. */
+  /** Nice value, 0 to 19. On a single machine, the measured processes must not starve the probes. */
   readonly niceness: number;
-  /** What the settings and files are for, in a sentence about one that never started. */
+  /** Program name for the error about a failed start. */
   readonly program: string;
 }
 
@@ -76,12 +76,12 @@ export interface ProcessOptions {
   readonly name: string;
   readonly kind: ProcessKind;
   readonly program: string;
-  /** Where it listens once it is up; null: nowhere. */
+  /** The port that it listens on once it is up, if any. */
   readonly port: number | null;
   readonly logFile: string;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly log: (line: string) => void;
-  /** After every change of what it is or should be. */
+  /** Called after every change of its actual or desired state. */
   readonly onChange: () => void;
 }
 
@@ -94,7 +94,7 @@ interface Running {
   readonly exited: Promise<ProcessExit>;
 }
 
-/** A process that is not running yet. What is asked of it is done one after the other. */
+/** Supervises a process that is not running yet. Requests run one at a time. */
 export function superviseProcess(options: ProcessOptions): SupervisedProcess {
   const { name, kind, log } = options;
   const inTurn = serial();
@@ -168,7 +168,7 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     await Promise.race([sleep(kind.settleMs, signal), running.exited]);
     if (!ended()) return { started: true, ended: null };
     const failed = neverStarted(name, kind.program, await running.exited, logTail(options.logFile, running.logFrom, 5));
-    // What it misses may come: a controller manager ends at once as long as no API server answers.
+    // Its dependencies may still start: a controller manager exits at once while no API server responds.
     if (!kind.keptUp) throw failed;
     return { started: true, ended: failed.message };
   };
@@ -249,8 +249,8 @@ async function launch(options: ProcessOptions, args: readonly string[]): Promise
   const logFrom = logSize(options.logFile);
   const log = openSync(options.logFile, "a", 0o600);
   try {
-    // Linux shares out the processor by session (autogroup): in one of its own, as on a machine of its own, a member that is busy leaves the others their part.
-    // What is to yield stays in ours, since niceness counts only within a session.
+    // Linux shares CPU by session (autogroup), so a busy member in its own session can't starve the others. Niced processes stay in this session,
+    // since niceness only applies within one.
     const detached = options.kind.niceness === 0;
     const child = spawn(options.program, [...args], { stdio: ["ignore", log, log], env: options.env, detached });
     const exited = new Promise<ProcessExit>((resolve) => {
@@ -283,6 +283,6 @@ function yieldMore(pid: number, niceness: number): void {
   try {
     setPriority(pid, niceness);
   } catch {
-    // It has ended already, or this system does not let us: the times may then be sampled less densely, and the report says so.
+    // It has already exited, or the system forbids this. Sampling may then be sparser, which the report mentions.
   }
 }

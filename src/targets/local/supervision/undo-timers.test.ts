@@ -45,14 +45,14 @@ const settled = (id: string) =>
     signal,
   });
 
-test("it is on disk when arming returns", async () => {
+test("a timer is on disk when arm returns", async () => {
   await undoTimers.arm({ id: "r/s", afterMs: HOUR_MS, ops: [start("m1")] });
   expect(readFileSync(file, "utf8")).toContain('"member.start"');
   expect(undoTimers.list()).toEqual([{ id: "r/s", afterMs: HOUR_MS, ops: [start("m1")], state: "armed", detail: "" }]);
   expect(undoTimers.pending()).toBe(true);
 });
 
-test("when nobody comes it carries out its operations in order and says so on disk", async () => {
+test("an expired timer runs its operations in order and records that on disk", async () => {
   await undoTimers.arm({ id: "r/s", afterMs: 1, ops: [start("m1"), start("m2")] });
   expect((await settled("r/s")).state).toBe("fired");
   expect(done).toEqual(["m1", "m2"]);
@@ -60,14 +60,14 @@ test("when nobody comes it carries out its operations in order and says so on di
   expect(undoTimers.pending()).toBe(false);
 });
 
-test("it goes on past an operation that fails, and is failed", async () => {
+test("a timer continues after a failed operation and ends as failed", async () => {
   await undoTimers.arm({ id: "r/s", afterMs: 1, ops: [start("broken"), start("m2")] });
   const state = await settled("r/s");
   expect(done).toEqual(["broken", "m2"]);
   expect(state).toMatchObject({ state: "failed", detail: expect.stringContaining("it does not start") as string });
 });
 
-test("disarming one that waits gives true and it never fires; one that fired gives false; both are forgotten", async () => {
+test("disarm returns true for a waiting timer and false for a fired one, and forgets both", async () => {
   await undoTimers.arm({ id: "waits", afterMs: HOUR_MS, ops: [start("m1")] });
   expect(await undoTimers.disarm("waits")).toBe(true);
   await undoTimers.arm({ id: "fires", afterMs: 1, ops: [start("m2")] });
@@ -77,7 +77,7 @@ test("disarming one that waits gives true and it never fires; one that fired giv
   expect(done).toEqual(["m2"]);
 });
 
-test("arming again replaces the timer and what it would do", async () => {
+test("arming again replaces the timer and its operations", async () => {
   await undoTimers.arm({ id: "r/s", afterMs: HOUR_MS, ops: [start("m1")] });
   await undoTimers.arm({ id: "r/s", afterMs: 1, ops: [start("m2")] });
   await settled("r/s");
@@ -85,7 +85,7 @@ test("arming again replaces the timer and what it would do", async () => {
   expect(undoTimers.list()).toHaveLength(1);
 });
 
-test("the end of a watched runner fires it; a paused runner, a hidden pid and a timer that was armed again do not", async () => {
+test("a timer fires when its watched runner exits, but not for a paused runner, a hidden pid or after re-arming", async () => {
   const startRunner = () => {
     const child = spawn("sleep", ["60"]);
     onTestFinished(() => void child.kill("SIGKILL"));
@@ -104,7 +104,7 @@ test("the end of a watched runner fires it; a paused runner, a hidden pid and a 
   expect(done).toEqual(["killed"]);
 });
 
-test("what fired is still known to the next supervisor", async () => {
+test("a fired timer is still listed by the next supervisor", async () => {
   await undoTimers.arm({ id: "r/s", afterMs: 1, ops: [start("m1")] });
   await settled("r/s");
   await undoTimers[Symbol.asyncDispose]();

@@ -1,4 +1,4 @@
-// Timers that put things back when nobody else does. They live here, in the supervisor, because the runner is what may be gone.
+// Timers that undo faults if the runner doesn't. They live in the supervisor because the runner may be gone.
 import { existsSync, readFileSync } from "node:fs";
 import { z } from "zod";
 import { errorLine } from "../../../core/errors.ts";
@@ -10,7 +10,7 @@ import { type Json, parseJson } from "../../../util/json.ts";
 import { type ProcessId, sleepWhileAlive } from "../../../util/process-end.ts";
 import { isAlive } from "../../../util/process-identity.ts";
 
-/** Longest time one operation of a dead-man may take, ms: a member that never stops must not keep the others from being put back. */
+/** Timeout for one operation of an undo timer, so that a stuck member doesn't block the undo of the others. */
 const OP_BUDGET_MS = 120_000;
 
 export const undoTimerSchema = z.strictObject({
@@ -24,21 +24,21 @@ export const undoTimerSchema = z.strictObject({
 const recordSchema = undoTimerSchema.extend({
   state: z.enum(["armed", "fired", "failed"]),
   detail: z.string(),
-  /** Wall clock, ISO 8601, for people. */
+  /** Wall clock, ISO 8601, for display. */
   armedAt: z.string(),
   firedAt: z.string().nullable(),
 });
 type UndoTimerRecord = z.output<typeof recordSchema>;
 
 export interface UndoTimers extends AsyncDisposable {
-  /** On disk when it returns. Replaces one of the same id. */
+  /** The timer is on disk when this returns. Replaces one with the same id. */
   readonly arm: (undoTimer: UndoTimer) => Promise<void>;
-  /** Has it fire as soon as this process ends. False when it is not armed, or the process is in a container that hides its pid. */
+  /** Makes the timer fire as soon as this runner exits. False if it is not armed, or a container hides the runner's pid. */
   readonly watch: (id: string, runner: ProcessId) => boolean;
-  /** Forgets it; false when it had already fired. One that is firing just now is waited for. */
+  /** Removes the timer; false if it had already fired. Waits for one that is currently firing. */
   readonly disarm: (id: string) => Promise<boolean>;
   readonly list: () => readonly UndoTimerState[];
-  /** Armed, or firing just now. */
+  /** Whether any timer is armed or firing. */
   readonly pending: () => boolean;
 }
 
@@ -47,7 +47,7 @@ interface Live {
   readonly done: Promise<void>;
 }
 
-/** Opens the timers kept in `file`. `perform` carries out one operation as the runner would. */
+/** Opens the timers stored in `file`. `perform` runs one operation as the runner would. */
 export function openUndoTimers(options: {
   readonly file: string;
   readonly perform: (op: Op, signal: AbortSignal) => Promise<Json>;
