@@ -1,4 +1,4 @@
-// What a local target is, on disk: written once when it is made, read by everybody who opens it.
+// A local target's description on disk, written once at creation and read whenever it is opened.
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { z } from "zod";
@@ -9,15 +9,15 @@ import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { parseJson } from "../../util/json.ts";
 import { type KubePaths, kubePaths, kubernetesSchema, limitTextsSchema } from "./target-kubernetes.ts";
 
-/** Also a folder name and a part of tokens: no dots, no slashes. */
+/** Also used in folder names and tokens, so no dots or slashes. */
 const NAME = /^[a-z0-9][a-z0-9-]{0,39}$/;
 
 const memberSchema = z.strictObject({
   name: z.string().min(1),
   clientPort: z.number().int(),
-  /** Where etcd really listens for peers. */
+  /** The port on which etcd actually listens for peers. */
   peerPort: z.number().int(),
-  /** What it advertises to peers: the relay. */
+  /** The relay's port, which etcd advertises to peers. */
   relayPort: z.number().int(),
 });
 
@@ -26,13 +26,13 @@ const targetSchema = z.strictObject({
   name: z.string().regex(NAME),
   createdAt: z.string(),
   throwAway: z.boolean(),
-  /** How long a throw-away target outlives the process that made it, ms. */
+  /** Time that a disposable target outlives the process that created it. */
   graceMs: z.number().min(0),
   owner: z.strictObject({ pid: z.number().int(), startTime: z.string() }),
   quotaBytes: z.number().int().positive().nullable(),
   etcdArgs: z.array(z.string()),
   clusterToken: z.string(),
-  /** Path of the control socket: remembered, because the folder for temporary files may be another one in another shell. */
+  /** Path of the control socket. Stored because another shell may have a different temp folder. */
   socket: z.string(),
   tools: z.strictObject({
     version: z.string(),
@@ -45,14 +45,14 @@ const targetSchema = z.strictObject({
     can: z.strictObject({ bumpRevision: z.boolean() }),
   }),
   members: z.array(memberSchema).min(1),
-  /** Null: etcd only, as all targets were before there was anything else. */
+  /** Null for an etcd-only target, including those from before Kubernetes support. */
   kubernetes: kubernetesSchema.nullable().default(null),
 });
 
 export type TargetFile = z.output<typeof targetSchema>;
 export type TargetMember = z.output<typeof memberSchema>;
 
-/** Where a target keeps its things. */
+/** Paths of a target's files. */
 export interface TargetPaths {
   readonly dir: string;
   readonly targetFile: string;
@@ -64,7 +64,7 @@ export interface TargetPaths {
   readonly scratchDir: string;
   readonly supervisorLog: string;
   readonly dataDir: (member: string) => string;
-  /** Of a member or a component. */
+  /** Log of a member or a component. */
   readonly logFile: (name: string) => string;
   readonly kube: KubePaths;
 }
@@ -87,7 +87,7 @@ export function targetPaths(dir: string): TargetPaths {
   };
 }
 
-/** The folder of the target `name`, always absolute. Throws USAGE for a name that is no name, before it becomes part of a path. */
+/** Absolute folder of the target `name`. Throws USAGE for an invalid name before it becomes part of a path. */
 export function targetDir(home: string, name: string): string {
   if (!NAME.test(name)) {
     throw errorOf(
@@ -108,7 +108,7 @@ export function targetNames(home: string): readonly string[] {
     .toSorted();
 }
 
-/** Reads target.json. Throws TARGET_UNKNOWN when there is none, naming those that exist. */
+/** Reads target.json. Throws TARGET_UNKNOWN if it is missing, listing the targets that exist. */
 export function readTarget(home: string, name: string): TargetFile {
   const file = targetPaths(targetDir(home, name)).targetFile;
   if (!existsSync(file)) throw unknownTarget(home, name);
@@ -132,7 +132,7 @@ export function writeTarget(paths: TargetPaths, target: TargetFile): void {
   writeFileAtomic(paths.targetFile, `${JSON.stringify(target, null, 2)}\n`);
 }
 
-/** The error for a name that no target has. */
+/** The error for an unknown target name. */
 export function unknownTarget(home: string, name: string): FiredrillError {
   const names = targetNames(home);
   const meant = didYouMean(name, names);
@@ -150,7 +150,7 @@ export function clientUrl(member: TargetMember): string {
   return `https://127.0.0.1:${member.clientPort}`;
 }
 
-/** The URL that a member's peers use: its relay's. */
+/** The URL that a member's peers use, which is its relay's. */
 export function peerUrl(member: TargetMember): string {
   return `https://127.0.0.1:${member.relayPort}`;
 }

@@ -1,18 +1,18 @@
-// The Kubernetes layer of a local target as target.json has it, and the processes that follow from it.
+// The Kubernetes section of a local target's target.json, and the processes derived from it.
 import { join } from "node:path";
 import { z } from "zod";
 import type { KubeRole } from "../../core/kube/client.ts";
 import { isMessage, type Message } from "../../text/say.ts";
 import { storedMessage } from "../../text/stored.ts";
 
-/** This many nodes have a kubelet process of their own; all further ones share one. */
+/** Number of nodes with their own kubelet process. All other nodes share one. */
 const OWN_KUBELETS = 5;
-/** Name of the process that is the kubelet of all further nodes. */
+/** Name of the kubelet process that the remaining nodes share. */
 export const REST_KUBELET = "kubelet-rest";
-/** On the nodes of `REST_KUBELET`: what it finds them by. */
+/** The label by which `REST_KUBELET` selects its nodes. */
 export const REST_LABEL = { name: "firedrill.dev/kubelet", value: "rest" } as const;
 
-/** Left out where a newer version wrote messages that this one does not know. */
+/** Dropped if a newer version wrote messages that this one can't parse. */
 export const limitTextsSchema = z
   .array(z.union([z.string(), z.preprocess(storedMessage, z.custom<Message>(isMessage))]))
   .optional()
@@ -33,12 +33,12 @@ export const kubernetesSchema = z.strictObject({
     limits: z.array(z.string()),
     limitTexts: limitTextsSchema,
   }),
-  /** `etcd`: the members it is bound to. */
+  /** `etcd` lists the members that it connects to. */
   apiServers: z.array(z.strictObject({ name: z.string(), port, etcd: z.array(z.string()) })).min(1),
-  /** `apiServer`: the one it uses. */
+  /** `apiServer` names the server that it uses. */
   controllerManagers: z.array(z.strictObject({ name: z.string(), port, apiServer: z.string() })),
   schedulers: z.array(z.strictObject({ name: z.string(), port, apiServer: z.string() })),
-  /** Where the load balancer listens. */
+  /** Port of the load balancer. */
   frontPort: port,
   /** Nodes are `node-1` to `node-N`. */
   nodes: z.number().int().min(0),
@@ -49,29 +49,29 @@ export const kubernetesSchema = z.strictObject({
 });
 export type TargetKubernetes = z.output<typeof kubernetesSchema>;
 
-/** One process of the Kubernetes layer, as it should be. */
+/** Desired configuration of one Kubernetes process. */
 export interface ComponentSpec {
   readonly name: string;
   readonly role: KubeRole;
-  /** Null: it listens nowhere. */
+  /** Null if it has no port. */
   readonly port: number | null;
-  /** API servers: the etcd members it is bound to. */
+  /** The etcd members that an API server connects to. */
   readonly etcd: readonly string[];
-  /** Controller managers and schedulers: the API server it uses; the others use the front. */
+  /** The API server that a controller manager or scheduler uses. Other roles use the front. */
   readonly apiServer: string | null;
-  /** Kubelets: their nodes. */
+  /** A kubelet's nodes. */
   readonly nodes: readonly string[];
 }
 
-/** Where the files of the Kubernetes layer are, below a target's folder. */
+/** Paths of the Kubernetes files below a target's folder. */
 export interface KubePaths {
   readonly dir: string;
   readonly kubeconfig: (name: string) => string;
-  /** A component's own folder: what it writes by itself, and its home. It is on its command line, which is how strays are found. */
+  /** A component's working folder and HOME. It appears on its command line, which is how stray processes are found. */
   readonly runDir: (component: string) => string;
   readonly serviceAccountKey: string;
   readonly serviceAccountPublicKey: string;
-  /** What KWOK does with pods. */
+  /** KWOK's pod lifecycle configuration. */
   readonly kwokStages: string;
 }
 
@@ -87,7 +87,7 @@ export function kubePaths(targetDir: string): KubePaths {
   };
 }
 
-/** Name of the kubeconfig that people and the runner use. */
+/** Name of the kubeconfig for users and the runner. */
 export const ADMIN = "admin";
 
 export function nodeNames(count: number): readonly string[] {
@@ -114,12 +114,12 @@ function kubelets(count: number): readonly { readonly name: string; readonly nod
   ];
 }
 
-/** The URL at which a port of ours is reached. */
+/** The URL of a loopback port. */
 export function localUrl(portNumber: number): string {
   return `https://127.0.0.1:${portNumber}`;
 }
 
-/** The URL of an API server by name; null: the front's. */
+/** The URL of a named API server, or of the front for null. */
 export function apiUrl(kubernetes: TargetKubernetes, apiServer: string | null): string {
   const server = kubernetes.apiServers.find(({ name }) => name === apiServer);
   return localUrl(server?.port ?? kubernetes.frontPort);

@@ -1,4 +1,4 @@
-// The type "local": etcd members, and Kubernetes' processes, on this machine.
+// The "local" target type: etcd members and Kubernetes processes on this machine.
 import type { ListedTarget, TargetType } from "../../core/target/target-type.ts";
 import { findOptions } from "../../system/assets/find-options.ts";
 import type { KubeTools } from "../../system/assets/kube.ts";

@@ -1,4 +1,4 @@
-// What the etcd part of a local target looks like just now: processes and links from the supervisor, the rest from the members.
+// Current etcd state of a local target: processes and links from the supervisor, the rest from the members.
 
 import type { EtcdClients } from "../../clients/etcd/client.ts";
 import { askMember, askStrays, combine, type Said } from "../../clients/etcd/view.ts";
@@ -6,7 +6,7 @@ import type { ClusterView } from "../../core/target/view.ts";
 import type { SupervisorStatus } from "./supervision/control-protocol.ts";
 import { clientUrl, peerUrl, type TargetFile } from "./target-file.ts";
 
-/** The etcd part of a view. Asks every member at once. A member that is down, paused or silent is data, never an error. */
+/** Reads the etcd part of a view, querying all members concurrently. A member that is down, paused or unresponsive is reported, never an error. */
 export async function contextFor(target: TargetFile, processes: SupervisorStatus, clients: EtcdClients): Promise<ClusterView> {
   const answers = new Map<string, Said>();
   await Promise.all(

@@ -1,4 +1,4 @@
-// `firedrill target add`: looks at a cluster, and writes down how it is reached and which one it is. Never a secret.
+// `firedrill target add` inspects a cluster, and records its identity and how to reach it. It never stores a secret.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { errorOf } from "../../core/errors.ts";
@@ -17,7 +17,7 @@ import { rulesOf } from "./rules.ts";
 import { configShape, type TargetShape } from "./schema.ts";
 import { fileToWrite, pathIn, writeTarget } from "./write.ts";
 
-/** What the command line says; absent: what the file says already, else found. */
+/** Command-line options. Omitted ones keep the file's value, or else are detected. */
 export interface AddRequest {
   readonly name: string;
   readonly configFile: string | undefined;
@@ -25,7 +25,7 @@ export interface AddRequest {
   readonly environment: Environment | undefined;
   readonly kubeconfig: string | undefined;
   readonly context: string | undefined;
-  /** False: nodes are not reached. */
+  /** False disables SSH access to nodes. */
   readonly ssh: boolean;
   readonly nodes?: { readonly by: "ssh" | "pod" | undefined; readonly image: string | undefined; readonly namespace: string | undefined };
   readonly sshConfig: string | undefined;
@@ -39,17 +39,17 @@ export interface Added {
   readonly file: string;
   readonly environment: Environment;
   readonly nodes: number;
-  /** How many workers can be reached by pod; null where nodes are reached otherwise. */
+  /** Number of workers reachable by pod; null if nodes aren't reached that way. */
   readonly byPod: number | null;
-  /** Machines that answered as the ones they should be. */
+  /** Machines whose identity was verified. */
   readonly proved: readonly string[];
-  /** Those among them that were found to run etcd, and are not nodes. */
+  /** The verified machines that run etcd and are not nodes. */
   readonly etcdHosts: readonly string[];
-  /** What did not, one sentence each. */
+  /** Problems found, one sentence each. */
   readonly problems: readonly string[];
 }
 
-/** Throws TARGET_EXISTS for a name that is there, unless it is to be replaced; and what `openProfile` throws for a cluster no drill could begin with. */
+/** Throws TARGET_EXISTS for an existing name unless `replace` is set, and the errors of `openProfile` for a cluster that can't be drilled. */
 export async function addTarget(host: TargetHost, request: AddRequest, signal: AbortSignal): Promise<Added> {
   const { name } = request;
   const around = { cwd: host.cwd, env: host.env, configFile: request.configFile };
@@ -66,7 +66,7 @@ export async function addTarget(host: TargetHost, request: AddRequest, signal: A
   const { cluster: _before, ...wanted } = shapeOf(request, there, file, host.cwd);
   const profile = profileOf(wanted, file, host.env);
   const first = { name, key: keyOf(name, profile), profile, file, memory: null };
-  // The API alone first: what ssh is given follows from the nodes.
+  // Read only the API first, since the ssh hosts are derived from the nodes.
   const { api, apiProblem } = await lookAtProfile({ ...first, profile: { ...profile, ssh: null, etcdHosts: {} } }, signal);
   if (apiProblem !== null) throw apiProblem;
   const isFound = profile.ssh !== null && request.sshHost === undefined && there?.ssh === undefined;
@@ -117,7 +117,7 @@ export async function addTarget(host: TargetHost, request: AddRequest, signal: A
   };
 }
 
-/** A production cluster that was just added goes on without a second person until somebody wants one. */
+/** A comment on enabling two-person approval, which a newly added production cluster doesn't require by default. */
 function approvalRemark({ approval, environment }: TargetShape): string | null {
   if (environment !== "production" || approval !== undefined) return null;
   return " To have each run approved by a second person (docs/approvals.md):\n approval: { allowedSigners: ./allowed_signers }";
@@ -156,7 +156,7 @@ function shapeOf(request: AddRequest, there: TargetShape | undefined, file: stri
   );
 }
 
-/** What the file need not say; the environment it always does. */
+/** Omits default values from the file. The environment is always written. */
 function withoutDefaults({ ssh, etcd, ...rest }: TargetShape): object {
   const filled = (given: Readonly<Record<string, unknown>>): object =>
     Object.fromEntries(

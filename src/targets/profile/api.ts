@@ -1,4 +1,4 @@
-// What the API tells of a cluster before any of its machines is reached.
+// Reads a cluster's basics from its API before any machine is contacted.
 
 import { openKube } from "../../clients/kube/client.ts";
 import { readKubeconfig } from "../../clients/kube/config.ts";
@@ -20,7 +20,7 @@ export interface ApiNode {
 }
 
 export interface ApiLook {
-  /** UID of kube-system; null where that may not be read. */
+  /** UID of kube-system; null if reading it is forbidden. */
   readonly uid: string | null;
   readonly nodes: readonly ApiNode[];
 }
@@ -28,18 +28,18 @@ export interface ApiLook {
 const CONTROL_PLANE = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
 const LOOK_MS = 15_000;
 
-/** What `lookAtApi` takes. */
+/** Permissions that `readApiState` needs. */
 export const API_PERMISSIONS: readonly Permission[] = [
   { verbs: ["list"], on: "nodes", purpose: say`know the cluster's nodes` },
   { verbs: ["get"], on: "namespaces", name: "kube-system", purpose: say`tell this cluster from others` },
 ];
 
-/** URL of what clients use, as the kubeconfig has it. */
+/** The client-facing URL from the kubeconfig. */
 export async function frontOfProfile(kube: NonNullable<Profile["kube"]>): Promise<string> {
   return (await readKubeconfig(kube)).server;
 }
 
-/** Asks for nodes and for who the cluster is. Throws as any call to the API does. */
+/** Reads the nodes and the cluster's UID. Throws if an API call fails. */
 export async function lookAtApi(
   kube: NonNullable<Profile["kube"]>,
   front: string,
@@ -54,7 +54,7 @@ export async function lookAtApi(
   };
   const nodes = client.list<KubeObject>("nodes", query, signal);
   const [listed, system] = await Promise.all([
-    // Without machines to reach, a run is refused with everything that it may not do, and not with the first of it.
+    // Without machines to reach, tolerate a 403 here so that the run can list all missing permissions, not just the first.
     needsNodes ? nodes : nodes.catch(unlessForbidden),
     client.get<KubeObject>("namespaces", "kube-system", query, signal).catch(unlessForbidden),
   ]);

@@ -9,7 +9,7 @@ import { say } from "../../text/say.ts";
 import type { FirstRead } from "./look.ts";
 import type { Profile } from "./profile.ts";
 
-/** Undefined where the profile has no pods. Throws MACHINES_UNREACHABLE while the API is away, since it is the only way in. */
+/** Undefined if the profile doesn't use pods. Throws MACHINES_UNREACHABLE while the API is down, since it is the only route to them. */
 export async function workersOf(
   { nodes: settings, kube: way, power }: Profile,
   { api, apiProblem, front }: FirstRead,

@@ -1,4 +1,4 @@
-// The events of an iCalendar text (RFC 5545) that touch a span of time. Sole importer of ical.js.
+// Finds the events of an iCalendar text (RFC 5545) that overlap a time span. The only importer of ical.js.
 
 import ICAL from "ical.js";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
@@ -6,11 +6,11 @@ import type { FreezeWindow } from "../../core/records/approval.ts";
 import { say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 
-/** Daily for 27 years; what repeats more often is no freeze. */
+/** Daily for 27 years. Anything that repeats more often is not a freeze. */
 const MAX_REPETITIONS = 10_000;
 const TIMES: ReadonlySet<string> = new Set(["dtstart", "dtend", "recurrence-id", "exdate", "rdate"]);
 
-/** All-day events, and times without a zone, are in the calendar's time zone. `file` is for messages. Throws USAGE for what is not a calendar. */
+/** All-day events and times without a zone use the calendar's time zone. `file` is for messages. Throws USAGE for an invalid calendar. */
 export function eventsBetween(text: string, file: string, from: Date, until: Date): readonly FreezeWindow[] {
   return calendarsOf(text, file)
     .flatMap((calendar) => {
@@ -36,7 +36,7 @@ interface Reading {
 const uidOf = (event: ICAL.Component): string => String(event.getFirstPropertyValue("uid") ?? "");
 const isCancelled = (event: ICAL.Component): boolean => String(event.getFirstPropertyValue("status") ?? "").toUpperCase() === "CANCELLED";
 
-/** Reads times without a zone in the one that the calendar names, else in the only one that it describes, else in this machine's. */
+/** Interprets times without a zone in the calendar's named zone, else in the only zone that it defines, else in this machine's. */
 function clockOf(calendar: ICAL.Component, file: string): Reading["dateOf"] {
   const described = calendar.getAllSubcomponents("vtimezone").map((zone) => String(zone.getFirstPropertyValue("tzid")));
   const name = String(calendar.getFirstPropertyValue("x-wr-timezone") ?? (described.length === 1 ? described[0] : "")).trim();
@@ -48,7 +48,7 @@ function clockOf(calendar: ICAL.Component, file: string): Reading["dateOf"] {
       return new ICAL.Time({ year, month, day, hour, minute, second, isDate: false }, calendar.getTimeZoneByID(name)).toJSDate();
     format ??= offsetFormat(name, file);
     const wallMs = Date.UTC(year, month - 1, day, hour, minute, second);
-    // Asked twice, because daylight saving time may change between the guess and the instant.
+    // Computed twice, because daylight saving time may change between the first guess and the instant.
     return new Date(wallMs - offsetMs(format, wallMs - offsetMs(format, wallMs)));
   };
 }
@@ -70,7 +70,7 @@ function windowsOf(component: ICAL.Component, exceptions: readonly ICAL.Componen
   const { file } = reading;
   try {
     refuseUnknownZone(component, file);
-    // Left to itself, ical.js applies the exceptions of every series to each one.
+    // By default, ical.js applies the exceptions of every series to each one.
     const event = new ICAL.Event(component, { exceptions: component.hasProperty("recurrence-id") ? [] : [...exceptions] });
     const reason = event.summary || "freeze";
     return spansOf(event, reading).map((span) => ({ ...span, reason }));
@@ -104,7 +104,7 @@ function notOne(file: string, cause?: unknown): FiredrillError {
   return errorOf("USAGE", say`"${file}" is not a calendar`, say`export it as iCalendar (.ics): it begins with BEGIN:VCALENDAR`, cause);
 }
 
-/** An exception to a repeated event is an event of its own here: it may have been moved to where the series would not be looked at. */
+/** An exception to a recurring event is also handled as its own event, since it may have moved outside the expanded range. */
 function spansOf(event: ICAL.Event, { file, until, dateOf }: Reading): readonly Omit<FreezeWindow, "reason">[] {
   if (!event.isRecurring()) return [{ from: dateOf(event.startDate), until: dateOf(event.endDate) }];
   const spans: Omit<FreezeWindow, "reason">[] = [];
@@ -122,7 +122,7 @@ function spansOf(event: ICAL.Event, { file, until, dateOf }: Reading): readonly 
   return spans;
 }
 
-/** It would be taken for this machine's. */
+/** An unknown zone would silently be treated as this machine's. */
 function refuseUnknownZone(event: ICAL.Component, file: string): void {
   const zones = event.getAllProperties().flatMap((property) => (TIMES.has(property.name) ? [property.getFirstParameter("tzid")] : []));
   const unknown = zones.find((zone) => zone !== undefined && zone !== "" && event.getTimeZoneByID(zone) === null);

@@ -1,4 +1,4 @@
-// Which cluster is meant by a name: the one that a file describes, or one that this home remembers.
+// Resolves a name to a cluster that a file describes or this home remembers.
 
 import { errorOf } from "../../core/errors.ts";
 import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
@@ -11,13 +11,13 @@ export interface Chosen {
   /** Its folder in this home. */
   readonly key: string;
   readonly profile: Profile;
-  /** The file that describes it; null where none does, or none was read. */
+  /** The file that describes it; null if there is none or none was read. */
   readonly file: string | null;
-  /** What was there when it was last seen whole. */
+  /** Its saved state from the last successful read. */
   readonly memory: Memory | null;
 }
 
-/** Throws TARGET_UNKNOWN where nobody knows the name, and USAGE for a file with problems. */
+/** Throws TARGET_UNKNOWN for an unknown name, and USAGE for an invalid file. */
 export function chooseProfile(host: Pick<TargetHost, "home" | "cwd" | "env">, request: OpenRequest): Chosen {
   const { home, cwd, env } = host;
   const { name, context, configFile, fingerprint, inAnyState = false } = request;
@@ -29,7 +29,7 @@ export function chooseProfile(host: Pick<TargetHost, "home" | "cwd" | "env">, re
     return { name: memory.name, key, profile: memory.profile, file: memory.file, memory };
   };
   const memories = allMemories(home);
-  // A guardian, and a run that is put back, mean one cluster whatever a name stands for by now.
+  // A guardian or a recovery needs the exact cluster, whatever the name refers to by now.
   const exact = memories.find((each) => each.key === name || (each.name === name && each.fingerprint === fingerprint));
   if (exact !== undefined) return remembered(exact);
   if (context !== undefined) return chosen(profileOfContext(context, env), null);

@@ -16,7 +16,7 @@ vi.mock("../../nodes/access/ssh/node.ts", () => ({
   },
 }));
 
-test("etcd's machines are those that the API server uses, ssh knows, and that run etcd", async () => {
+test("etcd hosts are found only if the API server uses them, ssh knows them and they run etcd", async () => {
   const dir = mkdtempSync(join(tmpdir(), "fd-etcd-hosts-"));
   onTestFinished(() => rmSync(dir, { recursive: true }));
   writeFileSync(join(dir, "config"), "Host store\nHost balancer\n");

@@ -1,4 +1,4 @@
-// etcd's machines that are not nodes: the API servers name their addresses, and the user's ssh configuration may know the way there.
+// Finds etcd machines that are not nodes, from the addresses that the API servers use and the user's ssh configuration.
 
 import { LAYOUTS } from "../../nodes/layouts/index.ts";
 import { hostOf } from "../../util/address.ts";
@@ -8,13 +8,13 @@ import { expectedMachines, type Proved, proveMachines } from "./machines.ts";
 import type { Profile } from "./profile.ts";
 
 export interface EtcdHosts {
-  /** Named as ssh knows them. Their accesses are closed. */
+  /** Named by their ssh host. Their connections are already closed. */
   readonly found: readonly Proved[];
   /** Addresses that the API servers use, and for which no machine was found. */
   readonly missing: readonly string[];
 }
 
-/** Logs in only to hosts that the ssh configuration names, and only where the profile says nothing of etcd. */
+/** Logs in only to hosts in the ssh configuration, and only if the profile has no etcd settings. */
 export async function findEtcdHosts(profile: Profile, known: readonly Proved[], home: string, signal: AbortSignal): Promise<EtcdHosts> {
   const none = { found: [], missing: [] };
   const planes = known.flatMap(({ machine, problem }) => (machine.controlPlane && problem === null ? [machine] : []));

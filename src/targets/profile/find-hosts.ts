@@ -1,4 +1,4 @@
-// What ssh is given for each node, found by the user's own configuration. Connects to nothing.
+// Finds each node's ssh host in the user's ssh configuration, without connecting.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { sshSettings } from "../../nodes/access/ssh/node.ts";
@@ -8,12 +8,12 @@ import type { Profile } from "./profile.ts";
 
 type Way = Pick<NonNullable<Profile["ssh"]>, "user" | "options">;
 
-/** More entries than one person writes; each takes a few milliseconds. */
+/** More entries than a hand-written file has. Each takes a few milliseconds. */
 const MAX_COUNT = 1000;
 
 /**
- * Node to host, for nodes whose own name ssh does not know: an entry of the configuration for the node's address, else the address itself. `home`: of the
- * user, where ssh looks for its configuration.
+ * Maps each node whose name ssh doesn't know to the configured host for its address, or else to the address itself. `home` is the user's home
+ * folder, which holds the ssh configuration.
  */
 export async function findHosts(
   nodes: readonly Pick<ApiNode, "name" | "address">[],
@@ -38,7 +38,7 @@ export function configuredHosts({ options }: Way, home: string): readonly string
   return entriesOf(options.includes("-F") && named !== undefined ? named : join(home, ".ssh", "config"));
 }
 
-/** Names behind "Host" that stand for one machine. */
+/** Names after "Host" that refer to a single machine. */
 export function entriesOf(file: string): readonly string[] {
   if (!existsSync(file)) return [];
   const lines = savedText(readFileSync(file)).matchAll(/^[ \t]*Host[ \t=]+(.+)$/gim);

@@ -1,4 +1,4 @@
-// Nothing is broken during a freeze: windows of the profile and events of a calendar, repeated, moved, cancelled and in time zones.
+// Freezes block drills. Covers profile windows, and calendar events that repeat, move, are cancelled or use time zones.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -27,7 +27,7 @@ DTSTART:19701025T030000
 RRULE:FREQ=YEARLY;BYMONTH=10;BYDAY=-1SU
 END:STANDARD
 END:VTIMEZONE`;
-/** Every Friday at 16:00 for two hours; once moved from Friday to Thursday, once left out. */
+/** Every Friday at 16:00 for two hours, once moved to Thursday and once skipped. */
 const WEEKLY = `BEGIN:VEVENT
 UID:1
 SUMMARY:Payday
@@ -46,7 +46,7 @@ END:VEVENT`;
 
 const calendar = (...parts: readonly string[]): string => ["BEGIN:VCALENDAR", "VERSION:2.0", ...parts, "END:VCALENDAR", ""].join("\n");
 
-/** What refuses a run of an hour, undo included, that would begin at `now`; null when nothing does. */
+/** The refusal of a one-hour run (undo included) that starts at `now`; null if it is allowed. */
 function refusal(
   text: string | Uint8Array | null,
   now: string,
@@ -75,7 +75,7 @@ test.each<readonly [string, string | null]>([
   expect(refusal(calendar(BERLIN, WEEKLY), now)).toBe(told);
 });
 
-test("a calendar as Windows programs save it, a cancelled event, and none at all", () => {
+test("a calendar saved on Windows is read, and a cancelled event or empty calendar blocks nothing", () => {
   const event = "BEGIN:VEVENT\nUID:2\nSUMMARY:Year end\nDTSTART:20261218T000000Z\nDTEND:20270104T000000Z\nEND:VEVENT";
   const text = calendar(event);
   const saved = Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from(text.replaceAll("\n", "\r\n"), "utf16le")]);
@@ -84,7 +84,7 @@ test("a calendar as Windows programs save it, a cancelled event, and none at all
   expect(refusal(calendar(), "2026-12-24T00:00:00Z")).toBeNull();
 });
 
-test("windows of the profile", () => {
+test("a profile's freeze window refuses an overlapping run", () => {
   const windows = [{ from: "2026-12-18T18:00:00+01:00", until: "2027-01-04T08:00:00+01:00", reason: "year end" }];
   expect(refusal(null, "2026-12-18T16:30:00Z", windows)).toContain("a freeze begins at 2026-12-18T17:00:00.000Z (year end)");
   expect(refusal(null, "2026-12-18T15:30:00Z", windows)).toBeNull();
@@ -102,7 +102,7 @@ test.each<readonly [string, string, string]>([
     calendar("BEGIN:VEVENT\nUID:3\nSUMMARY:x\nDTSTART:19700101T000000Z\nRRULE:FREQ=SECONDLY\nEND:VEVENT"),
     "repeats more than 10000 times",
   ],
-])("a calendar that holds %s refuses the run, and says what to do", (_what, text, told) => {
+])("a calendar with %s refuses the run and suggests a fix", (_what, text, told) => {
   const refused = refusal(text, "2026-07-10T12:00:00Z") ?? "";
   expect(refused).toContain("the freeze windows cannot be read: ");
   expect(refused).toContain(told);

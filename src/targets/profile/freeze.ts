@@ -1,4 +1,4 @@
-// When nothing may be broken: the windows of a profile, and the events of a calendar with their repetitions and time zones.
+// Freeze windows, from a profile and from calendar events with their recurrences and time zones.
 import { readFileSync, statSync } from "node:fs";
 import { errorOf } from "../../core/errors.ts";
 import type { FreezeWindow, FreezeWindows } from "../../core/records/approval.ts";
@@ -11,7 +11,7 @@ import type { Profile } from "./profile.ts";
 
 const MAX_BYTES = 10 * 1024 * 1024;
 
-/** The file is read when it is asked: a freeze may have been added since. */
+/** Reads the calendar on every call, since a freeze may have been added. */
 export function freezeWindows({ calendar, windows }: NonNullable<Profile["freeze"]>): FreezeWindows {
   return (from, until) => [
     ...windows

@@ -1,19 +1,20 @@
-// Whether a cluster is the one that was added. Names of contexts and URLs are no identity, and a clone has the same UID: machine ids tell it apart.
+// Checks that a cluster is the one that was added. Context names and URLs don't identify it, and a clone has the same UID, so machine ids are
+// compared too.
 
 import { inOne, recorded } from "../../core/records/recorded.ts";
 import type { ClusterIdentity } from "../../core/target/environment.ts";
 import { counted, say } from "../../text/say.ts";
 import type { Profile } from "./profile.ts";
 
-/** What was seen just now. */
+/** The identity observed just now. */
 export interface Seen {
-  /** Null where the API did not tell. */
+  /** Null if the API didn't report it. */
   readonly uid: string | null;
-  /** Machine ids by node, of those that answered. */
+  /** Machine ids of the nodes that responded. */
   readonly machines: ReadonlyMap<string, string>;
 }
 
-/** Pure; null where the profile does not say which cluster it is. */
+/** Null if the profile records no identity. No side effects. */
 export function compareIdentity(name: string, { cluster, kube }: Pick<Profile, "cluster" | "kube">, seen: Seen): ClusterIdentity | null {
   if (cluster === null) return null;
   const again = say`if it was made again, add it again: firedrill target add --replace ${name}`;

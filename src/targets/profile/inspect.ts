@@ -1,4 +1,4 @@
-// `firedrill target inspect`: everything there is to know of a cluster before it is drilled. Looks, and changes nothing.
+// `firedrill target inspect` reports everything known about a cluster before it is drilled. Read-only.
 
 import { distributionOf } from "../../clients/kube/distribution.ts";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
@@ -28,22 +28,22 @@ export interface InspectedCapability {
   readonly capability: Capability;
   readonly can: string;
   readonly has: boolean;
-  /** Why it is there, or not. */
+  /** The reason that it is available or not. */
   readonly why: string;
-  /** What to do to have it; null where it is there, and where nothing helps. */
+  /** The action that enables it; null if it is available or nothing would help. */
   readonly todo: string | null;
 }
 
 export interface Inspection {
   readonly target: string;
   readonly environment: string;
-  /** Says which other name of this cluster makes its rules stricter; absent where none does. */
+  /** Explains which alias of this cluster makes its rules stricter, if any. */
   readonly inheritedRules?: string;
   readonly file: string | null;
-  /** Whether it is the cluster that was added; null where nothing was written down. */
+  /** Whether it is the cluster that was added; null if no identity was recorded. */
   readonly identity: Target["identity"];
   readonly layout: string;
-  /** URL that clients use, and what it is. */
+  /** The client-facing URL and a description of it. */
   readonly front: { readonly url: string; readonly what: string } | null;
   readonly machines: readonly {
     readonly name: string;
@@ -52,16 +52,16 @@ export interface Inspection {
     readonly host: string;
     readonly problem: string | null;
   }[];
-  /** Where nodes are reached by pod: the nodes that cannot be, by reason. */
+  /** If nodes are reached by pod, the ones that can't be, grouped by reason. */
   readonly withoutPod?: readonly { readonly nodes: readonly string[]; readonly why: string }[];
   readonly view: ClusterView | null;
   readonly facts: TargetFacts | null;
   readonly capabilities: readonly InspectedCapability[];
-  /** What keeps the cluster from being opened; null where it was. */
+  /** The reason that the cluster can't be opened; null if it was. */
   readonly problem: string | null;
 }
 
-/** Throws only where the name or the file is wrong. */
+/** Throws only for a wrong name or an invalid file. */
 export async function inspectProfile(host: TargetHost, request: OpenRequest, signal: AbortSignal): Promise<Inspection> {
   const chosen = chooseProfile(host, request);
   const { name, profile, file } = chosen;
@@ -117,7 +117,7 @@ function withoutPod({ api }: FirstRead): NonNullable<Inspection["withoutPod"]> {
   return [...reasons].flatMap(([why, nodes]) => (why === "" ? [] : [{ why, nodes: nodes.map(({ name }) => name) }]));
 }
 
-/** What does not answer the first time may only be slow. */
+/** Retries, because a process that doesn't respond at first may only be slow. */
 async function settledView(target: Pick<Target, "readState">, signal: AbortSignal): Promise<ClusterView> {
   for (let look = 1; ; look++) {
     const view = await target.readState(signal);
@@ -145,7 +145,7 @@ function layoutOf(distribution: string | null, { members, kube }: ClusterView): 
   return distribution === null ? etcd : `${distribution}, ${etcd}`;
 }
 
-/** Pure: whether clients go through something that survives the loss of an API server. */
+/** Describes whether clients use an address that survives the loss of an API server. */
 export function frontOf(front: string, { kube }: Pick<ClusterView, "kube">): string {
   const host = new URL(front).hostname;
   const server = (kube?.components ?? []).find(({ url }) => url !== null && new URL(url).hostname === host);
@@ -156,15 +156,15 @@ export function frontOf(front: string, { kube }: Pick<ClusterView, "kube">): str
 
 interface Way {
   readonly profile: Profile;
-  /** Why nodes of this kind of cluster are not drilled. */
+  /** The reason that nodes of this kind of cluster can't be drilled. */
   readonly limit: string | null;
-  /** What the distribution never offers. */
+  /** Capabilities that the distribution never offers. */
   readonly ruledOut?: Layout["lacks"];
-  /** How many machines answered. */
+  /** Number of machines that responded. */
   readonly reached: number;
 }
 
-/** Pure: every capability, with the reason. */
+/** Lists every capability with its reason. No side effects. */
 export function capabilitiesOf({ capabilities, lacks }: Pick<Target, "capabilities" | "lacks">, way: Way): readonly InspectedCapability[] {
   return (Object.keys(CAPABILITIES) as readonly Capability[]).map((capability) => {
     const has = capabilities.has(capability);
@@ -202,7 +202,7 @@ function whyNot(
   const lack = lacks?.get(capability);
   if (lack !== undefined && (capability === "nodeFreeze" || ruledOut?.[capability] !== undefined))
     return { why: messageText(lack), todo: null };
-  // Nothing that could be installed helps where etcd itself is out of reach.
+  // Installing something won't help if etcd itself is out of reach.
   if (lack !== undefined && lack === lacks?.get("etcdProcess"))
     return { why: messageText(lack), todo: "see where etcd may run in docs/real-clusters.md" };
   if (lack !== undefined) return { why: messageText(lack), todo: "install what is missing there, or choose other drills" };

@@ -1,4 +1,4 @@
-// Which layout a cluster has: as its API tells, and as it last did when it is down.
+// Detects a cluster's layout from its API, or uses the last known one if the API is down.
 
 import { join } from "node:path";
 import { z } from "zod";

@@ -1,4 +1,4 @@
-// The first look at a cluster that a profile describes: its API, and each machine with the proof that it is the one it should be.
+// The first read of a profile's cluster: its API, and each machine with its identity verified.
 
 import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
@@ -9,16 +9,16 @@ import { expectedMachines, type Proved, proveMachines } from "./machines.ts";
 import type { Profile } from "./profile.ts";
 
 export interface FirstRead {
-  /** Null without Kubernetes, and where neither a kubeconfig nor this home knows it. */
+  /** Null without Kubernetes, or if neither a kubeconfig nor this home has it. */
   readonly front: string | null;
   readonly api: ApiLook | null;
-  /** Why the API could not be asked; null where it was, or there is none. */
+  /** The error from querying the API; null on success or without Kubernetes. */
   readonly apiProblem: FiredrillError | null;
-  /** Their accesses are open: whoever asked for the look lets go of them. */
+  /** Their connections are open, and the caller must close them. */
   readonly machines: readonly Proved[];
 }
 
-/** Never throws because something does not answer. */
+/** Never throws for an unreachable API or machine. */
 export async function lookAtProfile({ name, profile, memory }: Chosen, signal: AbortSignal): Promise<FirstRead> {
   let front = memory?.front ?? null;
   let api: ApiLook | null = null;
@@ -29,7 +29,7 @@ export async function lookAtProfile({ name, profile, memory }: Chosen, signal: A
       api = await lookAtApi(profile.kube, front, hasNodes(profile), signal);
       const identity = compareIdentity(name, profile, { uid: api.uid, machines: new Map() });
       if (identity?.ok === false && profile.cluster?.uid != null && api.uid !== null) {
-        // Its nodes are none of ours: nobody logs in to them, and what is to be put back is where it was.
+        // This is a different cluster, so don't log in to its nodes. Any undo belongs on the remembered ones.
         [front, api] = [memory?.front ?? null, null];
         apiProblem = errorOf("GUARD_REFUSED", identity.message ?? say`${identity.detail}`);
       }
@@ -43,7 +43,7 @@ export async function lookAtProfile({ name, profile, memory }: Chosen, signal: A
   return { front, api, apiProblem, machines: await proveMachines(profile, expectedMachines(profile, nodes, before), signal) };
 }
 
-/** Whether its machines are reached, which takes knowing the nodes. */
+/** Whether its machines are accessed, which requires the node list. */
 function hasNodes({ ssh, nodes, etcdHosts }: Pick<Profile, "ssh" | "nodes" | "etcdHosts">): boolean {
   return ssh !== null || nodes !== undefined || Object.keys(etcdHosts).length > 0;
 }

@@ -16,7 +16,7 @@ const node = (name: string, machineId: string, bootId: string | null = `boot-${n
   bootId,
 });
 
-test("a host is the one that the profile names for the node, else its pattern", () => {
+test("a node's ssh host comes from the profile's explicit entry, or else its pattern", () => {
   const ssh = { host: "{node}.lan", hosts: { b: "other" }, user: null, options: [] };
   expect(hostOfNode(node("a", ""), { ssh, etcdHosts: {} })).toBe("a.lan");
   expect(hostOfNode(node("b", ""), { ssh, etcdHosts: {} })).toBe("other");
@@ -24,7 +24,7 @@ test("a host is the one that the profile names for the node, else its pattern", 
   expect(hostOfNode(node("s", ""), { ssh, etcdHosts: { s: "store" } })).toBe("store");
 });
 
-test("a machine is its node by its id; clones by their boot, and containers by their addresses", () => {
+test("a machine is matched to its node by machine id, clones by boot id, and containers by address", () => {
   const at = (machineId: string, bootId: string, ...addresses: readonly string[]) => ({ machineId, bootId, addresses });
   const [a, b] = [node("a", "1"), node("b", "2")];
   expect(otherMachine(a, at("1", "rebooted since"), [a, b])).toBeNull();
@@ -50,7 +50,7 @@ const refusal = (apiProblem: FiredrillError | null, ...machines: readonly Proved
 };
 const silent = { reached: false, why: "connection refused" } as const;
 
-test("a drill does not begin with a host that is another machine, nor with half of them out of reach", () => {
+test("a drill is refused if a host is the wrong machine or half of the machines are unreachable", () => {
   expect(refusal(null, proved("a"), proved("b"), proved("c", silent))).toBeNull();
   expect(refusal(null, proved("a"), proved("b", silent))).toMatch(
     /^1 of the 2 machines of cluster:prod cannot be reached by SSH \(b\): connection refused; try it by hand: echo id -u \| ssh b\.lan sudo \/bin\/sh$/,
@@ -63,7 +63,7 @@ test("a drill does not begin with a host that is another machine, nor with half 
   expect(refusal(errorOf("KUBE_UNREACHABLE", say`no answer`, say`start it`))).toBe("no answer; start it");
 });
 
-test("a cluster is the one that was added by its UID and its machines, and a clone has only the first", () => {
+test("a cluster is identified by its UID and machine ids, so a clone with only the UID is rejected", () => {
   const cluster = { uid: "u", machines: { a: "1", b: "2" } };
   const profile = { cluster, kube: { kubeconfig: "k", context: "prod" } };
   const machines = new Map([["a", "1"]]);
@@ -83,13 +83,13 @@ test("a cluster is the one that was added by its UID and its machines, and a clo
   expect(compareIdentity("prod", profile, { uid: null, machines: new Map() })).toMatchObject({ ok: false });
 });
 
-test("an address that is an API server's own is no load balancer", () => {
+test("an API server's own address is not reported as a load balancer", () => {
   const kube = { components: [{ name: "apiserver-a", role: "apiserver", url: "https://10.0.0.1:6443" }] } as never;
   expect(frontOf("https://10.0.0.1:6443", { kube })).toMatch(/^no load balancer: it is apiserver-a itself/);
   expect(frontOf("https://api.example.com", { kube })).toMatch(/^a load balancer/);
 });
 
-test("every capability says why it is there or not, and what to do", () => {
+test("every capability has a reason, and a missing one has advice", () => {
   const profile = { ssh: null, etcdHosts: {}, power: null } as never;
   const found = capabilitiesOf(
     { capabilities: new Set<Capability>(["kube"]), lacks: new Map([["peerDelay", "cp-1 has no perl"]]) },

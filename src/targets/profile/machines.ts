@@ -1,4 +1,4 @@
-// From nodes to machines: what ssh is given for each, and the proof that what answers there is that node.
+// Maps nodes to ssh hosts, and verifies that each host really is that node.
 import { lstatSync, mkdirSync } from "node:fs";
 import { isIPv4 } from "node:net";
 import { tmpdir } from "node:os";
@@ -11,28 +11,28 @@ import { ownUid } from "../../util/user.ts";
 import type { KnownNode } from "./memory.ts";
 import type { Profile } from "./profile.ts";
 
-/** A node as far as it is known without asking it. */
+/** A node's expected identity, known before contacting it. */
 export interface Expected extends Omit<KnownNode, "host"> {
-  /** Of the boot that the API knows of; null where it does not know. */
+  /** The boot id according to the API; null if unknown. */
   readonly bootId: string | null;
 }
 
-/** A machine, and whether it is the one that it should be. */
+/** A machine with the result of its identity check. */
 export interface Proved {
   readonly machine: NodeMachine;
   readonly host: string;
   readonly machineId: string | null;
-  /** Null: it is. `reached` false: nobody can tell. */
+  /** Null if it is the right machine. If `reached` is false, it could not be checked. */
   readonly problem: { readonly reached: true; readonly why: Message } | { readonly reached: false; readonly why: Text } | null;
 }
 
-/** What ssh is given for a node. */
+/** The ssh host of a node. */
 export function hostOfNode({ name, address }: Pick<Expected, "name" | "address">, profile: Pick<Profile, "ssh" | "etcdHosts">): string {
   const named = profile.etcdHosts[name] ?? profile.ssh?.hosts[name];
   return named ?? (profile.ssh?.host ?? "{node}").replaceAll("{node}", name).replaceAll("{address}", address);
 }
 
-/** Nodes of the API, and hosts of etcd's that are none; both as the profile knows them by machine id. */
+/** The API's nodes and the etcd hosts that are not nodes, with their known machine ids. */
 export function expectedMachines(
   profile: Profile,
   nodes: readonly Omit<Expected, "isNode">[],
@@ -46,7 +46,7 @@ export function expectedMachines(
   return [...nodes.map((node): Expected => ({ ...node, isNode: true })), ...etcd];
 }
 
-/** Opens a way to each machine, and asks it who it is. The accesses are for the caller to let go of. */
+/** Connects to each machine and checks its identity. The caller must close the connections. */
 export async function proveMachines(profile: Profile, expected: readonly Expected[], signal: AbortSignal): Promise<readonly Proved[]> {
   const { ssh } = profile;
   if (ssh === null && Object.keys(profile.etcdHosts).length === 0) return [];
@@ -65,7 +65,7 @@ export async function proveMachines(profile: Profile, expected: readonly Expecte
         const addresses = await ownAddresses(machine, signal);
         const other = otherMachine(node, { machineId, bootId, addresses }, expected);
         return {
-          // No API knows the address of a host of etcd's.
+          // The API doesn't know the address of an etcd host.
           machine: { ...machine, address: machine.address || (addresses.find((each) => !each.startsWith("127.")) ?? "") },
           host,
           machineId,
@@ -93,17 +93,17 @@ function sentence(error: unknown): Text {
   return aside === undefined ? what : say`${what} (${aside})`;
 }
 
-/** What a machine says of itself. */
+/** A machine's self-reported identity. */
 export interface FoundMachine {
   readonly machineId: string;
   readonly bootId: string;
-  /** IPv4, of all its interfaces. */
+  /** IPv4 addresses of all its interfaces. */
   readonly addresses: readonly string[];
 }
 
 /**
- * Pure: which node a machine is instead of the one it should be, without a name when it is none of them; null when it is the right one. Cloned machines share an id, and containers their boot as well: those are
- * told apart by their addresses.
+ * Null if the machine is the expected node. Otherwise returns the node that it really is, with a null name if it is none of them. Clones share a
+ * machine id, and containers also a boot id, so addresses distinguish those.
  */
 export function otherMachine(node: Expected, found: FoundMachine, all: readonly Expected[]): { readonly name: string | null } | null {
   if (node.machineId === null || node.machineId === "") return null;
@@ -115,13 +115,13 @@ export function otherMachine(node: Expected, found: FoundMachine, all: readonly 
   return { name: meant?.name ?? null };
 }
 
-/** IPv4 addresses of a machine, by the kernel's own table of routes: "32 host LOCAL" stands below each. */
+/** A machine's IPv4 addresses from the kernel's routing table, where each is followed by "32 host LOCAL". */
 async function ownAddresses({ access }: NodeMachine, signal: AbortSignal): Promise<readonly string[]> {
   const { stdout } = await access.script("cat /proc/net/fib_trie", [], {}, signal);
   return [...new Set([...stdout.matchAll(/\|-- ([\d.]+)\n\s+\/32 host LOCAL/g)].map(([, address = ""]) => address))];
 }
 
-/** For the sockets of open connections: short, because a socket's path may have 107 characters, and nobody else's. */
+/** A private folder for ssh control sockets. It is short because a socket path is limited to 107 characters. */
 function controlFolder(): string {
   const name = `firedrill-ssh-${ownUid()}`;
   const usual = join(tmpdir(), name);

@@ -1,4 +1,4 @@
-// What Firedrill remembers of a cluster at each good look, in its home: so that it can be put back from any folder, with its API down.
+// Cluster details saved in Firedrill's home after each successful read, so that recovery works from any folder with the API down.
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { z } from "zod";
@@ -12,12 +12,12 @@ const memorySchema = z.strictObject({
   name: z.string(),
   /** Wall clock, ISO 8601. */
   seenAt: z.string(),
-  /** The target's own, which runs record. */
+  /** The target's fingerprint, which runs record. */
   fingerprint: z.string(),
   profile: profileSchema,
-  /** The file that described it; null for one that was told by its context. */
+  /** The file that described it; null if it was given by context. */
   file: z.string().nullable(),
-  /** URL of what clients use; null without Kubernetes. */
+  /** The client-facing URL; null without Kubernetes. */
   front: z.string().nullable(),
   uid: z.string().nullable(),
   nodes: z.array(
@@ -26,7 +26,7 @@ const memorySchema = z.strictObject({
       isNode: z.boolean(),
       controlPlane: z.boolean(),
       address: z.string(),
-      /** What ssh is given; null where it is not reached. */
+      /** The ssh host; null if it isn't reached by ssh. */
       host: z.string().nullable(),
       machineId: z.string().nullable(),
     }),
@@ -35,10 +35,7 @@ const memorySchema = z.strictObject({
 export type Memory = z.output<typeof memorySchema>;
 export type KnownNode = Memory["nodes"][number];
 
-/**
- * The name under which a cluster's things are kept. Two folders may each have a "prod", and mean two clusters: what the profile says of which
- * cluster it is, is part of it.
- */
+/** The key under which a cluster's files are stored. It includes the cluster's identity, since two folders may each define a different "prod". */
 export function keyOf(name: string, profile: Profile): string {
   const which = profile.cluster?.uid ?? JSON.stringify([profile.kube, profile.etcd?.endpoints]);
   return `${name}@${sha256(which).slice(0, 8)}`;
@@ -49,7 +46,7 @@ export function clusterDir(home: string, key: string): string {
   return join(resolve(home), "clusters", key);
 }
 
-/** Everything remembered, the newest first. */
+/** All remembered clusters, newest first. */
 export function allMemories(home: string): readonly (Memory & { readonly key: string })[] {
   const folder = join(resolve(home), "clusters");
   if (!existsSync(folder)) return [];

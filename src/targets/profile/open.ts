@@ -1,4 +1,4 @@
-// A cluster that somebody else made, as a target: by its profile, or by what this home remembers of it.
+// Opens an existing cluster as a target, from its profile or from what this home remembers.
 
 import { mkdir } from "node:fs/promises";
 import { errorAs, errorOf } from "../../core/errors.ts";
@@ -24,8 +24,8 @@ import { targetPermissions } from "./permissions.ts";
 import { rulesOf } from "./rules.ts";
 
 /**
- * Throws TARGET_UNKNOWN where nobody knows the name; TARGET_UNREACHABLE where a host is another machine than its node, or, unless the cluster is to be put
- * back, where half of its machines are out of reach.
+ * Throws TARGET_UNKNOWN for an unknown name. Throws TARGET_UNREACHABLE if a host is the wrong machine or, except during recovery, if half of the
+ * machines are unreachable.
  */
 export async function openProfile(host: TargetHost, request: OpenRequest, signal: AbortSignal): Promise<Target> {
   const chosen = chooseProfile(host, request);
@@ -33,7 +33,7 @@ export async function openProfile(host: TargetHost, request: OpenRequest, signal
   return openLooked(host, { chosen, readState: look, request }, signal);
 }
 
-/** Opens what was looked at. The accesses in `look` are the target's from here on. */
+/** Opens a cluster from its first read. The target takes ownership of that read's connections. */
 export async function openLooked(
   host: TargetHost,
   {
@@ -49,7 +49,7 @@ export async function openLooked(
   if (request.inAnyState !== true) refuseTrouble(chosen, look);
   if (request.needsMachines === true) await requireMachines(name, look.machines, signal);
   if (profile.kube !== null && look.front === null) throw look.apiProblem ?? errorOf("KUBE_UNREACHABLE", say`cluster:${name} has no API`);
-  // One that is another machine than it should be must not be touched by an undo either.
+  // Even an undo must not touch the wrong machine.
   const wrong = look.machines.filter(isOther);
   const machines = look.machines.filter((each) => !isOther(each));
   for (const { machine } of wrong) await machine.access[Symbol.asyncDispose]();
@@ -99,7 +99,7 @@ export async function openLooked(
     ...(freezes.length === 0 ? {} : { freeze: (from, until) => freezes.flatMap((each) => freezeWindows(each)(from, until)) }),
     ...(inherited === undefined ? {} : { inheritedRules: inherited }),
   };
-  // Only a good look is worth keeping: what is down now has to be found by what was known of it before.
+  // Save only a successful read, since anything that is down must be found from earlier data.
   if (identity?.ok !== false && look.apiProblem === null && wrong.length === 0) {
     const { file } = chosen;
     const seen = { name, seenAt: wallNow().toISOString(), fingerprint: target.fingerprint, profile, file };
@@ -117,13 +117,13 @@ export async function openLooked(
       };
 }
 
-/** Pure: throws for what a drill must not begin with. */
+/** Throws if a drill must not start. No side effects. */
 export function refuseTrouble(
   { name, file }: Pick<Chosen, "name" | "file">,
   { apiProblem, machines }: Pick<FirstRead, "apiProblem" | "machines">,
 ): void {
   if (apiProblem?.code === "KUBE_FORBIDDEN") {
-    // Without its nodes nothing else can be asked for: whoever may not list them needs the roles first.
+    // Nothing else can be checked without the node list, so the roles must be granted first.
     throw errorAs(
       "GUARD_REFUSED",
       apiProblem,
@@ -147,7 +147,7 @@ export function refuseTrouble(
   );
 }
 
-/** Without a way in, every operation would wait out its deadline and then blame the cluster. */
+/** Without access, every operation would wait out its deadline and then blame the cluster. */
 async function requireMachines(name: string, machines: readonly Proved[], signal: AbortSignal): Promise<void> {
   const problem = machines[0]?.problem;
   if (problem == null || machines.some((each) => each.problem?.reached !== false)) return;
@@ -161,10 +161,10 @@ async function requireMachines(name: string, machines: readonly Proved[], signal
   );
 }
 
-/** A control plane node has one that is always good for this very cluster. */
+/** Falls back to a control plane node's kubeconfig, which is always valid for this cluster. */
 const OWN_KUBECONFIG = { kubeconfig: null, context: null };
 
-/** Whether the user's kubeconfig leads to this cluster, though its API may be down. */
+/** Whether the user's kubeconfig points to this cluster, even if its API is down. */
 function isUsable({ apiProblem, machines }: FirstRead): boolean {
   return apiProblem === null || apiProblem.code === "KUBE_UNREACHABLE" || machines.length === 0;
 }

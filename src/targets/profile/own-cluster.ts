@@ -8,7 +8,7 @@ import type { Pod } from "../../core/kube/objects.ts";
 import type { TargetHost } from "../../core/target/target-type.ts";
 import type { Profile } from "./profile.ts";
 
-/** Looks for its own pod there. Where it may not, a shared certificate authority counts as a yes. */
+/** Searches the cluster for its own pod. If that is forbidden, a shared CA counts as a yes. */
 export async function hostsRunner(
   kube: KubeClient | null,
   profile: Profile,

@@ -9,7 +9,7 @@ const problems = (text: string): readonly string[] => {
     : [];
 };
 
-test("a target that says little gets the careful defaults", () => {
+test("a minimal target gets safe defaults", () => {
   expect(parseConfig(`${HEAD}targets:\n  prod: { ssh: {} }\n`, "f.yaml")).toEqual({
     config: {
       apiVersion: "firedrill.dev/v1",
@@ -19,7 +19,7 @@ test("a target that says little gets the careful defaults", () => {
   });
 });
 
-test("everything that is wrong is said in one pass, each with its place and a cure", () => {
+test("all problems are reported in one pass, each with its position and a fix", () => {
   const found = problems(`${HEAD}targets:
   prod:
     enviroment: staging
@@ -38,7 +38,7 @@ test("everything that is wrong is said in one pass, each with its place and a cu
   expect(found[5]).toMatch(/^10:.*https:\/\/10\.0\.0\.5:2379/);
 });
 
-test("endpoints without certificates, a name that cannot be one, another file, and none", () => {
+test("rejects an incomplete client certificate, an invalid name, an unrelated file and an empty file", () => {
   expect(
     problems(`${HEAD}targets: { prod: { etcd: { endpoints: ["https://10.0.0.5:2379"], certFile: c, caFile: ca } } }\n`).join(),
   ).toMatch(/go together/);

@@ -1,9 +1,9 @@
-// The text of a firedrill.config.yaml to its targets, or everything that is wrong with it, each with its place.
+// Parses firedrill.config.yaml into its targets, or into all of its problems with their positions.
 import type { Problem } from "../../core/playbook.ts";
 import { parseDocument } from "../../playbook/document.ts";
 import { CONFIG_VERSION, type ConfigShape, configShape } from "./schema.ts";
 
-/** `file` is what problems name. Touches nothing but its arguments. */
+/** `file` is the name used in problems. No side effects. */
 export function parseConfig(text: string, file: string): { readonly config: ConfigShape } | { readonly problems: readonly Problem[] } {
   const parsed = parseDocument(text, file, {
     schema: configShape,

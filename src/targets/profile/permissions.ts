@@ -1,4 +1,4 @@
-// What a cluster of somebody else's is asked by its API in every run: each part says it where the calls are made.
+// API permissions that every run needs on an existing cluster. Each part declares its own next to its calls.
 
 import { refusedAccesses } from "../../clients/kube/access-review.ts";
 import { STANDING_PERMISSIONS } from "../../clients/kube/control-plane-status.ts";
@@ -14,7 +14,7 @@ import { ROLLOUT_PERMISSIONS } from "../cluster/precautions/precautions.ts";
 import { undoPodPermissions } from "../cluster/undo-timers/in-pod.ts";
 import { API_PERMISSIONS } from "./api.ts";
 
-/** To open and look at one. In no order: who prints them sorts them. */
+/** Permissions to open and inspect a cluster. Unordered; they are sorted when printed. */
 export const READ_PERMISSIONS: readonly Permission[] = [
   ...API_PERMISSIONS,
   ...STANDING_PERMISSIONS,
@@ -25,7 +25,7 @@ export const READ_PERMISSIONS: readonly Permission[] = [
 
 export const PROFILE_PERMISSIONS: readonly Permission[] = [...READ_PERMISSIONS, ...CLAIM_PERMISSIONS, ...RESIDUE_PERMISSIONS];
 
-/** Of an open target, for its runs to ask for. */
+/** An open target's permissions, for its runs to check. */
 export function targetPermissions(kube: KubeClient, podNamespace?: string, undoNamespace?: string): TargetPermissions {
   return {
     own: [

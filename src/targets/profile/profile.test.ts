@@ -1,4 +1,4 @@
-// Which cluster a name means, and that a profile means the same from any folder.
+// Resolving a name to a cluster, with the same result from any folder.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -30,7 +30,7 @@ const write = (folder: string, text: string): string => {
   return file;
 };
 
-test("a file is found upwards, and its relative paths begin at its folder", () => {
+test("the config file is found in a parent folder, and relative paths start from there", () => {
   write(cwd, FILE);
   mkdirSync(join(cwd, "a/b"), { recursive: true });
   const { profile, file } = chooseProfile(host(join(cwd, "a/b")), { name: "prod" });
@@ -42,12 +42,12 @@ test("a file is found upwards, and its relative paths begin at its folder", () =
   );
 });
 
-test("a file with problems is refused with all of them", () => {
+test("an invalid config file is rejected with all of its problems", () => {
   write(cwd, FILE.replace("staging", "test").replace("user:", "usr:"));
   expect(() => chooseProfile(host(), { name: "prod" })).toThrow(/2 problems\n.*:6:.*\n[^]*:8:/);
 });
 
-test("what is put back is the cluster that the run was on, whatever its name stands for here", () => {
+test("recovery uses the cluster that the run was on, whatever its name refers to now", () => {
   write(cwd, FILE);
   const { key, profile, file } = chooseProfile(host(), { name: "prod" });
   const memory: Omit<Memory, "format"> = {
@@ -67,13 +67,13 @@ test("what is put back is the cluster that the run was on, whatever its name sta
   expect(chooseProfile(host(other), { name: "prod", inAnyState: true, fingerprint: "f1" }).key).toBe(key);
   expect(chooseProfile(host("/"), { name: key }).name).toBe("prod");
   expect(chooseProfile(host("/"), { name: "prod", inAnyState: true }).key).toBe(key);
-  // Only what puts back takes a cluster that no file describes any more.
+  // Only recovery accepts a cluster that no file describes any more.
   expect(() => chooseProfile(host("/"), { name: "prod" })).toThrow(
     expect.objectContaining({ hint: `use the one that did: --config-file ${file ?? ""}` }),
   );
 });
 
-test("a target is written beside what is there, comments included, and taken out again", () => {
+test("adding and removing a target preserves the rest of the file, including comments", () => {
   const file = write(cwd, FILE);
   writeTarget(file, "stage", { environment: "staging" });
   expect(readFileSync(file, "utf8")).toBe(`${FILE}  stage:\n    environment: staging\n`);
@@ -85,7 +85,7 @@ test("a target is written beside what is there, comments included, and taken out
   expect(readFileSync(first, "utf8")).toMatch(/kind: Config\ntargets:\n {2}stage:\n {4}environment: staging\n$/);
 });
 
-test("names in ssh's configuration that stand for one machine", () => {
+test("only ssh config hosts that name a single machine are listed", () => {
   writeFileSync(join(cwd, "c"), "Host *\n  User ops\nHost jump cp-1\n  HostName 10.0.0.1\nhost=cp-2\nHost web-?\n");
   expect(entriesOf(join(cwd, "c"))).toEqual(["jump", "cp-1", "cp-2"]);
 });

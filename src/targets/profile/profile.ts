@@ -1,4 +1,4 @@
-// A profile: what a file says about a cluster, with every path absolute, so that it means the same from any folder.
+// A profile is a cluster's configuration with every path made absolute, so that it works from any folder.
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { z } from "zod";
@@ -17,7 +17,7 @@ export const CONFIG_FILE = "firedrill.config.yaml";
 const command = z.array(z.string());
 export const profileSchema = z.strictObject({
   environment: z.enum(ENVIRONMENTS),
-  /** Null: there is no Kubernetes. Paths as KUBECONFIG lists them. */
+  /** Null without Kubernetes. Paths are in KUBECONFIG format. */
   kube: z.strictObject({ kubeconfig: z.string(), context: z.string().nullable() }).nullable(),
   ssh: z
     .strictObject({
@@ -27,7 +27,7 @@ export const profileSchema = z.strictObject({
       options: z.array(z.string()),
     })
     .nullable(),
-  /** Set where workers are reached by pod. */
+  /** Set if workers are reached by pod. */
   nodes: z
     .strictObject({
       by: z.literal("pod"),
@@ -40,7 +40,7 @@ export const profileSchema = z.strictObject({
   autoUndo: z
     .strictObject({ namespace: z.string(), serviceAccount: z.string(), image: z.string(), pullSecret: z.string().optional() })
     .optional(),
-  /** Hosts of etcd's that are no nodes: name to host. */
+  /** etcd machines that are not nodes, mapped from name to ssh host. */
   etcdHosts: z.record(z.string(), z.string()),
   etcd: z
     .strictObject({
@@ -51,7 +51,7 @@ export const profileSchema = z.strictObject({
     })
     .nullable(),
   power: z.strictObject({ off: command, on: command, isOff: command.optional() }).nullable(),
-  /** Who may approve runs on production. Absent: nobody has to. */
+  /** People who may approve production runs. Absent if no approval is needed. */
   approvers: z.strictObject({ allowedSigners: z.string(), revokedKeys: z.string().nullable() }).optional(),
   freeze: z
     .strictObject({
@@ -59,7 +59,7 @@ export const profileSchema = z.strictObject({
       windows: z.array(z.strictObject({ from: z.string(), until: z.string(), reason: z.string() })),
     })
     .optional(),
-  /** Who is told of runs. */
+  /** Webhooks to notify of runs. */
   webhooks: z
     .array(
       z.strictObject({
@@ -68,7 +68,7 @@ export const profileSchema = z.strictObject({
       }),
     )
     .optional(),
-  /** Which cluster it was when it was added; null where nobody wrote that down. */
+  /** The cluster's identity when it was added; null if none was recorded. */
   cluster: z.strictObject({ uid: z.string().nullable(), machines: z.record(z.string(), z.string()) }).nullable(),
 });
 export type Profile = z.output<typeof profileSchema>;
@@ -76,17 +76,17 @@ export type Profile = z.output<typeof profileSchema>;
 export interface Surroundings {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** `--config-file`; absent: found upwards from the working folder. */
+  /** `--config-file`; by default, searched for upwards from the working folder. */
   readonly configFile?: string | undefined;
 }
 
-/** A file that was read. */
+/** A parsed config file. */
 export interface Config {
   readonly file: string;
   readonly targets: ConfigShape["targets"];
 }
 
-/** The nearest firedrill.config.yaml, or the one that was named; null where there is none. Throws USAGE with all problems of one that has any. */
+/** Reads the named or nearest firedrill.config.yaml; null if there is none. Throws USAGE with all problems of an invalid one. */
 export function readConfig(around: Surroundings): Config | null {
   const file = around.configFile === undefined ? findUpwards(around.cwd) : resolve(around.cwd, around.configFile);
   if (file === null) return null;
@@ -127,11 +127,11 @@ export function unknownProfile(name: string, config: Config | null, remembered: 
   return errorOf("TARGET_UNKNOWN", where, meant === undefined ? known : say`did you mean "${meant}"? ${known}`);
 }
 
-/** What a file says of a target, as a profile. */
+/** Converts a target's config entry to a profile. */
 export function profileOf(shape: TargetShape, file: string, env: Surroundings["env"]): Profile {
   const at = (path: string): string => resolve(dirname(file), expandHome(path, env));
   const { approval, etcd, freeze, ssh } = shape;
-  // Endpoints, and not a word of Kubernetes.
+  // etcd endpoints without any Kubernetes settings.
   const alone = etcd?.endpoints !== undefined && shape.kubeconfig === undefined && shape.context === undefined && shape.nodes === undefined;
   const access = [etcd?.endpoints, etcd?.caFile, etcd?.certFile, etcd?.keyFile] as const;
   const [endpoints, caFile, certFile, keyFile] = access;
@@ -174,7 +174,7 @@ function webhookOf({ format, urlFile, urlVariable = "" }: TargetShape["notify"][
   return { format, url: urlFile === undefined ? { variable: urlVariable } : { file: at(urlFile) } };
 }
 
-/** A cluster that no file describes: what its API offers. */
+/** Profile of a cluster that no file describes, with API access only. */
 export function profileOfContext(context: string, env: Surroundings["env"]): Profile {
   const kube = { kubeconfig: defaultKubeconfig(env), context };
   return { environment: "production", kube, ssh: null, etcdHosts: {}, etcd: null, power: null, cluster: null };
@@ -185,7 +185,7 @@ export function defaultKubeconfig(env: Surroundings["env"]): string {
   return named === "" ? join(env["HOME"] ?? "", ".kube", "config") : named;
 }
 
-/** ssh takes relative paths from wherever it is started. */
+/** Makes paths absolute, because ssh resolves relative ones from its working folder. */
 function pathsAt(at: (path: string) => string): (option: string, index: number, options: readonly string[]) => string {
   return (option, index, options) => {
     const isPath = ["-F", "-i"].includes(options[index - 1] ?? "") && option !== "none";

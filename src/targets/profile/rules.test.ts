@@ -21,14 +21,14 @@ const trial = { environment: "disposable", context: "b", cluster: { uid: "u1" } 
 const trialRules = (targets: object, memories: readonly Memory[] = []) =>
   rulesOf(choose("trial", write("own.yaml", { trial, ...targets })), "u1", memories, {});
 
-test("a second name takes the stricter environment and its approvers, and says whose they are", () => {
+test("an alias inherits the stricter environment and its approvers, and names their source", () => {
   const rules = trialRules({ live, trial: { ...trial, approval: { allowedSigners: "/friends" } } });
   expect(rules).toMatchObject({ environment: "production", approvers: { allowedSigners: "/signers" } });
   expect(messageText(rules.inherited ?? "")).toContain("cluster:trial is the same cluster as cluster:live, so");
   expect(rulesOf(choose("live", join(dir, "own.yaml")), "u1", [], {}).inherited).toBeUndefined();
 });
 
-test("the freezes of all names hold", () => {
+test("the freezes of all aliases apply", () => {
   const freeze = (year: number) => ({ windows: [{ from: `${year}-01-01T00:00:00Z`, until: `${year}-01-02T00:00:00Z` }] });
   expect(trialRules({ other: { ...trial, freeze: freeze(2030) }, trial: { ...trial, freeze: freeze(2031) } }).freezes).toHaveLength(2);
 });
@@ -45,7 +45,7 @@ test("another cluster, and a clone on other machines, keep their own rules", () 
   expect(trialRules({ live: { ...live, ...on("a") }, trial: { ...trial, ...on("a") } }).environment).toBe("production");
 });
 
-test("a name in another file counts once it was opened, for a bare context too, until that file drops it", () => {
+test("an alias in another file applies once opened, even to a bare context, until that file drops it", () => {
   const memories = [{ ...choose("live", write("far.yaml", { live })), uid: "u1" } as unknown as Memory];
   const bare = { name: "b", file: null, profile: profileOfContext("b", {}) };
   expect(trialRules({}, memories).environment).toBe("production");

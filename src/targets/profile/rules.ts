@@ -1,4 +1,4 @@
-// The rules of a cluster: its environment, approvers, freezes and webhooks. They belong to the cluster, so the strictest hold under each of its names.
+// A cluster's rules: environment, approvers, freezes and webhooks. They belong to the cluster, so the strictest apply under every alias.
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
@@ -12,11 +12,11 @@ type Described = Pick<Chosen, "name" | "file" | "profile">;
 
 export interface Rules extends Pick<Profile, "environment" | "approvers" | "webhooks"> {
   readonly freezes: readonly NonNullable<Profile["freeze"]>[];
-  /** Names the other profile that makes these stricter; absent where none does. */
+  /** Names the other profile that makes these stricter, if any. */
   readonly inherited?: Message;
 }
 
-/** `uid`: of kube-system, null where the API did not tell. `memories`: the newest first. */
+/** `uid` is kube-system's, or null if the API didn't report it. `memories` are newest first. */
 export function rulesOf(own: Described, uid: string | null, memories: readonly Memory[], env: Surroundings["env"]): Rules {
   const { profile } = own;
   const aliases = findAliases(own, uid ?? profile.cluster?.uid ?? null, memories, env);
@@ -48,7 +48,7 @@ function findAliases(own: Described, uid: string | null, memories: readonly Memo
   const files = new Set([own, ...seen].flatMap(({ file }) => file ?? []));
   return [...files].flatMap((file) => {
     const remembered = seen.filter((each) => each.file === file);
-    // The file counts as it reads now, so a target that was removed or relaxed binds no other. A bare context has no file to say so.
+    // Use the file's current contents, so that a removed or relaxed target no longer applies. A bare context has no file to show that.
     const described = existsSync(file) ? (readProfiles(file, env) ?? remembered) : own.file === null ? remembered : [];
     return described.filter(({ name, profile }) => {
       if (own.file !== null && name === own.name) return false;
@@ -60,7 +60,7 @@ function findAliases(own: Described, uid: string | null, memories: readonly Memo
   });
 }
 
-/** Null for a file with problems, which must not stop an undo. */
+/** Null for an invalid file, which must not block an undo. */
 function readProfiles(file: string, env: Surroundings["env"]): readonly Described[] | null {
   try {
     return Object.entries(readConfig({ cwd: dirname(file), env, configFile: file })?.targets ?? {})

@@ -1,4 +1,4 @@
-// Profiles of targets without a cluster: an environment and its rules, and nothing to reach.
+// Profiles of targets without a cluster, which have only an environment and its rules.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { errorAs, errorOf, FiredrillError } from "../../core/errors.ts";
@@ -18,7 +18,7 @@ export function describedTargets(config: Config | null): readonly TargetName[] {
   }));
 }
 
-/** Throws TARGET_UNKNOWN where no file describes it. An undo needs no file, and takes the strictest environment. */
+/** Throws TARGET_UNKNOWN if no file describes it. An undo needs no file, and assumes the strictest environment. */
 export function standaloneProfile(
   { cwd, env }: TargetHost,
   request: Pick<OpenRequest, "name" | "configFile" | "inAnyState">,

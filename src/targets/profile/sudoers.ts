@@ -1,10 +1,10 @@
-// What the SSH user needs on the nodes, as a file for /etc/sudoers.d.
+// Generates the /etc/sudoers.d file that the SSH user needs on the nodes.
 
 import { errorOf } from "../../core/errors.ts";
 import { sudoersLine } from "../../nodes/access/ssh/command.ts";
 import { say } from "../../text/say.ts";
 
-/** `needs`: what takes a way into the nodes, one phrase each. Throws USAGE for a name that the line could not hold. */
+/** `needs` lists the things that require node access, one phrase each. Throws USAGE for a user name that is invalid in sudoers. */
 export function sudoersFile(user: string, needs: readonly string[]): string {
   if (!/^%?[A-Za-z0-9_][A-Za-z0-9_.-]*$/.test(user)) {
     throw errorOf(

@@ -1,4 +1,4 @@
-// The type "cluster": clusters that somebody else made, reached by a kubeconfig and by SSH.
+// The "cluster" target type: existing clusters, reached by kubeconfig and SSH.
 
 import { errorOf } from "../../core/errors.ts";
 import type { TargetType } from "../../core/target/target-type.ts";
@@ -11,7 +11,7 @@ export const clusterType: TargetType = {
     { id: "cluster", title: "with --context CONTEXT: a cluster that no file describes; drills that go through its API" },
   ],
   maker: null,
-  // Contexts may be called anything, and the end is what tells them apart: arn:aws:eks:eu-west-1:123456789012:cluster/shop.
+  // Context names are arbitrary, and usually differ at the end: arn:aws:eks:eu-west-1:123456789012:cluster/shop.
   nameByContext: (context) =>
     context
       .toLowerCase()

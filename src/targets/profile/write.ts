@@ -1,4 +1,4 @@
-// Changes a firedrill.config.yaml and leaves everything else in it as it is, comments included.
+// Edits firedrill.config.yaml while preserving the rest of it, including comments.
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { isMap } from "yaml";
@@ -8,13 +8,13 @@ import { savedText } from "../../util/files/decode-text.ts";
 import { CONFIG_FILE, readConfig, type Surroundings } from "./profile.ts";
 import { CONFIG_VERSION } from "./schema.ts";
 
-/** The file that is written to: the one that is read, else a new one in the working folder. */
+/** The config file in use, or else a new one in the working folder. */
 export function fileToWrite(around: Surroundings): string {
   if (around.configFile !== undefined) return resolve(around.cwd, around.configFile);
   return readConfig(around)?.file ?? join(around.cwd, CONFIG_FILE);
 }
 
-/** Puts a target in, or takes it out when there is nothing to say of it. `remark` stands below it as a comment. */
+/** Adds or replaces a target, or removes it if `target` is null. `remark` becomes a comment below it. */
 export function writeTarget(file: string, name: string, target: object | null, remark: string | null = null): void {
   const start = `# yaml-language-server: $schema=./firedrill.config.schema.json\n# (Completion in editors: firedrill schema config --out firedrill.config.schema.json)\napiVersion: ${CONFIG_VERSION}\nkind: Config\ntargets: {}\n`;
   const document = parseOnlyDocument(existsSync(file) ? savedText(readFileSync(file)) : start);
@@ -29,7 +29,7 @@ export function writeTarget(file: string, name: string, target: object | null, r
   writeFileAtomic(file, document.toString({ lineWidth: 120 }), 0o644);
 }
 
-/** A path as the file is to have it: relative where it is below the file's folder. */
+/** A path as written in the file: relative if it is below the file's folder. */
 export function pathIn(file: string, path: string): string {
   const below = relative(dirname(file), path);
   return below.startsWith("..") || isAbsolute(below) ? path : `./${below}`;

@@ -1,4 +1,4 @@
-// A standalone target has nothing but a folder in the home, for its undo timers and scratch files.
+// A standalone target's only state is a folder in the home, for its undo timers and scratch files.
 import { existsSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { randomHex } from "../../util/random.ts";
@@ -9,7 +9,7 @@ export function newDisposableName(): string {
   return `run-${randomHex(3)}`;
 }
 
-/** A disposable one exists for one run that named no target. All others are described in firedrill.config.yaml. */
+/** A disposable target exists for one run that named none. All others are described in firedrill.config.yaml. */
 export function isDisposableName(name: string): boolean {
   return DISPOSABLE_NAME.test(name);
 }

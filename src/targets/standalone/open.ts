@@ -37,7 +37,7 @@ export function openStandalone(host: TargetHost, request: OpenRequest): Target {
     ...customOps({ connection: () => CONNECTION, dir, prompt: onPrompt }),
     ...wholeFamily(backupOperations, backupEntry({ ...lookUp, scratchDir: join(dir, "scratch") })),
   };
-  // The table's type says that the entry under an operation's name takes that very operation.
+  // The table's type guarantees that each entry accepts the operation that it is named after.
   const entry = (op: Op): OpEntry<Op> => (table[op.op] as OpEntry<Op> | undefined) ?? noCluster();
   const capabilities = new Set<Capability>(["backup", "command", ...(onPrompt === null ? [] : (["operator"] as const))]);
   const lacking = (Object.keys(CAPABILITIES) as Capability[]).filter((each) => !capabilities.has(each) && each !== "operator");
@@ -67,7 +67,7 @@ export function openStandalone(host: TargetHost, request: OpenRequest): Target {
     describe: (op) => entry(op).describe(op),
     needs: async (ops, signal) => {
       const checks = ops.flatMap((op, index) => entry(op).needs(op, ops.slice(0, index)));
-      // A machine without etcd exits with 3, as on every target, and not as a refusal.
+      // A machine without etcd exits with 3, as on every target, instead of being a refusal.
       if (checks.some((check) => "what" in check && check.what === RESTORE_TOOL)) await lookUp.tools(signal);
       return findNeeds(checks, signal);
     },
@@ -81,7 +81,7 @@ export function openStandalone(host: TargetHost, request: OpenRequest): Target {
   };
 }
 
-/** Looked up only when a snapshot is rehearsed: a database's backup needs no etcd. */
+/** Looked up only when a snapshot is rehearsed, since a database backup needs no etcd. */
 function programs(host: TargetHost): Pick<BackupOptions, "tools" | "rehearsal"> {
   const options = findOptions(host, host.onProgress);
   let etcd: Promise<EtcdTools> | undefined;
