@@ -33,7 +33,7 @@ const needsKubernetes = (name: string): boolean => /^ {2}requires:.*kubernetes:/
 /** Runs a shipped playbook, and retries as its report advises if this machine was too busy to measure. */
 export async function runShipped(cli: Cli, name: string, ...options: readonly string[]): Promise<Ended> {
   for (let tries = 1; ; tries++) {
-    const ended = await cli.run(runPlaybookArgs(name, ...options));
+    const ended = await cli.run(runPlaybookArgs(cli, name, ...options));
     if (tries === MAX_TRIES || ended.code !== 3 || !ended.stdout.includes("too busy to measure")) return ended;
   }
 }
@@ -42,11 +42,16 @@ export async function runShipped(cli: Cli, name: string, ...options: readonly st
  * Arguments to run a shipped playbook, with a 3 s hold where that is a parameter. A node fault keeps its longer hold, because the measured events
  * happen during it.
  */
-function runPlaybookArgs(name: string, ...options: readonly string[]): readonly string[] {
+function runPlaybookArgs(cli: Cli, name: string, ...options: readonly string[]): readonly string[] {
   const holds = name !== "node-offline.yaml" && /^ {4}hold: \{ type: duration/m.test(textOf(name));
   // The speed of the test machine's disks is not under test.
   const limits = name === "metrics-after-crash.yaml" ? ["--set", "fsync=5s", "--set", "commit=5s", "--set", "stop=8s"] : [];
-  return ["run", ...options, ...(holds ? ["--set", "hold=3s"] : []), ...limits, join("playbooks", name)];
+  // 70 requests a second fill two slow cores, and an API server that starts then starves the others. The limits stay as shipped.
+  const file =
+    name.startsWith("apiserver-") && SHORT_LIMITS.includes(name)
+      ? cli.file(name, textOf(name).replaceAll(/every: (50|100)ms/g, "every: 250ms"))
+      : join("playbooks", name);
+  return ["run", ...options, ...(holds ? ["--set", "hold=3s"] : []), ...limits, file];
 }
 
 export const KUBE_PLAYBOOKS: readonly string[] = all.filter(needsKubernetes);
