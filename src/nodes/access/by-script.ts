@@ -1,4 +1,4 @@
-// The parts of an access that follow from being able to run a script.
+// The parts of NodeAccess that can be built on `script` alone.
 
 import { readScript } from "../../system/read-script.ts";
 import { say } from "../../text/say.ts";
@@ -7,10 +7,10 @@ import { fileTrouble } from "./file-trouble.ts";
 import type { NodeAccess, NodeTools } from "./node-access.ts";
 import { findTools } from "./node-tools.ts";
 
-/** Writes a file whole or not at all: $1 path, $2 base64, $3 mode, $4 something nobody else has. */
+/** Writes a file atomically: $1 path, $2 base64, $3 mode, $4 a unique suffix. */
 const WRITE = readScript(import.meta.url, "write-file.sh");
 
-/** A script and its arguments that run a program. */
+/** Script and arguments that run a program. */
 export function execScript(argv: readonly string[], input: string | Uint8Array | undefined): readonly [string, readonly string[]] {
   if (input === undefined) return ['"$@"', argv];
   return ['fd_in=$1; shift; printf %s "$fd_in" | base64 -d | "$@"', [Buffer.from(input).toString("base64"), ...argv]];
@@ -30,7 +30,7 @@ export function byScript(
       return Buffer.from(stdout, "base64");
     },
     writeFile: async (path, bytes, mode, signal) => {
-      // A script's arguments are in no argument list that others can see.
+      // Script arguments don't appear in the process list.
       const { exitCode, stderr } = await script(
         WRITE,
         [path, Buffer.from(bytes).toString("base64"), mode.toString(8), randomHex(4)],

@@ -3,7 +3,7 @@ import { type Message, say } from "../../text/say.ts";
 
 const DISK_FULL = /No space left on device|Disk quota exceeded/;
 
-/** A program on a node that could not read or write a file: what was being done, what it said, and what is told where it said nothing. */
+/** Error for a failed file read or write on a node. `otherwise` is used when stderr is empty. */
 export function fileTrouble(what: Message, stderr: string, otherwise: Message): FiredrillError {
   const said = stderr.trim().split("\n").at(-1) ?? "";
   if (DISK_FULL.test(stderr))

@@ -1,5 +1,4 @@
-// The one way to a node's machine. Everything that a drill does on a node goes through here; how a node is reached (docker, SSH, pod) is the
-// implementation's business and nobody else's.
+// The only interface to a node's machine. Drills do everything on a node through it; the transport (docker, SSH, pod) is an implementation detail.
 
 import type { Text } from "../../text/say.ts";
 
@@ -12,14 +11,14 @@ export interface NodeResult {
 
 export type NodePower = "running" | "paused" | "stopped" | "gone";
 
-/** What the programs on a node offer, found once. */
+/** Tools available on a node, detected once. */
 export interface NodeTools {
   readonly systemd: boolean;
-  /** Which of them takes our rules on this node. Null: neither is there. */
+  /** The packet filter that gets our rules. Null if neither is installed. */
   readonly packetFilter: "iptables" | "nft" | null;
-  /** Which takes those that hand packets to a queue; another one where only that has queues. */
+  /** The filter for rules that queue packets. Differs from `packetFilter` if only the other one supports queues. */
   readonly holdFilter: "iptables" | "nft" | null;
-  /** What is missing to hold packets for a while, by name: "perl", "NFQUEUE in iptables". Empty: nothing is. */
+  /** Missing prerequisites for delaying packets, such as "perl" or "NFQUEUE in iptables". */
   readonly holdLacks: readonly string[];
   readonly crictl: boolean;
 }
@@ -29,17 +28,17 @@ export interface OwnConnection {
   readonly client: string;
   readonly server: string;
   readonly port: number;
-  /** With it, the node itself connects to `client`, from any of its ports between `port` and this one. */
+  /** If set, the node itself connects to `client`, from a port between `port` and this one. */
   readonly lastPort?: number;
 }
 
-/** A machine. Throws TARGET_UNREACHABLE when it cannot be reached, also when it is paused or stopped; a program that fails is data. */
+/** Access to a machine. Throws TARGET_UNREACHABLE if it is unreachable, paused or stopped; a program's failure is returned as a result. */
 export interface NodeAccess extends AsyncDisposable {
-  /** Name of the node in Kubernetes; of a host that is no node, its own. */
+  /** The Kubernetes node name, or the host's own name if it is not a node. */
   readonly node: string;
-  /** In front of a command line, for people: "docker exec drill-worker". */
+  /** Command prefix shown to users: "docker exec drill-worker". */
   readonly via: string;
-  /** Set where the first question starts a pod. `closed` says why this node cannot have one. */
+  /** Set if the first request starts a pod. `closed` is the reason this node can't have one. */
   readonly onDemand?: { readonly presence: () => Presence; readonly closed: Text | null };
   /** Runs a program by its argument array; `input` is its standard input. Default deadline 30 s. */
   readonly exec: (
@@ -48,8 +47,8 @@ export interface NodeAccess extends AsyncDisposable {
     signal: AbortSignal,
   ) => Promise<NodeResult>;
   /**
-   * Runs one of our own shell scripts, written out in the source: `text` holds no input of anybody's, what varies comes as `args` ($1, $2, …).
-   * Goes through a shell that stays open, so that it takes milliseconds: for what is asked several times a second.
+   * Runs one of Firedrill's shell scripts. `text` must hold no external input; pass variables as `args` ($1, $2, …). Uses a persistent shell and
+   * takes milliseconds, so it suits frequent polling.
    */
   readonly script: (
     text: string,
@@ -58,43 +57,43 @@ export interface NodeAccess extends AsyncDisposable {
     signal: AbortSignal,
   ) => Promise<NodeResult>;
   readonly readFile: (path: string, signal: AbortSignal) => Promise<Buffer>;
-  /** Whole or not at all (written beside it and renamed). */
+  /** Atomic: writes a temporary file and renames it. */
   readonly writeFile: (path: string, bytes: string | Uint8Array, mode: number, signal: AbortSignal) => Promise<void>;
   /** Copies a file from the node to this machine, or back; for snapshots, which may be large. */
   readonly fetchFile: (path: string, localPath: string, signal: AbortSignal) => Promise<void>;
   readonly sendFile: (localPath: string, path: string, signal: AbortSignal) => Promise<void>;
   readonly tools: (signal: AbortSignal) => Promise<NodeTools>;
-  /** Our own way in, as addresses that the node sees; none where no network is needed. A cut that took these would take away its undo. */
+  /** Firedrill's own connections as the node sees them; empty if it needs no network. A partition that cut them could not be undone. */
   readonly ownConnections: (signal: AbortSignal) => Promise<readonly OwnConnection[]>;
-  /** Asked of whoever powers the machine, so that it also answers for one that is off. */
+  /** Asks the machine's power controller, so it also works when the machine is off. */
   readonly power: (signal: AbortSignal) => Promise<NodePower>;
-  /** Whether the machine is off for certain: silence does not count. Null where nobody can tell. */
+  /** Whether the machine is definitely off, not just unresponsive. Null if that can't be determined. */
   readonly isOff: ((signal: AbortSignal) => Promise<boolean>) | null;
   /** Whether `setPower` can pause the machine. */
   readonly canPause?: boolean;
-  /** Does nothing when that is how it is. Null where nobody can (SSH without commands for it). */
+  /** Idempotent. Null if power can't be controlled (SSH without power commands). */
   readonly setPower: ((how: "pause" | "unpause" | "stop" | "start", signal: AbortSignal) => Promise<void>) | null;
 }
 
-/** A machine and what is known of it without asking it. */
+/** A machine and the facts known without querying it. */
 export interface NodeMachine {
   readonly name: string;
-  /** False for a host of etcd's that Kubernetes does not list. */
+  /** False for an etcd host that is not a Kubernetes node. */
   readonly isNode: boolean;
   readonly controlPlane: boolean;
   /** Address that other nodes reach it by. */
   readonly address: string;
   readonly access: NodeAccess;
-  /** Of a control plane node, once its cluster is open. */
+  /** Set for control plane nodes once the cluster is open. */
   readonly settings?: ControlPlaneSettings;
   /** It didn't answer the first login, so opening its cluster doesn't wait for it again. Later requests do. */
   readonly wasSilent?: true;
 }
 
 export interface ControlPlaneSettings {
-  /** The kernel's, which may differ from the node's name. */
+  /** The kernel's host name, which may differ from the node name. */
   readonly hostName: string;
-  /** Null: the API server's arguments name none. */
+  /** Null if the API server's arguments don't set it. */
   readonly apiPort: number | null;
   readonly etcdServers: readonly string[];
 }
@@ -106,20 +105,20 @@ export function presenceOn({ access }: NodeMachine): Presence {
   return access.onDemand?.presence() ?? "inside";
 }
 
-/** For questions to all machines, which must not start a pod on each. */
+/** Machines that can be queried without starting a pod. */
 export function entered(machines: readonly NodeMachine[]): readonly NodeMachine[] {
   return machines.filter((machine) => presenceOn(machine) === "inside");
 }
 
-/** Workers that are entered on demand, under a control plane whose machines are hidden. */
+/** Workers accessed on demand, in a cluster whose control plane machines are hidden. */
 export interface Workers extends AsyncDisposable {
   readonly machines: readonly NodeMachine[];
   /** The API servers, as nodes reach them. */
   readonly api: { readonly addresses: readonly string[]; readonly port: number };
-  /** Why none can be entered, and the cure. */
+  /** The reason no worker is accessible, and the fix. */
   readonly refusal: Text | null;
-  /** Refuses before it starts any pod if they are too many. */
+  /** Refuses before starting any pod if there are too many nodes. */
   readonly enter: (nodes: readonly string[], signal: AbortSignal) => Promise<void>;
-  /** For whoever has claimed the cluster: removes the pods from nodes without a fault. */
+  /** Removes the pods from nodes without a fault. The caller must have claimed the cluster. */
   readonly leave: () => Promise<void>;
 }

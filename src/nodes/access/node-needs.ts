@@ -1,4 +1,4 @@
-// What operations take on a node, asked of the node without changing it.
+// Read-only checks of what operations require on a node.
 
 import { allOf, type Found, type NeedCheck, type Space } from "../../operations/need-checks.ts";
 import { readScript } from "../../system/read-script.ts";
@@ -26,7 +26,7 @@ export function needsPrograms(machine: NodeMachine, names: readonly string[], pu
   };
 }
 
-/** What drops packets there, and takes its rules out again. */
+/** Requires a packet filter and the tools to remove its rules. */
 export function needsPacketFilter(machine: NodeMachine): NeedCheck {
   return {
     on: machine.name,
@@ -43,7 +43,7 @@ export function needsPacketFilter(machine: NodeMachine): NeedCheck {
   };
 }
 
-/** A grep that tells where in a file a text is. */
+/** Requires a grep that prints byte offsets. */
 export function needsByteSearch(machine: NodeMachine): NeedCheck {
   return {
     on: machine.name,
@@ -57,7 +57,7 @@ export function needsByteSearch(machine: NodeMachine): NeedCheck {
   };
 }
 
-/** Free space where `folder` is, or will be. `neededBytes` gets the size of what lies in `measured`. */
+/** Requires free space on the file system of `folder`, which may not exist yet. `neededBytes` receives the total size of `measured`. */
 export function needsNodeSpace(
   machine: NodeMachine,
   folder: string,
@@ -76,7 +76,7 @@ export function needsNodeSpace(
   };
 }
 
-/** $1 folder, $2… what is measured, a program by its name. Prints the free KiB, the mount point, and the KiB of each that is there, one a line. */
+/** $1 folder, $2… paths or program names to measure. Prints the free KiB, the mount point and the KiB of each item that exists, one per line. */
 const MEASURE = readScript(import.meta.url, "measure-space.sh");
 
 async function missingOf(machine: NodeMachine, names: readonly string[], signal: AbortSignal): Promise<readonly string[]> {
@@ -88,7 +88,7 @@ async function ask(machine: NodeMachine, text: string, args: readonly string[], 
   return runScript(machine, text, args, { timeoutMs: ASK_MS, what: say`looking for what a drill needs` }, signal);
 }
 
-/** What comes after "no": "perl and no python3". */
+/** Joins names to follow "no": "perl and no python3". */
 export function noneOf([first = "", ...others]: readonly string[]): Text {
   return others.reduce<Text>((one, other) => say`${one} and no ${other}`, first);
 }

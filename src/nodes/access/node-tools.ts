@@ -2,13 +2,13 @@ import { readScript } from "../../system/read-script.ts";
 import type { NodeAccess, NodeTools } from "./node-access.ts";
 
 /**
- * With "own" as $1, nft wherever it works: a table of our own is out of reach for firewalld and Calico, which flush and reorder the rules of iptables.
- * Otherwise kube-proxy's table tells that it speaks nft; else rules go through `iptables`, which on a kubeadm node is the same of its two kinds that
- * kube-proxy and the kubelet use. Whether the kernel has queues for packets is tried in a network namespace that ends with the command.
+ * With "own" as $1, prefers nft, because a separate table is safe from firewalld and Calico, which flush and reorder iptables rules. Otherwise uses
+ * nft only if kube-proxy has a table there, else `iptables`, which on a kubeadm node is the same variant that kube-proxy and the kubelet use. Probes
+ * kernel packet queues in a temporary network namespace.
  */
 const FIND = readScript(import.meta.url, "find-tools.sh");
 
-/** Asks a node which programs it has; `filter`: rules go where kube-proxy's are, or into a table of our own where there can be one. */
+/** Detects a node's tools. `filter` puts rules next to kube-proxy's, or in Firedrill's own table where possible. */
 export async function findTools(script: NodeAccess["script"], filter: "kube-proxy" | "own", signal: AbortSignal): Promise<NodeTools> {
   const { stdout } = await script(FIND, [filter], {}, signal);
   const lines = stdout.split("\n");

@@ -1,4 +1,4 @@
-// Power of a machine by command lines that its owner wrote down: a shell alone can switch nothing on.
+// Power control through user-configured commands, since a shell can't switch a machine on.
 
 import { errorOf } from "../../core/errors.ts";
 import { runTool } from "../../system/exec.ts";
@@ -8,14 +8,14 @@ import { poll } from "../../util/poll.ts";
 import type { NodeAccess, NodePower } from "./node-access.ts";
 
 const COMMAND_MS = 120_000;
-/** Until it is seen: a machine shuts down services first, and a server's own start takes minutes. */
+/** Wait for the new power state: shutdown stops services first, and a server takes minutes to boot. */
 const OFF_MS = 180_000;
 const ON_MS = 600_000;
 
 export interface PowerWay {
-  /** Name in Kubernetes, or the host's own. */
+  /** The Kubernetes node name, or the host's own name. */
   readonly node: string;
-  /** Command lines that switch the machine off and on from here, and one that ends well only when it is off; "{node}" in them stands for the node's name. */
+  /** Local commands that power the machine off and on, and one that succeeds only when it is off. "{node}" expands to the node name. */
   readonly power: {
     readonly off: readonly string[];
     readonly on: readonly string[];
@@ -25,7 +25,7 @@ export interface PowerWay {
 
 type SetPower = NonNullable<NodeAccess["setPower"]>;
 
-/** Switches a machine and waits until that is seen; null without commands. `power` asks; `drop` lets go of connections that a stop leaves hanging. */
+/** Switches power and waits for the new state; null without commands. `ask` reads the state; `drop` closes connections that a stop leaves hanging. */
 export function powerByCommands({ node, power }: PowerWay, ask: NodeAccess["power"], drop: () => Promise<void>): SetPower | null {
   if (power === null) return null;
   const run = async (argv: readonly string[], signal: AbortSignal): Promise<void> => {
@@ -50,7 +50,7 @@ export function powerByCommands({ node, power }: PowerWay, ask: NodeAccess["powe
       );
     }
     const wanted = how === "stop" ? "stopped" : "running";
-    // Where that cannot be told, the command is what finds out.
+    // If the state is unknown, run the command anyway.
     if ((await ask(signal).catch(() => null)) === wanted) return;
     signal.throwIfAborted();
     await run(how === "stop" ? power.off : power.on, signal);
@@ -59,7 +59,7 @@ export function powerByCommands({ node, power }: PowerWay, ask: NodeAccess["powe
   };
 }
 
-/** Asks whoever powers the machine whether it is off; null without a command for it. */
+/** Returns a function that runs the `isOff` command; null if none is configured. */
 export function offCommand({ node, power }: PowerWay): ((signal: AbortSignal) => Promise<boolean>) | null {
   const [program, ...args] = (power?.isOff ?? []).map((word) => word.replaceAll("{node}", node));
   if (program === undefined) return null;

@@ -7,11 +7,11 @@ const STDERR_TAIL_CHARS = 600;
 
 export interface ScriptOptions {
   readonly timeoutMs: number;
-  /** What it does, as the subject of a sentence: "setting etcd's data aside". */
+  /** The action, as the subject of a sentence: "setting etcd's data aside". */
   readonly what: Message;
 }
 
-/** Runs one of our own POSIX shell scripts on a node, and gives what it printed. What varies comes as `args` ($1, $2, …). */
+/** Runs one of Firedrill's POSIX scripts on a node and returns its output. Pass variables as `args` ($1, $2, …). */
 export async function runScript(
   machine: NodeMachine,
   text: string,
@@ -36,7 +36,7 @@ export async function runScript(
   throw errorOf("TOOL_FAILED", told === "" ? failed : say`${failed}: ${told}`, lookAtIt);
 }
 
-/** The last line a program said that is not empty, or that it said nothing. */
+/** The last non-empty line of output, or a note that there was none. */
 export function lastLine(text: string): Text {
   return text.trim().split("\n").at(-1)?.trim() || say`it said nothing`;
 }

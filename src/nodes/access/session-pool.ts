@@ -1,19 +1,18 @@
-// Open shells on one node. A second request while one is being answered gets a shell of its own, so that a look five times a second does not
-// wait for something that takes its time.
+// Pool of open shells on one node. Concurrent requests get separate shells, so that polling five times a second doesn't wait behind a slow script.
 
 import type { ScriptResult, ShellSession } from "../../system/shell-session.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import { type Deferred, deferred, unlessAborted } from "../../util/deferred.ts";
 
-/** How shells on a node are had. */
+/** Opens and kills shells on a node. */
 export interface ShellSource {
-  /** Most shells that are open at once. */
+  /** Maximum number of open shells. */
   readonly most: number;
-  /** A shell that was idle for longer is asked whether it still answers before it gets a script: none is ever given to two shells. */
+  /** A shell idle for longer is pinged before it gets a script, because a script is never retried on another shell. */
   readonly doubtAfterMs: number;
   readonly open: (signal: AbortSignal) => Promise<ShellSession>;
-  /** Ends the process group of a shell that hangs, on the node. In vain on a machine that does not answer. */
+  /** Kills a hung shell's process group on the node. Has no effect on an unresponsive machine. */
   readonly end: (group: number, signal: AbortSignal) => Promise<void>;
 }
 
@@ -27,7 +26,7 @@ export class SessionPool {
   #opening = 0;
   #waiting: Deferred<void>[] = [];
   #failed: { readonly error: unknown } | null = null;
-  /** Grows with every `closeAll`: a shell that was asked for before that is of no use. */
+  /** Incremented by `closeAll`; shells requested before that are discarded. */
   #era = 0;
   #ended = new AbortController();
   readonly #endings = new Set<Promise<void>>();
@@ -36,7 +35,7 @@ export class SessionPool {
     this.#source = source;
   }
 
-  /** Throws what ShellSession.run throws, or what kept a shell from being opened. */
+  /** Throws the errors of ShellSession.run, or the error from opening a shell. */
   async run(script: string, args: readonly string[], timeoutMs: number, signal: AbortSignal): Promise<ScriptResult> {
     using budget = deadline(say`a script`, timeoutMs, signal);
     const startedAt = monoMs();
@@ -44,7 +43,7 @@ export class SessionPool {
     try {
       return await session.run(script, args, Math.max(1, timeoutMs - (monoMs() - startedAt)), budget.signal);
     } catch (error) {
-      // Its own deadline and the budget's are the same one, and either may be first.
+      // The session's timeout equals the budget, so either may fire first.
       if (!signal.aborted && !session.alive && session.group !== null && session.timedOut) this.#endOnNode(session.group);
       throw error;
     } finally {
@@ -52,7 +51,7 @@ export class SessionPool {
     }
   }
 
-  /** Settles when nothing that hung is still being ended on the node. */
+  /** Resolves once all pending kills of hung scripts have finished. */
   async settled(): Promise<void> {
     await Promise.all(this.#endings);
   }
@@ -112,7 +111,7 @@ export class SessionPool {
     }
   }
 
-  /** Until there may be a free shell; gives why there is none when opening one failed. */
+  /** Waits until a shell may be free; returns the error if opening one failed. */
   async #turn(signal: AbortSignal): Promise<{ readonly error: unknown } | null> {
     const turn = deferred<void>();
     this.#waiting.push(turn);
@@ -130,7 +129,7 @@ export class SessionPool {
     this.#waiting.shift()?.resolve();
   }
 
-  /** What hangs in a shell of ours must not go on when nobody waits for it. On a machine that is paused the shell ends by itself, later. */
+  /** Kills a hung script so that it doesn't outlive its caller. On a paused machine the shell exits later by itself. */
   #endOnNode(group: number): void {
     const end = async (): Promise<void> => {
       using alone = deadline(say`ending a hanging script`, 10_000);

@@ -2,13 +2,13 @@ import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 
-/** On a busy machine a dozen small programs take their time. */
+/** A dozen small programs can be slow on a busy machine. */
 const ASK_MS = 30_000;
 
-/** What a script prints on a machine that may be frozen. Throws TARGET_UNREACHABLE when it cannot be asked. */
+/** Returns a script's output from a machine that may be paused. Throws TARGET_UNREACHABLE if it is unreachable. */
 export async function askMachine({ access, name }: NodeMachine, script: string, signal: AbortSignal): Promise<string> {
   const asked = access.script(script, [], { timeoutMs: ASK_MS }, signal);
-  // Whoever powers it knows sooner that it will not answer.
+  // The power state reveals a paused machine sooner than the timeout.
   const off = access.power(signal).then(
     (power) => (power === "paused" ? null : asked),
     () => asked,

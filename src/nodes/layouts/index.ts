@@ -6,25 +6,25 @@ import { kubeadm } from "./kubeadm/index.ts";
 import type { Layout } from "./layout.ts";
 import { rke2 } from "./rke2/index.ts";
 
-/** The one place to register a distribution. Those that take a data folder name themselves in a kubelet's version, as in "v1.35.1+k3s1". */
+/** Registry of distributions. Those that take a data folder appear in the kubelet version, as in "v1.35.1+k3s1". */
 export const LAYOUTS = { kubeadm, k3s, rke2 } as const;
 
-/** Which layout a cluster has. It is stored in Firedrill's home. */
+/** A cluster's layout, as stored in Firedrill's home. */
 export type LayoutChoice = { readonly name: "kubeadm" } | { readonly name: "k3s" | "rke2"; readonly dataDir: string };
 
-/** The folder becomes part of scripts, so it may hold nothing that a shell reads. */
+/** The folder is interpolated into scripts, so it must contain no shell metacharacters. */
 export const PLAIN_FOLDER: RegExp = /^(\/[\w.-]+)+$/;
 
 export function layoutOf(choice: LayoutChoice): Layout {
   return choice.name === "kubeadm" ? LAYOUTS.kubeadm : LAYOUTS[choice.name](choice.dataDir);
 }
 
-/** Pure: by a cluster's Node objects, of which the first one counts. */
+/** Picks the layout from the cluster's first Node object. */
 export function chooseLayout([node]: readonly unknown[]): LayoutChoice {
   const version = textAt(node, "status", "nodeInfo", "kubeletVersion");
   const name = (["k3s", "rke2"] as const).find((each) => version.includes(`+${each}`));
   if (name === undefined) return { name: "kubeadm" };
-  // The annotation lists what the configuration file says as well.
+  // The annotation also includes settings from the configuration file.
   const listed = parseJson(textAt(node, "metadata", "annotations", `${name}.io/node-args`));
   const args = (Array.isArray(listed) ? listed : []).map((each) => (each === "-d" ? "--data-dir" : typeof each === "string" ? each : ""));
   const given = flagOf(args, "data-dir")?.replace(/\/+$/, "") ?? "";

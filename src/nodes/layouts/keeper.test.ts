@@ -4,11 +4,11 @@ import { LAYOUTS } from "./index.ts";
 import { serviceSchema } from "./keeper.ts";
 
 const machine = fakeNode("cp-1");
-/** As released versions stored them. */
+/** The format stored by released versions. */
 const STORED = ['{"kind":"static-pod","manifest":"etcd.yaml"}', '{"kind":"unit","unit":"etcd.service","program":"/usr/bin/etcd"}'];
 const services = STORED.map((text) => serviceSchema.parse(JSON.parse(text)));
 
-test("a remembered member is started by what kept it up", () => {
+test("a stored member is started by its original supervisor", () => {
   const keepers = services.map((service) => LAYOUTS.kubeadm.etcd.keeper({ machine, service }));
   expect(keepers.map(({ undoTimer, shellName }) => [undoTimer.start.join(" "), shellName])).toEqual([
     ["release_manifest etcd.yaml", ""],
@@ -17,7 +17,7 @@ test("a remembered member is started by what kept it up", () => {
 });
 
 test.each(Object.entries({ kubeadm: LAYOUTS.kubeadm, k3s: LAYOUTS.k3s("/data"), rke2: LAYOUTS.rke2("/data") }))(
-  "the shell of %s defines every function that its dead-men call",
+  "the %s shell defines every function that its undo timers call",
   (_name, { keeper, etcd, shell }) => {
     const keepers = [
       keeper(machine, "apiserver"),

@@ -1,5 +1,5 @@
-// What keeps a component up: the kubelet for a static pod, systemd for a unit. It restarts a process that is merely killed, so stopping and starting go
-// through it.
+// A keeper supervises a component: the kubelet for a static pod, systemd for a unit. It restarts a killed process, so stops and starts go through
+// it.
 
 import { z } from "zod";
 import type { NeedCheck } from "../../operations/need-checks.ts";
@@ -7,11 +7,11 @@ import type { Message, Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { Component, ProcessScan, Scanner } from "./processes.ts";
 
-/** What keeps an etcd member up, as data. It is stored in Firedrill's home: add kinds, never change one. */
+/** An etcd member's supervisor, as data. Stored in Firedrill's home, so add kinds but never change one. */
 export const serviceSchema = z.discriminatedUnion("kind", [
-  // `manifest` is a file's name in the kubelet's folder.
+  // `manifest` is a file name in the kubelet's manifests folder.
   z.object({ kind: z.literal("static-pod"), manifest: z.string() }),
-  // `program` is the one it runs, by path.
+  // `program` is the path of the unit's executable.
   z.object({ kind: z.literal("unit"), unit: z.string(), program: z.string() }),
 ]);
 export type Service = z.output<typeof serviceSchema>;
@@ -22,17 +22,17 @@ type ShellCall = readonly string[];
 export interface Keeper extends Component {
   /** True when it can run on control plane nodes only. */
   readonly controlPlaneOnly: boolean;
-  /** What stopping and starting take on the machine. */
+  /** Requirements for stopping and starting it. */
   readonly needs: readonly NeedCheck[];
-  /** What stopping or freezing it takes besides. */
+  /** Extra requirements for stopping or freezing it. */
   readonly faultNeeds?: readonly NeedCheck[];
-  /** Ends the process and keeps it down; gives what was observed. */
+  /** Stops the process and keeps it down; returns the evidence. */
   readonly stop: (how: "term" | "kill", scanner: Scanner, signal: AbortSignal) => Promise<Json>;
   /** Starts it with its own settings and waits for its process. */
   readonly start: (scanner: Scanner, signal: AbortSignal) => Promise<Json>;
   readonly describeStop: (how: "term" | "kill") => string;
   readonly describeStart: () => string;
-  /** The same by a dead-man on the node. */
+  /** The equivalent calls for an undo timer on the node. */
   readonly undoTimer: {
     /** Null: the node can't do it alone. */
     readonly stop: (how: "term" | "kill") => ShellCall | null;
@@ -46,22 +46,22 @@ export interface Keeper extends Component {
 
 /** Drills also start etcd with other settings, and change its data while it is down. */
 export interface EtcdKeeper extends Keeper {
-  /** Why it can't be started with other arguments. Absent: it can. */
+  /** The reason it can't start with other arguments; absent if it can. */
   readonly whyNoStartWith?: Message;
-  /** Starts it with more arguments, which the next `start` drops; gives the process's identity. `scan` has just shown that it is down. */
+  /** Starts it with extra arguments, which the next `start` drops, and returns the process identity. `scan` has just shown it is down. */
   readonly startWith: (args: readonly string[], scan: ProcessScan, scanner: Scanner, signal: AbortSignal) => Promise<string>;
   readonly describeStartWith: (args: readonly string[], joining: boolean) => string;
   /** Works while the member is down. */
   readonly program: (signal: AbortSignal) => Promise<EtcdProgram>;
-  /** Why it may start at any moment unless it was stopped. */
+  /** The reason it may start at any moment unless it was stopped. */
   readonly whyItMayStart: Message;
-  /** Where a person finds its log. */
+  /** Location of its log, for users. */
   readonly log: string;
   /** The value of `fd_service` in the layout's shell. */
   readonly shellName: string;
 }
 
-/** Which etcd a member runs. */
+/** The etcd binary or image that a member runs. */
 export interface EtcdProgram {
   readonly version: string | null;
   readonly image: string | null;

@@ -1,4 +1,4 @@
-// How a distribution lays out its nodes. Code outside this folder learns paths and procedures from here, and from nowhere else.
+// A distribution's node layout. It is the only source of paths and procedures for code outside this folder.
 
 import type { Op, OpOf } from "../../core/operations/index.ts";
 import type { Capability } from "../../core/target/target.ts";
@@ -10,9 +10,9 @@ import type { EtcdKeeper, Keeper, Service } from "./keeper.ts";
 import type { Role } from "./processes.ts";
 
 export interface Layout {
-  /** What no cluster of this distribution offers, with the reason. */
+  /** Capabilities that this distribution lacks, with the reason. */
   readonly lacks: Readonly<Partial<Record<Capability, Message>>>;
-  /** What stops on a control plane node whenever any part of its control plane is stopped. */
+  /** Roles that stop whenever any control plane component on the node is stopped. */
   readonly stopsTogether: readonly Role[];
   /** The name of the process that holds the whole control plane. Absent where each part has its own. */
   readonly serverProcess?: string;
@@ -25,20 +25,20 @@ export interface Layout {
 }
 
 interface EtcdLayout {
-  /** The etcd of a machine; null for none. Throws TARGET_UNREACHABLE when it cannot be asked. */
+  /** Finds a machine's etcd; null if it has none. Throws TARGET_UNREACHABLE if it is unreachable. */
   readonly find: (machine: NodeMachine, signal: AbortSignal) => Promise<FoundEtcd | null>;
   readonly keeper: (member: { readonly machine: NodeMachine; readonly service: Service }) => EtcdKeeper;
   /** Assumed on a node where none could be found. */
   readonly usual: { readonly service: Service; readonly dataDir: string };
-  /** The folder in a member's `dataDir` that holds all that the member is. Drills move it as a whole. */
+  /** The folder in `dataDir` that holds all of a member's state. Drills move it as a unit. */
   readonly liveFolder: string;
-  /** Where a member serves metrics on its own machine. Absent: at its client URL. */
+  /** The member's local metrics URL. Defaults to its client URL. */
   readonly metricsUrl?: string;
   /** Absent where a snapshot is restored on every member, with etcd's own tool. */
   readonly reset?: ResetProcedures;
   /** Whether the distribution runs such a member on every control plane node. */
   readonly isStacked: (service: Service) => boolean;
-  /** Common name of the certificate that API servers show etcd. */
+  /** Common name of the certificate that API servers present to etcd. */
   readonly apiServerUser: string;
 }
 
@@ -49,13 +49,13 @@ export interface ResetProcedures {
   readonly describeRestore: (machine: NodeMachine, snapshot: string) => string;
   readonly join: (machine: NodeMachine, first: NodeMachine, signal: AbortSignal) => Promise<void>;
   readonly describeJoin: (machine: NodeMachine, first: NodeMachine) => string;
-  /** Gives a server that has joined its own settings back, without a restart. */
+  /** Restores a joined server's original settings without a restart. */
   readonly joined: (machine: NodeMachine, signal: AbortSignal) => Promise<void>;
-  /** Where a person finds a server's log. */
+  /** Location of a server's log, for users. */
   readonly log: string;
 }
 
-/** Settings that are read; the environment of a process may hold passwords besides. */
+/** The only settings that are read, because a process's environment may also hold passwords. */
 export const ETCD_SETTINGS = [
   "name",
   "data-dir",
@@ -68,7 +68,7 @@ export const ETCD_SETTINGS = [
 ] as const;
 export type EtcdSetting = (typeof ETCD_SETTINGS)[number];
 
-/** One etcd as a machine tells of it. */
+/** An etcd detected on a machine. */
 export interface FoundEtcd {
   /** Null: Firedrill has no keeper for what runs it, such as Docker. */
   readonly service: Service | null;
@@ -81,15 +81,15 @@ interface LayoutPaths {
   readonly manifests: string;
   /** The folder of the cluster's certificates. */
   readonly pki: string;
-  /** Each without its ending, `.crt` or `.key`. API servers show `kubeletClient` to kubelets. */
+  /** Paths without the `.crt` or `.key` extension. API servers present `kubeletClient` to kubelets. */
   readonly keyPairs: Readonly<Record<"authority" | "apiServer" | "kubeletClient" | "etcdAuthority" | "etcdServer", string>>;
-  /** The same for etcd's peer port. Absent where it takes the client port's certificates. */
+  /** Key pairs for etcd's peer port. Absent if it uses the client port's certificates. */
   readonly etcdPeerKeyPairs?: Readonly<Record<"authority" | "client", string>>;
   /** The command that runs kubectl on a control plane node. */
   readonly kubectl: string;
   /** The usual one first. */
   readonly adminKubeconfigs: readonly [string, ...string[]];
-  /** The file with the URL at which a kubelet reaches the API from outside its node. */
+  /** The file with the external API URL that the kubelet uses. */
   readonly kubeletServer: string;
   readonly kubeletConfig: string;
   /** containerd's folder of running tasks. */
@@ -126,9 +126,9 @@ export interface Procedure<K extends Op["op"], Result = Json> {
 }
 
 export interface CertificateProcedures {
-  /** Gives each certificate in PEM below a line `== NAME FILE`, and never a key. */
+  /** Returns each certificate as PEM below a line `== NAME FILE`, and never a key. */
   readonly read: (machine: NodeMachine, signal: AbortSignal) => Promise<string>;
-  /** What to do about a server that still presents its old certificate. */
+  /** Hint for a server that still presents its old certificate. */
   readonly staleHint: Message;
   readonly copyAside: Procedure<"pki.copyAside">;
   readonly renew: Procedure<"pki.renew", Readonly<Record<string, Json>>>;
@@ -143,15 +143,15 @@ export interface UpgradeProcedures {
   readonly plan: Procedure<"upgrade.plan">;
   readonly copyAside: Procedure<"upgrade.copyAside">;
   readonly node: Procedure<"upgrade.node">;
-  /** What upgrading takes besides on a node that runs etcd. */
+  /** Extra upgrade requirements on a node that runs etcd. */
   readonly etcdNeeds: (machine: NodeMachine, dataDir: string) => readonly NeedCheck[];
-  /** What a control plane node needs to run its old version again. */
+  /** Requirements for a control plane node to run its old version again. */
   readonly rollBackNeeds: (machine: NodeMachine) => readonly NeedCheck[];
   readonly stateOf: (machine: NodeMachine, tag: string, signal: AbortSignal) => Promise<UpgradeState>;
   /** Ends an upgrade that outlived its runner. */
   readonly abort: (machine: NodeMachine, signal: AbortSignal) => Promise<unknown>;
-  /** Puts the copy's files and programs back; what is held down stays down. */
+  /** Restores the copy's files and programs; held components stay down. */
   readonly putBack: (machine: NodeMachine, tag: string, signal: AbortSignal) => Promise<void>;
-  /** Removes the copy; says what it did. */
+  /** Removes the copy and returns a description of what it did. */
   readonly discard: (machine: NodeMachine, tag: string, signal: AbortSignal) => Promise<string>;
 }

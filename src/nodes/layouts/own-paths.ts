@@ -1,13 +1,13 @@
-// What Firedrill leaves on a machine while a fault is in.
+// Paths that Firedrill uses on a machine while a fault is active.
 
-/** What Firedrill keeps on a machine, each tag or id in a folder of its own; survives a reboot. */
+/** Firedrill's folder on a machine, with a subfolder per tag or id. Survives a reboot. */
 export const OWN = "/var/lib/firedrill";
 
-/** Where programs are for a moment, on their way out of an image. */
+/** Temporary location for programs extracted from an image. */
 export const IMAGE_FILES: string = `${OWN}/image`;
-/** One folder an armed or fired dead-man, named by its unit. */
+/** One folder per armed or fired undo timer, named after its unit. */
 export const UNDO_TIMERS_DIR: string = `${OWN}/dead-men`;
-/** A file that says that etcd was started with --force-new-cluster and does not have all its voters back yet. */
+/** Marker file: etcd was started with --force-new-cluster and doesn't have all its voters back yet. */
 export const FORCED_MARK = "forced";
 
 /** Comment of packet filter rules that belong to a tag. */
@@ -16,15 +16,15 @@ export function ruleComment(tag: string): string {
 }
 
 /**
- * Says that there may be rules of ours in the packet filter, and which one: its only line is "iptables" or "nft". Written before the first rule and
- * removed after the last. Like the rules, it does not outlive a boot.
+ * Marks that Firedrill may have packet filter rules; its only line is "iptables" or "nft". Written before the first rule and removed after the last.
+ * Like the rules, it doesn't survive a reboot.
  */
 export const CUTS_MARKER = "/run/firedrill-cuts";
-/** Who holds packets of which peer link, a few small files for each; see delay-holder.ts. Gone after a boot, as the rules and processes are. */
+/** State files of the process that delays each peer link; see delay-holder.ts. Cleared by a reboot, like the rules and processes. */
 export const DELAYS = "/run/firedrill-delays";
-/** One folder a tag: routes and rules of the node from before a drill. Gone after a boot, which makes them anew. */
+/** One folder per tag with the node's routes and rules from before a drill. Cleared by a reboot, which recreates them. */
 export const KEPT_ROUTES = "/run/firedrill-routes";
-/** One folder a tag: the networks that have lost a dependency, and who holds their packets. Gone after a boot, as the rules are. */
+/** One folder per tag with the networks cut off from a dependency and the process holding their packets. Cleared by a reboot, like the rules. */
 export const OUTAGES = "/run/firedrill-outages";
 /** Family and name of the table that holds our rules where the filter is nft; with iptables they are in its filter table. */
 export const NFT_TABLE = "inet firedrill";
@@ -32,7 +32,7 @@ export const NFT_TABLE = "inet firedrill";
 /** Copies of a node's certificates and kubeconfigs, a folder for each tag. */
 export const PKI_ASIDES: string = `${OWN}/pki`;
 
-/** One of them. A tag is `fd-<run>-<step>`. */
+/** The certificate copy for a tag (`fd-<run>-<step>`). */
 export function pkiAside(tag: string): string {
   return `${PKI_ASIDES}/${tag}`;
 }

@@ -1,4 +1,4 @@
-// The processes that drills act on, whatever keeps them up.
+// The processes that drills act on, regardless of their supervisor.
 
 import { errorOf } from "../../core/errors.ts";
 import { readScript } from "../../system/read-script.ts";
@@ -16,7 +16,7 @@ export interface Component {
   readonly role: Role;
 }
 
-/** One process that drills are interested in, as its node counts. */
+/** A process that drills act on, as seen from its node. */
 export interface NodeProcess {
   readonly role: Role;
   readonly pid: number;
@@ -27,12 +27,12 @@ export interface NodeProcess {
 }
 
 export interface ProcessScan {
-  /** Oldest first: two of one role while one of them ends. */
+  /** Oldest first. A role has two while one is exiting. */
   readonly processes: readonly NodeProcess[];
 }
 
 export interface Scanner {
-  /** Throws TARGET_UNREACHABLE when the machine cannot be asked. */
+  /** Throws TARGET_UNREACHABLE if the machine is unreachable. */
   readonly scan: (machine: NodeMachine, signal: AbortSignal) => Promise<ProcessScan>;
 }
 
@@ -41,12 +41,12 @@ export function componentName(role: Exclude<Role, "etcd">, node: string): string
   return `${role}-${node}`;
 }
 
-/** The processes of a role on a node, by one scan. */
+/** Scans the node for the component's processes. */
 export async function processesOf(component: Component, context: Scanner, signal: AbortSignal): Promise<readonly NodeProcess[]> {
   return ofRole(component, await context.scan(component.machine, signal));
 }
 
-/** Those of its role in a scan, oldest first. */
+/** The component's processes in a scan, oldest first. */
 export function ofRole({ role }: Component, scan: ProcessScan): readonly NodeProcess[] {
   return scan.processes.filter((process) => process.role === role);
 }
@@ -58,7 +58,7 @@ export function named({ machine, role }: Component): { readonly node: string; re
 /** Sends signal $3 to process $1 if it is still the one that started at $2 (field 22 of its stat), looked up right before. */
 export const SIGNAL_SCRIPT: string = readScript(import.meta.url, "send-signal.sh");
 
-/** Sends a signal to exactly this process on a node; false when it is gone, so that a pid that was used again is never hit. */
+/** Signals exactly this process, never one that reused its pid. Returns false if it is gone. */
 export async function signalOnNode(
   machine: NodeMachine,
   process: Pick<NodeProcess, "pid" | "startTime">,
@@ -75,7 +75,7 @@ export async function signalOnNode(
   );
 }
 
-/** What a process is recognised by, for evidence: "412@8123". */
+/** A process's identity for evidence: "412@8123". */
 export function identityOf({ pid, startTime }: Pick<NodeProcess, "pid" | "startTime">): string {
   return `${pid}@${startTime}`;
 }

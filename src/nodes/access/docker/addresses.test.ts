@@ -13,15 +13,13 @@ const network = (addresses: Readonly<Record<string, string>>, subnet = "172.18.0
 const text = (address: number | null): string =>
   address === null ? "none" : [24, 16, 8, 0].map((bits) => (address >>> bits) & 255).join(".");
 
-test("docker's next address is the lowest that is free; the gateway's and the network's own are not", () => {
+test("the next address is the lowest free one, excluding the gateway and network addresses", () => {
   expect(text(lowestFree(parseNetwork(network({}))))).toBe("172.18.0.2");
   expect(text(lowestFree(parseNetwork(network({ a: "172.18.0.2", b: "172.18.0.4" }))))).toBe("172.18.0.3");
   expect(text(lowestFree(parseNetwork(network({ a: "172.18.0.2" }, "172.18.0.0/30"))))).toBe("none");
 });
 
-/**
- * A docker with one network: `start` and `run` give the lowest free address from .2 on, as docker does. State: one file an address, naming its owner.
- */
+/** Fake docker with one network: `start` and `run` assign the lowest free address from .2 up. State is one file per address, naming its owner. */
 const DOCKER = (state: string): string => `cd "${state}"
 give() { i=2; while [ -e "ip-$i" ]; do i=$((i+1)); done; echo "$1" >"ip-$i"; }
 of() { for f in ip-*; do [ -e "$f" ] && [ "$(cat "$f")" = "$1" ] && echo "172.18.0.\${f#ip-}"; done; :; }
@@ -36,7 +34,7 @@ run) give "$5";;
 rm) shift 2; for each in "$@"; do free "$each"; done;;
 esac`;
 
-test("a node gets its address back although lower ones are free, and nothing stays that held them", async () => {
+test("a node gets its address back although lower ones are free, and placeholders are removed", async () => {
   using fake = fakePrograms();
   fake.add("docker", DOCKER(fake.dir));
   await startWithAddress("n3", "172.18.0.5", never);
@@ -49,7 +47,7 @@ test("a node gets its address back although lower ones are free, and nothing sta
   expect(after).toBe("started");
 });
 
-test("an address that somebody else has by now is said, and nothing is started", async () => {
+test("an address taken by another container is reported and the node is not started", async () => {
   using fake = fakePrograms();
   fake.add("docker", DOCKER(fake.dir));
   await startWithAddress("other", "172.18.0.2", never);
@@ -60,7 +58,7 @@ test("an address that somebody else has by now is said, and nothing is started",
   expect(fake.calls().filter((call) => call === "docker start n1")).toEqual([]);
 });
 
-test("a node whose address nobody knows is just started", async () => {
+test("a node with an unknown address starts without placeholders", async () => {
   using fake = fakePrograms();
   fake.add("docker", DOCKER(fake.dir));
   await startWithAddress("n1", null, never);

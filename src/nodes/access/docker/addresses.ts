@@ -1,5 +1,5 @@
-// Docker gives a container that starts the lowest free IPv4 address of its network, and takes it away when it stops. It refuses to be told which,
-// on networks whose subnet it chose itself, as it did for kind's. So what is free below the wanted address is occupied while the node starts.
+// Docker assigns a starting container the lowest free IPv4 address and releases it on stop. It rejects a fixed address on networks whose subnet it
+// chose, such as kind's, so placeholders occupy the lower free addresses while the node starts.
 
 import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
@@ -7,7 +7,7 @@ import { parseJson } from "../../../util/json.ts";
 import { randomHex } from "../../../util/random.ts";
 import { docker, dockerDone } from "./command.ts";
 
-/** On containers that hold an address for a moment. They end by themselves, should the runner. */
+/** Label of placeholder containers. They exit by themselves if the runner dies. */
 export const HOLD_LABEL = "dev.firedrill.hold";
 const HOLD_SECONDS = 120;
 const START_MS = 90_000;
@@ -21,7 +21,6 @@ export interface Attachment {
   readonly image: string;
 }
 
-/** Where a container is attached. */
 export async function attachmentOf(container: string, signal: AbortSignal): Promise<Attachment> {
   const format = "{{.Image}}{{range $name, $n := .NetworkSettings.Networks}} {{$name}} {{$n.IPAddress}}{{end}}";
   const { stdout } = await dockerDone(["container", "inspect", "--format", format, container], {}, signal);
@@ -32,8 +31,8 @@ export async function attachmentOf(container: string, signal: AbortSignal): Prom
 let lastStart: Promise<unknown> = Promise.resolve();
 
 /**
- * Starts a stopped node so that it has the address it had. Throws TARGET_UNREACHABLE, and leaves it stopped, when that cannot be had.
- * One node at a time: what is occupied for one may be the address of another.
+ * Starts a stopped node with its previous address. If that fails, leaves it stopped and throws TARGET_UNREACHABLE. Starts run one at a time, because
+ * one node's placeholder may take another's address.
  */
 export async function startWithAddress(node: string, wanted: string | null, signal: AbortSignal): Promise<void> {
   const before = lastStart;
@@ -59,7 +58,7 @@ async function startAlone(node: string, wanted: string | null, signal: AbortSign
       await dockerDone(["start", node], { timeoutMs: START_MS }, signal);
       const { address } = await attachmentOf(node, signal);
       if (address === wanted) return;
-      // Somebody else came between. On its next start the node puts its own files right again.
+      // Another container raced us. The node repairs its own files on its next start.
       await dockerDone(["stop", "--time", "30", node], { timeoutMs: START_MS }, signal);
     }
     throw errorOf(
@@ -100,11 +99,11 @@ async function occupyBelow({ node, network, image, wanted, held }: Occupation, s
   }
 }
 
-/** An IPv4 network of docker's. */
+/** A docker IPv4 network. */
 export interface NetworkState {
   readonly first: number;
   readonly last: number;
-  /** Address to the container's name; the gateway is among them. */
+  /** Container name by address, including the gateway. */
   readonly owners: ReadonlyMap<string, string>;
 }
 
@@ -129,7 +128,7 @@ export function parseNetwork(stdout: string): NetworkState {
   return { first, last: first + size - 1, owners };
 }
 
-/** The address docker gives next, as a number; null when none is free. */
+/** The address docker assigns next, as a number; null if none is free. */
 export function lowestFree({ first, last, owners }: NetworkState): number | null {
   const taken = new Set([...owners.keys()].map(toNumber));
   for (let address = first + 1; address < last; address += 1) if (!taken.has(address)) return address;

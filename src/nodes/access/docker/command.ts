@@ -1,10 +1,10 @@
-// The docker command line: every call this target makes to docker goes through here, and what docker says is turned into sentences.
+// Wrapper for all of this target's docker CLI calls; turns docker's errors into readable messages.
 
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { runTool, type ToolOptions, type ToolResult } from "../../../system/exec.ts";
 import { type Message, say } from "../../../text/say.ts";
 
-/** What docker itself says when it is docker that failed, and not the program it was to run. */
+/** Errors from docker itself rather than from the program it ran. */
 const DOCKERS_OWN =
   /^(?:Error response from daemon|Error: No such (?:container|object)|Cannot connect to the Docker daemon|failed to connect to the docker API|error during connect|Got permission denied|permission denied while trying|OCI runtime exec failed: exec failed: (?:cannot exec|container))/m;
 const NO_DAEMON =
@@ -14,7 +14,7 @@ const NO_CONTAINER = /No such (?:container|object)/i;
 const NOT_RUNNING = /is not running|is paused|is restarting|cannot exec in a (?:paused|stopped) (?:container|state)|is marked for removal/i;
 const DEFAULT_MS = 30_000;
 
-/** Runs docker; gives the result also when it failed. Throws TOOL_MISSING without docker. */
+/** Runs docker and returns the result even on failure. Throws TOOL_MISSING if docker is not installed. */
 export async function docker(
   args: readonly string[],
   options: Partial<Omit<ToolOptions, "allowFailure">>,
@@ -28,7 +28,7 @@ export async function docker(
   }
 }
 
-/** Runs docker for something that must work. Throws what `dockerFailed` makes of it. */
+/** Runs docker and throws a `dockerFailed` error on failure. */
 export async function dockerDone(
   args: readonly string[],
   options: Partial<Omit<ToolOptions, "allowFailure">>,
@@ -39,17 +39,16 @@ export async function dockerDone(
   return result;
 }
 
-/** True when docker refused, as opposed to the program inside that ended with an error. */
+/** Whether docker itself failed, rather than the program in the container. */
 export function isDockersOwn(stderr: string): boolean {
   return DOCKERS_OWN.test(stderr);
 }
 
-/** True when docker knows no such container. */
 export function isNoSuchContainer(stderr: string): boolean {
   return NO_CONTAINER.test(stderr);
 }
 
-/** What docker said, as one sentence and what to do; `command` is the one that failed. */
+/** Turns the stderr of the failed `command` into an error with a hint. */
 export function dockerFailed(stderr: string, command: string): FiredrillError {
   if (NO_PERMISSION.test(stderr)) {
     return errorOf(
@@ -70,7 +69,7 @@ export function dockerFailed(stderr: string, command: string): FiredrillError {
   return errorOf("TARGET_UNREACHABLE", what, say`run the same command by hand to see all of its output`);
 }
 
-/** Why a node's machine cannot be asked. */
+/** Error that explains why a node is unreachable. */
 export function nodeUnreachable(node: string, stderr: string): FiredrillError {
   if (NO_CONTAINER.test(stderr)) {
     return errorOf(

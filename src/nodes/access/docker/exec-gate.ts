@@ -1,20 +1,20 @@
-// Who may start a program on a node just now. A program that docker starts on a machine while it is being frozen freezes half-way, and holds the lock
-// that thawing the machine needs: docker then hangs on that container for good (seen with Docker 20.10 and cgroup v1). So nothing is started meanwhile.
+// Blocks `docker exec` while a node is being paused. A program started during the freeze stops half-way, holding the lock that unpausing needs, and
+// docker then hangs on that container forever (seen with Docker 20.10 and cgroup v1).
 
 import { say } from "../../../text/say.ts";
 import { DeadlineError, deadline } from "../../../util/clock.ts";
 import { type Deferred, deferred, unlessAborted } from "../../../util/deferred.ts";
 
-/** Longest that starts under way are waited for before the gate closes all the same, ms: one that takes longer runs already. */
+/** Maximum wait for pending starts before the gate closes anyway; by then the program is already running. */
 const STARTS_MS = 20_000;
 
-/** A gate that lets many through until somebody closes it. */
+/** Admits any number of callers until it is closed. */
 export class ExecGate {
   #inside = 0;
   #empty: Deferred<void> | null = null;
   #closed: Deferred<void> | null = null;
 
-  /** Waits until the gate is open; dispose when the program has started, or is over. */
+  /** Waits until the gate is open. Dispose once the program has started or exited. */
   async enter(signal: AbortSignal): Promise<Disposable> {
     while (this.#closed !== null) await unlessAborted(this.#closed.promise, signal);
     signal.throwIfAborted();
@@ -27,7 +27,7 @@ export class ExecGate {
     };
   }
 
-  /** Lets nobody in any more, waits for those inside, and gives what opens it again. */
+  /** Blocks new callers and waits for current ones. Dispose to reopen. */
   async close(signal: AbortSignal): Promise<Disposable> {
     while (this.#closed !== null) await unlessAborted(this.#closed.promise, signal);
     const closed = deferred<void>();

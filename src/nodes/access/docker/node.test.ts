@@ -7,10 +7,10 @@ import { findTools } from "../node-tools.ts";
 import { dockerNode } from "./node.ts";
 
 const never = new AbortController().signal;
-/** docker exec -i NODE program…: runs it here. Everything else says what docker says of a container in that state. */
+/** Runs `docker exec -i NODE program…` locally. Any other command prints the container's state. */
 const REAL = 'if [ "$1" = exec ]; then shift 3; exec "$@"; fi; echo running';
 
-test("files go over whole, with their mode, whatever their names and bytes", async () => {
+test("files transfer intact with their mode, whatever their names and bytes", async () => {
   using docker = fakePrograms();
   docker.add("docker", REAL);
   await using node = dockerNode({ node: "n1", address: null });
@@ -26,14 +26,14 @@ test("files go over whole, with their mode, whatever their names and bytes", asy
     expect(readFileSync(join(dir, "fetched"))).toEqual(bytes);
     await node.sendFile(join(dir, "fetched"), join(dir, "sent"), never);
     expect(readFileSync(join(dir, "sent"))).toEqual(bytes);
-    // Nothing of a file's bytes is in an argument of docker's.
+    // File contents never appear in docker's arguments.
     expect(docker.calls().join("\n")).not.toContain(bytes.toString("base64"));
   } finally {
     rmSync(dir, { recursive: true, force: true });
   }
 });
 
-test("a file that is not there is TOOL_FAILED and leaves nothing on this side", async () => {
+test("a missing file throws TOOL_FAILED and leaves no local file", async () => {
   using docker = fakePrograms();
   docker.add("docker", REAL);
   await using node = dockerNode({ node: "n1", address: null });
@@ -51,7 +51,7 @@ test("a file that is not there is TOOL_FAILED and leaves nothing on this side", 
   }
 });
 
-test("a disk that is full is said to be, by the file that did not fit", async () => {
+test("a full disk is reported with the file that did not fit", async () => {
   using docker = fakePrograms();
   docker.add("docker", `if [ "$1" = exec ]; then shift 3; PATH="$(dirname "$0"):$PATH" exec "$@"; fi; echo running`);
   docker.add("base64", "cat >/dev/null; echo 'base64: write error: No space left on device' >&2; exit 1");
@@ -63,19 +63,19 @@ test("a disk that is full is said to be, by the file that did not fit", async ()
   expect(existsSync(join(tmpdir(), "fd-never-written"))).toBe(false);
 });
 
-test("a daemon that goes away in the middle of a program is not taken for the program's end", async () => {
+test("a daemon crash is not mistaken for the program's exit", async () => {
   using docker = fakePrograms();
   await using node = dockerNode({ node: "n1", address: null });
   docker.add("docker", 'if [ "$1" = exec ]; then exit 255; fi; echo "Cannot connect to the Docker daemon" >&2; exit 1');
   await expect(node.exec(["true"], {}, never)).rejects.toMatchObject({ message: "the docker daemon does not answer" });
-  // As docker 29 says it.
+  // Docker 29's wording.
   docker.add("docker", 'echo "failed to connect to the docker API at unix:///x; check if the path is correct" >&2; exit 1');
   await expect(node.exec(["true"], {}, never)).rejects.toMatchObject({ message: "the docker daemon does not answer" });
   docker.add("docker", 'if [ "$1" = exec ]; then exit 255; fi; echo running');
   expect(await node.exec(["true"], {}, never)).toMatchObject({ exitCode: 255 });
 });
 
-test("a program that fails is data; docker that fails is not", async () => {
+test("a failing program returns its exit code, while a docker failure throws", async () => {
   using docker = fakePrograms();
   docker.add("docker", REAL);
   await using node = dockerNode({ node: "n1", address: null });
@@ -83,7 +83,7 @@ test("a program that fails is data; docker that fails is not", async () => {
   expect(await node.script("exit 5", [], {}, never)).toMatchObject({ exitCode: 5 });
 });
 
-test("several scripts at once do not wait for each other, and more than there are shells take turns", async () => {
+test("scripts run concurrently and queue when all shells are busy", async () => {
   using docker = fakePrograms();
   docker.add("docker", REAL);
   await using node = dockerNode({ node: "n1", address: null });
@@ -92,7 +92,7 @@ test("several scripts at once do not wait for each other, and more than there ar
   expect(docker.calls().length).toBeLessThanOrEqual(4);
 });
 
-test("a script that hangs is ended where it runs, and the next one gets another shell", async () => {
+test("a hung script is killed on the node and the next one gets a new shell", async () => {
   using docker = fakePrograms();
   docker.add("docker", REAL);
   await using node = dockerNode({ node: "n1", address: null });
@@ -102,7 +102,7 @@ test("a script that hangs is ended where it runs, and the next one gets another 
   await expect.poll(() => docker.calls().filter((call) => call.includes("kill -KILL")).length, { timeout: 10_000 }).toBe(1);
 });
 
-test("a shell that takes longer to come up than its first asker waits is there for the next", async () => {
+test("a shell that opens after its caller timed out serves the next caller", async () => {
   using docker = fakePrograms();
   docker.add("docker", `sleep 0.5; ${REAL}`);
   await using node = dockerNode({ node: "n1", address: null });
@@ -123,7 +123,7 @@ test.each([
     "the docker daemon does not answer",
   ],
   ["permission denied while trying to connect to the Docker daemon socket", "this user may not talk to the docker daemon"],
-])("what docker says: %s", async (said, message) => {
+])("translates the docker error: %s", async (said, message) => {
   using docker = fakePrograms();
   docker.add("docker", `echo "${said}" >&2; exit 1`);
   await using node = dockerNode({ node: "n1", address: null });
@@ -131,7 +131,7 @@ test.each([
   await expect(node.exec(["true"], {}, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE", message });
 });
 
-test("without docker it is docker that is missing", async () => {
+test("a missing docker binary is reported as a missing tool", async () => {
   using _none = fakePrograms({ alone: true });
   await using node = dockerNode({ node: "n1", address: null });
   const missing = { code: "TOOL_MISSING", message: expect.stringContaining("docker") };
@@ -150,7 +150,7 @@ test.each([
   ["start", "running", []],
   ["start", "paused", ["unpause n1"]],
   ["start", "exited", ["start n1"]],
-] as const)("power %s of one that is %s", async (how, state, wanted) => {
+] as const)("power %s on a %s container runs the expected commands", async (how, state, wanted) => {
   using docker = fakePrograms();
   docker.add("docker", `case "$1 $2 $3 $4" in *State.Status*) echo ${state};; *) echo "sha256:1 kind 172.18.0.5";; esac`);
   await using node = dockerNode({ node: "n1", address: null });
@@ -162,7 +162,7 @@ test.each([
   expect(changes).toEqual(wanted);
 });
 
-test("tools are what the node says, and a node without any is no error", async () => {
+test("tools are detected on the node, and finding none is not an error", async () => {
   using docker = fakePrograms();
   docker.add("docker", REAL.replace('exec "$@"', 'PATH=/nowhere exec "$(PATH=/usr/bin:/bin command -v sh)"'));
   await using none = dockerNode({ node: "n1", address: null });
@@ -177,14 +177,14 @@ test("tools are what the node says, and a node without any is no error", async (
   });
 });
 
-test("while a machine is being paused nothing is started on it: docker would hang on that container for good", async () => {
+test("no exec starts while a node is being paused, which would hang docker", async () => {
   using docker = fakePrograms();
   docker.add("docker", `if [ "$1" = pause ]; then sleep 0.5; echo paused-now >>"$(dirname "$0")/calls"; exit 0; fi; ${REAL}`);
   await using node = dockerNode({ node: "n1", address: null });
   await node.script(":", [], {}, never);
   const pausing = node.setPower?.("pause", never);
   await expect.poll(() => docker.calls().includes("docker pause n1"), { timeout: 5_000 }).toBe(true);
-  // A look gives up, as on any machine that does not answer; who has time waits.
+  // A short poll times out, as on any unresponsive machine; a longer timeout waits.
   await expect(node.script(":", [], { timeoutMs: 50 }, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
   await node.exec(["true"], {}, never);
   await pausing;
@@ -192,7 +192,7 @@ test("while a machine is being paused nothing is started on it: docker would han
   expect(calls.slice(calls.indexOf("docker pause n1") + 1)[0]).toBe("paused-now");
 });
 
-test("what is being started on a machine has started before it is paused", async () => {
+test("a pause waits for pending execs to start", async () => {
   using docker = fakePrograms();
   docker.add(
     "docker",

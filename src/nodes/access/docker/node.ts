@@ -1,4 +1,4 @@
-// A kind node: a docker container that is a machine. Everything a drill does on it goes through `docker`.
+// Access to a kind node (a docker container), entirely through the `docker` CLI.
 import { rename, rm } from "node:fs/promises";
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { readScript } from "../../../system/read-script.ts";
@@ -15,18 +15,18 @@ import { ExecGate } from "./exec-gate.ts";
 import { setContainerPower } from "./power.ts";
 
 const DEFAULT_MS = 30_000;
-/** For one megabyte a second, a snapshot of 2 GiB: etcd's own limit. */
+/** Enough for a 2 GiB snapshot (etcd's limit) at 1 MB/s. */
 const COPY_MS = 2_100_000;
-/** On a busy machine docker takes seconds to start a shell. Whoever asked may have given up by then; the next one gets it. */
+/** Starting a shell takes seconds on a busy machine. If the caller has timed out by then, the next one gets the shell. */
 const OPEN_MS = 60_000;
 
 export interface DockerNodeOptions {
   readonly node: string;
-  /** The address that the cluster knows it by; it must have it again after a start. Null: nobody knows. */
+  /** The node's address in the cluster, which it must get back after a start. Null if unknown. */
   readonly address: string | null;
 }
 
-/** Access to a node by its container, which has the node's name. Opens nothing yet. */
+/** Access to a node through the container of the same name. Connects lazily. */
 export function dockerNode(options: DockerNodeOptions): NodeAccess {
   const { node } = options;
   const gate = new ExecGate();
@@ -47,7 +47,7 @@ export function dockerNode(options: DockerNodeOptions): NodeAccess {
     using _pass = await gate.enter(signal);
     const result = await docker(["exec", "-i", node, ...argv], extra, signal);
     if (result.exitCode !== 0 && isDockersOwn(result.stderrTail)) throw nodeUnreachable(node, result.stderrTail);
-    // A program may end so as well: whoever powers the machine says whether it is there to be asked.
+    // A program can exit like this too, so check that docker is still reachable.
     if (result.exitCode === DAEMON_DIED && result.stderrTail === "" && result.stdout === "") await power(signal);
     return { exitCode: result.exitCode, stdout: result.stdout, stderr: result.stderrTail, tookMs: result.tookMs };
   }
@@ -88,7 +88,7 @@ export function dockerNode(options: DockerNodeOptions): NodeAccess {
     fetchFile: async (path, localPath, signal) => {
       const part = `${localPath}.part`;
       try {
-        // A machine that is off or frozen runs nothing; its files are there all the same. Docker follows no links in them.
+        // A stopped or paused container runs nothing, but `docker cp` can read its files. It doesn't follow symlinks.
         const now = await power(signal);
         if (now === "stopped" || now === "paused") {
           const copied = await docker(["cp", `${node}:${path}`, part], { timeoutMs: COPY_MS }, signal);
@@ -112,7 +112,7 @@ export function dockerNode(options: DockerNodeOptions): NodeAccess {
     isOff: async (signal) => (await power(signal)) === "stopped",
     setPower: async (how, signal) => {
       using _closed = await gate.close(signal);
-      // Whatever shells are open would hang in a paused machine, and do not survive one that stops.
+      // Open shells would hang on a pause and die on a stop.
       sessions.closeAll();
       await setContainerPower({ node, address: options.address, how, now: await power(signal) }, signal);
     },
@@ -120,7 +120,7 @@ export function dockerNode(options: DockerNodeOptions): NodeAccess {
   };
 }
 
-/** What docker ends with, without a word, when its daemon went away in the middle. */
+/** Docker's exit code, with no output, when its daemon dies mid-command. */
 const DAEMON_DIED = 255;
 
 const POWER: Readonly<Record<string, NodePower>> = {
@@ -135,7 +135,7 @@ const POWER: Readonly<Record<string, NodePower>> = {
 
 const RECEIVE = readScript(import.meta.url, "receive-file.sh");
 
-/** A node whose shell says nothing: paused, or too busy. Which of them is not asked here: a look has no time for it. */
+/** Error for an unresponsive shell. The node may be paused or busy; a poll has no time to find out which. */
 function silent(node: string, timeoutMs: number): FiredrillError {
   const command = `docker container inspect --format {{.State.Status}} ${node}`;
   return errorOf(

@@ -1,5 +1,5 @@
-// Power of a kind node, with the address it had. Docker gives a container that starts the lowest free address of its network, and the cluster
-// knows its nodes by address: a node that came back with another one would be a different cluster.
+// Powers a kind node on and off, keeping its address. Docker assigns a starting container the lowest free address, but the cluster identifies nodes
+// by address.
 
 import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
@@ -14,11 +14,11 @@ export interface PowerRequest {
   readonly now: NodePower;
 }
 
-/** Seconds that a node's init gets to shut down; a container that is killed while a pod starts on it may leave a frozen cgroup. */
+/** Shutdown grace period for the node's init. Killing a container while a pod starts on it may leave a frozen cgroup. */
 const STOP_SECONDS = 30;
 const POWER_MS = 90_000;
 
-/** Brings a node's container there; nothing when that is how it is. Throws TARGET_UNREACHABLE when it is gone. */
+/** Sets the power state of a node's container. Idempotent. Throws TARGET_UNREACHABLE if the container is gone. */
 export async function setContainerPower({ node, address, how, now }: PowerRequest, signal: AbortSignal): Promise<void> {
   if (now === "gone")
     throw errorOf(
@@ -31,7 +31,7 @@ export async function setContainerPower({ node, address, how, now }: PowerReques
     throw errorOf("TARGET_UNREACHABLE", say`node "${node}" is stopped and cannot be paused`, say`run: ${`docker start ${node}`}`);
   }
   if (how === "pause" && now === "running") await run("pause", node);
-  // A frozen machine hears no request to shut down; one that is to run has to thaw.
+  // A paused container must be unpaused before it can shut down or run.
   if (how !== "pause" && now === "paused") await run("unpause", node);
   if (how === "stop" && now !== "stopped") await run("stop", "--time", String(STOP_SECONDS), node);
   if (how === "start" && now === "stopped") await startWithAddress(node, address, signal);

@@ -1,4 +1,5 @@
-// What runs in the pod. An exec stream would end with the kubelet or a cut, so the agent dials the API itself and takes its scripts from a Secret.
+// The agent that runs in the pod. An exec stream would die with the kubelet or a partition, so the agent dials the API itself and reads its scripts
+// from a Secret.
 
 import { readScript } from "../../../system/read-script.ts";
 
@@ -17,7 +18,7 @@ const USAGE = readScript(import.meta.url, "usage.sh", { HOLD_S }).trim();
 /** Drops the holds that match $1, and prints the usage. */
 export const LEAVE: string = `${USAGE}\n${readScript(import.meta.url, "leave.sh").trim()}`;
 
-/** `take POD.CLIENT.SERIAL.SECONDS.EXPIRY BODY` runs a request at most once, and never after its sender has given up. Wants `work` and `reply`. */
+/** `take POD.CLIENT.SERIAL.SECONDS.EXPIRY BODY` runs a request at most once, and never after its sender has given up. Requires `work` and `reply`. */
 export const TAKE_FUNCTION: string = readScript(import.meta.url, "take-job.sh").trim();
 
 /** Runs on the host, with the host's programs. */

@@ -1,4 +1,4 @@
-// Our end of a node's Secret: a script goes in under `q.ID`, and the agent answers under `a.ID`. Several processes can share one.
+// Client side of a node's Secret: scripts go in under `q.ID` and the agent replies under `a.ID`. Several processes can share one.
 import { gunzipSync, gzipSync } from "node:zlib";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import type { KubeMeta } from "../../../core/kube/objects.ts";
@@ -31,7 +31,7 @@ export interface Mailbox extends Disposable {
   readonly wasUsed: () => boolean;
   /** Only the pod with this uid runs it: its successor cannot know whether it has run already. */
   readonly request: (pod: string, script: Script) => Request;
-  /** Takes the replies out of a Secret that was read besides the watch. */
+  /** Takes replies from a Secret that was read outside the watch. */
   readonly read: (secret: Secret) => void;
 }
 
@@ -41,7 +41,7 @@ export function openMailbox(kube: Pick<KubeClient, "watch" | "patch">, namespace
   const waiting = new Map<string, (body: string) => void>();
   let data = secret.data ?? {};
   let serial = 0;
-  /** The node's clock minus our monotonic one, by the last reply. */
+  /** The node's clock minus our monotonic clock, as of the last reply. */
   let offsetMs: number | null = null;
   const read = (seen: Secret): void => {
     data = seen.data ?? {};
@@ -98,7 +98,7 @@ export function openMailbox(kube: Pick<KubeClient, "watch" | "patch">, namespace
   };
 }
 
-/** Standard output, a line `ID EXIT-CODE CLOCK`, standard error. Null for anything else. */
+/** Parses stdout, a line `ID EXIT-CODE CLOCK`, then stderr. Null if malformed. */
 function parseReply(id: string, body: string): (Omit<NodeResult, "tookMs"> & { readonly clockS: number }) | null {
   let text: string;
   try {

@@ -1,4 +1,4 @@
-// The pod on one node: started when first needed, replaced when it is evicted or its node reboots, and removed when nobody needs it.
+// The pod on one node: started on first use, replaced after an eviction or reboot, and removed when unused.
 import { errorAs, errorOf, errorWhat, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { NODE_POD_PREFIX } from "../../../core/kube/node-pods.ts";
@@ -17,10 +17,10 @@ import { hasEnded, refusalOf, startProblem } from "./refusals.ts";
 
 /** Includes pulling the image. */
 const START_MS = 120_000;
-/** A reply that takes longer is a reason to check on the pod and its node. */
+/** A slower reply triggers a check of the pod and its node. */
 const DOUBT_MS = 2_000;
 const CHECK_EVERY_MS = 1_000;
-/** The way through the API and back, on top of a script's own time. */
+/** API round trip, added to a script's own timeout. */
 const TRANSIT_MS = 5_000;
 const CALL_MS = 15_000;
 const PING: Script = { text: ":", args: [], timeoutMs: CALL_MS };
@@ -29,7 +29,7 @@ export interface NodePodOptions {
   readonly kube: KubeClient;
   readonly settings: PodSettings;
   readonly node: string;
-  /** Of the Node; null when it is gone already. */
+  /** The Node's uid; null if it was deleted. */
   readonly uid: string | null;
   /** The mailbox that another process has left, or still uses. */
   readonly found: Secret | undefined;
@@ -62,7 +62,7 @@ export class NodePod implements Disposable {
     return this.#presence;
   }
 
-  /** Until the first script has run. Throws TARGET_LACKS_CAPABILITY with the reason why none will. */
+  /** Waits until the first script has run. Throws TARGET_LACKS_CAPABILITY with the reason if none can. */
   async enter(signal: AbortSignal): Promise<void> {
     if (this.#presence === "outside") {
       this.#presence = "inside";
@@ -90,8 +90,8 @@ export class NodePod implements Disposable {
   }
 
   /**
-   * Removes what nobody needs any more. While a fired timer's record is on the node the Secret stays, and leads `recover` there. `hasClaim`: this process
-   * has the cluster, so whoever else holds the pod is dead or only looking. If this fails, the agent does the same by itself.
+   * Removes unused objects. While a fired timer's record is on the node, the Secret stays so that `recover` finds it. With `hasClaim` this process
+   * owns the cluster, so any other holder of the pod is dead or read-only. If this fails, the agent cleans up by itself.
    */
   async leave(hasClaim: boolean): Promise<void> {
     using budget = deadline(say`cleaning up`, 3 * CALL_MS);
@@ -135,7 +135,7 @@ export class NodePod implements Disposable {
       await this.run({ ...PING, timeoutMs: START_MS }, this.#closed.signal);
     } catch (error) {
       await this.leave(false);
-      // Needs on an unreachable node pass unchecked, and a run must not begin without its pods.
+      // Requirement checks skip unreachable nodes, but a run must not start without its pods.
       throw error instanceof FiredrillError && error.code === "TARGET_UNREACHABLE" ? errorAs("TARGET_LACKS_CAPABILITY", error) : error;
     }
   }
@@ -161,7 +161,7 @@ export class NodePod implements Disposable {
     }
   }
 
-  /** Checks, once for all who wait, and throws if waiting longer is useless. */
+  /** Runs one check for all waiters, and throws if further waiting is pointless. */
   async #checked(signal: AbortSignal): Promise<void> {
     this.#closed.signal.throwIfAborted();
     if (this.#presence === "inside" && !this.#isLeaving && monoMs() - this.#checkedMs >= CHECK_EVERY_MS) {
@@ -236,7 +236,7 @@ export class NodePod implements Disposable {
     this.#pod = null;
   }
 
-  /** Nobody knows how far the script got, so it is not sent again. */
+  /** The script may have partly run, so it is not resent. */
   #ended(): FiredrillError {
     return errorOf("TARGET_UNREACHABLE", say`Firedrill's pod on node "${this.#options.node}" ended before it answered`);
   }

@@ -15,7 +15,7 @@ interface PodNodeOptions extends PowerWay {
   readonly address: string;
   readonly apiAddresses: readonly string[];
   readonly closed: Text | null;
-  /** Starts the pod, if the cluster may have one more. */
+  /** Starts the pod, if the pod limit allows. */
   readonly enter: (signal: AbortSignal) => Promise<void>;
 }
 
@@ -50,9 +50,9 @@ export function podNode(options: PodNodeOptions): NodeAccess {
     ownConnections: async () =>
       apiAddresses.map((client) => ({ client, server: address, port: AGENT_PORTS.first, lastPort: AGENT_PORTS.last })),
     power,
-    // One that still answers is not off, whatever anybody says.
+    // A node that still responds is not off, whatever the command reports.
     isOff: saidToBeOff === null ? null : async (signal) => (await saidToBeOff(signal)) && !(await answers(signal)),
-    // A silent pod says nothing about its machine, so switching takes a command that does.
+    // An unresponsive pod doesn't prove its machine is off, so power control requires an `isOff` command.
     setPower: saidToBeOff === null ? null : powerByCommands(options, power, async () => undefined),
     [Symbol.asyncDispose]: async () => undefined,
   };

@@ -1,4 +1,4 @@
-// What is created for one node. The Secret owns the rest, so deleting it removes everything.
+// The Kubernetes objects for one node. The Secret owns the rest, so deleting it removes everything.
 import type { KubeMeta, KubeObject, KubeResource } from "../../../core/kube/objects.ts";
 import type { Permission } from "../../../core/kube/permission.ts";
 import { say } from "../../../text/say.ts";
@@ -62,7 +62,7 @@ export function accountObjects(mailbox: KubeMeta, namespace: string): readonly (
   ];
 }
 
-/** A mailbox without a uid does not exist: the pod is then for a dry run, and has the namespace's default account. */
+/** A mailbox without a uid doesn't exist; the pod is then for a dry run and uses the namespace's default account. */
 export function agentPod(mailbox: KubeMeta, node: string, { namespace, image, pullSecret, timers }: PodSettings): Manifest {
   const login = [{ serviceAccountToken: { path: "token", expirationSeconds: DAY_S } }, { configMap: { name: "kube-root-ca.crt" } }];
   return {
@@ -74,7 +74,7 @@ export function agentPod(mailbox: KubeMeta, node: string, { namespace, image, pu
       tolerations: [{ operator: "Exists" }],
       restartPolicy: "Never",
       activeDeadlineSeconds: DAY_S,
-      // It ends at once when asked. But if it is evicted while its kubelet is away, its token stays valid for this long.
+      // The pod exits promptly on request. If it is evicted while its kubelet is down, its token stays valid this long.
       terminationGracePeriodSeconds: 3600,
       ...(mailbox.uid === undefined ? {} : { serviceAccountName: mailbox.name }),
       automountServiceAccountToken: false,

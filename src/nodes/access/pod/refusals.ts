@@ -1,4 +1,4 @@
-// Why a node gets no pod: its operating system, a policy, or the image.
+// Reasons a node can't run the pod: its operating system, a policy, or the image.
 
 import { errorOf, type FiredrillError } from "../../../core/errors.ts";
 import { textAt } from "../../../core/kube/api-signs.ts";
@@ -7,7 +7,7 @@ import { kubeStatusOf } from "../../../core/kube/status.ts";
 import { type Message, say } from "../../../text/say.ts";
 import type { PodSettings } from "./objects.ts";
 
-/** Null where nothing is known against it. */
+/** The reason a node can't run the pod; null if none is known. */
 export function unsupported(node: Node): Message | null {
   const os = textAt(node, "status", "nodeInfo", "osImage");
   const labels = node.metadata.labels ?? {};
@@ -17,7 +17,7 @@ export function unsupported(node: Node): Message | null {
   return name === undefined ? null : say`${name} runs no shell scripts on the host, so no auto-undo timer can be set there`;
 }
 
-/** The API's refusal to create something, with the cure. Null when the API did not answer. */
+/** Turns the API's refusal to create an object into an error with a fix. Null if the API didn't respond. */
 export function refusalOf(error: unknown, { namespace }: Pick<PodSettings, "namespace">): FiredrillError | null {
   const status = kubeStatusOf(error);
   if (status === undefined || status.code === 0) return null;
@@ -39,7 +39,7 @@ export function hasEnded({ status }: Pod): boolean {
   return status?.phase === "Failed" || status?.phase === "Succeeded";
 }
 
-/** Why a pod will not run; null while it runs or still may. */
+/** The reason a pod won't run; null if it is running or may still start. */
 export function startProblem(pod: Pod, node: string, { image }: Pick<PodSettings, "image">): FiredrillError | null {
   const state = pod.status?.containerStatuses?.[0]?.state;
   const { reason = "", message = "" } = state?.waiting ?? state?.terminated ?? {};

@@ -55,7 +55,7 @@ function cluster(count: number, osImage = "Ubuntu", labels = {}) {
   return { kube, root, timers, take, open, left: () => [kube.all("pods").length, kube.all("secrets").length] };
 }
 
-test("of a thousand nodes only the one that is asked gets a pod, within the printed permissions", async () => {
+test("of 1000 nodes only the queried one gets a pod, within the printed permissions", async () => {
   const { kube, open, left } = cluster(1000);
   {
     await using workers = await open();
@@ -84,7 +84,7 @@ test("a request runs once, and not at all after its expiry", async () => {
 test.each([
   ["armed", [1, 1]],
   ["fired", [0, 1]],
-])("a timer that is %s leads the next process to its node, even one that is gone", async (state, kept) => {
+])("a %s timer leads the next process to its node, even a deleted one", async (state, kept) => {
   const { kube, open, timers, left } = cluster(2);
   mkdirSync(join(timers, "t"), { recursive: true });
   for (const file of [state, "ops.json"]) writeFileSync(join(timers, "t", file), "");
@@ -100,7 +100,7 @@ test.each([
   expect(left()).toEqual([0, 0]);
 });
 
-test("an evicted pod is replaced, and what was sent to it is not run again", async () => {
+test("an evicted pod is replaced, and its requests are not rerun", async () => {
   const { kube, open } = cluster(1);
   await using workers = await open();
   const ask = async () => workers.machines[0]?.access.script("echo here", [], {}, never);
@@ -120,7 +120,7 @@ test.each([
   await expect(workers.enter(["w0"], never)).rejects.toThrow(reason);
 });
 
-test("a policy's own words are quoted", () => {
+test("a policy's refusal message is quoted", () => {
   const message = "[denied by autogke-disallow-privilege]";
   const error = new KubeError("KUBE_CALL_FAILED", say`${message}`, { code: 400, reason: "", message, retryAfterS: null, causes: [] });
   expect(refusalOf(error, { namespace })?.message).toBe(`GKE Autopilot allows no privileged pods: ${message}`);

@@ -1,4 +1,4 @@
-// All workers of a cluster, of which only those that a drill needs get a pod.
+// A cluster's workers. Only those that a drill needs get a pod.
 
 import { errorAndCure, errorOf, FiredrillError } from "../../../core/errors.ts";
 import { objectsAt, valueAt } from "../../../core/kube/api-signs.ts";
@@ -14,7 +14,7 @@ import { ACCESS_LABEL, agentPod, NODE_ANNOTATION, type PodSettings, type Secret 
 import { refusalOf, unsupported } from "./refusals.ts";
 
 const CALL_MS = 15_000;
-/** How long opening waits for the pod of a node that an earlier process has marked. */
+/** Wait, when opening, for the pod on a node that an earlier process marked. */
 const ADOPT_MS = 40_000;
 
 interface WorkersOptions extends Pick<PowerWay, "power"> {
@@ -28,7 +28,7 @@ interface WorkersOptions extends Pick<PowerWay, "power"> {
 export async function openWorkers({ kube, settings, nodes, power }: WorkersOptions, signal: AbortSignal): Promise<Workers> {
   const { mailboxes, api, refusal } = await survey({ kube, settings, nodes }, signal);
   const known = new Map(nodes.map((each) => [each.object.metadata.name, each]));
-  // A node that is gone still needs a name for the undo in its run's journal.
+  // A deleted node still needs an entry, for the undo in its run's journal.
   const workers = new Map(
     [...new Set([...known.keys(), ...mailboxes.keys()])].map((node) => {
       const { object, address = "" } = known.get(node) ?? {};
@@ -81,7 +81,7 @@ function whyClosed(node: Node): Message | null {
   return unsupported(node) ?? (isNodeReady(node) ? null : say`it is not ready`);
 }
 
-/** Reads, and tries the pod in a dry run. A refusal is no error here: drills that go through the API still work. */
+/** Reads the cluster and dry-runs the pod. A refusal is not an error, because API-only drills still work. */
 async function survey(
   { kube, settings, nodes }: Omit<WorkersOptions, "power">,
   signal: AbortSignal,

@@ -1,13 +1,10 @@
-// The command lines of ssh. What a user's own configuration says about a host (address, keys, jump hosts) is left to it.
+// Builds ssh command lines. Addresses, keys and jump hosts are left to the user's ssh configuration.
 import type { SshNodeOptions } from "./options.ts";
 
-/**
- * A shell as root. Every login shell reads these words alike. sudo speaks English here, whatever locale came with the login, so that its refusals
- * can be told apart.
- */
+/** Starts a root shell, in syntax that every login shell accepts. Forces sudo's locale to English so that its refusals can be recognised. */
 const ROOT_SHELL = `exec /bin/sh -c 'test "$(id -u)" = 0 && exec /bin/sh; LC_ALL=C exec sudo -n /bin/sh'`;
 
-/** The smallest line of sudoers that allows it. `""`: without any argument. A shell as root can do everything, whatever else a line may say. */
+/** The minimal sudoers line that allows it; `""` means no arguments. A root shell can do anything, however the line is restricted. */
 export function sudoersLine(user: string): string {
   return `${user} ALL=(root) NOPASSWD: /bin/sh ""`;
 }
@@ -19,19 +16,19 @@ LC_ALL=C
 export PATH LC_ALL
 `;
 
-/** What every ssh of ours is told, whatever the configuration says: it asks nothing, forwards nothing, and runs nothing but our shell. */
+/** Options that override the user's configuration: no prompts, no forwarding, and no command except our shell. */
 const PLAIN = ["-T", "-x", ...settings("BatchMode=yes", "ClearAllForwardings=yes", "RequestTTY=no", "LogLevel=ERROR")];
 
 export type Way = Pick<SshNodeOptions, "host" | "user" | "options">;
 
-/** Logs in and keeps the connection for others at `path`, as long as its own shell lives. */
+/** Logs in and shares the connection at `path` for as long as its shell lives. */
 export function loginArgs(way: Way, path: string): readonly string[] {
   return [
     ...PLAIN,
     ...settings("RemoteCommand=none", "PermitLocalCommand=no"),
     ...settings("ControlMaster=yes", "ControlPersist=no", `ControlPath=${path}`),
     ...userArgs(way),
-    // The first of two settings counts: these are for whoever has none of his own among the options.
+    // ssh uses the first value of a setting, so the user's options override these defaults.
     ...settings("ConnectTimeout=10", "ServerAliveInterval=5", "ServerAliveCountMax=3"),
     "--",
     way.host,
@@ -40,8 +37,8 @@ export function loginArgs(way: Way, path: string): readonly string[] {
 }
 
 /**
- * One more shell over the connection at `path`. Where that is gone, ssh would quietly log in once more: it gets no configuration to find the host by,
- * and a way there that ends at once.
+ * Opens another shell over the connection at `path`. If that is gone, ssh would silently log in again, so it gets no configuration and a
+ * ProxyCommand that fails at once.
  */
 export function shellArgs(way: Way, path: string): readonly string[] {
   return [
@@ -55,12 +52,12 @@ export function shellArgs(way: Way, path: string): readonly string[] {
   ];
 }
 
-/** The command line for people: "ssh -F ssh_config -l ops cp-1 sudo". */
+/** The command line shown to users: "ssh -F ssh_config -l ops cp-1 sudo". */
 export function viaSsh(way: Way): string {
   return ["ssh", ...userArgs(way), way.host, "sudo"].join(" ");
 }
 
-/** Prints the settings that are in force for a host, and connects to nothing. */
+/** Prints a host's effective settings without connecting. */
 export function settingsArgs(way: Way): readonly string[] {
   return ["-G", ...userArgs(way), "--", way.host];
 }

@@ -1,5 +1,5 @@
-// One connection to a node, opened once and shared by everything that runs there. Its login is a shell of its own, which is kept for ending what hangs in
-// the others: when this program goes away, however it does, that shell reads the end of its input and the connection ends with it.
+// One shared SSH connection per node. The login has its own shell, used to kill hung scripts in the others. However this process exits, that shell
+// reads EOF and the connection closes.
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { FiredrillError } from "../../../core/errors.ts";
@@ -14,15 +14,15 @@ import { type LoginTrouble, loginTrouble, NOT_ROOT, pathTooLong, tooFewSessions 
 import type { SshNodeOptions } from "./options.ts";
 import { Slots } from "./slots.ts";
 
-/** sshd turns some away when more than ten are at the door, and all nodes behind a jump host share that door. */
+/** sshd drops connections beyond ten pending logins, and all nodes behind a jump host share that limit. */
 const logins = new Slots(4);
-/** Time for a way over several hosts, and for a sudo that looks up names. */
+/** Allows for several hops and for sudo's name lookups. */
 const LOGIN_MS = 30_000;
-/** What refused us will again: a person has to do something first, and sshd holds refusals against the address they come from. */
+/** Back-off after a refusal: it needs a manual fix, and sshd penalises the source address for refused logins. */
 const REFUSED_MS = 60_000;
 const FIRST_PAUSE_MS = 500;
 const LONGEST_PAUSE_MS = 4_000;
-/** ssh makes a socket beside it first, whose name has 17 characters more, and a socket's path may have 107. */
+/** ssh first creates a socket with a name 17 characters longer, and socket paths are limited to 107. */
 const LONGEST_PATH = 90;
 const NO_SESSION = /Session open refused by peer/;
 
@@ -31,7 +31,7 @@ interface Login {
   readonly shell: ShellSession;
 }
 
-/** Opens nothing until it is first needed. */
+/** Connects on first use. */
 export class SshConnection {
   readonly #way: SshNodeOptions;
   #login: Login | null = null;
@@ -43,12 +43,12 @@ export class SshConnection {
     this.#way = way;
   }
 
-  /** Why the last login failed; null when it did not. */
+  /** The last login's failure; null if it succeeded. */
   get trouble(): LoginTrouble | null {
     return this.#trouble;
   }
 
-  /** The same, thrown, while no new login would be tried. */
+  /** Throws the last login's error during its back-off. */
   throwTrouble(): void {
     if (this.#trouble !== null && this.#trouble.untilMs > monoMs()) throw this.#trouble.error;
   }
@@ -58,13 +58,16 @@ export class SshConnection {
     return this.#over((path) => ShellSession.open("ssh", shellArgs(this.#way, path), LOGIN_MS, signal, SHELL_SETUP), signal);
   }
 
-  /** The same without its marks, for whoever speaks to it himself. */
+  /** Opens a raw root shell, without ShellSession's markers. */
   async bareShell(signal: AbortSignal): Promise<RunningTool> {
     const { path } = await this.#connected(signal);
     return startTool("ssh", shellArgs(this.#way, path));
   }
 
-  /** Ends a shell's process group on the node. sshd gives each shell one, and sudo may give it one more; only where neither did would it be ours. */
+  /**
+   * Kills a shell's process group on the node. sshd gives each shell its own and sudo may add another; if neither did, the group is the login's and
+   * is spared.
+   */
   async end(group: number, signal: AbortSignal): Promise<void> {
     const { shell } = await this.#connected(signal);
     if (group !== shell.group) await shell.run('kill -KILL "-$1"', [String(group)], LOGIN_MS, signal);
@@ -76,7 +79,7 @@ export class SshConnection {
     await this.drop();
   }
 
-  /** Once more when the connection turns out to be gone: nothing has run by then. */
+  /** Retries once if the connection is gone, which is safe because nothing has run yet. */
   async #over(open: (path: string) => Promise<ShellSession>, signal: AbortSignal): Promise<ShellSession> {
     for (let again = true; ; again = false) {
       const login = await this.#connected(signal);
@@ -130,7 +133,7 @@ export class SshConnection {
     }
   }
 
-  /** Lets go of the connection; the next request opens one. */
+  /** Closes the connection; the next request reopens it. */
   async drop(): Promise<void> {
     const login = this.#login;
     this.#login = null;

@@ -1,4 +1,4 @@
-// Files of any size through a shell of their own. Neither scp nor sftp is needed, and what a login prints of itself is not taken for a file's.
+// Copies files of any size through a dedicated shell, without scp or sftp. Login banners are kept out of the data.
 import { createHash, type Hash } from "node:crypto";
 import { createReadStream, createWriteStream } from "node:fs";
 import { rename, rm } from "node:fs/promises";
@@ -14,17 +14,17 @@ import { randomHex } from "../../../util/random.ts";
 import { fileTrouble } from "../file-trouble.ts";
 import type { NodeAccess } from "../node-access.ts";
 
-/** For one megabyte a second, a snapshot of 2 GiB: etcd's own limit. */
+/** Enough for a 2 GiB snapshot (etcd's limit) at 1 MB/s. */
 const COPY_MS = 2_100_000;
 
-/** Where files are copied: a node, and how to get a bare shell there. */
+/** A node and the means to open a raw shell on it. */
 export interface CopyWay {
   readonly node: string;
   readonly shell: (signal: AbortSignal) => Promise<RunningTool>;
   readonly script: NodeAccess["script"];
 }
 
-/** Copies a file from the node; on this side it is there whole or not at all. */
+/** Copies a file from the node atomically. */
 export async function fetchFile(way: CopyWay, path: string, localPath: string, signal: AbortSignal): Promise<void> {
   const what: Message = say`reading "${path}" on node "${way.node}"`;
   const part = `${localPath}.${randomHex(4)}.part`;
@@ -50,7 +50,7 @@ export async function fetchFile(way: CopyWay, path: string, localPath: string, s
   }
 }
 
-/** Copies a file to the node; there it is whole or not at all. */
+/** Copies a file to the node atomically. */
 export async function sendFile(way: CopyWay, localPath: string, path: string, signal: AbortSignal): Promise<void> {
   const what: Message = say`writing "${path}" on node "${way.node}"`;
   const part = `${path}.${randomHex(4)}.part`;
@@ -83,7 +83,7 @@ const ACCEPT = `case $(sha256sum <"$1") in "$3 "*) mv -f "$1" "$2" ;; *) exit ${
 
 type Speak = (shell: RunningTool, body: Transform, signal: AbortSignal) => Promise<string>;
 
-/** Has a shell run one line with `path` as $2, and hands over when it has said the mark that is $1; gives what `copy` does once the shell ended well. */
+/** Runs `line` in a shell with `path` as $2, and calls `copy` once it prints the marker $1. Returns the result of `copy` if the shell exits cleanly. */
 async function speak(way: CopyWay, line: string, path: string, what: Message, signal: AbortSignal, copy: Speak): Promise<string> {
   using budget = deadline(what, COPY_MS, signal);
   const shell = await way.shell(budget.signal);
@@ -101,11 +101,11 @@ async function speak(way: CopyWay, line: string, path: string, what: Message, si
   ended.catch(() => undefined);
   try {
     shell.stdout.pipe(body);
-    // One line, read whole before it runs: what follows it on standard input is the file's.
+    // The shell reads the full line before running it, so the rest of stdin is file data.
     shell.stdin.write(`set -- ${quote(mark)} ${quote(path)}; ${line}\n`);
     await unlessAborted(Promise.race([begun, ended]), budget.signal);
     const digest = await copy(shell, body, budget.signal).catch(async (error: unknown) => {
-      // A pipe that broke is the consequence; what the other side said is the cause.
+      // A broken pipe is only the symptom; the remote error is the cause.
       if (!budget.signal.aborted) await ended;
       throw error;
     });
@@ -116,7 +116,7 @@ async function speak(way: CopyWay, line: string, path: string, what: Message, si
   }
 }
 
-/** Lets pass what comes behind the line with the mark. */
+/** Passes through everything after the marker line. */
 function afterMark(mark: string): { readonly body: Transform; readonly begun: Promise<void> } {
   const begun = deferred<void>();
   const line = Buffer.from(`\n${mark}\n`);
@@ -153,7 +153,7 @@ function changed(what: Message): FiredrillError {
   );
 }
 
-/** A program on the node that could not read or write a file. */
+/** Error for a failed file read or write on the node. */
 function copyFailed(what: Message, stderr: string): FiredrillError {
   return fileTrouble(what, stderr, say`the connection ended`);
 }

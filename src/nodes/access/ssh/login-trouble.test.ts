@@ -1,4 +1,4 @@
-// What ssh and sudo print is theirs, word for word (OpenSSH 9.2, sudo 1.9); what comes out is one sentence with its cause, and what to do.
+// Inputs are verbatim output of OpenSSH 9.2 and sudo 1.9. Each becomes one sentence with the cause, plus a hint.
 import { expect, test } from "vitest";
 import { fakeSsh } from "../../../../test/support/fake-ssh.ts";
 
@@ -85,7 +85,7 @@ ${THROUGH}`,
     expect.any(String),
   ],
   ["something that nobody foresaw", "first\nsomething else", '"h1" gave no root shell: something else', "try it by hand: ssh -l ops h1 id"],
-])("%s", async (_, said, message, hint) => {
+])("explains the ssh failure: %s", async (_, said, message, hint) => {
   await using ssh = fakeSsh({ user: "ops", before: says(said) });
   await expect(ssh.node.script(":", [], {}, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE", message, hint });
 });
@@ -105,13 +105,13 @@ test.each([
     SUDOERS,
   ],
   ["nobody", "ops is not in the sudoers file.", 'sudo on "h1" does not allow a root shell', SUDOERS],
-])("sudo that wants %s", async (_, said, message, hint) => {
+])("explains a sudo that requires %s", async (_, said, message, hint) => {
   await using ssh = fakeSsh({ user: "ops", sudo: `echo "${said}" >&2; exit 1` });
   await expect(ssh.node.script(":", [], {}, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE", message, hint });
   expect(ssh.logins()).toHaveLength(1);
 });
 
-test("a sudo that makes somebody else of us is no root shell", async () => {
+test("a sudo shell that is not root is rejected", async () => {
   await using ssh = fakeSsh({ sudo: 'shift; exec "$@"' });
   await expect(ssh.node.script(":", [], {}, never)).rejects.toMatchObject({
     code: "TARGET_UNREACHABLE",
@@ -119,12 +119,12 @@ test("a sudo that makes somebody else of us is no root shell", async () => {
   });
 });
 
-test("a machine without sudo", async () => {
+test("a missing sudo is reported", async () => {
   await using ssh = fakeSsh({ sudo: "echo 'sh: 1: exec: sudo: not found' >&2; exit 127" });
   await expect(ssh.node.script(":", [], {}, never)).rejects.toMatchObject({ message: 'there is no sudo on "h1"' });
 });
 
-test("a folder for sockets with a path that is too long", async () => {
+test("an overlong socket directory is rejected before login", async () => {
   const controlDir = `/tmp/${"long/".repeat(16)}`;
   await using ssh = fakeSsh({ controlDir });
   await expect(ssh.node.script(":", [], {}, never)).rejects.toMatchObject({

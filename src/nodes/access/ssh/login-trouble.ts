@@ -1,4 +1,4 @@
-// What ssh, a jump host and sudo say when there is no root shell to be had, as one sentence each with its cause and its cure.
+// Translates login failures from ssh, jump hosts and sudo into a cause and a fix.
 
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { printArgv } from "../../../system/exec.ts";
@@ -8,23 +8,23 @@ import type { SshNodeOptions } from "./options.ts";
 
 export interface LoginTrouble {
   readonly error: FiredrillError;
-  /** It stays so until a person does something. */
+  /** Persists until fixed by hand. */
   readonly lasting: boolean;
-  /** The machine said nothing at all: it may be off. */
+  /** The machine didn't respond at all and may be off. */
   readonly silent: boolean;
 }
 
-/** In place of what sudo would say: it let us in, as somebody else. */
+/** Stand-in for a sudo error when the shell belongs to a user other than root. */
 export const NOT_ROOT = "firedrill: not root";
 
 interface Known {
-  /** In what ssh printed. */
+  /** Matched against ssh's output. */
   readonly says: RegExp;
   readonly tell: (way: SshNodeOptions, match: RegExpExecArray) => readonly [what: Message, cure: Message];
   readonly kind: "lasting" | "passing" | "silent";
 }
 
-/** The first that fits counts: what a jump host says comes together with the end of the connection through it. */
+/** First match wins, because a jump host's error arrives together with a closed-connection error. */
 const KNOWN: readonly Known[] = [
   {
     says: /No user exists for uid (\d+)/,
@@ -108,13 +108,13 @@ const KNOWN: readonly Known[] = [
     kind: "silent",
   },
   {
-    // Somebody took the connection and said nothing: a jump host in front of a machine that is off, or one that hangs.
+    // The connection was accepted but stayed silent: a jump host in front of a powered-off machine, or a hung one.
     says: /Connection timed out during banner exchange/,
     tell: (way) => [say`"${way.host}" did not answer in time`, say`see whether it runs, and whether the address is right: ${byHand(way)}`],
     kind: "silent",
   },
   {
-    // Whoever waits behind a jump host sees no more than a connection that ends.
+    // The ssh that goes through the jump host only sees a closed connection.
     says: /connect to host (\S+) port \d+: (.+)[^]*kex_exchange_identification/,
     tell: ({ host }, [, jump = "", why = ""]) => [
       say`the jump host "${jump}" in front of "${host}" cannot be reached: ${why.trim()}`,
@@ -150,7 +150,7 @@ const KNOWN: readonly Known[] = [
   },
 ];
 
-/** What kept a login from giving a root shell; `said` is everything that came on standard error, null when nothing came in time. */
+/** Explains a failed login. `stderr` is null if the login timed out. */
 export function loginTrouble(way: SshNodeOptions, said: string | null): LoginTrouble {
   for (const { says, tell, kind } of KNOWN) {
     const match = says.exec(said ?? "");
@@ -166,7 +166,7 @@ export function loginTrouble(way: SshNodeOptions, said: string | null): LoginTro
   return { error: unreachable(what, cure), lasting: false, silent: said === null };
 }
 
-/** A node whose sshd gives no second shell over one connection. */
+/** Error for an sshd that allows no second session on a connection. */
 export function tooFewSessions({ host }: SshNodeOptions): FiredrillError {
   return unreachable(
     say`sshd on "${host}" allows too few sessions for one connection`,
@@ -174,7 +174,7 @@ export function tooFewSessions({ host }: SshNodeOptions): FiredrillError {
   );
 }
 
-/** For a folder that would make a socket's path longer than the system takes. */
+/** Error for a directory that would make the socket path too long. */
 export function pathTooLong(controlDir: string): FiredrillError {
   return unreachable(...tooLong(controlDir));
 }
@@ -191,7 +191,7 @@ function sudoers(user: string | null): Message {
   return say`add this line with visudo: ${sudoersLine(user ?? "USER")}`;
 }
 
-/** What a person types to see it, without the `sudo` behind it. */
+/** The ssh command to reproduce the problem by hand, without `sudo`. */
 function byHand(way: SshNodeOptions): string {
   return viaSsh(way).replace(/ sudo$/, "");
 }

@@ -7,7 +7,7 @@ import { readIdentity, sshSettings } from "./node.ts";
 
 const never = new AbortController().signal;
 
-test("one login serves many scripts at once, as root, and nothing of a login's noise is in an answer", async () => {
+test("one login serves concurrent root scripts, and login banners stay out of their output", async () => {
   await using ssh = fakeSsh();
   const all = await Promise.all(Array.from({ length: 9 }, async (_, n) => ssh.node.script('echo "$1 $LC_ALL"', [String(n)], {}, never)));
   expect(all.map(({ stdout }) => stdout)).toEqual(Array.from({ length: 9 }, (_, n) => `${n} C\n`));
@@ -26,7 +26,7 @@ test("a program gets its arguments and its input, and may fail", async () => {
   await expect(ssh.node.exec(["sleep", "60"], { timeoutMs: 300 }, never)).rejects.toMatchObject({ code: "TIMED_OUT" });
 });
 
-test("files go over whole, whatever their names and bytes", async () => {
+test("files transfer intact, whatever their names and bytes", async () => {
   await using ssh = fakeSsh();
   const dir = mkdtempSync(join(tmpdir(), "fd-node-"));
   try {
@@ -51,7 +51,7 @@ test("files go over whole, whatever their names and bytes", async () => {
   }
 });
 
-test("a file that changes while it is copied is not taken for a copy of it", async () => {
+test("a copy fails if the file changes meanwhile", async () => {
   await using ssh = fakeSsh();
   const dir = mkdtempSync(join(tmpdir(), "fd-node-"));
   try {
@@ -66,7 +66,7 @@ test("a file that changes while it is copied is not taken for a copy of it", asy
   }
 });
 
-test("a connection that is gone is opened again, and nothing stays of any when the node is let go of", async () => {
+test("a lost connection is reopened, and disposing the node removes all sockets", async () => {
   const ssh = fakeSsh();
   const { stdout } = await ssh.node.script('echo "$$"', [], {}, never);
   const socket = readdirSync(ssh.dir).find((name) => name !== ".keep") ?? "";
@@ -81,10 +81,10 @@ test("a connection that is gone is opened again, and nothing stays of any when t
   await ssh[Symbol.asyncDispose]();
 });
 
-test("what hangs is ended where it runs", async () => {
+test("a hung script is killed on the node", async () => {
   await using ssh = fakeSsh();
   const mark = join(ssh.dir, "pid");
-  // The login is not what hangs; and on a busy machine a shell takes its time to say which process it is.
+  // Log in first so that only the script times out; on a busy machine a shell is slow to report its pid.
   await ssh.node.script(":", [], {}, never);
   await expect(ssh.node.script('sh -c "echo \\$\\$; exec sleep 300" >"$1"', [mark], { timeoutMs: 4000 }, never)).rejects.toMatchObject({
     code: "TARGET_UNREACHABLE",
@@ -114,7 +114,7 @@ test.each([
   expect(ssh.node.isSilent()).toBe(isSilent);
 });
 
-test("the way in and the machine are told by the machine", async () => {
+test("the node reports Firedrill's connection and its own identity", async () => {
   await using ssh = fakeSsh();
   expect(await ssh.node.ownConnections(never)).toEqual([{ client: "10.0.0.7", server: "10.0.0.4", port: 22 }]);
   const bootId = readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim();
@@ -123,7 +123,7 @@ test("the way in and the machine are told by the machine", async () => {
   else expect(await readIdentity(ssh.node, never)).toEqual({ machineId, bootId });
 });
 
-test("settings are what ssh says they are", async () => {
+test("host settings are read from ssh", async () => {
   await using ssh = fakeSsh();
   const way = { host: "h1", user: "ops", options: ["-F", "/some/file"] };
   ssh.add(
@@ -135,7 +135,7 @@ test("settings are what ssh says they are", async () => {
   expect(await sshSettings(way, never)).toMatchObject({ port: 22, proxyJump: null });
 });
 
-test("a machine that is silent is not off: a command has to say so, and one that answers is not, whatever it says", async () => {
+test("a machine is off only if the isOff command confirms it and it does not respond", async () => {
   await using plain = fakeSsh({ power: { off: ["switch"], on: ["switch"] } });
   expect(plain.node.isOff).toBeNull();
   await using ssh = fakeSsh({ power: { off: ["switch"], on: ["switch"], isOff: ["told", "{node}"] } });
@@ -152,7 +152,7 @@ test("a machine that is silent is not off: a command has to say so, and one that
   }
 });
 
-test("a login that fails without telling why is no machine that runs: whoever powers it is asked", async () => {
+test("an unexplained login failure falls back to the isOff command", async () => {
   const unclear = { before: "echo something else >&2; exit 255" };
   for (const [says, power] of [
     ["exit 0", "stopped"],
@@ -164,7 +164,7 @@ test("a login that fails without telling why is no machine that runs: whoever po
   }
 });
 
-test("power is nobody's to change without commands; with them it is waited for", async () => {
+test("setPower requires power commands and waits for the new state", async () => {
   await using ssh = fakeSsh();
   expect(ssh.node.setPower).toBeNull();
   const off = join(ssh.dir, "off");

@@ -1,4 +1,4 @@
-// A machine that is reached by the user's own `ssh`, with whatever keys, jump hosts and names the user's configuration has for it.
+// Access to a machine through the user's own `ssh`, with their keys, jump hosts and host aliases.
 
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { runTool } from "../../../system/exec.ts";
@@ -18,7 +18,7 @@ import { Slots } from "./slots.ts";
 
 const DEFAULT_MS = 30_000;
 const POWER_MS = 5_000;
-/** sshd allows ten sessions a connection: the login's own, these, two for copies, and two to spare. */
+/** sshd allows ten sessions per connection: the login, these, two for copies and two spare. */
 const SHELLS = 5;
 const COPIES = 2;
 
@@ -27,7 +27,7 @@ export interface SshNode extends NodeAccess {
   readonly isSilent: () => boolean;
 }
 
-/** Access to a machine by SSH, as root. Opens nothing yet. */
+/** Root access to a machine over SSH. Connects lazily. */
 export function sshNode(options: SshNodeOptions): SshNode {
   const { node } = options;
   const connection = new SshConnection(options);
@@ -68,10 +68,10 @@ export function sshNode(options: SshNodeOptions): SshNode {
       await script(":", [], { timeoutMs: POWER_MS }, signal);
       return "running";
     } catch (error) {
-      // Off and unreachable look alike from here. Only where we can switch it on again may one stand for the other.
+      // Off and unreachable look the same from here. Assume off only if we can power it on again.
       if (options.power !== null && isSilent()) return "stopped";
       signal.throwIfAborted();
-      // It takes a login half a minute to say so, and whoever powers the machine knows at once.
+      // A login takes 30 s to time out, while the `isOff` command knows at once.
       if ((await saidToBeOff?.(signal)) === true) return "stopped";
       throw error;
     }
@@ -111,7 +111,7 @@ export function sshNode(options: SshNodeOptions): SshNode {
       );
     },
     power,
-    // One that still answers is not off, whatever anybody says.
+    // A node that still responds is not off, whatever the command reports.
     isOff:
       saidToBeOff === null ? null : async (within) => (await saidToBeOff(within)) && (await power(within).catch(() => null)) !== "running",
     setPower: powerByCommands(options, power, async () => {
@@ -126,10 +126,10 @@ export function sshNode(options: SshNodeOptions): SshNode {
   };
 }
 
-/** sudo keeps from its shell what sshd said about the connection, but not from itself: the nearest parent that has it tells. */
+/** sudo hides sshd's connection variables from its shell, so this reads them from the nearest ancestor that has them. */
 const OWN_CONNECTION = readScript(import.meta.url, "own-connection.sh");
 
-/** A connection that ended while something ran: nobody knows how far that came, so it is not tried again here. */
+/** Error for a connection lost mid-script. The script may have partly run, so it is not retried here. */
 function lost(options: SshNodeOptions, said: string): FiredrillError {
   const what = say`the connection to node "${options.node}" was lost: ${said.trim().split("\n").at(-1) ?? ""}`;
   return errorOf("TARGET_UNREACHABLE", what, say`see whether the machine runs: ${viaSsh(options)}`);
@@ -140,7 +140,7 @@ function silent(options: SshNodeOptions, timeoutMs: number): FiredrillError {
   return errorOf("TARGET_UNREACHABLE", what, say`see whether it is busy or off: ${`${viaSsh(options)} uptime`}`);
 }
 
-/** What tells one machine, and one boot of it, from another: Kubernetes lists the same two for each of its nodes. */
+/** Reads the machine id and boot id, which Kubernetes also lists for each node. */
 export async function readIdentity(
   access: NodeAccess,
   signal: AbortSignal,
@@ -151,12 +151,12 @@ export async function readIdentity(
   throw errorOf("TOOL_FAILED", say`node "${access.node}" has no machine id`, say`give it one: systemd-machine-id-setup`);
 }
 
-/** What the user's configuration says about a host. */
+/** A host's settings from the user's ssh configuration. */
 export interface SshSettings {
   readonly hostname: string;
   readonly user: string;
   readonly port: number;
-  /** With commas between several; null without one. */
+  /** Comma-separated; null if there is none. */
   readonly proxyJump: string | null;
 }
 

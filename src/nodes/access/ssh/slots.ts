@@ -1,6 +1,6 @@
 import { type Deferred, deferred, unlessAborted } from "../../../util/deferred.ts";
 
-/** So many at a time, in the order they came. */
+/** A FIFO semaphore. */
 export class Slots {
   #free: number;
   readonly #waiting: Deferred<void>[] = [];

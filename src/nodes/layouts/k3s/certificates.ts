@@ -1,5 +1,5 @@
-// Reading, copying and rotating the certificates of a k3s or RKE2 server. A restore rewrites them, the credentials and the token from the snapshot, and a
-// server refuses to start on files that its datastore does not know. So a copy holds all three.
+// Reads, copies and rotates the certificates of a k3s or RKE2 server. A restore rewrites certificates, credentials and token from the snapshot, and
+// a server won't start with files its datastore doesn't know, so a copy holds all three.
 
 import { needsNothing } from "../../../operations/op-table.ts";
 import { printArgv } from "../../../system/exec.ts";
@@ -22,15 +22,15 @@ const SCRIPT_MS = 60_000;
 export const PKI_FUNCTIONS: string = `${COPY_PKI}${RESTORE_PKI}${DISCARD_PKI}${readScript(import.meta.url, "pki-functions.sh")}`;
 
 /**
- * $1 the program, $2 its data folder. The supervisor's certificate is left out: all servers share it through a Secret and renew it themselves, so no
- * node could put the old one back.
+ * $1 the program, $2 its data folder. Skips the supervisor's certificate: all servers share it through a Secret and renew it themselves, so no node
+ * could restore the old one.
  */
 const ROTATE = `"$1" certificate rotate --data-dir "$2" >&2 && rm -f "$2/server/tls/dynamic-cert-regenerate"`;
 
-/** $1 the data folder, $2 the name of the API server's certificate. Those that kubeadm has too go by its names, which drills and checks know. */
+/** $1 the data folder, $2 the name of the API server's certificate. Uses kubeadm's names where they exist, because drills and checks rely on them. */
 export const READ_CERTIFICATES: string = readScript(import.meta.url, "read-certificates.sh");
 
-/** For a dead-man. */
+/** Shell functions that let an undo timer restore certificates. */
 export function bringBackPki({ dataDir }: Flavour): string {
   return `${PKI_FUNCTIONS}\nbring_back_pki() { put_back ${dataDir}/server "${PKI_ASIDES}/$1"; }`;
 }

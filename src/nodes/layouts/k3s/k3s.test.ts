@@ -23,7 +23,7 @@ peer-transport-security:
   cert-file: /tls/peer-server-client.crt
   trusted-ca-file: /tls/peer-ca.crt
 `;
-/** As k3s's installer writes it. */
+/** The unit as k3s's installer writes it. */
 const UNIT = `[Service]
 # ExecStart=/usr/bin/false
 ExecStart=/usr/local/bin/k3s \\
@@ -55,12 +55,12 @@ test.each([
   ["v1.35.1+k3s1", ["server", "-d", "/srv/k3s/"], { name: "k3s", dataDir: "/srv/k3s" }],
   ["v1.35.1+rke2r1", ["server", "--data-dir", "/srv/rke2"], { name: "rke2", dataDir: "/srv/rke2" }],
   ["v1.35.1+k3s1", ["server", "--data-dir", "/srv/$(id)"], { name: "k3s", dataDir: "/var/lib/rancher/k3s" }],
-])("the layout of %s with %j", (kubeletVersion, args, choice) => {
+])("chooses the layout for %s with %j", (kubeletVersion, args, choice) => {
   const annotations = { "k3s.io/node-args": JSON.stringify(args), "rke2.io/node-args": JSON.stringify(args) };
   expect(chooseLayout([{ metadata: { annotations }, status: { nodeInfo: { kubeletVersion } } }])).toEqual(choice);
 });
 
-test("a server's one process has every role, and a k3s in somebody's session has none", async () => {
+test("the server process has every role, and a k3s in a user session has none", async () => {
   const { processes, manifests } = await server().scan();
   expect(processes.map(({ role, pid }) => `${role} ${pid}`)).toEqual(
     ["etcd", "apiserver", "controller-manager", "scheduler", "kubelet"].map((role) => `${role} 100`),
@@ -75,7 +75,7 @@ test("a server on SQLite has no etcd", async () => {
   expect(await node.layout.etcd.find(node.machine, signal)).toBeNull();
 });
 
-test("a member is called by its node, and is found with its data set aside", async () => {
+test("a member is named after its node, and is found even with its data set aside", async () => {
   const { layout, machine, write, root } = on(shellNode("k3s.service"));
   write({ "data/server/db/.fd-ab-1/member/member/wal": "", "data/server/db/.fd-ab-1/member/config": CONFIG });
   const found = await layout.etcd.find(machine, signal);
@@ -125,7 +125,7 @@ test("a reset that exits with 1 is judged by its log", async () => {
   await expect(restore()).rejects.toMatchObject({ code: "NOT_ACCOMPLISHED", message: expect.stringContaining("different token") });
 });
 
-test("a server that has joined gets its own settings back without a restart", async () => {
+test("a joined server gets its original settings back without a restart", async () => {
   const { layout, machine, write, read, root } = server();
   write({ [HELD]: "" });
   await layout.etcd.reset?.join(machine, fakeNode("node-2", { address: "fd00::2" }), signal);
@@ -134,7 +134,7 @@ test("a server that has joined gets its own settings back without a restart", as
   expect([existsSync(join(root, HELD, "..")), read("log")]).toEqual([false, "systemctl start --no-block k3s.service\n"]);
 });
 
-test("certificates, credentials and the token come back, and only the backups that the drill caused go", async () => {
+test("certificates, credentials and token are restored, and only the drill's backups are removed", async () => {
   const { layout, machine, write, read, root } = server();
   const files = (text: string) => ({ "data/server/tls/a.crt": text, "data/server/cred/passwd": text, "data/server/token": text });
   const later = Math.ceil(Date.now() / 1000) + 60;
@@ -159,7 +159,7 @@ test("certificates, credentials and the token come back, and only the backups th
   expect(readdirSync(join(root, "data/server/db")).toSorted()).toEqual(["etcd", `etcd-old-${later + 1}`]);
 });
 
-test("an agent that is cut off from the servers also loses the address that it joined at", async () => {
+test("isolating an agent from the servers also blocks its join address", async () => {
   const { layout, machine, write } = on(shellNode("k3s-agent.service", false));
   write({ "data/agent/etc/k3s-agent-load-balancer.json": '{\n  "ServerURL": "https://192.0.2.9:6443",\n  "ServerAddresses": []\n}' });
   expect(await frontOf(machine, layout, signal)).toEqual(["192.0.2.9"]);

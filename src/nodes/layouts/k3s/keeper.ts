@@ -1,4 +1,4 @@
-// One systemd service keeps up everything on a k3s or RKE2 node. To keep any part down, Firedrill holds that service down.
+// One systemd service supervises everything on a k3s or RKE2 node, so Firedrill holds that service down to keep any part down.
 
 import { errorOf } from "../../../core/errors.ts";
 import type { NeedCheck } from "../../../operations/need-checks.ts";
@@ -14,7 +14,7 @@ import { untilUnit } from "../systemd/units.ts";
 import type { Flavour } from "./flavour.ts";
 import { serviceFunctions } from "./shell.ts";
 
-/** systemd kills what does not end within 90 s. */
+/** systemd kills a unit that doesn't stop within 90 s. */
 const SYSTEMCTL_MS = 120_000;
 /** RKE2 starts containerd and the kubelet before any static pod, and an API server only once etcd has a quorum. */
 const START_MS = 180_000;
@@ -90,7 +90,7 @@ async function endProcesses(on: Component, how: "term" | "kill", scanner: Scanne
   }
 }
 
-/** On a server the kubelet's fault would take etcd or the API server along, which its plan does not announce. */
+/** On a server, a kubelet fault would also take down etcd or the API server, which the plan doesn't announce. */
 function needsAgent(flavour: Flavour, machine: NodeMachine): NeedCheck {
   return {
     on: machine.name,

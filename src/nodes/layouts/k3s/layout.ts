@@ -1,4 +1,4 @@
-// What the layouts of k3s and RKE2 share.
+// Layout shared by k3s and RKE2.
 
 import { flagOf } from "../../../system/flag-of.ts";
 import { say } from "../../../text/say.ts";
@@ -17,7 +17,7 @@ interface OwnParts {
   readonly lacks: Layout["lacks"];
 }
 
-/** The member's name changes with each restore and join, so Firedrill calls it by its node. Its data folder lies inside the layout's. */
+/** The member's name changes with each restore and join, so Firedrill names it after its node. Its data folder is inside the layout's. */
 const IGNORED: ReadonlySet<EtcdSetting> = new Set(["name", "data-dir"]);
 
 export function rancherLayout(flavour: Flavour, { kubectl, shell, lacks }: OwnParts): Layout {

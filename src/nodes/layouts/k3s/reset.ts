@@ -1,5 +1,5 @@
-// The documented restore of k3s and RKE2: `--cluster-reset` on one server, which the others then join. Both run as the server's own unit with more
-// arguments. So they have its settings, and whatever stops that unit ends them too.
+// The documented k3s and RKE2 restore: `--cluster-reset` on one server, which the others then join. Both run as the server's own unit with extra
+// arguments, so they inherit its settings and stop with it.
 
 import { isIPv6 } from "node:net";
 import { errorOf } from "../../../core/errors.ts";

@@ -1,4 +1,4 @@
-// The scripts that look at a k3s or RKE2 node, and that stop and start its service. `fd_data` is `server/db`.
+// Scripts that inspect a k3s or RKE2 node and stop and start its service. `fd_data` is `server/db`.
 
 import { readScript } from "../../../system/read-script.ts";
 import { additionsOf, EDITED_FILE, HELD_FILE, SERVICE_FUNCTIONS } from "../systemd/unit-scripts.ts";
@@ -15,7 +15,7 @@ export function listEdited({ serverUnit }: Flavour): string {
   return `[ ! -e ${additionsOf(serverUnit)}/${EDITED_FILE} ] || echo "o etcd"`;
 }
 
-/** Prints the settings that etcd was last started with, as arguments. Of the two sets of certificates it prints the clients'. */
+/** Prints etcd's last start settings as arguments, with the client certificates rather than the peer ones. */
 export function printEtcdArguments({ dataDir }: Flavour): string {
   return readScript(import.meta.url, "print-etcd-arguments.sh", { DATA_DIR: dataDir });
 }
@@ -32,7 +32,7 @@ export function serviceFunctions({ serverUnit, agentUnit, beforeOtherData }: Fla
   return `${SERVICE_FUNCTIONS}${readScript(import.meta.url, "service-functions.sh", { SERVER_UNIT: serverUnit, AGENT_UNIT: agentUnit, EACH_DROP_INS: additionsOf("$fd_each"), HELD_FILE, DROP_INS: additions, BEFORE_OTHER_DATA: beforeOtherData, EDITED_FILE })}`;
 }
 
-/** A dead-man's functions, but for `bring_back_pki`. */
+/** The undo timer's functions, except `bring_back_pki`. */
 export function undoTimerFunctions(flavour: Flavour): string {
   return `${serviceFunctions(flavour)}${readScript(import.meta.url, "undo-functions.sh", { DROP_INS: additionsOf(flavour.serverUnit), HELD_FILE })}`;
 }

@@ -13,7 +13,7 @@ import { PKI_ASIDES, pkiAside } from "../own-paths.ts";
 import { KUBELET, KUBERNETES, PKI } from "./paths.ts";
 import { PKI_BRING_BACK, PKI_COPY_ASIDE, PKI_DISCARD, PKI_RENEW, READ_CERTIFICATES } from "./pki-scripts.ts";
 
-/** A few RSA keys on a slow machine, and a question to the API that may have to run into its deadline. */
+/** Allows for a few RSA keys on a slow machine, plus an API call that may time out. */
 const RENEW_MS = 180_000;
 const COPY_MS = 30_000;
 const RENEW = ["kubeadm", "certs", "renew", "all"];

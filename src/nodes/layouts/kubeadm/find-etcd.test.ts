@@ -14,7 +14,7 @@ const member = (text: string) => {
   return found === null ? null : memberFrom(machine, found, kubeadm);
 };
 
-test("a service that has its settings in the environment, under a name of its own", () => {
+test("finds a custom-named service configured through its environment", () => {
   const text = `== process etcd.service /usr/local/bin/etcd
 e ETCD_NAME=etcd1
 e ETCD_DATA_DIR=/srv/etcd/
@@ -30,7 +30,7 @@ e ETCD_INITIAL_ADVERTISE_PEER_URLS=https://10.0.0.7:2380
   });
 });
 
-test("the process counts before what lies on the disk; a unit that nobody enabled and a store for events are not meant", () => {
+test("a running process wins over files, and disabled units and events stores are ignored", () => {
   const idle = "== unit etcd.service /usr/bin/etcd disabled\ne ETCD_NAME=package\n";
   const events = "== process etcd-events.service /usr/bin/etcd\ne ETCD_NAME=etcd1-events\ne ETCD_DATA_DIR=/var/lib/etcd-events\n";
   const manifest = "== manifest\na  command:\na name=cp-1\na data-dir=/var/lib/etcd\na  name: etcd-data\n";
@@ -44,7 +44,7 @@ test("the script runs in a POSIX shell", () => {
   expect(execFileSync("sh", { input: FIND_ETCD, encoding: "utf8" })).toMatch(/^(== |[ae] |$)/);
 });
 
-/** Runs the script on a machine that consists of these files. */
+/** Runs the script against a fake machine made of these files. */
 function foundAmong(files: Readonly<Record<string, string>>) {
   const root = mkdtempSync(join(tmpdir(), "fd-find-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
@@ -64,13 +64,13 @@ const running = (args: string, group = "etcd.service") => ({
   "proc/1/cmdline": `etcd ${args} `.replaceAll(" ", "\0"),
 });
 
-test("flags with a space before their value, and etcd's own default folder", () => {
+test("parses space-separated flags and applies etcd's default data folder", () => {
   const args = "--client-cert-auth --name infra0 -advertise-client-urls http://127.0.0.1:4001";
   expect(foundAmong(running(args))).toMatchObject({ name: "infra0", dataDir: "/srv/infra0.etcd", clientUrl: "http://10.0.0.1:4001" });
   expect(foundAmong(running(`${args} --data-dir /data`))?.dataDir).toBe("/data");
 });
 
-test("a file of settings replaces all others", () => {
+test("a config file overrides all other settings", () => {
   const files = { ...running("--data-dir=/unused --config-file e.yml"), "proc/1/root/srv/e.yml": "name: 'infra1' # ours\n" };
   expect(foundAmong(files)).toMatchObject({ name: "infra1", dataDir: "/srv/infra1.etcd" });
 });
@@ -80,7 +80,7 @@ test("only the kubelet's containers are static pods", () => {
   expect(foundAmong(running("--name=a", "containerd.service\n1:cpu:/kubepods/1f"))?.service?.kind).toBe("static-pod");
 });
 
-test("a stopped unit that names etcd without a path, and has variables in its command", () => {
+test("finds a stopped unit with a bare etcd command that uses variables", () => {
   const systemctl = `#!/bin/sh
 case "$1 $3" in
 is-enabled*) echo enabled ;;

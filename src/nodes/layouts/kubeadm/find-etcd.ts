@@ -1,4 +1,4 @@
-// Which etcd a machine runs, and how: read off its process, and where none runs off the manifest or the unit that would start one.
+// Detects a machine's etcd from its process or, if none is running, from the manifest or unit that would start it.
 
 import { posix } from "node:path";
 import { readScript } from "../../../system/read-script.ts";
@@ -12,9 +12,9 @@ const VARIABLES = ETCD_SETTINGS.map((name) => `ETCD_${name.toUpperCase().replace
 const LINES = `sed -n -e 's/^ *\\(- \\)\\{0,1\\}--*\\([a-z-]*[=: ]\\)/a \\2/p' -e 's/^"\\{0,1\\}\\(${VARIABLES}\\)=/e \\1=/p'`;
 
 /**
- * Prints a line \`== process UNIT PATH\`, \`== manifest\` or \`== unit UNIT PATH STATE\` for each way in which an etcd of this machine's runs or would be
- * started, and below it \`a NAME=VALUE\` for arguments and settings in a file, \`e VARIABLE=VALUE\` for its environment. \`w FOLDER\` is its working folder.
- * UNIT is "pod" for a container of the kubelet's, and "none" for what neither it nor a unit of its own keeps up.
+ * Prints `== process UNIT PATH`, `== manifest` or `== unit UNIT PATH STATE` for each etcd that runs or could start on the machine. Below each come
+ * `a NAME=VALUE` for arguments and config file settings, `e VARIABLE=VALUE` for the environment and `w FOLDER` for the working directory. UNIT is
+ * "pod" for a kubelet container, and "none" if neither the kubelet nor a dedicated unit supervises it.
  */
 export const FIND_ETCD: string = readScript(import.meta.url, "scripts/find-etcd.sh", {
   LINES,
@@ -26,18 +26,18 @@ export const FIND_ETCD: string = readScript(import.meta.url, "scripts/find-etcd.
   UNIT_DROP_INS: additionsOf("$unit"),
 });
 
-/** The etcd of a machine; null for none. Throws TARGET_UNREACHABLE when it cannot be asked. */
+/** Finds a machine's etcd; null if it has none. Throws TARGET_UNREACHABLE if it is unreachable. */
 export async function findEtcd(machine: NodeMachine, signal: AbortSignal): Promise<FoundEtcd | null> {
   return chooseEtcd(parseEtcds(await askMachine(machine, FIND_ETCD, signal)));
 }
 
 interface Candidate extends FoundEtcd {
   readonly from: "process" | "manifest" | "unit";
-  /** Nobody would start it: a unit that a package brought. */
+  /** A unit that would never start, such as one installed by a package. */
   readonly idle: boolean;
 }
 
-/** Pure: what the script printed. */
+/** Parses the output of FIND_ETCD. */
 export function parseEtcds(text: string): readonly Candidate[] {
   return text
     .split(/^== /m)
@@ -72,12 +72,12 @@ export function parseEtcds(text: string): readonly Candidate[] {
     });
 }
 
-/** Pure: the one that Kubernetes would use. Some keep their events in a second one, on other ports. */
+/** Picks the etcd that Kubernetes would use. Some clusters keep events in a second one on other ports. */
 export function chooseEtcd(found: readonly Candidate[]): FoundEtcd | null {
   const usual = found.filter(({ settings }) => !/events/.test(`${settings.get("name")} ${settings.get("data-dir")}`));
   const ranked = (["process", "manifest", "unit"] as const).flatMap((from) => usual.filter((each) => each.from === from && !each.idle));
   const chosen = ranked.find(({ service }) => service !== null) ?? ranked[0];
   if (chosen === undefined) return null;
-  // An edited start lacks nothing, but a process of a pod's does not say which file it is from.
+  // An edited start has all settings, but a pod's process doesn't reveal which file it came from.
   return { service: chosen.service, settings: chosen.settings, partial: chosen.partial };
 }

@@ -1,4 +1,4 @@
-// kubeadm: the control plane is static pods, and the kubelet a systemd unit. etcd is a static pod too, or a unit that somebody else set up.
+// kubeadm: the control plane runs as static pods and the kubelet as a systemd unit. etcd is a static pod or an externally managed unit.
 
 import type { Layout } from "../layout.ts";
 import { etcdUnitKeeper, kubeletKeeper } from "../systemd/unit-keeper.ts";

@@ -8,8 +8,8 @@ import { KUBERNETES } from "./paths.ts";
 const COPY = `${COPY_PKI}${readScript(import.meta.url, "scripts/copy-pki-files.sh")}`;
 
 /**
- * For whoever undoes on the node itself: `bring_back_pki TAG` puts the certificates back that a step of this tag copied aside, and removes the
- * copy. Done again after an interruption it goes on where it was; without a copy it does nothing.
+ * For undoing on the node: `bring_back_pki TAG` restores the certificates copied aside under that tag and removes the copy. It resumes after an
+ * interruption, and does nothing without a copy.
  */
 export const PKI_FUNCTIONS: string = `${RESTORE_PKI}
 bring_back_pki() { restore_pki ${KUBERNETES} "${PKI_ASIDES}/$1"; }
@@ -21,11 +21,11 @@ export const PKI_COPY_ASIDE: string = `umask 077\n${COPY}\ncopy_pki "$1" "$2"\n`
 export const PKI_BRING_BACK: string = `umask 077\n${RESTORE_PKI}\nrestore_pki "$1" "$2"\n`;
 /** The same arguments; the copy holds keys. */
 export const PKI_DISCARD: string = `${DISCARD_PKI}\ndiscard_pki "$1" "$2"\n`;
-/** $1 notes the process, for whoever brings the old certificates back meanwhile; what follows is the program. */
+/** Records the pid in $1, so that a concurrent restore can kill it, then runs the remaining arguments. */
 export const PKI_RENEW = 'mkdir -p -m 700 "$(dirname "$1")" && echo "$$" > "$1" || exit 1; shift; exec "$@"';
 
 /**
- * Prints "== NAME FILE" and the certificates of each. $1 the pki folder, $2 the folder of kubeconfigs, $3 the kubelet's folder. The names are
- * those of `kubeadm certs check-expiration`. What a file holds besides certificates (the kubelet's holds its key) is cut away here, on the node.
+ * Prints "== NAME FILE" and each file's certificates. $1 the pki folder, $2 the kubeconfig folder, $3 the kubelet's folder. Names match `kubeadm
+ * certs check-expiration`. Anything else in a file, such as the kubelet's key, is stripped on the node.
  */
 export const READ_CERTIFICATES: string = readScript(import.meta.url, "scripts/read-certificates.sh");

@@ -1,4 +1,4 @@
-// kubeadm's parts of the scripts that look at a node and of its dead-men. `fd_service` is etcd's systemd unit, empty for a static pod.
+// kubeadm's parts of the node inspection and undo timer scripts. `fd_service` is etcd's systemd unit, empty for a static pod.
 
 import { readScript } from "../../../system/read-script.ts";
 import { additionsOf, EDITED_FILE, HELD_FILE, SERVICE_FUNCTIONS, START_UNIT_WITH } from "../systemd/unit-scripts.ts";
@@ -11,7 +11,7 @@ const COMM_CHARS = 15;
 
 const ROLES = [...STATIC_PODS.map(({ role, process }) => ({ role, process })), { role: "kubelet", process: "kubelet" }];
 
-/** Counts as the node's own only what lives in the network of its first process: a pod may run an etcd of its own. */
+/** Counts only processes in PID 1's network namespace, because a pod may run its own etcd. */
 export const LIST_PROCESSES: string = readScript(import.meta.url, "scripts/list-processes.sh", {
   ROLE_CASES: ROLES.map(({ role, process }) => `  ${process.slice(0, COMM_CHARS)}) role=${role} ;;`).join("\n"),
   LIST_MANIFESTS: STATIC_PODS.map(

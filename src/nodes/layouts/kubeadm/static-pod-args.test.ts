@@ -13,7 +13,7 @@ spec:
       failureThreshold: 8
 `;
 
-test("an argument of the same name is replaced, a new one goes to the end, and every other byte stays", () => {
+test("existing arguments are replaced, new ones are appended, and all other bytes stay", () => {
   const edited = withArguments(MANIFEST, [
     "--initial-cluster=a=https://10.0.0.1:2380,b=https://10.0.0.2:2380",
     "--initial-cluster-state=existing",
@@ -26,11 +26,11 @@ test("an argument of the same name is replaced, a new one goes to the end, and e
   );
 });
 
-test("what YAML would read otherwise is quoted", () => {
+test("arguments with YAML syntax are quoted", () => {
   expect(withArguments(MANIFEST, ["--log-format={a: b}"])).toContain('    - "--log-format={a: b}"\n');
 });
 
-test("the command is what its process is started with, quotes taken off", () => {
+test("the manifest's command is returned unquoted", () => {
   expect(commandOf(withArguments(MANIFEST, ["--log-format={a: b}"]))).toEqual([
     "etcd",
     "--initial-cluster=a=https://10.0.0.1:2380",

@@ -1,12 +1,12 @@
-// Arguments of a static pod for one start: its manifest with some changed, line by line, so that everything else in it stays as it is.
+// Edits a static pod's arguments for one start, line by line so that the rest of the manifest is unchanged.
 import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 
 const PLAIN = /^[\w./:,=@%+-]+$/;
 
 /**
- * The manifest with these arguments set on the command of its first container: `--name=value` takes the place of one of that name, anything new goes
- * to the end. Throws USAGE for text that does not look like kubeadm's.
+ * Sets arguments on the first container's command: `--name=value` replaces one of the same name, and new ones are appended. Throws USAGE if the
+ * manifest isn't in kubeadm's format.
  */
 export function withArguments(manifest: string, args: readonly string[]): string {
   const { lines, first, end, indent } = commandIn(manifest);
@@ -21,7 +21,7 @@ export function withArguments(manifest: string, args: readonly string[]): string
   return [...lines.slice(0, first), ...items, ...lines.slice(end)].join("\n");
 }
 
-/** The command of a manifest's first container, as its process has it. Throws as `withArguments` does. */
+/** The first container's command, as its process receives it. Throws like `withArguments`. */
 export function commandOf(manifest: string): readonly string[] {
   const { lines, first, end } = commandIn(manifest);
   return lines.slice(first, end).map((line) => {
@@ -31,7 +31,7 @@ export function commandOf(manifest: string): readonly string[] {
   });
 }
 
-/** Where the list of arguments stands. */
+/** Locates the argument list. */
 function commandIn(manifest: string): {
   readonly lines: readonly string[];
   readonly first: number;

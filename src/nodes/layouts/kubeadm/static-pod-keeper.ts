@@ -1,4 +1,4 @@
-// The kubelet as a keeper: it runs what has a manifest in its folder.
+// The kubelet as a keeper: it runs every manifest in its folder.
 
 import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
@@ -12,7 +12,7 @@ import { startEditedPod, startPod, stopPod } from "./static-pods.ts";
 
 const ASK_MS = 60_000;
 
-/** A reference that containerd takes; it must not look like an option. */
+/** An image reference that containerd accepts; it must not look like an option. */
 const IMAGE = /^[\w][\w./:@-]*$/;
 /** The image named by the manifest, wherever that is now. */
 const FIND_IMAGE = readScript(import.meta.url, "scripts/find-image.sh");
@@ -66,7 +66,7 @@ function staticPod(machine: NodeMachine, role: ControlPlaneRole): StaticPod {
   return { machine, role, manifest: STATIC_PODS.find((each) => each.role === role)?.manifest ?? `${role}.yaml` };
 }
 
-/** The image has the version in its tag: "3.5.24" of etcd:3.5.24-0. */
+/** The version comes from the image tag: "3.5.24" for etcd:3.5.24-0. */
 async function programOf({ machine, manifest }: StaticPod, signal: AbortSignal): Promise<EtcdProgram> {
   const places = [`${HELD}/${manifest}`, `${MANIFESTS}/${manifest}`];
   const image = await runScript(machine, FIND_IMAGE, places, { timeoutMs: ASK_MS, what: say`reading etcd's manifest` }, signal);

@@ -30,7 +30,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-/** The script as it is, with the node's folder in a temporary one. */
+/** Runs the real script with the node's folder mapped to a temporary one. */
 function run(line: string): string {
   const text = `${MANIFEST_FUNCTIONS}\n${EDIT_FUNCTION}\n${line}`.replaceAll("/etc/kubernetes", root);
   return execFileSync("sh", ["-c", text], { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] }).trim();
@@ -47,7 +47,7 @@ function edit(): void {
   run(`edit_manifest ${NAME} "${root}/firedrill/original/edited-etcd.yaml"`);
 }
 
-test("held and released, a manifest is the very same file, and nothing of ours stays", () => {
+test("hold and release keep the same manifest file and leave nothing behind", () => {
   const before = statSync(join(root, "manifests", NAME));
   expect(run(`hold_manifest ${NAME}`)).toBe("moved away");
   expect([inPlace(), held()]).toEqual([null, "original"]);
@@ -59,7 +59,7 @@ test("held and released, a manifest is the very same file, and nothing of ours s
   expect(readdirSync(root)).toEqual(["manifests"]);
 });
 
-test("an edited manifest never becomes the original: stopped or started, the original is what comes next", () => {
+test("hold and release both discard an edited manifest and keep the original", () => {
   run(`hold_manifest ${NAME}`);
   edit();
   expect([inPlace(), held(), at("firedrill/original")]).toEqual(["edited", null, "original"]);
@@ -72,20 +72,20 @@ test("an edited manifest never becomes the original: stopped or started, the ori
   expect(readdirSync(root)).toEqual(["manifests"]);
 });
 
-test("killed between taking the original and putting the edited one there, the original still comes back", () => {
+test("the original manifest is restored after an interrupted edit", () => {
   mkdirSync(join(root, "firedrill/original"), { recursive: true });
   execFileSync("mv", [join(root, "manifests", NAME), join(root, "firedrill/original", NAME)]);
   expect(run(`release_manifest ${NAME}`)).toBe("the original is back");
   expect(inPlace()).toBe("original");
 });
 
-test("a manifest that is nowhere is an error, not a success", () => {
+test("a missing manifest is an error", () => {
   rmSync(join(root, "manifests", NAME));
   expect(() => run(`hold_manifest ${NAME}`)).toThrow();
   expect(() => run(`release_manifest ${NAME}`)).toThrow();
 });
 
-test("a signal goes to exactly that process: not to one that has its number but began at another time", () => {
+test("a signal skips a process with the same pid but another start time", () => {
   const send = (start: string): string =>
     execFileSync("sh", ["-c", SIGNAL_SCRIPT, "firedrill", `${process.pid}`, start, "CONT"], { encoding: "utf8" }).trim();
   expect(send(processStartTime(process.pid) ?? "")).toBe("sent");
@@ -99,7 +99,7 @@ test("a process that ends right before the signal reaches it is gone, not an err
   expect(execFileSync("sh", ["-c", text], { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] }).trim()).toBe("gone");
 });
 
-test("the container runtime is at work when its folder of tasks changed right now; one that is not containerd is taken for idle", () => {
+test("the runtime is busy if its task folder just changed, and idle if it is not containerd", () => {
   const tasks = join(root, "tasks");
   const text = `${RUNTIME_FUNCTION}\nif runtime_busy; then echo busy; else echo idle; fi`.replaceAll(RUNTIME_TASKS, tasks);
   const asked = (): string => execFileSync("sh", ["-c", text], { encoding: "utf8" }).trim();

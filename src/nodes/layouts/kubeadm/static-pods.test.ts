@@ -10,13 +10,13 @@ import { etcdPodKeeper } from "./static-pod-keeper.ts";
 
 const never = new AbortController().signal;
 
-/** A node with a kubelet of a few lines: what it does when it is looked at next is in `next`. */
+/** A node with a minimal fake kubelet; `next` holds its action at the next scan. */
 function cluster() {
   const node = fakeNode("cp-1");
   const state = {
     manifest: true,
     edited: false,
-    /** How many more times the container runtime is found at work. */
+    /** Number of further checks that find the container runtime busy. */
     busy: 0,
     pids: 10,
     etcd: [] as NodeProcess[],
@@ -26,7 +26,7 @@ function cluster() {
     orphans: [] as NodeProcess[],
     /** Manifests that came back while the kubelet was down. */
     anew: 0,
-    /** What each process was started with, by pid; "etcd" where nothing else is said. */
+    /** Each process's command, by pid; defaults to "etcd". */
     commands: new Map<string, string>(),
   };
   node.files.set(`${MANIFESTS}/etcd.yaml`, Buffer.from("  - command:\n    - etcd\n"));
@@ -67,7 +67,7 @@ function cluster() {
   return { node, state, context: { scan }, pod, launch };
 }
 
-test("killed: the manifest goes first, and one that the kubelet starts once more before it knows is killed as well", async () => {
+test("kill removes the manifest first and also kills a process that the kubelet restarts", async () => {
   const { state, context, pod, launch } = cluster();
   const nothing = (): void => undefined;
   state.next = [nothing, nothing, launch];
@@ -76,7 +76,7 @@ test("killed: the manifest goes first, and one that the kubelet starts once more
   expect(await pod.stop("kill", context, never)).toMatchObject({ manifest: "already held", goneMs: 0 });
 });
 
-test("stopped while it is paused: it is let go on, so that it hears what the kubelet tells it", async () => {
+test("stopping a paused process resumes it so that it receives the kubelet's signal", async () => {
   const { state, context, pod } = cluster();
   await pauseProcess(pod, context, never);
   state.next = [() => undefined, () => (state.etcd = [])];
@@ -84,7 +84,7 @@ test("stopped while it is paused: it is let go on, so that it hears what the kub
   expect(state.signals).toEqual(["STOP 11", "CONT 11"]);
 });
 
-test("started: done when a process is there; started again: nothing, and the same process", async () => {
+test("start waits for a process, and a second start changes nothing", async () => {
   const { state, context, pod, launch } = cluster();
   await pod.stop("kill", context, never);
   state.next = [() => undefined, () => undefined, launch];
@@ -92,7 +92,7 @@ test("started: done when a process is there; started again: nothing, and the sam
   expect(await pod.start(context, never)).toMatchObject({ did: "nothing: it runs", process: "12@120" });
 });
 
-test("a kubelet that starts nothing is restarted, but not while the container runtime is at work", { timeout: 20_000 }, async () => {
+test("a stuck kubelet is restarted, but not while the container runtime is busy", { timeout: 20_000 }, async () => {
   const { node, state, context, pod, launch } = cluster();
   await pod.stop("kill", context, never);
   const left: number[] = [];
@@ -107,7 +107,7 @@ test("a kubelet that starts nothing is restarted, but not while the container ru
   expect(left).toEqual([-1]);
 });
 
-test("one that runs by an edited manifest ends before the original is put back: two would want the same port", async () => {
+test("an edited pod stops before the original is restored, to avoid a port conflict", async () => {
   const { state, context, pod, launch } = cluster();
   state.edited = true;
   const look = (): void => undefined;
@@ -115,13 +115,13 @@ test("one that runs by an edited manifest ends before the original is put back: 
     expect(state.manifest).toBe(false);
     state.etcd = [];
   };
-  // The kubelet ends it at the third look; once the manifest is there again, the new one starts.
+  // The kubelet ends it at the third scan; the new one starts once the manifest is back.
   const next = (): void => void (state.manifest && state.etcd.length === 0 && launch());
   state.next = [look, look, ended, ...Array.from({ length: 30 }, () => next)];
   expect(await pod.start(context, never)).toMatchObject({ manifest: "moved back", edited: true, process: "12@120" });
 });
 
-test("etcd beside an API server that has lost it: that one ends first, and the manifest comes back while the kubelet is down", async () => {
+test("starting etcd kills its orphaned API server and restores the manifest with the kubelet stopped", async () => {
   const { node, state, context, pod, launch } = cluster();
   await pod.stop("kill", context, never);
   state.signals = [];
@@ -133,7 +133,7 @@ test("etcd beside an API server that has lost it: that one ends first, and the m
   expect(node.calls.filter((call) => call.startsWith("exec"))).toEqual([]);
 });
 
-test("the old one, started once more by a kubelet that has not noticed, is killed and not taken for the new one", async () => {
+test("a restarted old process is killed, not mistaken for the new one", async () => {
   const { state, context, pod, launch } = cluster();
   state.edited = true;
   state.commands.set("12", "etcd\n--force-new-cluster");
@@ -143,7 +143,7 @@ test("the old one, started once more by a kubelet that has not noticed, is kille
   expect(state.signals).toEqual(["KILL 11", "KILL 12"]);
 });
 
-test("pause and resume do nothing when that is how it is; what does not run cannot be paused", async () => {
+test("pause and resume are idempotent, and pausing a missing process fails", async () => {
   const { state, context, pod } = cluster();
   expect(await resumeProcess(pod, context, never)).toMatchObject({ did: "nothing: it is not paused" });
   expect(await pauseProcess(pod, context, never)).toMatchObject({ did: "SIGSTOP" });
@@ -154,7 +154,7 @@ test("pause and resume do nothing when that is how it is; what does not run cann
   await expect(pauseProcess(pod, context, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
 });
 
-test("names stand for one process on one node, and nothing else is guessed", () => {
+test("a component name resolves to exactly one process on one node", () => {
   const machines = [fakeNode("cp-1"), fakeNode("w-1", { controlPlane: false })];
   const of = (component: string) => {
     const { role, machine } = componentKeeper(component, kubeadmPlaces(machines));

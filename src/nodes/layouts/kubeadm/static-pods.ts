@@ -1,5 +1,5 @@
-// Static pods: stopped by taking their manifest away, so that the kubelet does not start them again, and started by putting the same file back.
-// Whether that worked is read off the processes on the node, never off the API, whose mirror pods say what was and not what is.
+// Stops a static pod by moving its manifest aside, so that the kubelet can't restart it, and starts it by moving the file back. Results are read
+// from the node's processes, because the API's mirror pods are stale.
 
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
@@ -14,21 +14,21 @@ import { commandOf, withArguments } from "./static-pod-args.ts";
 import { EDIT_FUNCTION, MANIFEST_FUNCTIONS, THEN_KILL } from "./static-pod-scripts.ts";
 import { ANEW_MS, BUSY_MS, endOrphan, isRuntimeBusy, KUBELET_ANEW, nudge, nudgesAfterMs } from "./stuck-kubelet.ts";
 
-/** A static pod has 30 s to end (kubeadm writes no other grace period, the default is 30 s), and the kubelet looks at its folder at least every 20 s. */
+/** A static pod has 30 s to stop (the default, which kubeadm keeps), and the kubelet rescans its folder at least every 20 s. */
 const STOP_BUDGET_MS = 75_000;
-/** The kubelet's rescan of its folder (20 s), a restart of it, and the container. */
+/** Covers the kubelet's rescan (20 s), a kubelet restart and the container start. */
 const START_BUDGET_MS = 120_000;
-/** A kubelet may be between two starts of it (systemd waits up to 10 s), or its node may be booting. */
+/** The kubelet may be between restarts (systemd waits up to 10 s), or its node may be booting. */
 const KUBELET_AWAY_MS = 15_000;
 const POLL_EVERY_MS = 150;
-/** A kubelet that is stuck ends nothing: after this long its SIGTERM is ours to send. */
+/** A stuck kubelet stops nothing, so after this long Firedrill sends SIGTERM itself. */
 const TERM_AFTER_MS = 5_000;
-/** A process must stay away, or be there, this long: the kubelet may start it once more while it is being told that its manifest is gone. */
+/** A process must stay down, or up, this long: the kubelet may restart it before noticing that its manifest is gone. */
 const SETTLE_MS = 700;
-/** The same after SIGKILL: seen 1.5 s after its end on a busy machine, and whoever kills etcd is about to change its data. */
+/** Longer after SIGKILL: a restart was seen 1.5 s later on a busy machine, and a caller that kills etcd is about to change its data. */
 const SETTLE_KILLED_MS = 2_000;
 
-/** Takes the manifest away and waits until the process is gone: by the kubelet's SIGTERM, or by SIGKILL. */
+/** Moves the manifest aside and waits until the kubelet's SIGTERM, or our SIGKILL, ends the process. */
 export async function stopPod(pod: StaticPod, how: "term" | "kill", context: Scanner, signal: AbortSignal): Promise<Json> {
   const from = monoMs();
   const before = await context.scan(pod.machine, signal);
@@ -38,7 +38,7 @@ export async function stopPod(pod: StaticPod, how: "term" | "kill", context: Sca
   for (const process of was) {
     if (how === "kill") await signalOnNode(pod.machine, process, "KILL", signal);
     else {
-      // One that is held by SIGSTOP does not hear the kubelet; and where no kubelet runs, nobody else asks it to end.
+      // A process under SIGSTOP can't handle the kubelet's signal, and without a kubelet nothing sends one.
       if (!kubelet) await signalOnNode(pod.machine, process, "TERM", signal);
       if (process.stopped) await signalOnNode(pod.machine, process, "CONT", signal);
     }
@@ -61,7 +61,7 @@ async function untilGone(pod: StaticPod, how: "term" | "kill", context: Scanner,
           return monoMs() - goneAt >= (how === "kill" ? SETTLE_KILLED_MS : SETTLE_MS) ? goneAt - from : undefined;
         }
         goneAt = null;
-        // One that the kubelet started before it knew, or has not got round to ending.
+        // The kubelet restarted it before noticing, or hasn't stopped it yet.
         const late = monoMs() - from > TERM_AFTER_MS;
         for (const process of left) {
           if (how === "kill") await signalOnNode(pod.machine, process, "KILL", within);
@@ -86,8 +86,8 @@ async function untilGone(pod: StaticPod, how: "term" | "kill", context: Scanner,
 }
 
 /**
- * Puts the manifest back as it was and waits until a process is there. One that runs by an edited manifest is stopped first: a kubelet that is to
- * replace a pod may start the new one beside the old, which then holds the port.
+ * Restores the manifest and waits for a process. An edited pod is stopped first, because the kubelet may start the new pod while the old one still
+ * holds the port.
  */
 export async function startPod(pod: StaticPod, context: Scanner, signal: AbortSignal): Promise<Json> {
   const from = monoMs();
@@ -95,7 +95,7 @@ export async function startPod(pod: StaticPod, context: Scanner, signal: AbortSi
   let before = ofRole(pod, scan);
   const edited = before.length > 0 && (await isEdited(pod, signal));
   if (edited) {
-    // Its log is synced, so nothing is lost; asked politely, etcd waits 7 s for watches that do not end by themselves (its request timeout).
+    // Its log is synced, so nothing is lost. On SIGTERM etcd would wait 7 s (its request timeout) for open watches.
     await stopPod(pod, "kill", context, signal);
     before = [];
   }
@@ -124,16 +124,16 @@ async function commandInPlace({ machine, manifest }: StaticPod, signal: AbortSig
   return commandOf((await machine.access.readFile(`${MANIFESTS}/${manifest}`, signal)).toString("utf8"));
 }
 
-/** What a process has to be to count as the one that was started. */
+/** Criteria for recognising the newly started process. */
 interface Awaited {
-  /** One that ran before may be on its way out, and counts when it has stayed a while. */
+  /** An earlier process may be exiting, so it counts only after staying up for a while. */
   readonly mayEnd: boolean;
   /**
-   * What it must have been started with, where the manifest is another one than before. A kubelet that has not yet noticed starts the container of the old
-   * one once more, up to a second or two after its end, and would then have that run for minutes beside its etcd that is away: it is killed.
+   * The expected command, if the manifest changed. For a second or two the kubelet may still restart the old container, which would then run for
+   * minutes while its etcd is down, so a mismatch is killed.
    */
   readonly command: readonly string[] | null;
-  /** The kubelet was started anew for it. */
+  /** The kubelet was restarted for this start. */
   readonly anew: boolean;
 }
 
@@ -188,7 +188,7 @@ async function untilThere(
   }
 }
 
-/** Whether a process was started with just this command; one that has gone was not. */
+/** Whether a process was started with exactly this command; false if it has exited. */
 async function runs({ machine }: StaticPod, { pid }: NodeProcess, command: readonly string[], signal: AbortSignal): Promise<boolean> {
   const { exitCode, stdout } = await machine.access.script('tr "\\0" "\\n" < "/proc/$1/cmdline"', [`${pid}`], {}, signal);
   return exitCode === 0 && stdout.trimEnd() === command.join("\n");
@@ -230,7 +230,7 @@ async function moveManifest(
   );
 }
 
-/** Starts it from an edited copy of its manifest; gives the identity of its process. */
+/** Starts the pod from an edited copy of its manifest and returns its process identity. */
 export async function startEditedPod(
   pod: StaticPod,
   args: readonly string[],
@@ -243,11 +243,11 @@ export async function startEditedPod(
   return (await untilThere(pod, { mayEnd: false, command, anew }, context, signal)).identity;
 }
 
-/** Gives the command that the process will have. */
+/** Installs the edited manifest and returns its command. */
 async function putEdited(pod: StaticPod, args: readonly string[], anew: boolean, signal: AbortSignal): Promise<readonly string[]> {
   const { access } = pod.machine;
   const text = withArguments((await manifestOf(pod, signal)).toString("utf8"), args);
-  // Beside the manifests, not among them: the kubelet runs whatever lies there.
+  // Outside the manifests folder, because the kubelet runs everything in there.
   const file = `${ORIGINAL}/edited-${pod.manifest}`;
   const made = await access.script('mkdir -p -m 0700 "$1"', [ORIGINAL], {}, signal);
   if (made.exitCode !== 0) throw notEdited(pod, lastLine(made.stderr));

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { KUBELET_ANEW } from "./stuck-kubelet.ts";
 
-test("what is done while the kubelet is down: it comes back whatever came of that, which is told", () => {
+test("the kubelet restarts even if the wrapped command fails, and its result is passed on", () => {
   const script = `systemctl() { echo "$*" >&2; }
 act() { echo "acting on $1" >&2; echo "moved back"; return 3; }
 ${KUBELET_ANEW}act "$1"`;

@@ -54,7 +54,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-test("copies what an upgrade changes and what is there of it, privately", async () => {
+test("copies the existing files that an upgrade changes into a private folder", async () => {
   expect(await sh(UPGRADE_COPY_ASIDE, [aside, root])).toBe("copied 5 files");
   expect(statSync(aside).mode & 0o777).toBe(0o700);
   expect(readdirSync(join(aside, "tree", MANIFESTS)).toSorted()).toEqual(["etcd.yaml", "kube-apiserver.yaml"]);
@@ -63,7 +63,7 @@ test("copies what an upgrade changes and what is there of it, privately", async 
   expect(await sh(UPGRADE_COPY_ASIDE, [aside, root])).toBe("already aside");
 });
 
-test("tells none, copied and begun apart; nothing begins without a copy", async () => {
+test("reports none, copied and begun, and refuses to begin without a copy", async () => {
   expect(await sh(UPGRADE_STATE, [aside])).toBe("none");
   await expect(sh(UPGRADE_BEGIN, [aside])).rejects.toMatchObject({ code: "TOOL_FAILED" });
   await sh(UPGRADE_COPY_ASIDE, [aside, root]);
@@ -75,7 +75,7 @@ test("tells none, copied and begun apart; nothing begins without a copy", async 
   expect(await sh(UPGRADE_STATE, [aside])).toBe("none");
 });
 
-test("puts back what differs, a manifest that is held to where it is held, and leaves nothing for the kubelet to find", async () => {
+test("restores changed files, keeps a held manifest held, and leaves no stray manifests", async () => {
   await sh(UPGRADE_COPY_ASIDE, [aside, root]);
   rmSync(at(`${MANIFESTS}/etcd.yaml`));
   write(`${HELD}/etcd.yaml`, "etcd 3.6", 0o600);
@@ -92,7 +92,7 @@ test("puts back what differs, a manifest that is held to where it is held, and l
   expect(await sh(UPGRADE_RESTORE, [aside, root])).toBe("put back 0 files");
 });
 
-test("programs are put in by name, also over a link, and a link comes back as one", async () => {
+test("installs programs by name, even over a symlink, and restores the symlink", async () => {
   write("usr/bin/box", "#!/bin/sh\necho old\n", 0o755);
   for (const name of ["kubeadm", "kubelet", "kubectl"]) {
     symlinkSync("box", at(`usr/bin/${name}`));
@@ -102,7 +102,7 @@ test("programs are put in by name, also over a link, and a link comes back as on
   await sh(UPGRADE_INSTALL, [at("new")]);
   expect(await sh("kubelet", [])).toBe("v1.35.0");
   expect(readFileSync(at("usr/bin/box"), "utf8")).toContain("old");
-  // The copy is a tree of the whole path, which begins with the test's own folder.
+  // The copy mirrors the full path, which starts with the test's folder.
   mkdirSync(join(aside, "tree/usr/bin"), { recursive: true });
   symlinkSync("box", join(aside, "tree/usr/bin/kubelet"));
   expect(await sh(UPGRADE_RESTORE, [aside, root])).toBe("put back 1 files");

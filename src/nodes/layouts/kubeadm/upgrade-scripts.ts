@@ -1,17 +1,16 @@
-// The scripts of an upgrade, in POSIX shell. A copy is a tree of what `kubeadm upgrade` changes on a node, under the paths it has there; it takes its
-// name by one rename, when it is whole. A file `begun` in it says that the upgrade was begun. $2, where there is one, is what stands before "/": nothing
-// on a node.
+// POSIX scripts for upgrades. A copy is a tree of the files that `kubeadm upgrade` changes, under their original paths, and is renamed into place
+// once complete. A `begun` file in it marks a started upgrade. $2, where used, is a root prefix, empty on a real node.
 
 import { readScript } from "../../../system/read-script.ts";
 import { HELD, MANIFESTS } from "./paths.ts";
 
-/** What there is of these is copied, by absolute path: kubeadm's files, the kubelet's settings, and the programs wherever the node finds them. */
+/** Absolute paths to copy if they exist: kubeadm's files, the kubelet's settings, and the programs on the node's PATH. */
 const LIST = readScript(import.meta.url, "scripts/upgrade-files.sh", { MANIFESTS });
 
 /** $1 the copy. */
 export const UPGRADE_COPY_ASIDE: string = readScript(import.meta.url, "scripts/upgrade-copy-aside.sh", { LIST });
 
-/** Says whether there is a copy and whether its upgrade was begun. $1 the copy. */
+/** Prints whether the copy exists and whether its upgrade has begun. $1 the copy. */
 export const UPGRADE_STATE = `
 if [ -e "$1/begun" ]; then echo begun; elif [ -d "$1" ]; then echo copied; else echo none; fi
 `;
@@ -19,21 +18,18 @@ if [ -e "$1/begun" ]; then echo begun; elif [ -d "$1" ]; then echo copied; else 
 /** $1 the copy. Fails when there is none. */
 export const UPGRADE_BEGIN: string = readScript(import.meta.url, "scripts/upgrade-begin.sh");
 
-/** Puts $1/kubeadm, kubelet and kubectl in the place of those that the node finds by name. */
+/** Replaces kubeadm, kubelet and kubectl on the node's PATH with those in $1. */
 export const UPGRADE_INSTALL: string = readScript(import.meta.url, "scripts/upgrade-install.sh");
 
-/** Which of the programs a folder lacks, and which version its kubeadm is of. $1 the folder. */
+/** Prints the programs missing from folder $1, or the version of its kubeadm. */
 export const UPGRADE_BINARIES: string = readScript(import.meta.url, "scripts/upgrade-binaries.sh");
 
-/**
- * Ends a kubeadm that one of our upgrades left behind: its runner is gone, it is not, and it would write manifests while they are put back. It is
- * known by its environment.
- */
+/** Kills a kubeadm that outlived its runner and would write manifests during the restore. It is identified by its environment. */
 export const UPGRADE_END_KUBEADM: string = readScript(import.meta.url, "scripts/upgrade-end-kubeadm.sh");
 
 /**
- * Puts a copy's files back where they differ. $1 the copy. A manifest that a drill holds is put back where it is held: the kubelet must not start it
- * yet. Hidden names on the way: the kubelet runs whatever else lies in its folder of manifests.
+ * Restores the files that differ from copy $1. A held manifest is restored to the held folder, so that the kubelet doesn't start it yet. Temporary
+ * files are hidden, because the kubelet runs any other file in its manifests folder.
  */
 export const UPGRADE_RESTORE: string = readScript(import.meta.url, "scripts/upgrade-restore.sh", { MANIFESTS, HELD });
 

@@ -1,4 +1,4 @@
-// Upgrading nodes with kubeadm, and what a roll back needs to have before.
+// Upgrades nodes with kubeadm and prepares the rollback.
 
 import { errorAs, errorOf, FiredrillError } from "../../../core/errors.ts";
 import type { OpOf } from "../../../core/operations/index.ts";
@@ -27,12 +27,12 @@ import {
 type UpgradePlanOp = OpOf<"upgrade.plan">;
 type UpgradeNodeOp = OpOf<"upgrade.node">;
 
-/** kubeadm asks every component, and looks for images. */
+/** kubeadm queries every component and checks images. */
 const PLAN_MS = 180_000;
-/** Programs of a hundred megabytes each, onto a slow disk. */
+/** Allows for 100 MB binaries on a slow disk. */
 const COPY_MS = 120_000;
 const SHOWN_CHARS = 2000;
-/** By this a kubeadm of ours is known when its runner is gone. */
+/** Identifies Firedrill's kubeadm process after its runner has died. */
 const MARK = ["env", "FIREDRILL_UPGRADE=1"];
 
 const ASK_MS = 60_000;
@@ -40,7 +40,7 @@ const PROGRAMS = ["kubeadm", "kubelet", "kubectl"];
 /** kubeadm keeps a copy of etcd's data and of the manifests in here. */
 const KUBEADM_COPIES = "/etc/kubernetes/tmp";
 const SHORT_MS = 30_000;
-/** Longest systemd may take. */
+/** Maximum time for systemd. */
 const SYSTEMCTL_MS = 60_000;
 
 export const kubeadmUpgrade: UpgradeProcedures = {
@@ -65,7 +65,7 @@ export const kubeadmUpgrade: UpgradeProcedures = {
       commandOn(machine, `tar manifests, pki, kubeconfigs, the kubelet's settings and the programs into ${upgradeAside(tag)}`),
     needs: (_op, machine) => [
       needsPrograms(machine, ["tar", "cmp", "find"], say`keep what an upgrade changes, and put it back`),
-      // Packed and unpacked once, side by side for a moment.
+      // The archive and its unpacked copy briefly coexist.
       needsNodeSpace(machine, OWN, say`keep what an upgrade changes`, (bytes) => 2 * bytes, [PKI, ...PROGRAMS]),
     ],
   },
@@ -100,7 +100,7 @@ function ignoring(checks: readonly string[]): readonly string[] {
   return checks.length === 0 ? [] : [`--ignore-preflight-errors=${checks.join(",")}`];
 }
 
-/** Why the new programs are not there in that version; null when they are. */
+/** The reason the new programs are missing or have the wrong version; null if they are fine. */
 async function lacksPrograms(
   machine: NodeMachine,
   { version, binaries }: Pick<UpgradePlanOp, "version" | "binaries">,
@@ -116,7 +116,7 @@ function programsCure({ version, binaries }: Pick<UpgradePlanOp, "version" | "bi
   return say`put kubeadm, kubelet and kubectl ${version} into ${binaries} on every node, or say where they are: with: { binaries: /FOLDER }`;
 }
 
-/** Are the programs there, and does kubeadm see a way? */
+/** Checks that the programs exist and that kubeadm accepts the upgrade. */
 async function plan(op: UpgradePlanOp, machine: NodeMachine, signal: AbortSignal): Promise<Json> {
   const { version, binaries } = op;
   const why = await lacksPrograms(machine, op, signal);
@@ -127,11 +127,11 @@ async function plan(op: UpgradePlanOp, machine: NodeMachine, signal: AbortSignal
   return { node: machine.name, binaries, version, argv, tookMs: Math.round(planned.tookMs), output: planned.stdout.slice(-SHOWN_CHARS) };
 }
 
-/** kubeadm ended with an error, or not at all: that is what a rehearsal is there to find. */
+/** A kubeadm failure or timeout is what a rehearsal exists to find. */
 const FOUND: ReadonlySet<string> = new Set(["TOOL_FAILED", "TIMED_OUT"]);
 
 async function upgrade(op: UpgradeNodeOp, machine: NodeMachine, signal: AbortSignal): Promise<Json> {
-  // Before kubeadm: a roll back has to know that something may have changed, whatever happens next.
+  // Mark this first, so that a rollback always knows something may have changed.
   await runScript(machine, UPGRADE_BEGIN, [upgradeAside(op.tag)], { timeoutMs: SYSTEMCTL_MS, what: say`beginning an upgrade` }, signal);
   const argv = kubeadmArgv(op);
   const kubeadm = await runOn(machine, [...MARK, ...argv], op.timeoutMs, signal).catch((error: unknown) => {
@@ -171,10 +171,10 @@ function needsNewPrograms(machine: NodeMachine, op: UpgradePlanOp | UpgradeNodeO
   };
 }
 
-/** Prints each image that a manifest names in full and containerd has not. Other runtimes are not asked. */
+/** Prints each fully qualified manifest image that containerd lacks. Other runtimes are not checked. */
 const MISSING_IMAGES = readScript(import.meta.url, "scripts/missing-images.sh");
 
-/** The old control plane's images: after a roll back the kubelet may have no registry to ask. */
+/** Requires the old control plane's images, because a registry may be unreachable after a rollback. */
 function needsImages(machine: NodeMachine): NeedCheck {
   return {
     on: machine.name,
@@ -195,7 +195,7 @@ function needsImages(machine: NodeMachine): NeedCheck {
   };
 }
 
-/** Runs a program on a node to its good end; any other is an error with the last that it said. */
+/** Runs a program on a node; on failure, throws with the end of its output. */
 async function runOn(machine: NodeMachine, argv: readonly string[], timeoutMs: number, signal: AbortSignal): Promise<NodeResult> {
   const result = await machine.access.exec(argv, { timeoutMs }, signal);
   if (result.exitCode === 0) return result;
@@ -207,13 +207,13 @@ async function runOn(machine: NodeMachine, argv: readonly string[], timeoutMs: n
   );
 }
 
-/** Has systemd read its units again, and starts the kubelet anew. */
+/** Reloads systemd's units and restarts the kubelet. */
 async function restartKubelet(machine: NodeMachine, signal: AbortSignal): Promise<void> {
   await runOn(machine, ["systemctl", "daemon-reload"], SYSTEMCTL_MS, signal);
   await runOn(machine, ["systemctl", "restart", "kubelet"], SYSTEMCTL_MS, signal);
 }
 
-/** The last that a program said, on one line. */
+/** The end of a program's output, on one line. */
 function lastLines({ stdout, stderr }: NodeResult): string {
   return (stderr.trim() === "" ? stdout : stderr).trim().split("\n").slice(-4).join("; ").slice(-600);
 }

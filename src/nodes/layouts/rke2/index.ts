@@ -10,7 +10,7 @@ import type { Layout } from "../layout.ts";
 
 const PODS = ["apiserver", "controller-manager", "scheduler"] as const;
 
-/** Counts only what lives in the network of the node's first process: a pod may run an etcd of its own. */
+/** Counts only processes in PID 1's network namespace, because a pod may run its own etcd. */
 const LIST_PROCESSES = readScript(import.meta.url, "list-processes.sh");
 
 const PRINT_ARGUMENTS = readScript(import.meta.url, "print-arguments.sh");

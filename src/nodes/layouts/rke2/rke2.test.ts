@@ -1,4 +1,4 @@
-// RKE2 itself has never run under these scripts: the processes and files are as its source has them.
+// These scripts have never run against real RKE2; the fixtures follow its source.
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

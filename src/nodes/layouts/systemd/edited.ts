@@ -1,18 +1,18 @@
-// Other settings for one start of an etcd whose settings are in its environment, its command line, or both.
+// Overrides etcd's settings for one start, in its environment, its command line, or both.
 
 import { errorOf } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { additionsOf, EDITED_ENVIRONMENT } from "./unit-scripts.ts";
 
-/** What is put beside a unit. */
+/** Contents of a unit's drop-in files. */
 export interface EditedUnit {
   readonly conf: string;
   readonly environment: string;
 }
 
 /**
- * Pure: a setting goes where the unit has it. etcd refuses to start when one is both in its environment and on its command line, and reads neither when it
- * has a file of settings. `command` is the unit's own, as `systemctl show` gives it.
+ * Overrides each setting where the unit defines it. etcd refuses a setting that is both a flag and a variable, and ignores both if it has a config
+ * file. `command` is the unit's own, from `systemctl show`.
  */
 export function editedUnit(unit: string, command: string, args: readonly string[]): EditedUnit {
   if (/\s--?config-file[=\s]/.test(command)) {

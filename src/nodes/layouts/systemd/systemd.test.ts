@@ -1,4 +1,4 @@
-// The scripts are real and run in a real shell; systemctl is a few lines that write down what they were told.
+// The real scripts run in a real shell, with a fake systemctl that logs its calls.
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -25,7 +25,7 @@ const additions = (): readonly string[] => {
   const folder = join(root, "system", "etcd.service.d");
   return existsSync(folder) ? readdirSync(folder).toSorted() : [];
 };
-/** Gives what it printed, and what systemctl was told to do. */
+/** Returns the output and the systemctl calls. */
 function run(...words: readonly string[]): { readonly said: string; readonly told: readonly string[] } {
   const log = join(root, "log");
   writeFileSync(log, "");
@@ -36,7 +36,7 @@ function run(...words: readonly string[]): { readonly said: string; readonly tol
   return { said: stdout.trim(), told: acts.filter((line) => /^(start|stop|kill)/.test(line)) };
 }
 
-test("a service that is stopped is held until it is released; what systemd stopped with it is started with it", () => {
+test("a stopped service is held until released, and its dependents restart with it", () => {
   expect(run("stop_unit", "etcd.service", "kill")).toEqual({ said: "held", told: ["kill -s KILL etcd.service", "stop etcd.service"] });
   expect(readFileSync(join(root, "system/etcd.service.d/firedrill-held.conf"), "utf8")).toContain(
     `ConditionPathExists=!${root}/system/etcd.service.d/firedrill-held.conf`,
@@ -47,7 +47,7 @@ test("a service that is stopped is held until it is released; what systemd stopp
   expect(run("release_unit", "etcd.service")).toEqual({ said: "not held", told: ["start --no-block etcd.service"] });
 });
 
-test("an edited start ends with the next plain one, and additions of others stay", () => {
+test("a normal start removes the edited settings and keeps other drop-ins", () => {
   run("stop_unit", "etcd.service", "kill");
   const folder = join(root, "system", "etcd.service.d");
   for (const name of ["limits.conf", "firedrill-edited.conf", "firedrill-edited.env"]) writeFileSync(join(folder, name), "");
@@ -57,7 +57,7 @@ test("an edited start ends with the next plain one, and additions of others stay
   expect(additions()).toEqual(["limits.conf"]);
 });
 
-test("a setting is changed where the unit has it, and else in the environment", () => {
+test("a setting is overridden on the command line if present there, else in the environment", () => {
   const args = [
     "--initial-cluster=a=https://10.0.0.1:2380,b=https://10.0.0.2:2380",
     "--initial-cluster-state=existing",

@@ -1,4 +1,4 @@
-// systemd as a keeper, of the kubelet and of an etcd that is a service.
+// systemd as the keeper of the kubelet, and of etcd when it is a service.
 
 import { dirname } from "node:path";
 import { readScript } from "../../../system/read-script.ts";
@@ -10,7 +10,7 @@ import { startEditedUnit, startUnit, stopUnit, type Unit } from "./units.ts";
 
 const ASK_MS = 60_000;
 
-/** $1 the folder that a service's etcd is in, $2 folder. Copies its programs there, and prints their names. */
+/** Copies etcd's programs from folder $1 to folder $2 and prints their names. */
 const COPY_PROGRAMS = readScript(import.meta.url, "copy-programs.sh");
 
 export function kubeletKeeper(machine: NodeMachine): Keeper {
@@ -21,7 +21,7 @@ export function kubeletKeeper(machine: NodeMachine): Keeper {
   };
 }
 
-/** `program` is the one that the unit runs, by path. */
+/** `program` is the path of the unit's executable. */
 export function etcdUnitKeeper(machine: NodeMachine, unit: string, program: string): EtcdKeeper {
   const etcd: Unit = { machine, role: "etcd", unit };
   const keeper = unitKeeper(etcd);

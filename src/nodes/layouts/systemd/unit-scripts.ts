@@ -1,25 +1,24 @@
-// The shell that holds back, lets go and changes an etcd that is a systemd service: the operations run it, and dead-men on the machine carry it along.
-// Everything is a file beside the unit, so that it outlives a reboot as a held manifest does: an etcd that booted beside data that is set aside would
-// begin a cluster of its own.
+// Shell functions that hold, release and edit an etcd systemd service, shared by operations and undo timers. All state is in drop-in files, so it
+// survives a reboot like a held manifest: an etcd that booted with its data set aside would start a new cluster.
 
 import { readScript } from "../../../system/read-script.ts";
 
-/** Where an administrator's additions to units are; a unit file in here goes before one that is masked in /run. */
+/** The administrator's unit folder; a unit file here takes precedence over a mask in /run. */
 const UNITS = "/etc/systemd/system";
 export const HELD_FILE = "firedrill-held.conf";
 export const EDITED_FILE = "firedrill-edited.conf";
 /** Variables of an edited start; read after the unit's own files, so that they win. */
 export const EDITED_ENVIRONMENT = "firedrill-edited.env";
 
-/** The folder of a unit's additions. */
+/** A unit's drop-in folder. */
 export function additionsOf(unit: string): string {
   return `${UNITS}/${unit}.d`;
 }
 
 /**
- * `hold_unit UNIT`: until it is released, nothing starts it: neither systemd after a SIGKILL, nor a boot, nor a person.
- * `release_unit UNIT`: starts it as it was, and what systemd stopped with it. Done when systemd has begun, since an etcd is ready only with its peers.
- * `edit_unit UNIT`: starts it with the additions that lie beside it.
+ * `hold_unit UNIT` blocks every start until release: after a SIGKILL, at boot or by hand.
+ * `release_unit UNIT` starts it unchanged, with the units that stopped with it. It doesn't wait, because etcd is ready only with its peers.
+ * `edit_unit UNIT` starts it with its drop-ins.
  */
 export const SERVICE_FUNCTIONS: string = readScript(import.meta.url, "service-functions.sh", {
   UNITS,
@@ -28,5 +27,5 @@ export const SERVICE_FUNCTIONS: string = readScript(import.meta.url, "service-fu
   EDITED_ENVIRONMENT,
 });
 
-/** `start_unit_with UNIT SETTING=VALUE…` does for a dead-man what edited.ts does for the runner. etcd refuses a setting that is both flag and variable. */
+/** `start_unit_with UNIT SETTING=VALUE…` is the undo timer's equivalent of edited.ts. etcd refuses a setting that is both flag and variable. */
 export const START_UNIT_WITH: string = readScript(import.meta.url, "start-unit-with.sh", { UNITS, EDITED_ENVIRONMENT, EDITED_FILE });

@@ -1,5 +1,5 @@
-// Processes that systemd keeps up: a node's kubelet, and an etcd that is a service. systemd starts them again when they end by themselves, so that
-// stopping them is systemd's to do. Pods' containers go on without their kubelet. An etcd is held back besides, until it is started again.
+// Processes supervised by systemd: the kubelet, and etcd as a service. systemd restarts them when they exit, so stops go through it. Containers keep
+// running without their kubelet. etcd is also held down until it is started again.
 
 import { errorOf } from "../../../core/errors.ts";
 import { type Message, say } from "../../../text/say.ts";
@@ -16,13 +16,13 @@ export interface Unit extends Component {
   readonly unit: string;
 }
 
-/** systemd kills what does not end within 90 s (DefaultTimeoutStopSec). */
+/** systemd kills a unit that doesn't stop within 90 s (DefaultTimeoutStopSec). */
 const SYSTEMCTL_MS = 120_000;
 const ASK_MS = 30_000;
 const BUDGET_MS = 60_000;
 const POLL_EVERY_MS = 100;
 
-/** Stops it for good: systemd leaves a unit down that it was told to stop. `kill`: SIGKILL first, so that it can say goodbye to nobody. */
+/** Stops the unit, which systemd then leaves down. `kill` sends SIGKILL first, to prevent a graceful shutdown. */
 export async function stopUnit(on: Unit, how: "term" | "kill", context: Scanner, signal: AbortSignal): Promise<Json> {
   const from = monoMs();
   const { machine, unit, role } = on;
@@ -30,7 +30,7 @@ export async function stopUnit(on: Unit, how: "term" | "kill", context: Scanner,
   const was = await processesOf(on, context, signal);
   if (role === "etcd") await service(on, "stop_unit", [how], signal);
   else {
-    // A unit that is not running has nothing to signal, which is no reason to fail; one that is stopped cannot hear SIGTERM.
+    // Signalling a unit that isn't running may fail harmlessly. A paused one needs SIGCONT to handle SIGTERM.
     const first = how === "kill" ? "KILL" : "CONT";
     if (was.length > 0) await machine.access.exec(["systemctl", "kill", "-s", first, unit], { timeoutMs: SYSTEMCTL_MS }, signal);
     await systemctl(on, "stop", signal);
@@ -39,7 +39,7 @@ export async function stopUnit(on: Unit, how: "term" | "kill", context: Scanner,
   return { node: machine.name, role, how, was: was.map(identityOf), tookMs: Math.round(monoMs() - from) };
 }
 
-/** Starts it and waits until its process is there. An etcd that runs with other settings than its own ends first. */
+/** Starts the unit and waits for its process. An etcd with edited settings is stopped first. */
 export async function startUnit(on: Unit, context: Scanner, signal: AbortSignal): Promise<Json> {
   const from = monoMs();
   const { machine, role } = on;
@@ -55,7 +55,7 @@ export async function startUnit(on: Unit, context: Scanner, signal: AbortSignal)
   return { node: machine.name, role, process, tookMs: Math.round(monoMs() - from) };
 }
 
-/** Starts an etcd with a drop-in that changes its settings; gives the identity of its process. */
+/** Starts etcd with a drop-in that changes its settings, and returns its process identity. */
 export async function startEditedUnit(on: Unit, args: readonly string[], context: Scanner, signal: AbortSignal): Promise<string> {
   const { machine, unit } = on;
   const ask = { timeoutMs: ASK_MS, what: say`reading how ${unit} starts` } as const;
@@ -71,7 +71,7 @@ export async function startEditedUnit(on: Unit, args: readonly string[], context
   return (await processesOf(on, context, signal)).map(identityOf).at(-1) ?? "";
 }
 
-/** Those of SERVICE_FUNCTIONS, and what each does. */
+/** The functions in SERVICE_FUNCTIONS, with their descriptions. */
 const SERVICE_CALLS = {
   stop_unit: (unit: string) => say`stopping ${unit}`,
   release_unit: (unit: string) => say`starting ${unit}`,
@@ -89,7 +89,7 @@ async function service(
   return runScript(machine, `${SERVICE_FUNCTIONS}\n"$@"`, [name, unit, ...args], { timeoutMs: SYSTEMCTL_MS, what }, signal);
 }
 
-/** Waits until its process is there, or gone. */
+/** Waits until the unit's process is running, or gone. */
 export async function untilUnit(
   on: Component & Pick<Unit, "unit">,
   running: boolean,
