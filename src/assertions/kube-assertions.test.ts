@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { type FakeKube, fakeKube } from "../../test/support/fake-kube.ts";
 import { memoryTarget } from "../../test/support/memory-target.ts";
+import { withValues } from "../../test/support/message-values.ts";
 import { type CheckContext, type Finding, rememberAll } from "../core/assertion.ts";
 import type { KubeClient, KubeView } from "../core/kube/client.ts";
 import type { KubeEvent, Lease, Node, Pod, Workload } from "../core/kube/objects.ts";
@@ -10,6 +11,7 @@ import type { Json } from "../util/json.ts";
 import { assertions } from "./index.ts";
 
 const { signal } = new AbortController();
+const has = (phrase: string): unknown => expect.stringContaining(phrase);
 const RUN = "20261121t060000-ab12";
 
 function targetWith(kube: KubeClient | null, view: KubeView | null = null): Target {
@@ -29,7 +31,9 @@ function look(
 ): Promise<Finding> {
   const assertion = assertions.find((candidate) => candidate.id === id);
   if (assertion === undefined) throw new Error(`no assertion ${id}`);
-  return assertion.bind(params)({ ...context(kube), ...more });
+  return assertion
+    .bind(params)({ ...context(kube), ...more })
+    .then(withValues);
 }
 
 async function start(kube: KubeClient, id: string, params: Readonly<Record<string, unknown>>): Promise<Json> {
@@ -56,7 +60,7 @@ test.each(KUBE_IDS)("%s: an unreachable API or a target without Kubernetes yield
 
 test("api-ready asks every server and names the checks that fail", async () => {
   const kube = fakeKube();
-  expect(await look(kube, "api-ready")).toMatchObject({ ok: true, observed: "3 of 3 API servers are ready" });
+  expect(await look(kube, "api-ready")).toMatchObject({ ok: true, values: [3, 3] });
   const body = "[+]ping ok\n[-]etcd failed: reason withheld\n[-]informer-sync failed: reason withheld\nreadyz check failed\n";
   const sick: KubeClient = {
     ...kube,
@@ -64,7 +68,8 @@ test("api-ready asks every server and names the checks that fail", async () => {
   };
   expect(await look(sick, "api-ready")).toMatchObject({
     ok: false,
-    observed: "2 of 3 API servers are ready; apiserver-2 is not ready: etcd, informer-sync failed",
+    values: [2, 3, "apiserver-2", "etcd, informer-sync"],
+    observed: has("not ready"),
   });
   expect(await look(sick, "api-ready", { servers: 2 })).toMatchObject({ ok: true });
   expect(await look(sick, "api-ready", { servers: "all-but-one" })).toMatchObject({ ok: true });
@@ -108,7 +113,8 @@ test("api-latency checks quantiles and counts a failed GET as infinitely slow", 
   });
   expect(await look(kube, "api-latency", { ...samples, through: "apiserver-9" })).toMatchObject({
     ok: false,
-    observed: 'there is no API server "apiserver-9"; there are apiserver-1, apiserver-2, apiserver-3',
+    values: ["apiserver-9", "apiserver-1, apiserver-2, apiserver-3"],
+    observed: has("no API server"),
   });
 });
 
@@ -152,7 +158,8 @@ test("api-error-rate counts 5xx since the run began; a restarted server counts f
   const client = withMetrics(kube, texts);
   expect(await look(client, "api-error-rate")).toMatchObject({
     ok: true,
-    observed: expect.stringContaining("1050 calls so far") as string,
+    values: [1050],
+    observed: has("so far"),
   });
   const baseline = await start(client, "api-error-rate", {});
   texts["a"] = metrics(1000.5, 900, 51);
@@ -160,12 +167,13 @@ test("api-error-rate counts 5xx since the run began; a restarted server counts f
   texts["b"] = metrics(2000, 599, 0);
   expect(await look(client, "api-error-rate", {}, { baseline })).toMatchObject({
     ok: true,
-    observed: "1 of 1000 calls since the run began failed, 0.1 % (a 1 of 401, b counted from its last start)",
+    values: [1, 1000, "0.1", "a", 1, 401, "b"],
+    observed: has("last start"),
   });
   texts["a"] = metrics(1000.5, 900, 71);
   expect(await look(client, "api-error-rate", {}, { baseline })).toMatchObject({
     ok: false,
-    observed: expect.stringContaining("21 of 1020 calls since the run began failed, 2.06 %, at most 1 % allowed") as string,
+    values: [21, 1020, "2.06", "1 %", "a", 21, 421, "b"],
   });
   kube.down.add("b");
   expect((await look(client, "api-error-rate", {}, { baseline })).observed).toMatch(/^the counters cannot be read: b: b does not answer/);
@@ -186,7 +194,8 @@ test("api-error-rate with from: shots counts Firedrill's own GETs", { timeout: 2
   expect(await look(flaky, "api-error-rate", { from: "shots", atMost: 2 })).toMatchObject({ ok: true });
   expect(await look(flaky, "api-error-rate", { from: "shots" })).toMatchObject({
     ok: false,
-    observed: "2 of 100 GETs through the front failed, 2 %, at most 1 % allowed",
+    values: [2, 100, "2", "1 %"],
+    observed: has("GETs"),
   });
 });
 
@@ -201,15 +210,17 @@ test("nodes-ready names unready nodes with their transition time and taints", as
   expect(await look(kube, "nodes-ready")).toMatchObject({ ok: false, observed: "there is no node" });
   kube.put("nodes", node(1, "True", { unschedulable: true }));
   kube.put("nodes", node(2, "True"));
-  expect(await look(kube, "nodes-ready")).toMatchObject({ ok: true, observed: "2 of 2 nodes are ready" });
+  expect(await look(kube, "nodes-ready")).toMatchObject({ ok: true, values: [2, 2] });
   expect(await look(kube, "nodes-ready", { unschedulable: false })).toMatchObject({
     ok: false,
-    observed: "1 of 2 nodes are ready and schedulable: node-1 is cordoned",
+    values: [1, 2, "node-1"],
+    observed: has("cordoned"),
   });
   kube.put("nodes", node(3, "Unknown", { taints: [{ key: "node.kubernetes.io/unreachable", effect: "NoExecute" }] }));
   expect(await look(kube, "nodes-ready")).toMatchObject({
     ok: false,
-    observed: "2 of 3 nodes are ready: node-3 is not heard of since 2026-11-21T10:00:00Z (node.kubernetes.io/unreachable:NoExecute)",
+    values: [2, 3, "node-3", "2026-11-21T10:00:00Z", "node.kubernetes.io/unreachable:NoExecute"],
+    observed: has("not heard"),
   });
   expect(await look(kube, "nodes-ready", { atLeast: 2 })).toMatchObject({ ok: true });
   for (let n = 4; n < 12; n += 1) kube.put("nodes", node(n, "False"));
@@ -226,7 +237,8 @@ test("workloads-available requires the desired replicas at the observed generati
   const kube = fakeKube();
   expect(await look(kube, "workloads-available")).toMatchObject({
     ok: false,
-    observed: "there are no deployments, statefulsets, daemonsets in any namespace",
+    values: ["deployments, statefulsets, daemonsets"],
+    observed: has("any namespace"),
   });
   kube.put("deployments", web(6));
   kube.put("deployments", web(0, "firedrill-ab12"));
@@ -235,19 +247,25 @@ test("workloads-available requires the desired replicas at the observed generati
     status: { observedGeneration: 1, desiredNumberScheduled: 5, numberAvailable: 5 },
   };
   kube.put("daemonsets", agent);
-  expect(await look(kube, "workloads-available")).toMatchObject({ ok: true, observed: "2 workloads have all of their 11 pods available" });
+  expect(await look(kube, "workloads-available")).toMatchObject({ ok: true, values: [2, 11] });
   kube.put("deployments", web(4));
   expect(await look(kube, "workloads-available")).toMatchObject({
     ok: false,
-    observed: "1 of 2 workloads are not available: demo/web 4 of 6",
+    values: [1, 2, "demo/web", 4, 6],
+    observed: has("not available"),
   });
   expect(await look(kube, "workloads-available", { kinds: ["daemonsets"] })).toMatchObject({ ok: true });
   expect(await look(kube, "workloads-available", { name: "nobody", namespace: "demo" })).toMatchObject({
     ok: false,
-    observed: 'there are no deployments, statefulsets, daemonsets in namespace "demo" named "nobody"',
+    values: ["deployments, statefulsets, daemonsets", "demo", "nobody"],
+    observed: has("there are no"),
   });
   kube.put("deployments", { ...web(6), metadata: { name: "web", namespace: "demo", generation: 4 } });
-  expect((await look(kube, "workloads-available")).observed).toContain("demo/web 6 of 6 (not yet looked at by its controller)");
+  expect(await look(kube, "workloads-available")).toMatchObject({
+    ok: false,
+    values: [1, 2, "demo/web", 6, 6],
+    observed: has("controller"),
+  });
 });
 
 const pod = (
@@ -270,16 +288,17 @@ const pod = (
 test("pods-ready ignores completed, terminating and Firedrill's own pods", async () => {
   const kube = fakeKube();
   const web = { namespace: "demo", selector: "app=web" };
-  expect(await look(kube, "pods-ready", web)).toMatchObject({ ok: false, observed: 'there are no pods in namespace "demo" with app=web' });
+  expect(await look(kube, "pods-ready", web)).toMatchObject({ ok: false, values: ["demo", "app=web"], observed: has("there are no") });
   kube.put("pods", pod("a", true));
   kube.put("pods", pod("job", false, { phase: "Succeeded" }));
   kube.put("pods", pod("old", true, { leaving: true }));
   kube.put("pods", pod("canary", false, { namespace: "firedrill-ab12" }));
-  expect(await look(kube, "pods-ready")).toMatchObject({ ok: true, observed: "1 of 1 pods in any namespace are ready; 1 terminating" });
+  expect(await look(kube, "pods-ready")).toMatchObject({ ok: true, values: [1, 1, 1], observed: has("terminating") });
   kube.put("pods", pod("b", false, { phase: "Pending" }));
   expect(await look(kube, "pods-ready", web)).toMatchObject({
     ok: false,
-    observed: '1 of 2 pods in namespace "demo" with app=web are ready; not ready: demo/b (Pending, ContainersNotReady); 1 terminating',
+    values: [1, 2, "demo", "app=web", "demo/b (Pending, ContainersNotReady)", 1],
+    observed: has("terminating"),
   });
   expect(await look(kube, "pods-ready", { ...web, atLeast: 1 })).toMatchObject({ ok: true });
   expect((await look(kube, "pods-ready", { ...web, atLeast: 2 })).observed).toContain("are ready, 2 needed");
@@ -332,7 +351,8 @@ test("lease-held with unchanged requires the original holder, even if another no
   kube.put("leases", lease("kube-scheduler", "2", "host_other"));
   expect(await look(kube, "lease-held", params, { baseline })).toMatchObject({
     ok: false,
-    observed: '"host_uuid" held kube-scheduler when the run began, and has lost it',
+    values: ['"host_uuid"', "kube-scheduler"],
+    observed: has("lost"),
   });
 });
 
@@ -373,7 +393,7 @@ test("events counts what happened since the run began, growth of counts included
   const baseline = await start(kube, "events", params);
   expect(await look(kube, "events", params, { baseline })).toMatchObject({
     ok: true,
-    observed: "0 FailedScheduling events since the run began",
+    values: [0, "FailedScheduling"],
   });
   kube.put("events", event("before", { count: 5 }));
   kube.put("events", event("new", { series: { count: 4 } }));
@@ -381,7 +401,8 @@ test("events counts what happened since the run began, growth of counts included
   kube.put("events", event("ours", { metadata: { name: "ours", namespace: "firedrill-ab12" } }));
   expect(await look(kube, "events", params, { baseline })).toMatchObject({
     ok: false,
-    observed: "6 FailedScheduling events since the run began, at most 0 allowed: 6 FailedScheduling (Pod web-1: 0/5 nodes are available)",
+    values: [6, "FailedScheduling", "0", "6 FailedScheduling (Pod web-1: 0/5 nodes are available)"],
+    observed: has("at most"),
   });
   const atMost = { ...params, atMost: 6 };
   expect(await look(kube, "events", atMost, { baseline: await start(kube, "events", atMost) })).toMatchObject({ ok: true });
@@ -389,7 +410,8 @@ test("events counts what happened since the run began, growth of counts included
   const later = await start(kube, "events", atLeast);
   expect(await look(kube, "events", atLeast, { baseline: later })).toMatchObject({
     ok: false,
-    observed: "0 Killing events since the run began, at least 2 expected",
+    values: [0, "Killing", 2],
+    observed: has("at least"),
   });
   kube.put("events", event("k1", { reason: "Killing" }));
   kube.put("events", event("k2", { reason: "Killing" }));
@@ -402,5 +424,9 @@ test("workloads-available gives the scheduler's reason for a pod without a node"
   kube.put("statefulsets", { metadata: { name: "db", namespace: "demo" }, spec: { selector: { matchLabels: labels } } } as never);
   const status = { phase: "Pending", conditions: [{ type: "PodScheduled", status: "False", message: "0/2 nodes are available" }] };
   kube.put("pods", { metadata: { name: "db-0", namespace: "demo", labels }, status } as never);
-  expect((await look(kube, "workloads-available")).observed).toContain("; pod demo/db-0 can't be scheduled: 0/2 nodes are available");
+  expect(await look(kube, "workloads-available")).toMatchObject({
+    ok: false,
+    values: [1, 1, "demo/db", 0, 1, "demo/db-0", "0/2 nodes are available"],
+    observed: has("scheduled"),
+  });
 });

@@ -3,11 +3,14 @@ import { describe, expect, test } from "vitest";
 import { bound, kill, kubernetes, names, perform, plane, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
 import { machineNamed } from "../../test/support/fake-machines.ts";
 import { type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
+import { withValues } from "../../test/support/message-values.ts";
 import type { Proof } from "../core/drill.ts";
 import type { Pod } from "../core/kube/objects.ts";
 import type { Op } from "../core/operations/index.ts";
 import type { Json } from "../util/json.ts";
 
+/** The phrase tells apart causes that report the same values. */
+const unproved = (values: readonly string[], phrase = "") => ({ proved: false, values, because: expect.stringContaining(phrase) });
 const machines = (): MemoryTarget => kubernetes("kubeadm");
 const power = (node: string, how: "pause" | "unpause" | "stop" | "start"): Op => ({ op: "node.power", node, how });
 const ops = (plan: readonly Op[]): readonly string[] => plan.map((op) => ("how" in op ? `${op.op} ${op.how}` : op.op));
@@ -77,11 +80,11 @@ describe("a machine that is frozen or off", () => {
 
   test("neither a dead kubelet nor a frozen machine proves a power-off", async () => {
     const how = { node: "w-1", how: "poweroff" };
-    expect(why(await proofOf(machines(), "node-offline", how, () => [kill("kubelet-w-1")]))).toBe(
-      "the machine of w-1 is running, not stopped",
+    expect(withValues(await proofOf(machines(), "node-offline", how, () => [kill("kubelet-w-1")]))).toMatchObject(
+      unproved(["w-1", "running", "stopped"]),
     );
-    expect(why(await proofOf(machines(), "node-offline", how, () => [power("w-1", "pause")]))).toBe(
-      "the machine of w-1 is paused, not stopped",
+    expect(withValues(await proofOf(machines(), "node-offline", how, () => [power("w-1", "pause")]))).toMatchObject(
+      unproved(["w-1", "paused", "stopped"]),
     );
     const seen = (state: string, ready: string): Json => ({ components: {}, nodes: { "w-1": { power: state, ready, taints: ["t"] } } });
     const standing = { nodes: ["w-1"], members: [], components: [], ready: [], hadLeader: true, lastApi: false };
@@ -93,7 +96,7 @@ describe("a machine that is frozen or off", () => {
         [],
       );
     expect(why(prove(seen("stopped", "True"), seen("stopped", "Unknown")))).toContain("so nothing changed");
-    expect(why(prove(seen("running", "True"), seen("stopped", "True")))).toBe("w-1 still counts as ready");
+    expect(withValues(prove(seen("running", "True"), seen("stopped", "True")))).toMatchObject(unproved(["w-1"], "as ready"));
     expect(prove(seen("running", "True"), seen("stopped", "Unknown")).proved).toBe(true);
   });
 
@@ -115,7 +118,7 @@ describe("kubelet-stop", () => {
 
   test("is not proved if the containers stopped too or were recreated", async () => {
     const gone = await proofOf(machines(), "kubelet-stop", { node: "cp-1" }, ({ breaks }) => [...breaks, kill("scheduler-cp-1")]);
-    expect(why(gone)).toBe("ended or replaced with it: kube-system/kube-scheduler-cp-1/kube-scheduler");
+    expect(withValues(gone)).toMatchObject(unproved(["kube-system/kube-scheduler-cp-1/kube-scheduler"], "ended"));
     const none = {
       components: { "kubelet-w-1": { process: "7@70", paused: false, ready: null } },
       containers: {},
@@ -134,7 +137,9 @@ describe("kubelet-stop", () => {
     const one = { "a/b/c": "id 1@10" };
     expect(prove({ ...none, containers: one }, { ...down, containers: one }).proved).toBe(true);
     expect(why(prove({ ...none, containers: one }, { ...down, containers: { "a/b/c": "id2 2@20" } }))).toContain("a/b/c");
-    expect(why(prove({ ...none, containers: one }, { ...down, ready: "True", containers: one }))).toBe("w-1 still counts as ready");
+    expect(withValues(prove({ ...none, containers: one }, { ...down, ready: "True", containers: one }))).toMatchObject(
+      unproved(["w-1"], "as ready"),
+    );
     expect(why(prove({ ...none, containers: one }, { ...none, containers: one }))).toContain("still runs");
   });
 });
@@ -149,16 +154,18 @@ describe("node-reboot", () => {
   });
 
   test("is not proved without a new boot, or by containers from before the reboot", async () => {
-    expect(why(await proofOf(machines(), "node-reboot", { node: "w-1" }, () => [kill("kubelet-w-1")]))).toBe("w-1 has not rebooted");
+    expect(withValues(await proofOf(machines(), "node-reboot", { node: "w-1" }, () => [kill("kubelet-w-1")]))).toMatchObject(
+      unproved(["w-1"], "not rebooted"),
+    );
     const seen = (boot: string | null, ready: boolean, containers: readonly string[]): Json => ({
       boot,
       pods: { "demo/a": { ready, containers } },
     });
     const prove = (after: Json): Proof => bound("node-reboot").prove(seen("1", true, ["x"]), after, { node: "w-1" }, []);
-    expect(why(prove(seen(null, true, ["y"])))).toBe("w-1 has not rebooted");
-    expect(why(prove(seen("2", true, ["x"])))).toBe("not ready again on w-1: demo/a");
-    expect(why(prove(seen("2", true, [])))).toBe("not ready again on w-1: demo/a");
-    expect(why(prove(seen("2", false, ["y"])))).toBe("not ready again on w-1: demo/a");
+    expect(withValues(prove(seen(null, true, ["y"])))).toMatchObject(unproved(["w-1"], "not rebooted"));
+    expect(withValues(prove(seen("2", true, ["x"])))).toMatchObject(unproved(["w-1", "demo/a"], "not ready"));
+    expect(withValues(prove(seen("2", true, [])))).toMatchObject(unproved(["w-1", "demo/a"], "not ready"));
+    expect(withValues(prove(seen("2", false, ["y"])))).toMatchObject(unproved(["w-1", "demo/a"], "not ready"));
     expect(prove(seen("2", true, ["y"])).proved).toBe(true);
     // Pods that moved to another node meanwhile don't count against the proof.
     expect(prove({ boot: "2", pods: {} }).proved).toBe(true);
@@ -179,13 +186,13 @@ describe("network-service-restart", () => {
 
   test("is not proved without a restart, without a route to delete, or while no pod is reachable", async () => {
     const dropped = await proofOf(machines(), id, { node: "w-1", how: "routes" }, ({ breaks, recovers }) => [...breaks, ...recovers]);
-    expect(dropped).toMatchObject({ proved: true, because: "3 routes deleted on w-1; 2 pods reached from other nodes again" });
+    expect(withValues(dropped)).toMatchObject({ proved: true, values: [3, "w-1", 2], because: expect.stringContaining("deleted") });
     const idle = await proofOf(machines(), id, { node: "w-1" }, ({ recovers }) => recovers);
-    expect(why(idle)).toBe("systemd-networkd has not been restarted on w-1");
+    expect(withValues(idle)).toMatchObject(unproved(["systemd-networkd", "w-1"], "restarted"));
     const none = await proofOf(machines(), id, { node: "w-1", how: "routes" }, ({ recovers }) => recovers);
     expect(why(none)).toContain("w-1 had no route to delete");
     const lost = await proofOf(machines(), id, { node: "w-1" }, ({ breaks }) => breaks);
-    expect(why(lost)).toBe("no pod on w-1 is reached");
+    expect(withValues(lost)).toMatchObject(unproved(["w-1"], "reached"));
   });
 
   test("is refused when only one node has pods", async () => {
@@ -292,6 +299,6 @@ describe("node-lost-with-volumes", () => {
 
   test("is not proved without the out-of-service taint", async () => {
     const proof = await proofOf(machines(), id, { node: "w-1" }, () => [power("w-1", "stop")]);
-    expect(why(proof)).toBe("w-1 is not tainted as out of service");
+    expect(withValues(proof)).toMatchObject(unproved(["w-1"], "not tainted"));
   });
 });

@@ -1,8 +1,9 @@
 // Behaviour specific to losing a whole zone. See also test/drills.contract.test.ts.
 import { describe, expect, test } from "vitest";
-import { kubernetes, names, perform, plane, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
+import { kubernetes, names, perform, plane, planOf, proofOf } from "../../test/support/drill-steps.ts";
 import { pod } from "../../test/support/fake-components.ts";
 import type { MemoryTarget } from "../../test/support/memory-target.ts";
+import { valuesIn } from "../../test/support/message-values.ts";
 import type { KubeObject } from "../core/kube/objects.ts";
 import type { Op } from "../core/operations/index.ts";
 import { messageText } from "../text/say.ts";
@@ -10,10 +11,14 @@ import { messageText } from "../text/say.ts";
 // cp-1 and w-1 are in zone a.
 const zone = { selector: "zone=a", how: "poweroff" };
 const off = (node: string): Op => ({ op: "node.power", node, how: "stop" });
-const rows = async (target: MemoryTarget, params = zone): Promise<readonly string[]> =>
-  ((await planOf(target, "node-offline", params)).stands ?? []).map(({ what, name, there, fate }) =>
-    [messageText(what), name, messageText(there), messageText(fate)].join(" | "),
-  );
+
+/** The table's rows of one kind. A fate has no id, so tests tell fates apart by a word or two. */
+async function rows(target: MemoryTarget, kind: string) {
+  const { stands = [] } = await planOf(target, "node-offline", zone);
+  return stands
+    .filter(({ what }) => messageText(what).startsWith(kind))
+    .map(({ name, there, fate }) => [name, valuesIn(there), messageText(fate)]);
+}
 
 describe("losing a zone", () => {
   test("powers off all its nodes, and the undo waits for them together", async () => {
@@ -25,7 +30,8 @@ describe("losing a zone", () => {
 
   test("is not proved while one of its machines runs", async () => {
     const half = await proofOf(kubernetes("kubeadm"), "node-offline", zone, () => [off("cp-1")]);
-    expect(why(half)).toBe("the machine of w-1 is running, not stopped");
+    expect(half.proved).toBe(false);
+    expect(valuesIn(half.message)).toEqual(["w-1", "running", "stopped"]);
   });
 
   test("is refused if no node matches, a node is already down, or a node name is also given", async () => {
@@ -33,7 +39,11 @@ describe("losing a zone", () => {
     await expect(planOf(target, "node-offline", { selector: "zone=x" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
     await expect(planOf(target, "node-offline", { ...zone, node: "w-2" })).rejects.toMatchObject({ code: "PLAYBOOK_INVALID" });
     await perform(target, [off("w-1")]);
-    await expect(planOf(target, "node-offline", zone)).rejects.toThrow("not ready or have no kubelet of their own: w-1");
+    await expect(planOf(target, "node-offline", zone)).rejects.toMatchObject({
+      code: "NOTHING_PICKED",
+      said: { with: ["zone=a", "w-1"] },
+      message: expect.stringContaining("not ready"),
+    });
   });
 });
 
@@ -55,32 +65,29 @@ describe("resources that exist only in the zone", () => {
     put("services", { metadata: { namespace: "shop", name: "cart" }, spec: { type: "LoadBalancer", selector: { app: "cart" } } });
     const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions: [{ key: "zone", operator: "In", values: ["a"] }] }] } };
     put("persistentvolumes", { metadata: { name: "pv" }, spec: { claimRef: { namespace: "shop", name: "data" }, nodeAffinity } });
-    const of = (what: string, found: readonly string[]): readonly string[] => found.filter((line) => line.startsWith(what));
-    const found = await rows(target);
-    expect(of("etcd", found)).toEqual(["etcd | cp-1 | 1 of 3 voting members | quorum is kept"]);
-    expect(of("API", found)).toEqual(["API servers | apiserver-cp-1 | 1 of 3 API servers | 2 left"]);
-    expect(of("way in", found)).toEqual([
-      "way in for clients | edge/nginx | its only ready pod | clients outside can't reach it",
-      "way in for clients | shop/cart | its only ready pod | clients outside can't reach it",
+    expect(await rows(target, "etcd")).toEqual([["cp-1", [1, 3], expect.stringContaining("kept")]]);
+    expect(await rows(target, "API")).toEqual([["apiserver-cp-1", [1, 3], expect.stringMatching(/\b2 left/)]]);
+    expect(await rows(target, "way in")).toEqual([
+      ["edge/nginx", [1], expect.stringContaining("can't reach")],
+      ["shop/cart", [1], expect.stringContaining("can't reach")],
     ]);
-    expect(of("workload", found)).toEqual(["workload | shop/db | its only ready pod | down until its pods run elsewhere"]);
-    expect(of("volume | shop", found)).toEqual(["volume | shop/data | used by 1 pod | no other node can attach it"]);
+    expect(await rows(target, "workload")).toEqual([["shop/db", [1], expect.stringContaining("down until")]]);
+    const shopVolumes = async () => (await rows(target, "volume")).filter(([name]) => String(name).startsWith("shop/"));
+    expect(await shopVolumes()).toEqual([["shop/data", [1], expect.stringContaining("no other node")]]);
     kube.drop("persistentvolumes", "", "pv");
     put("persistentvolumes", { metadata: { name: "pv" }, spec: { claimRef: { namespace: "shop", name: "data" } } });
-    expect(of("volume | shop", await rows(target))).toEqual([
-      "volume | shop/data | used by 1 pod | moves only after the node is fenced or back",
-    ]);
+    expect(await shopVolumes()).toEqual([["shop/data", [1], expect.stringContaining("fenced")]]);
   });
 
   test("take members that are already down into account", async () => {
     const target = kubernetes("kubeadm");
     await perform(target, [{ op: "member.stop", member: "cp-2", how: "kill" }]);
-    expect((await rows(target))[0]).toBe("etcd | cp-1 | 1 of 3 voting members | quorum is LOST: no writes");
+    expect((await rows(target, ""))[0]).toEqual(["cp-1", [1, 3], expect.stringContaining("LOST")]);
   });
 
   test("are truncated when there are many", async () => {
     const target = kubernetes("kubeadm");
     for (let n = 0; n < 20; n++) plane(target).kube.put("pods", pod("shop", `one-${n}`, {}, "StatefulSet", `one-${n}`, "w-1"));
-    expect((await rows(target)).findLast((line) => line.startsWith("workload"))).toBe("workload | … | 5 more | ");
+    expect((await rows(target, "workload")).at(-1)).toEqual(["…", [5], ""]);
   });
 });

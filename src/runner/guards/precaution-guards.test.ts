@@ -1,39 +1,82 @@
 import { expect, test } from "vitest";
+import { withValues } from "../../../test/support/message-values.ts";
 import type { Plan, PlannedStep } from "../../core/plan.ts";
 import type { Circumstances, Healer } from "../../core/target/precautions.ts";
 import type { ClusterView, MemberView } from "../../core/target/view.ts";
 import { checkCircumstances, longestNodeOutage } from "./precaution-guards.ts";
 
 const quiet: Circumstances = { clocks: [], underWay: [], healers: [], notAsked: [] };
-const member = (name: string, over: Partial<MemberView> = {}): MemberView =>
-  ({ name, answers: true, learner: false, alarms: [], raftIndex: 90_000, ...over }) as unknown as MemberView;
-const view = (...members: readonly MemberView[]): ClusterView => ({ members }) as unknown as ClusterView;
-const step = (name: string, holdMs: number, over: Partial<PlannedStep> = {}): PlannedStep =>
-  ({ name, holdMs, recovers: [], undoes: null, ...over }) as unknown as PlannedStep;
-const plan = (...steps: readonly PlannedStep[]): Plan => ({ steps }) as unknown as Plan;
+const member = (name: string, over: Partial<MemberView> = {}): MemberView => ({
+  name,
+  id: name,
+  clientUrl: "",
+  peerUrl: "",
+  running: true,
+  paused: false,
+  pid: 1,
+  startTime: "1",
+  answers: true,
+  learner: false,
+  believesLeader: "m1",
+  term: 2,
+  raftIndex: 90_000,
+  revision: 1,
+  dbSizeBytes: 1,
+  version: "3.6.0",
+  alarms: [],
+  ...over,
+});
+const view = (...members: readonly MemberView[]): ClusterView => ({ clusterId: "c1", leader: "m1", members, links: [], kube: null });
+const step = (name: string, holdMs: number, over: Partial<PlannedStep> = {}): PlannedStep => ({
+  id: name,
+  name,
+  kind: "drill",
+  drill: null,
+  with: {},
+  victims: [],
+  holdMs,
+  deadlineMs: 0,
+  breaks: [],
+  recovers: [],
+  undo: [],
+  undoes: null,
+  blastRadius: "",
+  ...over,
+});
+const plan = (...steps: readonly PlannedStep[]): Plan => ({
+  playbook: { name: "x", sha256: "" },
+  parameters: {},
+  target: { type: "memory", fingerprint: "f1", throwAway: true, members: [] },
+  seed: 1,
+  steps,
+});
 
-function refusals(
-  found: Partial<Circumstances>,
-  on: ClusterView = view(member("m1"), member("m2")),
-  planned: Plan = plan(),
-): readonly string[] {
-  return checkCircumstances(planned, on, { ...quiet, ...found }).flatMap(({ ok, detail }) => (ok ? [] : [detail]));
+function refusals(found: Partial<Circumstances>, on: ClusterView = view(member("m1"), member("m2")), planned: Plan = plan()) {
+  return checkCircumstances(planned, on, { ...quiet, ...found })
+    .filter(({ ok }) => !ok)
+    .map(withValues);
 }
 
 test("a quiet cluster passes, and the findings are still reported", () => {
   const clocks = [{ node: "cp-1", offsetMs: -12, withinMs: 3 }];
   const findings = checkCircumstances(plan(), view(member("m1")), { ...quiet, clocks });
-  expect(findings.map(({ ok }) => ok)).not.toContain(false);
-  expect(findings.map(({ detail }) => detail)).toContain("clocks against this machine's: cp-1 −12 ms ± 3 ms");
+  expect(findings.map(withValues)).toMatchObject([
+    { guard: "etcd members", ok: true, values: [1] },
+    { guard: "clocks", ok: true, values: ["cp-1 −12 ms ± 3 ms"] },
+    { guard: "changes under way", ok: true },
+    { guard: "healers", ok: true },
+  ]);
 });
 
-test.each([
-  [{ answers: false }, "m2 does not answer"],
-  [{ learner: true }, "m2 is a learner"],
-  [{ alarms: ["NOSPACE"] }, "m2 has the alarm NOSPACE"],
-  [{ raftIndex: 80_000 }, "m2 is 10000 entries behind"],
-])("unhealthy etcd is refused: %j", (over, told) => {
-  expect(refusals({}, view(member("m1"), member("m2", over as Partial<MemberView>)))).toEqual([`${told}; repair etcd before you drill it`]);
+test.each<[Partial<MemberView>, readonly (string | number)[], RegExp]>([
+  [{ answers: false }, ["m2"], /not answer.*repair/],
+  [{ learner: true }, ["m2"], /learner.*repair/],
+  [{ alarms: ["NOSPACE"] }, ["m2", "NOSPACE"], /alarm.*repair/],
+  [{ raftIndex: 80_000 }, ["m2", 10_000], /behind.*repair/],
+])("unhealthy etcd is refused: %j", (over, values, cause) => {
+  expect(refusals({}, view(member("m1"), member("m2", over)))).toMatchObject([
+    { guard: "etcd members", values, detail: expect.stringMatching(cause) },
+  ]);
 });
 
 test("clocks ten minutes apart are refused, naming the wrong machine and the fix", () => {
@@ -41,10 +84,21 @@ test("clocks ten minutes apart are refused, naming the wrong machine and the fix
     { node: "cp-1", offsetMs: 5, withinMs: 3 },
     { node: "cp-2", offsetMs: 600_000, withinMs: 3 },
   ];
-  const [told = ""] = refusals({ clocks });
-  expect(told).toContain("the clock of cp-2 is 10 min ahead; set it there (chronyc makestep");
+  expect(refusals({ clocks })).toMatchObject([
+    {
+      guard: "clocks",
+      values: ["cp-2", "10 min", "cp-1 +5 ms ± 3 ms, cp-2 +10 min ± 3 ms"],
+      detail: expect.stringMatching(/ahead.*chronyc makestep/),
+    },
+  ]);
   const runner = refusals({ clocks: clocks.map((clock) => ({ ...clock, offsetMs: 600_000 })) });
-  expect(runner[0]).toContain("the clock of this machine is 10 min behind");
+  expect(runner).toMatchObject([
+    {
+      guard: "clocks",
+      values: ["10 min", "cp-1 +10 min ± 3 ms, cp-2 +10 min ± 3 ms"],
+      detail: expect.stringMatching(/this machine.*behind/),
+    },
+  ]);
 });
 
 test("all reasons to refuse are reported in one pass", () => {
@@ -52,7 +106,8 @@ test("all reasons to refuse are reported in one pass", () => {
     { node: "cp-1", offsetMs: 0, withinMs: 3 },
     { node: "cp-2", offsetMs: 600_000, withinMs: 3 },
   ];
-  expect(refusals({ clocks, underWay: ["x is being rolled out"] }, view(member("m1", { learner: true })))).toHaveLength(3);
+  const refused = refusals({ clocks, underWay: ["x is being rolled out"] }, view(member("m1", { learner: true })));
+  expect(refused.map(({ guard }) => guard)).toEqual(["etcd members", "clocks", "changes under way"]);
 });
 
 const healer: Healer = { name: "MachineHealthCheck x", actsOn: "silent-node", actsAfterMs: 300_000, deletes: true, pause: "pause it" };
@@ -60,14 +115,16 @@ const off = step("off", 240_000, { nodesDown: ["w-1"] });
 
 test("a healer that deletes a silent machine within the longest hold refuses the plan, and a slower one is only named", () => {
   const long = plan(off, step("wait", 60_000), step("on", 0, { undoes: "off" }));
-  expect(refusals({ healers: [healer] }, view(), long)).toEqual([
-    "the plan keeps w-1 down for 5 min, and nothing can be undone on a machine that is deleted. MachineHealthCheck x deletes such a machine after 5 min: pause it; or hold for a shorter time",
+  expect(refusals({ healers: [healer] }, view(), long)).toMatchObject([
+    { guard: "healers", values: ["w-1", "5 min", healer.name, "5 min", healer.pause] },
   ]);
   const short = plan(off, step("on", 0, { undoes: "off" }), step("wait", 60_000));
   expect(refusals({ healers: [healer] }, view(), short)).toEqual([]);
-  expect(checkCircumstances(short, view(), { ...quiet, healers: [healer] }).at(-1)?.detail).toBe(
-    "may step in: MachineHealthCheck x (deletes after 5 min)",
-  );
+  expect(
+    checkCircumstances(short, view(), { ...quiet, healers: [healer] })
+      .map(withValues)
+      .at(-1),
+  ).toMatchObject({ guard: "healers", ok: true, values: [healer.name, "5 min"], detail: expect.stringContaining("deletes") });
   expect(refusals({ healers: [{ ...healer, deletes: false }] }, view(), long)).toEqual([]);
   expect(refusals({ healers: [healer] }, view(), plan(step("crash", 900_000)))).toEqual([]);
 });
@@ -79,15 +136,24 @@ test("an outage lasts until it is undone, or as long as a procedure holds", () =
 });
 
 test("a timer that fires later than a healer acts is named", () => {
-  const detail = (deadlineMs: number) =>
-    checkCircumstances(plan(step("off", 1000, { nodesDown: ["w1"], deadlineMs })), view(), { ...quiet, healers: [healer] }).at(-1)?.detail;
-  expect(detail(600_000)).toContain("The auto-undo timer fires only after 10 min");
-  expect(detail(240_000)).not.toContain("timer");
+  const finding = (deadlineMs: number) =>
+    checkCircumstances(plan(step("off", 1000, { nodesDown: ["w1"], deadlineMs })), view(), { ...quiet, healers: [healer] })
+      .map(withValues)
+      .at(-1);
+  expect(finding(600_000)).toMatchObject({ ok: true, values: [healer.name, "5 min", "10 min"], detail: expect.stringContaining("timer") });
+  expect(finding(240_000)).toMatchObject({ ok: true, values: [healer.name, "5 min"], detail: expect.not.stringContaining("timer") });
 });
 
 test.each([true, false])("a guard that could not read never reports an empty cluster (forbidden: %s)", (isForbidden) => {
   const failure = { why: "cannot list nodes", isForbidden };
   const findings = checkCircumstances(plan(), view(), { ...quiet, unread: { underWay: failure, healers: failure } });
-  expect(findings.map(({ ok }) => ok)).toEqual([isForbidden, isForbidden]);
-  for (const { detail } of findings) expect(detail).toMatch(/^(not checked|could not check).*cannot list nodes/);
+  const unread = {
+    ok: isForbidden,
+    values: [failure.why],
+    detail: expect.stringContaining(isForbidden ? "not checked" : "could not check"),
+  };
+  expect(findings.map(withValues)).toMatchObject([
+    { guard: "changes under way", ...unread },
+    { guard: "healers", ...unread },
+  ]);
 });
