@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { type FakeKube, fakeKube } from "../../test/support/fake-kube.ts";
 import { memoryTarget } from "../../test/support/memory-target.ts";
+import { withValues } from "../../test/support/message-values.ts";
 import type { CheckContext, Finding, Following } from "../core/assertion.ts";
 import type { KubeClient, KubeWatchHandlers } from "../core/kube/client.ts";
 import type { KubeObject, Pod } from "../core/kube/objects.ts";
@@ -33,7 +34,7 @@ async function check(
 ): Promise<Finding> {
   const bound = of(id)?.bind(params);
   if (bound === undefined) throw new Error(`no assertion ${id}`);
-  return bound({ ...context(kube), ...(following === undefined ? {} : { followed: following.seen() }) });
+  return bound({ ...context(kube), ...(following === undefined ? {} : { followed: following.seen() }) }).then(withValues);
 }
 
 const pod = (n: number, ready = true): Pod => ({
@@ -61,7 +62,8 @@ test("pdb-respected passes when healthy pods are exactly at the budget", async (
   kube.drop("pods", "demo", "web-2");
   expect(await check(kube, "pdb-respected", following)).toMatchObject({
     ok: true,
-    observed: "demo/web: at least 5 of 6 healthy throughout, 5 needed",
+    values: ["demo/web", 5, 6, 5],
+    observed: expect.stringContaining("throughout"),
   });
 });
 
@@ -79,7 +81,11 @@ test("pdb-respected reports a dip that is already over, with its pods", async ()
     /^demo\/web: down to 4 of 6 healthy, 5 needed; below once for \d+(\.\d+)? m?s in all; deleted or terminating then: demo\/web-1, demo\/web-2$/,
   );
   // Outside a run it checks once, and the budget is met by now.
-  expect(await check(kube, "pdb-respected")).toMatchObject({ ok: true, observed: "demo/web: 6 of 6 healthy now, 5 needed" });
+  expect(await check(kube, "pdb-respected")).toMatchObject({
+    ok: true,
+    values: ["demo/web", 6, 6, 5],
+    observed: expect.stringContaining("now"),
+  });
 });
 
 test("pdb-respected flags a budget violated from the start, and fails when there is no budget", async () => {
@@ -213,6 +219,7 @@ test("watch-fresh fails on a stale cache", async () => {
   kube.stale.set("apiserver-2/pods", [pod(1)]);
   expect(await check(kube, "watch-fresh")).toMatchObject({
     ok: false,
-    observed: "apiserver-2: 1 object is in the cache but not stored: pods demo/web-1",
+    values: ["apiserver-2", 1, "pods demo/web-1"],
+    observed: expect.stringContaining("not stored"),
   });
 });

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { bound, kill, kubernetes, names, perform, plane, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
 import { pod } from "../../test/support/fake-components.ts";
 import type { MemoryTarget } from "../../test/support/memory-target.ts";
+import { valuesIn, withValues } from "../../test/support/message-values.ts";
 import type { Proof } from "../core/drill.ts";
 import type { Node, Pod, PodDisruptionBudget, Toleration } from "../core/kube/objects.ts";
 import type { Op } from "../core/operations/index.ts";
@@ -125,7 +126,7 @@ describe("node-drain", () => {
     const left = await proofOf(kubernetes(), "node-drain", { node: "node-1" }, () => [cordon]);
     expect(why(left)).toMatch(/^still on node-1: demo\/web/);
     const open = await proofOf(kubernetes(), "node-drain", { node: "node-1" }, ({ breaks, undo }) => [...breaks, ...undo]);
-    expect(why(open)).toBe("node-1 still takes pods");
+    expect(withValues(open)).toMatchObject({ proved: false, values: ["node-1"], because: expect.stringContaining("takes pods") });
     const empty: Json = { exists: true, unschedulable: true, left: [] };
     expect(why(bound("node-drain").prove(empty, empty, { node: "node-1", pods: [] }, []))).toContain("so nothing changed");
   });
@@ -133,18 +134,16 @@ describe("node-drain", () => {
   test("a node deleted during the drain counts as drained, and the proof mentions it", () => {
     const seen = (exists: boolean, left: readonly string[]): Json => ({ exists, unschedulable: false, left });
     const proof = bound("node-drain").prove(seen(true, ["demo/a"]), seen(false, []), { node: "node-1", pods: [] }, [{ complete: true }]);
-    expect(proof).toMatchObject({ proved: true, because: "node-1 itself went away during the drain, and 1 pod with it" });
+    expect(withValues(proof)).toMatchObject({ proved: true, values: ["node-1", 1], because: expect.stringContaining("went away") });
   });
 });
 
 describe("node-offline", () => {
   test("picks only a ready node with its own running kubelet", async () => {
     const target = kubernetes();
-    const hint = "nodes that are ready and have a kubelet of their own: node-1, node-2, node-3";
-    await expect(planOf(target, "node-offline", { node: "node-4" })).rejects.toMatchObject({
-      message: '"node-4" fits no node now: it has no kubelet of its own',
-      hint,
-    });
+    const refusal = await planOf(target, "node-offline", { node: "node-4" }).catch((error) => error);
+    expect(refusal).toMatchObject({ code: "NOTHING_PICKED", message: expect.stringContaining("no kubelet") });
+    expect([valuesIn(refusal.said), valuesIn(refusal.cure)]).toEqual([["node-4"], ["node-1, node-2, node-3"]]);
     await perform(target, [kill("kubelet-1"), { op: "component.pause", component: "kubelet-2" }]);
     expect(await planOf(target, "node-offline")).toMatchObject({ nodesDown: ["node-3"], componentsDown: ["kubelet-3"] });
     await expect(planOf(target, "node-offline", { node: "node-2" })).rejects.toThrow("its kubelet-2 is already down");
@@ -170,7 +169,11 @@ describe("node-offline", () => {
       );
     const taint = ["node.kubernetes.io/unreachable:NoExecute"];
     expect(why(prove(seen("7@70", "Unknown", taint)))).toContain("still runs");
-    expect(why(prove(seen("down", "True", [])))).toBe("node-1 still counts as ready");
+    expect(withValues(prove(seen("down", "True", [])))).toMatchObject({
+      proved: false,
+      values: ["node-1"],
+      because: expect.stringContaining("as ready"),
+    });
     expect(why(prove(seen("down", "Unknown", [])))).toContain("has no taint for it yet");
     expect(why(prove(seen("down", "Unknown", taint), "Unknown"))).toContain("was not ready before");
     expect(prove(seen("down", "Unknown", taint)).proved).toBe(true);
@@ -223,9 +226,10 @@ describe("pod-kill", () => {
 
   test("fails if the selector matches no pods or too few", async () => {
     await expect(planOf(kubernetes(), "pod-kill", { ...params, selector: "app=none" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
-    await expect(planOf(kubernetes(), "pod-kill", { ...params, pods: 7 })).rejects.toThrow(
-      '"app=web" fits 6 live pods in namespace "demo", 7 are asked for',
-    );
+    await expect(planOf(kubernetes(), "pod-kill", { ...params, pods: 7 })).rejects.toMatchObject({
+      code: "NOTHING_PICKED",
+      said: { with: ["app=web", 6, "demo", 7] },
+    });
     expect(() => bound("pod-kill", { ...params, pods: 0 })).toThrow();
   });
 
