@@ -68,6 +68,16 @@ export class FiredrillError extends Error {
   }
 }
 
+/** TOOL_FAILED for a program that ran to its end. */
+export class ProgramFailedError extends FiredrillError {
+  /** Null when a signal ended the program. */
+  readonly exitCode: number | null;
+  constructor(exitCode: number | null, said: Message, cure?: Text) {
+    super("TOOL_FAILED", said, cure);
+    this.exitCode = exitCode;
+  }
+}
+
 /** Creates an expected error from the problem and, in the imperative, its fix. */
 export function errorOf(code: ErrorCode, what: Message, cure?: Text, cause?: unknown): FiredrillError {
   return new FiredrillError(code, what, cure, cause);

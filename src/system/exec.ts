@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { access, constants, writeFile } from "node:fs/promises";
 import { delimiter } from "node:path";
 import type { Readable, Writable } from "node:stream";
-import { errorOf, FiredrillError } from "../core/errors.ts";
+import { errorOf, FiredrillError, ProgramFailedError } from "../core/errors.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { redact, redactOutput } from "../util/redact.ts";
 import { tiedArgv } from "./tied-process.ts";
@@ -118,7 +118,11 @@ export async function runTool(file: string, args: readonly string[], options: To
 export function toolFailure({ argv, exitCode, stderrTail }: ToolResult, killedBy?: string): FiredrillError {
   const how: Text = killedBy ?? say`exit code ${`${exitCode}`}`;
   const failed = withLastLines(say`"${shown(argv)}" ended with ${how}`, stderrTail);
-  return errorOf("TOOL_FAILED", failed, say`run the same command by hand to see all of its output`);
+  return new ProgramFailedError(
+    killedBy === undefined ? exitCode : null,
+    failed,
+    say`run the same command by hand to see all of its output`,
+  );
 }
 
 export function missingProgram(file: string, cause?: unknown): FiredrillError {

@@ -1,7 +1,7 @@
 // Runs a user's command as an operation.
 
 import { isObject } from "../../util/json.ts";
-import { FiredrillError } from "../errors.ts";
+import { FiredrillError, ProgramFailedError } from "../errors.ts";
 import type { Target } from "../target/target.ts";
 import type { Op, OpOf } from "./index.ts";
 
@@ -23,7 +23,6 @@ export async function commandExit(
   } catch (error) {
     // `command.run` fails on a non-zero code, and includes it in the message.
     if (!(error instanceof FiredrillError) || error.code !== "TOOL_FAILED") throw error;
-    const code = /exit code (-?\d+)/.exec(error.message)?.[1];
-    return code === undefined ? null : Number(code);
+    return error instanceof ProgramFailedError ? error.exitCode : null;
   }
 }

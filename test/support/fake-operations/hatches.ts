@@ -1,4 +1,4 @@
-import { errorOf } from "../../../src/core/errors.ts";
+import { ProgramFailedError } from "../../../src/core/errors.ts";
 import type { customOperations } from "../../../src/core/operations/custom.ts";
 import { say } from "../../../src/text/say.ts";
 import type { Fakes } from "./world.ts";
@@ -8,7 +8,7 @@ export const customFakes: Fakes<typeof customOperations> = {
     const [verb = "", name = ""] = op.argv;
     if (verb === "set") cluster.switches.add(name);
     if (verb === "unset") cluster.switches.delete(name);
-    if (verb === "has" && !cluster.switches.has(name)) throw errorOf("TOOL_FAILED", say`"has ${name}" ended with exit code 1`);
+    if (verb === "has" && !cluster.switches.has(name)) throw new ProgramFailedError(1, say`"has ${name}" ended with exit code 1`);
     return { argv: op.argv, exitCode: 0 };
   },
   "manual.prompt": () => ({ answer: "done" }),
