@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { writeToBucket } from "../src/app/bucket/writing.ts";
-import { noteRefused } from "../src/app/run/run-many.ts";
+import { noteRefused } from "../src/app/run/refused.ts";
 import { runCli } from "../src/cli/main.ts";
 import { type Bucket, openBucket } from "../src/clients/s3/bucket.ts";
 import { approvalUsedBy } from "../src/runner/guards/used-approvals.ts";

@@ -9,7 +9,7 @@ import type { Command } from "../src/cli/command.ts";
 import * as recover from "../src/cli/commands/recover.ts";
 import * as index from "../src/cli/commands/report/index.ts";
 import * as render from "../src/cli/commands/report/render.ts";
-import { conclude } from "../src/cli/commands/run.ts";
+import { printRuns } from "../src/cli/print/runs.ts";
 import { drills } from "../src/drills/index.ts";
 import { derivedFiles, recordOf, renderRun } from "../src/evidence/reports.ts";
 import { verifyRun } from "../src/evidence/verify/verify.ts";
@@ -140,7 +140,7 @@ test.each([true, false])("a finished command prints Chinese for people and Engli
   const playbook = { name: "x", title: "x", file: "x" } as unknown as RunDone["playbook"];
   const done = { playbook, runId: "run", exitCode: 0, dir, record, shown, seed: 1 };
   let out = "";
-  await conclude(
+  await printRuns(
     ioOf((text) => void (out += text), samples, {}),
     [done, done],
     { json, repeat: 1, language: CHINESE },

@@ -8,7 +8,7 @@ export interface Sink {
   readonly columns: number;
 }
 
-/** Everything of the process that a command may use. Made in cli/main.ts; in tests, by hand. */
+/** The context of every function in `app`: all that it may use of the process. Made in cli/main.ts, and by hand in tests. */
 export interface Io {
   readonly stdout: Sink;
   readonly stderr: Sink;
@@ -35,11 +35,4 @@ export interface Io {
     readonly summariesOnly?: boolean;
     readonly readSchedule?: () => Promise<ClusterSchedule>;
   };
-}
-
-const STYLES = { bold: 1, dim: 2, red: 31, green: 32, yellow: 33, blue: 34, cyan: 36 } as const;
-
-/** Text in a terminal style when `io.color`, as it is otherwise. */
-export function paint(io: Pick<Io, "color">, style: keyof typeof STYLES, text: string): string {
-  return io.color ? `\u001b[${STYLES[style]}m${text}\u001b[0m` : text;
 }

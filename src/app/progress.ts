@@ -2,13 +2,20 @@ import type { Progress } from "../report/progress/progress.ts";
 import type { Language } from "../text/say.ts";
 import type { Io } from "./io.ts";
 
+/** The form of progress and results. */
+export interface Display {
+  readonly json?: boolean;
+  readonly quiet?: boolean;
+  /** Shows commands in full. */
+  readonly verbose?: boolean;
+  /** Also the language of the report that is written beside the English one. */
+  readonly language: Language;
+}
+
 /** The progress display that fits: JSON when asked, a live view on a terminal, plain lines elsewhere. */
-export async function openProgress(
-  io: Io,
-  options: { readonly json: boolean; readonly quiet: boolean; readonly verbose?: boolean; readonly language: Language },
-): Promise<Progress> {
+export async function openProgress(io: Io, options: Display): Promise<Progress> {
   if (options.json) return (await import("../report/progress/plain.ts")).jsonProgress(io.stdout);
   if (io.isTTY && !options.quiet)
     return (await import("../report/progress/tty.ts")).ttyProgress(io.stdout.columns, options.language, options.verbose);
-  return (await import("../report/progress/plain.ts")).plainProgress(io.stdout, options, options.language);
+  return (await import("../report/progress/plain.ts")).plainProgress(io.stdout, { quiet: false, ...options }, options.language);
 }

@@ -1,19 +1,10 @@
 // Signing as commands see it: where the key comes from, and closing a run's folder with it.
 import { relative } from "node:path";
-import type { OptionHelp } from "../cli/command.ts";
 import { errorLine } from "../core/errors.ts";
 import { findSigner } from "../evidence/find-signer.ts";
 import type { Signer } from "../evidence/keys.ts";
 import { sealRun } from "../evidence/seal.ts";
 import type { Io } from "./io.ts";
-
-/** Of every command that writes a run's reports. */
-export const KEY_OPTION: OptionHelp = {
-  flag: "key",
-  value: "FILE",
-  description: "sign with this private key (from: firedrill keys init)",
-  default: "FIREDRILL_SIGNING_KEY_FILE, else FIREDRILL_SIGNING_KEY, else unsigned",
-};
 
 /** The key to sign runs with, or null. Read before anything is broken: a key that cannot be used must not be found out afterwards. Throws KEY_UNUSABLE. */
 export function signerOf(io: Pick<Io, "cwd" | "env" | "stderr">, flag: string | undefined): Signer | null {

@@ -1,5 +1,7 @@
 // One table a command: the parser, --help, docs/generated/cli.md and shell completion are made from it.
+
 import { parseArgs } from "node:util";
+import type { Writing } from "../app/bucket/writing.ts";
 import type { Io } from "../app/io.ts";
 import { errorOf, FiredrillError } from "../core/errors.ts";
 import type { Wanted } from "../store/pull.ts";
@@ -46,14 +48,6 @@ export interface Command {
 
 export type BucketUser = (options: ParsedOptions, io: Io) => Promise<BucketUse | null> | BucketUse | null;
 export type BucketUse = { readonly reads: Wanted } | { readonly writes: Writing };
-
-export interface Writing {
-  /** Under which name its attempts are filed. */
-  readonly cluster: string | null;
-  /** The digest of an exercise's plan, which is continued where it began. */
-  readonly exercise?: string | undefined;
-  readonly round?: string;
-}
 
 export interface ParsedOptions {
   readonly positionals: readonly string[];
@@ -131,9 +125,4 @@ export function optionText(option: OptionHelp): string {
 /** Options as they were given, for a command line that is suggested next. */
 export function wordsOf(options: ParsedOptions, flags: readonly string[]): readonly string[] {
   return flags.flatMap((flag) => options.list(flag).flatMap((value) => (value === "" ? [`--${flag}`] : [`--${flag}`, value])));
-}
-
-/** For a person to paste into a shell. */
-export function shellWords(words: readonly string[]): string {
-  return words.map((word) => (/^[\w=./,:@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(" ");
 }

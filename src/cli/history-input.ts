@@ -1,9 +1,11 @@
 // What `report index`, `trend` and `clauses` have in common: which runs, as of when, and what could have been drilled.
-import { resolve } from "node:path";
+
+import { readHistory } from "../app/history.ts";
 import type { Io } from "../app/io.ts";
+import { loadPlaybooks } from "../app/playbooks/load-playbooks.ts";
+import { loadRegistry } from "../app/registry.ts";
 import type { IndexInput } from "../report/history/model.ts";
 import type { Language } from "../text/say.ts";
-import { wallNow } from "../util/clock.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";
 import { checkNestedReports } from "./nested-reports.ts";
 
@@ -21,18 +23,7 @@ export const HISTORY_OPTIONS: readonly OptionHelp[] = [
 /** Reads a reports folder by these options; null when a playbook has problems, which are printed. */
 export async function historyInput(io: Io, reportsDir: string, options: ParsedOptions, language?: Language): Promise<IndexInput | null> {
   if (io.bucket === undefined) checkNestedReports(io, reportsDir, language, options.text("ledger"));
-  const [{ buildIndex }, { loadRegistry }] = await Promise.all([import("../evidence/reports-index.ts"), import("../app/registry.ts")]);
-  const registry = await loadRegistry();
   const paths = options.list("playbooks");
-  const { loadPlaybooks } = await import("../app/playbooks/load-playbooks.ts");
-  const planned = paths.length === 0 ? [] : await loadPlaybooks(io, paths, registry, {}, false);
-  if (planned === null) return null;
-  const ledger = options.text("ledger");
-  return buildIndex(reportsDir, {
-    asOf: wallNow().toISOString().slice(0, 10),
-    drills: registry.drills,
-    summariesOnly: io.bucket?.summariesOnly === true,
-    planned: planned.map(({ name, title, cadence, sha256 }) => ({ name, title, cadence, sha256 })),
-    ...(ledger === undefined ? {} : { ledger: resolve(io.cwd, ledger) }),
-  });
+  const planned = paths.length === 0 ? [] : await loadPlaybooks(io, paths, await loadRegistry(), {}, false);
+  return planned && readHistory(io, reportsDir, planned, options.text("ledger"));
 }

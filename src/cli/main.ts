@@ -1,4 +1,5 @@
 // The process: argv in, exit code out. The only place that makes an Io from the real thing.
+
 import { setMaxListeners } from "node:events";
 import { fstatSync, writeSync } from "node:fs";
 import { createInterface } from "node:readline/promises";
@@ -83,7 +84,7 @@ export async function runCli(argv: readonly string[], io: Io): Promise<number> {
     requirePlatform(command.help.name, process.platform);
     if (command.bucket === undefined) return await command.run(args, io);
     const url = bucketNamed(command.help, parseOptions(command.help, args), io);
-    return await (url === null ? command.run(args, io) : (await import("../app/bucket/as-folder.ts")).runOnBucket(command, args, url, io));
+    return await (url === null ? command.run(args, io) : (await import("./bucket/run-on-bucket.ts")).runOnBucket(command, args, url, io));
   } catch (error) {
     if (asked === null) return renderError(error, io);
     const { errorLanguage } = await import("./lang.ts");

@@ -1,4 +1,4 @@
-import { type Io, paint } from "../app/io.ts";
+import type { Io } from "../app/io.ts";
 import { FiredrillError } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
 import { RunAborted } from "../runner/abort.ts";
@@ -6,6 +6,7 @@ import { ENGLISH, messageText, say, type Text } from "../text/say.ts";
 import { DeadlineError } from "../util/clock.ts";
 import { FileWriteError, isSystemRefusal } from "../util/files/write-error.ts";
 import { redact } from "../util/redact.ts";
+import { paint } from "./paint.ts";
 
 const USAGE: ReadonlySet<string> = new Set([
   "USAGE",

@@ -2,9 +2,7 @@
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
-import { RUN_ADDRESS } from "../../cli/bucket/options.ts";
-import { type Command, parseOptions } from "../../cli/command.ts";
-import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
+import { type Bucket } from "../../clients/s3/bucket.ts";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { clusterPage } from "../../core/records/bucket-records.ts";
 import { ledgerFile } from "../../journal/ledger.ts";
@@ -13,24 +11,6 @@ import { readClusterSchedule } from "../../store/standing.ts";
 import { reword } from "../../text/layout.ts";
 import { say } from "../../text/say.ts";
 import type { Io, Sink } from "../io.ts";
-import { writeToBucket } from "./writing.ts";
-
-export async function runOnBucket(command: Command, given: readonly string[], url: string, io: Io): Promise<number> {
-  const args = given.map((arg) => (arg.startsWith(`${url}/`) ? arg.replace(RUN_ADDRESS, "$2") : arg));
-  const use = (await command.bucket?.(parseOptions(command.help, args), io)) ?? null;
-  if (use === null) return command.run(args, io);
-  using bucket = openBucket(url, io.env);
-  const run = (inner: Io, dir: string): Promise<number> => {
-    const there = args.map((arg) => (arg === url ? dir : arg === `--reports=${url}` ? `--reports=${dir}` : arg));
-    return command.run(withoutCluster(there), inner);
-  };
-  if ("reads" in use) return await readFromBucket(io, bucket, use.reads, run);
-  return await writeToBucket(io, bucket, use.writes, (inner, { reportsDir }) => asBucket(inner, reportsDir, bucket.url, run));
-}
-
-function withoutCluster(args: readonly string[]): readonly string[] {
-  return args.filter((arg, index) => !/^--cluster(=|$)/.test(arg) && args[index - 1] !== "--cluster");
-}
 
 type FolderWork = (io: Io, dir: string) => Promise<number>;
 

@@ -1,4 +1,5 @@
 // Runs that another machine left open in a bucket. This home takes them up, so that `recover` treats them as its own.
+
 import { join } from "node:path";
 import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
 import { errorInFull, FiredrillError } from "../../core/errors.ts";
@@ -31,12 +32,12 @@ export interface OpenRunsRequest {
  * Does `recover` with the bucket's open runs among this home's, then sends what it wrote. A bucket that doesn't answer delays the undo of
  * this machine's own runs by seconds.
  */
-export async function withOpenRuns(
+export async function withOpenRuns<Result extends { readonly exitCode: number }>(
   io: Io,
   url: string | null,
   request: OpenRunsRequest,
-  recover: (io: Io) => Promise<number>,
-): Promise<number> {
+  recover: (io: Io) => Promise<Result>,
+): Promise<Result> {
   const adopted: string[] = [];
   const warn = (text: Text): void => io.stderr.write(`warning: ${messageText(text)}\n`);
   let unread = false;
@@ -56,8 +57,8 @@ export async function withOpenRuns(
     const outboxes = waitingOutboxes(io.home);
     const shown = (text: string): string =>
       outboxes.reduce((done, { writer, bucket }) => withAddress(io, done, outboxReports(io.home, writer), bucket), text);
-    const code = await recover(rewritten(io, shown));
-    return code === EXIT.passed && unread ? EXIT.inconclusive : code;
+    const result = await recover(rewritten(io, shown));
+    return result.exitCode === EXIT.passed && unread ? { ...result, exitCode: EXIT.inconclusive } : result;
   } finally {
     // A stale copy must not be undone a second time, weeks later.
     for (const run of adopted) closeActive(io.home, run);

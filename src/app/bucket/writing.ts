@@ -1,6 +1,5 @@
 // Running drills whose reports go to a bucket, and sending what is left over.
 
-import type { Writing } from "../../cli/command.ts";
 import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
 import { errorOf } from "../../core/errors.ts";
 import { type Attempt, filedUnder } from "../../core/records/bucket-records.ts";
@@ -12,6 +11,14 @@ import { type Sender, startSender } from "../../store/sender.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import type { Io } from "../io.ts";
+
+export interface Writing {
+  /** Under which name its attempts are filed. */
+  readonly cluster: string | null;
+  /** The digest of an exercise's plan, which is continued where it began. */
+  readonly exercise?: string | undefined;
+  readonly round?: string;
+}
 
 const SEND_WITHIN = "30s";
 /** For reports of earlier commands, which must not hold up this one. */

@@ -1,20 +1,13 @@
 // Which exercise a command means.
+
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import type { OptionHelp } from "../../cli/command.ts";
 import { errorOf } from "../../core/errors.ts";
 import { lastStep } from "../../core/records/exercise.ts";
 import { exercisesIn, readExercise } from "../../journal/exercise-journal.ts";
 import { listActive } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";
 import type { Io } from "../io.ts";
-
-/** Of the commands that speak into an exercise. */
-export const SPEAKER_OPTIONS: readonly OptionHelp[] = [
-  { flag: "by", value: "NAME", description: "who says so, for the report", default: "the login name" },
-  { flag: "exercise", value: "ID", description: "which exercise, by its id or the end of it", default: "the only open one" },
-  { flag: "json", description: "print the result as JSON" },
-];
 
 /** It has not finished, and no review has closed it. */
 export function canContinue(dir: string): boolean {

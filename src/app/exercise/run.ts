@@ -1,9 +1,7 @@
-// `firedrill run --plan` for an exercise: starts it, or continues where it stopped.
+// Starts an exercise, or continues it where it stopped.
+
 import { hostname } from "node:os";
-import { basename, join, relative } from "node:path";
-import { type ParsedOptions, shellWords, wordsOf } from "../../cli/command.ts";
-import { tellGithub } from "../../cli/github-summary.ts";
-import { timeFlag } from "../../cli/parse-flags.ts";
+import { basename, join } from "node:path";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { Approval } from "../../core/records/approval.ts";
@@ -12,10 +10,8 @@ import type { Target } from "../../core/target/target.ts";
 import { readSigners } from "../../evidence/approval/two-people.ts";
 import { previousExercise, unsealExercise, writeExercise } from "../../evidence/exercise/files.ts";
 import type { Signer } from "../../evidence/keys.ts";
-import { reportPage } from "../../evidence/reports.ts";
 import { appendExercise, exercisesIn, readExercise, startExercise } from "../../journal/exercise-journal.ts";
-import { adoptCommand } from "../../report/exercise/summary.ts";
-import { exerciseSummary } from "../../report/exercise/text.ts";
+import type { ShownExercise } from "../../report/exercise/summary.ts";
 import { newRunId, runPlaybook } from "../../runner/execute.ts";
 import { closeOpenDrill, conductExercise, type DrillHooks } from "../../runner/exercise/conduct.ts";
 import { windowProblem } from "../../runner/exercise/pause.ts";
@@ -25,32 +21,47 @@ import { listActive, runnerLives } from "../../runner/state.ts";
 import { targetText } from "../../targets/index.ts";
 import { printLines } from "../../text/layout.ts";
 import { joinTexts } from "../../text/lists.ts";
-import { type Language, messageJson, say, type Text } from "../../text/say.ts";
+import { type Language, say, type Text } from "../../text/say.ts";
 import { takeLock } from "../../util/files/kernel-lock.ts";
 import { makeFolder } from "../../util/files/make-folder.ts";
+import { shellWords } from "../../util/shell-words.ts";
 import { version } from "../../util/version.ts";
 import type { Io } from "../io.ts";
 import type { SavedExercise } from "../plan/plan-file.ts";
+import type { Display } from "../progress.ts";
 import { recoverInAnyCase } from "../recover/recover-run.ts";
 import { loadRegistry } from "../registry.ts";
-import { approvalOf } from "../run/approval.ts";
+import { type ApprovalFiles, loadApproval } from "../run/approval.ts";
+import { noteRefused } from "../run/refused.ts";
+import { reportRun } from "../run/reports.ts";
 import { requireReportsFolder } from "../run/reports-folder.ts";
-import { noteRefused, reportsDirOf, writeRunReports } from "../run/run-many.ts";
 import { webhooksFor } from "../run/webhooks.ts";
 import { signerOf } from "../signing.ts";
-import { targetRequest, useTarget } from "../target/use-target.ts";
+import { resolveTarget, type TargetChoice, useTarget } from "../target/use-target.ts";
 import { approvalProblems, clusterDrift, plannedPlaybook } from "./admit.ts";
 import { canContinue } from "./find.ts";
 import { openScreen, type Screen, stepPrompt } from "./screen.ts";
 
-/** What the plan has settled. */
-const PLANNED_FLAGS = ["set", "seed", "repeat", "retry"];
-/** What a continuation needs again. */
-const KEPT_FLAGS = ["plan", "context", "config-file", "reports", "approval", "operator-key", "key", "lang", "operator", "step"];
+export interface ExerciseOptions extends Display, ApprovalFiles, TargetChoice {
+  readonly reportsDir: string;
+  readonly operator?: string | undefined;
+  /** The key that signs the reports. */
+  readonly keyFile?: string | undefined;
+  /** Starts from the first drill, with a new report. */
+  readonly restart?: boolean;
+  /** Asks before each drill. */
+  readonly step?: boolean;
+  /** Every fault is undone by then. */
+  readonly until?: Date | undefined;
+}
+
+export interface ExerciseResult extends ShownExercise {
+  readonly dir: string;
+}
 
 interface Session extends SavedExercise {
   readonly io: Io;
-  readonly options: ParsedOptions;
+  readonly options: ExerciseOptions;
   readonly id: string;
   readonly dir: string;
   readonly reportsDir: string;
@@ -69,16 +80,14 @@ interface Admitted {
   readonly until: Date | null;
 }
 
-export async function runExercise(io: Io, options: ParsedOptions, saved: SavedExercise, language: Language): Promise<number> {
+export async function runExercise(io: Io, saved: SavedExercise, options: ExerciseOptions): Promise<ExerciseResult> {
   const { exercise, digest } = saved;
-  const extra = [...wordsOf(options, PLANNED_FLAGS), ...options.positionals.filter((name) => !exercise.named.includes(name))];
-  if (extra.length > 0) throw errorOf("USAGE", say`an exercise runs as it was planned`, say`leave out: ${shellWords(extra)}`);
-  const reportsDir = reportsDirOf(io, options.text("reports"));
+  const { reportsDir, language } = options;
   requireReportsFolder(reportsDir);
   makeFolder(join(io.home, "locks"), 0o700);
   using lock = takeLock(join(io.home, "locks", `exercise-${digest.slice(0, 32)}.kernel.lock`));
   if (lock === null) throw errorOf("LOCKED", say`this exercise is already running`, say`see: firedrill status`);
-  const earlier = options.on("restart") ? undefined : toContinue(reportsDir, saved);
+  const earlier = options.restart === true ? undefined : toContinue(reportsDir, saved);
   const dir = earlier ?? join(reportsDir, newRunId(exercise.name));
   const session: Session = {
     ...saved,
@@ -88,15 +97,15 @@ export async function runExercise(io: Io, options: ParsedOptions, saved: SavedEx
     dir,
     reportsDir,
     isContinued: earlier !== undefined,
-    operator: options.text("operator") ?? io.user,
+    operator: options.operator ?? io.user,
     registry: await loadRegistry(),
-    signer: signerOf(io, options.text("key")),
+    signer: signerOf(io, options.keyFile),
     language,
     tell: (text) => io.stderr.write(printLines([text], language)),
   };
   await recoverCluster(session);
   await hold(session);
-  return conclude(session);
+  return { ...writeExercise(dir, session.signer, language, session.tell), dir };
 }
 
 /** The newest exercise of this plan, unless it is over. Running it all again takes --restart, so that a repeated command breaks nothing twice. */
@@ -131,7 +140,7 @@ async function hold(session: Session): Promise<void> {
   const { io, options, exercise, language, dir } = session;
   let screen: Screen | undefined;
   const ask: Io["ask"] = (question, signal) => (screen ?? io).ask(question, signal);
-  const request = targetRequest(options, options.on("context") ? exercise.target.type : targetText(exercise.target));
+  const request = resolveTarget(options, options.context !== undefined ? exercise.target.type : targetText(exercise.target));
   await using target = (await useTarget({ ...io, ask }, request, null, session.tell, io.interrupted)).target;
   const admitted = await admit(session, target).catch(async (error: unknown) => {
     if (error instanceof FiredrillError && ["GUARD_REFUSED", "PLAN_DRIFTED"].includes(error.code))
@@ -139,8 +148,7 @@ async function hold(session: Session): Promise<void> {
     throw error;
   });
   journalSession(session, admitted);
-  const shown = { json: options.on("json"), quiet: options.on("quiet"), verbose: options.on("verbose"), language };
-  const progress = await openScreen(io, dir, shown, target.precautions !== undefined && target.kube !== null);
+  const progress = await openScreen(io, dir, options, target.precautions !== undefined && target.kube !== null);
   screen = progress;
   try {
     await conductExercise(
@@ -150,7 +158,7 @@ async function hold(session: Session): Promise<void> {
         target,
         speaker: usedApproval(admitted.approval)?.operator.name ?? session.operator,
         until: admitted.until,
-        prompt: options.on("step") ? stepPrompt(io, progress, language) : null,
+        prompt: options.step === true ? stepPrompt(io, progress, language) : null,
         runDrill: ({ drill }, hooks) => runDrill(session, admitted, drill, hooks, progress),
         onWait: (text) => progress.line({ kind: "detail", text }),
       },
@@ -163,7 +171,7 @@ async function hold(session: Session): Promise<void> {
 
 async function admit(session: Session, target: Target): Promise<Admitted> {
   const { io, options, exercise, dir, isContinued, registry } = session;
-  const planFile = options.text("plan") ?? "";
+  const planFile = options.planFile ?? "";
   const left = isContinued ? drillsLeft(readExercise(dir).events).map(({ drill }) => drill) : null;
   const drift = [...(await clusterDrift(exercise, target, io.interrupted))];
   const playbooks = new Map<number, Playbook>();
@@ -181,15 +189,15 @@ async function admit(session: Session, target: Target): Promise<Admitted> {
       say`put that back, or plan again: firedrill plan ${again}`,
     );
   }
-  const signed = await approvalOf(io, options);
+  const signed = await loadApproval(io, options);
   const approval = signed === null || target.approvers === undefined ? null : await readSigners(signed, target.approvers, io.interrupted);
   if (signed !== null && approval === null)
     session.tell(say`The cluster's profile names no allowed signers, so the approval is not checked or recorded.`);
-  const ends = [timeFlag(options, "until")?.getTime(), signed === null ? undefined : Date.parse(signed.approved.notAfter)].filter(
+  const ends = [options.until?.getTime(), signed === null ? undefined : Date.parse(signed.approved.notAfter)].filter(
     (ms) => ms !== undefined,
   );
   const until = ends.length === 0 ? null : new Date(Math.min(...ends));
-  const firstMs = options.on("step") ? 0 : (exercise.drills.find((_, index) => playbooks.has(index + 1))?.longestMs ?? 0);
+  const firstMs = options.step === true ? 0 : (exercise.drills.find((_, index) => playbooks.has(index + 1))?.longestMs ?? 0);
   const [problem = windowProblem({ target, until }, firstMs)] = approvalProblems(io, target, approval, { ...session, planFile });
   if (problem !== null) throw errorOf("GUARD_REFUSED", say`the exercise was refused: ${problem}`);
   return { playbooks, approval, until };
@@ -239,24 +247,5 @@ async function runDrill(
     },
     hooks.signal,
   );
-  await writeRunReports(io, result, session, screen);
-}
-
-function conclude({ io, options, dir, signer, language, tell }: Session): number {
-  const shown = writeExercise(dir, signer, language, tell);
-  const { record, runs } = shown;
-  const { id, state, outcome, exitCode, verdict, leftBroken } = record;
-  if (options.on("json")) io.stdout.write(`${messageJson({ type: "exercise", id, state, outcome, exitCode, dir, verdict })}\n`);
-  else {
-    const next = [
-      say`Report: ${join(relative(io.cwd, dir), reportPage(language))}`,
-      ...(leftBroken ? [say`Repair it now: ${`firedrill recover --target ${targetText(record.target)} --sweep`}`] : []),
-      ...(state === "finished" ? [] : [say`To continue: firedrill run ${shellWords(wordsOf(options, KEPT_FLAGS))}`]),
-      ...(state === "finished" && record.proposals.length > 0 ? [say`To accept a proposal: ${adoptCommand(record)}`] : []),
-    ];
-    io.stdout.write(`\n${exerciseSummary(shown, io.stdout.columns)}\n${printLines(next, language)}`);
-  }
-  const records = record.drills.flatMap(({ run }) => runs.get(run ?? "") ?? []);
-  tellGithub(io, records, options.on("json"), { records, language });
-  return exitCode;
+  await reportRun(io, result, session, screen);
 }

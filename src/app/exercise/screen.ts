@@ -1,4 +1,5 @@
 // What the people in an exercise see and type: a board on a terminal, plain lines in a log, JSON for programs.
+
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
@@ -14,26 +15,19 @@ import { known } from "../../text/layout.ts";
 import { type Language, messageJson, messageText, say } from "../../text/say.ts";
 import { every, monoMs, wallNow } from "../../util/clock.ts";
 import type { Io } from "../io.ts";
-import { openProgress } from "../progress.ts";
+import { type Display, openProgress } from "../progress.ts";
 
 const REDRAW_EVERY_MS = 500;
 /** A line that arrives sooner was typed before the question, such as a second person's answer to the last one. */
 const TYPED_AHEAD_MS = 300;
 const [HOME, CLEAR_SCREEN, CLEAR_LINE, CLEAR_BELOW] = ["\u001b[H", "\u001b[2J", "\u001b[K", "\u001b[J"];
 
-export interface ScreenOptions {
-  readonly json: boolean;
-  readonly quiet: boolean;
-  readonly verbose: boolean;
-  readonly language: Language;
-}
-
 export interface Screen extends Progress {
   /** Holds the board still while somebody types. */
   readonly ask: Io["ask"];
 }
 
-export async function openScreen(io: Io, dir: string, options: ScreenOptions, hasLease: boolean): Promise<Screen> {
+export async function openScreen(io: Io, dir: string, options: Display, hasLease: boolean): Promise<Screen> {
   const isBoard = io.isTTY && !options.json && !options.quiet && !options.verbose;
   return isBoard ? boardScreen(io, dir, options.language, hasLease) : await logScreen(io, dir, options, hasLease);
 }
@@ -92,7 +86,7 @@ function boardScreen(io: Io, dir: string, language: Language, hasLease: boolean)
   };
 }
 
-async function logScreen(io: Io, dir: string, options: ScreenOptions, hasLease: boolean): Promise<Screen> {
+async function logScreen(io: Io, dir: string, options: Display, hasLease: boolean): Promise<Screen> {
   const progress = await openProgress({ ...io, isTTY: false }, options);
   const { events } = readExercise(dir);
   const { drills } = events[0].data.plan;

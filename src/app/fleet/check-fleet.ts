@@ -1,6 +1,5 @@
 // What `helm test` runs: everything that a round needs, looked at without breaking anything.
 
-import { renderError } from "../../cli/render-error.ts";
 import { openBucket } from "../../clients/s3/bucket.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { openManagement } from "../../fleet/management.ts";
@@ -17,7 +16,8 @@ import { surveyFleet } from "./survey.ts";
 
 const CLUSTERS_AT_ONCE = 8;
 
-export async function checkFleet(pod: FleetPod): Promise<number> {
+/** `onError` prints a step's error and returns its exit code, so that the other steps still run. */
+export async function checkFleet(pod: FleetPod, onError: (error: unknown) => number): Promise<number> {
   const { io, fleet } = pod;
   const print = (ok: boolean, text: Text): void => io.stdout.write(printLines([concat`${ok ? "✓" : "✗"} ${text}`], ENGLISH));
   const steps = [
@@ -36,7 +36,7 @@ export async function checkFleet(pod: FleetPod): Promise<number> {
     () => checkClusters(pod, print),
   ];
   const codes: number[] = [];
-  for (const step of steps) codes.push(await step().catch((error: unknown) => renderError(error, io)));
+  for (const step of steps) codes.push(await step().catch(onError));
   return worstExit(codes);
 }
 

@@ -1,13 +1,11 @@
 // One index of a wave: finishes what a dead pod left, then runs what this round still needs on one cluster.
+
 import { join } from "node:path";
-import { run as recover } from "../../cli/commands/recover.ts";
-import { run as rehearseBackup } from "../../cli/commands/rehearse-backup.ts";
-import { run as writeIndex } from "../../cli/commands/report/index.ts";
-import { renderError } from "../../cli/render-error.ts";
 import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
 import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { type Attempt, mergeAttempts } from "../../core/records/bucket-records.ts";
+import { writeIndex } from "../../evidence/reports-index.ts";
 import { profileText } from "../../fleet/credentials.ts";
 import { settingsOf } from "../../fleet/settings.ts";
 import { needsTry, roundExit, SNAPSHOT_PLAYBOOK, triesOf, withSnapshot } from "../../fleet/tries.ts";
@@ -23,14 +21,17 @@ import { asBucket, readFromBucket } from "../bucket/as-folder.ts";
 import { livingRunner } from "../bucket/open-runs.ts";
 import { writeToBucket } from "../bucket/writing.ts";
 import { canContinue } from "../exercise/find.ts";
-import { noteRefused } from "../run/run-many.ts";
-import { type Assignment, type FleetPod, podFor, readAssignment } from "./pod.ts";
+import { readHistory } from "../history.ts";
+import { recover } from "../recover/recover.ts";
+import { rehearse } from "../rehearse/rehearse.ts";
+import { noteRefused } from "../run/refused.ts";
+import { type Assignment, type DrillPod, podFor, readAssignment } from "./pod.ts";
 import { approvedExercise, runPlaybooks } from "./run-playbooks.ts";
 
 /** A dead runner's mark on a node counts as alive for a minute. */
 const DEAD_AFTER_MS = 100_000;
 
-export async function drillCluster(outer: FleetPod): Promise<number> {
+export async function drillCluster(outer: DrillPod): Promise<number> {
   const assignment = readAssignment(outer);
   const { cluster, round } = assignment;
   const { fleet } = outer;
@@ -60,15 +61,21 @@ export async function drillCluster(outer: FleetPod): Promise<number> {
     return roundExit(tries(attempts), !isSpent || exercisesIn(outbox.reportsDir).some(canContinue));
   });
   if (!signal.aborted) {
-    await readFromBucket(pod.io, bucket, { clusters: [cluster.name], summariesOnly: true }, (io, dir) => writeIndex([dir], io)).catch(
-      (error: unknown) => pod.io.stderr.write(`warning: ${errorLine(error)}\n`),
-    );
+    await readFromBucket(pod.io, bucket, { clusters: [cluster.name], summariesOnly: true }, (io, dir) =>
+      writeClusterPage({ ...pod, io }, dir),
+    ).catch((error: unknown) => pod.io.stderr.write(`warning: ${errorLine(error)}\n`));
   }
   return code;
 }
 
+async function writeClusterPage({ io, language, print }: DrillPod, dir: string): Promise<number> {
+  const history = { ...(await readHistory(io, dir)), cluster: await io.bucket?.readSchedule?.() };
+  print.index(io, writeIndex(dir, history, language), history);
+  return EXIT.passed;
+}
+
 /** Gives the exit code of `recover`. Sweeping starts whatever is down, so it comes only when the journal wasn't enough. */
-async function finishOpenRuns({ io }: FleetPod, bucket: Bucket, { cluster, round }: Assignment): Promise<number> {
+async function finishOpenRuns({ io, language, print }: DrillPod, bucket: Bucket, { cluster, round }: Assignment): Promise<number> {
   const attempts = await readAttempts(bucket, cluster.name, io.interrupted);
   const open = attempts.find(({ openOn }) => openOn?.type === "cluster");
   // An exercise also holds the cluster between its runs.
@@ -78,31 +85,34 @@ async function finishOpenRuns({ io }: FleetPod, bucket: Bucket, { cluster, round
   const untilMs = monoMs() + DEAD_AFTER_MS;
   while ((await livingRunner(io, held.run, { type: "cluster", name: cluster.name })) !== null && monoMs() < untilMs)
     await sleep(5_000, io.interrupted);
-  const args = ["--reports", bucket.url, "--target", `cluster:${cluster.name}`];
-  const attempt = (...more: readonly string[]): Promise<number> =>
-    recover([...args, ...more], io).catch((error: unknown) => renderError(error, io));
-  const code = await attempt();
-  return code === EXIT.leftBroken ? attempt("--sweep") : code;
+  const asked = { bucketUrl: bucket.url, target: { type: "cluster", name: cluster.name }, language };
+  const attempt = (sweep: boolean): Promise<number> =>
+    recover(io, { ...asked, sweep }, (inner) => print.recovery(inner, sweep)).then(
+      ({ exitCode }) => exitCode,
+      (error: unknown) => print.error(io, error),
+    );
+  const code = await attempt(false);
+  return code === EXIT.leftBroken ? attempt(true) : code;
 }
 
 /** Leaves a ledger line for each playbook in `todo`, whatever happens. Gives 0 where those lines say how it went. */
 async function work(
-  pod: FleetPod,
+  pod: DrillPod,
   outbox: Outbox,
   { cluster, problem }: Assignment,
   todo: ReadonlyMap<string, readonly Attempt[]>,
   recovered: number,
 ): Promise<number> {
-  const { io } = pod;
+  const { io, language, print } = pod;
   const before = new Set(outbox.attempts().map(({ attempt }) => attempt.run));
-  const where = { target: { type: "cluster", name: cluster.name }, reportsDir: outbox.reportsDir, operator: undefined };
+  const where = { target: { type: "cluster", name: cluster.name }, reportsDir: outbox.reportsDir };
   const orNote = async (names: readonly string[], step: () => Promise<unknown>): Promise<number> => {
     if (names.length === 0 || io.interrupted.aborted) return EXIT.passed;
     const [why, exitCode] = await step().then(
       (): readonly [Text, number] => [say`it was left out of the plan, or the exercise ended before it`, EXIT.inconclusive],
       (error: unknown): readonly [Text, number] => [
         error instanceof FiredrillError ? error.said : errorLine(error),
-        renderError(error, io),
+        print.error(io, error),
       ],
     );
     const tried = new Set(outbox.attempts().flatMap(({ attempt }) => (before.has(attempt.run) ? [] : [attempt.playbook])));
@@ -121,8 +131,8 @@ async function work(
   });
   if (recovered === EXIT.leftBroken) return recovered;
   if (snapshot !== null && todo.has(SNAPSHOT_PLAYBOOK) && drilled === EXIT.passed) {
-    const limit = snapshot.maxAge === undefined ? [] : ["--max-age", snapshot.maxAge];
-    await orNote([SNAPSHOT_PLAYBOOK], () => rehearseBackup(["--etcd-only", ...limit, snapshot.from], io));
+    const asked = { backup: snapshot.from, maxAge: snapshot.maxAge, etcdOnly: true, reportsDir: outbox.reportsDir, language };
+    await orNote([SNAPSHOT_PLAYBOOK], async () => print.rehearsal(io, await rehearse(io, asked)));
   }
   return drilled || (io.interrupted.aborted ? EXIT.interrupted : EXIT.passed);
 }

@@ -1,4 +1,5 @@
 // What every command of a fleet finds in its pod.
+
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { errorOf } from "../../core/errors.ts";
@@ -7,11 +8,18 @@ import type { Places } from "../../fleet/credentials.ts";
 import { playbooksFolder } from "../../fleet/playbook-source.ts";
 import { type Fleet, readFleet, settingsOf } from "../../fleet/settings.ts";
 import type { Suite } from "../../playbook/suite.ts";
-import { say } from "../../text/say.ts";
+import type { IndexInput } from "../../report/history/model.ts";
+import { type Language, say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
+import type { PlannedExercise } from "../exercise/plan.ts";
+import type { ExerciseResult } from "../exercise/run.ts";
 import type { Io } from "../io.ts";
 import { type LoadedPlaybook, loadPlaybooks, readNamedPlaybooks } from "../playbooks/load-playbooks.ts";
+import type { RecoveryListener } from "../recover/recover.ts";
 import { loadRegistry } from "../registry.ts";
+import type { Rehearsal } from "../rehearse/rehearse.ts";
+import type { ApprovalFiles } from "../run/approval.ts";
+import type { RunDone } from "../run/run-many.ts";
 
 export interface FleetPod extends Places {
   readonly fleet: Fleet;
@@ -19,6 +27,24 @@ export interface FleetPod extends Places {
   readonly source: string;
   /** Stands in the playbooks' folder, and is known by the fleet's name. */
   readonly io: Io;
+}
+
+/** Prints the results of what a pod does. Each method takes the context in which that happened. */
+export interface FleetPrinter {
+  readonly runs: (io: Io, done: readonly RunDone[], language: Language) => Promise<void>;
+  readonly exercisePlan: (io: Io, planned: PlannedExercise, planFile: string) => void;
+  readonly exercise: (io: Io, result: ExerciseResult, files: ApprovalFiles) => void;
+  readonly rehearsal: (io: Io, rehearsal: Rehearsal) => Promise<void>;
+  readonly recovery: (io: Io, hasSwept: boolean) => RecoveryListener;
+  readonly index: (io: Io, file: string, history: IndexInput) => void;
+  /** Returns the exit code that the error stands for. */
+  readonly error: (io: Io, error: unknown) => number;
+}
+
+/** A pod that runs drills. */
+export interface DrillPod extends FleetPod {
+  readonly language: Language;
+  readonly print: FleetPrinter;
 }
 
 export function openPod(io: Io, file: string): FleetPod {
@@ -58,7 +84,7 @@ export function readAssignment({ credentials }: Places): Assignment {
 }
 
 /** With the release of etcd's tools that the values choose for this cluster. */
-export function podFor(pod: FleetPod, cluster: string): FleetPod {
+export function podFor<Pod extends FleetPod>(pod: Pod, cluster: string): Pod {
   const { etcdTools } = settingsOf(pod.fleet, cluster);
   return etcdTools === undefined ? pod : { ...pod, io: { ...pod.io, env: { ...pod.io.env, FIREDRILL_ASSETS: `/opt/etcd/${etcdTools}` } } };
 }

@@ -1,4 +1,5 @@
 // One round over a fleet. Its only state is its Jobs and the bucket, so another pod can take it up at any point.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
@@ -22,7 +23,7 @@ import { ENGLISH, say, type Text } from "../../text/say.ts";
 import { mapAtOnce } from "../../util/at-once.ts";
 import { wallNow } from "../../util/clock.ts";
 import { proveWritable, writeToBucket } from "../bucket/writing.ts";
-import { noteRefused } from "../run/run-many.ts";
+import { noteRefused } from "../run/refused.ts";
 import { type FleetPod, podVariable } from "./pod.ts";
 import { type Survey, surveyFleet } from "./survey.ts";
 
@@ -132,7 +133,7 @@ async function noteNotDrilled(
   if (silent.flat().length === 0) return;
   await writeToBucket(io, bucket, { cluster: null, round }, async (_io, { reportsDir }) => {
     for (const { name, reason, playbooks } of silent.flat()) {
-      const where = { target: { type: "cluster", name }, reportsDir, operator: undefined };
+      const where = { target: { type: "cluster", name }, reportsDir };
       await noteRefused(
         io,
         playbooks.map((each) => ({ name: each })),

@@ -1,12 +1,12 @@
 // How a fleet's pod comes by a plan: production brings one that two people signed; elsewhere the pod plans for itself.
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { run as plan } from "../../cli/commands/plan.ts";
-import { conclude, run } from "../../cli/commands/run.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Attempt } from "../../core/records/bucket-records.ts";
 import type { Target } from "../../core/target/target.ts";
+import type { TargetName } from "../../core/target/target-type.ts";
 import type { FleetCluster } from "../../fleet/clusters.ts";
 import { OPERATOR_KEY, PLAN_FILE } from "../../fleet/credentials.ts";
 import { settingsOf } from "../../fleet/settings.ts";
@@ -15,14 +15,18 @@ import { planDigest } from "../../runner/plan/plan.ts";
 import { previewRun } from "../../runner/plan/preview.ts";
 import { ENGLISH, say } from "../../text/say.ts";
 import { freshSeed } from "../../util/random.ts";
-import type { Io } from "../io.ts";
-import { readPlanFile } from "../plan/plan-file.ts";
-import { fitToTarget, type LoadedPlaybook } from "../playbooks/load-playbooks.ts";
+import { planExercise } from "../exercise/plan.ts";
+import { runExercise } from "../exercise/run.ts";
+import { readPlanFile, type SavedExercise } from "../plan/plan-file.ts";
+import { fitToTarget, type LoadedPlaybook, loadPlaybooks } from "../playbooks/load-playbooks.ts";
 import { loadRegistry } from "../registry.ts";
-import { reportsDirOf, runMany } from "../run/run-many.ts";
+import { type ApprovalFiles, loadApproval } from "../run/approval.ts";
+import { runInTurn } from "../run/in-turn.ts";
+import { reportsDirOf } from "../run/reports-folder.ts";
+import { type RunDone, runMany } from "../run/run-many.ts";
 import { signerOf } from "../signing.ts";
 import { openTarget } from "../target/open-target.ts";
-import { type FleetPod, playbooksOf } from "./pod.ts";
+import { type DrillPod, type FleetPod, playbooksOf } from "./pod.ts";
 
 const FIRST_LOOK_MS = 15_000;
 
@@ -53,58 +57,92 @@ export function refuseUnasked(
     );
 }
 
-/** `todo`: the playbooks to run, each with its earlier tries in this round. */
-export async function runPlaybooks(pod: FleetPod, cluster: FleetCluster, todo: ReadonlyMap<string, readonly Attempt[]>): Promise<void> {
-  const { io, fleet, credentials } = pod;
-  const { playbooks, exercise } = await playbooksOf(pod, cluster.name);
-  const settings = settingsOf(fleet, cluster.name);
-  const target = ["--target", `cluster:${cluster.name}`];
-  const set = Object.entries(settings.set).flatMap(([name, value]) => ["--set", `${name}=${value}`]);
-  const planFile = join(credentials, PLAN_FILE);
-  await using opened = await openTarget(io, { type: "cluster", name: cluster.name }, io.interrupted);
+/** The playbooks to run, each with its earlier tries in this round. */
+type Todo = ReadonlyMap<string, readonly Attempt[]>;
+
+export async function runPlaybooks(pod: DrillPod, cluster: FleetCluster, todo: Todo): Promise<void> {
+  const { io, fleet, credentials, print } = pod;
+  const { playbooks, exercise: suite } = await playbooksOf(pod, cluster.name);
+  const target = { type: "cluster", name: cluster.name };
+  await using opened = await openTarget(io, target, io.interrupted);
   refuseUnasked(pod, opened);
-  if (cluster.environment === "production") {
-    if (!existsSync(planFile))
-      throw errorOf("GUARD_REFUSED", say`there is no approved plan ${`${cluster.name}.json`} for this production cluster`);
-    const saved = readPlanFile(io, planFile);
-    const single = "plan" in saved ? playbooks.find(({ name }) => name === saved.plan.playbook.name) : null;
-    if (single === undefined) throw errorOf("GUARD_REFUSED", say`the approved plan is for none of this cluster's playbooks`);
-    const own = Object.entries(settings.set).filter(
-      ([name]) => single !== null && (name in single.parameters || name.startsWith(`${single.name}.`)),
-    );
-    const rest = single === null ? [] : [...target, ...own.flatMap(([name, value]) => ["--set", `${name}=${value}`]), single.file];
-    await run(["--plan", planFile, "--operator-key", join(credentials, OPERATOR_KEY), ...rest], io);
-  } else if (exercise !== undefined && [...todo.values()].flat().length === 0 && todo.size === playbooks.length) {
-    await plan([...target, ...set, "--out", planFile, ...settings.playbooks], io);
-    if (existsSync(planFile)) await run(["--plan", planFile], io);
-  } else {
-    await runEach(
-      io,
+  if (cluster.environment === "production") return await runApproved(pod, target, playbooks);
+  const isUntried = [...todo.values()].flat().length === 0 && todo.size === playbooks.length;
+  if (suite === undefined || !isUntried)
+    return await runEach(
+      pod,
       opened,
       playbooks.filter(({ name }) => todo.has(name)),
       todo,
     );
-  }
+  const [planFile, named] = [join(credentials, PLAN_FILE), settingsOf(fleet, cluster.name).playbooks];
+  const planned = await planExercise(io, {
+    playbooks,
+    suite,
+    named,
+    target,
+    registry: await loadRegistry(),
+    seed: freshSeed(),
+    out: planFile,
+  });
+  print.exercisePlan(io, planned, planFile);
+  const saved = existsSync(planFile) ? readPlanFile(io, planFile) : null;
+  if (saved !== null && "exercise" in saved) await holdExercise(pod, saved, { planFile });
 }
 
-async function runEach(
-  io: Io,
+async function runApproved(pod: DrillPod, target: TargetName, playbooks: readonly LoadedPlaybook[]): Promise<void> {
+  const { io, fleet, credentials, language, print } = pod;
+  const files = { planFile: join(credentials, PLAN_FILE), operatorKey: join(credentials, OPERATOR_KEY) };
+  if (!existsSync(files.planFile))
+    throw errorOf("GUARD_REFUSED", say`there is no approved plan ${`${target.name}.json`} for this production cluster`);
+  const saved = readPlanFile(io, files.planFile);
+  if ("exercise" in saved) return holdExercise(pod, saved, files);
+  const single = playbooks.find(({ name }) => name === saved.plan.playbook.name);
+  if (single === undefined) throw errorOf("GUARD_REFUSED", say`the approved plan is for none of this cluster's playbooks`);
+  // The plan was made for this playbook alone, so it is loaded again without its suite's values.
+  const own = Object.entries(settingsOf(fleet, target.name).set).filter(
+    ([name]) => name in single.parameters || name.startsWith(`${single.name}.`),
+  );
+  const registry = await loadRegistry();
+  const alone = await loadPlaybooks(io, [single.file], registry, Object.fromEntries(own), false);
+  if (alone === null) return;
+  const done = await runMany(io, {
+    playbooks: alone,
+    registry,
+    target,
+    saved,
+    reportsDir: reportsDirOf(io, undefined),
+    approval: await loadApproval(io, files),
+    signer: signerOf(io, undefined),
+    language,
+  });
+  await print.runs(io, done, language);
+}
+
+async function holdExercise({ io, language, print }: DrillPod, saved: SavedExercise, files: ApprovalFiles): Promise<void> {
+  print.exercise(io, await runExercise(io, saved, { ...files, reportsDir: reportsDirOf(io, undefined), language }), files);
+}
+
+async function runEach(pod: DrillPod, target: Target, playbooks: readonly LoadedPlaybook[], todo: Todo): Promise<void> {
+  const signal = pod.io.interrupted;
+  // What was wrong before the first drill is for each playbook's steady state to judge.
+  const wasHealthy = playbooks.length > 1 && (await provedHealthy(target, signal, FIRST_LOOK_MS)).healthy;
+  const isLeftBroken = ({ exitCode }: RunDone): boolean => exitCode === EXIT.leftBroken;
+  const { done, unhealthy } = await runInTurn(playbooks, {
+    run: (playbook) => runOne(pod, target, playbook, todo.get(playbook.name)?.at(-1)?.run),
+    isLast: (run) => isLeftBroken(run) || signal.aborted,
+    checkHealth: wasHealthy ? () => provedHealthy(target, signal) : null,
+  });
+  if (unhealthy !== null) throw errorOf("LEFT_BROKEN", say`the cluster is not healthy after the drill before: ${unhealthy}`);
+  if (done.some(isLeftBroken)) throw errorOf("LEFT_BROKEN", say`an earlier run could not be undone`);
+}
+
+async function runOne(
+  { io, print }: DrillPod,
   target: Target,
-  playbooks: readonly LoadedPlaybook[],
-  todo: ReadonlyMap<string, readonly Attempt[]>,
-): Promise<void> {
-  const wasHealthy = playbooks.length > 1 && (await provedHealthy(target, io.interrupted, FIRST_LOOK_MS)).healthy;
-  for (const [index, playbook] of playbooks.entries()) {
-    // What was wrong before the first drill is for each playbook's steady state to judge.
-    const health = index > 0 && wasHealthy ? await provedHealthy(target, io.interrupted) : null;
-    if (health?.healthy === false) throw errorOf("LEFT_BROKEN", say`the cluster is not healthy after the drill before: ${health.because}`);
-    const code = await runOne(io, target, playbook, todo.get(playbook.name)?.at(-1)?.run);
-    if (code === EXIT.leftBroken) throw errorOf("LEFT_BROKEN", say`an earlier run could not be undone`);
-    if (io.interrupted.aborted) return;
-  }
-}
-
-async function runOne(io: Io, target: Target, playbook: LoadedPlaybook, retryOf: string | undefined): Promise<number> {
+  playbook: LoadedPlaybook,
+  retryOf: string | undefined,
+): Promise<readonly RunDone[]> {
   const [registry, seed] = [await loadRegistry(), freshSeed()];
   const planned = async (): Promise<string | null> => {
     const fitted = await fitToTarget(playbook, target, () => undefined, io.interrupted);
@@ -115,23 +153,17 @@ async function runOne(io: Io, target: Target, playbook: LoadedPlaybook, retryOf:
     );
     return preview.plan && planDigest(preview.plan);
   };
-  const shown = { json: false, repeat: 1, language: ENGLISH };
   const done = await runMany(io, {
-    ...shown,
     playbooks: [playbook],
     registry,
     target: { type: target.type, name: target.name },
-    overrides: { members: undefined, withKubernetes: false },
     seed,
     retryOf,
     reportsDir: reportsDirOf(io, undefined),
-    operator: undefined,
-    // No plan matches "": the run then fails at what planning failed at, and records it.
-    approvedPlan: target.environment === "disposable" ? null : ((await planned().catch(() => null)) ?? ""),
+    ownPlan: target.environment === "disposable" ? undefined : { digest: await planned().catch(() => null) },
     signer: signerOf(io, undefined),
-    keep: false,
-    quiet: false,
+    language: ENGLISH,
   });
-  await conclude(io, done, shown);
-  return done[0]?.exitCode ?? EXIT.inconclusive;
+  await print.runs(io, done, ENGLISH);
+  return done;
 }

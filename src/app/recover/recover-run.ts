@@ -1,4 +1,5 @@
 // One run that ended without undoing: recovered by its journal on its target, or closed because that is gone.
+
 import { dirname } from "node:path";
 import { errorAndCure, errorText, FiredrillError } from "../../core/errors.ts";
 import type { Target } from "../../core/target/target.ts";
@@ -6,11 +7,12 @@ import type { Signer } from "../../evidence/keys.ts";
 import type { ActiveRun } from "../../runner/state.ts";
 import type { Recovered } from "../../runner/undo/sweep.ts";
 import { targetText } from "../../targets/index.ts";
+import { printLines } from "../../text/layout.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Language, type Message, messageText, say, type Text } from "../../text/say.ts";
 import type { Io } from "../io.ts";
+import { describeReportFailure, type ReportOptions, writeRunReports } from "../run/reports.ts";
 import { webhooksFor } from "../run/webhooks.ts";
-import { sealFolder } from "../signing.ts";
 import { destroyTarget, isOutOfReach } from "../target/open-target.ts";
 import { openTargetOf } from "./run-target.ts";
 
@@ -71,12 +73,9 @@ async function recoverOne(
   const options = { home: io.home, operator: io.user, onEvent: () => undefined, onProgress: print, webhooks, reopen };
   const recovered = await recoverRun(active, opened, options);
   if (recovered.dir !== null) {
-    const { reportPage, writeReports, writeTranslated } = await import("../../evidence/reports.ts");
+    const { reportPage } = await import("../../evidence/reports.ts");
     const dir = dirname(recovered.dir);
-    writeReports(dir);
-    sealFolder(io, dir, signer, (warning) => io.stderr.write(`${warning}\n`));
-    writeTranslated(dir, language);
-    print(say`Report: ${`${dir}/${reportPage(language)}`}`);
+    if (await tryReports(io, dir, { signer, language })) print(say`Report: ${`${dir}/${reportPage(language)}`}`);
   }
   if (active.target.throwAway && recovered.left.length === 0) {
     await destroyTarget(io, { ...active.target, force: false }, io.interrupted);
@@ -94,10 +93,13 @@ export async function closeLost(io: Io, active: ActiveRun, why: Text, signer: Si
     onEvent: () => undefined,
     onProgress: () => undefined,
   });
-  if (journal === null) return;
-  const { writeReports, writeTranslated } = await import("../../evidence/reports.ts");
-  const dir = dirname(journal);
-  writeReports(dir);
-  sealFolder(io, dir, signer, (warning) => io.stderr.write(`${warning}\n`));
-  writeTranslated(dir, language);
+  if (journal !== null) await tryReports(io, dirname(journal), { signer, language });
+}
+
+/** A report that can't be written says nothing about the cluster, so it is only a warning. */
+async function tryReports(io: Io, dir: string, options: ReportOptions): Promise<boolean> {
+  const warn = (text: Text): void => io.stderr.write(printLines([text], options.language));
+  const written = await writeRunReports(io, dir, options, warn);
+  if ("error" in written) warn(describeReportFailure(io, dir, written.error));
+  return !("error" in written);
 }

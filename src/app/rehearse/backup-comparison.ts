@@ -1,7 +1,7 @@
 // Ties a snapshot to the cluster that it came from.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ParsedOptions } from "../../cli/command.ts";
 import type { Comparison } from "../../core/backup/evidence.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { RunRecord } from "../../core/records/record.ts";
@@ -11,21 +11,19 @@ import { say } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import type { Io } from "../io.ts";
 import { openTarget } from "../target/open-target.ts";
-import { namedTarget, targetRequest } from "../target/use-target.ts";
+import { namedTarget, resolveTarget, type TargetChoice } from "../target/use-target.ts";
 
 /** Counts what the cluster of `--against` has. Only reads. */
-export async function countsOfCluster(io: Io, options: ParsedOptions): Promise<Comparison> {
-  const request = targetRequest({ ...options, text: (flag) => options.text(flag === "target" ? "against" : flag) });
+export async function countsOfCluster(io: Io, choice: TargetChoice): Promise<Comparison> {
+  const request = resolveTarget(choice);
   const name = namedTarget(request);
   if (name === null)
     throw errorOf(
       "USAGE",
-      say`--against "${options.text("against") ?? ""}" names no cluster`,
+      say`--against "${choice.target ?? ""}" names no cluster`,
       say`for example: --against cluster:prod, or --against cluster --context prod`,
     );
-  const { configFile, context } = request;
-  const where = { ...(configFile === undefined ? {} : { configFile }), ...(context === undefined ? {} : { context }) };
-  await using target = await openTarget(io, { ...name, ...where }, io.interrupted);
+  await using target = await openTarget(io, { ...request, ...name }, io.interrupted);
   const what = targetText(name);
   if (target.kube === null) throw errorOf("USAGE", say`${what} has no Kubernetes whose objects could be counted`, say`leave --against out`);
   const { clusterUid, countObjects } = await import("../../clients/kube/inventory.ts");

@@ -1,28 +1,65 @@
-// From the arguments of `rehearse-backup` to the shipped playbook that rehearses that kind of backup, with its parameters.
+// Chooses the shipped playbook that rehearses a backup of this kind, and its parameters.
+
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import type { ParsedOptions } from "../../cli/command.ts";
 import { volumePlace } from "../../core/data/volume-access.ts";
 import { errorAs, errorOf, FiredrillError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import type { Io } from "../io.ts";
+import type { TargetChoice } from "../target/use-target.ts";
+
+/** Each is explained by the flag of the same name in `firedrill rehearse-backup --help`. */
+export const TEXT_SETTINGS = [
+  "maxAge",
+  "fetch",
+  "kit",
+  "namespaces",
+  "workloads",
+  "storageClass",
+  "velero",
+  "query",
+  "database",
+  "user",
+  "prints",
+  "encryptionConfig",
+  "against",
+  "image",
+  "within",
+] as const;
+
+export interface RehearsalSettings extends TargetChoice, Readonly<Partial<Record<(typeof TEXT_SETTINGS)[number], string | undefined>>> {
+  readonly ignore?: readonly string[];
+  readonly asRoot?: boolean;
+  readonly etcdOnly?: boolean;
+}
+
+type Setting = keyof RehearsalSettings;
+
+/** The name by which users know a setting: "max-age" for `maxAge`. */
+export function flagName(setting: Setting): string {
+  return setting.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+}
+
+function isGiven(value: RehearsalSettings[Setting]): boolean {
+  return typeof value === "object" ? value.length > 0 : value !== undefined && value !== false;
+}
 
 interface Kind {
   readonly playbook: string;
   /** Flags that become the playbook's parameters, besides those of every kind. */
-  readonly parameters: readonly string[];
+  readonly parameters: readonly Setting[];
   /** Other flags that it takes. */
-  readonly flags: readonly string[];
+  readonly flags: readonly Setting[];
   readonly needsCluster?: true;
 }
 
-const OF_EVERY_KIND = ["max-age", "ignore"];
+const OF_EVERY_KIND = ["maxAge", "ignore"] as const;
 const IN_CLUSTER = { flags: ["target", "context"], needsCluster: true } as const;
-const QUERY = ["query", "prints", "within"];
+const QUERY = ["query", "prints", "within"] as const;
 const DATABASE: Kind = { playbook: "data/database-restore", parameters: [...QUERY, "against", "database", "user"], flags: ["target"] };
 /** These become settings of the drill: the playbook has no parameters for them. */
-export const SNAPSHOT_FLAGS: readonly string[] = ["within", "encryption-config", "against", "etcd-only", "as-root", "context", "image"];
+const SNAPSHOT_FLAGS: readonly Setting[] = ["within", "encryptionConfig", "against", "etcdOnly", "asRoot", "context", "image"];
 const KINDS = {
   etcd: {
     playbook: "backup-rehearsal",
@@ -32,7 +69,7 @@ const KINDS = {
   velero: {
     ...IN_CLUSTER,
     playbook: "data/velero-restore",
-    parameters: ["namespaces", "workloads", "image", "velero", "storage-class", "within"],
+    parameters: ["namespaces", "workloads", "image", "velero", "storageClass", "within"],
   },
   cnpg: { ...IN_CLUSTER, playbook: "data/cnpg-restore", parameters: QUERY },
   dump: { ...DATABASE, parameters: [...DATABASE.parameters, "fetch"] },
@@ -45,36 +82,35 @@ export interface RehearsalRequest {
   readonly kind: KindName;
   readonly playbook: string;
   readonly parameters: Readonly<Record<string, string>> & { readonly backup: string };
+  /** Flags that were given, but that a saved plan can't carry. */
+  readonly unplanned: readonly string[];
 }
 
 /** Throws USAGE for a path with nothing at it, and for a flag that is meant for another kind of backup. */
-export async function rehearsalRequest(io: Io, name: string, options: ParsedOptions): Promise<RehearsalRequest> {
+export async function rehearsalRequest(io: Io, name: string, options: RehearsalSettings): Promise<RehearsalRequest> {
   const { kind, backup } = await identify(io, name, options);
   const { playbook, parameters, flags, needsCluster }: Kind = KINDS[kind];
   const ofOthers = new Set(Object.values<Kind>(KINDS).flatMap((each) => [...each.parameters, ...each.flags]));
-  const stray = [...ofOthers].filter((flag) => options.on(flag) && !parameters.includes(flag) && !flags.includes(flag));
-  if (needsCluster !== true && options.text("target")?.startsWith("standalone") === false && !stray.includes("target"))
-    stray.push("target");
+  const stray = [...ofOthers].filter((flag) => isGiven(options[flag]) && !parameters.includes(flag) && !flags.includes(flag));
+  if (needsCluster !== true && options.target?.startsWith("standalone") === false && !stray.includes("target")) stray.push("target");
   if (stray.length > 0)
     throw errorOf(
       "USAGE",
-      say`${stray.map((flag) => `--${flag}`).join(", ")} can't be used with "${name}"`,
+      say`${stray.map((flag) => `--${flagName(flag)}`).join(", ")} can't be used with "${name}"`,
       say`see: firedrill rehearse-backup --help`,
     );
-  if (needsCluster === true && !options.on("target"))
+  if (needsCluster === true && options.target === undefined)
     throw errorOf("USAGE", say`"${name}" is restored in a cluster`, say`name the cluster that has it with --target`);
-  if (options.on("prints") && !options.on("query")) throw errorOf("USAGE", say`--prints has no query`, say`add --query SQL`);
-  const given = [...OF_EVERY_KIND, ...parameters].filter((flag) => options.on(flag));
-  const values = given.map(
-    (flag) => [flag.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase()), flagValue(io, flag, options)] as const,
-  );
-  return { kind, playbook, parameters: { backup, ...Object.fromEntries(values) } };
+  if (options.prints !== undefined && options.query === undefined) throw errorOf("USAGE", say`--prints has no query`, say`add --query SQL`);
+  const given = [...OF_EVERY_KIND, ...parameters].filter((flag) => isGiven(options[flag]));
+  const values = given.map((flag) => [flag, flagValue(io, flag, options)] as const);
+  const unplanned = kind === "etcd" ? SNAPSHOT_FLAGS.filter((flag) => isGiven(options[flag])).map((flag) => `--${flagName(flag)}`) : [];
+  return { kind, playbook, parameters: { backup, ...Object.fromEntries(values) }, unplanned };
 }
 
-function flagValue({ cwd }: Io, flag: string, options: ParsedOptions): string {
-  if (flag === "ignore") return options.list(flag).join(",");
-  const text = options.text(flag) ?? "";
-  if (flag === "max-age" && (parseDuration(text) ?? 0) === 0)
+function flagValue({ cwd }: Io, flag: Setting, options: RehearsalSettings): string {
+  const text = [options[flag]].flat().join(",");
+  if (flag === "maxAge" && (parseDuration(text) ?? 0) === 0)
     throw errorOf("USAGE", say`--max-age "${text}" is not a time with a unit`, say`for example: --max-age 36h, or --max-age 2d`);
   return flag === "kit" ? existingPath(cwd, text) : text;
 }
@@ -85,7 +121,7 @@ function existingPath(cwd: string, given: string): string {
   return path;
 }
 
-async function identify(io: Io, name: string, options: ParsedOptions): Promise<{ readonly kind: KindName; readonly backup: string }> {
+async function identify(io: Io, name: string, options: RehearsalSettings): Promise<{ readonly kind: KindName; readonly backup: string }> {
   const [, scheme = "", rest = ""] = /^([a-z]+):\/\/(.*)$/s.exec(name) ?? [];
   if (scheme === "velero" || scheme === "cnpg" || scheme === "pgbackrest") return { kind: scheme, backup: name };
   if (scheme === "command") return { kind: scheme, backup: `command://${existingPath(io.cwd, rest)}` };
@@ -100,8 +136,8 @@ function isAddress(name: string): boolean {
   return /^[a-z][a-z0-9+.-]*:\/\//i.test(name);
 }
 
-function readableAddress(address: string, options: ParsedOptions): string {
-  if (address.startsWith("s3://") || volumePlace(address) !== null || options.on("fetch")) return address;
+function readableAddress(address: string, options: RehearsalSettings): string {
+  if (address.startsWith("s3://") || volumePlace(address) !== null || options.fetch !== undefined) return address;
   throw errorOf(
     "USAGE",
     say`"${address}" is not a backup that can be read`,
@@ -110,13 +146,13 @@ function readableAddress(address: string, options: ParsedOptions): string {
 }
 
 /** A local path with nothing at it is a typing mistake. A bucket that can't be read is a result, which the run has to record. */
-async function detectKind(io: Io, place: string, options: ParsedOptions): Promise<"etcd" | "dump"> {
+async function detectKind(io: Io, place: string, options: RehearsalSettings): Promise<"etcd" | "dump"> {
   const { detectBackupKind } = await import("../../backups/obtain.ts");
   try {
-    return await detectBackupKind(place, { env: io.env, fetch: options.text("fetch") }, io.interrupted);
+    return await detectBackupKind(place, { env: io.env, fetch: options.fetch }, io.interrupted);
   } catch (error) {
     if (!(error instanceof FiredrillError)) throw error;
     if (error.code === "SNAPSHOT_INVALID" && !isAddress(place)) throw errorAs("USAGE", error);
-    return options.on("query") ? "dump" : "etcd";
+    return options.query !== undefined ? "dump" : "etcd";
   }
 }

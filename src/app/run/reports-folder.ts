@@ -1,9 +1,10 @@
 import { existsSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { systemCode, writeHint } from "../../util/files/write-error.ts";
 import { randomHex } from "../../util/random.ts";
+import type { Io } from "../io.ts";
 
 /** Tries the folder with a real write, so that no cluster is started for a run that cannot be recorded. */
 export function requireReportsFolder(folder: string): void {
@@ -24,4 +25,9 @@ export function requireReportsFolder(folder: string): void {
   } finally {
     if (existsSync(trial)) rmSync(trial);
   }
+}
+
+/** Where reports go: `--reports`, else FIREDRILL_REPORTS, else ./reports. */
+export function reportsDirOf(io: Io, flag: string | undefined): string {
+  return resolve(io.cwd, flag ?? io.env["FIREDRILL_REPORTS"] ?? "reports");
 }

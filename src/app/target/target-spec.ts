@@ -1,7 +1,5 @@
 // What a throw-away target is made of: the playbook's own wishes, what its drills need, and then the command line's.
 
-import type { OptionHelp, ParsedOptions } from "../../cli/command.ts";
-import { membersFlag } from "../../cli/parse-flags.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
 import { needsOf, onlyRestoresCopies } from "../../core/target/playbook-needs.ts";
@@ -9,69 +7,6 @@ import type { Capability } from "../../core/target/target.ts";
 import type { TargetMaker, TargetOverrides } from "../../core/target/target-type.ts";
 import { targetTypes, typeOf } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
-
-/** The options that say what a kind cluster is made of. */
-export const KIND_OPTIONS: readonly OptionHelp[] = [
-  {
-    flag: "config",
-    value: "LAYOUT",
-    description: "kind: single, ha, ha-upgrade, ci-small, or a kind configuration file",
-    default: "what the playbook says, else ha",
-  },
-  {
-    flag: "image",
-    value: "IMAGE",
-    description: "kind: the node image",
-    default: "what the playbook says, else FIREDRILL_KIND_IMAGE, else kind's own",
-  },
-];
-
-/** Of every command that takes a cluster of the user's own. */
-export const CONFIG_OPTION: OptionHelp = {
-  flag: "config-file",
-  value: "FILE",
-  description: "the file that describes your clusters",
-  default: "firedrill.config.yaml here or in a folder above",
-};
-
-/** The options of `run` and `plan` that say where an existing cluster is. */
-export const WHERE_OPTIONS: readonly OptionHelp[] = [
-  {
-    flag: "context",
-    value: "CONTEXT",
-    description: "with --target cluster: a context of your kubeconfig, where no file describes the cluster",
-  },
-  CONFIG_OPTION,
-];
-
-/** The options of `run` and `plan` that say so. */
-export const OVERRIDE_OPTIONS: readonly OptionHelp[] = [
-  {
-    flag: "members",
-    value: "N",
-    description: "etcd members of a disposable cluster: 1, 3 or 5",
-    default: "what the playbook says, else 3",
-  },
-  {
-    flag: "with",
-    value: "kubernetes",
-    description: "put a Kubernetes control plane on a disposable cluster",
-    default: "when the playbook needs one",
-  },
-  ...KIND_OPTIONS,
-];
-
-export function targetOverrides(options: ParsedOptions): TargetOverrides {
-  const overrides = { members: membersFlag(options), withKubernetes: withKubernetesFlag(options) };
-  return { ...overrides, config: options.text("config"), image: options.text("image") };
-}
-
-/** `--with kubernetes`; the only thing there is to add. */
-export function withKubernetesFlag(options: ParsedOptions): boolean {
-  const text = options.text("with");
-  if (text === undefined || text === "kubernetes") return text !== undefined;
-  throw errorOf("USAGE", say`--with "${text}" is not something to add`, say`use --with kubernetes`);
-}
 
 /** What is made for a playbook when no target is named; null where the type makes none. `type`: as the command line says, null when it says nothing. */
 export function specFor(playbook: Playbook, registry: Registry, overrides: TargetOverrides, type: string | null): TargetSpec | null {

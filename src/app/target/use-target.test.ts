@@ -1,11 +1,9 @@
 import { expect, test } from "vitest";
 import { smallRegistry } from "../../../test/support/small-registry.ts";
-import { parseOptions } from "../../cli/command.ts";
-import { help as runHelp } from "../../cli/commands/run.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { specFor } from "./target-spec.ts";
-import { parseNamed, parseTarget, targetRequest } from "./use-target.ts";
+import { parseNamed, parseTarget, resolveTarget } from "./use-target.ts";
 
 test("a target is a type, with a name or without", () => {
   expect(parseTarget(undefined)).toEqual({ type: null, name: null });
@@ -16,18 +14,16 @@ test("a target is a type, with a name or without", () => {
   expect(() => parseTarget("k3d:x")).toThrow('"k3d:x" is not a target');
 });
 
-const asked = (...args: readonly string[]) => targetRequest(parseOptions(runHelp, args));
-
 test("a cluster of the user's own is named by a file, or by a context alone", () => {
-  expect(asked("--target", "cluster:prod", "--config-file", "f")).toEqual({ type: "cluster", name: "prod", configFile: "f" });
+  expect(resolveTarget({ target: "cluster:prod", configFile: "f" })).toEqual({ type: "cluster", name: "prod", configFile: "f" });
   const context = "arn:aws:eks:eu-west-1:123456789012:cluster/Shop";
-  expect(asked("--target", "cluster", "--context", context)).toEqual({
+  expect(resolveTarget({ target: "cluster", context })).toEqual({
     type: "cluster",
     name: "eks-eu-west-1-123456789012-cluster-shop",
     context,
   });
-  expect(() => asked("--target", "local", "--context", "prod")).toThrow("--context is for a cluster that no file describes");
-  expect(() => asked("--target", "cluster:prod", "--context", "prod")).toThrow("--context is for");
+  expect(() => resolveTarget({ target: "local", context: "prod" })).toThrow("--context is for a cluster that no file describes");
+  expect(() => resolveTarget({ target: "cluster:prod", context: "prod" })).toThrow("--context is for");
 });
 
 test("where a target must be named, its type may be left out", () => {

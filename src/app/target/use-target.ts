@@ -1,6 +1,5 @@
 // From `--target` to an open target: an existing one by name, or a throw-away one that goes when the command is done.
 
-import type { ParsedOptions } from "../../cli/command.ts";
 import { errorOf } from "../../core/errors.ts";
 import type { TargetSpec } from "../../core/playbook.ts";
 import type { Target } from "../../core/target/target.ts";
@@ -22,10 +21,16 @@ export interface TargetRequest {
   readonly context?: string;
 }
 
-/** What `--target`, `--context` and `--config-file` name together. */
-export function targetRequest(options: ParsedOptions, byDefault?: string): TargetRequest {
-  const request = parseTarget(options.text("target") ?? byDefault);
-  const [context, configFile] = [options.text("context"), options.text("config-file")];
+/** A target as the user names it. */
+export interface TargetChoice {
+  /** Such as "kind" or "cluster:prod". */
+  readonly target?: string | undefined;
+  readonly context?: string | undefined;
+  readonly configFile?: string | undefined;
+}
+
+export function resolveTarget({ target, context, configFile }: TargetChoice, byDefault?: string): TargetRequest {
+  const request = parseTarget(target ?? byDefault);
   const where = { ...request, ...(configFile === undefined ? {} : { configFile }) };
   if (context === undefined) return where;
   const nameOf = request.type === null ? null : (findType(request.type)?.nameByContext ?? null);
@@ -84,9 +89,7 @@ export async function useTarget(
   const onPrompt = (text: string, promptSignal: AbortSignal): Promise<string> => io.ask(text, promptSignal);
   const named = namedTarget(request);
   const { name, goes } = named === null ? await makeOne(io, request, spec, onProgress, signal) : { name: named, goes: false };
-  const { configFile, context } = request;
-  const where = { ...(configFile === undefined ? {} : { configFile }), ...(context === undefined ? {} : { context }) };
-  const target = await openTarget(io, { ...name, ...where, onPrompt }, signal);
+  const target = await openTarget(io, { ...request, ...name, onPrompt }, signal);
   return {
     target,
     release: async (keep) => {

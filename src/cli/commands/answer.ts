@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { currentExercise, SPEAKER_OPTIONS } from "../../app/exercise/find.ts";
+import { currentExercise } from "../../app/exercise/find.ts";
 import type { Io } from "../../app/io.ts";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
@@ -8,6 +8,7 @@ import { recordAnswer } from "../../runner/exercise/question.ts";
 import { listActive, requestStop, runnerLives } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions, usage } from "../command.ts";
+import { SPEAKER_OPTIONS } from "../run-flags.ts";
 
 const MAX_REASON_LENGTH = 2000;
 

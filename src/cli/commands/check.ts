@@ -1,23 +1,17 @@
-import { type Io, paint } from "../../app/io.ts";
-import { reportsDirOf } from "../../app/run/run-many.ts";
-import { openTarget } from "../../app/target/open-target.ts";
-import { CONFIG_OPTION } from "../../app/target/target-spec.ts";
-import { namedTarget, targetRequest } from "../../app/target/use-target.ts";
-import { errorOf } from "../../core/errors.ts";
-import { EXIT } from "../../core/outcome.ts";
+import type { CheckResult } from "../../app/check/check.ts";
+import type { Io } from "../../app/io.ts";
+import { reportsDirOf } from "../../app/run/reports-folder.ts";
 import { filedUnder } from "../../core/records/bucket-records.ts";
-import { isAtLeast, type ReadinessReport, SEVERITIES, type Severity } from "../../core/records/readiness.ts";
-import type { Target } from "../../core/target/target.ts";
-import type { CollectOptions } from "../../readiness/collect.ts";
-import type { JudgeInput } from "../../readiness/judge.ts";
+import { SEVERITIES, type Severity } from "../../core/records/readiness.ts";
 import { printLines } from "../../text/layout.ts";
-import { ENGLISH, type Language, say } from "../../text/say.ts";
-import { wallNow } from "../../util/clock.ts";
+import { type Language, say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import { reportsOption } from "../bucket/options.ts";
 import { type BucketUser, type CommandHelp, type ParsedOptions, parseOptions, usage } from "../command.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
+import { paint } from "../paint.ts";
 import { expectPositionals } from "../parse-flags.ts";
+import { CONFIG_OPTION, targetChoice } from "../target-flags.ts";
 import { writeText } from "../write-text.ts";
 
 export const help: CommandHelp = {
@@ -80,66 +74,35 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const failOn = severityOf(options.text("fail-on") ?? "medium");
   const sampleMs = sampleOf(options.text("sample") ?? "10s");
   const language = await languageFor(io, help, options);
-  const inputs = await import("../../app/check/inputs.ts");
-  const [baseline, backupsPath] = [options.text("baseline"), options.text("backups")];
-  const accepted = baseline === undefined ? [] : await inputs.readBaseline(io, baseline);
-  const backups = backupsPath === undefined ? [] : await inputs.backupsAt(io, backupsPath);
-  await using target = await openChecked(io, options);
-  const restores = await inputs.restoresOf(
-    { dir: reportsDirOf(io, options.text("reports")), summariesOnly: io.bucket !== undefined },
-    target,
-    backupsPath === undefined ? null : inputs.backupsPlace(io, backupsPath),
-    io.interrupted,
-  );
-  const input = await look({ target, outside: { backups, restores }, sampleMs }, io.interrupted);
-  const { judge } = await import("../../readiness/judge.ts");
-  // What machines read is English, whoever runs it.
-  const report = judge({ ...input, accepted }, ENGLISH);
-  const spoken = language.lang === "en" ? report : judge({ ...input, accepted }, language);
-  if (options.on("json")) io.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
+  const { checkReadiness } = await import("../../app/check/check.ts");
+  const result = await checkReadiness(io, {
+    ...targetChoice(options),
+    baseline: options.text("baseline"),
+    backups: options.text("backups"),
+    reportsDir: reportsDirOf(io, options.text("reports")),
+    sampleMs,
+    failOn,
+    language,
+  });
+  if (options.on("json")) io.stdout.write(`${JSON.stringify(result.report, null, 2)}\n`);
   else {
     const { renderCheckText } = await import("../../report/check/text.ts");
     const style = (colour: Parameters<typeof paint>[1], shown: string): string => paint(io, colour, shown);
-    io.stdout.write(renderCheckText(spoken, language, { width: io.stdout.columns, all: options.on("all"), paint: style }));
+    io.stdout.write(renderCheckText(result.shown, language, { width: io.stdout.columns, all: options.on("all"), paint: style }));
   }
-  await writeFiles(io, options, { report, spoken, language, failOn });
-  return report.findings.some(({ severity }) => isAtLeast(severity, failOn)) ? EXIT.failed : EXIT.passed;
+  await writeFiles(io, options, result, language, failOn);
+  return result.exitCode;
 }
 
-/** Throws TARGET_UNREACHABLE when nothing answers: a check of nothing must not pass. */
-async function look(asked: Omit<CollectOptions, "view">, signal: AbortSignal): Promise<Omit<JudgeInput, "accepted">> {
-  const { target } = asked;
-  const [{ collect }, { rules }, { lookAtCluster }] = await Promise.all([
-    import("../../readiness/collect.ts"),
-    import("../../readiness/rules/index.ts"),
-    import("../../runner/recheck.ts"),
-  ]);
-  const view = await lookAtCluster(target, signal);
-  const seen = await collect({ ...asked, view }, signal);
-  const { type, name, environment, fingerprint } = target;
-  const kubernetes = "value" in seen.version ? seen.version.value : null;
-  if (kubernetes === null && !view.members.some(({ answers }) => answers)) {
-    const why = "missing" in seen.version && seen.version.missing.kind === "failed" ? `: ${seen.version.missing.detail}` : "";
-    throw errorOf(
-      "TARGET_UNREACHABLE",
-      say`neither the API nor etcd of ${type}:${name} answers${why}`,
-      say`see what is down: firedrill status ${type}:${name}`,
-    );
-  }
-  return { cluster: seen, rules, target: { type, name, environment, fingerprint, kubernetes }, at: wallNow() };
-}
-
-interface Written {
-  /** In English. */
-  readonly report: ReadinessReport;
-  readonly spoken: ReadinessReport;
-  readonly language: Language;
-  readonly failOn: Severity;
-}
-
-async function writeFiles(io: Io, options: ParsedOptions, { report, spoken, language, failOn }: Written): Promise<void> {
+async function writeFiles(
+  io: Io,
+  options: ParsedOptions,
+  { report, shown }: CheckResult,
+  language: Language,
+  failOn: Severity,
+): Promise<void> {
   const formats: Readonly<Record<string, () => Promise<string>>> = {
-    html: async () => (await import("../../report/check/html.ts")).renderCheckHtml(spoken, language),
+    html: async () => (await import("../../report/check/html.ts")).renderCheckHtml(shown, language),
     sarif: async () =>
       (await import("../../report/check/sarif.ts")).renderCheckSarif(
         options.on("sarif-skip-accepted") ? { ...report, accepted: [] } : report,
@@ -166,22 +129,4 @@ function severityOf(text: string): Severity {
   const severity = SEVERITIES.find((each) => each === text);
   if (severity === undefined) throw usage(help, say`--fail-on "${text}" is not a severity: use high, medium or low`);
   return severity;
-}
-
-/** The cluster that was named, else the one that kubectl would use. */
-async function openChecked(io: Io, options: ParsedOptions): Promise<Target> {
-  const isNamed = options.text("target") !== undefined;
-  const context = options.text("context") ?? (isNamed ? undefined : await (await import("../../app/check/inputs.ts")).currentContext(io));
-  const request = targetRequest({
-    ...options,
-    text: (flag) => (flag === "context" ? context : flag === "target" && !isNamed ? "cluster" : options.text(flag)),
-  });
-  const named = namedTarget(request);
-  if (named === null) throw usage(help, say`--target "${options.text("target") ?? ""}" names no cluster`);
-  const { configFile } = request;
-  const where = {
-    ...(configFile === undefined ? {} : { configFile }),
-    ...(request.context === undefined ? {} : { context: request.context }),
-  };
-  return openTarget(io, { ...named, ...where }, io.interrupted);
 }

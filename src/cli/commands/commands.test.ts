@@ -8,9 +8,8 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { commandIn, keptIo, type Ran } from "../../../test/support/run-cli.ts";
 import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
 import type { Command } from "../command.ts";
-import * as completion from "./completion.ts";
 import * as explain from "./explain.ts";
-import { commands, groups, verbsOf } from "./index.ts";
+import { commands, findCommand, groups, verbsOf } from "./index.ts";
 import * as init from "./init.ts";
 import * as list from "./list.ts";
 import * as schema from "./schema.ts";
@@ -284,7 +283,7 @@ test("init --from: a copy of a shipped playbook, which validates", async () => {
 });
 
 test("completion bash: completes commands, their verbs, options, ids, and files after an option with a value", async () => {
-  write("firedrill.bash", (await run(completion, ["bash"])).out);
+  write("firedrill.bash", (await run(await findCommand("completion"), ["bash"])).out);
   const complete = (...words: string[]): readonly string[] => {
     const script = `source ./firedrill.bash; COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _firedrill; printf '%s\\n' "\${COMPREPLY[@]}"`;
     return execFileSync("bash", ["-euc", script, "bash", "firedrill", ...words], { cwd, encoding: "utf8" })
@@ -309,7 +308,7 @@ test("completion bash: completes commands, their verbs, options, ids, and files 
 });
 
 test("completion bash: targets are asked for when they are wanted, and a colon in one ends no word", async () => {
-  write("firedrill.bash", (await run(completion, ["bash"])).out);
+  write("firedrill.bash", (await run(await findCommand("completion"), ["bash"])).out);
   const complete = (line: string): readonly string[] => {
     const script = `firedrill() { printf '%s\\n' local kind:lab cluster:prod cluster:shop; }; source ./firedrill.bash; COMP_LINE=$1; COMP_POINT=\${#1}; COMP_WORDS=(firedrill run --target x); COMP_CWORD=3; _firedrill; printf '%s\\n' "\${COMPREPLY[@]}"`;
     return execFileSync("bash", ["-euc", script, "bash", line], { cwd, encoding: "utf8" }).trim().split("\n");
@@ -321,8 +320,8 @@ test("completion bash: targets are asked for when they are wanted, and a colon i
 
 test("completion of commands with two words: the verb stands behind its group, and nowhere else", async () => {
   expect(groups).toContain("report");
-  const zsh = (await run(completion, ["zsh"])).out;
-  const fish = (await run(completion, ["fish"])).out;
+  const zsh = (await run(await findCommand("completion"), ["zsh"])).out;
+  const fish = (await run(await findCommand("completion"), ["fish"])).out;
   for (const { name } of commands) {
     const [first = "", verb] = name.split(" ");
     expect(zsh).toContain(`    '${verb ?? first}:`);
@@ -336,7 +335,7 @@ test("completion of commands with two words: the verb stands behind its group, a
 });
 
 test("completion for another shell is a usage error", async () => {
-  expect(await run(completion, ["tcsh"])).toMatchObject({
+  expect(await run(await findCommand("completion"), ["tcsh"])).toMatchObject({
     code: "USAGE",
     err: 'no completion for the shell "tcsh"; use bash, zsh or fish',
   });

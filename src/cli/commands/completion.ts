@@ -5,10 +5,10 @@ import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { shippedNames } from "../../playbook/shipped.ts";
 import { say } from "../../text/say.ts";
-import { type CommandHelp, parseOptions } from "../command.ts";
+import { type Command, type CommandHelp, type FullHelp, parseOptions } from "../command.ts";
 import { expectPositionals } from "../parse-flags.ts";
 
-export const help: CommandHelp = {
+const help: CommandHelp = {
   name: "completion",
   usage: "bash|zsh|fish",
   options: [],
@@ -23,19 +23,22 @@ export const help: CommandHelp = {
   ],
 };
 
+/** The list of commands hands in its own help, because importing it from here would be a cycle. */
+export function completionCommand(allHelp: () => Promise<readonly FullHelp[]>): Command {
+  return { help, run: async (args, io) => printScript(args, io, await allHelp()) };
+}
+
 /** Prints the script; it is made from the tables of all commands, so it knows what this version knows. */
-export async function run(args: readonly string[], io: Io): Promise<number> {
+async function printScript(args: readonly string[], io: Io, helps: readonly FullHelp[]): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 1, 1);
-  const [{ allHelp }, { rowsOf }, { bashScript }, { zshScript }, { fishScript }, registry] = await Promise.all([
-    import("./index.ts"),
+  const [{ rowsOf }, { bashScript }, { zshScript }, { fishScript }, registry] = await Promise.all([
     import("../completion/table.ts"),
     import("../completion/bash.ts"),
     import("../completion/zsh.ts"),
     import("../completion/fish.ts"),
     loadRegistry(),
   ]);
-  const helps = await allHelp();
   const ids = [...registry.drills, ...registry.assertions, ...registry.probes].map(({ id }) => id).toSorted();
   const shipped = await shippedNames(SHIPPED_PLAYBOOKS);
   const playbooks = { words: shipped, files: true };

@@ -1,7 +1,8 @@
 import type { Io } from "../../app/io.ts";
 import { loadPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
-import { reportsDirOf, runMany, worstExit } from "../../app/run/run-many.ts";
+import { reportsDirOf } from "../../app/run/reports-folder.ts";
+import { runMany, runsExit } from "../../app/run/run-many.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { concat, printLines } from "../../text/layout.ts";
 import { type Language, say } from "../../text/say.ts";
@@ -10,7 +11,8 @@ import { reportsOption } from "../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../command.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { expectPositionals } from "../parse-flags.ts";
-import { conclude } from "./run.ts";
+import { printRuns } from "../print/runs.ts";
+import { displayFlags } from "../run-flags.ts";
 
 export const help: CommandHelp = {
   name: "demo",
@@ -50,21 +52,14 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     playbooks,
     registry,
     target: { type: "local", name: null },
-    overrides: { members: undefined, withKubernetes: false },
     seed: seed === undefined ? undefined : Number(seed),
-    repeat: 1,
     reportsDir: reportsDirOf(io, options.text("reports")),
-    operator: undefined,
-    approvedPlan: null,
     signer: null,
     keep: options.on("keep"),
-    json,
-    quiet: options.on("quiet"),
-    verbose: options.on("verbose"),
-    language,
+    ...displayFlags(options, language),
   });
-  await conclude(io, done, { json, repeat: 1, language });
-  const exit = worstExit(done.map(({ exitCode }) => exitCode));
+  await printRuns(io, done, { json, language });
+  const exit = runsExit(done);
   if (exit === EXIT.passed && !json && !options.on("quiet")) io.stdout.write(nextSteps(io, language));
   return exit;
 }

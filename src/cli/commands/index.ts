@@ -128,7 +128,11 @@ export const commands: readonly CommandEntry[] = [
     summary: "print the JSON Schema of playbooks or of firedrill.config.yaml, for editors",
     load: () => import("./schema.ts"),
   },
-  { name: "completion", summary: "print a completion script for bash, zsh or fish", load: () => import("./completion.ts") },
+  {
+    name: "completion",
+    summary: "print a completion script for bash, zsh or fish",
+    load: async () => (await import("./completion.ts")).completionCommand(allHelp),
+  },
 ];
 
 /** Names of groups: the first words of commands that have two. */

@@ -1,13 +1,14 @@
 import { basename, join } from "node:path";
 import type { Io } from "../../app/io.ts";
-import { CONFIG_OPTION } from "../../app/target/target-spec.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { type Language, say } from "../../text/say.ts";
-import { type CommandHelp, type ParsedOptions, parseOptions, shellWords, usage } from "../command.ts";
+import { shellWords } from "../../util/shell-words.ts";
+import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../command.ts";
 import { copyOf } from "../init/copy.ts";
 import { type Draft, refuseExisting, writeDraft } from "../init/files.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { expectPositionals } from "../parse-flags.ts";
+import { CONFIG_OPTION } from "../target-flags.ts";
 
 export const help: CommandHelp = {
   name: "init",

@@ -1,8 +1,8 @@
 import { basename } from "node:path";
-import { currentExercise, SPEAKER_OPTIONS } from "../../app/exercise/find.ts";
+import { currentExercise } from "../../app/exercise/find.ts";
 import type { Io } from "../../app/io.ts";
-import { reportsDirOf } from "../../app/run/run-many.ts";
-import { KEY_OPTION, signerOf } from "../../app/signing.ts";
+import { reportsDirOf } from "../../app/run/reports-folder.ts";
+import { signerOf } from "../../app/signing.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { lastStep } from "../../core/records/exercise.ts";
@@ -10,6 +10,7 @@ import { appendExercise, readExercise } from "../../journal/exercise-journal.ts"
 import { ENGLISH, say } from "../../text/say.ts";
 import { bucketNamed } from "../bucket/options.ts";
 import { type CommandHelp, parseOptions, usage } from "../command.ts";
+import { KEY_OPTION, SPEAKER_OPTIONS } from "../run-flags.ts";
 
 export const help: CommandHelp = {
   name: "note",

@@ -1,15 +1,11 @@
 import type { Io } from "../../app/io.ts";
-import { fitToTarget, loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
+import { loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
-import { OVERRIDE_OPTIONS, specFor, targetOverrides, WHERE_OPTIONS } from "../../app/target/target-spec.ts";
-import { targetRequest, useTarget } from "../../app/target/use-target.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { relevantFacts } from "../../core/target/playbook-needs.ts";
-import { messageText } from "../../text/say.ts";
-import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { freshSeed } from "../../util/random.ts";
-import { type CommandHelp, parseOptions, SET_OPTION, shellWords, wordsOf } from "../command.ts";
+import { type CommandHelp, parseOptions, SET_OPTION, wordsOf } from "../command.ts";
 import { expectPositionals, numberFlag, setFlags } from "../parse-flags.ts";
+import { OVERRIDE_OPTIONS, targetOverrides, targetRequest, WHERE_OPTIONS } from "../target-flags.ts";
 
 export const help: CommandHelp = {
   name: "plan",
@@ -59,46 +55,17 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const [loaded] = playbooks;
   const seed = numberFlag(options, "seed", 0, 4_294_967_295) ?? freshSeed();
   const suite = read.suites.find(({ brief }) => brief !== null) ?? read.suites[0];
-  if (loaded === undefined || playbooks.length > 1 || suite?.brief != null)
-    return (await import("../../app/exercise/plan.ts")).planExercise(io, options, { playbooks, suite, registry, seed });
-  const print = (line: string): void => io.stderr.write(`${line}\n`);
-  const request = targetRequest(options);
-  const spec = specFor(loaded, registry, targetOverrides(options), request.type);
-  const used = await useTarget(io, request, spec, (what) => print(messageText(what)), io.interrupted);
-  try {
-    const [{ planDigest }, { refuse }, { previewRun }, { renderPlan }, { nextAfterPlan }] = await Promise.all([
-      import("../../runner/plan/plan.ts"),
-      import("../../runner/guards/guards.ts"),
-      import("../../runner/plan/preview.ts"),
-      import("../../report/plan-text.ts"),
-      import("../../app/run/approval.ts"),
-    ]);
-    const playbook = await fitToTarget(loaded, used.target, (what) => print(messageText(what)), io.interrupted);
-    const facts = relevantFacts(await used.target.facts(io.interrupted), playbook, registry);
-    const { plan, findings } = await previewRun({ playbook, registry, target: used.target, seed, shell: io }, facts, io.interrupted);
-    if (plan === null) {
-      refuse(findings);
-      return EXIT.refused;
-    }
-    const isAllowed = findings.every(({ ok }) => ok);
-    const digest = planDigest(plan);
-    const out = options.text("out");
-    if (out !== undefined) (await import("../../app/plan/plan-file.ts")).writePlanFile(io, out, plan, digest, used.target);
-    if (json) io.stdout.write(`${JSON.stringify({ plan, digest, guards: findings })}\n`);
-    else {
-      const again = shellWords([...wordsOf(options, ["set"]), ...options.positionals]);
-      const next = isAllowed ? nextAfterPlan(used.target, out, again) : nextAfterRefusal(playbook.file);
-      io.stdout.write(renderPlan(plan, digest, findings, facts, options.on("verbose")) + next.map((line) => `${line}\n`).join(""));
-    }
-    return isAllowed ? EXIT.passed : EXIT.refused;
-  } finally {
-    await used.release(false);
+  const [named, out] = [options.positionals, options.text("out")];
+  const asked = { registry, seed, out, target: targetRequest(options) };
+  const printing = { json, out, verbose: options.on("verbose"), words: (flags: readonly string[]) => wordsOf(options, flags) };
+  const { printExercisePlan, printPlan } = await import("../print/plan.ts");
+  if (loaded === undefined || playbooks.length > 1 || suite?.brief != null) {
+    const planned = await (await import("../../app/exercise/plan.ts")).planExercise(io, { ...asked, playbooks, suite, named });
+    printExercisePlan(io, planned, printing);
+    return planned.exitCode;
   }
-}
-
-function nextAfterRefusal(file: string): readonly string[] {
-  const next = "Next: fix what is refused above, then plan again.";
-  if (!file.startsWith(SHIPPED_PREFIX)) return [next];
-  const shipped = file.slice(SHIPPED_PREFIX.length).replace(/\.yaml$/, "");
-  return [next, `To change the playbook, copy it: firedrill init --from ${shipped}`];
+  const { planPlaybook } = await import("../../app/plan/plan.ts");
+  const planned = await planPlaybook(io, { ...asked, playbook: loaded, overrides: targetOverrides(options) });
+  printPlan(io, planned, { ...printing, named, file: loaded.file });
+  return planned.exitCode;
 }

@@ -140,3 +140,12 @@ test("only a cluster that Firedrill can delete is offered for deletion", async (
   died("cluster");
   expect(await run()).toMatchObject({ code: 4, out: expect.not.stringContaining("firedrill down") });
 });
+
+test("a report that can't be written is a warning, and the cluster is not called broken", async () => {
+  died("local");
+  mkdirSync(join(cwd, "reports", "r1", "run.json"));
+  const ran = await run();
+  expect(ran).toMatchObject({ code: 0, err: expect.stringContaining("firedrill report render reports/r1") });
+  expect(ran.out).not.toMatch(/broken/i);
+  expect(open()).toEqual([]);
+});

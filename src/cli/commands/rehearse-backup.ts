@@ -1,27 +1,14 @@
-import { existsSync } from "node:fs";
-import { resolve } from "node:path";
 import type { Io } from "../../app/io.ts";
-import { loadPlaybooks } from "../../app/playbooks/load-playbooks.ts";
-import { loadRegistry } from "../../app/registry.ts";
-import { type RehearsalRequest, rehearsalRequest, SNAPSHOT_FLAGS } from "../../app/rehearse/request.ts";
-import { reportsDirOf, runMany, worstExit } from "../../app/run/run-many.ts";
-import { KEY_OPTION, signerOf } from "../../app/signing.ts";
-import { CONFIG_OPTION } from "../../app/target/target-spec.ts";
-import { targetRequest } from "../../app/target/use-target.ts";
-import { volumePlace } from "../../core/data/volume-access.ts";
-import { errorOf } from "../../core/errors.ts";
-import { EXIT } from "../../core/outcome.ts";
-import type { Playbook } from "../../core/playbook.ts";
+import { flagName, TEXT_SETTINGS } from "../../app/rehearse/request.ts";
+import { reportsDirOf } from "../../app/run/reports-folder.ts";
 import { filedUnder } from "../../core/records/bucket-records.ts";
-import { printLines } from "../../text/layout.ts";
-import { say, type Text } from "../../text/say.ts";
-import { parseDuration } from "../../util/duration.ts";
-import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { reportsOption } from "../bucket/options.ts";
-import { type BucketUser, type CommandHelp, type ParsedOptions, parseOptions, shellWords, wordsOf } from "../command.ts";
+import { type BucketUser, type CommandHelp, parseOptions, wordsOf } from "../command.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { expectPositionals } from "../parse-flags.ts";
-import { conclude } from "./run.ts";
+import { printRehearsal } from "../print/rehearsal.ts";
+import { displayFlags, KEY_OPTION } from "../run-flags.ts";
+import { CONFIG_OPTION, targetChoice } from "../target-flags.ts";
 
 export const help: CommandHelp = {
   name: "rehearse-backup",
@@ -135,98 +122,20 @@ export const bucket: BucketUser = (options) => {
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 1, 1);
-  const [name = ""] = options.positionals;
-  const request = await rehearsalRequest(io, name, options);
-  const isSnapshot = request.kind === "etcd";
-  const wanted = isSnapshot ? { ...wantedOf(io, options), ...volumeOf(options, request.parameters.backup) } : {};
-  const language = await languageFor(io, help, options);
-  const registry = await loadRegistry();
-  const json = options.on("json");
-  const playbooks = await loadPlaybooks(io, [`${SHIPPED_PREFIX}${request.playbook}`], registry, request.parameters, json);
-  if (playbooks === null) return EXIT.usage;
-  const reportsDir = reportsDirOf(io, options.text("reports"));
-  const compareWith =
-    isSnapshot && options.on("against")
-      ? await (await import("../../app/rehearse/backup-comparison.ts")).countsOfCluster(io, options)
-      : null;
-  const done = await runMany(io, {
-    playbooks: playbooks.map((playbook) => withParameters(playbook, { ...wanted, ...(compareWith === null ? {} : { compareWith }) })),
-    registry,
-    // With a snapshot, --context says where its claim or its original is.
-    target: targetRequest(
-      isSnapshot ? { ...options, text: (flag) => (flag === "context" ? undefined : options.text(flag)) } : options,
-      "standalone",
-    ),
-    overrides: { members: undefined, withKubernetes: false },
-    seed: undefined,
-    repeat: 1,
-    reportsDir,
+  const display = displayFlags(options, await languageFor(io, help, options));
+  const { rehearse } = await import("../../app/rehearse/rehearse.ts");
+  const rehearsal = await rehearse(io, {
+    ...display,
+    ...targetChoice(options),
+    ...Object.fromEntries(TEXT_SETTINGS.map((setting) => [setting, options.text(flagName(setting))])),
+    backup: options.positionals[0] ?? "",
+    ignore: options.list("ignore"),
+    asRoot: options.on("as-root"),
+    etcdOnly: options.on("etcd-only"),
+    reportsDir: reportsDirOf(io, options.text("reports")),
     operator: options.text("operator"),
-    approvedPlan: null,
-    isRehearsalCommand: true,
-    signer: signerOf(io, options.text("key")),
-    keep: false,
-    json,
-    quiet: options.on("quiet"),
-    verbose: options.on("verbose"),
-    language,
+    keyFile: options.text("key"),
   });
-  await conclude(io, done, { json, repeat: 1, language });
-  const refused = done.find(({ record }) => record?.guards.some(({ guard, ok }) => guard === "consent" && !ok) === true);
-  if (refused !== undefined)
-    (json ? io.stderr : io.stdout).write(printLines(planCommands(request, options, refused.needsApproval === true), language));
-  return worstExit(done.map(({ exitCode }) => exitCode));
-}
-
-/** Unwrapped, so that they can be pasted. */
-function planCommands({ kind, playbook, parameters }: RehearsalRequest, options: ParsedOptions, needsApproval: boolean): readonly Text[] {
-  const sets = Object.entries(parameters).flatMap(([name, value]) => ["--set", `${name}=${value}`]);
-  const where = wordsOf(options, kind === "etcd" ? ["target", "config-file"] : ["target", "context", "config-file"]);
-  const unplanned = kind === "etcd" ? SNAPSHOT_FLAGS.filter((flag) => options.on(flag)).map((flag) => `--${flag}`) : [];
-  const command = (verb: string, words: readonly string[]): string =>
-    `  firedrill ${verb} ${shellWords([...where, ...words, ...sets, playbook])}`;
-  return [
-    "",
-    say`Save a plan, and read it:`,
-    command("plan", ["--out", "plan.json"]),
-    ...(needsApproval ? [say`Ask a second person to approve it:`, "  firedrill approve plan.json"] : []),
-    say`Then run it:`,
-    command("run", ["--plan", "plan.json", ...wordsOf(options, ["reports", "key"])]),
-    ...(unplanned.length === 0
-      ? []
-      : [say`For ${unplanned.join(", ")}, set the drill's parameters in a copy of the playbook: firedrill init --from ${playbook}`]),
-  ];
-}
-
-function wantedOf(io: Io, options: ParsedOptions): Readonly<Record<string, unknown>> {
-  const within = options.text("within");
-  if (within !== undefined && parseDuration(within) === undefined)
-    throw errorOf("USAGE", say`--within "${within}" is not a time with a unit`, say`for example: --within 15m`);
-  const config = options.text("encryption-config");
-  if (config !== undefined && options.on("etcd-only"))
-    throw errorOf("USAGE", say`--encryption-config is for the API server, and --etcd-only starts none`, say`leave one of them out`);
-  if (config !== undefined && !existsSync(resolve(io.cwd, config)))
-    throw errorOf("USAGE", say`there is no file "${config}"`, say`name the file that the API servers have as --encryption-provider-config`);
-  return {
-    apiServer: !options.on("etcd-only"),
-    ...(within === undefined ? {} : { within }),
-    ...(config === undefined ? {} : { encryptionConfig: resolve(io.cwd, config) }),
-  };
-}
-
-/** How a claim is read; flags for it are refused where there is none. */
-function volumeOf(options: ParsedOptions, backup: string): { readonly volume?: Readonly<Record<string, unknown>> } {
-  const [context, image, asRoot] = [options.text("context"), options.text("image"), options.on("as-root")];
-  if (volumePlace(backup) !== null)
-    return { volume: { ...(context === undefined ? {} : { context }), ...(image === undefined ? {} : { image }), asRoot } };
-  const flag = image !== undefined ? "--image" : asRoot ? "--as-root" : null;
-  if (flag === null) return {};
-  throw errorOf("USAGE", say`${flag} is for a backup in a volume claim`, say`leave it out, or name pvc://NAMESPACE/CLAIM/PATH`);
-}
-
-function withParameters(playbook: Playbook, more: Readonly<Record<string, unknown>>): Playbook {
-  return {
-    ...playbook,
-    method: playbook.method.map((step) => (step.kind === "drill" ? { ...step, with: { ...step.with, ...more } } : step)),
-  };
+  await printRehearsal(io, rehearsal, display, (flags) => wordsOf(options, flags));
+  return rehearsal.exitCode;
 }

@@ -1,24 +1,23 @@
-import { relative } from "node:path";
 import type { Io } from "../../app/io.ts";
+import type { SavedExercise } from "../../app/plan/plan-file.ts";
 import { loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
-import { APPROVAL_OPTIONS, approvalOf } from "../../app/run/approval.ts";
-import { type RunDone, reportsDirOf, runMany, worstExit } from "../../app/run/run-many.ts";
-import { KEY_OPTION, signerOf } from "../../app/signing.ts";
-import { OVERRIDE_OPTIONS, targetOverrides, WHERE_OPTIONS } from "../../app/target/target-spec.ts";
-import { targetRequest } from "../../app/target/use-target.ts";
+import { loadApproval } from "../../app/run/approval.ts";
+import { reportsDirOf } from "../../app/run/reports-folder.ts";
+import { runMany, runsExit } from "../../app/run/run-many.ts";
+import { signerOf } from "../../app/signing.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { filedUnder } from "../../core/records/bucket-records.ts";
-import { OUTCOME_TEXT } from "../../report/terms.ts";
-import { printLines } from "../../text/layout.ts";
-import { listNames } from "../../text/lists.ts";
-import { counted, type Language, say } from "../../text/say.ts";
-import { groupBy } from "../../util/group-by.ts";
+import { say } from "../../text/say.ts";
+import { shellWords } from "../../util/shell-words.ts";
 import { reportsOption } from "../bucket/options.ts";
-import { type BucketUser, type CommandHelp, parseOptions } from "../command.ts";
+import { type BucketUser, type CommandHelp, type ParsedOptions, parseOptions, wordsOf } from "../command.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
-import { numberFlag, setFlags } from "../parse-flags.ts";
+import { numberFlag, setFlags, timeFlag } from "../parse-flags.ts";
+import { printGithubSummary, printRuns } from "../print/runs.ts";
+import { APPROVAL_OPTIONS, approvalFiles, displayFlags, KEY_OPTION } from "../run-flags.ts";
+import { OVERRIDE_OPTIONS, targetChoice, targetOverrides, targetRequest, WHERE_OPTIONS } from "../target-flags.ts";
 
 export const help: CommandHelp = {
   name: "run",
@@ -101,8 +100,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   const planFile = options.text("plan");
   const approved = planFile === undefined ? null : (await import("../../app/plan/plan-file.ts")).readPlanFile(io, planFile);
-  if (approved !== null && "exercise" in approved)
-    return (await import("../../app/exercise/run.ts")).runExercise(io, options, approved, await languageFor(io, help, options));
+  if (approved !== null && "exercise" in approved) return startExercise(io, options, approved);
   const stray = ["step", "until", "restart"].find(options.on);
   if (stray !== undefined)
     throw errorOf(
@@ -121,75 +119,49 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const playbooks = await loadPlaybooks(io, read, registry, setFlags(options), json);
   if (playbooks === null) return EXIT.usage;
   const repeat = numberFlag(options, "repeat", 1, 1000) ?? 1;
-  const language = await languageFor(io, help, options);
+  const display = displayFlags(options, await languageFor(io, help, options));
   const done = await runMany(io, {
+    ...display,
     playbooks,
     registry,
     target: targetRequest(options),
     overrides: targetOverrides(options),
-    seed: approved?.plan.seed ?? numberFlag(options, "seed", 0, 4_294_967_295),
+    seed: approved === null ? numberFlag(options, "seed", 0, 4_294_967_295) : undefined,
     repeat,
     retry: options.on("retry"),
     reportsDir: reportsDirOf(io, options.text("reports")),
     operator: options.text("operator"),
-    approvedPlan: approved?.digest ?? null,
-    savedPlan: approved?.plan,
-    approval: await approvalOf(io, options),
+    saved: approved ?? undefined,
+    approval: await loadApproval(io, approvalFiles(options)),
     signer: signerOf(io, options.text("key")),
     keep: options.on("keep"),
-    json,
-    quiet: options.on("quiet"),
-    verbose: options.on("verbose"),
-    language,
   });
-  await conclude(io, done, { json, repeat, language });
-  const { tellGithub } = await import("../github-summary.ts");
-  const counting = done.filter(({ isRetried }) => isRetried !== true);
-  const records = counting.flatMap(({ record }) => record ?? []);
-  tellGithub(io, records, json, { records: counting.flatMap(({ shown }) => shown ?? []), language });
-  return worstExit(counting.map(({ exitCode }) => exitCode));
+  await printRuns(io, done, { ...display, repeat });
+  await printGithubSummary(io, done, display);
+  return runsExit(done);
 }
 
-/** Prints how runs ended: the summary of each, repetitions, totals. */
-export async function conclude(
-  io: Io,
-  done: readonly RunDone[],
-  options: { readonly json: boolean; readonly repeat: number; readonly language: Language },
-): Promise<void> {
-  const { language } = options;
-  if (options.json) {
-    for (const { playbook, exitCode, dir, record, seed, error } of done) {
-      io.stdout.write(
-        `${JSON.stringify({ type: "result", playbook: playbook.name, outcome: record?.outcome ?? (error === undefined ? "refused" : "error"), exitCode, dir, seed, verdict: record?.verdict ?? null })}\n`,
-      );
-    }
-    return;
-  }
-  const { renderSummary } = await import("../../report/run/terminal-summary.ts");
-  const { reportPage } = await import("../../evidence/reports.ts");
-  const { withPreviousRun } = await import("../../evidence/previous-run.ts");
-  const { renderSinceLastRun } = await import("../../report/history/since-last-run.ts");
-  for (const { shown, dir, error } of done) {
-    if (error !== undefined) io.stdout.write(printLines(["", say`The drill ended with an error: ${error}`], language));
-    if (shown === null || dir === null) continue;
-    io.stdout.write(`\n${renderSummary(shown, { color: io.color, width: io.stdout.columns, language })}`);
-    const runs = options.repeat === 1 ? withPreviousRun(dir) : null;
-    if (runs !== null) io.stdout.write(`\n${renderSinceLastRun(runs, io.stdout.columns, language)}`);
-    io.stdout.write(printLines(["", say`Report: ${`${relative(io.cwd, dir) || "."}/${reportPage(language)}`}`], language));
-  }
-  if (options.repeat > 1) {
-    const { renderRepeats, summarizeRepeats } = await import("../../report/run/repeat.ts");
-    for (const records of groupBy(
-      done.flatMap(({ record }) => (record === null ? [] : [record])),
-      (record) => record.run.playbook.name,
-    ).values()) {
-      io.stdout.write(`\n${renderRepeats(summarizeRepeats(records), language)}`);
-    }
-  }
-  const counting = done.filter(({ isRetried }) => isRetried !== true);
-  if (counting.length > 1 && options.repeat === 1) {
-    const counts = groupBy(counting, ({ record }) => record?.outcome ?? "refused");
-    const outcomes = [...counts].map(([outcome, runs]) => say`${runs.length} ${OUTCOME_TEXT[outcome]}{@runs}`);
-    io.stdout.write(printLines(["", say`${counted(counting.length, "playbook")}: ${listNames(outcomes)}`], language));
-  }
+/** Flags whose values an exercise takes from its plan. */
+const PLANNED_FLAGS = ["set", "seed", "repeat", "retry"];
+/** Flags that the command to continue an exercise must repeat. */
+const KEPT_FLAGS = ["plan", "context", "config-file", "reports", "approval", "operator-key", "key", "lang", "operator", "step"];
+
+async function startExercise(io: Io, options: ParsedOptions, saved: SavedExercise): Promise<number> {
+  const display = displayFlags(options, await languageFor(io, help, options));
+  const extra = [...wordsOf(options, PLANNED_FLAGS), ...options.positionals.filter((name) => !saved.exercise.named.includes(name))];
+  if (extra.length > 0) throw errorOf("USAGE", say`an exercise runs as it was planned`, say`leave out: ${shellWords(extra)}`);
+  const [{ runExercise }, { printExercise }] = await Promise.all([import("../../app/exercise/run.ts"), import("../print/exercise.ts")]);
+  const result = await runExercise(io, saved, {
+    ...display,
+    ...approvalFiles(options),
+    ...targetChoice(options),
+    reportsDir: reportsDirOf(io, options.text("reports")),
+    operator: options.text("operator"),
+    keyFile: options.text("key"),
+    restart: options.on("restart"),
+    step: options.on("step"),
+    until: timeFlag(options, "until"),
+  });
+  printExercise(io, result, display, wordsOf(options, KEPT_FLAGS));
+  return result.record.exitCode;
 }

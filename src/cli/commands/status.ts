@@ -1,4 +1,4 @@
-import { type Io, paint } from "../../app/io.ts";
+import type { Io } from "../../app/io.ts";
 import { describedClusters } from "../../app/target/described-clusters.ts";
 import { hostOf, isOutOfReach, openTarget } from "../../app/target/open-target.ts";
 import { parseNamed } from "../../app/target/use-target.ts";
@@ -17,6 +17,7 @@ import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { formatSize } from "../../util/size.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
+import { paint } from "../paint.ts";
 import { expectPositionals } from "../parse-flags.ts";
 
 export const help: CommandHelp = {

@@ -1,7 +1,6 @@
 import { resolve } from "node:path";
 import type { Io } from "../../app/io.ts";
 import { hostOf } from "../../app/target/open-target.ts";
-import { KIND_OPTIONS, withKubernetesFlag } from "../../app/target/target-spec.ts";
 import { checkName, parseTarget } from "../../app/target/use-target.ts";
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
@@ -12,6 +11,7 @@ import { parseSize } from "../../util/size.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
 import { copyKubeconfig, requireOwnKubeconfig } from "../kubeconfig-file.ts";
 import { expectPositionals, membersFlag, numberFlag } from "../parse-flags.ts";
+import { KIND_OPTIONS, withKubernetesFlag } from "../target-flags.ts";
 
 export const help: CommandHelp = {
   name: "up",

@@ -1,4 +1,4 @@
-import { type Io, paint } from "../../app/io.ts";
+import type { Io } from "../../app/io.ts";
 import { parseAll, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
 import { errorOf } from "../../core/errors.ts";
@@ -9,6 +9,7 @@ import { some } from "../../text/lists.ts";
 import { messageText, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { type CommandHelp, parseOptions, SET_OPTION } from "../command.ts";
+import { paint } from "../paint.ts";
 import { setFlags } from "../parse-flags.ts";
 
 export const help: CommandHelp = {

@@ -1,6 +1,7 @@
 import type { Io } from "../../../app/io.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import { expectPositionals } from "../../parse-flags.ts";
+import { renderError } from "../../render-error.ts";
 
 export const help: CommandHelp = {
   name: "fleet check",
@@ -23,5 +24,5 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     import("../../../app/fleet/pod.ts"),
     import("../../../app/fleet/check-fleet.ts"),
   ]);
-  return checkFleet(openPod(io, options.positionals[0] ?? ""));
+  return checkFleet(openPod(io, options.positionals[0] ?? ""), (error) => renderError(error, io));
 }

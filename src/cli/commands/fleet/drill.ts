@@ -1,5 +1,6 @@
 import type { Io } from "../../../app/io.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
+import { languageFor } from "../../lang.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 
 export const help: CommandHelp = {
@@ -26,5 +27,6 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     import("../../../app/fleet/pod.ts"),
     import("../../../app/fleet/drill-cluster.ts"),
   ]);
-  return drillCluster(openPod(io, options.positionals[0] ?? ""));
+  const [{ fleetPrinter }, language] = await Promise.all([import("../../print/fleet.ts"), languageFor(io, help, options)]);
+  return drillCluster({ ...openPod(io, options.positionals[0] ?? ""), language, print: fleetPrinter(language) });
 }

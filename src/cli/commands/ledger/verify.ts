@@ -1,7 +1,7 @@
 import { existsSync, statSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { reportsDirOf } from "../../../app/run/run-many.ts";
+import { reportsDirOf } from "../../../app/run/reports-folder.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { messageJson, say } from "../../../text/say.ts";

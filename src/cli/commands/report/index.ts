@@ -1,14 +1,15 @@
-import { relative, resolve } from "node:path";
+import { resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { reportsDirOf } from "../../../app/run/run-many.ts";
+import { reportsDirOf } from "../../../app/run/reports-folder.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { printLines } from "../../../text/layout.ts";
-import { counted, type Language, messageText, say } from "../../../text/say.ts";
+import { type Language, say } from "../../../text/say.ts";
 import { bucketNamed, CLUSTER_OPTION, clustersNamed, reportsOption } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../../command.ts";
 import { HISTORY_OPTIONS, historyInput } from "../../history-input.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { expectPositionals } from "../../parse-flags.ts";
+import { printIndex } from "../../print/index-page.ts";
 import { expectFolder } from "../../run-folder.ts";
 
 export const help: CommandHelp = {
@@ -53,15 +54,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     io.stdout.write(indexFiles(input)["index.json"]);
     return EXIT.passed;
   }
-  const { oneLine } = await import("../../../report/html/escape.ts");
-  const file = writeIndex(reportsDir, input, language);
-  io.stdout.write(
-    printLines(
-      [say`${relative(io.cwd, file)}: ${counted(input.runs.length, "run")}, ${counted(input.attempts.length, "attempt")} in the ledger`],
-      language,
-    ),
-  );
-  for (const problem of input.problems ?? []) io.stdout.write(`  ✗ ${oneLine(messageText(problem, language))}\n`);
+  printIndex(io, writeIndex(reportsDir, input, language), input, language);
   return EXIT.passed;
 }
 

@@ -1,7 +1,7 @@
 import { relative, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
 import { loadRegistry } from "../../../app/registry.ts";
-import { reportsDirOf } from "../../../app/run/run-many.ts";
+import { reportsDirOf } from "../../../app/run/reports-folder.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { RedactField } from "../../../evidence/redact/rules.ts";
 import { printLines } from "../../../text/layout.ts";

@@ -1,7 +1,8 @@
 import { relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { reportsDirOf } from "../../../app/run/run-many.ts";
-import { KEY_OPTION, sealFolder, signerOf } from "../../../app/signing.ts";
+import { writeRunReports } from "../../../app/run/reports.ts";
+import { reportsDirOf } from "../../../app/run/reports-folder.ts";
+import { signerOf } from "../../../app/signing.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { isExercise } from "../../../journal/exercise-journal.ts";
@@ -10,6 +11,7 @@ import { say } from "../../../text/say.ts";
 import { reportsOption } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../../command.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
+import { KEY_OPTION } from "../../run-flags.ts";
 import { runFolder } from "../../run-folder.ts";
 
 export const help: CommandHelp = {
@@ -47,7 +49,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const format = options.text("format");
   if (runs.length === 0) throw errorOf("USAGE", say`which run?`, say`name its folder`);
   const language = await languageFor(io, help, options);
-  const { renderRun, reportPage, samplesCsv, writeReports, writeTranslated } = await import("../../../evidence/reports.ts");
+  const { renderRun, reportPage, samplesCsv } = await import("../../../evidence/reports.ts");
   const { renderExercise, writeExercise } = await import("../../../evidence/exercise/files.ts");
   if (format !== undefined) {
     if (runs.length !== 1) throw errorOf("USAGE", say`--format prints one run`, say`name one folder`);
@@ -59,14 +61,14 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   }
   const signer = signerOf(io, options.text("key"));
   const warn = (warning: string): void => io.stderr.write(`${warning}\n`);
-  const writeRun = (dir: string): string => {
-    const record = writeReports(dir);
-    sealFolder(io, dir, signer, warn);
-    return (writeTranslated(dir, language) ?? record).verdict;
+  const writeRun = async (dir: string): Promise<string> => {
+    const written = await writeRunReports(io, dir, { signer, language }, warn);
+    if ("error" in written) throw written.error;
+    return written.shown.verdict;
   };
   for (const run of runs) {
     const dir = runFolder(io, run, reportsDir);
-    const verdict = isExercise(dir) ? writeExercise(dir, signer, language, warn).record.verdict : writeRun(dir);
+    const verdict = isExercise(dir) ? writeExercise(dir, signer, language, warn).record.verdict : await writeRun(dir);
     io.stdout.write(printLines([say`${`${relative(io.cwd, dir) || "."}/${reportPage(language)}`}: ${verdict}`], language));
   }
   return EXIT.passed;

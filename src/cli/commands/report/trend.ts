@@ -1,6 +1,6 @@
 import { relative, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { reportsDirOf } from "../../../app/run/run-many.ts";
+import { reportsDirOf } from "../../../app/run/reports-folder.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { printLines } from "../../../text/layout.ts";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { reportsDirOf } from "../../../app/run/run-many.ts";
+import { reportsDirOf } from "../../../app/run/reports-folder.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { VerifyResult } from "../../../evidence/verify/verify.ts";
 import { isExercise } from "../../../journal/exercise-journal.ts";

@@ -1,7 +1,6 @@
 import { relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
 import { hostOf } from "../../../app/target/open-target.ts";
-import { CONFIG_OPTION } from "../../../app/target/target-spec.ts";
 import { checkName } from "../../../app/target/use-target.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { NODE_POD_DEFAULTS } from "../../../core/kube/node-pods.ts";
@@ -12,6 +11,7 @@ import { say } from "../../../text/say.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../../command.ts";
 import { NODES_BY_OPTIONS, nodesByFlags } from "../../nodes-by.ts";
 import { expectPositionals } from "../../parse-flags.ts";
+import { CONFIG_OPTION } from "../../target-flags.ts";
 
 export const help: CommandHelp = {
   name: "target add",

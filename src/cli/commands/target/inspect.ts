@@ -1,14 +1,15 @@
 import { relative } from "node:path";
-import { type Io, paint } from "../../../app/io.ts";
+import type { Io } from "../../../app/io.ts";
 import { hostOf } from "../../../app/target/open-target.ts";
-import { CONFIG_OPTION } from "../../../app/target/target-spec.ts";
 import { parseNamed } from "../../../app/target/use-target.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { Inspection } from "../../../targets/profile/inspect.ts";
 import { some } from "../../../text/lists.ts";
 import { messageText } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
+import { paint } from "../../paint.ts";
 import { expectPositionals } from "../../parse-flags.ts";
+import { CONFIG_OPTION } from "../../target-flags.ts";
 
 export const help: CommandHelp = {
   name: "target inspect",

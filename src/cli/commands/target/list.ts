@@ -1,7 +1,6 @@
 import { relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
 import { ownTargets } from "../../../app/target/open-target.ts";
-import { CONFIG_OPTION } from "../../../app/target/target-spec.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { targetText, targetTypes } from "../../../targets/index.ts";
 import { allMemories } from "../../../targets/profile/memory.ts";
@@ -10,6 +9,7 @@ import { rulesOf } from "../../../targets/profile/rules.ts";
 import { describedTargets } from "../../../targets/profile/standalone.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import { expectPositionals } from "../../parse-flags.ts";
+import { CONFIG_OPTION } from "../../target-flags.ts";
 
 export const help: CommandHelp = {
   name: "target list",

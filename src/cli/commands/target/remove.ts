@@ -1,6 +1,5 @@
 import { relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { CONFIG_OPTION } from "../../../app/target/target-spec.ts";
 import { parseNamed } from "../../../app/target/use-target.ts";
 import { errorOf } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
@@ -11,6 +10,7 @@ import { describedTargets } from "../../../targets/profile/standalone.ts";
 import { say } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import { expectPositionals } from "../../parse-flags.ts";
+import { CONFIG_OPTION } from "../../target-flags.ts";
 
 export const help: CommandHelp = {
   name: "target remove",

@@ -1,0 +1,61 @@
+// Plans one playbook against a live target, which is only read.
+import { EXIT } from "../../core/outcome.ts";
+import type { Plan } from "../../core/plan.ts";
+import type { Registry } from "../../core/playbook.ts";
+import { relevantFacts } from "../../core/target/playbook-needs.ts";
+import type { Target, TargetFacts } from "../../core/target/target.ts";
+import type { TargetOverrides } from "../../core/target/target-type.ts";
+import { wantsApproval } from "../../runner/guards/approval-guards.ts";
+import type { GuardFinding } from "../../runner/guards/finding.ts";
+import { refuse } from "../../runner/guards/guards.ts";
+import { planDigest } from "../../runner/plan/plan.ts";
+import { previewRun } from "../../runner/plan/preview.ts";
+import { messageText, type Text } from "../../text/say.ts";
+import type { Io } from "../io.ts";
+import { fitToTarget, type LoadedPlaybook } from "../playbooks/load-playbooks.ts";
+import { specFor } from "../target/target-spec.ts";
+import { type TargetRequest, useTarget } from "../target/use-target.ts";
+import { writePlanFile } from "./plan-file.ts";
+
+export interface PlanOptions {
+  readonly playbook: LoadedPlaybook;
+  readonly registry: Registry;
+  readonly target: TargetRequest;
+  readonly overrides: TargetOverrides;
+  readonly seed: number;
+  /** The file that the plan is saved to. */
+  readonly out?: string | undefined;
+}
+
+export interface Planned {
+  readonly plan: Plan;
+  readonly digest: string;
+  readonly findings: readonly GuardFinding[];
+  readonly facts: TargetFacts;
+  readonly target: Pick<Target, "type" | "name" | "environment">;
+  readonly needsApproval: boolean;
+  readonly exitCode: number;
+}
+
+/** Throws the guard's refusal when the target lacks what planning itself needs. */
+export async function planPlaybook(io: Io, options: PlanOptions): Promise<Planned> {
+  const { registry, seed, out } = options;
+  const tell = (text: Text): void => io.stderr.write(`${messageText(text)}\n`);
+  const spec = specFor(options.playbook, registry, options.overrides, options.target.type);
+  const { target, release } = await useTarget(io, options.target, spec, tell, io.interrupted);
+  try {
+    const playbook = await fitToTarget(options.playbook, target, tell, io.interrupted);
+    const facts = relevantFacts(await target.facts(io.interrupted), playbook, registry);
+    const { plan, findings } = await previewRun({ playbook, registry, target, seed, shell: io }, facts, io.interrupted);
+    if (plan === null) {
+      refuse(findings);
+      throw new Error("a preview without a plan names no refusal");
+    }
+    const digest = planDigest(plan);
+    if (out !== undefined) writePlanFile(io, out, plan, digest, target);
+    const exitCode = findings.every(({ ok }) => ok) ? EXIT.passed : EXIT.refused;
+    return { plan, digest, findings, facts, target, needsApproval: wantsApproval(target), exitCode };
+  } finally {
+    await release(false);
+  }
+}

@@ -1,0 +1,148 @@
+// Undoes what dead runners left behind: from this home's journals, from a bucket's, or by sweeping a target.
+
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { errorOf, errorText } from "../../core/errors.ts";
+import { EXIT } from "../../core/outcome.ts";
+import { filedUnder } from "../../core/records/bucket-records.ts";
+import { recordedText } from "../../core/records/recorded.ts";
+import type { TargetName } from "../../core/target/target-type.ts";
+import { type ActiveRun, listActive, runnerLives } from "../../runner/state.ts";
+import type { Recovered } from "../../runner/undo/sweep.ts";
+import { targetText } from "../../targets/index.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { type Language, type Message, say, type Text } from "../../text/say.ts";
+import { deadline } from "../../util/clock.ts";
+import type { Io } from "../io.ts";
+import { signerIfUsable } from "../signing.ts";
+import { describedClusters } from "../target/described-clusters.ts";
+import { openTarget } from "../target/open-target.ts";
+import { closeLost, recoverInAnyCase } from "./recover-run.ts";
+import { recoverAndSweep } from "./sweep.ts";
+
+export interface RecoverOptions {
+  /** A run's id, or the end of one. By default every open run. */
+  readonly run?: string | undefined;
+  /** Null: runs on every target. */
+  readonly target: TargetName | null;
+  /** Also finishes the runs that other machines left open in this bucket. */
+  readonly bucketUrl: string | null;
+  /** Also looks for leftovers on `target`. */
+  readonly sweep?: boolean;
+  /** Closes `run` without undoing anything. */
+  readonly forget?: boolean;
+  readonly dryRun?: boolean;
+  /** The key that signs the reports. */
+  readonly keyFile?: string | undefined;
+  readonly language: Language;
+}
+
+export interface Recovery {
+  readonly exitCode: number;
+  readonly results: readonly Recovered[];
+  /** Targets that are still broken. */
+  readonly broken: readonly string[];
+  /** Runs that stay open because their target was out of reach. */
+  readonly unreached: readonly string[];
+  /** Described clusters that this home knows no run of; one may have died elsewhere. */
+  readonly unknown: readonly string[];
+}
+
+/** Something that a dry run would undo. */
+export type Leftover =
+  | { readonly type: "pending"; readonly run: string; readonly target: string; readonly pending: readonly Text[] }
+  | { readonly type: "residue"; readonly kind: string; readonly what: string; readonly fix: readonly Text[] };
+
+export interface RecoveryListener {
+  readonly onProgress: (line: Text) => void;
+  readonly onLeftover: (leftover: Leftover, line: Text) => void;
+  /** Called as soon as the undo is over, because sending reports to a bucket can take long. */
+  readonly onRecovered: (recovery: Recovery) => void;
+}
+
+const NOTHING_UNDONE: Recovery = { exitCode: EXIT.passed, results: [], broken: [], unreached: [], unknown: [] };
+
+/** `listen` gets a context whose output names a bucket's address in place of its local copy. */
+export async function recover(io: Io, options: RecoverOptions, listen: (io: Io) => RecoveryListener): Promise<Recovery> {
+  const { bucketUrl, target, run, dryRun, forget } = options;
+  const work = (inner: Io): Promise<Recovery> => recoverOpenRuns(inner, options, listen(inner));
+  if (bucketUrl === null && !existsSync(join(io.home, "outbox"))) return work(io);
+  const { withOpenRuns } = await import("../bucket/open-runs.ts");
+  const cluster = target === null ? null : filedUnder(targetText(target));
+  return withOpenRuns(io, bucketUrl, { cluster, run, asksCluster: dryRun !== true && forget !== true }, work);
+}
+
+async function recoverOpenRuns(io: Io, options: RecoverOptions, listener: RecoveryListener): Promise<Recovery> {
+  const { run: wanted, target: named, language } = options;
+  const print = listener.onProgress;
+  const isNamed = (target: string): boolean => named === null || target === targetText(named);
+  const all = listActive(io.home).filter(({ run, target }) => run.endsWith(wanted ?? "") && isNamed(targetText(target)));
+  if (wanted !== undefined && all.length === 0)
+    throw errorOf("RUN_UNKNOWN", say`no open run "${wanted}"`, say`nothing is recorded as left broken by it; see: firedrill status`);
+  const dead = all.filter((active) => !runnerLives(io.home, active));
+  for (const active of all.filter((each) => !dead.includes(each)))
+    print(say`${active.run} is still running (pid ${active.pid}); end it with: firedrill stop ${active.run}`);
+  const sweeping = options.sweep === true ? named : null;
+  if (options.dryRun === true) {
+    if ((await listLeftovers(io, dead, sweeping, listener)) > 0) return { ...NOTHING_UNDONE, exitCode: EXIT.leftBroken };
+    print(say`nothing to recover`);
+    return NOTHING_UNDONE;
+  }
+  const signer = signerIfUsable(io, options.keyFile);
+  if (options.forget === true) {
+    if (wanted === undefined) throw errorOf("USAGE", say`--forget needs a run`, say`see: firedrill status`);
+    for (const active of dead) {
+      await closeLost(io, active, say`forgotten by ${io.user}`, signer, language);
+      print(say`${active.run} is closed; nothing was put back on ${targetText(active.target)}`);
+    }
+    return NOTHING_UNDONE;
+  }
+  const recoverRuns = async (runs: readonly ActiveRun[]): Promise<readonly Recovered[]> => {
+    const done: Recovered[] = [];
+    for (const active of runs) done.push(await recoverInAnyCase(io, active, signer, print, language));
+    return done;
+  };
+  const results = sweeping === null ? await recoverRuns(dead) : await recoverAndSweep(io, sweeping, dead, recoverRuns, print);
+  const unknown = all.length === 0 && sweeping === null ? (await describedClusters(io)).filter(isNamed) : [];
+  const recovery = { ...judgeResults(results), results, unknown };
+  listener.onRecovered(recovery);
+  return recovery;
+}
+
+function judgeResults(results: readonly Recovered[]): Pick<Recovery, "exitCode" | "broken" | "unreached"> {
+  const broken = [
+    ...new Set(results.filter(({ left, unreachable }) => left.length > 0 && unreachable !== true).map(({ target }) => target)),
+  ];
+  const unreached = results.flatMap(({ run, unreachable }) => (unreachable === true && run !== null ? [run] : []));
+  return { broken, unreached, exitCode: broken.length > 0 ? EXIT.leftBroken : unreached.length > 0 ? EXIT.inconclusive : EXIT.passed };
+}
+
+/** Returns how many it found. */
+async function listLeftovers(
+  io: Io,
+  dead: readonly ActiveRun[],
+  sweeping: TargetName | null,
+  { onLeftover }: RecoveryListener,
+): Promise<number> {
+  const { pendingOf } = await import("../../runner/undo/recover.ts");
+  for (const active of dead) {
+    const [pending, target] = [pendingOf(active), targetText(active.target)];
+    const todo = pending.length === 0 ? say`was not closed; nothing is left to undo` : joinTexts(pending, ";");
+    onLeftover({ type: "pending", run: active.run, target, pending }, say`${active.run} on ${target}: ${todo}`);
+  }
+  if (sweeping === null) return dead.length;
+  await using opened = await openTarget(io, { ...sweeping, inAnyState: true, needsMachines: true }, io.interrupted).catch(
+    (error: unknown) => {
+      const unseen: Message = say`could not look at ${targetText(sweeping)}: ${errorText(error)}`;
+      throw errorOf("TARGET_UNREACHABLE", unseen, say`see: firedrill status`, error);
+    },
+  );
+  using budget = deadline(say`looking for leftovers`, 60_000, io.interrupted);
+  const found = await opened.residue([], budget.signal);
+  for (const residue of found) {
+    const fix = residue.fix.map(opened.describe);
+    const line = say`${recordedText(residue.what, residue.message)}: ${joinTexts(fix, ";") || say`by hand`}`;
+    onLeftover({ type: "residue", kind: residue.kind, what: residue.what, fix }, line);
+  }
+  return dead.length + found.length;
+}

@@ -1,0 +1,54 @@
+// The order of a recovery that also sweeps the target.
+
+import { FiredrillError } from "../../core/errors.ts";
+import type { TargetName } from "../../core/target/target-type.ts";
+import type { ActiveRun } from "../../runner/state.ts";
+import type { Recovered } from "../../runner/undo/sweep.ts";
+import { targetText } from "../../targets/index.ts";
+import type { Text } from "../../text/say.ts";
+import type { Io } from "../io.ts";
+import { openTarget } from "../target/open-target.ts";
+
+/**
+ * The journals first, because what they record is exact: a look takes data that was set aside for old where a member runs without it. API servers
+ * before the journals, or each of their undos waits minutes for one. A journal that could not be followed may be after the sweep.
+ */
+export async function recoverAndSweep(
+  io: Io,
+  name: TargetName,
+  dead: readonly ActiveRun[],
+  recoverRuns: (runs: readonly ActiveRun[]) => Promise<readonly Recovered[]>,
+  print: (line: Text) => void,
+): Promise<readonly Recovered[]> {
+  const { startApiServers, sweepTarget } = await import("../../runner/undo/sweep.ts");
+  const options = { home: io.home, operator: io.user, onEvent: () => undefined, onProgress: print };
+  const repaired: string[] = [];
+  const repair = (what: string): void => void repaired.push(what);
+  const begin = async (): Promise<readonly Text[]> => {
+    await using target = await openTarget(io, { ...name, repair, inAnyState: true, needsMachines: true }, io.interrupted);
+    return [...repaired.splice(0), ...(await startApiServers(target, options))];
+  };
+  const restored = await (dead.length === 0 ? Promise.resolve([]) : begin()).catch(() => {
+    // What is wrong with the target is told by the journals, which are not held up by it.
+    io.interrupted.throwIfAborted();
+    return [];
+  });
+  const results: readonly Recovered[] =
+    restored.length === 0 ? [] : [{ run: null, target: targetText(name), restored, left: [], dir: null }];
+  const first = await recoverRuns(dead);
+  const wasLeft = (index: number): boolean => (first[index]?.left.length ?? 0) > 0;
+  await using target = await openTarget(io, { ...name, repair, inAnyState: true, needsMachines: true }, io.interrupted).catch(
+    (error: unknown) => {
+      // A throw-away target goes with its last run.
+      if (dead.length > 0 && error instanceof FiredrillError && error.code === "TARGET_UNKNOWN") return null;
+      throw error;
+    },
+  );
+  if (target === null) return [...results, ...first];
+  const found = await sweepTarget(target, null, options);
+  const swept = { ...found, restored: [...repaired, ...found.restored] };
+  const again = await recoverRuns(dead.filter((_run, index) => wasLeft(index)));
+  const before = first.map((done, index) => (wasLeft(index) ? { ...done, left: [] } : done));
+  // Whoever looked last says what is left.
+  return [...results, ...before, again.length === 0 ? swept : { ...swept, left: [] }, ...again];
+}

@@ -1,0 +1,89 @@
+// Restores a copy of one backup, as a run of the shipped playbook for its kind.
+
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { volumePlace } from "../../core/data/volume-access.ts";
+import { errorOf } from "../../core/errors.ts";
+import { EXIT } from "../../core/outcome.ts";
+import type { Playbook } from "../../core/playbook.ts";
+import { say } from "../../text/say.ts";
+import { parseDuration } from "../../util/duration.ts";
+import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
+import type { Io } from "../io.ts";
+import { loadPlaybooks } from "../playbooks/load-playbooks.ts";
+import type { Display } from "../progress.ts";
+import { loadRegistry } from "../registry.ts";
+import { type RunDone, runMany, runsExit } from "../run/run-many.ts";
+import { signerOf } from "../signing.ts";
+import { resolveTarget } from "../target/use-target.ts";
+import { countsOfCluster } from "./backup-comparison.ts";
+import { type RehearsalRequest, type RehearsalSettings, rehearsalRequest } from "./request.ts";
+
+export interface RehearseOptions extends RehearsalSettings, Display {
+  /** A path or an address. */
+  readonly backup: string;
+  readonly reportsDir: string;
+  readonly operator?: string | undefined;
+  /** The key that signs the report. */
+  readonly keyFile?: string | undefined;
+}
+
+export interface Rehearsal {
+  readonly request: RehearsalRequest;
+  /** Empty when the settings make the playbook invalid. */
+  readonly done: readonly RunDone[];
+  readonly exitCode: number;
+}
+
+export async function rehearse(io: Io, options: RehearseOptions): Promise<Rehearsal> {
+  const request = await rehearsalRequest(io, options.backup, options);
+  const isSnapshot = request.kind === "etcd";
+  const wanted = isSnapshot ? { ...wantedOf(io, options), ...volumeOf(options, request.parameters.backup) } : {};
+  const registry = await loadRegistry();
+  const playbooks = await loadPlaybooks(io, [`${SHIPPED_PREFIX}${request.playbook}`], registry, request.parameters, options.json === true);
+  if (playbooks === null) return { request, done: [], exitCode: EXIT.usage };
+  const compared =
+    isSnapshot && options.against !== undefined ? { compareWith: await countsOfCluster(io, { ...options, target: options.against }) } : {};
+  const done = await runMany(io, {
+    ...options,
+    playbooks: playbooks.map((playbook) => withParameters(playbook, { ...wanted, ...compared })),
+    registry,
+    // With a snapshot, the context says where its claim or its original is.
+    target: resolveTarget(isSnapshot ? { ...options, context: undefined } : options, "standalone"),
+    isRehearsalCommand: true,
+    signer: signerOf(io, options.keyFile),
+  });
+  return { request, done, exitCode: runsExit(done) };
+}
+
+function wantedOf(io: Io, options: RehearsalSettings): Readonly<Record<string, unknown>> {
+  const { within, encryptionConfig: config, etcdOnly = false } = options;
+  if (within !== undefined && parseDuration(within) === undefined)
+    throw errorOf("USAGE", say`--within "${within}" is not a time with a unit`, say`for example: --within 15m`);
+  if (config !== undefined && etcdOnly)
+    throw errorOf("USAGE", say`--encryption-config is for the API server, and --etcd-only starts none`, say`leave one of them out`);
+  if (config !== undefined && !existsSync(resolve(io.cwd, config)))
+    throw errorOf("USAGE", say`there is no file "${config}"`, say`name the file that the API servers have as --encryption-provider-config`);
+  return {
+    apiServer: !etcdOnly,
+    ...(within === undefined ? {} : { within }),
+    ...(config === undefined ? {} : { encryptionConfig: resolve(io.cwd, config) }),
+  };
+}
+
+/** How a claim is read; flags for it are refused where there is none. */
+function volumeOf(options: RehearsalSettings, backup: string): { readonly volume?: Readonly<Record<string, unknown>> } {
+  const { context, image, asRoot = false } = options;
+  if (volumePlace(backup) !== null)
+    return { volume: { ...(context === undefined ? {} : { context }), ...(image === undefined ? {} : { image }), asRoot } };
+  const flag = image !== undefined ? "--image" : asRoot ? "--as-root" : null;
+  if (flag === null) return {};
+  throw errorOf("USAGE", say`${flag} is for a backup in a volume claim`, say`leave it out, or name pvc://NAMESPACE/CLAIM/PATH`);
+}
+
+function withParameters(playbook: Playbook, more: Readonly<Record<string, unknown>>): Playbook {
+  return {
+    ...playbook,
+    method: playbook.method.map((step) => (step.kind === "drill" ? { ...step, with: { ...step.with, ...more } } : step)),
+  };
+}

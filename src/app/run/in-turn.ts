@@ -1,0 +1,27 @@
+// The one loop over playbooks that share a cluster. Exercises have their own, which can be resumed.
+import type { Health } from "../../runner/health.ts";
+import type { Text } from "../../text/say.ts";
+import type { LoadedPlaybook } from "../playbooks/load-playbooks.ts";
+
+interface Turns<Run> {
+  readonly run: (playbook: LoadedPlaybook) => Promise<readonly Run[]>;
+  /** True for a run after which no playbook may start. */
+  readonly isLast: (run: Run) => boolean;
+  /** Asked between two playbooks. Null skips the check. */
+  readonly checkHealth: (() => Promise<Health>) | null;
+}
+
+/** Runs each playbook once the cluster has recovered from the one before. `unhealthy` says why the rest did not start. */
+export async function runInTurn<Run>(
+  playbooks: readonly LoadedPlaybook[],
+  { run, isLast, checkHealth }: Turns<Run>,
+): Promise<{ readonly done: readonly Run[]; readonly unhealthy: Text | null }> {
+  const done: Run[] = [];
+  for (const [index, playbook] of playbooks.entries()) {
+    const health = index === 0 ? undefined : await checkHealth?.();
+    if (health?.healthy === false) return { done, unhealthy: health.because };
+    done.push(...(await run(playbook)));
+    if (done.some(isLast)) break;
+  }
+  return { done, unhealthy: null };
+}

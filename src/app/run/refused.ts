@@ -1,0 +1,38 @@
+import { errorLine, FiredrillError } from "../../core/errors.ts";
+import { EXIT } from "../../core/outcome.ts";
+import type { Playbook } from "../../core/playbook.ts";
+import { subjectField } from "../../core/records/subject.ts";
+import type { LedgerInput } from "../../journal/ledger.ts";
+import { targetText } from "../../targets/index.ts";
+import { messageText, type Text } from "../../text/say.ts";
+import type { Io } from "../io.ts";
+import type { TargetRequest } from "../target/use-target.ts";
+
+interface Attempted {
+  readonly target: TargetRequest;
+  readonly reportsDir: string;
+  readonly operator?: string | undefined;
+}
+
+/** Attempts that ended before there was a target to run on are attempts as well. */
+export async function noteRefused(
+  io: Io,
+  playbooks: readonly Pick<Playbook, "name">[],
+  { target, reportsDir, operator = io.user }: Attempted,
+  why: FiredrillError | Text,
+  ending: Pick<LedgerInput, "outcome" | "exitCode"> = { outcome: "refused", exitCode: EXIT.refused },
+): Promise<void> {
+  const [{ newRunId }, { appendLedger }] = await Promise.all([import("../../runner/execute.ts"), import("../../journal/ledger.ts")]);
+  const where = targetText({ type: target.type ?? "", name: target.name ?? "" });
+  for (const playbook of playbooks) {
+    const { name } = playbook;
+    const attempt = { run: newRunId(name), playbook: name, target: where, ...subjectField(playbook), operator, journalHead: null };
+    appendLedger(reportsDir, { ...attempt, event: "opened", outcome: null, exitCode: null, detail: null });
+    appendLedger(reportsDir, {
+      ...attempt,
+      event: "closed",
+      ...ending,
+      detail: why instanceof FiredrillError ? errorLine(why) : messageText(why),
+    });
+  }
+}

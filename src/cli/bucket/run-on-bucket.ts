@@ -1,0 +1,25 @@
+// Runs a command that works on folders against a bucket.
+
+import { asBucket, readFromBucket } from "../../app/bucket/as-folder.ts";
+import { writeToBucket } from "../../app/bucket/writing.ts";
+import type { Io } from "../../app/io.ts";
+import { openBucket } from "../../clients/s3/bucket.ts";
+import { type Command, parseOptions } from "../command.ts";
+import { RUN_ADDRESS } from "./options.ts";
+
+export async function runOnBucket(command: Command, given: readonly string[], url: string, io: Io): Promise<number> {
+  const args = given.map((arg) => (arg.startsWith(`${url}/`) ? arg.replace(RUN_ADDRESS, "$2") : arg));
+  const use = (await command.bucket?.(parseOptions(command.help, args), io)) ?? null;
+  if (use === null) return command.run(args, io);
+  using bucket = openBucket(url, io.env);
+  const run = (inner: Io, dir: string): Promise<number> => {
+    const there = args.map((arg) => (arg === url ? dir : arg === `--reports=${url}` ? `--reports=${dir}` : arg));
+    return command.run(withoutCluster(there), inner);
+  };
+  if ("reads" in use) return await readFromBucket(io, bucket, use.reads, run);
+  return await writeToBucket(io, bucket, use.writes, (inner, { reportsDir }) => asBucket(inner, reportsDir, bucket.url, run));
+}
+
+function withoutCluster(args: readonly string[]): readonly string[] {
+  return args.filter((arg, index) => !/^--cluster(=|$)/.test(arg) && args[index - 1] !== "--cluster");
+}

@@ -1,0 +1,57 @@
+import { relative } from "node:path";
+import type { Io } from "../../app/io.ts";
+import type { Display } from "../../app/progress.ts";
+import type { RunDone } from "../../app/run/run-many.ts";
+import { OUTCOME_TEXT } from "../../report/terms.ts";
+import { printLines } from "../../text/layout.ts";
+import { listNames } from "../../text/lists.ts";
+import { counted, say } from "../../text/say.ts";
+import { groupBy } from "../../util/group-by.ts";
+
+/** Prints how runs ended: the summary of each, repetitions, totals. */
+export async function printRuns(io: Io, done: readonly RunDone[], options: Display & { readonly repeat?: number }): Promise<void> {
+  const { language, repeat = 1 } = options;
+  if (options.json) {
+    for (const { playbook, exitCode, dir, record, seed, error } of done) {
+      io.stdout.write(
+        `${JSON.stringify({ type: "result", playbook: playbook.name, outcome: record?.outcome ?? (error === undefined ? "refused" : "error"), exitCode, dir, seed, verdict: record?.verdict ?? null })}\n`,
+      );
+    }
+    return;
+  }
+  const { renderSummary } = await import("../../report/run/terminal-summary.ts");
+  const { reportPage } = await import("../../evidence/reports.ts");
+  const { withPreviousRun } = await import("../../evidence/previous-run.ts");
+  const { renderSinceLastRun } = await import("../../report/history/since-last-run.ts");
+  for (const { shown, dir, error } of done) {
+    if (error !== undefined) io.stdout.write(printLines(["", say`The drill ended with an error: ${error}`], language));
+    if (shown === null || dir === null) continue;
+    io.stdout.write(`\n${renderSummary(shown, { color: io.color, width: io.stdout.columns, language })}`);
+    const runs = repeat === 1 ? withPreviousRun(dir) : null;
+    if (runs !== null) io.stdout.write(`\n${renderSinceLastRun(runs, io.stdout.columns, language)}`);
+    io.stdout.write(printLines(["", say`Report: ${`${relative(io.cwd, dir) || "."}/${reportPage(language)}`}`], language));
+  }
+  if (repeat > 1) {
+    const { renderRepeats, summarizeRepeats } = await import("../../report/run/repeat.ts");
+    for (const records of groupBy(
+      done.flatMap(({ record }) => (record === null ? [] : [record])),
+      (record) => record.run.playbook.name,
+    ).values()) {
+      io.stdout.write(`\n${renderRepeats(summarizeRepeats(records), language)}`);
+    }
+  }
+  const counting = done.filter(({ isRetried }) => isRetried !== true);
+  if (counting.length > 1 && repeat === 1) {
+    const counts = groupBy(counting, ({ record }) => record?.outcome ?? "refused");
+    const outcomes = [...counts].map(([outcome, runs]) => say`${runs.length} ${OUTCOME_TEXT[outcome]}{@runs}`);
+    io.stdout.write(printLines(["", say`${counted(counting.length, "playbook")}: ${listNames(outcomes)}`], language));
+  }
+}
+
+/** In a GitHub Actions job, adds the runs that count to the step's summary. */
+export async function printGithubSummary(io: Io, done: readonly RunDone[], { json = false, language }: Display): Promise<void> {
+  const { tellGithub } = await import("../github-summary.ts");
+  const counting = done.filter(({ isRetried }) => isRetried !== true);
+  const records = counting.flatMap(({ record }) => record ?? []);
+  tellGithub(io, records, json, { records: counting.flatMap(({ shown }) => shown ?? []), language });
+}

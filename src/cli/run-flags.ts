@@ -1,0 +1,44 @@
+// Flags that the commands which run drills have in common.
+
+import type { Display } from "../app/progress.ts";
+import type { ApprovalFiles } from "../app/run/approval.ts";
+import type { Language } from "../text/say.ts";
+import type { OptionHelp, ParsedOptions } from "./command.ts";
+
+/** Of every command that writes a run's reports. */
+export const KEY_OPTION: OptionHelp = {
+  flag: "key",
+  value: "FILE",
+  description: "sign with this private key (from: firedrill keys init)",
+  default: "FIREDRILL_SIGNING_KEY_FILE, else FIREDRILL_SIGNING_KEY, else unsigned",
+};
+
+export const APPROVAL_OPTIONS: readonly OptionHelp[] = [
+  {
+    flag: "approval",
+    value: "FILE",
+    description: "a second person's approval of the plan (from: firedrill approve)",
+    default: "beside the plan: plan.approval.json",
+  },
+  {
+    flag: "operator-key",
+    value: "FILE",
+    description: "your SSH key, for a run that was approved",
+    default: "FIREDRILL_SSH_KEY, else the usual one in ~/.ssh, else the agent's only one",
+  },
+];
+
+/** Of the commands that speak into an exercise. */
+export const SPEAKER_OPTIONS: readonly OptionHelp[] = [
+  { flag: "by", value: "NAME", description: "who says so, for the report", default: "the login name" },
+  { flag: "exercise", value: "ID", description: "which exercise, by its id or the end of it", default: "the only open one" },
+  { flag: "json", description: "print the result as JSON" },
+];
+
+export function approvalFiles(options: ParsedOptions): ApprovalFiles {
+  return { planFile: options.text("plan"), approvalFile: options.text("approval"), operatorKey: options.text("operator-key") };
+}
+
+export function displayFlags(options: ParsedOptions, language: Language): Display {
+  return { json: options.on("json"), quiet: options.on("quiet"), verbose: options.on("verbose"), language };
+}
