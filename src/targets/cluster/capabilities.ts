@@ -1,5 +1,4 @@
-// What can be done to a cluster with what was found on its machines, and for everything else the reason. A machine that cannot be asked now is taken to
-// be like the others.
+// Derives a cluster's capabilities from its machines, with a reason for each missing one. An unreachable machine is assumed to be like the others.
 
 import { CAPABILITIES, type Capability } from "../../core/target/target.ts";
 import { entered, type NodeMachine, type NodeTools, type Workers } from "../../nodes/access/node-access.ts";
@@ -14,19 +13,19 @@ const TOOLS_MS = 10_000;
 export interface CapabilityOptions {
   readonly machines: readonly NodeMachine[];
   readonly workers?: Workers | undefined;
-  /** What the distribution never offers. */
+  /** Capabilities that the distribution never offers. */
   readonly ruledOut?: Layout["lacks"];
   readonly hasKube: boolean;
   readonly hasEtcd: boolean;
-  /** Names of the machines that members of etcd run on. */
+  /** Names of the machines that run etcd members. */
   readonly etcdOn: readonly string[];
   /** Machines whose etcd Firedrill cannot stop and start. */
   readonly unkeptOn?: readonly NodeMachine[];
-  /** There is a person to ask. */
+  /** Whether an operator can be prompted. */
   readonly canAsk: boolean;
 }
 
-/** And one sentence for each that this cluster has not. */
+/** Returns the capabilities, and a reason for each missing one. */
 export async function capabilitiesOf(
   { machines, workers, hasKube, hasEtcd, etcdOn, unkeptOn = [], canAsk, ruledOut = {} }: CapabilityOptions,
   signal: AbortSignal,
@@ -61,7 +60,7 @@ export async function capabilitiesOf(
   const noHolding = lacking.length === 0 ? null : joinTexts(lacking);
   const noSwitch = machines.filter(({ access }) => access.setPower === null);
   const unproved = machines.filter(({ access }) => access.isOff === null);
-  /** Null: it can. */
+  /** The reason a capability is missing; null if it is available. */
   const why: Readonly<Record<Capability, Text | null>> = {
     etcd: hasEtcd ? null : noEtcd,
     etcdProcess: noEtcd,

@@ -11,23 +11,23 @@ import type { ControlPlaneRole, ProcessScan } from "../../nodes/layouts/processe
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { say } from "../../text/say.ts";
 
-/** An etcd member whose machine we get to, as it was found there. */
+/** An etcd member on a reachable machine. */
 export interface ClusterMember extends ExpectedMember {
   readonly machine: NodeMachine;
   readonly service: Service;
   /** On the machine; holds `member`. */
   readonly dataDir: string;
-  /** On the machine, as far as its settings name them. */
+  /** Paths on the machine, where its settings name them. */
   readonly tlsFiles?: Readonly<Record<"ca" | "cert" | "key", string | undefined>>;
 }
 
-/** A member found on a machine. Without a service it can be asked, but not stopped or started. */
+/** A member found on a machine. Without a service it can be queried, but not stopped or started. */
 export type FoundMember = Omit<ClusterMember, "service"> & { readonly service: Service | null };
 
-/** A member, with where it runs as far as that is known. */
+/** A member and, if known, where it runs. */
 export type LookedMember = ExpectedMember & Partial<Pick<ClusterMember, "machine" | "service" | "dataDir">>;
 
-/** Who is where. The functions throw USAGE for a name that stands for nothing. */
+/** Looks up machines and members. The functions throw USAGE for an unknown name. */
 export interface Places {
   readonly layout: Layout;
   readonly machineOf: MachineOf;
@@ -37,26 +37,26 @@ export interface Places {
   readonly members?: readonly ClusterMember[];
 }
 
-/** What one look into a node's machine tells, in one short script. */
+/** The result of one scan of a node's machine. */
 export interface NodeScan extends ProcessScan {
-  /** Boot id of the kernel and start time of process 1: other after every boot, of a machine and of a container. */
+  /** Kernel boot id plus the start time of PID 1, so it changes on every boot of a machine or container. */
   readonly boot: string;
-  /** Components that nothing holds down: their keeper may start them at any moment. */
+  /** Components that aren't held down, so their keeper may start them at any moment. */
   readonly manifests: readonly ControlPlaneRole[];
   /** Components that a drill holds down. */
   readonly held: readonly ControlPlaneRole[];
   /** Copies of etcd's data that are set aside. */
   readonly dataAsides: readonly { readonly tag: string; readonly path: string }[];
   readonly pkiAsides: readonly string[];
-  /** Packet filter rules of ours, summed by tag. Looked for only where a marker says that there may be some. */
+  /** Firedrill's packet filter rules, summed by tag. Listed only if the marker file exists. */
   readonly cuts: readonly { readonly tag: string; readonly packets: number }[];
-  /** Directed peer links cut into this node: the names of the members cut off from it, with packets dropped. */
+  /** Cut peer links into this node, by source member, with packets dropped. */
   readonly linkCuts: readonly { readonly from: string; readonly packets: number }[];
-  /** Directed peer links into this node that are slowed. `heldMs` is null without traffic, and when the process that holds is gone. */
+  /** Slowed peer links into this node. `heldMs` is null without traffic, or if the delaying process is gone. */
   readonly linkDelays: readonly Omit<LinkView, "to" | "cut" | "blocked">[];
 }
 
-/** What the operations on a cluster need. */
+/** Context for operations on a cluster. */
 export interface ClusterContext extends Places {
   readonly type: "kind" | "cluster";
   readonly name: string;
@@ -64,21 +64,21 @@ export interface ClusterContext extends Places {
   readonly machines: readonly NodeMachine[];
   readonly members: readonly ClusterMember[];
   readonly clients: EtcdClients;
-  /** Null: etcd alone, without any Kubernetes. */
+  /** Null for standalone etcd. */
   readonly kube: KubeClient | null;
-  /** How members and API servers are reached. Keys by path only. */
+  /** Endpoints of members and API servers. Keys by path only. */
   readonly connection: () => Connection;
   readonly readState: (signal: AbortSignal) => Promise<ClusterView>;
-  /** Throws TARGET_UNREACHABLE when the machine cannot be asked. */
+  /** Throws TARGET_UNREACHABLE if the machine is unreachable. */
   readonly scan: (machine: NodeMachine, signal: AbortSignal) => Promise<NodeScan>;
-  /** Makes the next look ask for the power of this node again. */
+  /** Makes the next read query this node's power state again. */
   readonly forgetPower: (node: string) => void;
   /** Private folder on the runner's machine. */
   readonly dir: string;
   readonly snapshotDir: string;
   /** etcd's programs on the runner's machine, found when first needed. */
   readonly tools: (signal: AbortSignal) => Promise<EtcdTools>;
-  /** Asks a person; null where there is nobody. */
+  /** Prompts the operator; null if there is none. */
   readonly prompt: ((text: string, signal: AbortSignal) => Promise<string>) | null;
 }
 

@@ -1,4 +1,4 @@
-// When the credentials of a connection end: the kubeconfig's user, and etcd's client certificate.
+// Expiry of a connection's credentials: the kubeconfig's user and etcd's client certificate.
 import { readFile } from "node:fs/promises";
 import { certificateLife } from "../../clients/kube/auth/credential-life.ts";
 import { readKubeconfig } from "../../clients/kube/config.ts";

@@ -12,7 +12,7 @@ import { type OpenClusterOptions, openCluster } from "./open.ts";
 const never = new AbortController().signal;
 const dir = mkdtempSync(join(tmpdir(), "firedrill-open-"));
 const ETCD = "/etc/kubernetes/pki/etcd";
-/** Nobody listens at this address on the ports of a control plane. */
+/** Nothing listens on the control plane ports at this address. */
 const NOBODY = "127.7.7.7";
 let pki: Pki;
 let nodes: FakeNode[];
@@ -22,7 +22,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(dir, { recursive: true }));
 beforeEach(() => {
-  // As they come: not in order.
+  // Deliberately unsorted.
   const worker = fakeNode("w-1", { controlPlane: false, address: NOBODY });
   worker.onScript = () => "b boot 1\np kubelet 7 70 S";
   nodes = [worker, controlPlane("cp-2"), controlPlane("cp-1")];
@@ -64,7 +64,7 @@ async function open(other: Partial<OpenClusterOptions> = {}): Promise<Target> {
   return openCluster({ ...target, tools: async () => Promise.reject(new Error("no etcd here")) }, never);
 }
 
-test("opens while etcd, the API servers and a node are down, and says what is down", async () => {
+test("opens while etcd, the API servers and a node are down, and reports them as down", async () => {
   const worker = nodes[0];
   if (worker !== undefined) worker.power = "stopped";
   await using target = await open();
@@ -93,7 +93,7 @@ test("the same cluster has the same fingerprint, whichever node is read", async 
   expect(second.fingerprint).toBe(first.fingerprint);
 });
 
-test("a change of power by an operation is seen by the very next look", async () => {
+test("the next read sees a power change made by an operation", async () => {
   await using target = await open();
   const worker = nodes[0];
   if (worker === undefined) throw new Error("no worker");
@@ -104,7 +104,7 @@ test("a change of power by an operation is seen by the very next look", async ()
   expect(await power()).toBe("running");
 });
 
-test("letting go takes the keys away and lets go of every machine", async () => {
+test("disposing the target removes the keys and closes every machine", async () => {
   const target = await open();
   expect(readdirSync(join(dir, "target", "keys")).filter((name) => !name.endsWith(".lock"))).toHaveLength(1);
   await target[Symbol.asyncDispose]();
@@ -112,13 +112,13 @@ test("letting go takes the keys away and lets go of every machine", async () => 
   expect(nodes.map(({ disposed }) => disposed)).toEqual([true, true, true]);
 });
 
-test("what cannot be opened lets go of every machine, too", async () => {
+test("a failed open closes every machine", async () => {
   for (const node of nodes) node.power = "gone";
   await expect(open()).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
   expect(nodes.map(({ disposed }) => disposed)).toEqual([true, true, true]);
 });
 
-test("without machines it is what the API can do; without an API and with hosts that are no nodes, no node is told of", async () => {
+test("without machines only API capabilities remain, and standalone etcd hosts are not nodes", async () => {
   const kubeconfig = join(dir, "own.kubeconfig");
   const [ca = "", cert = "", key = ""] = [pki.caFile, pki.clientCertFile, pki.clientKeyFile].map((file) => readFileSync(file, "base64"));
   writeFileSync(kubeconfig, kubeconfigText({ name: "k", server: "https://lb", ca, cert, key }));

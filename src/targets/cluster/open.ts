@@ -1,5 +1,5 @@
-// A cluster of machines as a target, however its nodes are reached. Opening needs one control plane node's machine and neither etcd nor an API server:
-// it is also what puts a broken cluster back.
+// Opens a cluster of machines as a target, however its nodes are reached. It needs one control plane machine but neither etcd nor an API server,
+// because it is also used to repair a broken cluster.
 
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -36,39 +36,36 @@ import type { GuardianLaunch } from "./undo-timers/guardian.ts";
 import { type UndoPodSettings, undoPods } from "./undo-timers/in-pod.ts";
 import { clusterUndoTimers } from "./undo-timers/undo-timers.ts";
 
-/** A cluster as its kind of target knows it. */
+/** A cluster as described by its target type. */
 export interface OpenClusterOptions {
   readonly type: ClusterContext["type"];
   readonly name: string;
   readonly layout: Layout;
-  /**
-   * All nodes that can be reached, and hosts of etcd's that are none; their accesses are disposed of with the target. Without any, the target can do what
-   * the API can.
-   */
+  /** All reachable nodes and external etcd hosts; their accesses are disposed with the target. If empty, the target is API-only. */
   readonly machines: readonly NodeMachine[];
   /** Set where `machines` are reached by pod; disposed of with the target. */
   readonly workers?: Workers | undefined;
-  /** Null: etcd alone, without any Kubernetes. */
+  /** Null for standalone etcd. */
   readonly kube: KubeWay | null;
-  /** How etcd is reached from here; absent: found on the machines. */
+  /** etcd's endpoints from here. If absent, they are discovered on the machines. */
   readonly etcd?: EtcdWay;
   readonly environment: Environment;
-  /** Whether it is the cluster that was added; absent where nothing was written down. */
+  /** Result of comparing it with the cluster that was added; absent if nothing was recorded. */
   readonly identity?: ClusterIdentity;
   readonly throwAway: boolean;
-  /** Private folder of this target on this machine, which outlives any one opening of it. */
+  /** The target's private local folder, which persists between runs. */
   readonly dir: string;
   readonly tools: (signal: AbortSignal) => Promise<EtcdTools>;
-  /** What only the kind of target knows, e.g. its node image. */
+  /** Facts specific to the target type, such as its node image. */
   readonly facts: Partial<TargetFacts>;
-  /** How a process is started that puts back what nodes cannot put back by themselves; null where there is none. */
+  /** Launches the guardian, which undoes what nodes can't undo themselves; null if there is none. */
   readonly guardian: GuardianLaunch | null;
   readonly undoPods?: UndoPodSettings | undefined;
-  /** Asks a person; without it the target cannot do manual steps. */
+  /** Prompts the operator; required for manual steps. */
   readonly onPrompt?: (text: string, signal: AbortSignal) => Promise<string>;
 }
 
-/** Opens it. Throws TARGET_UNREACHABLE when there are control plane nodes and the machine of none can be read. */
+/** Throws TARGET_UNREACHABLE if there are control plane nodes and none can be read. */
 export async function openCluster(options: OpenClusterOptions, signal: AbortSignal): Promise<Target> {
   const { type, name, layout, dir, environment, throwAway, workers } = options;
   const sorted = options.machines.toSorted((a, b) => Number(b.controlPlane) - Number(a.controlPlane) || (a.name < b.name ? -1 : 1));

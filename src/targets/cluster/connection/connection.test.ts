@@ -51,7 +51,7 @@ const connect = async (own: Partial<KubeWay> = {}): Promise<ClusterAccess> => {
 };
 const nodeOf = (name: string): FakeNode => nodes.find((node) => node.name === name) ?? fakeNode("none");
 
-test("members, API servers and the front; the kubeconfig goes to the front", async () => {
+test("finds members, API servers and the front, and points the kubeconfig at the front", async () => {
   const { connection, limits, fingerprint } = await connect();
   expect(connection.members).toEqual([
     { name: "cp-1", clientUrl: "https://10.0.0.1:2379" },
@@ -69,7 +69,7 @@ test("members, API servers and the front; the kubeconfig goes to the front", asy
   expect(fingerprint).toMatch(/^[0-9a-f]{64}$/);
 });
 
-test("keys are for their owner alone, and gone when the target is let go of", async () => {
+test("keys are owner-only and removed when the target is disposed", async () => {
   const { connection } = await connect();
   const files = [connection.tls?.keyFile ?? "", connection.tls?.certFile ?? "", connection.kube?.kubeconfig ?? ""];
   for (const file of files) expect(statSync(file).mode & 0o777).toBe(0o600);
@@ -78,12 +78,12 @@ test("keys are for their owner alone, and gone when the target is let go of", as
   expect(readdirSync(join(home, "keys"))).toEqual([]);
 });
 
-test("a control plane node that is off is a member all the same, and the others are read", async () => {
+test("a powered-off control plane node is still a member, and the others are read", async () => {
   nodeOf("cp-1").power = "stopped";
   expect((await connect()).connection.members.map(({ name }) => name)).toEqual(["cp-1", "cp-2"]);
 });
 
-test("when none answers, the files are fetched from a machine that is off", async () => {
+test("files are fetched from a stopped machine when none responds", async () => {
   for (const node of nodes) node.power = "stopped";
   await expect(connect()).rejects.toMatchObject({
     code: "TARGET_UNREACHABLE",
@@ -94,7 +94,7 @@ test("when none answers, the files are fetched from a machine that is off", asyn
   expect((await connect()).connection.tls).not.toBeNull();
 });
 
-test("the server's certificate where there is none for health checks", async () => {
+test("falls back to the server certificate when there is no health check certificate", async () => {
   for (const kind of ["crt", "key"]) {
     for (const node of nodes) {
       const bytes = node.files.get(`${ETCD}/healthcheck-client.${kind}`);
@@ -105,7 +105,7 @@ test("the server's certificate where there is none for health checks", async () 
   expect((await connect()).limits).toEqual([]);
 });
 
-test("etcd elsewhere, or with different authorities: no members, and it says so", async () => {
+test("external etcd or mismatched CAs yield no members and a stated limit", async () => {
   nodeOf("cp-2").files.set(`${ETCD}/ca.crt`, otherCa);
   const differ = await connect();
   expect(differ.members).toEqual([]);
@@ -117,7 +117,7 @@ test("etcd elsewhere, or with different authorities: no members, and it says so"
   expect(messageText(elsewhere.limits[0] ?? "")).toContain("no etcd runs on a machine that Firedrill gets to");
 });
 
-test("a member that is off keeps the name that was found before", async () => {
+test("a powered-off member keeps its remembered name", async () => {
   nodeOf("cp-2").onScript = () => "== process etcd.service /usr/bin/etcd\ne ETCD_NAME=second\ne ETCD_DATA_DIR=/data/\n";
   const first = await connect();
   expect(first.members).toMatchObject([{ name: "cp-1" }, { name: "second", dataDir: "/data", service: { unit: "etcd.service" } }]);
@@ -129,7 +129,7 @@ test("a member that is off keeps the name that was found before", async () => {
   ]);
 });
 
-test("a kubeconfig that was given is used as it is; without one and without kubeadm's an error that holds nothing of it", async () => {
+test("a given kubeconfig is used unchanged, and an invalid admin one fails without leaking it", async () => {
   const own = { kubeconfig: "/home/me/.kube/config", context: "prod" };
   const first = await connect(own);
   expect(first.connection.kube).toMatchObject(own);
@@ -152,7 +152,7 @@ test("an API server's port is read from its manifest, and remembered while its m
   expect(machines[0]?.settings?.hostName).toBe("host");
 });
 
-test("an etcd in Docker is asked, but not kept", async () => {
+test("an etcd in Docker is queried but not controlled", async () => {
   nodeOf("cp-2").onScript = () => "== process none /usr/local/bin/etcd\ne ETCD_NAME=etcd2";
   const { members, all } = await connect();
   expect([members, all].map((each) => each.map(({ name }) => name))).toEqual([["cp-1"], ["cp-1", "etcd2"]]);

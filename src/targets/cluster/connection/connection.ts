@@ -1,5 +1,5 @@
-// What a runner needs to be let in: it lies on every control plane node, and it is read from one that answers into a folder of ours that
-// goes away with the target. Key material is never anywhere else: not in arguments, not in logs, not in errors.
+// Reads credentials from a responding control plane node into a private folder that is removed with the target. Key material never appears in
+// arguments, logs or errors.
 
 import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -22,12 +22,12 @@ import { withSettings } from "./control-planes.ts";
 import { certificate, type EtcdWay, etcdAccess } from "./etcd-access.ts";
 import { type NodeFiles, openNodeFiles } from "./node-files.ts";
 
-/** What was read, and what follows from it. */
+/** A cluster's credentials and discovered topology. */
 export interface ClusterAccess extends AsyncDisposable {
   readonly connection: Connection;
-  /** With the settings of control plane nodes. */
+  /** Includes the settings of control plane nodes. */
   readonly machines: readonly NodeMachine[];
-  /** Members whose machines we get to, and all that there are; where there are none, `limits` says why. */
+  /** Members on reachable machines, and all members. If there are none, `limits` gives the reason. */
   readonly members: readonly ClusterMember[];
   readonly all: readonly LookedMember[];
   /** Digest of the cluster's CA certificate: the same from any runner. */
@@ -35,30 +35,29 @@ export interface ClusterAccess extends AsyncDisposable {
   readonly limits: readonly Text[];
 }
 
-/** How this machine reaches the Kubernetes API. */
+/** Settings for reaching the Kubernetes API from this machine. */
 export interface KubeWay {
-  /** URL of what clients use: a load balancer, or the only API server. */
+  /** The URL that clients use: a load balancer, or the only API server. */
   readonly front: string;
-  /** Null: the distribution's own is read from a control plane node. */
+  /** Null reads the distribution's admin kubeconfig from a control plane node. */
   readonly kubeconfig: string | null;
-  /** Null: the kubeconfig's current one. */
+  /** Null uses the kubeconfig's current context. */
   readonly context: string | null;
 }
 
-/** Where to read, and where to keep it. */
 export interface ClusterAccessOptions {
   readonly name: string;
   readonly layout: Layout;
   readonly machines: readonly NodeMachine[];
-  /** Null: etcd alone. */
+  /** Null for standalone etcd. */
   readonly kube: KubeWay | null;
-  /** Absent: found on the machines. */
+  /** If absent, etcd is discovered on the machines. */
   readonly etcd?: EtcdWay;
-  /** Private; the folder with the keys is made in it. */
+  /** Private parent of the keys folder. */
   readonly dir: string;
 }
 
-/** Reads from the control plane nodes that answer; from one that is off when none does. Throws TARGET_UNREACHABLE when there is nothing to read. */
+/** Reads from responding control plane nodes, or from a stopped one if none responds. Throws TARGET_UNREACHABLE if nothing can be read. */
 export async function connectCluster(options: ClusterAccessOptions, signal: AbortSignal): Promise<ClusterAccess> {
   await mkdir(options.dir, { recursive: true, mode: 0o700 });
   const scratch = await openScratchFolder(join(options.dir, "keys"));
@@ -69,7 +68,7 @@ export async function connectCluster(options: ClusterAccessOptions, signal: Abor
     const files = controlPlanes.length === 0 ? null : openNodeFiles(controlPlanes, ({ name }) => found.has(name), scratch.path);
     const kube = options.kube === null ? null : await kubeConnection(options, options.kube, controlPlanes, files, scratch.path, signal);
     const { dir, layout, etcd: way } = options;
-    // With a kubeconfig of its own an etcd elsewhere is put back also while every control plane is off.
+    // With a given kubeconfig, external etcd can be repaired even while every control plane node is off.
     const unread = files === null || (options.kube?.kubeconfig != null && !controlPlanes.some(({ name }) => found.has(name)));
     const fingerprint = unread ? await fingerprintFrom(kube, way, found, machines, signal) : await fingerprintOf(files, layout, signal);
     const etcd = await etcdAccess({ layout, machines, found, way, dir, folder: scratch.path }, signal);
@@ -92,7 +91,7 @@ export async function connectCluster(options: ClusterAccessOptions, signal: Abor
   }
 }
 
-/** What each machine that answers runs. */
+/** The etcd on each responding machine. */
 async function lookForEtcd(
   { layout, machines }: ClusterAccessOptions,
   signal: AbortSignal,
@@ -104,7 +103,7 @@ async function lookForEtcd(
       try {
         found.set(machine.name, await layout.etcd.find(machine, signal));
       } catch {
-        // One that is off is no reason not to open: it may be what has to be put back.
+        // A powered-off machine must not block opening, since it may be the one to repair.
         signal.throwIfAborted();
       }
     }),
@@ -120,7 +119,7 @@ async function kubeConnection(
   folder: string,
   signal: AbortSignal,
 ): Promise<KubeConnection> {
-  // Where no control plane can be looked into, what clients use is the only server there is to name.
+  // Without access to a control plane node, the front is the only known server.
   const servers =
     controlPlanes.length === 0
       ? [{ name: "apiserver", url: front }]
@@ -134,7 +133,7 @@ async function kubeConnection(
   );
 }
 
-/** Of a cluster whose machines nobody gets to: its authority as the kubeconfig has it, or etcd's own. */
+/** Fingerprint without control plane access: the kubeconfig's CA, or etcd's. */
 async function fingerprintFrom(
   kube: KubeConnection | null,
   etcd: EtcdWay | undefined,
@@ -144,7 +143,7 @@ async function fingerprintFrom(
 ): Promise<string> {
   if (kube !== null) {
     const ca = await (await readKubeconfig(kube)).authority();
-    // Without one of its own it is trusted as any web site is, and its address is who it is.
+    // Without its own CA the server is publicly trusted, so its address identifies it.
     return ca === null ? sha256(kube.front) : sha256(certificate(ca, kube.kubeconfig).raw);
   }
   if (etcd?.caFile !== undefined) return sha256(certificate(savedBytes(await readFile(etcd.caFile)), etcd.caFile).raw);

@@ -1,4 +1,4 @@
-// What installers let people choose on a control plane node: its host name, the API server's port, and the etcd that it uses.
+// Installer-specific settings of a control plane node: host name, API server port and etcd servers.
 
 import { join } from "node:path";
 import { z } from "zod";
@@ -15,7 +15,7 @@ const knownSchema = z.record(
   z.object({ hostName: z.string(), apiPort: z.number().nullable(), etcdServers: z.array(z.string()) }),
 );
 
-/** Read from the manifest, which is there while the server is down too. Undefined when the machine does not tell. */
+/** Reads the manifest, which exists even while the server is down. Undefined if the machine provides none. */
 export async function readSettings(
   { name, access }: NodeMachine,
   { shell }: Layout,
@@ -33,7 +33,7 @@ export async function readSettings(
   };
 }
 
-/** The machines with their settings. One that does not answer has those of last time, or else the port of the others. */
+/** Adds settings to the machines. An unresponsive one gets its remembered settings, or else the others' port. */
 export async function withSettings(
   { machines, layout, dir }: { readonly machines: readonly NodeMachine[]; readonly layout: Layout; readonly dir: string },
   answers: (machine: NodeMachine) => boolean,

@@ -1,5 +1,5 @@
-// Which members there are, and how this machine is let in to them: as a profile says, or as it is found on the machines. What was found is remembered,
-// so that a member whose machine is off keeps its name. Key material is never anywhere but in a folder that goes away with the target.
+// Finds etcd's members and credentials, from the profile or on the machines. Results are cached so that a powered-off member keeps its name. Key
+// material stays in a folder that is removed with the target.
 
 import { X509Certificate } from "node:crypto";
 import { dirname, join } from "node:path";
@@ -19,7 +19,7 @@ import { memberAt, memberFrom } from "../places.ts";
 import { openNodeFiles } from "./node-files.ts";
 import { recall, remember } from "./remembered.ts";
 
-/** How this machine reaches etcd, where a profile says so. Files by path, on this machine. */
+/** The profile's settings for reaching etcd. File paths are local. */
 export interface EtcdWay {
   readonly endpoints: readonly string[];
   readonly caFile?: string | undefined;
@@ -28,9 +28,9 @@ export interface EtcdWay {
 }
 
 export interface EtcdAccess {
-  /** Those that can be stopped and started. */
+  /** Members that can be stopped and started. */
   readonly members: readonly ClusterMember[];
-  /** All of them, as clients know them. */
+  /** All members, as clients know them. */
   readonly all: readonly LookedMember[];
   readonly tls: Connection["tls"];
   readonly limits: readonly Text[];
@@ -39,12 +39,12 @@ export interface EtcdAccess {
 export interface EtcdAccessOptions {
   readonly layout: Layout;
   readonly machines: readonly NodeMachine[];
-  /** What was found on each machine, null for nothing; one that does not answer is not in it. */
+  /** The etcd on each responding machine; null if it has none. */
   readonly found: ReadonlyMap<string, FoundEtcd | null>;
   readonly way: EtcdWay | undefined;
-  /** The target's own, where what was found is remembered. */
+  /** The target's folder, where results are cached. */
   readonly dir: string;
-  /** For keys. */
+  /** Folder for keys. */
   readonly folder: string;
 }
 
@@ -91,18 +91,18 @@ function membersOn({ layout, machines, found }: EtcdAccessOptions, known: readon
     const hidden = before !== undefined && etcd?.partial === true;
     if (etcd !== undefined && !hidden) return etcd === null ? [] : [memberFrom(machine, etcd, layout)];
     if (before !== undefined) return [{ ...before, machine }];
-    // One that does not answer is taken to be like the others.
+    // An unresponsive machine is assumed to be like the others.
     return machine.controlPlane && stacked ? [memberAt(machine, layout)] : [];
   });
 }
 
-/** etcd takes any name, also one for several members; ours stand for one. */
+/** Makes names unique, since etcd allows duplicates. */
 function distinct(members: readonly FoundMember[]): readonly FoundMember[] {
   const count = (name: string): number => members.filter((each) => each.name === name).length;
   return members.map((member) => (count(member.name) === 1 ? member : { ...member, name: member.machine.name }));
 }
 
-/** Gives what is missing, where something is. */
+/** Returns the TLS files, or a message naming what is missing. */
 async function tlsFrom(
   members: readonly FoundMember[],
   { layout, found, folder }: EtcdAccessOptions,
@@ -126,7 +126,7 @@ async function tlsFrom(
     return say`its members have different certificate authorities`;
   const pair = await files.pair((machine) => {
     const [cert, key] = [certOf(machine), keyOf(machine)];
-    // kubeadm's for health checks is a client's and nothing else; a server's own is a client's too.
+    // kubeadm's health check certificate is client-only; the server's also works as a client certificate.
     const health = join(dirname(cert), "healthcheck-client");
     return [[`${health}.crt`, `${health}.key`] as const, [cert, key] as const];
   }, signal);
@@ -138,7 +138,7 @@ async function tlsFrom(
   return tls;
 }
 
-/** Reads a certificate. `file` is where it is from, for the error. */
+/** Parses a certificate. `file` names its source in errors. */
 export function certificate(pem: Buffer, file: string): X509Certificate {
   try {
     return new X509Certificate(pem);
@@ -147,7 +147,7 @@ export function certificate(pem: Buffer, file: string): X509Certificate {
   }
 }
 
-/** The members behind a profile's endpoints by their own names, as whichever answers first lists them; as they were before when none does. */
+/** The members behind a profile's endpoints, as the first responding one lists them. Uses the cached list if none responds. */
 async function membersBehind(endpoints: readonly string[], tls: Connection["tls"], dir: string): Promise<readonly ExpectedMember[]> {
   const members = endpoints.map((url) => ({ name: url, clientUrl: url }));
   using clients = connectEtcd({ members, tls, kube: null });
@@ -168,7 +168,7 @@ async function membersBehind(endpoints: readonly string[], tls: Connection["tls"
   if (listed.length === 0) {
     return recall(file, endpointsSchema) ?? endpoints.map((url) => ({ name: new URL(url).host, clientUrl: url, peerUrl: url }));
   }
-  // One that never started has no address to ask; a look shows it as a stray.
+  // A member that never started has no client URL; the cluster view shows it as a stray.
   const all = listed
     .filter(({ clientUrls }) => clientUrls.length > 0)
     .map(({ id, name, clientUrls, peerUrls }) => ({

@@ -1,5 +1,5 @@
-// Small files of machines, read from whichever answers. None of them answers when the only one is off, and that must not keep
-// anybody from switching it on again: then they are fetched from a machine that does not run, where that is possible.
+// Reads small files from any responding machine. If none responds, they are fetched from a stopped machine where possible, so that a cluster's only
+// node can still be powered on again.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
@@ -10,20 +10,19 @@ import { randomHex } from "../../../util/random.ts";
 
 const READ_MS = 10_000;
 
-/** What the machines have. */
 export interface NodeFiles {
-  /** The first of these files that the first node to have one has. */
+  /** The first existing path, on the first node that has one. */
   readonly first: (paths: readonly string[], signal: AbortSignal) => Promise<Buffer | null>;
-  /** A certificate and its key, both from the same node, from the first of its places that has them. */
+  /** The first complete certificate and key pair, both from the same node. */
   readonly pair: (
     pairsOf: (machine: NodeMachine) => readonly (readonly [string, string])[],
     signal: AbortSignal,
   ) => Promise<readonly [Buffer, Buffer] | null>;
-  /** That file of every node that answers and has it. */
+  /** The file from every responding node that has it. */
   readonly each: (pathOf: (machine: NodeMachine) => string, signal: AbortSignal) => Promise<readonly Buffer[]>;
 }
 
-/** `answers`: whether a machine was found to, just now. */
+/** `answers` tells whether a machine has just responded. */
 export function openNodeFiles(machines: readonly NodeMachine[], answers: (machine: NodeMachine) => boolean, folder: string): NodeFiles {
   const answering = machines.filter(answers);
   let lastError: unknown = null;
@@ -34,7 +33,7 @@ export function openNodeFiles(machines: readonly NodeMachine[], answers: (machin
       return answering.length > 0 ? await machine.access.readFile(path, limit.signal) : await fetched(machine, path, folder, limit.signal);
     } catch (error) {
       outer.throwIfAborted();
-      // Not there, or nobody answers: another node may have it.
+      // Missing or unreachable; another node may have it.
       lastError = error;
       return null;
     }

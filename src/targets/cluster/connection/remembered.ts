@@ -1,4 +1,4 @@
-// What machines told when they last answered, kept in the target's folder for the day they are off.
+// Caches machines' last replies in the target's folder, for use while they are off.
 
 import { existsSync, readFileSync } from "node:fs";
 import type { z } from "zod";

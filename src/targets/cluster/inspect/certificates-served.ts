@@ -1,4 +1,4 @@
-// What a server presents, whoever it is: the handshake is ended before anything is asked.
+// Reads the certificate that a server presents, closing right after the handshake.
 import { X509Certificate } from "node:crypto";
 import { connect } from "node:tls";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
@@ -10,7 +10,7 @@ export interface Served {
   readonly notAfter: string;
 }
 
-/** The certificate at a node's port: asked from here, and when the port cannot be reached from here, from the node itself. Null without an answer. */
+/** The certificate on a node's port, fetched from here or, if unreachable, from the node itself. Null without a response. */
 export async function servedBy(machine: NodeMachine, port: number, signal: AbortSignal): Promise<Served | null> {
   const direct = await handshake(machine.address, port, signal);
   if (direct !== "unreachable") return direct;
@@ -21,11 +21,11 @@ export async function servedBy(machine: NodeMachine, port: number, signal: Abort
   return pem === undefined ? null : facts(new X509Certificate(pem));
 }
 
-/** Null: somebody is there and presents nothing, or nobody listens. "unreachable": no way from here. */
+/** Null if nothing listens or no certificate is presented; "unreachable" if there is no route from here. */
 async function handshake(host: string, port: number, signal: AbortSignal): Promise<Served | null | "unreachable"> {
   signal.throwIfAborted();
   return new Promise((resolve) => {
-    // Nothing is sent to it and nothing is believed from it: whose certificate it is, is the question.
+    // No verification is needed: nothing is sent or trusted, and only the certificate is read.
     const socket = connect({ host, port, rejectUnauthorized: false, timeout: HANDSHAKE_MS });
     const end = (found: Served | null | "unreachable"): void => {
       socket.destroy();

@@ -64,7 +64,7 @@ test("certificates are read from files, kubeconfigs and the kubelet's folder, an
   });
 });
 
-test("what a port presents is told also when it asks for a client's certificate; nobody there is null", async () => {
+test("reads a port's certificate even if it requires a client one, and null for a closed port", async () => {
   const own = new X509Certificate(readFileSync(pki.memberCertFile("m1")));
   const server = createServer({
     key: readFileSync(pki.memberKeyFile("m1")),
@@ -78,7 +78,7 @@ test("what a port presents is told also when it asks for a client's certificate;
   await once(server, "listening");
   const address = server.address();
   const port = typeof address === "object" && address !== null ? address.port : 0;
-  // Only the address is asked for while the port can be reached from here.
+  // Only the address is used while the port is reachable from here.
   const machine = { address: "127.0.0.1" } as NodeMachine;
   expect(await servedBy(machine, port, signal)).toEqual({ serial: own.serialNumber, notAfter: new Date(own.validTo).toISOString() });
   const at = (client: number, peer: number) => [
@@ -91,20 +91,20 @@ test("what a port presents is told also when it asks for a client's certificate;
   expect(await servedBy(machine, port, signal)).toBeNull();
 });
 
-test("a port that cannot be reached from here is asked from the node", async () => {
+test("a port that is unreachable from here is queried from the node", async () => {
   const pem = readFileSync(pki.memberCertFile("m1"), "utf8");
   const asked: (readonly string[])[] = [];
   const exec = async (argv: readonly string[]) => {
     asked.push(argv);
     return { exitCode: 1, stdout: `CONNECTED\n${pem}`, stderr: "", tookMs: 1 };
   };
-  // Not an address: the way there fails before anybody could refuse.
+  // An unresolvable name fails before any connection can be refused.
   const machine = { address: "no-such-host.invalid", access: { exec } } as unknown as NodeMachine;
   expect((await servedBy(machine, 6443, signal))?.serial).toBe(new X509Certificate(pem).serialNumber);
   expect(asked).toEqual([["openssl", "s_client", "-connect", "no-such-host.invalid:6443"]]);
 });
 
-test("rotation is off unless the kubelet's configuration says otherwise", () => {
+test("rotation is off unless the kubelet's configuration enables it", () => {
   expect(rotationOf("rotateCertificates: true\nstaticPodPath: x\n")).toEqual({
     "kubelet client certificate rotation": "on",
     "kubelet serving certificate": "self-signed, not rotated",

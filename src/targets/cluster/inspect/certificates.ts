@@ -1,4 +1,4 @@
-// What certificates a node has, read without any key leaving it: the script prints certificates only.
+// Reads a node's certificates. The script prints only certificates, so no key leaves the node.
 
 import { X509Certificate } from "node:crypto";
 import { errorOf } from "../../../core/errors.ts";
@@ -12,7 +12,7 @@ import { servedBy, validUntil } from "./certificates-served.ts";
 
 const KUBELET_PORT = 10_250;
 
-/** Which port presents which certificate. Controller manager and scheduler make one up at each start, which is none of kubeadm's. */
+/** The endpoint that presents a certificate. The controller manager and scheduler self-sign one at each start, outside kubeadm. */
 function endpointOf(machine: NodeMachine, name: string, members: readonly ClusterMember[]): Pick<PeerEnd, "address" | "port"> | null {
   const { address } = machine;
   const member = members.find((each) => each.machine.name === machine.name);
@@ -25,7 +25,7 @@ function endpointOf(machine: NodeMachine, name: string, members: readonly Cluste
 /** One certificate on a node's disk. */
 export type CertificateFile = Omit<NodeCertificate, "servedSerial" | "servedNotAfter">;
 
-/** Every certificate that the distribution or the kubelet keeps on a node, with what is presented at those that have a port. */
+/** Every certificate that the distribution or kubelet keeps on a node, with the one currently served where it has a port. */
 export async function readCertificates(
   machine: NodeMachine,
   { layout, members }: Pick<Places, "layout" | "members">,
@@ -40,12 +40,12 @@ export async function readCertificates(
   );
 }
 
-/** The same without asking any port. */
+/** Reads the certificate files without contacting any port. */
 export async function readCertificateFiles(machine: NodeMachine, layout: Layout, signal: AbortSignal): Promise<readonly CertificateFile[]> {
   return parseCertificates(await layout.certificates.read(machine, signal));
 }
 
-/** What the port of a certificate presents now; null when it has none, or nobody answers there. */
+/** The certificate currently served for `name`; null if it has no port or nothing responds. */
 export async function servedAt(
   machine: NodeMachine,
   name: string,
@@ -56,7 +56,7 @@ export async function servedAt(
   return at === null ? null : servedBy({ ...machine, address: at.address }, at.port, signal);
 }
 
-/** What READ_CERTIFICATES printed. Of a file with several certificates the first counts: the others are its authorities. */
+/** Parses the output of READ_CERTIFICATES. Only a file's first certificate counts; the rest are its CAs. */
 export function parseCertificates(text: string): readonly CertificateFile[] {
   return text
     .split(/^== /m)
@@ -83,7 +83,7 @@ function parsed(pem: string, file: string): X509Certificate {
   }
 }
 
-/** Whether the kubelet sees to its own certificates, in the words of the report's constants, from the text of its configuration. Both settings are off when it does not name them (kubelet.config.k8s.io/v1beta1). */
+/** The kubelet's certificate rotation settings, as report constants. Both default to off (kubelet.config.k8s.io/v1beta1). */
 export function rotationOf(config: string): Readonly<Record<string, string>> {
   const on = (setting: string): boolean => new RegExp(`^${setting}:\\s*true\\s*$`, "m").test(config);
   return {

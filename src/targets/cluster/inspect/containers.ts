@@ -1,5 +1,5 @@
-// Which containers run on a node, with the process each began with. containerd keeps that in files, one folder a container, so that it is told
-// without its client and without waiting for it; any other runtime is asked through crictl.
+// Lists a node's containers with their first process. containerd's state is read from its files, which needs no client and never blocks; other
+// runtimes are queried with crictl.
 import type { NodeContainer } from "../../../core/target/target.ts";
 import type { NodeAccess } from "../../../nodes/access/node-access.ts";
 import { readScript } from "../../../system/read-script.ts";
@@ -8,14 +8,13 @@ import { isObject, parseJson } from "../../../util/json.ts";
 const CRICTL_MS = 15_000;
 
 /**
- * Prints `c ID PID START` for each container and sandbox whose first process lives and is still in its control group: a folder may outlive its
- * container, and a pid be used again. Then, for all folders at once, `ID/config.json:"io.kubernetes.cri.KEY":"VALUE"`: it is asked several times a second
- * while pods come back, on the node that has them to start, and a program run for each container was felt there. Exit code 2 where containerd keeps no
- * such folder. $1 is its folder of tasks.
+ * Prints `c ID PID START` for each container and sandbox whose first process is alive and still in its cgroup, since folders outlive containers and
+ * pids are reused. Then prints `ID/config.json:"io.kubernetes.cri.KEY":"VALUE"` for all folders in one pass: this is polled several times a second
+ * while pods restart, and one process per container slowed the node. $1 is containerd's task folder; exits with 2 if it is missing.
  */
 export const CONTAINERS_SCRIPT: string = readScript(import.meta.url, "containers.sh");
 
-/** Pure: what the script printed. A sandbox has no container's name, and is left out. */
+/** Parses the output of CONTAINERS_SCRIPT, skipping sandboxes, which have no container name. */
 export function parseContainers(text: string): readonly NodeContainer[] {
   const lines = text.split("\n");
   const labels = new Map<string, string>();
@@ -56,7 +55,7 @@ export async function readWithCrictl(access: NodeAccess, signal: AbortSignal): P
 
 const STARTS = readScript(import.meta.url, "start-times.sh");
 
-/** Pure: `crictl inspect` of several containers is one JSON array since 1.30, and one object after another before. */
+/** Parses `crictl inspect`, which prints a JSON array since 1.30 and concatenated objects before. */
 export function inspected(text: string): readonly Omit<NodeContainer, "startTime">[] {
   const whole =
     parseJson(text) ??

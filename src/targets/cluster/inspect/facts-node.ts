@@ -1,4 +1,4 @@
-// What one node tells of its programs: asked once a run, so it may take a moment.
+// Reads a node's versions and settings. Runs once per run, so it may be slow.
 
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
@@ -14,11 +14,11 @@ export interface NodeFacts {
   readonly kubelet: string | undefined;
   readonly containerd: string | undefined;
   readonly crio: string | undefined;
-  /** The image that containerd is set to for the sandboxes of pods: it is on the node, whatever its version. */
+  /** containerd's configured sandbox image, which is on the node whatever its version. */
   readonly pauseImage: string | undefined;
   /** The kubelet's configuration; empty when it was not found. */
   readonly kubeletConfig: string;
-  /** What a static pod's process was started with; of none that runs, what its manifest says. Empty without either. */
+  /** A static pod's process arguments, or its manifest's if it isn't running. Empty without either. */
   readonly args: (role: ControlPlaneRole) => readonly string[];
   readonly image: (role: ControlPlaneRole) => string | undefined;
 }
@@ -50,7 +50,7 @@ function pidsOf({ processes }: NodeScan): readonly string[] {
   return processes.flatMap(({ role, pid }) => (role === "kubelet" ? [] : [role, String(pid)]));
 }
 
-/** Pure: what the script printed. */
+/** Parses the output of `factsScript`. */
 export function parseNodeFacts(node: string, text: string): NodeFacts {
   const sections = new Map<string, readonly string[]>();
   let name = "";
@@ -64,7 +64,7 @@ export function parseNodeFacts(node: string, text: string): NodeFacts {
     kubelet: /v(\d+\.\d+\.\d+\S*)/.exec(linesOf("kubelet").join(" "))?.[1],
     containerd: /\sv?(\d+\.\d+\.\d+\S*)/.exec(linesOf("containerd").join(" "))?.[1],
     crio: /(\d+\.\d+\.\d+\S*)/.exec(linesOf("crio").join(" "))?.[1],
-    // containerd 1 has `sandbox_image`, containerd 2 `sandbox` among its pinned images; `crictl info` no longer tells it there.
+    // containerd 1 has `sandbox_image`. containerd 2 has `sandbox` among its pinned images, and `crictl info` no longer reports it.
     pauseImage: linesOf("runtime").flatMap((line) => /^\s*sandbox(?:_image)?\s*=\s*["']([^"']+)["']/.exec(line)?.[1] ?? [])[0],
     kubeletConfig: linesOf("config").join("\n").trim(),
     args: (role) => {
@@ -75,13 +75,13 @@ export function parseNodeFacts(node: string, text: string): NodeFacts {
   };
 }
 
-/** The flags in a manifest's lists, with values that are items of their own. */
+/** The flags in a manifest's lists, including values that are separate items. */
 function manifestArgs(lines: readonly string[]): readonly string[] {
   const items = lines.map((line) => /^\s+- (["']?)(\S.*?)\1\s*$/.exec(line)?.[2] ?? "");
   return items.filter((item, at) => item.startsWith("--") || (item !== "" && /^--[^=]+$/.test(items[at - 1] ?? "")));
 }
 
-/** `ETCD_ELECTION_TIMEOUT=5000` as the argument that it stands for. */
+/** Converts `ETCD_ELECTION_TIMEOUT=5000` to the equivalent flag. */
 function asFlag(line: string): string {
   const [, name, value = ""] = /^ETCD_([A-Z_]+)=(.*)$/.exec(line) ?? [];
   return name === undefined ? line : `--${name.toLowerCase().replaceAll("_", "-")}=${value}`;

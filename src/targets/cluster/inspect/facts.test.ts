@@ -52,7 +52,7 @@ test("settings are those of the running process, not of a manifest that was chan
     "node monitor grace period": "50 s",
     "API server binding": "each to its own etcd member",
     "node lease duration": "40 s",
-    // The kubelet writes 0s for what is left to its default.
+    // The kubelet writes 0s for a defaulted duration.
     "kubelet file check frequency": "20 s",
     "kubelet status update frequency": "4 s",
     "kubelet static pod path": "/etc/kubernetes/manifests",
@@ -61,7 +61,7 @@ test("settings are those of the running process, not of a manifest that was chan
   expect(constantsOf([], { kubernetes: "1.31.9", etcd: "" })["node monitor grace period"]).toBe("40 s");
 });
 
-test("the manifest tells where nothing runs", () => {
+test("settings come from the manifest when no process is running", () => {
   const stopped = parseNodeFacts("cp-1", OUTPUT.slice(0, OUTPUT.indexOf("== args etcd")));
   expect(constantsOf([stopped], RUNNING)).toMatchObject({
     "etcd election timeout": "3000 ms (each member waits 1 to 2 times that)",
@@ -69,14 +69,14 @@ test("the manifest tells where nothing runs", () => {
   });
 });
 
-test("API servers that are bound to several members, or to one elsewhere", () => {
+test("describes API servers bound to several members or to an external one", () => {
   const bound = (servers: string) =>
     constantsOf([parseNodeFacts("cp-1", OUTPUT.replace("https://127.0.0.1:2379", servers))], RUNNING)["API server binding"];
   expect(bound("https://10.0.0.1:2379,https://10.0.0.2:2379")).toBe("each to every etcd member");
   expect(bound("https://etcd.example.com:2379")).toBe("https://etcd.example.com:2379");
 });
 
-test("versions of what answers: both in the middle of an upgrade; a cluster that is down has facts, too", async () => {
+test("reports both versions mid-upgrade, and facts for a cluster that is down", async () => {
   const nodes = ["1.33.13", "1.34.4"].map((version, index) => {
     const node = fakeNode(`cp-${index + 1}`);
     node.onScript = (text) => (text.includes("== kubelet") ? OUTPUT.replace("v1.34.4", `v${version}`) : "b boot 1");
@@ -116,6 +116,6 @@ test.each([
   ["containerd 1", '  sandbox_image = "registry.k8s.io/pause:3.7"', "registry.k8s.io/pause:3.7"],
   ["containerd 2", "    sandboxer = 'podsandbox'\n      sandbox = 'registry.k8s.io/pause:3.10.1'", "registry.k8s.io/pause:3.10.1"],
   ["another runtime", "", undefined],
-])("the pause image is the one that %s is set to", (_runtime, dump, image) => {
+])("the pause image comes from the %s configuration", (_runtime, dump, image) => {
   expect(parseNodeFacts("cp-1", `== runtime\nversion = 2\n${dump}\n== config\n`).pauseImage).toBe(image);
 });

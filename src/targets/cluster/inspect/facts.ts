@@ -1,4 +1,4 @@
-// Versions and settings of a cluster, from its processes as they were really started and from the kubelet's configuration.
+// A cluster's versions and settings, from actual process arguments and the kubelet's configuration.
 
 import type { EtcdClients } from "../../../clients/etcd/client.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
@@ -24,13 +24,13 @@ export interface FactsOptions {
   readonly members: readonly ClusterMember[];
   readonly clients: EtcdClients;
   readonly kube: KubeClient | null;
-  /** What opening found that cannot be done. */
+  /** Limits found while opening the target. */
   readonly limits: readonly Text[];
-  /** What only the kind of target knows, e.g. its node image; added last. */
+  /** Facts specific to the target type, such as its node image; merged last. */
   readonly extra: Partial<TargetFacts>;
 }
 
-/** Asks every node once. What cannot be learnt now is left out: a cluster that is down has facts, too. */
+/** Queries every node once. Unavailable facts are omitted, so it works on a cluster that is down. */
 export async function clusterFacts(
   { layout, machines, members, clients, kube, limits, extra }: FactsOptions,
   signal: AbortSignal,
@@ -67,25 +67,25 @@ export async function clusterFacts(
   };
 }
 
-/** The image that pods can have without pulling it; undefined when no node tells. */
+/** An image that pods can use without a pull; undefined if no node reports one. */
 export async function pauseImageOn(machines: readonly NodeMachine[], layout: Layout, signal: AbortSignal): Promise<string | undefined> {
   const nodes = await Promise.all(machines.map(async (machine) => readNodeFacts(machine, setupOf(machine, layout, []), signal)));
   return pauseImageOf(nodes.filter((node) => node !== null));
 }
 
-/** That of most nodes: in the middle of an upgrade they differ. */
+/** The most common pause image, since nodes differ mid-upgrade. */
 function pauseImageOf(nodes: readonly Pick<NodeFacts, "pauseImage">[]): string | undefined {
   const images = nodes.flatMap((node) => node.pauseImage ?? []);
   const count = (image: string): number => images.filter((each) => each === image).length;
   return [...new Set(images)].toSorted((a, b) => count(b) - count(a))[0];
 }
 
-/** Pure: constants of the nodes that answered. */
+/** Constants of the nodes that responded. */
 export function constantsOf(
   nodes: readonly NodeFacts[],
   running: { readonly kubernetes: string | null; readonly etcd: string },
 ): TargetFacts["constants"] {
-  // All control plane nodes of kubeadm's have the same settings; the first that has the role tells them.
+  // kubeadm gives all control plane nodes the same settings, so use the first with the role.
   const args = (role: ControlPlaneRole): readonly string[] => nodes.map((node) => node.args(role)).find((each) => each.length > 0) ?? [];
   const etcdArgs = args("etcd");
   const servers = (flagOf(args("apiserver"), "etcd-servers") ?? "").split(",").filter((url) => url !== "");
@@ -150,7 +150,7 @@ async function serverVersion(kube: KubeClient | null, signal: AbortSignal): Prom
   return versions(said);
 }
 
-/** All different ones: in the middle of an upgrade there is more than one. */
+/** Joins the distinct versions; there are several mid-upgrade. */
 function versions(found: readonly (string | undefined)[]): string | undefined {
   const all = [...new Set(found.flatMap((each) => (each === undefined || each === "" ? [] : [each])))].toSorted((a, b) =>
     a.localeCompare(b),

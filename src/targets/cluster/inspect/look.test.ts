@@ -27,7 +27,7 @@ let kube: FakeKube;
 let asked: string[];
 let looking: ClusterReader;
 
-/** Every member that is asked answers, and follows cp-1. */
+/** Every queried member responds and follows cp-1. */
 const clients = {
   names: NODES,
   of: (name: string) => {
@@ -74,7 +74,7 @@ const says = (name: string, lines: readonly string[]): void => {
 const without = (role: string): readonly string[] => CONTROL_PLANE.filter((line) => !line.startsWith(`p ${role} `));
 const look = () => looking.readState(never);
 
-test("a healthy cluster: members and components are named by their nodes", async () => {
+test("a healthy cluster names members and components after their nodes", async () => {
   const view = await look();
   expect(view).toMatchObject({ leader: "cp-1", clusterId: "c" });
   expect(view.members.map(({ name, pid, answers, clientUrl }) => [name, pid, answers, clientUrl])).toEqual([
@@ -95,12 +95,12 @@ test("a healthy cluster: members and components are named by their nodes", async
   );
   expect(view.links).toHaveLength(6);
   expect(view.links.filter(({ cut }) => cut)).toEqual([]);
-  // Nobody counts these here: a number would be made up.
+  // These aren't counted on a cluster, so they must be null.
   expect(new Set(view.links.map(({ carriedBytes }) => carriedBytes))).toEqual(new Set([null]));
   expect(new Set(view.kube?.components.map(({ restarts }) => restarts))).toEqual(new Set([null]));
 });
 
-test("a process that is gone or stopped is so, whatever its server said a moment before", async () => {
+test("a dead or paused process is reported as such, even if its server just responded", async () => {
   says("cp-2", without("etcd"));
   says(
     "cp-3",
@@ -112,7 +112,7 @@ test("a process that is gone or stopped is so, whatever its server said a moment
   expect(view.leader).toBe("cp-1");
 });
 
-test("one that was up is asked at once, one that was not only when it is seen again", async () => {
+test("a member that was up is queried at once, and a down one only after its process reappears", async () => {
   await look();
   says("cp-2", without("etcd"));
   await look();
@@ -123,8 +123,8 @@ test("one that was up is asked at once, one that was not only when it is seen ag
   expect(memberOf(await look(), "cp-2")?.answers).toBe(true);
 });
 
-describe("a machine that is not there", () => {
-  test("frozen: its processes are still there and all paused, and nobody waits for them", async () => {
+describe("an unavailable machine", () => {
+  test("a frozen machine's processes are reported as paused and not queried", async () => {
     await look();
     nodeOf("cp-3").power = "paused";
     await look();
@@ -136,12 +136,12 @@ describe("a machine that is not there", () => {
     expect(asked).not.toContain("cp-3");
   });
 
-  test("frozen since before we came: something is there", async () => {
+  test("a machine frozen before the first read is assumed to have paused processes", async () => {
     nodeOf("cp-3").power = "paused";
     expect(memberOf(await look(), "cp-3")).toMatchObject({ running: true, paused: true, pid: null });
   });
 
-  test("off: nothing runs on it; it is not asked after at every look, but is as soon as somebody changed its power", async () => {
+  test("a stopped machine runs nothing, and its power state is cached until it is changed", async () => {
     await look();
     nodeOf("w-1").power = "stopped";
     expect(componentOf((await look()).kube, "kubelet-w-1")).toMatchObject({ running: false, pid: null });
@@ -153,7 +153,7 @@ describe("a machine that is not there", () => {
     expect((await look()).machines?.at(-1)).toMatchObject({ power: "running", boot: "boot:1" });
   });
 
-  test("silent: said to run, and does not answer; what was there counts until somebody can look again", async () => {
+  test("a silent machine keeps its last known state", async () => {
     await look();
     nodeOf("cp-2").silent = true;
     const view = await look();
@@ -162,7 +162,7 @@ describe("a machine that is not there", () => {
     expect(componentOf(view.kube, "apiserver-cp-2")).toMatchObject({ running: true, ready: true });
   });
 
-  test("silent, and nobody can say why: what kept it from being told is told", async () => {
+  test("a silent machine reports why its power state is unknown", async () => {
     await look();
     nodeOf("cp-2").power = "stopped";
     nodeOf("cp-2").onPower = async () => {
@@ -176,7 +176,7 @@ describe("a machine that is not there", () => {
     expect((await look()).machines?.[1]).not.toHaveProperty("why");
   });
 
-  test("frozen, and whoever knows takes longer than a look: the next one has the answer", async () => {
+  test("a slow power query is reported by the next read", async () => {
     await look();
     nodeOf("cp-2").silent = true;
     const told = deferred<"paused">();
@@ -186,7 +186,7 @@ describe("a machine that is not there", () => {
     expect((await look()).machines?.[1]?.power).toBe("paused");
   });
 
-  test("gone, with its container: nothing of it runs", async () => {
+  test("a deleted machine runs nothing", async () => {
     await look();
     nodeOf("cp-1").power = "gone";
     const view = await look();
@@ -195,7 +195,7 @@ describe("a machine that is not there", () => {
   });
 });
 
-test("cut links and cuts by tag, with the packets they dropped", async () => {
+test("reports cut links and tagged cuts with their dropped packets", async () => {
   says("cp-1", [
     ...CONTROL_PLANE,
     'r [3:180] -A INPUT -s 10.0.0.2/32 -p tcp --dport 2380 -m comment --comment "firedrill:link:cp-2" -j DROP',
@@ -206,7 +206,7 @@ test("cut links and cuts by tag, with the packets they dropped", async () => {
   expect(view.machines?.[0]?.cuts).toEqual([{ tag: "fd-x-1", packets: 2 }]);
 });
 
-test("slow links with what is seen of them", async () => {
+test("reports slow links with their measurements", async () => {
   says("cp-1", [...CONTROL_PLANE, "l cp-2 100 20 4096 S 101.25 52000", "l cp-3 20 0 0 gone 20.1 4"]);
   const view = await look();
   const slow = {
@@ -236,20 +236,20 @@ describe("leases", () => {
     expect((await look()).kube?.leases).toMatchObject([{ name: "kube-scheduler", holder: "scheduler-cp-2", durationMs: 15_000 }]);
   });
 
-  test("whose process is gone holds nothing, though the lease still has its identity", async () => {
+  test("a dead process is not the holder, although the lease still has its identity", async () => {
     lease("cp-2_6d1f");
     says("cp-2", without("scheduler"));
     expect((await look()).kube?.leases[0]).toMatchObject({ holder: null, holderIdentity: "cp-2_6d1f" });
   });
 
-  test("host names in other forms", () => {
+  test("matches the holder's host name in other forms", () => {
     expect(leaseHolder("scheduler", "CP-1.example.com_6d1f", nodes)).toBe("scheduler-cp-1");
     expect(leaseHolder("scheduler", "w-1_6d1f", nodes)).toBeNull();
     expect(leaseHolder("scheduler", "_6d1f", nodes)).toBeNull();
   });
 });
 
-test("host names and the etcd of each API server are those that the nodes tell", async () => {
+test("host names and each API server's etcd come from the node's settings", async () => {
   const used = [["https://127.0.0.1:2379"], ["https://10.0.0.1:2379", "https://cp-2:2379"], ["https://balancer:2379"]];
   const machines = used.map((etcdServers, at) => ({
     ...nodeOf(`cp-${at + 1}`),

@@ -1,6 +1,5 @@
-// What a cluster looks like just now, put together from a look into every machine, from what each etcd member says, and from the API
-// servers. Machines and servers are asked at the same time; only who was down or paused in the look before is first looked for on its machine, so
-// that a process that cannot answer makes one look long and not all of them.
+// Builds the current cluster view from machine scans, etcd members and API servers, all queried in parallel. A server that was down or paused last
+// time is first checked on its machine, so that a dead process slows only one read.
 
 import type { EtcdClients } from "../../../clients/etcd/client.ts";
 import { askMember, askStrays, combine, type Said, type SeenProcess } from "../../../clients/etcd/view.ts";
@@ -23,21 +22,21 @@ export interface ReadOptions {
   readonly members: readonly LookedMember[];
   readonly workers?: Workers | undefined;
   readonly clients: EtcdClients;
-  /** Null: etcd alone. */
+  /** Null for standalone etcd. */
   readonly kube: KubeClient | null;
 }
 
-/** Looks again and again; remembers what it saw last on each machine. */
+/** Reads the cluster repeatedly, remembering each machine's last state. */
 export interface ClusterReader extends Disposable {
   /** Throws nothing but the signal's reason. */
   readonly readState: (signal: AbortSignal) => Promise<ClusterView>;
-  /** Somebody just changed the power of this node. */
+  /** Drops a node's cached power state after it was changed. */
   readonly forget: (node: string) => void;
 }
 
 const CONTROL_PLANE: readonly Exclude<KubeRole, "kubelet">[] = ["apiserver", "controller-manager", "scheduler"];
 
-/** Nothing is asked before the first look. */
+/** Sends no requests until the first read. */
 export function createClusterReader({ layout, machines, members, clients, kube, workers }: ReadOptions): ClusterReader {
   const watches = machines.map((machine) => ({ machine, watch: watchMachine(machine, setupOf(machine, layout, members)) }));
   const planes = watches.filter(({ machine }) => machine.controlPlane);
@@ -49,7 +48,7 @@ export function createClusterReader({ layout, machines, members, clients, kube, 
 
   const look = async (signal: AbortSignal): Promise<ClusterView> => {
     const seen = new Map(watches.map(({ machine, watch }) => [machine.name, { watch, now: watch.readState(signal) }]));
-    /** Whether to ask a server: at once when it was up before, else when the look at its machine has found it up. */
+    /** Whether to query a server: at once if it was up before, else only if the scan finds it up. */
     const isUp = (node: string, role: Role): boolean | Promise<boolean> => {
       const found = seen.get(node);
       if (found === undefined) return false;
@@ -61,7 +60,7 @@ export function createClusterReader({ layout, machines, members, clients, kube, 
         )
       );
     };
-    /** Where no machine is known to run one, the front stands for them all, and whether it answers is all that can be seen. */
+    /** Without known control plane machines, the front represents all API servers. */
     const serversOf = ({ servers }: KubeClient): StatusOptions["servers"] =>
       planes.length === 0
         ? servers.map((name) => ({ name, up: true }))
@@ -100,7 +99,7 @@ export function createClusterReader({ layout, machines, members, clients, kube, 
   };
 }
 
-/** Pure: the view from what was seen and heard. */
+/** Builds the view from scans and replies. */
 export function viewOf(
   members: readonly LookedMember[],
   machines: readonly SeenMachine[],
@@ -110,12 +109,12 @@ export function viewOf(
 ): ClusterView {
   const seenOf = (node: string): SeenMachine | undefined => machines.find(({ machine }) => machine.name === node);
   const processes = members.map(({ name, machine, service }) =>
-    // Where no process can be looked for, an answer is all there is to go by.
+    // Without a process to scan for, a reply is the only evidence.
     machine === undefined || service === undefined
       ? { ...NONE, name, running: answers.has(name) }
       : named(name, processOn(seenOf(machine.name), "etcd"), answers.has(name)),
   );
-  // It answered, and then its process was found gone or paused: what it said is of before.
+  // A reply is stale if its process was then found dead or paused.
   const standingAnswers = [...answers].filter(([name]) => processes.some((each) => each.name === name && each.running && !each.paused));
   const etcd = combine(members, processes, new Map(standingAnswers), strayAnswers);
   const on = new Map(members.map(({ name, machine }) => [name, machine?.name]));
@@ -152,7 +151,7 @@ function kubeView(machines: readonly SeenMachine[], members: readonly LookedMemb
       return {
         ...process,
         role,
-        // The kubelet counts them and tells the API, and a look does not ask that for pods.
+        // Restart counts are in the API's pod status, which this read doesn't fetch.
         restarts: null,
         url: isServer ? apiUrl(seen.machine) : null,
         ready: isServer ? said && process.running && !process.paused : null,
@@ -170,18 +169,18 @@ function kubeView(machines: readonly SeenMachine[], members: readonly LookedMemb
   };
 }
 
-/** API servers whose machines nobody gets to, as one: what is behind the address that clients use. */
+/** Represents the API servers on inaccessible machines as one component at the front address. */
 function frontView(name: string, ready: boolean): KubeComponentView {
-  // Whether it runs is nobody's to say: it answers or it does not.
+  // Its process state is unknown; only readiness can be observed.
   const unseen = { running: true, paused: false, pid: null, startTime: null, restarts: null, url: null, etcd: [], nodes: [] };
   return { ...unseen, name, role: "apiserver", ready };
 }
 
-/** The members that an API server's arguments name. Without arguments to go by, kubeadm's choice: the one on its node, else all. */
+/** The members named in an API server's arguments. Without arguments, kubeadm's default: the local member, else all. */
 function boundTo(members: readonly LookedMember[], node: NodeMachine): readonly string[] {
   const named = (node.settings?.etcdServers ?? []).flatMap((url) => {
     const behind = members.filter(({ clientUrl, machine }) => clientUrl === url || (machine !== undefined && leadsTo(url, node, machine)));
-    // An address that is no member's is a load balancer's, or a name for any of them.
+    // An address that matches no member is a load balancer or an alias for any of them.
     return behind.length > 0 ? behind : members;
   });
   const own = members.filter((member) => (named.length > 0 ? named.includes(member) : member.machine?.name === node.name));
@@ -209,7 +208,7 @@ function linksOf(members: readonly LookedMember[], seenOf: (node: string) => See
 type Found = Omit<SeenProcess, "name"> & { readonly known: boolean };
 const NONE = { running: false, paused: false, pid: null, startTime: null } as const;
 
-/** A role's process on a machine, as far as that can be told. `known` is false where the machine never answered. */
+/** A role's process on a machine. `known` is false if the machine never responded. */
 function processOn(seen: SeenMachine | undefined, role: Role): Found {
   if (seen === undefined || seen.power === "stopped" || seen.power === "gone") return { ...NONE, known: true };
   const scan = seen.scan ?? seen.last;
@@ -219,21 +218,21 @@ function processOn(seen: SeenMachine | undefined, role: Role): Found {
   if (scan === null) return { ...NONE, running: frozen, paused: frozen, known: frozen };
   const process = scan.processes.findLast((each) => each.role === role);
   if (process === undefined) return { ...NONE, known: true };
-  // Of a silent machine, what was there when it last answered; a frozen one's processes are all still there.
+  // A silent machine keeps its last known processes; a frozen one still has all of them.
   return { running: true, paused: frozen || process.stopped, pid: process.pid, startTime: process.startTime, known: true };
 }
 
-/** Worth asking: it runs, or nobody knows. */
+/** Whether it is worth querying: running, or state unknown. */
 function mayAnswer({ running, paused, known }: Found): boolean {
   return (running && !paused) || !known;
 }
 
 function named(name: string, { known, ...process }: Found, answers: boolean): SeenProcess {
-  // Where nobody could look, an answer is as good as a process.
+  // Without a scan, a reply proves that it runs.
   return { name, ...process, running: process.running || (!known && answers) };
 }
 
-/** True where asking at once is worth it: its process was there in the look before, or its machine was too busy to say. */
+/** Whether to query at once: its process was up in the last read, or its machine was too busy to respond. */
 function wasUp(watch: MachineWatch, role: Role): boolean {
   const before = watch.before();
   if (before === "off") return false;
@@ -243,8 +242,8 @@ function wasUp(watch: MachineWatch, role: Role): boolean {
 }
 
 /**
- * The component that holds a leader lease; null when it is no control plane node's. An identity is `<host name>_<uuid>`
- * (cmd/kube-controller-manager/app/controllermanager.go), and these components live on their node's network, so the host name is the machine's.
+ * The component that holds a leader lease; null if it isn't on a control plane node. An identity is `<host name>_<uuid>`
+ * (cmd/kube-controller-manager/app/controllermanager.go), and these components use the host network, so the host name is the machine's.
  */
 export function leaseHolder(role: LeaseView["role"], identity: string, machines: readonly NodeMachine[]): string | null {
   const end = identity.lastIndexOf("_");

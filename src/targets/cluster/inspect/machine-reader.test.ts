@@ -15,7 +15,7 @@ import { clusterMachineReader } from "./machine-reader.ts";
 
 const never = new AbortController().signal;
 
-/** A reader of nodes whose scripts run on this machine, all at the address of this machine. */
+/** A reader for nodes whose scripts and addresses are all local. */
 function reading(nodes: readonly FakeNode[]): ReturnType<typeof clusterMachineReader> {
   return clusterMachineReader({ layout: kubeadm, machineOf: (name) => nodes.find((node) => node.name === name) ?? fakeNode("none") });
 }
@@ -32,10 +32,10 @@ function here(name: string, path = process.env["PATH"] ?? ""): FakeNode {
   return node;
 }
 
-test("containers by the kubelet's names, without sandboxes, and without what only left its folder", () => {
+test("lists containers by kubelet name, without sandboxes or stale folders", () => {
   const dir = mkdtempSync(join(tmpdir(), "fd-containers-"));
   try {
-    // Every control group's line holds its number: that passes for a container's id here.
+    // Every cgroup line contains its number, which serves as a container id here.
     const group = readFileSync(`/proc/${process.pid}/cgroup`, "utf8").split(":")[0] ?? "";
     const folder = (id: string, pid: number, labels: object): void => {
       mkdirSync(join(dir, id));
@@ -45,7 +45,7 @@ test("containers by the kubelet's names, without sandboxes, and without what onl
     const pod = { "io.kubernetes.cri.sandbox-name": "etcd-cp-1", "io.kubernetes.cri.sandbox-namespace": "kube-system" };
     const etcd = { "io.kubernetes.cri.container-name": "etcd", ...pod };
     folder(group, process.pid, etcd);
-    // Its pid belongs to somebody else by now; and one that has ended.
+    // One whose pid was reused, and one that has exited.
     folder("27c8-other", process.pid, etcd);
     folder("8c94-ended", 2 ** 30, etcd);
     const script = `set -- ${dir}${CONTAINERS_SCRIPT}`;
@@ -59,7 +59,7 @@ test("containers by the kubelet's names, without sandboxes, and without what onl
   }
 });
 
-test("crictl's answer for several containers, old and new", () => {
+test("parses old and new crictl output for several containers", () => {
   const one = (id: string) => ({
     info: { pid: 7 },
     status: { id, labels: { "io.kubernetes.pod.name": "p", "io.kubernetes.pod.namespace": "n", "io.kubernetes.container.name": "c" } },
@@ -70,7 +70,7 @@ test("crictl's answer for several containers, old and new", () => {
   expect(inspected("")).toEqual([]);
 });
 
-test("reaches a port that somebody listens on, and not one that nobody does; without a program to try, it says so", async () => {
+test("reaches an open port but not a closed one, and reports a missing client", async () => {
   const server = createServer((socket) => socket.end()).listen(0, "127.0.0.1");
   await promisify(server.once.bind(server) as (event: string, done: () => void) => void)("listening");
   const { port } = server.address() as { port: number };
@@ -85,7 +85,7 @@ test("reaches a port that somebody listens on, and not one that nobody does; wit
   expect(await reading([here("a"), here("b")]).reaches("a", "b", port, 2000, never)).toBe(false);
 });
 
-test("what a cluster can do follows from its nodes; one that does not answer is taken to be like the others", async () => {
+test("capabilities follow from the nodes, and an unresponsive node is assumed to match the others", async () => {
   const nodes = [fakeNode("cp-1"), fakeNode("cp-2"), fakeNode("w-1", { controlPlane: false })];
   const ask = async (machines: readonly FakeNode[], hasEtcd = true) => {
     const etcdOn = hasEtcd ? machines.filter(({ controlPlane }) => controlPlane).map(({ name }) => name) : [];

@@ -1,4 +1,4 @@
-// What is read on nodes beyond what every look tells: the containers of its pods, and whom it reaches.
+// On-demand reads on nodes, beyond the regular scan: containers and reachability.
 
 import { errorOf } from "../../../core/errors.ts";
 import { HIDDEN_CONTROL_PLANE, isNodePod } from "../../../core/kube/node-pods.ts";
@@ -15,17 +15,17 @@ import { trafficReader } from "./traffic.ts";
 
 const CONTAINERS_MS = 10_000;
 const SERVICE_MS = 10_000;
-/** What the attempt itself may take beyond the time the other side has. */
+/** Overhead of an attempt, on top of the connect timeout. */
 const REACH_MARGIN_MS = 4000;
 const NO_CLIENT = 3;
 
 /**
- * Dials $1 port $2 within $3 seconds, by whichever program the node has. Exit code 0: connected, 3: there is nothing to dial with. Each attempt has
- * a time-out of its own besides, for programs that count in whole seconds or wait for something else.
+ * Dials $1 port $2 within $3 seconds, with any client the node has. Exits with 0 if connected, 3 if there is no client. Each attempt has an extra
+ * timeout, for clients that count whole seconds or block on something else.
  */
 const REACH = readScript(import.meta.url, "reach.sh", { NO_CLIENT });
 
-/** The service that looks after the network of a machine. */
+/** The service that manages a machine's network. */
 export async function readNetworkService(
   { access }: NodeMachine,
   signal: AbortSignal,
@@ -35,7 +35,6 @@ export async function readNetworkService(
   return name === "" ? null : { name, start };
 }
 
-/** Reads on the machines of a cluster. */
 export function clusterMachineReader({ layout, machineOf, workers, members = [] }: Omit<Places, "memberOf">): MachineReader {
   const containers = async (node: string, signal: AbortSignal): Promise<readonly NodeContainer[]> => {
     const { access } = machineOf(node);

@@ -1,5 +1,5 @@
-// One machine, looked at again and again. A machine that is frozen or off must not make a look long, one that is merely busy must not be taken for
-// one whose processes are gone, and nothing seen before a look began may pass for what it saw.
+// Polls one machine. A frozen or stopped machine must not slow a read, a busy one must not look as if its processes died, and a read never returns a
+// scan that began before it.
 
 import { FiredrillError } from "../../../core/errors.ts";
 import type { MachineView } from "../../../core/target/view.ts";
@@ -10,48 +10,48 @@ import { deferred } from "../../../util/deferred.ts";
 import type { NodeScan } from "../context.ts";
 import { type NodeSetup, scanNode } from "./scan.ts";
 
-/** A machine that takes longer to answer is asked after, and then is silent for this look. */
+/** After this, the power state is queried and the machine counts as silent for this read. */
 const ANSWER_MS = 650;
-/** How much longer a look waits to be told whether it is on. */
+/** Extra wait for the power state. */
 const POWER_MS = 250;
-/** A question that outlived its look is given up after this; until then it is not put again. */
+/** Timeout for a request that outlives its read; it isn't repeated until then. */
 const GIVE_UP_MS = 4000;
-/** How long a machine that is known to be off is taken to be so without asking again: asking costs as much as all the rest. */
+/** Cache lifetime of a powered-off state, because querying it costs as much as the rest of a read. */
 const OFF_FRESH_MS = 1000;
-/** By pod a scan is two writes to the API, so it is rarer and may take longer. */
+/** A scan through a pod takes two API writes, so it is rarer and may take longer. */
 const POD_SCAN_EVERY_MS = 1000;
 const POD_ANSWER_MS = 6000;
 
-/** What a look saw of one machine. */
+/** One machine's state in a read. */
 export interface SeenMachine {
   readonly machine: NodeMachine;
   readonly power: MachineView["power"];
-  /** Null: it was not asked, or did not answer. */
+  /** Null if it wasn't scanned or didn't respond. */
   readonly scan: NodeScan | null;
-  /** What was there when it last answered; null when it never did, or was off since. */
+  /** The last successful scan; null if there was none, or the machine has been off since. */
   readonly last: NodeScan | null;
-  /** Of a silent one: why whoever powers it could not be asked; null when nobody was, or it took too long. */
+  /** For a silent machine, the power query's error; null if it wasn't queried or timed out. */
   readonly why: string | null;
 }
 
-/** Looks at one machine. */
+/** Polls one machine. */
 export interface MachineWatch extends Disposable {
   readonly readState: (signal: AbortSignal) => Promise<SeenMachine>;
-  /** What the look before found: null when the machine did not answer it. "off" when it is known not to run. */
+  /** The previous read's scan; null if the machine didn't respond, "off" if it is known not to run. */
   readonly before: () => NodeScan | "off" | null;
-  /** Somebody just changed its power: the next look asks. */
+  /** Drops the cached power state after it was changed. */
   readonly forget: () => void;
 }
 
-/** Nothing is asked before the first look. */
+/** Sends no requests until the first read. */
 export function watchMachine(machine: NodeMachine, setup: NodeSetup): MachineWatch {
   const own = new AbortController();
   let last: NodeScan | null = null;
   let answered = true;
   let off: { readonly power: NodePower; readonly atMs: number } | null = null;
-  /** Counts what makes an older answer about its power worthless: it answered itself, or somebody changed it. */
+  /** Incremented when an older power reply becomes stale: the machine responded, or its power was changed. */
   let era = 0;
-  /** What kept its power from being told, when it was last asked. */
+  /** The last power query's error. */
   let unasked: string | null = null;
   let scanning: Promise<NodeScan | null> | null = null;
   let queued: Promise<NodeScan | null> | null = null;
@@ -64,14 +64,14 @@ export function watchMachine(machine: NodeMachine, setup: NodeSetup): MachineWat
     if (presenceOn(machine) !== "inside") return Promise.resolve(null);
     scannedMs = monoMs();
     scanning = scanNode(machine, setup, own.signal, GIVE_UP_MS)
-      // What that means is for the machine's power to say.
+      // The power state decides what a failed scan means.
       .catch(() => null)
       .finally(() => {
         scanning = null;
       });
     return scanning;
   };
-  /** A scan that begins after now: the one under way began before. */
+  /** Returns a scan that starts from now on, never the one in flight. */
   const scan = (): Promise<NodeScan | null> => {
     const restMs = byPod ? scannedMs + POD_SCAN_EVERY_MS - monoMs() : 0;
     if (scanning === null && queued === null && restMs <= 0) return begin();
@@ -87,7 +87,7 @@ export function watchMachine(machine: NodeMachine, setup: NodeSetup): MachineWat
     });
     return asking;
   };
-  /** Null when that cannot be told, or it does not hold any more. What is found holds for the looks that come soon, too. */
+  /** Queries the power state and caches it briefly. Null if unknown or already stale. */
   const powerOf = async ({ access, name }: NodeMachine, signal: AbortSignal, asked: number): Promise<NodePower | null> => {
     using limit = deadline(say`power of ${name}`, GIVE_UP_MS, signal);
     const power = await access.power(limit.signal).catch((error: unknown) => {
@@ -102,7 +102,7 @@ export function watchMachine(machine: NodeMachine, setup: NodeSetup): MachineWat
   const isOff = (): boolean => off !== null && monoMs() - off.atMs < OFF_FRESH_MS;
   const seen = (power: SeenMachine["power"], found: NodeScan | null): SeenMachine => {
     answered = found !== null;
-    // Whatever ran there does not any more.
+    // Its processes are gone.
     if (power === "stopped" || power === "gone") last = null;
     if (found !== null) {
       last = found;
@@ -121,7 +121,7 @@ export function watchMachine(machine: NodeMachine, setup: NodeSetup): MachineWat
     using limit = deadline(say`a look at ${machine.name}`, answerMs, signal);
     using whole = deadline(say`power of ${machine.name}`, answerMs + POWER_MS, signal);
     const asked = Promise.race([scan(), aborted(limit.signal)]);
-    // The one that did not answer before is asked after at once.
+    // If it didn't respond last time, query its power at once.
     const early = answered ? null : askPower();
     const first = await Promise.race([asked, ...(early === null ? [] : [early.then(async (power) => power ?? (await asked))])]);
     signal.throwIfAborted();

@@ -1,5 +1,5 @@
-// Metrics pages of a cluster of machines: etcd and API servers directly, kubelets through the API, and controller managers and schedulers, which
-// listen on their own node only, on the node.
+// Reads metrics pages: etcd and API servers directly, kubelets through the API, and controller managers and schedulers on their node, since they
+// only listen locally.
 
 import type { EtcdClients } from "../../../clients/etcd/client.ts";
 import { apiServerPages, getThroughApi, kubeletPages, METRICS_MS, pageOf } from "../../../clients/kube/metrics.ts";
@@ -21,12 +21,12 @@ type NodeRole = keyof typeof PORTS;
 const NO_CLIENT = 3;
 const NOT_RUNNING = 4;
 /**
- * Reads the metrics of the program $1, usual port $2, within $3 seconds, with the client certificate $4 that API servers show to kubelets, or else the kubeconfig $5.
- * The certificate at the port was made by the process for itself, and it is on this very machine, so that there is nothing to check it against.
+ * Reads the metrics of program $1 (default port $2) within $3 seconds, using the API server's kubelet client certificate $4, or else kubeconfig $5.
+ * The server certificate is self-signed and local, so it isn't verified.
  */
 const READ = readScript(import.meta.url, "read-metrics.sh", { NOT_RUNNING, NO_CLIENT });
 
-/** Reads pages of members, API servers, kubelets and the other two. */
+/** Reads the metrics of etcd, the control plane components and kubelets. */
 export function clusterMetrics(options: {
   readonly layout: Layout;
   readonly machines: readonly NodeMachine[];
@@ -62,7 +62,7 @@ export function clusterMetrics(options: {
       return await read(component, process, signal);
     } catch (error) {
       signal.throwIfAborted();
-      // Without an API nobody tells which nodes and pods there are.
+      // Without the API, nodes and pods can't be listed.
       if (!(error instanceof FiredrillError)) throw error;
       return [{ process: process ?? component, text: null, why: errorLine(error) }];
     }
@@ -89,7 +89,7 @@ async function onNode(
   throw new Error(stderr.trim().split("\n").at(-1) ?? `exit code ${exitCode}`);
 }
 
-/** Where nobody gets to the nodes. The API passes no credentials on, so that only a process that lets everybody read its metrics shows them. */
+/** Fallback without node access. The API proxy forwards no credentials, so this only works for unauthenticated metrics. */
 async function podPages(kube: KubeClient, role: NodeRole, process: string | null, signal: AbortSignal): Promise<readonly MetricsPage[]> {
   const query = { namespace: "kube-system", labelSelector: `component=kube-${role}` };
   const { items } = await kube.list<KubeObject>("pods", query, signal);

@@ -1,4 +1,4 @@
-// Whether pods are reached from where other pods are: a node's own traffic takes other routes than that of its pods.
+// Tests pod-to-pod reachability, because a node's own traffic takes different routes from its pods'.
 
 import { errorOf } from "../../../core/errors.ts";
 import type { PodAddress } from "../../../core/target/target.ts";
@@ -10,12 +10,12 @@ const MARGIN_MS = 4_000;
 const NO_TOOLS = 3;
 
 /**
- * From the network of process $1, dials pairs of address and port at the same time, each for $2 seconds, and prints the addresses that answered. A refusal
- * is an answer: it comes from the pod.
+ * Dials address and port pairs in parallel from the network namespace of process $1, for $2 seconds each, and prints the addresses that responded. A
+ * refusal counts, since it comes from the pod.
  */
 const REACH_PODS = readScript(import.meta.url, "reach-pods.sh", { NO_TOOLS });
 
-/** Those of these addresses that answer the pod whose process `pid` is. */
+/** The addresses that are reachable from the pod with process `pid`. */
 export async function podsReachedFrom(
   machine: NodeMachine,
   pid: number,

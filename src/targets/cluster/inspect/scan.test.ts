@@ -9,7 +9,7 @@ import { scanScript } from "./scan-script.ts";
 const never = new AbortController().signal;
 const BOOT = "b 11-22 7";
 
-test("processes, manifests and what is set aside", () => {
+test("parses processes, manifests and set-aside copies", () => {
   const scan = parseScan(
     [
       BOOT,
@@ -27,7 +27,7 @@ test("processes, manifests and what is set aside", () => {
   );
   expect(scan).toEqual({
     boot: "11-22:7",
-    // Two members' processes while one ends: the newer is the last.
+    // Two etcd processes while one is exiting; the newer comes last.
     processes: [
       { role: "etcd", pid: 200, startTime: "12", stopped: false },
       { role: "kubelet", pid: 5, startTime: "40", stopped: true },
@@ -46,7 +46,7 @@ test("processes, manifests and what is set aside", () => {
   });
 });
 
-test("rules of iptables and of nft, summed by what they are for; other rules are nobody's", () => {
+test("sums iptables and nft rules by tag and ignores foreign rules", () => {
   const scan = parseScan(
     [
       BOOT,
@@ -62,7 +62,7 @@ test("rules of iptables and of nft, summed by what they are for; other rules are
   expect(scan?.cuts).toEqual([{ tag: "fd-r-1", packets: 6 }]);
 });
 
-test("a scan without its beginning is none, and rules that cannot be read are not taken for none", async () => {
+test("a scan fails if it has no boot line or its rules are unreadable", async () => {
   const node = fakeNode("cp-1");
   node.onScript = () => "p etcd 90 501 S";
   await expect(scanNode(node, usualSetup(node), never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
@@ -72,7 +72,7 @@ test("a scan without its beginning is none, and rules that cannot be read are no
   await expect(scanNode(node, usualSetup(node), never)).resolves.toMatchObject({ boot: "11-22:7", cuts: [] });
 });
 
-test("the script itself runs in a POSIX shell and finds no node of ours here", () => {
+test("the script runs in a POSIX shell and finds nothing on a non-node", () => {
   const scan = parseScan(execFileSync("sh", { input: `fd_service= fd_data=/var/lib/etcd\n${scanScript(kubeadm)}`, encoding: "utf8" }));
   expect(scan?.boot).toMatch(/^\S+:\d+$/);
   expect(scan).toMatchObject({ manifests: [], held: [], dataAsides: [], cuts: [] });

@@ -1,4 +1,4 @@
-// One look into a node's machine, in one short script.
+// Scans a node's machine with one short script.
 
 import { errorOf } from "../../../core/errors.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
@@ -16,25 +16,25 @@ const LINK = "link:";
 const DELAY = "delay:";
 const OUR_COMMENT = new RegExp(String.raw`\bcomment "?${ruleComment("")}([^"\s]+)`);
 
-/** What scripts have to know of one machine. */
+/** Per-machine inputs to scripts. */
 export interface NodeSetup {
   readonly layout: Layout;
-  /** `fd_service` and `fd_data`: what keeps its etcd up, and where the data is. */
+  /** `fd_service` and `fd_data`: etcd's supervisor and data folder. */
   readonly service: string;
   readonly dataDir: string;
 }
 
-/** Sets what the script wants from its arguments. */
+/** Sets the script's variables from its arguments. */
 const PLACE = "fd_service=$1 fd_data=$2\n";
 
-/** Where no etcd was found, one may still be started in the distribution's usual way. */
+/** Falls back to the distribution's defaults where no etcd was found, since one may still start. */
 export function setupOf(machine: NodeMachine, layout: Layout, members: readonly Partial<ClusterMember>[]): NodeSetup {
   const { usual, keeper } = layout.etcd;
   const { service = usual.service, dataDir = usual.dataDir } = members.find((member) => member.machine?.name === machine.name) ?? {};
   return { layout, service: keeper({ machine, service }).shellName, dataDir };
 }
 
-/** Asks the machine itself. Throws TARGET_UNREACHABLE when it cannot be asked, or does not say all. */
+/** Throws TARGET_UNREACHABLE if the machine is unreachable or its scan is incomplete. */
 export async function scanNode(
   machine: NodeMachine,
   { layout, service, dataDir }: NodeSetup,
@@ -61,7 +61,7 @@ export async function scanNode(
   return scan;
 }
 
-/** Pure: what the script printed. Null when its beginning is not there. */
+/** Parses the scan script's output. Null if the boot line is missing. */
 export function parseScan(text: string): NodeScan | null {
   const lines = text.split("\n").map((line) => ({ kind: line.slice(0, 1), rest: line.slice(2).trim() }));
   const of = (kind: string): readonly string[] => lines.flatMap((line) => (line.kind === kind && line.rest !== "" ? [line.rest] : []));
@@ -83,7 +83,7 @@ export function parseScan(text: string): NodeScan | null {
   };
 }
 
-/** `DATA/.TAG`, or as earlier versions had it `DATA.TAG`, where unfinished work has an ending and is that tag's. */
+/** Parses `DATA/.TAG`, or `DATA.TAG` from earlier versions, whose unfinished work has a suffix and belongs to the same tag. */
 function asidesIn(folders: readonly string[]): NodeScan["dataAsides"] {
   const found = new Map<string, string>();
   for (const folder of folders) {

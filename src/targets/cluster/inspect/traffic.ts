@@ -1,4 +1,4 @@
-// What a node and its pods talk to, read and tried with the node's own programs.
+// Inspects and tests the connections of a node and its pods, using the node's own programs.
 
 import { type Dialled, type Endpoint, NODE_NETWORK, type TrafficReader } from "../../../core/kube/traffic.ts";
 import type { MachineReader } from "../../../core/target/target.ts";

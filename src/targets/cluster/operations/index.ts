@@ -1,4 +1,4 @@
-// The families of operations on one cluster. The runner and the guardian both go through here, so that they do the same thing.
+// All operation families of a cluster. The runner and the guardian both use this, so they behave identically.
 
 import type { Op } from "../../../core/operations/index.ts";
 import type { Need } from "../../../core/target/need.ts";
@@ -24,7 +24,7 @@ export interface ClusterOperations {
   readonly describe: (op: Op) => string;
   readonly needs: (ops: readonly Op[], signal: AbortSignal) => Promise<readonly Need[]>;
   readonly undoTimer: (op: Op) => NodeWork | null;
-  /** Defines the shell functions of all families, for a dead-man's script. */
+  /** Defines the shell functions of all families, for an undo timer's script. */
   readonly shell: string;
 }
 
@@ -52,7 +52,7 @@ export function clusterOperations(context: ClusterContext): ClusterOperations {
     ...register(upgradeFamily(context, perform)),
     ...sharedOperations(context, perform),
   };
-  // The table's type says that the entry under an operation's name takes that very operation.
+  // The table's type guarantees that each entry accepts the operation it is keyed by.
   const entryOf = ({ op }: Op) => table[op] as ClusterEntry<Op>;
   return {
     families,

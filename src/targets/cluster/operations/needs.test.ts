@@ -1,4 +1,4 @@
-// The scripts are real and run in a real shell: the node is this machine.
+// The real scripts run in a real shell, with this machine as the node.
 
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -30,10 +30,10 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-/** Answers as this machine does, with `before` in front of each script. */
+/** Runs each script locally, prefixed with `before`. */
 function shell(before: string): FakeNode["onScript"] {
   const here = (text: string): string => text.replaceAll("/var/lib", root).replaceAll("/etc/kubernetes", join(root, "kubernetes"));
-  // Whatever container runtime this machine has is none of the test's.
+  // Hide this machine's container runtime from the test.
   const noRuntime = "ctr() { return 1; }\ncontainerd() { return 1; }\netcdutl() { return 1; }\n";
   return (text, args) => {
     const { status, stdout, stderr } = spawnSync("sh", ["-c", noRuntime + before + here(text), "sh", ...args.map(here)], {
@@ -66,7 +66,7 @@ const restore = (member: string): Op => ({
   markCompacted: true,
 });
 
-test("a restore needs its tool and room for the snapshot and the new data on every node, also before the snapshot is taken", async () => {
+test("a restore needs its tool and enough space on every node, even before the snapshot exists", async () => {
   const full = "df() { echo head; echo 'disk 9 9 1000 9% /'; }\n";
   for (const node of nodes) node.onScript = shell(full);
   const missing = (await needsOf(restore("cp-1"), restore("cp-2"))).filter(({ ok }) => !ok);
@@ -79,14 +79,14 @@ test("a restore needs its tool and room for the snapshot and the new data on eve
   ]);
 });
 
-test("a compressed backup needs the room of what is in it", async () => {
+test("a compressed backup needs space for its unpacked size", async () => {
   const file = join(root, "not-taken-yet.db");
   const unpack: Op = { op: "snapshot.unpack", backup: "a.gz", packing: "gzip", sizeBytes: 3 * GIB, file };
   const rooms = (await needsOf(unpack, restore("cp-1"))).map(({ on, what }) => `${on}: ${what}`).filter((need) => need.includes("GiB"));
   expect(rooms).toEqual([`this machine: 3 GiB in ${root}`, "cp-1: 6.1 GiB in /var/lib/etcd"]);
 });
 
-test("programs that a way back runs are looked for on its node", async () => {
+test("programs that an undo runs are required on its node", async () => {
   const without = 'command() { case "$2" in cmp|kubeadm) return 1 ;; esac; }\n';
   if (nodes[0] !== undefined) nodes[0].onScript = shell(without);
   const ops: readonly Op[] = [
@@ -100,7 +100,7 @@ test("programs that a way back runs are looked for on its node", async () => {
   expect(await needsOf({ op: "data.flip", member: "cp-2", marker: "a".repeat(16) })).toMatchObject([{ ok: true }]);
 });
 
-test("an upgrade needs the new programs in that version, and its way back a restore tool", async () => {
+test("an upgrade needs the new programs in the right version, and its rollback a restore tool", async () => {
   const binaries = join(root, "new");
   const op: Op = { op: "upgrade.plan", node: "cp-1", version: "v1.34.4", binaries, ignorePreflight: [] };
   expect(await needsOf(op)).toMatchObject([{ ok: false, found: expect.stringContaining("has no kubeadm") as string }]);
@@ -115,7 +115,7 @@ test("an upgrade needs the new programs in that version, and its way back a rest
   ]);
 });
 
-test("a command's program must be there for the undo too, unless an earlier command may make it", async () => {
+test("a command's program must exist for the undo too, unless an earlier command may create it", async () => {
   const run = (...argv: string[]): Op => ({ op: "command.run", argv, timeoutMs: 1000 });
   const needs = await needsOf(run("sh", "-c", "echo > made.sh"), run("./made.sh"), run("./never-made.sh"), run("no-such-program"));
   expect(needs.map(({ what, ok }) => [what, ok])).toEqual([

@@ -47,7 +47,7 @@ async function sh(script: string): Promise<string> {
   return (await runTool("sh", ["-c", script, "sh", from, aside], { timeoutMs: 10_000 }, signal)).stdout.trim();
 }
 
-test("the copy is private and whole; bringing it back gives bytes and modes, and the copy is gone", async () => {
+test("the copy is private and complete, and restoring it returns bytes and modes and removes it", async () => {
   expect(await sh(PKI_COPY_ASIDE)).toBe("copied 3 files");
   expect(statSync(aside).mode & 0o777).toBe(0o700);
   expect(statSync(join(root, "own", "pki")).mode & 0o777).toBe(0o700);
@@ -71,7 +71,7 @@ test("a second copy under the same tag does not replace the first", async () => 
   expect(read("admin.conf")).toEqual(["admin", 0o600]);
 });
 
-test("an interrupted copy is never brought back, and goes", async () => {
+test("an interrupted copy is removed, never restored", async () => {
   const part = join(root, "own", "pki", ".part-fd-ab12-1");
   mkdirSync(part, { recursive: true });
   writeFileSync(join(part, "admin.conf"), "half");
@@ -80,7 +80,7 @@ test("an interrupted copy is never brought back, and goes", async () => {
   expect(existsSync(part)).toBe(false);
 });
 
-test("a renewal that is still at work is ended first: it would write over what is brought back", async () => {
+test("a running renewal is killed before the restore", async () => {
   await sh(PKI_COPY_ASIDE);
   const kubeadm = join(root, "kubeadm");
   writeFileSync(kubeadm, `#!/bin/sh\nwhile :; do printf renewed > "${from}/admin.conf"; sleep 0.02; done\n`, { mode: 0o755 });
@@ -93,7 +93,7 @@ test("a renewal that is still at work is ended first: it would write over what i
   expect(readdirSync(join(root, "own", "pki"))).toEqual([]);
 });
 
-test("bringing back goes on where it was interrupted", async () => {
+test("an interrupted restore resumes", async () => {
   await sh(PKI_COPY_ASIDE);
   write("admin.conf", "renewed", 0o600);
   // As if it had died between making the copy's list and the first rename.
@@ -105,27 +105,27 @@ test("bringing back goes on where it was interrupted", async () => {
   expect(existsSync(join(from, ".list"))).toBe(false);
 });
 
-test("a file whose mode alone was changed comes back as well", async () => {
+test("a file with only a changed mode is restored", async () => {
   await sh(PKI_COPY_ASIDE);
   chmodSync(join(from, "pki/ca.key"), 0o644);
   expect(await sh(PKI_BRING_BACK)).toBe("put back 1 files");
   expect(read("pki/ca.key")).toEqual(["ca key", 0o600]);
 });
 
-test("a file that went meanwhile comes back", async () => {
+test("a deleted file is restored", async () => {
   await sh(PKI_COPY_ASIDE);
   rmSync(join(from, "pki", "etcd"), { recursive: true });
   await sh(PKI_BRING_BACK);
   expect(read("pki/etcd/server.crt")).toEqual(["server", 0o644]);
 });
 
-test("a copy that cannot be made is an error, and nothing carries its name", async () => {
+test("a failed copy throws and leaves no copy behind", async () => {
   rmSync(join(from, "pki"), { recursive: true });
   await expect(sh(PKI_COPY_ASIDE)).rejects.toMatchObject({ code: "TOOL_FAILED" });
   expect(existsSync(aside)).toBe(false);
 });
 
-test("discarding removes keys for good, whole or half", async () => {
+test("discarding removes complete and partial copies", async () => {
   await sh(PKI_COPY_ASIDE);
   mkdirSync(join(root, "own", "pki", ".gone-fd-ab12-1"));
   expect(await sh(PKI_DISCARD)).toBe("removed");

@@ -1,4 +1,4 @@
-// Signed by a real openssl, served by a real server, refused by the client that everybody uses here.
+// Uses a real openssl, a real server and Firedrill's usual client.
 
 import { execFileSync, spawnSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";
@@ -39,7 +39,7 @@ function nodeWith(dir: string, certificate: string): FakeNode {
 
 const certificateOn = (node: FakeNode): X509Certificate => new X509Certificate(node.files.get(`${PKI}/apiserver.crt`) ?? "");
 
-test("a server that presents it is refused for its date, and for nothing else", async () => {
+test("the expired certificate is rejected only for its date", async () => {
   using pki = await testPki();
   const node = nodeWith(pki.dir, "server.crt");
   const before = certificateOn(node);
@@ -63,7 +63,7 @@ test("a server that presents it is refused for its date, and for nothing else", 
   expect(server.asked).toEqual([]);
 });
 
-test("signs with RSA, as kubeadm does by default, and leaves authorities in between in the file", async () => {
+test("signs with RSA, kubeadm's default, and keeps intermediate CAs in the file", async () => {
   const openssl = (...args: readonly string[]) => execFileSync("openssl", args, { cwd: root, stdio: "pipe" });
   const subject = ["-nodes", "-newkey", "rsa:2048", "-x509", "-days", "365"];
   openssl("req", ...subject, "-subj", "/CN=kubernetes", "-keyout", "ca.key", "-out", "ca.crt");
@@ -78,7 +78,7 @@ test("signs with RSA, as kubeadm does by default, and leaves authorities in betw
   expect(node.files.get(`${PKI}/apiserver.crt`)?.toString()).toBe(`${after.toString()}${authority}`);
 });
 
-test("changes nothing without a copy, without the authority's key, and with another one's", async () => {
+test("changes nothing if the copy or CA key is missing, or the key is wrong", async () => {
   using pki = await testPki();
   using other = await testPki();
   const node = nodeWith(pki.dir, "server.crt");

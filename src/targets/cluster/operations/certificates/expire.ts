@@ -13,16 +13,16 @@ import { validUntil } from "../../inspect/certificates-served.ts";
 import { withDates } from "./expired-certificate.ts";
 
 const DAY_MS = 86_400_000;
-/** Clocks that are hours apart agree that it is over. */
+/** Long enough ago that clocks skewed by hours agree it has expired. */
 const EXPIRED_MS = DAY_MS;
 /** kubeadm's certificates are good for a year. */
 const VALID_MS = 365 * DAY_MS;
 const PUBLIC = 0o644;
 
-/** $1 the authority's key, $2 the digest, $3 what to sign in base64, $4 the copy without which nothing may be changed. */
+/** $1 the CA key, $2 the digest, $3 the base64 data to sign, $4 the backup copy, which must exist. */
 export const SIGN: string = readScript(import.meta.url, "sign.sh");
 
-/** Has the cluster's authority sign the API server's certificate again, with dates that are over. The server has to read it yet. */
+/** Re-signs the API server's certificate with the cluster CA and past dates. The server still has to reload it. */
 export async function expireCertificate(
   { node, tag, serial }: OpOf<"pki.expire">,
   machine: NodeMachine,
@@ -45,7 +45,7 @@ export async function expireCertificate(
       say`nothing was changed; compare ca.crt and ca.key on the node`,
     );
   }
-  // Authorities in between may follow the certificate in its file.
+  // Intermediate CAs may follow the certificate in its file.
   const changed = (text ?? "").replace(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?/, () => certificate.toString());
   await machine.access.writeFile(file, changed, PUBLIC, signal);
   return { node, file, serial: certificate.serialNumber, notAfter: validUntil(certificate) };

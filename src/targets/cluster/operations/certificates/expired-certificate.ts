@@ -1,5 +1,5 @@
-// A certificate once more, with a past in place of its future. On the node no program could write it: openssl takes other dates than "from now on" only from
-// 3.4. The authority's key stays there, and signs what is put together here.
+// Rebuilds a certificate with past dates. This can't be done on the node, because openssl accepts custom dates only from 3.4. The CA key stays on
+// the node and signs what is assembled here.
 import { X509Certificate } from "node:crypto";
 import { errorOf } from "../../../../core/errors.ts";
 import { say } from "../../../../text/say.ts";
@@ -10,7 +10,7 @@ const BIT_STRING = 0x03;
 const UTC_TIME = 0x17;
 const VERSION = 0xa0;
 
-/** Signature algorithms of RFC 3279, 4055 and 5758 as DER has them, and openssl's names of their digests. */
+/** DER-encoded signature algorithms of RFC 3279, 4055 and 5758, mapped to openssl digest names. */
 const DIGESTS: Readonly<Record<string, string>> = {
   "2a864886f70d01010b": "sha256",
   "2a864886f70d01010c": "sha384",
@@ -21,11 +21,11 @@ const DIGESTS: Readonly<Record<string, string>> = {
 };
 
 export interface Unsigned {
-  /** What the authority has to sign. */
+  /** The bytes for the CA to sign. */
   readonly body: Buffer;
   /** e.g. "sha256". */
   readonly digest: string;
-  /** Puts the signature on it. */
+  /** Attaches the signature. */
   readonly signed: (signature: Buffer) => X509Certificate;
 }
 
@@ -61,7 +61,7 @@ export function withDates(certificate: X509Certificate, serial: string, from: Da
   };
 }
 
-/** What is in a DER element, each with its tag and length. */
+/** The children of a DER element, each including its tag and length. */
 function children(parent: Buffer): Buffer[] {
   const found: Buffer[] = [];
   for (let at = contentAt(parent, 0).start; at < parent.length; ) {

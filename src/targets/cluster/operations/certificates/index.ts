@@ -1,4 +1,4 @@
-// What drills do with a node's certificates. Everything happens on the node: no key leaves it, not even into a copy of ours elsewhere.
+// Certificate operations. They all run on the node, so no key ever leaves it.
 
 import { errorOf } from "../../../../core/errors.ts";
 import type { certificateOperations } from "../../../../core/operations/certificates.ts";
@@ -21,7 +21,7 @@ import { type CertificateFile, readCertificateFiles, servedAt } from "../../insp
 import { byGuardian, type Family, type Leftovers, type NamesOf, type NodeLeftovers, skipped } from "../family.ts";
 import { expireCertificate } from "./expire.ts";
 
-/** An API server looks at its certificate files once a minute when the file system does not tell it. */
+/** Without file system events, an API server rereads its certificate files once a minute. */
 const SERVED_MS = 75_000;
 const DAY_MS = 86_400_000;
 
@@ -130,7 +130,7 @@ async function waitServed(
   }
 }
 
-/** Days left for each, authorities included: those end a cluster, and no renewal moves them. */
+/** Days left for each certificate, including CAs, whose expiry breaks the cluster and isn't extended by a renewal. */
 function remaining(files: readonly CertificateFile[]): Json {
   const now = wallNow().getTime();
   return files.map(({ name, notAfter, serial, authority }) => ({
@@ -151,8 +151,8 @@ function pkiResidue({ node, scan }: NodeLeftovers, tag: string, memberOn: Leftov
 }
 
 /**
- * Whoever runs may have read the other certificates when it started, and keeps them. All of a node's down first, and started in the order in which
- * they need one another (why at once: see certificate-renewal). One whose manifest is held back is somebody else's to start.
+ * Restarts a node's running components, which keep the certificates they started with. Stops them all, then starts them in dependency order (see
+ * certificate-renewal for why). Held components are skipped.
  */
 function startAnew(node: string, scan: NodeScan, name: string): readonly Op[] {
   const etcd = isRunning(scan, "etcd") && !scan.held.includes("etcd");

@@ -1,4 +1,4 @@
-// The scripts are real and run in a real shell: etcd's folder is one in a temporary place.
+// The real scripts run in a real shell, on a temporary etcd folder.
 
 import { spawnSync } from "node:child_process";
 import {
@@ -31,7 +31,7 @@ const TAG = "fd-ab12-1";
 let root = "";
 let scan: Pick<NodeScan, "processes" | "manifests">;
 let machine: NodeMachine;
-/** Runs in place of the program, when it has something to say. */
+/** Replaces the program unless it returns null. */
 let program: (argv: readonly string[]) => NodeResult | null;
 
 const result = (exitCode: number, stdout = "", stderr = ""): NodeResult => ({ exitCode, stdout, stderr, tookMs: 1 });
@@ -74,7 +74,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-test("set aside leaves the folder where it is, which may be a mount, and is the same when done again", async () => {
+test("setAside keeps the data folder, which may be a mount, and is idempotent", async () => {
   const { mode, ino } = statSync(data());
   expect(await tagged("data.setAside")).toMatchObject({ did: "renamed" });
   expect(await tagged("data.setAside")).toMatchObject({ did: "already aside" });
@@ -90,7 +90,7 @@ test("set aside refuses to guess when both folders hold data", async () => {
   expect(existsSync(aside())).toBe(true);
 });
 
-test("bringing back puts the old data in the place of whatever is there, once", async () => {
+test("bringBack replaces the current data with the old data, once", async () => {
   await tagged("data.setAside");
   mkdirSync(join(data(), "member"));
   writeFileSync(join(data(), "member", "new"), "new");
@@ -100,16 +100,16 @@ test("bringing back puts the old data in the place of whatever is there, once", 
   expect([readdirSync(root), readdirSync(data())]).toEqual([["etcd"], ["member"]]);
 });
 
-test("bringing back goes on where it was interrupted", async () => {
+test("an interrupted bringBack resumes", async () => {
   await tagged("data.setAside");
-  // Ended after the first of its renames.
+  // Interrupted after its first rename.
   mkdirSync(join(aside(), "discarded"));
   expect(await tagged("data.bringBack")).toMatchObject({ did: "brought back" });
   expect(readFileSync(db(), "utf8")).toBe("the database");
   expect(readdirSync(data())).toEqual(["member"]);
 });
 
-test("what earlier versions set aside beside the folder comes back, also half done, and can be discarded", async () => {
+test("data set aside by earlier versions can be restored, even half-way, or discarded", async () => {
   const old = `${data()}.${TAG}`;
   const setAsideAsBefore = (): void => {
     renameSync(data(), old);
@@ -120,7 +120,7 @@ test("what earlier versions set aside beside the folder comes back, also half do
   expect(await tagged("data.bringBack")).toMatchObject({ did: "brought back" });
   expect([readFileSync(db(), "utf8"), readdirSync(root)]).toEqual(["the database", ["etcd"]]);
   setAsideAsBefore();
-  // Ended after the first of its renames.
+  // Interrupted after its first rename.
   renameSync(data(), `${old}.discarded`);
   expect(await tagged("data.bringBack")).toMatchObject({ did: "brought back" });
   expect([readFileSync(db(), "utf8"), readdirSync(root)]).toEqual(["the database", ["etcd"]]);
@@ -129,7 +129,7 @@ test("what earlier versions set aside beside the folder comes back, also half do
   expect(readdirSync(root)).toEqual(["etcd"]);
 });
 
-test("a copy has everything, and leaves the folder in place; discarding takes only the copy", async () => {
+test("copyAside copies everything and keeps the original, and discard removes only the copy", async () => {
   expect(await tagged("data.copyAside")).toMatchObject({ did: "copied" });
   expect(readFileSync(join(aside(), "member", "snap", "db"), "utf8")).toBe("the database");
   expect(await tagged("data.discardAside")).toMatchObject({ did: "removed" });
@@ -138,15 +138,15 @@ test("a copy has everything, and leaves the folder in place; discarding takes on
   expect(readFileSync(db(), "utf8")).toBe("the database");
 });
 
-test("without room for a copy nothing is copied, and the numbers are told", async () => {
-  // A df on PATH that tells of a full disk.
+test("copyAside refuses without enough space and reports the sizes", async () => {
+  // A fake df that reports a full disk.
   const full = "df() { echo head; echo 'disk 100 90 10 90% /'; }\n";
   machine = { ...machine, access: { ...machine.access, script: async (text, args) => shell(full + text, args) } };
   await expect(tagged("data.copyAside")).rejects.toThrow(/the disk of node "cp-1" has 10 KiB free .* are needed/);
   expect(readdirSync(data())).toEqual(["member"]);
 });
 
-test("a disk that fills up meanwhile is told in one sentence", async () => {
+test("a disk that fills up mid-copy is reported as full", async () => {
   machine = {
     ...machine,
     access: { ...machine.access, script: async () => result(1, "", "cp: error writing 'x': No space left on device") },
@@ -163,7 +163,7 @@ test("data is not touched while etcd runs, or may be started by its manifest", a
   expect(readdirSync(root)).toEqual(["etcd"]);
 });
 
-test("one bit of every marker changes and nothing else, also behind megabytes of zeros", async () => {
+test("flip changes exactly one bit of every marker, even after megabytes of zeros", async () => {
   const marker = "firedrill-marker-1-A";
   const zeros = Buffer.alloc(3_000_000);
   const before = Buffer.concat([zeros, Buffer.from(`x${marker}\n`), zeros, Buffer.from(marker)]);
@@ -183,7 +183,7 @@ function restoreOp(change: Partial<OpOf<"data.restore">> = {}): Op {
   return { op: "data.restore", member: "cp-1", members: ["cp-1"], snapshot, token: TAG, bumpRevision: 5, markCompacted: true, ...change };
 }
 
-/** An etcdutl that lives under one name; it keeps what it was given. */
+/** A fake etcdutl at one location; records its arguments. */
 function etcdutl(at: string, version = "3.6.16"): (readonly string[])[] {
   const ran: (readonly string[])[] = [];
   program = (argv) => {
@@ -205,7 +205,7 @@ function manifest(image: string): void {
   );
 }
 
-test("a restore runs the etcdutl of the node's own image, and takes its place whole; nothing of the snapshot stays", async () => {
+test("a restore uses the etcdutl in the node's image, moves the data into place and removes the snapshot", async () => {
   await tagged("data.setAside");
   manifest("registry.k8s.io/etcd:3.6.5-0");
   const ran = etcdutl("ctr");
@@ -219,7 +219,7 @@ test("a restore runs the etcdutl of the node's own image, and takes its place wh
   expect(readdirSync(join(root, "firedrill"))).toEqual([]);
 });
 
-test("an etcdutl of another minor release on the node's PATH is not used; the runner's own is brought when there is no image", async () => {
+test("an etcdutl of another minor release is skipped, and the runner's is copied if there is no image", async () => {
   await tagged("data.setAside");
   writeFileSync(join(root, "etcdutl"), "a program");
   program = (argv) => (argv[0] === "etcdutl" ? result(0, "etcdutl version: 3.5.9\n") : result(127));
@@ -251,7 +251,7 @@ test("a program without --bump-revision is given a raised copy of the snapshot",
   expect(readdirSync(root).filter((name) => name.startsWith("raised"))).toEqual([]);
 });
 
-test("a restore over data, one without room and one of a broken file are refused, and leave everything as it was", async () => {
+test("a restore is refused without changes for existing data, no space or a broken snapshot", async () => {
   await expect(perform(restoreOp())).rejects.toThrow(/holds data/);
   await tagged("data.setAside");
   await expect(perform(restoreOp({ snapshot: join(root, "none.db") }))).rejects.toMatchObject({ code: "SNAPSHOT_INVALID" });

@@ -1,4 +1,4 @@
-// What drills do to the data of an etcd member while it is down.
+// Operations on the data of a stopped etcd member.
 
 import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import type { dataOperations, resetOperations } from "../../../../core/operations/data.ts";
@@ -27,7 +27,7 @@ type AsideOp = Extract<OpOf<NamesOf<typeof dataOperations>>, { tag: string }>;
 /** Copying or deleting gigabytes on a slow disk. */
 const LONG_MS = 600_000;
 const SHORT_MS = 60_000;
-/** What a running etcd may need besides a copy of its data: it reserves write-ahead log in pieces of 64 MB (SegmentSizeBytes). */
+/** Space that a running etcd may need besides the copy: it preallocates its write-ahead log in 64 MB segments (SegmentSizeBytes). */
 const HEADROOM_KIB = 64 * 1024;
 const SHOWN_OFFSETS = 20;
 
@@ -104,7 +104,7 @@ export function dataFamily(context: ClusterContext): Family<NamesOf<typeof dataO
 
 function dataResidue({ view, nodes, memberOn, ignoreTags }: Leftovers): readonly Residue[] {
   const lone = (view.machines ?? []).filter(({ controlPlane, name }) => !controlPlane && membersOn(view, name).length === 0);
-  // No etcd will ever want data there back.
+  // These machines run no etcd, so their data never needs restoring.
   const idle = new Set(lone.map(({ name }) => name));
   return asidesResidue(
     nodes.flatMap(({ node, scan }) => scan.dataAsides.map((aside) => ({ ...aside, member: memberOn(node) }))),
@@ -193,7 +193,7 @@ async function flip(member: ClusterMember, marker: string, signal: AbortSignal):
   return { node: machine.name, path: database, flipped: offsets.length, offsets: offsets.slice(0, SHOWN_OFFSETS) };
 }
 
-/** The member of this name. Refuses while its etcd runs, or its keeper may start it at any moment. */
+/** Looks up a member, and refuses while its etcd runs or its keeper may start it. */
 async function stoppedMember(name: string, context: ClusterContext, signal: AbortSignal): Promise<ClusterMember> {
   const member = context.memberOf(name);
   const { machine } = member;

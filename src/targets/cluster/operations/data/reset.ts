@@ -13,13 +13,13 @@ import type { ClusterContext, ClusterMember } from "../../context.ts";
 import { byGuardian, type Family } from "../family.ts";
 import { needsRestoreSpace, SNAPSHOT, withSnapshotOn } from "./restore.ts";
 
-/** Besides the time for the data: the server starts etcd twice, and on RKE2 a container runtime and a kubelet before it. */
+/** Added to the time for the data: the server starts etcd twice, on RKE2 after a container runtime and a kubelet. */
 const RESET_MS = 300_000;
 /** After five minutes without progress, the servers remove a learner themselves. */
 const JOIN_MS = 300_000;
 const POLL_EVERY_MS = 500;
 
-/** `stopped` gives a member only while it is held down. */
+/** `stopped` returns a member only while it is held down. */
 export function resetEntries(
   context: ClusterContext,
   stopped: (member: string, signal: AbortSignal) => Promise<ClusterMember>,
@@ -74,7 +74,7 @@ async function untilVoter(name: string, { readState: look }: ClusterContext, log
   const votes = async (within: AbortSignal): Promise<true | undefined> => {
     const view = await look(within);
     const member = memberIn(view, name);
-    // A member that founded a cluster of its own answers too, and is in no list of the leader's.
+    // A member that founded its own cluster also responds, but isn't in the leader's member list.
     return view.leader !== null &&
       member?.answers === true &&
       member.id !== null &&

@@ -1,4 +1,4 @@
-// Which program restores on a node: one that is there already comes before one that is brought.
+// Chooses the restore tool for a node, preferring one that is already there.
 
 import { randomUUID } from "node:crypto";
 import { machine as processor } from "node:os";
@@ -16,15 +16,15 @@ import { RESTORE_FILES, RESTORE_PART } from "./scripts.ts";
 
 /** The program that restores on a node. */
 export interface RestoreTool {
-  /** Which it is and where it comes from, for the report. */
+  /** Its name and origin, for the report. */
   readonly source: string;
-  /** The same without where it comes from: "etcdutl 3.6.4". */
+  /** Its name and version: "etcdutl 3.6.4". */
   readonly program: string;
-  /** Puts it in place, and gives what stands in front of its own arguments. */
+  /** Installs it if needed and returns the command prefix that runs it. */
   readonly ready: (signal: AbortSignal) => Promise<readonly string[]>;
 }
 
-/** Why there is none, and what to do about it. */
+/** The reason there is no restore tool, and the fix. */
 export interface NoRestoreTool {
   readonly lacks: Text;
   readonly cure: Message;
@@ -33,8 +33,8 @@ export interface NoRestoreTool {
 const ASK_MS = 60_000;
 
 /**
- * The program on the node's PATH when it is of the same minor release as the node's etcd, else out of the node's own etcd image by containerd, else the
- * runner's own, copied to the node when it is needed. Leaves nothing on the node.
+ * Tries, in order: the tool on the node's PATH if it matches etcd's minor release, the node's etcd image through containerd, and the runner's own,
+ * copied on demand. Leaves nothing on the node.
  */
 export async function findRestoreTool(
   member: ClusterMember,
@@ -96,7 +96,7 @@ async function runnersOwn(
     ready: async (within) => {
       await machine.access.sendFile(local, brought, within);
       await runScript(machine, 'chmod 700 "$1"', [brought], { timeoutMs: ASK_MS, what: say`bringing ${program}` }, within);
-      // A folder that may not hold programs: it is run before it is relied on.
+      // The folder may forbid execution, so test the program first.
       if ((await versionOf(machine, [brought], within)) !== null) return [brought];
       throw noRestoreTool(machine, {
         lacks: say`${local} of this machine does not run there`,
@@ -106,7 +106,7 @@ async function runnersOwn(
   };
 }
 
-/** The runner's own; null when it has none. */
+/** The runner's etcd tools; null if it has none. */
 export async function ownTools(context: ClusterContext, signal: AbortSignal): Promise<EtcdTools | null> {
   try {
     return await context.tools(signal);
@@ -121,12 +121,12 @@ export function noRestoreTool({ name }: Pick<NodeMachine, "name">, { lacks, cure
   return errorOf("TOOL_MISSING", say`nothing on node "${name}" can restore a snapshot: ${lacks}`, cure);
 }
 
-/** A folder of the node in a container. */
+/** Arguments that bind-mount a node folder into a container. */
 function bind(folder: string, how: "ro" | "rw"): readonly string[] {
   return ["--mount", `type=bind,src=${folder},dst=${folder},options=rbind:${how}`];
 }
 
-/** A container of the image without a network. Another one at each call: names must be new. */
+/** Builds commands that run in the image without a network, each with a unique container name. */
 async function inImage(
   machine: NodeMachine,
   image: string,
@@ -149,7 +149,7 @@ async function inImage(
   ];
 }
 
-/** What it says of its version; null when it is not there, or does not run. */
+/** The tool's version; null if it is missing or doesn't run. */
 async function versionOf(machine: NodeMachine, argv: readonly string[], signal: AbortSignal): Promise<string | null> {
   const { exitCode, stdout } = await machine.access.script('"$@" version', argv, { timeoutMs: ASK_MS }, signal);
   return exitCode === 0 ? (/^etcd(?:utl|ctl) version: v?(\S+)/m.exec(stdout)?.[1] ?? null) : null;

@@ -1,5 +1,5 @@
-// Restoring a snapshot into etcd's data folder on a node, as etcd's documentation has it: every member from the same file, under its own
-// name, with the same list of members and a new token.
+// Restores a snapshot into etcd's data folder on a node, as etcd documents it: every member from the same file, under its own name, with the same
+// member list and a new token.
 
 import { rm, stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -27,15 +27,15 @@ const SHORT_MS = 60_000;
 const LOG_SEGMENT_BYTES = 64 * 1024 * 1024;
 export const SNAPSHOT: string = `${RESTORE_FILES}/snapshot.db`;
 
-/** What restoring a snapshot takes on its node: the file itself, what becomes of it, and the log beside it. */
+/** Space that a restore needs on its node: the snapshot, the restored database and the log. */
 function restoreBytes(sizeBytes: number): number {
   return 2 * sizeBytes + LOG_SEGMENT_BYTES;
 }
 
-/** Restores; the data folder must be absent or empty. Where the node's program cannot raise the revision, a raised copy of the snapshot is restored. */
+/** The data folder must be absent or empty. If the node's tool can't bump the revision, a pre-bumped copy of the snapshot is restored. */
 export async function restoreData(op: RestoreOp, member: ClusterMember, context: ClusterContext, signal: AbortSignal): Promise<Json> {
   const { machine, dataDir } = member;
-  // The other way, for a program that turns out not to know the option. Asked for first, since it also says what is wrong with `op`.
+  // Fallback for a tool without --bump-revision. Built first because it also validates `op`.
   const raised = join(context.dir, `raised-${machine.name}.db`);
   const without = raisedFirst(op, raised, false);
   const restore = async (timeoutMs: number): Promise<Json> => {
@@ -64,7 +64,7 @@ export async function restoreData(op: RestoreOp, member: ClusterMember, context:
   }
 }
 
-/** Sends a snapshot to SNAPSHOT on a member's machine, for as long as `restore` runs. That gets the time that the file's size may take. */
+/** Keeps a snapshot at SNAPSHOT on a member's machine while `restore` runs, and passes it a timeout based on the file's size. */
 export async function withSnapshotOn(
   member: ClusterMember,
   file: string,
@@ -82,7 +82,7 @@ export async function withSnapshotOn(
     await machine.access.sendFile(file, SNAPSHOT, signal);
     return await restore(timeForSize(snapshot.size));
   } finally {
-    // The snapshot holds every secret of the cluster: it goes also when the step was aborted, so without the step's signal.
+    // The snapshot holds every cluster secret, so remove it even if the step was aborted.
     await runScript(
       machine,
       CLEAN_RESTORE,
@@ -106,7 +106,7 @@ function restoreArgs(op: RestoreOp, { memberOf }: Pick<Places, "memberOf">): rea
     SNAPSHOT,
     `--name=${op.member}`,
     `--initial-cluster=${op.members.map((member) => `${member}=${memberOf(member).peerUrl}`).join(",")}`,
-    // As two arguments: the journal takes everything that reads "token=…" for a secret, and this one is none.
+    // Two arguments, because the journal would redact "token=…" and this is not a secret.
     "--initial-cluster-token",
     op.token,
     `--initial-advertise-peer-urls=${memberOf(op.member).peerUrl}`,
@@ -149,7 +149,7 @@ function failed(machine: NodeMachine, tool: RestoreTool, { exitCode, stderr }: N
   return errorOf(code, what, say`verify the snapshot first: the drill etcd-snapshot does`);
 }
 
-/** Restoring `snapshot` on a node: its tool, and room beside the data that is there. */
+/** Requirements for restoring `snapshot` on a node: a tool, and space next to the existing data. */
 export function restoreNeeds(
   member: ClusterMember,
   snapshot: string,
@@ -165,7 +165,7 @@ export function needsRestoreSpace(member: ClusterMember, snapshot: string, befor
   return needsNodeSpace(member.machine, member.dataDir, say`restore a snapshot`, needed);
 }
 
-/** The tool that restores a snapshot there, whichever that is. */
+/** Requires any usable restore tool. */
 function needsRestoreTool(member: ClusterMember, context: ClusterContext): NeedCheck {
   return {
     on: member.machine.name,

@@ -1,4 +1,4 @@
-// Taking a dependency away from a node, or from some of its pods.
+// Cuts a node, or some of its pods, off from a dependency.
 
 import { errorOf } from "../../../../core/errors.ts";
 import { NODE_NETWORK } from "../../../../core/kube/traffic.ts";
@@ -69,7 +69,7 @@ export function dependencyFamily(places: Places): Family<NamesOf<typeof dependen
   };
 }
 
-/** The kernel reuses the numbers of namespaces, so each must still belong to its pod. */
+/** The kernel reuses namespace ids, so check that each still belongs to its pod. */
 async function networksOf({ node, pods }: Cut, places: Places, signal: AbortSignal): Promise<readonly string[]> {
   if (pods.length === 0) return [NODE_NETWORK];
   const now = await clusterMachineReader(places).traffic.networks(node, signal);

@@ -14,7 +14,7 @@ export function outageRules(cut: Cut): readonly FilterRule[] {
   });
 }
 
-/** A refusal arrives in the dependency's name, so a rule for the way back would swallow it. */
+/** A refusal arrives from the dependency's address, so an inbound rule would swallow it. */
 export function directionsOf({ how, direction }: Cut): readonly FilterRule["match"][] {
   if (how === "refused") return ["to"];
   return direction === "both" ? ["to", "from"] : [direction];

@@ -32,7 +32,7 @@ FD_PERL
 /** Arguments: tag, network, the marker's text, rules, and the command that reads them. */
 export const ADD_RULES: string = `${RECORD}${readScript(import.meta.url, "add-rules.sh", { CUTS_MARKER })}`;
 
-/** Prints `NETWORK RULE` for each rule of tag $1. Rules whose holder has died let everything pass, and are left out. */
+/** Prints `NETWORK RULE` for each rule of tag $1. Skips rules whose delaying process has died, since they let everything pass. */
 export const LIST_RULES: string = `${FUNCTIONS}\n${readScript(import.meta.url, "list-rules.sh", { OUTAGES, RULE_COMMENT: ruleComment("$1") })}`;
 
 export const RESTORE: string = `${FUNCTIONS}\nrestore_dependency "$1"`;

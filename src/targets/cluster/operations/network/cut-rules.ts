@@ -1,17 +1,17 @@
-// Which rules make a cut, and which a delay.
+// Builds the packet filter rules for cuts and delays.
 
 import type { OwnConnection } from "../../../../nodes/access/node-access.ts";
 import { ruleComment } from "../../../../nodes/layouts/own-paths.ts";
 import type { FilterRule } from "./rules.ts";
 
-/** Comment of the rules of the peer link from this member, in the filter of the node it leads to. */
+/** Comment on the rules for the peer link from this member, on the destination node. */
 export function linkComment(from: string): string {
   return ruleComment(`link:${from}`);
 }
 
 /**
- * The peer link from `address`, in the filter of the node it leads to: the connections that it dialled, in both directions. Those dialled the other
- * way are the other link.
+ * Destination node's rules for the peer link from `address`: both directions of the connections it dialled. Connections dialled the other way are
+ * the reverse link.
  */
 export function linkRules(address: string, number: number): readonly FilterRule[] {
   return [
@@ -20,22 +20,22 @@ export function linkRules(address: string, number: number): readonly FilterRule[
   ];
 }
 
-/** Comment of the rules that hand the packets of that link to a queue. */
+/** Comment on the rules that queue that link's packets. */
 export function delayComment(from: string): string {
   return ruleComment(`delay:${from}`);
 }
 
-/** The same packets as of `linkRules`, handed to a queue. */
+/** Matches the same packets as `linkRules`, but queues them. */
 export function delayRules(address: string, port: number, queue: number): readonly FilterRule[] {
   return linkRules(address, port).map((rule) => ({ ...rule, queue }));
 }
 
-/** Who opened the connections that a cut is about, as seen from the node that holds the rules. */
+/** Direction in which the cut connections were opened, seen from the node with the rules. */
 type Opened = "outgoing" | "incoming";
 
 /**
- * Everything that comes from and goes to these addresses and networks, the node's own traffic and that of its pods; only TCP to and from `ports` when
- * there are any. With `opened`, only connections to those ports that were opened in this direction: the port is at the end that listens.
+ * Matches all node and pod traffic to and from these addresses and networks, or only TCP on `ports` if given. With `opened`, matches only
+ * connections opened in that direction; the port is at the listening end.
  */
 export function peerRules(addresses: readonly string[], ports: readonly number[], opened?: Opened): readonly FilterRule[] {
   const matches: readonly FilterRule["port"][] =
@@ -62,7 +62,7 @@ export function peerRules(addresses: readonly string[], ports: readonly number[]
   );
 }
 
-/** What a cut of a node must let pass: our own connections to it, and those that lead through it to others (`onwards`). */
+/** Rules that spare Firedrill's connections to a node, and those that pass through it to others (`onwards`). */
 export function ownWayRules(here: readonly OwnConnection[], onwards: readonly OwnConnection[]): readonly FilterRule[] {
   const all = [
     ...here.flatMap(({ client, port, lastPort }): readonly FilterRule[] => {

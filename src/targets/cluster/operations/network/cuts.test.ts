@@ -1,4 +1,4 @@
-// The scripts are real and run in a real shell; the packet filters are small stand-ins that keep rules as the real ones print them.
+// The real scripts run in a real shell, with fake packet filters that store rules in the real output format.
 
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -65,7 +65,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-test("a peer link is cut on the node it leads to, both directions of the connections that were dialled over it", async () => {
+test("a peer link is cut on its destination node, in both directions of its connections", async () => {
   await perform({ op: "links.set", links: [cut("cp-1", "cp-12")] });
   expect(rulesOf("cp-12").toSorted()).toEqual([
     '-A INPUT -s 10.0.0.1 -p tcp -m tcp --dport 2380 -m comment --comment "firedrill:link:cp-1" -j DROP',
@@ -75,10 +75,10 @@ test("a peer link is cut on the node it leads to, both directions of the connect
   expect(readFileSync(marker("cp-12"), "utf8")).toBe("iptables\n");
 });
 
-test("cutting twice is cutting once; a link whose name begins another's is left alone; the last one takes the marker with it", async () => {
+test("cuts are idempotent, match link names exactly, and the last heal removes the marker", async () => {
   const links = [cut("cp-1", "worker-1"), cut("cp-12", "worker-1")];
   await perform({ op: "links.set", links });
-  // What is in already stays as it is, counters included.
+  // Existing rules stay unchanged, counters included.
   program(root, "iptables-restore", "#!/bin/sh\nexit 1");
   await perform({ op: "links.set", links });
   program(root, "iptables-restore", RESTORE);
@@ -94,7 +94,7 @@ test("cutting twice is cutting once; a link whose name begins another's is left 
   await perform({ op: "links.set", links: [cut("cp-12", "worker-1", false)] });
 });
 
-test("rules of others stay, and rules of ours that somebody took in part are made whole", async () => {
+test("foreign rules stay, and partly removed Firedrill rules are repaired", async () => {
   writeFileSync(join(root, "cp-1"), '-A INPUT -j KUBE-FIREWALL\n-A INPUT -m comment --comment "firedrill" -j ACCEPT\n');
   const op = { op: "network.cut" as const, tag: TAG, cuts: [{ node: "cp-1", peers: ["worker-1"], ports: [] }] };
   await perform(op);
@@ -107,7 +107,7 @@ test("rules of others stay, and rules of ours that somebody took in part are mad
   expect(rulesOf("cp-1")).toEqual(["-A INPUT -j KUBE-FIREWALL", '-A INPUT -m comment --comment "firedrill" -j ACCEPT']);
 });
 
-test("a node cut off from all other control planes is cut off from the pods behind them and the load balancer before them", async () => {
+test("a cut from all control planes also covers their pods and load balancer", async () => {
   routes =
     "default via 10.0.0.2 dev eth0\n10.244.0.0/24 via 10.0.0.1 dev eth0\n10.244.1.0/24 via 10.0.0.2 dev eth0 proto bird\n10.244.5.0/24 dev cni0";
   front = "front\n10.0.0.9\n10.0.0.9\n";
@@ -123,7 +123,7 @@ test("a node cut off from all other control planes is cut off from the pods behi
   expect(peers).toMatchObject({ nodes: [{ addresses: expect.not.arrayContaining(["10.0.0.9"]) }] });
 });
 
-test("connections that were opened in one direction are known by the end that has the port", async () => {
+test("directional cuts match on the end that has the port", async () => {
   const rules = (opened: "outgoing" | "incoming"): readonly string[] =>
     peerRules(["10.0.0.5"], [10_250], opened).map(({ chain, match, port }) => `${chain} ${match} ${port?.end}`);
   expect(rules("outgoing")).toEqual(["OUTPUT to destination", "FORWARD to destination", "INPUT from source", "FORWARD from source"]);
@@ -135,7 +135,7 @@ test("connections that were opened in one direction are known by the end that ha
   );
 });
 
-test("with nft rules live in a table of their own, are taken out by handle, and the table goes with the last", async () => {
+test("nft rules use their own table, are deleted by handle, and the last one removes the table", async () => {
   program(root, "nft", NFT);
   build("nft");
   await perform({ op: "links.set", links: [cut("cp-1", "cp-12")] });
@@ -151,7 +151,7 @@ test("with nft rules live in a table of their own, are taken out by handle, and 
 });
 
 test.each(["iptables", "nft"] as const)(
-  "with %s a cut spares our own way in, and the ways through a node that is the jump host of others",
+  "with %s a cut spares Firedrill's connections, including those through a jump host",
   async (filter) => {
     if (filter === "nft") program(root, "nft", NFT);
     build(filter);
@@ -166,7 +166,7 @@ test.each(["iptables", "nft"] as const)(
     await perform({ op: "network.cut", tag: TAG, cuts });
     const rules = filter === "nft" ? linesOf(join(root, "cp-1.nft")) : rulesOf("cp-1");
     const spared = filter === "nft" ? / accept / : / -j ACCEPT$/;
-    // Whoever comes first decides.
+    // The first matching rule wins.
     expect(rules.map((rule) => spared.test(rule))).toEqual([
       ...Array.from({ length: 4 }, () => true),
       ...Array.from({ length: 8 }, () => false),
@@ -177,7 +177,7 @@ test.each(["iptables", "nft"] as const)(
         .map((rule) => /(10\.[\d.]+).*?((?:--)?[ds]port) 22/.exec(rule)?.slice(1).join(" ").replace("--", ""))
         .toSorted((a, b) => String(a).localeCompare(String(b))),
     ).toEqual(["10.0.0.2 dport", "10.0.0.2 sport", "10.9.0.1 dport", "10.9.0.1 sport"]);
-    // What was spared is not counted as dropped.
+    // Spared packets don't count as dropped.
     const dropped = filter === "nft" ? 16 : 24;
     expect(await perform({ op: "network.heal", tag: TAG, nodes: ["cp-1"] })).toMatchObject({ nodes: [{ rules: 12, packets: dropped }] });
     await perform({ op: "network.cut", tag: TAG, cuts: [{ node: "cp-1", peers: ["cp-12"], ports: [6443] }] });
@@ -191,7 +191,7 @@ test("a node without a packet filter is refused before anything is touched", asy
   expect(rulesOf("cp-12")).toEqual([]);
 });
 
-test("a packet filter that refuses is an error in its own words, and one node that cannot be reached does not keep others from being healed", async () => {
+test("packet filter errors are quoted, and an unreachable node does not block healing others", async () => {
   const op: Op = { op: "network.cut", tag: TAG, cuts: ["cp-1", "cp-12"].map((node) => ({ node, peers: ["worker-1"], ports: [] })) };
   await perform(op);
   machines = machines.map((each) =>
@@ -203,20 +203,20 @@ test("a packet filter that refuses is an error in its own words, and one node th
   await expect(perform({ ...op, cuts: op.cuts.slice(1) })).rejects.toThrow(/no such table/);
 });
 
-test("nothing but addresses and plain names becomes part of a rule", async () => {
+test("rules accept only addresses and plain names", async () => {
   machines = machines.map((each) => (each.name === "worker-1" ? { ...each, address: "10.0.0.1 -j ACCEPT" } : each));
   const op: Op = { op: "network.cut", tag: TAG, cuts: [{ node: "cp-1", peers: ["worker-1"], ports: [] }] };
   await expect(perform(op)).rejects.toMatchObject({ code: "USAGE" });
   expect(rulesOf("cp-1")).toEqual([]);
 });
 
-test("routes are read for networks behind an address, in both families, and never the default one", () => {
+test("parses IPv4 and IPv6 routes via an address, ignoring the default route", () => {
   const text =
     "default via 10.0.0.1\n10.244.1.0/24 via 10.0.0.1 dev eth0\nfd00:1::/64 via fc00::1 dev eth0 metric 1\nunreachable 10.9.0.0/16 metric 1";
   expect(parseRoutes(text, ["10.0.0.1", "fc00::1"])).toEqual(["10.244.1.0/24", "fd00:1::/64"]);
 });
 
-test("a plan says on which node what is dropped, and under which comment", () => {
+test("a plan shows the node, the dropped traffic and the rule comment", () => {
   expect(operationsOn(machines).describe({ op: "links.set", links: [cut("cp-1", "cp-12")] })).toBe(
     "fake exec cp-12: drop TCP port 2380 dialled by 10.0.0.1 (comment firedrill:link:cp-1)",
   );
@@ -249,7 +249,7 @@ function podAt(nodeName: string, podIP: string, phase: "Running" | "Succeeded" =
   return { metadata: { name: podIP }, spec: { nodeName }, status: { phase, podIP } };
 }
 
-test("a peer's pods in the nodes' own network are cut, and the undo takes their rules too", async () => {
+test("a peer's pods in the node network are cut, and the undo removes their rules too", async () => {
   await cutWithPods(() => [
     podAt("cp-1", "10.0.0.71"),
     podAt("cp-1", "10.0.0.72", "Succeeded"),
@@ -261,7 +261,7 @@ test("a peer's pods in the nodes' own network are cut, and the undo takes their 
   expect(rulesOf("worker-1")).toEqual([]);
 });
 
-test("nodes are still cut when their pods are too many or can't be listed, and the evidence says so", async () => {
+test("nodes are still cut when pods are too many or can't be listed, and the evidence records it", async () => {
   const many = Array.from({ length: 1001 }, (_, index) => podAt("cp-1", `10.1.${index >> 8}.${index & 255}`));
   expect(await cutWithPods(() => many)).toMatchObject({ nodes: [{ rules: 4, podsUncut: "tooMany" }] });
   const refuse = (): never => {

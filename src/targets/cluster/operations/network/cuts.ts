@@ -1,5 +1,4 @@
-// Cutting and slowing the network of nodes by packet filter rules on the nodes themselves. Every packet is judged on its own, so connections that were
-// established before are cut as well.
+// Cuts and slows node networks with packet filter rules on the nodes. The rules are stateless, so established connections are cut too.
 
 import { HIDDEN_CONTROL_PLANE } from "../../../../core/kube/node-pods.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
@@ -21,10 +20,10 @@ import { addRules, removeRules } from "./rules.ts";
 type Cut = OpOf<"network.cut">["cuts"][number];
 
 const PEERS_MS = 5_000;
-/** Every packet of the node passes each rule, and every look lists them. */
+/** Every packet on the node passes each rule, and every scan lists them. */
 const MAX_POD_RULES = 4_000;
 
-/** Nodes are done at the same time; one that cannot be reached does not keep the others waiting. */
+/** Cuts nodes in parallel, so that an unreachable one doesn't delay the others. */
 export async function cutNetwork(op: OpOf<"network.cut">, context: ClusterContext, signal: AbortSignal): Promise<Json> {
   const { machineOf } = context;
   const cuts = op.cuts.map((cut) => ({
@@ -44,7 +43,7 @@ export async function cutNetwork(op: OpOf<"network.cut">, context: ClusterContex
     const isPeer = ({ node, nodeAddresses }: NodePods): boolean =>
       node !== machine.name && (peers.some(({ name }) => name === node) || nodeAddresses.some((address) => servers.includes(address)));
     const podRules = peerRules(peerPodNetworks(listed ?? [], isPeer, addresses), ports, op.opened);
-    // A tunnel's pods are cut with their nodes, so this is no error: the drill's proof tells whether it matters.
+    // Not an error: tunnelled pods are cut with their nodes, and the drill's proof shows whether it matters.
     const podsUncut = listed === null ? "unlisted" : podRules.length > MAX_POD_RULES ? "tooMany" : null;
     const rules = [...spared, ...peerRules(addresses, ports, op.opened), ...(podsUncut === null ? podRules : [])];
     const [state] = await addRules(machine, [{ comment, rules }], signal);
@@ -70,7 +69,7 @@ export async function setLinks(links: readonly LinkState[], endOf: (member: stri
     const wanted = cut.map((from) => ({ comment: linkComment(from), rules: linkRules(endOf(from).address, end.port) }));
     if (wanted.length > 0) await addRules(machine, wanted, signal);
     const slowed = await slowLinks(end, slow, signal);
-    // Last: a link that changes from one to the other is never open in between.
+    // Done last, so that a link switching between cut and slow is never open in between.
     const uncut = [...clear, ...slow.map(({ from }) => from)];
     let packets = 0;
     try {
@@ -85,8 +84,8 @@ export async function setLinks(links: readonly LinkState[], endOf: (member: stri
 }
 
 /**
- * What a node is to be cut off from: its peers, the pods behind them, and the load balancer before the API servers when every other control plane is
- * a peer: through it the node would go on reaching them.
+ * Addresses to cut a node off from: its peers, their pods and, if every other control plane node is a peer, the API load balancer, which would
+ * otherwise still reach them.
  */
 async function cutOff(
   machine: NodeMachine,
@@ -114,8 +113,8 @@ async function hiddenApi(machine: NodeMachine, { workers, layout }: ClusterConte
 }
 
 /**
- * Rules that keep our own way to this node open, and the ways through it to its peers where it is their jump host: a cut that closed them could not be
- * undone. A peer that does not answer has none.
+ * Rules that keep Firedrill's connections open, to this node and through it as a jump host, since cutting them could not be undone. An unresponsive
+ * peer gets none.
  */
 async function ownWay(
   machine: NodeMachine,
@@ -137,7 +136,7 @@ async function ownWay(
   );
 }
 
-/** All at once; done when all are, and then the first failure, if there was one, is thrown. */
+/** Runs on all items in parallel, waits for all, then throws the first failure, if any. */
 async function onEach<T>(items: readonly T[], act: (item: T) => Promise<Json>): Promise<Json> {
   const done = await Promise.allSettled(items.map((item) => act(item)));
   const failed = done.find((each) => each.status === "rejected");

@@ -1,29 +1,28 @@
-// The process on a node that holds packets: it takes them from a queue of the packet filter (NFQUEUE), and lets each go when its time has come. In
-// user space, because the kernel's own way (netem) is missing from many kernels; in Perl, because it is on nodes where nothing else is.
+// The process on a node that delays packets: it takes them from an NFQUEUE and releases each when due. It runs in user space because many kernels
+// lack netem, and in Perl because even minimal nodes have it.
 
 import { readScript } from "../../../../system/read-script.ts";
 
-/** Queues are tried from here on: "FD" in the upper byte, so that a queue of somebody else's is not met often. */
+/** First queue number to try; "FD" in the upper byte makes collisions unlikely. */
 const FIRST_QUEUE = 0xfd00;
 const QUEUES = 64;
-/** Packets a queue holds before it lets everything pass. A second of 60,000 packets a second; etcd's windows are full long before. */
+/** Queue length, beyond which packets pass undelayed. It covers one second at 60,000 packets/s; etcd's windows fill long before. */
 const QUEUE_PACKETS = 65_536;
-/** What the median looks back on, ms: as the local target's. */
+/** Window for the median, the same as the local target's. */
 const HELD_WINDOW_MS = 2_000;
 const HELD_SAMPLES = 1_024;
-/** How often it writes down what it sees, ms. */
+/** Interval for writing statistics. */
 const TOLD_EVERY_MS = 250;
 
 /**
- * Perl without any module outside of the smallest package of it. Arguments: folder, name, delay ms, jitter ms, bytes a second (0: unlimited), seconds
- * until it ends by itself. Binds a queue, leaves a child behind that serves it, and prints the queue's number; what goes wrong before is on standard
- * error with another exit code.
+ * Uses only modules from the minimal Perl package. Arguments: folder, name, delay ms, jitter ms, bytes per second (0: unlimited), lifetime in
+ * seconds. Binds a queue, forks a child to serve it, and prints the queue number. Startup errors go to stderr with a non-zero exit code.
  *
- * The child keeps two files. NAME.set, written once before any packet can come: `DELAY JITTER RATE PID START QUEUE`, where START is field 22 of
- * /proc/PID/stat. NAME.seen, written anew while there is traffic: `HELD BYTES`, the median ms that packets were held over the last two seconds ("-"
- * without any) and how many bytes were let go. By SIGTERM it lets go what it holds and ends.
+ * The child keeps two files. NAME.set is written once, before any packet arrives: `DELAY JITTER RATE PID START QUEUE`, where START is field 22 of
+ * /proc/PID/stat. NAME.seen is rewritten while there is traffic: `HELD BYTES`, the median delay in ms over the last two seconds ("-" without
+ * packets) and the bytes released. On SIGTERM it releases all packets and exits.
  *
- * Message types and attributes by number: include/uapi/linux/netfilter/nfnetlink_queue.h, nfnetlink.h and linux/netlink.h.
+ * Message type and attribute numbers: include/uapi/linux/netfilter/nfnetlink_queue.h, nfnetlink.h and linux/netlink.h.
  */
 export const HOLDER_PERL: string = readScript(import.meta.url, "delay-holder.pl", {
   QUEUE_PACKETS,

@@ -1,5 +1,5 @@
-// The scripts are real and run in a real shell; packet filters are stand-ins, and in Perl's place is a process that holds nothing. What holds packets
-// itself is tested on a real machine: test/kind/delay.test.ts.
+// The real scripts run in a real shell, with fake packet filters and a fake Perl that delays nothing. Real delays are tested in
+// test/kind/delay.test.ts.
 
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -23,7 +23,7 @@ const NODES = [
   { name: "cp-12", address: "10.0.0.2" },
   { name: "cp-3", address: "10.0.0.3" },
 ];
-/** Called to hold: a process that sleeps, with the record it would write. Called to dial: 200.4. */
+/** As the holder, sleeps and writes its record. As the dialler, prints 200.4. */
 const PERL = `#!/bin/sh
 cat >/dev/null
 echo "$*" >> "$FAKE/asked"
@@ -91,7 +91,7 @@ afterEach(() => {
   rmSync(root, { recursive: true, force: true });
 });
 
-test("a slow link is held on the node it leads to, before any rule that drops, and its round trip is measured from the other end", async () => {
+test("a slow link is queued on its destination node before any drop rule, and measured from the source", async () => {
   const told = await set(link("cp-1", "cp-12", { delayMs: 100, jitterMs: 5, rateBytes: 4096 }));
   expect(held("cp-12").toSorted()).toEqual([
     '-A INPUT -s 10.0.0.1 -p tcp -m tcp --dport 2380 -m comment --comment "firedrill:delay:cp-1" -j NFQUEUE --queue-num 64768 --queue-bypass',
@@ -102,7 +102,7 @@ test("a slow link is held on the node it leads to, before any rule that drops, a
   expect(told).toMatchObject({ nodes: [{ node: "cp-12", slowFrom: [{ from: "cp-1", queue: 64768 }], roundTripMs: { "cp-1": 200.4 } }] });
 });
 
-test("slowed just so already it stays as it is; by other numbers it is held anew", async () => {
+test("an identical delay is kept, and a different one restarts the holder", async () => {
   await set(slow("cp-1", "cp-12"));
   const [first] = alive();
   await set(slow("cp-1", "cp-12"));
@@ -114,7 +114,7 @@ test("slowed just so already it stays as it is; by other numbers it is held anew
   expect(held("cp-12")).toHaveLength(2);
 });
 
-test("cleared: its rules and its process go, those of other links stay; clearing what is clear is fine, and what died is tidied up", async () => {
+test("clearing removes only that link's rules and process, is idempotent and cleans up dead holders", async () => {
   await set(slow("cp-1", "cp-3"), slow("cp-12", "cp-3"));
   await set(link("cp-1", "cp-3"));
   expect(linesOf(join(root, "ended")), "asked to let go what it holds").toEqual(["cp-1"]);
@@ -133,14 +133,14 @@ test("a link goes from cut to slow and back without being clear in between", asy
   expect([cut("cp-3").length, held("cp-3").length, alive()]).toEqual([2, 0, []]);
 });
 
-test("what cannot be healed on one side is healed on the other", async () => {
+test("the holder is stopped even if its rules cannot be removed", async () => {
   await set(slow("cp-1", "cp-3"));
   program(root, "iptables-restore", "#!/bin/sh\necho 'iptables-restore: locked' >&2\nexit 4");
   await expect(set(link("cp-1", "cp-3"))).rejects.toThrow(/letting held packets go on node "cp-3" ended with exit code 1: .*locked/);
   expect(alive(), "without its process the rules let everything pass").toEqual([]);
 });
 
-test("a process that cannot hold says why, and nothing of it is left", async () => {
+test("a holder that fails to start reports why and leaves nothing behind", async () => {
   program(root, "perl", "#!/bin/sh\ncat >/dev/null\necho 'no queue can be had: Operation not permitted' >&2\nexit 1");
   await expect(set(slow("cp-1", "cp-3"))).rejects.toThrow(/starting to hold packets on node "cp-3" .*no queue can be had/);
   program(root, "perl", "#!/bin/sh\ncat >/dev/null");
@@ -150,7 +150,7 @@ test("a process that cannot hold says why, and nothing of it is left", async () 
   expect(existsSync(delays("cp-3"))).toBe(false);
 });
 
-test("a process that has got the pid since is not taken for the one that holds, and not ended", async () => {
+test("a process that reused the holder's pid is ignored and not killed", async () => {
   await set(slow("cp-1", "cp-3"));
   run("cp-3", 'sed "s/ [0-9]* \\([0-9]*\\)$/ 7 \\1/" "$1/cp-1.set" > "$1/x"; mv "$1/x" "$1/cp-1.set"; echo "100.25 1" > "$1/cp-1.seen"', [
     delays("cp-3"),
@@ -160,7 +160,7 @@ test("a process that has got the pid since is not taken for the one that holds, 
   expect([alive().length, held("cp-3"), existsSync(delays("cp-3"))]).toEqual([1, [], false]);
 });
 
-test("where packets cannot be held it is refused before anything is touched, naming what is missing", async () => {
+test("a node that cannot delay packets is refused up front, naming what is missing", async () => {
   build({ holdLacks: ["perl", "NFQUEUE in nft"] });
   const refused = set(link("cp-1", "cp-12", { cut: true }), slow("cp-1", "cp-3"));
   await expect(refused).rejects.toMatchObject({ code: "TARGET_LACKS_CAPABILITY" });
@@ -168,7 +168,7 @@ test("where packets cannot be held it is refused before anything is touched, nam
   expect(cut("cp-12")).toEqual([]);
 });
 
-test("with nft there are chains of our own before everybody's, and the table goes with the last rule", async () => {
+test("nft delays use their own early chains, and the last rule removes the table", async () => {
   program(root, "nft", NFT);
   build({ packetFilter: "nft" });
   await set(slow("cp-1", "cp-3"));
@@ -181,7 +181,7 @@ test("with nft there are chains of our own before everybody's, and the table goe
   expect([existsSync(join(root, "cp-3.nft")), alive()]).toEqual([false, []]);
 });
 
-test("a scan tells slow links from their records; of one whose process is gone nothing is held", async () => {
+test("a scan reports slow links from their records, with no delay for a dead holder", async () => {
   await set(slow("cp-1", "cp-3"), slow("cp-12", "cp-3", 20));
   const scan = () => parseScan(run("cp-3", scanScript(kubeadm)).stdout)?.linkDelays;
   const none = { jitterMs: 0, rateBytes: 0 };
@@ -197,7 +197,7 @@ test("a scan tells slow links from their records; of one whose process is gone n
   ]);
 });
 
-test("a dead-man on the node clears cuts and delays of a link by the same functions", async () => {
+test("an undo timer clears a link's cuts and delays with the same functions", async () => {
   await set(slow("cp-1", "cp-3"));
   await set(link("cp-12", "cp-3", { cut: true }));
   const dir = join(root, "own");
@@ -208,7 +208,7 @@ test("a dead-man on the node clears cuts and delays of a link by the same functi
   expect([held("cp-3"), cut("cp-3"), alive(), existsSync(delays("cp-3"))]).toEqual([[], [], [], false]);
 });
 
-test("a plan says what is held for how long, and under which comment", () => {
+test("a plan shows the delayed traffic, the delay and the rule comment", () => {
   const describe = (each: LinkState) => operationsOn(machines).describe({ op: "links.set", links: [each] });
   expect(describe(link("cp-1", "cp-12", { delayMs: 100, jitterMs: 20, rateBytes: 4096 }))).toBe(
     "fake exec cp-12: hold TCP port 2380 dialled by 10.0.0.1 for 100 ± 20 ms each way, 4096 B/s at most (NFQUEUE, comment firedrill:delay:cp-1)",

@@ -1,6 +1,5 @@
-// Slow peer links: rules on the node that a link leads to hand its packets to a queue, and a process there holds each for a while. Both directions of
-// the connections that were dialled over it, also of those that were there before. While nobody serves the queue, the packet filter lets everything
-// pass: when the process dies, the link is fast again.
+// Slows peer links: rules on the destination node queue the link's packets, and a process there delays each one. This covers both directions of new
+// and existing connections. An unserved queue lets everything pass, so the link recovers if the process dies.
 
 import { errorOf } from "../../../../core/errors.ts";
 import type { LinkState } from "../../../../core/operations/network.ts";
@@ -15,17 +14,14 @@ import { CLEAR_DELAYS, START_DELAY } from "./delay-scripts.ts";
 import { addRules } from "./rules.ts";
 
 const DELAY_MS = 30_000;
-/**
- * The process ends after a day by itself, whoever forgot it. What undoes a drill in time is its dead-man, which is on the same node; this is for the
- * case that there is none.
- */
+/** The process exits by itself after a day. This is a backstop in case the node has no undo timer. */
 export const LIFE_S = 86_400;
-/** After this the kernel dials once more (TCP_TIMEOUT_INIT), and which of the two was answered nobody knows: no longer round trip is measured. */
+/** After this the kernel retransmits the SYN (TCP_TIMEOUT_INIT) and the reply is ambiguous, so longer round trips aren't measured. */
 const LONGEST_ROUND_TRIP_MS = 1_000;
 const CONNECT_S = 5;
 const CONNECT_MS = 15_000;
 
-/** Dials $1 port $2 a few times within $3 seconds and prints the shortest round trip in ms: on a busy machine one may be late for other reasons. */
+/** Dials $1 port $2 a few times within $3 seconds and prints the shortest round trip in ms, since a busy machine may delay any single one. */
 const CONNECT = `exec perl - "$@" <<'FD_PERL'\n${readScript(import.meta.url, "connect-time.pl")}FD_PERL\n`;
 
 export interface SlowLink extends LinkState {
@@ -35,12 +31,12 @@ export interface SlowLink extends LinkState {
   readonly machine: NodeMachine;
 }
 
-/** A link that is neither cut nor as fast as it comes. */
+/** Whether a link is slowed but not cut. */
 export function isSlow({ cut, delayMs, jitterMs, rateBytes }: LinkState): boolean {
   return !cut && (delayMs > 0 || jitterMs > 0 || rateBytes > 0);
 }
 
-/** Throws TARGET_LACKS_CAPABILITY where packets cannot be held, with what is missing. */
+/** Throws TARGET_LACKS_CAPABILITY, naming what is missing, if the node can't delay packets. */
 export async function requireHolding({ name, access }: NodeMachine, signal: AbortSignal): Promise<void> {
   const { holdLacks } = await access.tools(signal);
   if (holdLacks.length === 0) return;
@@ -51,7 +47,7 @@ export async function requireHolding({ name, access }: NodeMachine, signal: Abor
   );
 }
 
-/** Slows these links into one node. Those that are slowed just so already stay as they are. */
+/** Slows these links into one node. Links that already have the same settings are left alone. */
 export async function slowLinks({ machine: into, port }: PeerEnd, links: readonly SlowLink[], signal: AbortSignal): Promise<Json> {
   const slowed: Json[] = [];
   for (const { from, address, delayMs, jitterMs, rateBytes } of links) {
@@ -66,8 +62,8 @@ export async function slowLinks({ machine: into, port }: PeerEnd, links: readonl
 }
 
 /**
- * The shortest of three round trips of new connections over each of these links, in ms, as the kernel on the dialling node counts it: two delays. Null
- * where none came about, or would take a second or more.
+ * The shortest of three connect round trips over each link (two delays), in ms, as the dialling node's kernel measures it. Null if no connection
+ * succeeded or it would take a second or more.
  */
 export async function roundTrips(into: PeerEnd, links: readonly SlowLink[], signal: AbortSignal): Promise<Json> {
   const measured = await Promise.all(
@@ -76,7 +72,7 @@ export async function roundTrips(into: PeerEnd, links: readonly SlowLink[], sign
   return Object.fromEntries(measured);
 }
 
-/** Makes these links into one node as fast as they were; fine when they are. */
+/** Removes the delays on these links into one node. Idempotent. */
 export async function clearDelays(into: NodeMachine, from: readonly string[], signal: AbortSignal): Promise<void> {
   if (from.length > 0) await runScript(into, CLEAR_DELAYS, from, { timeoutMs: DELAY_MS, what: say`letting held packets go` }, signal);
 }
@@ -88,7 +84,7 @@ async function roundTrip(machine: NodeMachine, { address, port }: PeerEnd, oneWa
     const { exitCode, stdout } = await machine.access.script(CONNECT, args, { timeoutMs: CONNECT_MS }, signal);
     return exitCode === 0 && /^\d+(\.\d+)?$/.test(stdout.trim()) ? Number(stdout.trim()) : null;
   } catch {
-    // It is evidence beside the proof: a node that cannot be asked now keeps nothing else from being done.
+    // This is only extra evidence, so an unreachable node must not fail the operation.
     signal.throwIfAborted();
     return null;
   }

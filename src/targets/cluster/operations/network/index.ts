@@ -21,7 +21,7 @@ const CUT = { cut: true, delayMs: 0, jitterMs: 0, rateBytes: 0 } as const;
 
 export function networkFamily(context: ClusterContext): Family<NamesOf<typeof networkOperations>> {
   const { machineOf, memberOf } = context;
-  /** Peer links are named by members, everything else in the network by machine. */
+  /** Peer links are named by member; all other network operations use machine names. */
   const hostOf: MachineOf = (member) => memberOf(member).machine;
   const endOf = (member: string): PeerEnd => peerEnd(memberOf(member));
   return {

@@ -1,4 +1,4 @@
-// What a node knows of the way to others: networks of pods behind a node, and the load balancer before the API servers.
+// Reads a node's routes to other nodes' pod networks and to the API load balancer.
 
 import { isIP } from "node:net";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
@@ -12,23 +12,23 @@ const ASK_MS = 10_000;
 const ROUTES = `
 if command -v ip >/dev/null 2>&1; then ip -o route show; ip -o -6 route show 2>/dev/null; fi
 exit 0`;
-/** Where the kubelet reaches the API by the file $1: host name, then every address of it. The node's own addresses follow. */
+/** Prints the kubelet's API host from file $1, then all its addresses, then the node's own addresses. */
 const FRONT = readScript(import.meta.url, "api-endpoint.sh");
 
 /**
- * Networks that this node reaches through one of these addresses: pods of other nodes where the network of pods is routed. Where it is a tunnel there
- * are none, and what the tunnel carries goes between the nodes' own addresses.
+ * Networks routed through one of these addresses, meaning other nodes' pods. Empty with a tunnelled pod network, whose traffic uses the nodes' own
+ * addresses.
  */
 export async function networksBehind(machine: NodeMachine, addresses: readonly string[], signal: AbortSignal): Promise<readonly string[]> {
   return parseRoutes(await runScript(machine, ROUTES, [], { timeoutMs: ASK_MS, what: say`reading the routes` }, signal), addresses);
 }
 
-/** Pure: the networks in what `ip -o route show` printed that lie behind one of these addresses. */
+/** Parses `ip -o route show` for networks routed through one of these addresses. */
 export function parseRoutes(text: string, addresses: readonly string[]): readonly string[] {
   const networks = text.split("\n").flatMap((line) => {
     const [network = "", ...words] = line.trim().split(/\s+/);
     const via = words[words.indexOf("via") + 1];
-    // A default route is no network of pods, whoever it leads through.
+    // A default route is never a pod network, whatever its gateway.
     return words.includes("via") && via !== undefined && addresses.includes(via) && isIP(network.split("/")[0] ?? "") !== 0
       ? [network]
       : [];
@@ -36,7 +36,7 @@ export function parseRoutes(text: string, addresses: readonly string[]): readonl
   return [...new Set(networks)];
 }
 
-/** Addresses by which the kubelet of this node reaches the API, but none of the node's own: a cut of those would part its programs from each other. */
+/** The addresses at which this node's kubelet reaches the API. Excludes the node's own, since cutting them would break local traffic. */
 export async function frontOf(machine: NodeMachine, { paths }: Layout, signal: AbortSignal): Promise<readonly string[]> {
   const told = await runScript(
     machine,

@@ -10,7 +10,7 @@ const on = (node: string, ranges: readonly string[], podAddresses: readonly stri
 const networks = (all: readonly NodePods[], covered: readonly string[] = []) =>
   peerPodNetworks(all, ({ node }) => node !== "here", covered);
 
-test("ranges are cut where pods keep to them, also those of an empty node, and not twice", () => {
+test("pod ranges are cut once when pods stay within them, including an empty node's", () => {
   const all = [on("here", ["10.8.0.0/24"], ["10.8.0.2"]), on("a", ["10.8.1.0/24"], ["10.8.1.2"]), on("b", ["10.8.2.0/24"], [])];
   expect(networks(all)).toEqual(["10.8.1.0/24", "10.8.2.0/24"]);
   expect(networks(all, ["10.8.1.0/24"])).toEqual(["10.8.2.0/24"]);
@@ -20,7 +20,7 @@ test("ranges that the network plugin ignores are not cut", () => {
   expect(networks([on("here", ["10.8.0.0/24"], []), on("a", ["10.8.1.0/24"], ["10.8.0.9"])])).toEqual(["10.8.0.9"]);
 });
 
-test("nothing that the cut node or its pods hold is cut", () => {
+test("addresses of the cut node and its pods are never cut", () => {
   expect(networks([on("here", [], []), on("a", ["10.0.0.0/24"], ["10.0.0.70"])])).toEqual(["10.0.0.70"]);
   expect(networks([on("here", [], ["10.0.0.70"]), on("a", [], ["10.0.0.70", "fd00::7"])])).toEqual(["fd00::7"]);
 });

@@ -1,4 +1,4 @@
-// The pods of a node's peers, as the API lists them. Where a gateway routes pods, as in a cloud's own network, no route on the node names them.
+// Finds the pods of a node's peers through the API. If a gateway routes pods, as in a cloud network, the node has no routes for them.
 
 import { FiredrillError } from "../../../../core/errors.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
@@ -15,7 +15,7 @@ type AddressedPod = Pod & { readonly status?: { readonly podIPs?: readonly { rea
 export interface NodePods {
   readonly node: string;
   readonly nodeAddresses: readonly string[];
-  /** What Kubernetes has set aside for the node's pods. Many network plugins ignore it. */
+  /** The node's pod CIDRs. Many network plugins ignore them. */
   readonly ranges: readonly string[];
   readonly podAddresses: readonly string[];
 }
@@ -45,8 +45,8 @@ export async function listNodePods(kube: KubeClient, signal: AbortSignal): Promi
 }
 
 /**
- * Networks and addresses of the peers' pods that `covered` leaves out. Ranges also take in pods that start later, but count only where every pod
- * lies in its node's range: otherwise one could hold pods of any node.
+ * Networks and addresses of the peers' pods that aren't in `covered`. Ranges also cover later pods, but are used only if every pod is within its
+ * node's range; otherwise a range could hold any node's pods.
  */
 export function peerPodNetworks(
   all: readonly NodePods[],
@@ -66,7 +66,7 @@ export function peerPodNetworks(
   return [...new Set([...ranges, ...single])];
 }
 
-/** A pod that has ended still shows its address, which another may have by now. */
+/** A finished pod still shows its address, which may have been reassigned. */
 function holdsAddress({ spec, status }: Pod): boolean {
   return spec?.hostNetwork !== true && status?.phase !== "Succeeded" && status?.phase !== "Failed";
 }

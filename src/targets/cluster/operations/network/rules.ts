@@ -1,6 +1,6 @@
-// Packet filter rules that drop or hand over to a queue, each with a comment that says whose it is. With iptables they are at the top of the own chains
-// of the filter table, or of the mangle table for queues; with nft in a table of our own, whose chains come before everybody else's. Either way they come
-// before any rule that lets established connections pass, and queues before anything that drops: what comes out of one is asked no rule of its table any more.
+// Packet filter rules that drop or queue packets, each with a comment naming its owner. With iptables they go at the top of the built-in filter
+// chains (mangle for queues); with nft into Firedrill's own table, whose chains run first. Either way they precede rules that accept established
+// connections. Queues precede drops, because a released packet skips the rest of its table.
 import { isIPv6 } from "node:net";
 import { errorOf } from "../../../../core/errors.ts";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
@@ -11,21 +11,21 @@ import { say } from "../../../../text/say.ts";
 import { isNetwork } from "../../../../util/ip.ts";
 import { HEAL_FUNCTIONS } from "./rules-scripts.ts";
 
-/** Takes what passes one chain with this source or destination; only with this port at that end when there is one. */
+/** Matches packets in one chain by source or destination, and optionally by port. */
 export interface FilterRule {
   readonly chain: "INPUT" | "OUTPUT" | "FORWARD";
-  /** Address or network that it comes from, or goes to. */
+  /** Whether `address` (an address or network) is the source or the destination. */
   readonly match: "from" | "to";
   readonly address: string;
-  /** Of the packet, whichever end that is. */
+  /** The packet's source or destination port. */
   readonly port: { readonly end: "source" | "destination"; readonly number: number; readonly last?: number } | null;
   /** Absent: TCP with a port, and any protocol without one. */
   readonly protocol?: "tcp" | "udp";
-  /** Answered as a closed port would answer, instead of dropped. */
+  /** Rejects like a closed port instead of dropping. */
   readonly refuse?: true;
-  /** Handed to this queue, and let pass while nobody serves it; dropped when absent. */
+  /** Queues the packet instead of dropping it. An unserved queue lets it pass. */
   readonly queue?: number;
-  /** Spared by the rules of the same owner. */
+  /** Exempts the packet from the same owner's other rules. */
   readonly pass?: true;
 }
 
@@ -38,7 +38,7 @@ interface TaggedRules {
 interface RulesState {
   readonly comment: string;
   readonly rules: number;
-  /** Taken by them so far. */
+  /** Packets matched so far. */
   readonly packets: number;
 }
 
@@ -50,7 +50,7 @@ const COUNT: string = `${HEAL_FUNCTIONS}\nlist_rules "$1"`;
 const HEAL: string = `${HEAL_FUNCTIONS}
 for comment in "$@"; do heal_rules "$comment" || exit 1; done`;
 
-/** Validates rules, and picks the node's packet filter for them. `marker` tells a look where cuts are, which may be the other filter. */
+/** Validates rules and picks the node's packet filter for them. `marker` tells scans which filter holds cuts, which may be the other one. */
 export async function filterFor(machine: NodeMachine, wanted: readonly TaggedRules[], signal: AbortSignal) {
   const tools = await machine.access.tools(signal);
   const queues = wanted.some(({ rules }) => rules.some(({ queue }) => queue !== undefined));
@@ -66,7 +66,7 @@ export async function filterFor(machine: NodeMachine, wanted: readonly TaggedRul
   return { packetFilter, marker: tools.packetFilter ?? packetFilter, callsFor: packetFilter === "nft" ? nftCalls : iptablesCalls };
 }
 
-/** Puts rules in, all of one node at one moment (of one address family). Those that are in already stay as they are. Gives what is in then. */
+/** Adds a node's rules atomically per address family, keeping those already present. Returns the resulting state. */
 export async function addRules(machine: NodeMachine, wanted: readonly TaggedRules[], signal: AbortSignal): Promise<readonly RulesState[]> {
   const { packetFilter, marker, callsFor } = await filterFor(machine, wanted, signal);
   const missing: TaggedRules[] = [];
@@ -75,7 +75,7 @@ export async function addRules(machine: NodeMachine, wanted: readonly TaggedRule
     const { rules } = await countRules(machine, each.comment, signal);
     if (rules === each.rules.length) continue;
     missing.push(each);
-    // Another number than we put in: somebody else had a hand in it, or an older cut under the same name had other peers.
+    // A different count means an outside change, or an older cut with the same name and other peers.
     if (rules > 0) partial.push(each.comment);
   }
   if (partial.length > 0) await removeRules(machine, partial, signal);
@@ -100,7 +100,7 @@ export async function addRules(machine: NodeMachine, wanted: readonly TaggedRule
   return states;
 }
 
-/** Takes out every rule with one of these comments, whichever packet filter holds it. Gives what was in before. */
+/** Removes every rule with one of these comments, from either packet filter. Returns the previous state. */
 export async function removeRules(machine: NodeMachine, comments: readonly string[], signal: AbortSignal): Promise<readonly RulesState[]> {
   const before: RulesState[] = [];
   for (const comment of comments) before.push(await countRules(machine, comment, signal));
@@ -108,16 +108,16 @@ export async function removeRules(machine: NodeMachine, comments: readonly strin
   return before;
 }
 
-/** How many rules have exactly this comment on a node, and what they dropped. */
+/** Counts the rules with exactly this comment on a node, and the packets they dropped. */
 async function countRules(machine: NodeMachine, comment: string, signal: AbortSignal): Promise<RulesState> {
   const listed = await runScript(machine, COUNT, [comment], { timeoutMs: RULES_MS, what: say`listing packet filter rules` }, signal);
   const lines = listed.split("\n").filter((line) => line !== "");
   return { comment, rules: lines.length, packets: lines.reduce((sum, line) => sum + packetsOf(line), 0) };
 }
 
-/** Text for iptables-restore: each rule at the top of its chain, in one transaction an address family. */
+/** Input for iptables-restore: each rule at the top of its chain, one transaction per address family. */
 function iptablesCalls(tagged: readonly TaggedRules[]): readonly { readonly argv: readonly string[]; readonly input: string }[] {
-  // Each goes to the top of its chain, so what is spared comes last.
+  // Each rule is inserted at the top, so accept rules are added last.
   const all = tagged
     .flatMap(({ comment, rules }) => rules.map((rule) => ({ comment, rule })))
     .toSorted((a, b) => Number(a.rule.pass === true) - Number(b.rule.pass === true));
@@ -133,7 +133,7 @@ function iptablesCalls(tagged: readonly TaggedRules[]): readonly { readonly argv
   });
 }
 
-/** The table, its chains where they are missing, and the rules: one transaction. */
+/** Creates the table, missing chains and rules in one transaction. */
 function nftCalls(tagged: readonly TaggedRules[]): readonly { readonly argv: readonly string[]; readonly input: string }[] {
   // -150 is where iptables has its mangle table (NF_IP_PRI_MANGLE), 0 its filter.
   const chains = (["input", "output", "forward"] as const).flatMap((hook) => [
@@ -170,13 +170,13 @@ function nftLine(comment: string, { chain, match, address, port, protocol, refus
   return `add rule ${NFT_TABLE} ${then} comment "${comment}"`;
 }
 
-/** Packets that a rule took, by its line of iptables-save -c or of nft list; what it spared is none. */
+/** A rule's packet count from its iptables-save -c or nft list line; 0 for an accept rule. */
 export function packetsOf(line: string): number {
   if (line.endsWith(" -j ACCEPT")) return 0;
   return Number(/^\[(\d+):\d+\]/.exec(line)?.[1] ?? /counter packets (\d+)/.exec(line)?.[1] ?? 0);
 }
 
-/** What becomes part of a rule is an address, a number or a plain word: nothing that a packet filter could take for something else. */
+/** Allows only addresses, numbers and plain words, so that nothing can be injected into a rule. */
 function requireValid({ comment, rules }: TaggedRules): void {
   const bad = [
     ...(COMMENT.test(comment) ? [] : [comment]),

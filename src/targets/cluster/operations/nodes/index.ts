@@ -1,5 +1,5 @@
-// The taint that lets a lost node's volumes go. On a node that runs it would have two machines write to one volume, so it is put on only where the machine is
-// proved to be off.
+// The out-of-service taint, which releases a lost node's volumes. On a running node it would let two machines write to one volume, so it is applied
+// only once the machine is proved to be off.
 
 import { retryingCall } from "../../../../clients/kube/retry.ts";
 import { errorOf } from "../../../../core/errors.ts";
@@ -19,11 +19,11 @@ type FenceOp = OpOf<"node.fence" | "node.unfence">;
 
 /** A machine may fall silent before it is off: it shuts down its network first. */
 const OFF_MS = 60_000;
-/** A machine that was just started becomes ready in less. One that does not must not keep the taint either, since it runs. */
+/** Enough for a freshly started machine to become ready. After that the taint is removed anyway, since the machine is running. */
 const READY_MS = 90_000;
 const POLL_EVERY_MS = 500;
 
-/** A taint of somebody else's stays theirs. */
+/** Taints that Firedrill didn't set are left alone. */
 export function nodeFamily(context: ClusterContext): Family<NamesOf<typeof nodeOperations>> {
   return {
     operations: {
@@ -99,7 +99,7 @@ async function unfence({ node, tag }: FenceOp, kube: KubeClient, signal: AbortSi
   }
 }
 
-/** Taints are replaced as a whole, so only while nobody else has changed them. */
+/** Taints are replaced as a list, so the patch is conditional on the resourceVersion. */
 async function patch(
   kube: KubeClient,
   { metadata: { name, resourceVersion } }: Node,

@@ -24,7 +24,7 @@ function cluster(taints: readonly Taint[] = [OTHER], status: "True" | "Unknown" 
   return { kube, machine, fence, seen };
 }
 
-test("a node that is off gets the taint beside its others, is found by looking, and loses it again", async () => {
+test("a powered-off node gains the taint, shows up as residue and loses it again", async () => {
   const { kube, machine, fence, seen } = cluster();
   machine.power = "stopped";
   await fence("node.fence");
@@ -38,14 +38,14 @@ test("a node that is off gets the taint beside its others, is found by looking, 
   expect(await fence("node.unfence")).toMatchObject({ already: true });
 });
 
-test("a machine that nobody proves to be off gets none, whether it answers or not", async () => {
+test("a machine that is not proved to be off is never tainted", async () => {
   const { machine, fence, seen } = cluster();
   Object.assign(machine.access, { isOff: null });
   await expect(fence("node.fence")).rejects.toMatchObject({ code: "TARGET_LACKS_CAPABILITY" });
   expect(seen()).toEqual({ taints: [OTHER], mark: null });
 });
 
-test("somebody else's taint stays, whoever comes and goes", async () => {
+test("a foreign taint survives fence and unfence", async () => {
   const theirs = { ...OURS, value: "nodeshutdown" };
   const { machine, fence, seen } = cluster([theirs]);
   machine.power = "stopped";
