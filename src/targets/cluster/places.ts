@@ -1,4 +1,4 @@
-// Who is where: machines and members by name, and the addresses of their servers.
+// Looks up machines and members by name, and their servers' addresses.
 
 import { isIP, isIPv6 } from "node:net";
 import { errorOf } from "../../core/errors.ts";
@@ -8,7 +8,7 @@ import { say } from "../../text/say.ts";
 import { hostOf, isLocalHost, portOf } from "../../util/address.ts";
 import type { ClusterContext, ClusterMember, FoundMember, MachineOf, Places } from "./context.ts";
 
-// Assumed where a machine does not say otherwise.
+// Defaults, unless a machine reports other ports.
 export const ETCD_CLIENT_PORT = 2379;
 export const ETCD_PEER_PORT = 2380;
 const API_PORT = 6443;
@@ -26,7 +26,7 @@ export function machineOfContext(context: Pick<ClusterContext, "machines" | "typ
   };
 }
 
-/** The member of a name. Throws USAGE when there is none whose machine we get to. */
+/** Looks up a member by name. Throws USAGE if no reachable machine runs it. */
 export function memberOfContext({
   layout,
   members,
@@ -35,7 +35,7 @@ export function memberOfContext({
   return (name) => {
     const member = members.find((each) => each.name === name);
     if (member !== undefined) return member;
-    // On a node whose etcd could not be found it is where the distribution puts it, or what a drill left of it is.
+    // If a node's etcd wasn't found, it or a drill's leftovers are at the distribution's default location.
     const node = machines.find((each) => each.name === name && each.isNode);
     if (node !== undefined) return memberAt(node, layout);
     const names = members.map((each) => each.name).join(", ");
@@ -61,7 +61,7 @@ export function apiUrl(machine: Pick<NodeMachine, "address" | "settings">): stri
   return nodeUrl(machine, apiPort(machine));
 }
 
-/** Where a member meets its peers, which may be another network than its node's. */
+/** A member's peer endpoint, which may be on a different network from its node. */
 export interface PeerEnd {
   readonly machine: NodeMachine;
   readonly address: string;
@@ -81,7 +81,7 @@ function endAt(machine: NodeMachine, url: string, usualPort: number): PeerEnd {
   return { machine, address: isIP(host) === 0 ? machine.address : host, port: portOf(url) ?? usualPort };
 }
 
-/** The stacked member of a control plane node, as the distribution sets it up: named by its node. */
+/** A control plane node's default stacked member, named after the node. */
 export function memberAt(machine: NodeMachine, layout: Layout): ClusterMember {
   return {
     name: machine.name,
@@ -92,7 +92,7 @@ export function memberAt(machine: NodeMachine, layout: Layout): ClusterMember {
   };
 }
 
-/** Pure: the member that it is. What it does not say is as etcd and the distribution have it. */
+/** Builds a member from a detected etcd, with etcd's and the distribution's defaults for missing settings. */
 export function memberFrom(machine: NodeMachine, { service, settings }: FoundEtcd, layout: Layout): FoundMember {
   const usual = memberAt(machine, layout);
   const name = settings.get("name");
@@ -100,7 +100,7 @@ export function memberFrom(machine: NodeMachine, { service, settings }: FoundEtc
     const urls = (settings.get(setting) ?? "").split(",").filter((each) => /^https?:\/\//.test(each));
     const [first = ""] = urls;
     const port = portOf(first);
-    // A loopback URL still tells the scheme and the port.
+    // A loopback URL still provides the scheme and port.
     const outside = port === undefined ? undefined : nodeUrl(machine, port).replace("https", first.slice(0, first.indexOf(":")));
     return urls.find((each) => !isLocalHost(hostOf(each))) ?? outside;
   };

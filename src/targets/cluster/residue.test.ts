@@ -43,11 +43,11 @@ function residue(seen: { nodes?: readonly NodeLeftovers[]; machines?: readonly M
   return residueOf({ families, view, nodes, undoTimers: [], keys: [], kube: [], ignoreTags });
 }
 
-test("a clean cluster has none; what a hurried look took for silent is not off when it answered", () => {
+test("a clean cluster has no residue, even if a responding machine looked silent", () => {
   expect(residue({ machines: [machine("cp-1", "silent")] })).toEqual([]);
 });
 
-test("machines that are off or paused run first; what is gone is a person's", () => {
+test("stopped and paused machines are started first, and missing ones need manual repair", () => {
   const machines = [machine("a", "stopped"), machine("b", "paused"), machine("c", "gone"), machine("d", "silent")];
   expect(residue({ machines }).map(({ kind, fix }) => [kind, fix.map((op) => (op.op === "node.power" ? op.how : op.op))])).toEqual([
     ["node-off", ["start", "wait.nodesReady"]],
@@ -57,7 +57,7 @@ test("machines that are off or paused run first; what is gone is a person's", ()
   ]);
 });
 
-test("manifests held or edited, paused processes and a kubelet that is down, each with the operation that mends it", () => {
+test("held or edited manifests, paused processes and a stopped kubelet each get a repair", () => {
   const processes = [{ role: "apiserver", pid: 2, startTime: "1", stopped: true }] as const;
   const found = residue({ nodes: [on("cp-1", { processes, held: ["scheduler", "etcd"] }, { edited: ["etcd"] })] });
   expect(found.map(({ kind, fix }) => [kind, fix])).toEqual([
@@ -68,7 +68,7 @@ test("manifests held or edited, paused processes and a kubelet that is down, eac
   ]);
 });
 
-test("rules of one tag on several nodes are healed together, links by themselves", () => {
+test("a tag's rules on several nodes are healed together, and links separately", () => {
   const cut = { tag: "fd-abc-1", packets: 4 };
   const nodes = [on("cp-1", { cuts: [cut] }), on("cp-2", { cuts: [cut], linkCuts: [{ from: "cp-1", packets: 1 }] })];
   expect(residue({ nodes }).map(({ kind, fix }) => [kind, fix])).toMatchObject([
@@ -84,14 +84,14 @@ test("rules of one tag on several nodes are healed together, links by themselves
   ]);
 });
 
-test("routes that were written down are compared and put back; a run in progress keeps its own", () => {
+test("saved routes are restored, except those of an active run", () => {
   const nodes = [on("w-1", {}, { kept: ["/run/firedrill-routes/fd-abc-1"] })];
   const found = (ignoreTags: readonly string[]) => residue({ nodes, ignoreTags }).filter(({ kind }) => kind === "routes-kept");
   expect(found([]).map(({ fix }) => fix)).toEqual([[{ op: "routes.bringBack", node: "w-1", tag: "fd-abc-1" }]]);
   expect(found(["fd-abc-1"])).toEqual([]);
 });
 
-test("data comes back to a node whose etcd is down and goes from one that runs; a run in progress keeps its own", () => {
+test("set-aside data is restored if etcd is down, discarded if it runs, and kept for an active run", () => {
   const asides = { dataAsides: [{ tag: "fd-abc-1", path: "/var/lib/etcd/.fd-abc-1" }], pkiAsides: ["fd-abc-2"] };
   const ops = (nodes: readonly NodeLeftovers[], ignoreTags: readonly string[] = []) =>
     residue({ nodes, ignoreTags }).map(({ fix }) => fix.map(({ op }) => op));
@@ -109,7 +109,7 @@ test("data comes back to a node whose etcd is down and goes from one that runs; 
   expect(ops([on("cp-1", asides, { kept: ["/var/lib/firedrill/upgrade/fd-abc-3"] })], ["fd-abc-1", "fd-abc-2"])).toEqual([[]]);
 });
 
-test("certificates come back for those that read them: whoever runs starts anew, etcd first; what is held back stays down", () => {
+test("restoring certificates restarts running components, etcd first, and skips held ones", () => {
   const every = (["etcd", "apiserver", "controller-manager", "scheduler", "kubelet"] as const).map((role, index) => ({
     role,
     pid: index + 2,
@@ -140,7 +140,7 @@ test("certificates come back for those that read them: whoever runs starts anew,
   ]);
 });
 
-test("copies from before an upgrade are a person's to decide about, and both ways are said in command lines", () => {
+test("upgrade copies need a manual decision, and both commands are shown", () => {
   expect(residue({ nodes: [on("cp-1", {}, { kept: ["/var/lib/firedrill/upgrade/fd-ab12cd-3"] })] })).toMatchObject([
     {
       kind: "upgrade-aside",
@@ -150,7 +150,7 @@ test("copies from before an upgrade are a person's to decide about, and both way
   ]);
 });
 
-test("every node that can be asked is searched, and one that is off keeps nobody from it", async () => {
+test("every reachable node is searched, even if another is off", async () => {
   const [up, off] = [fakeNode("cp-1"), fakeNode("cp-2")];
   up.onScript = () => "o etcd\no edited-etcd.yaml\nk /var/lib/firedrill/upgrade/fd-abc-1\n";
   off.power = "stopped";

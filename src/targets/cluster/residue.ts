@@ -1,4 +1,4 @@
-// What drills have left behind on a cluster, found by looking at every node: no journal is needed.
+// Finds what drills left on a cluster by inspecting every node, without a journal.
 
 import { readdir } from "node:fs/promises";
 import { basename, dirname } from "node:path";
@@ -16,7 +16,7 @@ import { type Family, type Leftovers, type NodeLeftovers, REPAIR_ORDER } from ".
 import { claimResidue } from "./precautions/claim.ts";
 import type { UndoTimers } from "./undo-timers/undo-timers.ts";
 
-/** Everything of ours that is found by looking. What cannot be reached is not searched: that it is off is residue enough then. */
+/** Finds all of Firedrill's leftovers. An unreachable machine isn't searched, and counts as residue itself. */
 export async function residueOfCluster(
   context: ClusterContext,
   families: readonly Family[],
@@ -43,7 +43,7 @@ export async function residueOfCluster(
   ];
 }
 
-/** Pure: what is not as it should be, each with the operations that would mend it, in the order in which they have to run. */
+/** Lists the leftovers with their repair operations, in repair order. */
 export function residueOf(seen: {
   readonly families: readonly Family[];
   readonly view: ClusterView;
@@ -75,7 +75,7 @@ export function residueOf(seen: {
 /** The arguments are folders. */
 const LIST_KEPT = readScript(import.meta.url, "list-kept.sh");
 
-/** Looks at every node that can be asked. */
+/** Searches every reachable node. */
 export async function findLeftovers(
   context: Pick<ClusterContext, "layout" | "machines" | "scan">,
   families: readonly Family[],

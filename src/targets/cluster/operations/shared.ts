@@ -1,4 +1,4 @@
-// Operations that touch no node: they go through etcd's API or Kubernetes', or run beside the runner, as on any target.
+// Operations that touch no node: they use etcd's or Kubernetes' API, or run on the runner's machine, as on any target.
 
 import { errorOf } from "../../../core/errors.ts";
 import { floodName } from "../../../core/kube/flood.ts";
@@ -15,7 +15,7 @@ import { type ClusterContext, kubeOf } from "../context.ts";
 import { etcdWork } from "../undo-timers/etcd-calls.ts";
 import { byControlPlane, type Family, type NodeWork, type Perform, skipped } from "./family.ts";
 
-/** A backup is booted where no cluster is. */
+/** Backups are booted outside any cluster. */
 const elsewhere: OpEntry<Op> = {
   perform: async ({ op }) => {
     throw errorOf("TARGET_LACKS_CAPABILITY", say`a cluster does not carry out ${op}`, say`use: firedrill rehearse-backup FILE`);
@@ -36,7 +36,7 @@ export function sharedOperations(context: ClusterContext, perform: Perform) {
 
 type ShellCall<O> = (op: O) => readonly string[] | null;
 
-/** The undos that a control plane node does with kubectl. Null for the same operation as a fault. */
+/** Undos that a control plane node runs with kubectl. Null when the operation is the fault itself. */
 const BY_KUBECTL: { readonly [Name in Op["op"]]?: ShellCall<OpOf<Name>> } = {
   "kube.cordon": ({ node, unschedulable, tag }) => (unschedulable ? null : ["dm_uncordon", node, tag]),
   "kube.scale": ({ namespace, resource, name, replicas, tag }) =>

@@ -1,4 +1,4 @@
-// Who has a cluster, as it is written down there, and whether that runner still lives.
+// The recorded holder of a cluster's claim, and whether that runner is still alive.
 import { readlinkSync } from "node:fs";
 import { hostname } from "node:os";
 import { z } from "zod";
@@ -12,7 +12,7 @@ const holderSchema = z.object({
   run: z.string(),
   operator: z.string(),
   host: z.string(),
-  /** Boot and pid namespace in which `pid` counts. */
+  /** The boot and pid namespace in which `pid` is valid. */
   place: z.string(),
   pid: z.number(),
   startTime: z.string(),
@@ -31,7 +31,7 @@ function ownPlace(): string {
   }
 }
 
-/** Whether the holder lives, as this machine itself knows; null when it is on another. */
+/** Whether the holder is alive; null if it runs on another machine. */
 export function ownView({ place, pid, startTime }: Holder): boolean | null {
   return place === ownPlace() ? isAlive(pid, startTime) : null;
 }

@@ -1,4 +1,4 @@
-// The claim on an etcd that is reached by its endpoints alone. There is no machine to mark and no Lease, so it is a key.
+// The claim on an etcd that is reached only by its endpoints. With no machine to mark and no Lease, it is stored as a key.
 
 import type { EtcdClients, MemberClient } from "../../../clients/etcd/client.ts";
 import { errorOf, errorText, FiredrillError } from "../../../core/errors.ts";
@@ -12,7 +12,7 @@ import { holderOf, ownHolder, ownView, refuseOther } from "./claim-holder.ts";
 const CALL_MS = 3000;
 const RENEW_MS = 10_000;
 
-/** Throws LOCKED, naming the run that has it. `recover` goes on without the key: a full etcd takes no writes. */
+/** Throws LOCKED, naming the run that holds it. `recover` proceeds without the key, because a full etcd rejects writes. */
 export async function claimByKey(
   clients: EtcdClients,
   claimant: Claimant,
@@ -51,7 +51,7 @@ export async function claimByKey(
   }
   const ending = new AbortController();
   const renewing = (async () => {
-    // A renewal that fails is part of the drill.
+    // Failed renewals are expected during a drill.
     while (!ending.signal.aborted)
       await sleep(renewMs, ending.signal)
         .then(() => ifOurs(() => anyMember(clients, (client) => client.put(CLAIM_KEY, text, CALL_MS))))

@@ -1,4 +1,4 @@
-// The Lease of a claim. It lives in the etcd that drills stop and restore, so it can be out of reach, or come back from a snapshot.
+// The Lease of a claim. It lives in the etcd that drills stop and restore, so it can be unreachable or come back from a snapshot.
 import { errorText, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import type { Lease } from "../../../core/kube/objects.ts";
@@ -12,38 +12,38 @@ export const NAMESPACE = { namespace: "kube-system" } as const;
 
 export interface Timing {
   readonly renewMs: number;
-  /** A mark that was not renewed for so long is that of a runner that is gone. */
+  /** A mark not renewed for this long belongs to a dead runner. */
   readonly goneAfterMs: number;
 }
 
 const ANNOTATION = "firedrill.dev/claim";
-/** Says why the cluster is in trouble, to whoever is on call. */
+/** Tells the on-call engineer why the cluster is in trouble. */
 const FOR_PEOPLE = "firedrill.dev/drill";
 
-/** Whoever sets it stops the run; its value is the reason. */
+/** Setting it stops the run; its value is the reason. */
 const STOP = "firedrill.dev/stop";
 
 /** The machines that the holder marked as well. */
 const MARKED = "firedrill.dev/marked";
 
-/** Who holds the lease; null for one that is not Firedrill's. */
+/** The lease's holder; null if the lease isn't Firedrill's. */
 export function leaseHolder(lease: Lease | null): Holder | null {
   return holderOf(lease?.metadata.annotations?.[ANNOTATION] ?? "");
 }
 
-/** Whether every machine that its holder marked answers without a mark: then the cluster was given back while the API was down. */
+/** Whether all machines that the holder marked are now unmarked, meaning the claim was released while the API was down. */
 export function outlivedMarks(lease: Lease, unmarked: readonly string[]): boolean {
   return (lease.metadata.annotations?.[MARKED] ?? "").split(",").every((name) => unmarked.includes(name));
 }
 
-/** The clocks of two runners say nothing, so the lease of one elsewhere is watched for a renewal. */
+/** Runners' clocks can't be compared, so a remote runner's lease is watched for a renewal. */
 export async function leaseLives(kube: KubeClient, lease: Lease, timing: Timing, signal: AbortSignal): Promise<boolean> {
   const holder = leaseHolder(lease);
   if (holder !== null && ownView(holder) === false) return false;
   return isRenewed(kube, lease, timing, signal);
 }
 
-/** Removes whichever lease is there now, unless a living runner holds it. `ended`: runs known to be over. Waits for an API that is just coming back. */
+/** Removes the current lease unless a live runner holds it. `ended` lists runs known to be over. Waits for an API that is just coming back. */
 export async function releaseLease(kube: KubeClient, ended: readonly string[], timing: Timing, signal: AbortSignal): Promise<void> {
   const untilMs = monoMs() + timing.renewMs;
   for (;;) {
@@ -77,7 +77,7 @@ async function isRenewed(kube: KubeClient, lease: Lease, { renewMs }: Timing, si
   return now !== null && now.metadata.resourceVersion !== lease.metadata.resourceVersion;
 }
 
-/** Its uid, or why there is none. `before`: what was there, of a runner that is gone. */
+/** Returns the new lease's uid, or the reason it couldn't be written. `before` is a dead runner's lease to replace. */
 export async function writeLease(
   kube: KubeClient | null,
   before: Lease | null,
@@ -110,7 +110,7 @@ export async function writeLease(
   }
 }
 
-/** Tells the claimant when its lease is deleted or annotated. An API that doesn't answer is part of many drills, and stops nothing. */
+/** Notifies the claimant when its lease is deleted or annotated. API outages are normal in drills and don't stop the run. */
 export async function watchForStop(kube: KubeClient, claimant: Claimant, { renewMs }: Timing, signal: AbortSignal): Promise<void> {
   const { onStop, mayLoseLease, run } = claimant;
   if (onStop === undefined) return;

@@ -1,4 +1,4 @@
-// Two runs never meet on one cluster, whoever started them and from wherever. The scripts run in a real shell, each machine in a folder of its own.
+// Two runs must never share a cluster, wherever they start. The scripts run in a real shell, with one folder per machine.
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -40,7 +40,7 @@ afterEach(() => rmSync(dir, { recursive: true, force: true }));
 const markOn = (node: string): string => join(dir, node, "own", "claim", "holder");
 const lease = (): Lease | undefined => kube.all<Lease>("leases")[0];
 
-/** As a runner on another machine left it, so long ago. */
+/** Writes the mark that a remote runner left `agoS` seconds ago. */
 function markFromElsewhere(agoS: number, on: readonly string[] = ["cp-1", "cp-2", "store-1"]): string {
   const text = JSON.stringify({ run: "other", operator: "bob", host: "laptop", place: "another boot", pid: 1, startTime: "1" });
   for (const node of on) {
@@ -74,7 +74,7 @@ test("a second run is refused, naming the first, also when no API server answers
   expect(readFileSync(markOn("cp-1"), "utf8")).toContain("r1");
 });
 
-test("of two runs that begin at once one gets the cluster", async () => {
+test("exactly one of two simultaneous runs gets the cluster", async () => {
   const both = await Promise.allSettled(["r1", "r2"].map((run) => claimCluster({ machines, kube }, here(run), signal)));
   const won = both.flatMap((each) => (each.status === "fulfilled" ? [each.value] : []));
   expect(won).toHaveLength(1);
@@ -82,7 +82,7 @@ test("of two runs that begin at once one gets the cluster", async () => {
   expect(existsSync(markOn("cp-1"))).toBe(false);
 });
 
-test("a runner elsewhere lives while its marks are renewed, and one that is gone is left to recover", async () => {
+test("a remote runner is alive while it renews its marks, and a dead one is left to recover", async () => {
   markFromElsewhere(20);
   expect(await claimResidue({ machines, kube }, signal)).toEqual([]);
   await expect(claimCluster({ machines, kube }, here("r1", true), signal)).rejects.toThrow(
@@ -107,7 +107,7 @@ test("marks and lease are renewed", async () => {
   await expect.poll(() => lease()?.spec?.renewTime).not.toBe(before);
 });
 
-test("without machines the lease alone tells: it is watched for a renewal", async () => {
+test("without machines, liveness is judged by watching the lease for a renewal", async () => {
   const annotation = { "firedrill.dev/claim": markFromElsewhere(0, []) };
   kube.put("leases", { metadata: { name: "firedrill", namespace: "kube-system", annotations: annotation } });
   const renewing = setInterval(() => void kube.patch("leases", "firedrill", { spec: {} }, { namespace: "kube-system" }, signal), 5);
@@ -118,7 +118,7 @@ test("without machines the lease alone tells: it is watched for a renewal", asyn
   expect(claim.detail).toContain("lease kube-system/firedrill");
 });
 
-test("a cluster that cannot be marked anywhere is refused, and recover goes on all the same", async () => {
+test("a cluster that cannot be marked anywhere is refused, except by recover", async () => {
   for (const server of kube.servers) kube.down.add(server);
   await expect(claimCluster({ machines: [], kube }, here("r1"), signal)).rejects.toThrow("could not be marked as being drilled");
   await using _claim = await claimCluster({ machines: [], kube }, here("r1", true), signal, FAST);
@@ -143,7 +143,7 @@ test("recover removes the dead runner's lease although the API was down when it 
   expect(lease()).toBeUndefined();
 });
 
-test("a lease that a restore brought back goes, and one that is being renewed stays", async () => {
+test("a lease brought back by a restore is removed, and a renewed one stays", async () => {
   const first = await claimCluster({ machines, kube }, here("r1"), signal, FAST);
   putLease(markFromElsewhere(0, []));
   await first[Symbol.asyncDispose]();
@@ -156,7 +156,7 @@ test("a lease that a restore brought back goes, and one that is being renewed st
   expect(lease()).toBeDefined();
 });
 
-test("a lease that could not be removed refuses no run, if all of its machines show that it was given back", async () => {
+test("a stale lease does not block a run if all its machines are unmarked", async () => {
   const claim = await claimCluster({ machines, kube }, here("r1"), signal, FAST);
   stopApi();
   await claim[Symbol.asyncDispose]();

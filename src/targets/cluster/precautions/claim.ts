@@ -1,6 +1,6 @@
-// One run for each cluster, whoever starts it and from wherever: a mark on the machines that hold etcd and the control plane, which also stands without
-// quorum, and a Lease in kube-system for people and for clusters without machines. Both are renewed while the run lasts. How old a mark is, its own
-// machine says by its own clock.
+// Allows one run per cluster, wherever it starts. The claim is a mark on the etcd and control plane machines, which works without quorum, plus a
+// Lease in kube-system for operators and for clusters without machines. Both are renewed during the run. A mark's age is measured by its own
+// machine's clock.
 
 import { errorOf, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
@@ -36,7 +36,7 @@ const FOLDER = `${OWN}/claim`;
 const CALL_MS = 10_000;
 const RELEASE_MS = 20_000;
 
-/** What the Lease takes. */
+/** Permissions that the Lease requires. */
 export const CLAIM_PERMISSIONS: readonly Permission[] = [
   { verbs: ["create"], on: "leases", ...NAMESPACE, purpose: say`keep other runs away from the cluster` },
   { verbs: ["get", "patch", "delete"], on: "leases", ...NAMESPACE, name: LEASE, purpose: say`keep other runs away from the cluster` },
@@ -44,14 +44,14 @@ export const CLAIM_PERMISSIONS: readonly Permission[] = [
 
 const TIMING: Timing = { renewMs: 10_000, goneAfterMs: 60_000 };
 
-/** A claim as it was found somewhere. */
+/** A claim read from a machine. */
 interface Found {
   readonly text: string;
   readonly holder: Holder;
   readonly lives: boolean;
 }
 
-/** $1 folder, $2 text, $3 a name of its own, $4 a dead runner's mark to replace. link(2) fails when there is one already. Prints nothing when it was taken. */
+/** $1 folder, $2 text, $3 a unique name, $4 a dead runner's mark to replace. link(2) fails if a mark exists. Prints nothing on success. */
 const TAKE = readScript(import.meta.url, "claim-take.sh");
 /** Prints the seconds since it was renewed and the text, one a line. */
 const READ = readScript(import.meta.url, "claim-read.sh");
@@ -60,7 +60,7 @@ const REMOVE = readScript(import.meta.url, "claim-remove.sh");
 
 type Site = Pick<ClusterContext, "machines" | "kube">;
 
-/** Takes the cluster for a run. Throws LOCKED, naming the run that has it. */
+/** Claims the cluster for a run. Throws LOCKED, naming the run that holds it. */
 export async function claimCluster(site: Site, claimant: Claimant, signal: AbortSignal, timing: Timing = TIMING): Promise<Claim> {
   const { kube } = site;
   const machines = markedMachines(site.machines);
@@ -100,7 +100,7 @@ export async function claimCluster(site: Site, claimant: Claimant, signal: Abort
       ending.abort();
       await renewing;
       await watching;
-      // The lease goes first: if we are killed now, the marks still say whose it is.
+      // Release the lease first, so that the marks still name the holder if we are killed now.
       using forLease = deadline(say`giving the cluster back`, RELEASE_MS + timing.renewMs);
       if (kube !== null) await releaseLease(kube, [claimant.run, ...ended], timing, forLease.signal).catch(() => undefined);
       await removeMarks(taken, text);
@@ -108,7 +108,7 @@ export async function claimCluster(site: Site, claimant: Claimant, signal: Abort
   };
 }
 
-/** Claims of runners that are gone. `recover` takes them over, so that no operation is needed. */
+/** Claims of dead runners. `recover` takes them over, so they need no operation. */
 export async function claimResidue(site: Site, signal: AbortSignal): Promise<readonly Residue[]> {
   const { marks } = await readMarks(markedMachines(site.machines), TIMING, signal);
   const left = groupBy(
@@ -125,14 +125,14 @@ export async function claimResidue(site: Site, signal: AbortSignal): Promise<rea
   });
 }
 
-/** Whoever drills the cluster has to get to these. */
+/** The machines that any runner must reach to drill the cluster. */
 function markedMachines(machines: readonly NodeMachine[]): readonly NodeMachine[] {
   const holding = machines.filter(({ controlPlane, isNode }) => controlPlane || !isNode);
-  // Whoever comes by pod needs the API, and so sees the lease.
+  // A runner that uses pods needs the API, so it sees the lease.
   return holding.length === 0 ? machines.filter(({ access }) => access.onDemand === undefined) : holding;
 }
 
-/** What stands on the machines that can be asked. A text that cannot be read counts as nobody's. */
+/** Reads the marks on reachable machines. An unparsable mark has no holder. */
 async function readMarks(
   machines: readonly NodeMachine[],
   timing: Timing,
@@ -154,7 +154,7 @@ async function removeMarks(machines: readonly NodeMachine[], text: string): Prom
   await Promise.allSettled(machines.map((machine) => onNode(machine, REMOVE, text, budget.signal)));
 }
 
-/** Of two that come at once, the first machine lets one pass; the others are marked side by side. */
+/** Marks the first machine alone, which settles a race between two runs, then the others in parallel. */
 async function takeMarks(
   machines: readonly NodeMachine[],
   { text, dead }: { readonly text: string; readonly dead: ReadonlyMap<NodeMachine, Found> },
@@ -181,7 +181,7 @@ async function takeMarks(
   return machines.filter((machine) => taken.includes(machine));
 }
 
-/** Null for a machine that cannot be reached or written: the others have the mark as well. */
+/** Null if the machine is unreachable or unwritable; the others carry the mark too. */
 async function reached(work: Promise<string>, signal: AbortSignal): Promise<string | null> {
   try {
     return await work;
@@ -215,7 +215,7 @@ async function renew(
   while (!signal.aborted) {
     await sleep(timing.renewMs, signal).catch(() => undefined);
     if (signal.aborted) return;
-    // One that does not answer is part of the drill; a minute without any answer is what counts.
+    // Unresponsive machines are expected in a drill; only a full minute without renewal matters.
     await Promise.allSettled([
       ...machines.map((machine) => onNode(machine, RENEW, text, signal)),
       // With the uid, another run's lease of the same name is not renewed.

@@ -10,7 +10,7 @@ import { circumstancesOf } from "./precautions.ts";
 const signal = new AbortController().signal;
 const MINUTES = 600_000;
 
-test("a clock is compared at the middle of the round trip, to the second where date knows no more", async () => {
+test("a clock is compared at the round trip's midpoint, to the second if date lacks nanoseconds", async () => {
   const node = fakeNode("cp-1");
   node.onScript = () => `${Date.now() + MINUTES}000000\n`;
   const fine = await clockOf(node, signal);
@@ -33,7 +33,7 @@ function cluster() {
   return { kube, put };
 }
 
-test("what is being rolled out is named, and what stands still is not", async () => {
+test("active rollouts are reported and settled workloads are not", async () => {
   const { kube, put } = cluster();
   put("deployments", "still", { replicas: 2 }, { replicas: 2, updatedReplicas: 2 });
   put("deployments", "unseen", { replicas: 2 }, { replicas: 2, updatedReplicas: 2, observedGeneration: 1 });
@@ -52,7 +52,7 @@ test("what is being rolled out is named, and what stands still is not", async ()
   ]);
 });
 
-test("a control plane of two versions is being upgraded; workers may stay behind", async () => {
+test("mixed control plane versions count as an upgrade, but lagging workers do not", async () => {
   const { kube } = cluster();
   const node = (name: string, kubeletVersion: string, labels = {}) =>
     void kube.put("nodes", { metadata: { name, labels }, status: { nodeInfo: { kubeletVersion } } } as never);
@@ -65,7 +65,7 @@ test("a control plane of two versions is being upgraded; workers may stay behind
   expect(underWay.map((change) => messageText(change))).toEqual(["the control plane is being upgraded: cp-1 at v1.34.0; cp-2 at v1.33.0"]);
 });
 
-test("what cannot be asked is told, and keeps nothing else from being asked", async () => {
+test("failed reads are reported and do not block the others", async () => {
   const { kube } = cluster();
   for (const server of kube.servers) kube.down.add(server);
   const off = fakeNode("cp-2");
@@ -99,7 +99,7 @@ test("a read that times out is tried three times, a forbidden one once, and neit
   expect(await readFailing("KUBE_FORBIDDEN", 9)).toMatchObject({ calls: 1, rollouts: 1, unread });
 });
 
-test("an overloaded API is not a cluster without healers", async () => {
+test("an overloaded API is not mistaken for a cluster without healers", async () => {
   const kube = { ...cluster().kube, raw: async () => ({ status: 429, body: "" }) };
   expect((await circumstancesOf({ machines: [], kube }, signal, 0)).unread?.healers?.isForbidden).toBe(false);
 });

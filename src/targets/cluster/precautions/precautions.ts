@@ -1,4 +1,4 @@
-// What is asked of a cluster that others use, before its first fault: do its clocks agree, is anything being rolled out, and who would step in.
+// Checks on a shared cluster before its first fault: clock skew, active rollouts, and controllers that would intervene.
 
 import { healersOf } from "../../../clients/kube/healers.ts";
 import { errorOf, errorText, FiredrillError } from "../../../core/errors.ts";
@@ -35,7 +35,7 @@ const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 const MAX_TRIES = 3;
 const RETRY_PAUSE_MS = 2000;
 
-/** What is asked for to see whether anything is being rolled out. */
+/** Permissions needed to detect rollouts. */
 export const ROLLOUT_PERMISSIONS: readonly Permission[] = (["deployments", "daemonsets", "statefulsets", "nodes"] as const).map((on) => ({
   verbs: ["list"],
   on,
@@ -52,7 +52,7 @@ export function clusterPrecautions(context: Pick<ClusterContext, "machines" | "k
   };
 }
 
-/** Pods on nodes go with the claim: the next run of a suite may need other nodes. */
+/** Node pods are removed with the claim, because the suite's next run may need other nodes. */
 async function claimWithPods(
   context: Pick<ClusterContext, "machines" | "kube" | "workers">,
   claimant: Claimant,
@@ -66,7 +66,7 @@ async function claimWithPods(
   return { ...claim, [Symbol.asyncDispose]: release };
 }
 
-/** Everything in one pass. What cannot be asked is told, and keeps nothing else from being asked. */
+/** Runs all checks in one pass. A failed read is reported and doesn't block the others. */
 export async function circumstancesOf(
   { machines, kube }: Pick<ClusterContext, "machines" | "kube">,
   signal: AbortSignal,
@@ -101,7 +101,7 @@ async function tryToRead<T>(work: () => Promise<T>, tries: number, pauseMs: numb
   }
 }
 
-/** Each kind is read by itself, so one that is forbidden hides no rollout of another. */
+/** Reads each kind separately, so that a forbidden one doesn't hide another's rollout. */
 async function readApi(
   kube: KubeClient,
   pauseMs: number,
@@ -120,7 +120,7 @@ async function readApi(
     objects.map((object) => say`${kind} ${objectName(object)} is being rolled out`);
   const failures = [deployments, daemonSets, statefulSets, nodes].flatMap(({ unread }) => unread ?? []);
   const unreadChanges = failures.find(({ isForbidden }) => !isForbidden) ?? failures[0];
-  // The search for healers reads these three kinds too, and takes a forbidden one for empty.
+  // The healer search reads these three kinds too, and treats a forbidden one as empty.
   const unreadHealers = healers.unread ?? [deployments, daemonSets, nodes].find(({ unread }) => unread?.isForbidden === true)?.unread;
   return {
     underWay: [
@@ -134,7 +134,7 @@ async function readApi(
   };
 }
 
-/** A raw call returns any status, and the search for healers would take a 429 or a 504 for an empty list. */
+/** A raw call returns any status, and the healer search would treat a 429 or 504 as an empty list. */
 function failWhenOverloaded(kube: KubeClient): RawKube {
   return {
     raw: async (path, options, signal) => {
@@ -145,7 +145,7 @@ function failWhenOverloaded(kube: KubeClient): RawKube {
   };
 }
 
-/** One that is stuck for longer than its own deadline is not under way: it would be so for weeks. */
+/** A deployment past its progress deadline doesn't count, since it could stay stuck for weeks. */
 function isDeploying(deployment: Workload): boolean {
   const { spec, status } = deployment;
   if (spec?.paused === true || conditionOf(deployment, "Progressing")?.reason === "ProgressDeadlineExceeded") return false;
@@ -169,12 +169,12 @@ function isUpdating(set: Workload): boolean {
   return isUnseen(set) || currentRevision !== updateRevision;
 }
 
-/** Its controller has not read what is wanted now. */
+/** Whether its controller has yet to observe the current generation. */
 function isUnseen({ metadata, status }: Workload | DaemonSet): boolean {
   return (status?.observedGeneration ?? 0) < (metadata.generation ?? 0);
 }
 
-/** Workers may stay behind for months; a control plane does not. */
+/** Only the control plane counts, because workers may lag for months. */
 function upgrade(nodes: readonly Node[]): Circumstances["underWay"] {
   const versions = new Map<string, string[]>();
   for (const { metadata, status } of nodes) {

@@ -1,5 +1,5 @@
-// Undo through the Kubernetes API, by the control plane nodes' own kubectl. All of them and the guardian do it at once, so each write depends on the
-// step's mark and on the version that was read, as in targets/kube.
+// Undoes faults through the Kubernetes API with the control plane nodes' kubectl. They and the guardian all run concurrently, so each write is
+// conditional on the step's mark and the resource version, as in targets/kube.
 
 import {
   FENCE_LABEL,
@@ -13,9 +13,9 @@ import { OUT_OF_SERVICE } from "../../../core/kube/objects.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { readScript } from "../../../system/read-script.ts";
 
-/** Another step's timer may still be bringing the API back. Less than a disarm waits for a timer that fires. */
+/** Another step's timer may still be restoring the API. Shorter than a disarm's wait for a firing timer. */
 const RETRY_S = 240;
-/** As long as the runner waits for a fenced node to be ready. */
+/** Matches the runner's wait for a fenced node to be ready. */
 const READY_S = 90;
 
 /** Defines `dm_kubectl`. */
@@ -23,7 +23,10 @@ export function kubectlFunction({ paths }: Layout): string {
   return `dm_kubectl() { ${paths.kubectl} --kubeconfig ${paths.adminKubeconfigs[0]} --request-timeout 15s "$@"; }`;
 }
 
-/** `dm_api FUNCTION ARGUMENTS` repeats one of the others until it works. Those that read print nothing for an object that is gone or lacks the mark. */
+/**
+ * `dm_api FUNCTION ARGUMENTS` retries one of the other functions until it succeeds. Readers print nothing for an object that is gone or lacks the
+ * mark.
+ */
 export const API_FUNCTIONS: string = readScript(import.meta.url, "api-functions.sh", {
   RETRY_S,
   STEP_LABEL,

@@ -1,4 +1,4 @@
-// The undos that members' machines do through etcd's API, as calls of etcd-functions.ts.
+// Undos that members' machines run through etcd's API, as calls to etcd-functions.ts.
 
 import type { Op, OpOf } from "../../../core/operations/index.ts";
 import type { Places } from "../context.ts";
@@ -19,8 +19,8 @@ export function etcdWork(op: Op, places: Places): NodeWork | null {
 }
 
 /**
- * Each machine restarts and defragments its own member and repeats the calls that concern the whole cluster, so the last to finish disarms for good.
- * Several machines take turns.
+ * Each machine restarts and defragments its own member and repeats the cluster-wide calls, so the last to finish clears the alarm for good. Machines
+ * take turns.
  */
 export function throughEtcd(works: readonly NodeWork[], nodes: readonly string[]): readonly NodeCall[] {
   return nodes.flatMap((node, place) => {

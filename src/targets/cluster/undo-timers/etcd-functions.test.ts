@@ -1,4 +1,4 @@
-// The decisions that could cost data or quorum. test/ssh/runner-gone.test.ts makes the calls on a real etcd.
+// Covers the decisions that could cost data or quorum. test/ssh/runner-gone.test.ts makes the calls on a real etcd.
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -31,7 +31,7 @@ test.each([
   ["it is a learner", listing('"ID":"9", "isLearner":true'), ["member", ".tag/member"], "join"],
   ["it votes under a new id", listing('"ID":"9"'), ["member", ".tag/member"], "own-data"],
   ["etcd fails", listing(null, 503), ["member"], ""],
-])("the way back for a member when %s", (_stage, etcd, folders, way) => {
+])("chooses a member's recovery path when %s", (_stage, etcd, folders, way) => {
   expect(run(`${etcd}\ndm_choose_way https://a:2380 ${OLD_ID} tag; cat way`, folders)).toBe(way);
 });
 
@@ -42,7 +42,7 @@ test("a member is not started after a failed step", () => {
 test.each([
   ["runs", "skipped"],
   ["", "restarted"],
-])("while another member is down, only one that is down itself restarts", (process, result) => {
+])("while another member is down, a member restarts only if it is down itself", (process, result) => {
   const world = `dm_curl() { false; }; dm_seconds() { echo 999; }; dm_processes() { echo ${process}; }`;
   expect(run(`${world}\ndm_await_turn 0 >/dev/null; dm_if restart echo restarted`)).toBe(result);
 });
@@ -56,7 +56,7 @@ test("a static pod joins with the listed members", () => {
   expect(commandOf(run(script, ["manifests"]))).toEqual(["etcd", "--name=x", "--name=a", CLUSTER, "--initial-cluster-state=existing"]);
 });
 
-test("a service gets each setting where it has its own", () => {
+test("a service gets each setting where its unit defines it", () => {
   const systemctl = `systemctl() { [ $1 != show ] || echo '{ argv[]=/etcd --name x --initial-cluster-token=t --initial-cluster=x ; ignore_errors=no }'; }`;
   const lines = run(`${systemctl}\n${JOIN} start_unit_with etcd; cat etcd.d/*`, ["etcd.d"]).split("\n");
   expect(lines.slice(-2)).toEqual([

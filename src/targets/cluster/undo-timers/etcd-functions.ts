@@ -1,4 +1,5 @@
-// Undo through etcd's API by the members' own machines: curl and etcd's JSON gateway, since kubeadm nodes have no etcdctl. Keep it in step with targets/etcd.
+// Undoes faults through etcd's API from the members' machines, using curl and the JSON gateway because kubeadm nodes have no etcdctl. Keep it in
+// step with targets/etcd.
 
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { readScript } from "../../../system/read-script.ts";
@@ -11,8 +12,8 @@ const TURN_S = 10;
 const LAST_TURN_S = 180;
 
 /**
- * Defines `dm_curl`, `dm_peer_curl`, `fd_own` and `fd_others` (client URLs) on a member's machine. Empty for any other machine.
- * The peer port offers HTTP/2, and then takes it for gRPC and answers nothing.
+ * Defines `dm_curl`, `dm_peer_curl`, `fd_own` and `fd_others` (client URLs) on a member's machine; empty for other machines. Peer calls force
+ * HTTP/1.1, because the peer port treats HTTP/2 as gRPC and never replies.
  */
 export function etcdClientShell(node: string, members: readonly ClusterMember[], { paths }: Layout): string {
   const own = members.find(({ machine }) => machine.name === node);
@@ -31,7 +32,7 @@ dm_curl() { ${curl(tls)}; }
 dm_peer_curl() { ${curl(["--http1.1", ...peerTls])}; }`;
 }
 
-/** Keys and values are in base64. `dm_etcd_works` tells whether a machine can do any of this. */
+/** Keys and values are base64. `dm_etcd_works` tests whether the machine can use these functions. */
 export const ETCD_FUNCTIONS: string = readScript(import.meta.url, "etcd-functions.sh", {
   PROBE_KEY: btoa("/firedrill/"),
   TURN_S,

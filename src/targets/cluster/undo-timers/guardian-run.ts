@@ -1,4 +1,4 @@
-// What a guardian's process does with its life.
+// The guardian process's main routine.
 
 import { errorLine } from "../../../core/errors.ts";
 import { rewindsEtcd, subjectOf } from "../../../core/operations/index.ts";
@@ -11,15 +11,15 @@ import { sleepWhileAlive } from "../../../util/process-end.ts";
 import { processStartTime } from "../../../util/process-identity.ts";
 import { type GuardianRecord, guardianLock, readGuardian, readRunner, writeGuardian } from "./guardian.ts";
 
-/** Longest time one operation may take, ms: a node that never comes back must not keep the others from being put back. */
+/** Timeout per operation, so that a node that never returns doesn't block the other undos. */
 const OP_BUDGET_MS = 240_000;
-/** A roll back is many operations in one; as long as upgrade-rehearsal gives it on five nodes. */
+/** A rollback is many operations in one; this matches upgrade-rehearsal's budget for five nodes. */
 const ROLL_BACK_BUDGET_MS = 540_000;
-/** How long to go on trying to open the target, ms, and the pause between two tries. */
+/** Total time for opening the target, and the pause between tries. */
 const OPEN_BUDGET_MS = 180_000;
 const OPEN_AGAIN_MS = 2_000;
 
-/** Holds a dead-man's record until its time, then opens the target and does what it says. Returns at once when `stop` comes before that. */
+/** Holds an undo timer's record until it is due, then opens the target and runs its operations. Returns at once if `stop` fires earlier. */
 export async function runGuardian(file: string, open: (signal: AbortSignal) => Promise<Target>, stop: AbortSignal): Promise<void> {
   const record = readGuardian(file);
   if (record === null || record.state !== "armed") return;
@@ -33,7 +33,7 @@ export async function runGuardian(file: string, open: (signal: AbortSignal) => P
   }
   // Its target was taken down, or a container that cannot signal this process has replaced it.
   if (readGuardian(file)?.armedAt !== record.armedAt) return;
-  // From here on nobody ends it but its own budgets: half an undo is worse than a late one.
+  // From here on only its own timeouts stop it: half an undo is worse than a late one.
   const firing: GuardianRecord = { ...held, firedAt: wallNow().toISOString() };
   writeGuardian(file, firing);
   const { failed, did } = await fire(record, open);
@@ -52,7 +52,7 @@ async function fire(
     for (const op of ops) {
       const what = [op.op, subjectOf(op)].join(" ").trim();
       if (switched && op.op !== "node.power") {
-        // What was off when it was opened may hold what is needed from here on, such as the keys of etcd.
+        // Reopen the target, because machines that were off may hold what is needed now, such as etcd's keys.
         await target?.[Symbol.asyncDispose]();
         [target, switched] = [null, false];
       }
@@ -78,7 +78,7 @@ async function fire(
   return { failed, did };
 }
 
-/** Nodes that were out of reach when this guardian was armed still have their timers, and two must not move the same data at once. */
+/** Nodes that were unreachable when this guardian was armed still have their timers, and two must not move the same data at once. */
 async function afterNodes(target: Target, id: string): Promise<void> {
   using budget = deadline(id, ROLL_BACK_BUDGET_MS);
   const isOver = async (signal: AbortSignal): Promise<true | undefined> =>

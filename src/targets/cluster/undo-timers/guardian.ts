@@ -1,5 +1,5 @@
-// A guardian: a process of its own on the runner's machine that does what no node can do by itself (power, commands, several
-// nodes in an order). It outlives the runner, knows only its record and how to open the target, and does nothing until its time, or until a runner that it is tied to ends.
+// A guardian is a separate process on the runner's machine that undoes what no node can alone: power, commands, and ordered steps across nodes. It
+// outlives the runner and has only its record and the means to open the target. It fires when it is due, or when the runner it is tied to exits.
 import { spawn } from "node:child_process";
 import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -18,9 +18,9 @@ import { ownProcess, type ProcessId } from "../../../util/process-end.ts";
 import { isAlive, signalExactly } from "../../../util/process-identity.ts";
 import { unitOf } from "./on-node.ts";
 
-/** How a guardian is started: a program of Node's, and what it is told before the path of its record. */
+/** A guardian's Node.js entry point, and the arguments that precede its record's path. */
 export interface GuardianLaunch {
-  /** Absolute. */
+  /** An absolute path. */
   readonly entry: string;
   readonly args: readonly string[];
 }
@@ -35,20 +35,20 @@ const recordSchema = z.strictObject({
   ops: opsSchema,
   state: z.enum(["armed", "fired", "failed"]),
   detail: z.string(),
-  /** Wall clock, ISO 8601, for people. */
+  /** Wall clock time in ISO 8601, for display. */
   armedAt: z.string(),
   firedAt: z.string().nullable(),
-  /** The process that holds it; null until it says that it does. */
+  /** The guardian process; null until it has registered. */
   holder: processSchema.nullable(),
 });
 export type GuardianRecord = z.output<typeof recordSchema>;
 
-/** Loading a program from a cold disk on a busy machine. */
+/** Allows for loading from a cold disk on a busy machine. */
 const READY_BUDGET_MS = 30_000;
-/** One that fires just now is waited for: its operations have a budget each. */
+/** Wait for a firing guardian, whose operations each have their own timeout. */
 const END_BUDGET_MS = 600_000;
 
-/** A guardian's record on the disk; null when there is none or it is damaged. */
+/** Reads a guardian's record; null if it is missing or damaged. */
 export function readGuardian(file: string): GuardianRecord | null {
   if (!existsSync(file)) return null;
   const parsed = recordSchema.safeParse(parseJson(readFileSync(file, "utf8")));
@@ -59,7 +59,7 @@ export function writeGuardian(file: string, record: GuardianRecord): void {
   writeFileAtomic(file, `${JSON.stringify(record)}\n`);
 }
 
-/** Shows that a guardian lives to containers that do not see its pid. */
+/** Lock file that proves a guardian is alive to containers that can't see its pid. */
 export function guardianLock(file: string, { pid, startTime }: NonNullable<GuardianRecord["holder"]>): string {
   return `${file}.${pid}-${startTime}.lock`;
 }
@@ -68,7 +68,7 @@ function fileOf(dir: string, id: string): string {
   return join(dir, "dead-men", `${unitOf(id)}.json`);
 }
 
-/** Starts a guardian in a session of its own; done when it holds its record. Replaces one of the same id. */
+/** Starts a guardian in its own session and waits until it has registered. Replaces one with the same id. */
 export async function armGuardian(dir: string, launch: GuardianLaunch, undoTimer: UndoTimer, signal: AbortSignal): Promise<void> {
   await disarmGuardian(dir, undoTimer.id, signal);
   const file = fileOf(dir, undoTimer.id);
@@ -116,7 +116,7 @@ export async function armGuardian(dir: string, launch: GuardianLaunch, undoTimer
   );
 }
 
-/** Has the guardian of `id`, if there is one, fire as soon as this process ends. This process started it, so it sees the pid. */
+/** Makes the guardian of `id`, if any, fire as soon as this process exits. This process started it, so it can see the pid. */
 export function tieGuardian(dir: string, id: string): void {
   const file = fileOf(dir, id);
   if (existsSync(file)) writeFileAtomic(runnerFile(file), JSON.stringify(ownProcess()));
@@ -131,12 +131,12 @@ export function readRunner(file: string): ProcessId | null {
   }
 }
 
-/** Kept beside the record, because earlier versions can't read a record with further fields. */
+/** A separate file, because earlier versions reject a record with extra fields. */
 function runnerFile(file: string): string {
   return `${file}.runner`;
 }
 
-/** Ends a guardian and forgets it: null when there is none, false when it had fired. One that is firing is waited for. */
+/** Stops a guardian and deletes its record, waiting if it is firing. Returns null if there is none, false if it had fired. */
 export async function disarmGuardian(dir: string, id: string, signal: AbortSignal): Promise<boolean | null> {
   const file = fileOf(dir, id);
   const holder = readGuardian(file)?.holder ?? null;
@@ -152,7 +152,7 @@ export async function disarmGuardian(dir: string, id: string, signal: AbortSigna
   return !hadFired;
 }
 
-/** Ends all guardians of a target that is being taken down: what they hold is gone with it. */
+/** Stops all guardians of a target that is being destroyed, which makes their undos moot. */
 export function endGuardians(dir: string): void {
   for (const file of recordsIn(dir)) {
     const holder = readGuardian(file)?.holder ?? null;
@@ -168,11 +168,11 @@ function recordsIn(dir: string): readonly string[] {
     .map((name) => join(folder, name));
 }
 
-/** Every guardian's record; one whose process is gone without having fired is told as failed: nobody will do what it holds. */
+/** Lists all guardians. One whose process died before firing is reported as failed, since its undo will never run. */
 export function listGuardians(dir: string): readonly UndoTimerState[] {
   return recordsIn(dir).flatMap((file): readonly UndoTimerState[] => {
     const record = readGuardian(file);
-    // A guardian that asks wants to hear of the others.
+    // A guardian lists only the others.
     if (record === null || (record.holder?.pid === process.pid && isAlive(process.pid, record.holder.startTime))) return [];
     const { id, afterMs, ops, state, detail, holder, firedAt } = record;
     const held = holder !== null && livesAnywhere(holder, guardianLock(file, holder));

@@ -1,4 +1,4 @@
-// What a guardian does in its pod.
+// The main routine of a guardian in a pod.
 import { writeFileSync } from "node:fs";
 import { z } from "zod";
 import { refusedAccesses } from "../../../clients/kube/access-review.ts";
@@ -11,14 +11,14 @@ import { type KubeOp, performKubeOp } from "../../../operations/kube/ops.ts";
 import { deadline, sleep, wallNow } from "../../../util/clock.ts";
 import { parseJson } from "../../../util/json.ts";
 
-/** The pod is ready once this is there. */
+/** The pod is ready once this file exists. */
 export const ARMED_FILE = "/tmp/armed";
 export const heldSchema = z.object({ id: z.string(), afterMs: z.number(), ops: opsSchema });
 
 const OP_BUDGET_MS = 240_000;
 const AGAIN_MS = 5_000;
 
-/** The pod's whole life. Its last words are the container's termination message. */
+/** Entry point of the pod. Its result becomes the container's termination message. */
 export async function guardInPod(env: NodeJS.ProcessEnv, stop: AbortSignal): Promise<number> {
   using kube = await openOwnApi(env);
   const { ok, said } = await hold(env["FIREDRILL_UNDO"] ?? "", kube, () => writeFileSync(ARMED_FILE, ""), stop);

@@ -17,7 +17,7 @@ function cluster(status: Pod["status"]) {
 }
 const container = (ready: boolean, state: object) => [{ name: "guardian", ready, restartCount: 0, state }];
 
-test("a pod is kept when it is armed again, tells what it did, and goes when disarmed", async () => {
+test("rearming keeps the pod, its result is reported, and disarming removes it", async () => {
   const { kube, report, pods } = cluster({ phase: "Running", containerStatuses: container(true, {}) });
   await pods.arm(undoTimer, signal);
   await pods.arm({ ...undoTimer, afterMs: 5 }, signal);

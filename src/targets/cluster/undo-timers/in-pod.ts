@@ -1,4 +1,4 @@
-// A guardian in a pod of the cluster itself. It holds an undo that goes through the API, where no control plane node can.
+// A guardian in a pod of the cluster. It holds API-only undos when no control plane node can.
 import { errorOf, type FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { NODE_POD_PREFIX } from "../../../core/kube/node-pods.ts";
@@ -29,7 +29,7 @@ export interface UndoPods {
   readonly namespace: string;
   /** A dry run. Throws TARGET_LACKS_CAPABILITY with the cluster's refusal. */
   readonly tryOut: (signal: AbortSignal) => Promise<void>;
-  /** Keeps one of the same id: under the fault a new pod may not start, and what the old one does is harmless beside the runner's undo. */
+  /** Keeps an existing pod with the same id: a new one may not start during the fault, and the old one is harmless alongside the runner's undo. */
   readonly arm: (undoTimer: UndoTimer, signal: AbortSignal) => Promise<void>;
   /** Null when there is none, false when it had fired. */
   readonly disarm: (id: string, signal: AbortSignal) => Promise<boolean | null>;
@@ -103,7 +103,7 @@ function stateOf({ status }: Pod): UndoTimerState["state"] {
   return status?.phase === "Succeeded" ? "fired" : status?.phase === "Failed" ? "failed" : "armed";
 }
 
-/** What the guardian said last, or what the cluster says of its pod. */
+/** The guardian's last message, or the cluster's status message for its pod. */
 function wordsOf(pod: Pod | null): string {
   const { containerStatuses, conditions, message } = pod?.status ?? { message: "deleted" };
   const { waiting, terminated } = containerStatuses?.[0]?.state ?? {};
@@ -120,7 +120,7 @@ function unusable(namespace: string, why: string): FiredrillError {
   );
 }
 
-/** It meets restricted Pod Security. */
+/** The pod meets the restricted Pod Security Standard. */
 function podOf(
   { id, afterMs, ops }: UndoTimer,
   { serviceAccount, image, pullSecret }: UndoPodSettings,

@@ -24,14 +24,14 @@ function armedTimer(onTick: string) {
   return { read, beat: () => execFileSync("sh", ["-c", BEAT_SCRIPT, "sh", dir, "undo"], { env, encoding: "utf8" }).trim() };
 }
 
-test("only ten silent ticks in a row fire the timer, and the next beat learns of it", async () => {
+test("only ten silent ticks in a row fire the timer, and the next beat reports it", async () => {
   const { beat, read } = armedTimer("case $n in 10|20) echo 1 >> beat ;; esac");
   expect(beat()).toBe("armed");
   await expect.poll(() => read("started"), PATIENTLY).toBe("start --no-block undo.service at 30");
   expect(beat()).toBe("over");
 });
 
-test.each(["armed", "watcher"])("a timer that is taken back or armed again is left alone: without the file %s", async (file) => {
+test.each(["armed", "watcher"])("the watcher exits without firing when the file %s is removed", async (file) => {
   const { beat, read } = armedTimer(`[ $n != 3 ] || { cp watcher pid; rm ${file}; }`);
   beat();
   await expect.poll(() => read("pid"), PATIENTLY).not.toBe("");

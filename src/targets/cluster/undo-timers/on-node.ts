@@ -1,5 +1,5 @@
-// Dead-men on nodes: a systemd timer there, or a process that sleeps where there is no systemd. Its unit is a file, so that a reboot of the node does
-// not forget it: if the node was off at the deadline, it fires at the boot.
+// Undo timers on nodes: a systemd timer, or a sleeping process without systemd. The unit is a file, so it survives a reboot; if the node was off at
+// the deadline, it fires at boot.
 
 import { z } from "zod";
 import { errorOf } from "../../../core/errors.ts";
@@ -17,24 +17,24 @@ import { UNIT_FUNCTIONS, UNITS } from "./functions.ts";
 import { type NodeScript, undoTimerScript } from "./script.ts";
 
 const recordSchema = z.strictObject({ id: z.string().min(1), afterMs: z.number(), ops: opsSchema, armedAt: z.string() });
-/** One that fires just now is waited for: its own waits are bounded by 100 s for each process. */
+/** Wait for a firing timer, whose own waits are limited to 100 s per process. */
 const DISARM_MS = 300_000;
 const ARM_MS = 30_000;
 
-/** Name of a dead-man's folder and units on a node: "firedrill-20260101-120000-ab12cd-1-stop-6f0a91c2". */
+/** Name of an undo timer's folder and units on a node: "firedrill-20260101-120000-ab12cd-1-stop-6f0a91c2". */
 export function unitOf(id: string): string {
   return `firedrill-${id.replace(/[^A-Za-z0-9-]+/g, "-").slice(0, 80)}-${sha256(id).slice(0, 8)}`;
 }
 
 const ARM_SCRIPT = `${UNIT_FUNCTIONS}${readScript(import.meta.url, "arm.sh", { UNITS })}`;
 
-/** Prints `yes` when it was taken back before it fired, `no` when it had fired, `none` when there is none. */
+/** Prints `yes` if the timer was disarmed before firing, `no` if it had fired, `none` if there is none. */
 const DISARM_SCRIPT = `${UNIT_FUNCTIONS}${readScript(import.meta.url, "disarm.sh")}`;
 
-/** One line a fact: `u UNIT STATE`, `t FIRED-AT`, `l LOG-LINE`, `j OPS`. */
+/** Prints one line per fact: `u UNIT STATE`, `t FIRED-AT`, `l LOG-LINE`, `j OPS`. */
 const LIST_SCRIPT = readScript(import.meta.url, "list.sh", { UNDO_TIMERS_DIR });
 
-/** Arms it on one node that has none of the same id. On the node's disk when it returns. */
+/** Arms the timer on a node that has none with the same id. It is on disk when this returns. */
 export async function armOnNode(machine: NodeMachine, undoTimer: UndoTimer, script: NodeScript, signal: AbortSignal): Promise<void> {
   const { access } = machine;
   const unit = unitOf(undoTimer.id);
@@ -51,19 +51,18 @@ export async function armOnNode(machine: NodeMachine, undoTimer: UndoTimer, scri
   await callOnNode(machine, ARM_SCRIPT, [dir, unit, `${Math.ceil(afterMs / 1000)}`, systemd ? "yes" : "no"], ARM_MS, signal);
 }
 
-/** Takes it back on one node; null when there is none, false when it had fired there. */
+/** Disarms the timer on one node; null if there is none, false if it had fired. */
 export async function disarmOnNode(machine: NodeMachine, id: string, signal: AbortSignal): Promise<boolean | null> {
   const unit = unitOf(id);
   const took = await callOnNode(machine, DISARM_SCRIPT, [`${UNDO_TIMERS_DIR}/${unit}`, unit], DISARM_MS, signal);
   return took === "none" ? null : took === "yes";
 }
 
-/** Every dead-man there is on one node. */
 export async function listOnNode(machine: NodeMachine, signal: AbortSignal): Promise<readonly UndoTimerState[]> {
   return parseUndoTimers(machine.name, await callOnNode(machine, LIST_SCRIPT, [], ARM_MS, signal));
 }
 
-/** Pure: what LIST_SCRIPT printed. One whose record cannot be read is told as failed, without operations. */
+/** Parses the output of LIST_SCRIPT. A timer with an unreadable record is reported as failed, without operations. */
 export function parseUndoTimers(node: string, text: string): readonly UndoTimerState[] {
   const found: { unit: string; state: string; at: string; log: string[]; json: string }[] = [];
   for (const line of text.split("\n")) {

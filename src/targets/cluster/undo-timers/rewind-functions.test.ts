@@ -53,14 +53,14 @@ test.each([
   expect(await (await rewind(each)).output).toContain(each.result);
 });
 
-test("old data waits for a forced cluster to stop, however late that is", async () => {
+test("old data waits for a forced cluster to stop, however long that takes", async () => {
   const { server, output, untilWaiting } = await rewind({ own: "held", peer: "running", forced: `[${VOTER},${LEARNER}]` });
   await untilWaiting();
   server.close();
   expect(await output).toBe("rewound");
 });
 
-test("a forced member that only restarts has not stopped", async () => {
+test("a restarting forced member does not count as stopped", async () => {
   const { dir, output, untilWaiting } = await rewind({ own: "held", peer: "restarting", forced: `[${VOTER}]` });
   await untilWaiting();
   writeFileSync(join(dir, "../stopped"), "");

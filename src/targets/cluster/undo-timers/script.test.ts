@@ -18,7 +18,7 @@ const compile = (...ops: readonly Op[]) => {
 };
 const TAG = "fd-abc-1";
 
-test("what a node can do by itself becomes a script on that node; waiting is left out, and looking whether it runs comes last", () => {
+test("node-local operations compile to a script that skips waits and checks processes last", () => {
   expect(
     compile(
       { op: "member.start", member: "cp-1" },
@@ -36,7 +36,7 @@ test("what a node can do by itself becomes a script on that node; waiting is lef
   });
 });
 
-test("what goes through power, or starts by other arguments, no node can do by itself", () => {
+test("power operations and edited starts cannot run on a node alone", () => {
   const start: Op = { op: "member.start", member: "cp-1" };
   const others: readonly Op[] = [
     { op: "node.power", node: "w-1", how: "start" },
@@ -51,7 +51,7 @@ test("what goes through power, or starts by other arguments, no node can do by i
   expect(compile({ op: "wait.nodesReady", nodes: ["w-1"] })).toBeNull();
 });
 
-test("an order is kept on one node, and over several it is not left to nodes that know nothing of one another", () => {
+test("ordered operations compile for one node but not across several", () => {
   const back = (member: string): readonly Op[] => [
     { op: "member.stop", member, how: "kill" },
     { op: "data.bringBack", member, tag: TAG },
@@ -80,7 +80,7 @@ test("old data comes back on several nodes only after each has waited for the ot
   ]);
 });
 
-test("nothing but names gets into a script", () => {
+test("a script accepts only plain names", () => {
   const call = (word: string): readonly NodeCall[] => [{ node: "cp-1", what: "x", argv: ["heal_rules", word] }];
   expect(undoTimerScript("/d", "u", nodeScript(call("firedrill:link:cp-1")))).toContain("'firedrill:link:cp-1'");
   for (const word of ["a'b", "$(x)", "a;b", "a\nb", ""])
@@ -104,7 +104,7 @@ function fire(calls: readonly NodeCall[]): void {
 const own = (name: string): string => join(root, "own", name);
 const release: NodeCall = { node: "cp-1", what: "member.start cp-1", argv: ["release_manifest", "etcd.yaml"] };
 
-test("it fires once, and writes down what it did", () => {
+test("a timer fires once and logs what it did", () => {
   writeFileSync(own("armed"), "");
   writeFileSync(join(root, "etc/firedrill/held/etcd.yaml"), "original");
   fire([release]);
@@ -116,21 +116,21 @@ test("it fires once, and writes down what it did", () => {
   expect(existsSync(own("log"))).toBe(false);
 });
 
-test("one that a reboot cut short starts over", () => {
+test("a timer interrupted by a reboot starts over", () => {
   writeFileSync(own("firing"), "1");
   writeFileSync(join(root, "etc/firedrill/held/etcd.yaml"), "original");
   fire([release]);
   expect([existsSync(join(root, "etc/manifests/etcd.yaml")), existsSync(own("fired"))]).toEqual([true, true]);
 });
 
-test("one that was taken back does nothing", () => {
+test("a disarmed timer does nothing", () => {
   writeFileSync(own("disarmed"), "");
   writeFileSync(join(root, "etc/firedrill/held/etcd.yaml"), "original");
   fire([release]);
   expect(existsSync(join(root, "etc/manifests/etcd.yaml"))).toBe(false);
 });
 
-test("what fails does not keep the rest from being put back, and is said; data under a member that may run is not touched", () => {
+test("a failed step is logged and the rest continues, but a possibly running member's data is untouched", () => {
   writeFileSync(own("armed"), "");
   writeFileSync(join(root, "etc/manifests/etcd.yaml"), "in place");
   mkdirSync(join(root, `etcd.${TAG}`));
@@ -147,7 +147,7 @@ test("what fails does not keep the rest from being put back, and is said; data u
   expect([existsSync(own("failed")), existsSync(join(root, `etcd.${TAG}`))]).toEqual([true, true]);
 });
 
-test("a dead-man starts a kubelet anew that starts nothing: when the container runtime is at rest, or after ten seconds of waiting for that", () => {
+test("an undo timer restarts a stuck kubelet once the runtime is idle, or after ten seconds", () => {
   const told = (role: string, busyFor: number): string =>
     execFileSync(
       "sh",

@@ -1,4 +1,4 @@
-// A dead-man's operations as a shell script for each node they concern: it runs there without us.
+// Compiles an undo timer's operations into a standalone shell script per node.
 
 import { errorOf } from "../../../core/errors.ts";
 import type { Op } from "../../../core/operations/index.ts";
@@ -11,8 +11,8 @@ import { throughEtcd } from "./etcd-calls.ts";
 import { undoTimerFunctions } from "./functions.ts";
 
 /**
- * What each node would do. Null when a node cannot do it by itself: it needs power or another node, or depends on an order between nodes,
- * which scripts that know nothing of one another do not keep. The orders that they do keep are in rewind-functions.ts and etcd-calls.ts.
+ * The calls for each node. Null if the undo needs power control, another node, or an order across nodes that independent scripts can't keep. The
+ * orders they can keep are in rewind-functions.ts and etcd-calls.ts.
  */
 export function compileOps(
   ops: readonly Op[],
@@ -72,7 +72,7 @@ export interface NodeScript {
   readonly setup: NodeSetup;
 }
 
-/** The script of one node. `dir` is the dead-man's folder there, `unit` the name of its systemd units. */
+/** The script for one node. `dir` is the undo timer's folder there, `unit` the name of its systemd units. */
 export function undoTimerScript(dir: string, unit: string, { calls, shell, setup }: NodeScript): string {
   const { layout, service, dataDir } = setup;
   const lines = calls.map(({ what, argv }) => `dm_did ${[what, ...argv].map(quoted).join(" ")}`);
@@ -89,7 +89,7 @@ dm_end
 `;
 }
 
-/** Everything that varies in the script is a name: of a node, a role, a tag, a file; or a URL or base64. Nothing else gets in. */
+/** Quotes a value for the script. Only names (node, role, tag, file), URLs and base64 are allowed. */
 function quoted(word: string): string {
   if (/^[\w .:/+=[\]-]+$/.test(word)) return `'${word}'`;
   throw errorOf("USAGE", say`"${word}" cannot be part of an auto-undo script`, say`names are letters, digits, dots, dashes and colons`);

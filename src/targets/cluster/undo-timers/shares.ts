@@ -1,4 +1,4 @@
-// How an undo is shared between the nodes' timers and the guardian. The plan prints this, and arming follows it.
+// Splits an undo between the nodes' timers and the guardian. The plan prints the split, and arming follows it.
 
 import { FiredrillError } from "../../../core/errors.ts";
 import { factsOf, type Op, rewindsEtcd } from "../../../core/operations/index.ts";
@@ -13,19 +13,19 @@ import { compileOps } from "./script.ts";
 
 export interface Shares {
   readonly scripts: ReadonlyMap<string, readonly NodeCall[]>;
-  /** What the scripts stand for. */
+  /** The operations that the scripts cover. */
   readonly onNodes: readonly Op[];
   readonly guardian: readonly Op[];
   /** The scripts are all the same, and one is enough. */
   readonly anyNode: boolean;
   readonly lacks?: string;
-  /** What a pod could hold, since no node can. */
+  /** Operations that a pod could hold because no node can. */
   readonly inPod?: readonly Op[];
 }
 
 const ASK_MS = 30_000;
 
-/** `tryApi` also tries the nodes' credentials, which only makes sense while no fault is in. */
+/** `tryApi` also tests the nodes' credentials, which only makes sense while no fault is active. */
 export async function shareUndo(
   ops: readonly Op[],
   { layout, machineOf, members }: Places & Pick<ClusterContext, "members">,
@@ -70,14 +70,14 @@ export async function shareUndo(
   if (scripts === null) return guardianAlone;
   if (scripts.size > 1 && rewindsEtcd(ops) && (await whereItWorks(scripts, "timeout 20 bash -c :")).size < scripts.size)
     return { ...guardianAlone, lacks: "to be reachable, and to have bash and timeout" };
-  // The guardian must not restart members beside the nodes, so they get this only after a call that worked.
+  // The guardian must not restart members alongside the nodes, so nodes get this undo only after a successful test call.
   const callsEtcd = ops.some((op) => operations.undoTimer(op)?.etcdApi !== undefined);
   if (callsEtcd && (await whereItWorks(scripts, `${ETCD_FUNCTIONS}\ndm_etcd_works`)).size < scripts.size)
     return { ...guardianAlone, lacks: "curl, and access to the other members' JSON gateway with etcd's server certificate" };
   return { scripts, onNodes: ops, guardian: ops.filter(isOffline), anyNode: false };
 }
 
-/** `podIn`: the namespace of auto-undo pods, where the profile has them. */
+/** `podIn` is the namespace of auto-undo pods, if the profile has them. */
 export function whoUndoes({ scripts, onNodes, guardian, lacks, inPod }: Shares, podIn?: string): AutoUndo {
   const byPod = podIn !== undefined && inPod !== undefined;
   const held = byPod ? inPod : onNodes;
@@ -87,7 +87,7 @@ export function whoUndoes({ scripts, onNodes, guardian, lacks, inPod }: Shares, 
   return lacks === undefined ? who : { ...who, lacks: inPod === undefined ? lacks : `${lacks}; or set autoUndo in the profile` };
 }
 
-/** It only touches files on the runner's machine. */
+/** Whether an operation only touches files on the runner's machine. */
 function isOffline(op: Op): boolean {
   return factsOf(op).role === "offline";
 }

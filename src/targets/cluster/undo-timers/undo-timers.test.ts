@@ -26,7 +26,7 @@ beforeEach(() => {
   node.onScript = (text) => (text.includes("took=yes") ? "none" : "");
 });
 afterEach(() => {
-  // None may outlive its test, also when that failed.
+  // No guardian may outlive its test, even a failed one.
   for (const file of existsSync(join(dir, "dead-men")) ? readdirSync(join(dir, "dead-men")) : []) {
     const holder = readGuardian(join(dir, "dead-men", file))?.holder ?? null;
     if (holder !== null) signalExactly(holder.pid, holder.startTime, "SIGKILL");
@@ -34,7 +34,7 @@ afterEach(() => {
   rmSync(dir, { recursive: true });
 });
 
-/** A guardian whose target writes down what it is asked to perform. */
+/** A guardian whose target logs the operations it performs. */
 function launch(): GuardianLaunch {
   const run = fileURLToPath(new URL("./guardian-run.ts", import.meta.url));
   const entry = join(dir, "entry.mts");
@@ -54,7 +54,7 @@ const undoTimers = () => clusterUndoTimers({ ...kubeadmPlaces([node]), dir }, op
 const fileOf = (id: string): string => join(dir, "dead-men", `${unitOf(id)}.json`);
 const holderOf = (id: string) => readGuardian(fileOf(id))?.holder ?? { pid: 0, startTime: "" };
 
-test("what a node can undo lies on the node, whole, before it is armed", async () => {
+test("a node's undo files are all written before the timer is armed", async () => {
   await undoTimers().arm({ id: "run/1", afterMs: 1500, ops: START }, never);
   const files = [...node.files.keys()];
   expect(files.map((file) => file.split("/").at(-1))).toEqual([
@@ -68,7 +68,7 @@ test("what a node can undo lies on the node, whole, before it is armed", async (
   expect(existsSync(join(dir, "dead-men"))).toBe(false);
 });
 
-test("a node that cannot be asked leaves it to the guardian; without one, arming fails and nothing may be broken", async () => {
+test("an unreachable node's undo goes to the guardian, and arming fails without one", async () => {
   node.power = "stopped";
   const men = undoTimers();
   await men.arm({ id: "run/1", afterMs: 600_000, ops: START }, never);
@@ -79,7 +79,7 @@ test("a node that cannot be asked leaves it to the guardian; without one, arming
   await expect(alone.arm({ id: "run/2", afterMs: 1, ops: POWER }, never)).rejects.toMatchObject({ code: "TARGET_LACKS_CAPABILITY" });
 });
 
-test("for a node that is gone there is no guardian: nobody will bring it back", async () => {
+test("a deleted node gets no guardian", async () => {
   node.power = "gone";
   await expect(undoTimers().arm({ id: "run/1", afterMs: 600_000, ops: START }, never)).rejects.toMatchObject({
     code: "TARGET_UNREACHABLE",
@@ -87,7 +87,7 @@ test("for a node that is gone there is no guardian: nobody will bring it back", 
   expect(existsSync(join(dir, "dead-men"))).toBe(false);
 });
 
-test("a guardian that is taken back ends, and did nothing", async () => {
+test("a disarmed guardian exits without doing anything", async () => {
   const men = undoTimers();
   await men.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
   const { pid, startTime } = holderOf("run/1");
@@ -98,19 +98,19 @@ test("a guardian that is taken back ends, and did nothing", async () => {
   expect(await men.disarm("run/1", never)).toBe(true);
 });
 
-test("a guardian that fires does all of it in order, also after a failure, and says so until it is taken back", async () => {
+test("a guardian runs every operation in order despite failures, and reports it until disarmed", async () => {
   const men = undoTimers();
   await men.arm({ id: "run/1", afterMs: 1, ops: POWER }, never);
   using limit = deadline(say`the guardian's end`, 20_000);
   await poll(async () => (readGuardian(fileOf("run/1"))?.state === "failed" ? true : undefined), { everyMs: 20, signal: limit.signal });
   expect((await men.list(never))[0]?.detail).toMatch(/node.power cp-1: no power; component.start scheduler-cp-1: done$/);
   expect(await men.disarm("run/1", never)).toBe(false);
-  // Opened anew after the machines were switched on: they may hold what the rest needs.
+  // Reopened after the machines were switched on, since they may hold what the rest needs.
   expect(readFileSync(join(dir, "performed"), "utf8")).toBe("closed\ncomponent.start\nclosed\n");
   expect(await men.list(never)).toEqual([]);
 });
 
-test("a guardian that was killed is told as failed: nobody will do what it holds", async () => {
+test("a killed guardian is reported as failed", async () => {
   const men = undoTimers();
   await men.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
   const { pid, startTime } = holderOf("run/1");
@@ -149,7 +149,7 @@ test("a guardian's failure counts only for what the nodes did not hold", () => {
   expect(withGuardians([onNode], [{ ...guardian, ops: POWER }])).toMatchObject([{ state: "failed", ops: POWER }]);
 });
 
-test("a control plane node that cannot be asked is not promised to undo anything", async () => {
+test("an unreachable control plane node is not assigned an undo", async () => {
   const ops: readonly Op[] = [{ op: "kube.cordon", node: "w-1", unschedulable: false, tag: "fd-a-1" }];
   expect(await undoTimers().who(ops, never)).toEqual({ nodes: ["cp-1"], guardian: [] });
   node.power = "stopped";
@@ -163,7 +163,7 @@ test("a member that cannot call etcd leaves its undo to the guardian", async () 
   expect(await undoTimers().who(ops, never)).toEqual({ nodes: [], guardian: ["etcd.defrag"], lacks: expect.stringContaining("curl") });
 });
 
-test("what a node says of its dead-men; one that lies on several nodes is one", () => {
+test("parses a node's undo timers and merges one timer across nodes", () => {
   const record = (id: string): string => `j ${JSON.stringify({ id, afterMs: 5, ops: START, armedAt: "x" })}`;
   const on = (state: string): string => `u firedrill-a ${state}\nt T\nl one\nl two\n${record("run/1")}\n`;
   const [fired] = parseUndoTimers("cp-1", on("fired"));

@@ -20,15 +20,15 @@ import { type Shares, shareUndo, whoUndoes } from "./shares.ts";
 
 export interface UndoTimers {
   readonly who: (ops: readonly Op[], signal: AbortSignal) => Promise<AutoUndo>;
-  /** Set when it returns. Replaces one of the same id. */
+  /** The timer is armed when this returns. Replaces one with the same id. */
   readonly arm: (undoTimer: UndoTimer, signal: AbortSignal) => Promise<void>;
   readonly watch: RunnerWatch;
-  /** Takes it back; false when it had fired. One that is firing just now is waited for. */
+  /** Disarms the timer, waiting if it is firing. Returns false if it had fired. */
   readonly disarm: (id: string, signal: AbortSignal) => Promise<boolean>;
   readonly list: (signal: AbortSignal) => Promise<readonly UndoTimerState[]>;
 }
 
-/** The dead-men of a cluster. Without a `guardian` only what nodes can undo by themselves can be armed. */
+/** A cluster's undo timers. Without a `guardian`, only undos that nodes can run alone can be armed. */
 export function clusterUndoTimers(
   context: Pick<ClusterContext, "machines" | "members" | "dir" | keyof Places>,
   operations: Pick<ClusterOperations, "undoTimer" | "shell">,
@@ -38,7 +38,7 @@ export function clusterUndoTimers(
   const { layout, machines, members, dir, machineOf } = context;
 
   const byPod = machines.some(({ access }) => access.onDemand !== undefined);
-  /** By timer: the nodes on which this process has armed it. */
+  /** The nodes on which this process has armed each timer. */
   const holders = new Map<string, readonly NodeMachine[]>();
   const onNodes = async (undoTimer: UndoTimer, { scripts, anyNode }: Shares, signal: AbortSignal): Promise<boolean> => {
     const nodes = [...scripts.keys()].map(machineOf);
@@ -54,10 +54,10 @@ export function clusterUndoTimers(
     if (failure === undefined || anyNode) holders.set(undoTimer.id, armed);
     if (failure === undefined) return true;
     const failed = nodes.filter((_machine, index) => results[index]?.status === "rejected");
-    // Unless one is enough, all of them or none: half a dead-man would put back half a fault.
+    // Arm all nodes or none, unless one is enough: a partial timer would undo half a fault.
     await Promise.allSettled((anyNode ? failed : nodes).map((machine) => disarmOnNode(machine, undoTimer.id, signal)));
     if (anyNode && failed.length < nodes.length) return true;
-    // A guardian waits for nodes that cannot be asked just now, not for what nobody will bring back.
+    // A guardian can wait for unreachable nodes, but not for deleted ones.
     if (guardian === null || byPod || !isUnreachable(failure.reason) || (await anyGone(nodes, signal))) throw failure.reason;
     return false;
   };
@@ -75,7 +75,7 @@ export function clusterUndoTimers(
       return whoUndoes(shares, pods?.namespace);
     },
     arm: async (undoTimer, signal) => {
-      // Setting it again leaves a moment without one, in which the API may go away. On a worker it does no harm if it fires during the undo.
+      // Rearming leaves a gap in which the API may go down. On a worker it is harmless if the timer fires during the undo.
       if (byPod && (await listOnNodes(signal)).some(({ id, state, detail }) => id === undoTimer.id && state === "armed" && detail === ""))
         return;
       holders.delete(undoTimer.id);
@@ -121,11 +121,11 @@ function unlessApiIsDown(error: unknown): null {
   throw error;
 }
 
-/** Pure: a guardian that died or found no way in is no failure where the nodes hold all that it held. */
+/** Merges in the guardians. A guardian that died or couldn't connect isn't a failure if the nodes hold all its operations. */
 export function withGuardians(onNodes: readonly UndoTimerState[], guardians: readonly UndoTimerState[]): readonly UndoTimerState[] {
   const isCovered = ({ id, ops }: UndoTimerState): boolean => onNodes.some((each) => each.id === id && each.ops.length >= ops.length);
   const named = guardians.map((each) => ({ ...each, detail: each.detail && `guardian on the runner's machine: ${each.detail}` }));
-  // The first of an id gives the operations, so it is the one that holds more.
+  // The first entry for an id supplies the operations, so the one that holds more goes first.
   return merged([
     ...named.filter((each) => !isCovered(each)),
     ...onNodes,
@@ -133,7 +133,7 @@ export function withGuardians(onNodes: readonly UndoTimerState[], guardians: rea
   ]);
 }
 
-/** Pure: one dead-man that lies on several nodes is one: it fires while one of them does, failed where one of them did, and is armed while one of them is. */
+/** Merges a timer's entries from several nodes. State precedence is firing, failed, armed, fired. */
 export function merged(found: readonly UndoTimerState[]): readonly UndoTimerState[] {
   const byId = new Map<string, UndoTimerState>();
   for (const each of found) {
@@ -148,7 +148,7 @@ export function merged(found: readonly UndoTimerState[]): readonly UndoTimerStat
   return [...byId.values()];
 }
 
-/** A node that is off or gone says nothing, and is no reason not to ask the others. */
+/** Returns `otherwise` for a node that is off or gone, so that the others are still queried. */
 async function whereReached<T>(
   machine: NodeMachine,
   ask: (machine: NodeMachine) => Promise<T>,
@@ -164,7 +164,7 @@ async function whereReached<T>(
   }
 }
 
-/** Whether one of these machines is not there any more. */
+/** Whether any of these machines was deleted. */
 async function anyGone(machines: readonly NodeMachine[], signal: AbortSignal): Promise<boolean> {
   const powers = await Promise.all(machines.map(({ access }) => access.power(signal).catch(() => null)));
   return powers.includes("gone");

@@ -1,4 +1,4 @@
-// Power of nodes: done and answered by whoever powers the machine, so that it also works for one that is off.
+// Node power operations. They go through the machine's power controller, so they also work when it is off.
 
 import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
@@ -21,15 +21,15 @@ import { waitReturned } from "./wait-returned.ts";
 
 type PowerOp = OpOf<"node.power">;
 
-/** From power to a machine that can be asked. */
+/** From power-on until the machine responds. */
 const BOOT_BUDGET_MS = 60_000;
 const SCAN_MS = 3_000;
-/** Through shutdown and boot until a new pod runs. */
+/** Covers shutdown, boot and the start of a new pod. */
 const REBOOT_BUDGET_MS = 600_000;
-/** A moment later, so that the reply still gets out. */
+/** Delayed briefly so that the reply still gets out. */
 const REBOOT = "systemd-run --on-active=2 --timer-property=AccuracySec=100ms systemctl reboot";
 
-/** What power each kind of operation ends with. */
+/** The expected power state after each operation. */
 const ENDS: Readonly<Record<PowerOp["how"], NodePower>> = {
   pause: "paused",
   unpause: "running",
@@ -47,7 +47,7 @@ export function powerFamily(context: ClusterContext): Family<NamesOf<typeof powe
         describe: (op) => {
           const { access } = machineOf(op.node);
           if (isFromInside(op, access)) return op.how === "reboot" ? `${access.via} systemctl reboot` : `wait until ${op.node} has booted`;
-          // How a machine is powered is the business of its access; what is said in front of a command line tells which kind it is.
+          // The access type decides how a machine is powered, and its command prefix reveals the type.
           const docker = access.via.startsWith("docker exec ");
           const how = op.how === "reboot" ? ["stop", "start"] : [op.how];
           return docker ? how.map((each) => `docker ${each} ${op.node}`).join(" && ") : `${how.join(", then ")} the machine of ${op.node}`;
@@ -70,7 +70,7 @@ export function powerFamily(context: ClusterContext): Family<NamesOf<typeof powe
       },
     },
     residue: {
-      // A machine that answered is not off, whatever a look with less time made of it.
+      // A machine that responded isn't off, even if a quicker read timed out.
       power: ({ view, nodes }) =>
         (view.machines ?? [])
           .filter(({ name }) => !nodes.some(({ node }) => node === name))
@@ -94,7 +94,7 @@ function powerResidue({ name, power }: MachineView): readonly Residue[] {
   return [{ kind: paused ? "node-paused" : "node-off", machine: name, ...recorded("what", what), fix }];
 }
 
-/** Carries out `node.power`. Its evidence holds the power before and after, and what tells one boot from the next. */
+/** Performs `node.power`. The evidence holds the power state and boot id before and after. */
 export async function switchPower(
   op: PowerOp,
   context: Pick<ClusterContext, "scan">,
@@ -132,7 +132,7 @@ async function seen(
   context: Pick<ClusterContext, "scan">,
   signal: AbortSignal,
 ): Promise<{ power: NodePower | null; boot: string | null }> {
-  // One that gives no clear answer is what somebody wants to switch on again.
+  // An unknown power state must not prevent switching the machine on.
   const power = await machine.access.power(signal).catch(() => null);
   signal.throwIfAborted();
   if (power !== "running") return { power, boot: null };
@@ -145,7 +145,7 @@ async function seen(
   return { power, boot };
 }
 
-/** Waits until the machine can be asked, in another boot than `old`; gives its boot identity. */
+/** Waits until the machine responds with a boot id other than `old`, and returns it. */
 async function bootOf(
   machine: NodeMachine,
   context: Pick<ClusterContext, "scan">,

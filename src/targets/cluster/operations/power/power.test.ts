@@ -6,7 +6,7 @@ import { switchPower } from "./index.ts";
 const never = new AbortController().signal;
 const context = { scan: async () => ({ boot: "b" }) as NodeScan };
 
-test("a reboot is a stop and a start, with the power before and after; a node nobody can power is refused", async () => {
+test("a reboot stops and starts the node and records its power, and fails without power control", async () => {
   const node = fakeNode("cp-1");
   const op = { op: "node.power", node: "cp-1", how: "reboot" } as const;
   const done = await switchPower(op, context, () => node, never);
@@ -16,7 +16,7 @@ test("a reboot is a stop and a start, with the power before and after; a node no
   await expect(switchPower(op, context, () => unpowered, never)).rejects.toMatchObject({ code: "TARGET_LACKS_CAPABILITY" });
 });
 
-test("a machine whose power nobody can tell is switched on all the same", async () => {
+test("a machine with an unknown power state is still switched on", async () => {
   const node = fakeNode("cp-1");
   let on = false;
   const access: typeof node.access = {

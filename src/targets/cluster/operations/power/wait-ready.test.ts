@@ -5,7 +5,7 @@ import type { ClusterContext } from "../../context.ts";
 import { waitNodesReady } from "./wait-ready.ts";
 
 const never = new AbortController().signal;
-/** By the node's clock, in seconds: its kubelet began at 1000. */
+/** Times are seconds on the node's clock; its kubelet started at 1000. */
 function cluster(renewedAt: number, now = 1100) {
   const node = fakeNode("w-1");
   node.onScript = () => `${now} 1000`;
@@ -20,7 +20,7 @@ function cluster(renewedAt: number, now = 1100) {
   let looks = 0;
   const scan = async () => {
     looks += 1;
-    // What comes with the second look: word from the kubelet that runs now.
+    // The current kubelet renews its lease at the second poll.
     if (looks === 2) renew(1095);
     return { processes: [{ role: "kubelet", pid: 2, startTime: "1", stopped: false }] } as never;
   };
@@ -33,13 +33,13 @@ function cluster(renewedAt: number, now = 1100) {
   };
 }
 
-test("ready when the kubelet that runs now has renewed the node's lease", async () => {
+test("a node is ready once its current kubelet has renewed the lease", async () => {
   const { wait, looks } = cluster(1090);
   await wait();
   expect(looks()).toBe(1);
 });
 
-test("the API's word from before the kubelet started, or from long ago, does not count", async () => {
+test("a lease renewal that is old or predates the kubelet does not count", async () => {
   for (const [before, now] of [
     [999, 1020],
     [1050, 1100],

@@ -1,5 +1,5 @@
-// Waiting for nodes. The API's word is not enough: what it says of a node that was off stays "ready" until somebody notices, so the node's lease must
-// have been renewed by the kubelet that runs now.
+// Waits for nodes to be ready. The API keeps reporting a powered-off node as ready for a while, so the current kubelet must also have renewed the
+// node's lease.
 
 import { errorOf, errorText, FiredrillError } from "../../../../core/errors.ts";
 import type { KubeObject, Node } from "../../../../core/kube/objects.ts";
@@ -17,17 +17,20 @@ interface NodeLease extends KubeObject {
   readonly spec?: { readonly renewTime?: string; readonly leaseDurationSeconds?: number };
 }
 
-/** A machine boots, its containers start, and its kubelet tells; many nodes on one machine take their time. */
+/** Covers boot, container starts and the kubelet's report, which are slow with many nodes on one machine. */
 const BUDGET_MS = 180_000;
 const POLL_EVERY_MS = 500;
 const CALL_MS = 2_000;
 /** The kubelet's own default (nodeLeaseDurationSeconds). */
 const LEASE_S = 40;
 
-/** Prints the node's clock and when process $1 began, both in seconds since 1970. A tick is 1/100 s on every Linux that Kubernetes runs on (CLK_TCK). */
+/**
+ * Prints the node's clock and the start time of process $1, both in Unix seconds. A tick is 1/100 s on every Linux that Kubernetes runs on
+ * (CLK_TCK).
+ */
 const CLOCK_SCRIPT = readScript(import.meta.url, "clock.sh");
 
-/** Waits until each machine runs, its kubelet runs and the API has had word of that very kubelet that its node is ready. */
+/** Waits until each machine and its kubelet run, and that kubelet has reported its node ready. */
 export async function waitNodesReady(
   op: OpOf<"wait.nodesReady">,
   context: ClusterContext,
@@ -58,7 +61,7 @@ export async function waitNodesReady(
   return { nodes: [...op.nodes], tookMs: Math.round(monoMs() - from) };
 }
 
-/** Why a node does not count as ready; null when it does. */
+/** The reason a node isn't ready; null if it is. */
 export async function notReady(machine: NodeMachine, context: ClusterContext, signal: AbortSignal): Promise<Text | null> {
   try {
     const { processes } = await context.scan(machine, signal);
@@ -78,7 +81,7 @@ export async function notReady(machine: NodeMachine, context: ClusterContext, si
     if (ready?.status === undefined) return say`the API does not say whether it is ready`;
     if (ready.status !== "True") return say`the API says Ready=${ready.status}`;
     const renewed = Date.parse(lease?.spec?.renewTime ?? "") / 1000;
-    // Both by the node's own clock: the kubelet writes the time that it has.
+    // Both times come from the node's clock, since the kubelet writes its own time.
     if (!(renewed >= since && now - renewed < (lease?.spec?.leaseDurationSeconds ?? LEASE_S)))
       return say`its kubelet has not renewed the node's lease yet`;
     return null;
@@ -89,7 +92,7 @@ export async function notReady(machine: NodeMachine, context: ClusterContext, si
   }
 }
 
-/** A node's clock, and when one of its processes began by it, s since 1970; null when there is no such process. */
+/** A node's clock and a process's start time, in Unix seconds; null if the process doesn't exist. */
 export async function clockOn(
   { access }: NodeMachine,
   pid: number,

@@ -5,7 +5,7 @@ import type { OpOf } from "../../../../core/operations/index.ts";
 import type { ClusterContext } from "../../context.ts";
 import { waitReturned } from "./wait-returned.ts";
 
-test("a target that was opened without etcd's keys says so, instead of waiting for an etcd that it can't see", async () => {
+test("a target opened without etcd's keys fails at once instead of waiting for etcd", async () => {
   const { signal } = new AbortController();
   const { readState: look, kube } = memoryTarget({ kubernetes: "kubeadm" });
   const context = { kube, readState: async () => ({ ...(await look(signal)), leader: null, members: [] }) } as unknown as ClusterContext;

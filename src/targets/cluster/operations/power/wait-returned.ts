@@ -1,4 +1,4 @@
-// After all machines were off: what is back when, and what is kept from it.
+// Waits for the cluster to return after all machines were off, and reports what blocks it.
 
 import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import { isComponentUp, type KubeView } from "../../../../core/kube/client.ts";
@@ -23,7 +23,7 @@ const POLL_EVERY_MS = 1000;
 const LIST_MS = 5000;
 const FIRST_PROCESS = 1;
 
-/** Gives each part in the order in which it came back, with its time since the first machine ran. */
+/** Returns the parts in order of recovery, with their time since the first machine booted. */
 export async function waitReturned(op: ReturnedOp, context: ClusterContext, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
   using limit = deadline(say`everything being back`, op.timeoutMs, signal);
   const boots = await bootTimes(op.nodes, machineOf, limit.signal);
@@ -52,7 +52,7 @@ export async function waitReturned(op: ReturnedOp, context: ClusterContext, mach
       ...op.workloads.map(({ name }) => name).filter((name) => !isBack("workload", name)),
     ];
     if (missing.length === 0) return { order, tookMs: Math.round(monoMs() - startedMs) };
-    // etcd's keys lie on the machines. `recover` opens the target again once this has failed.
+    // etcd's keys are on the machines. `recover` reopens the target after this fails.
     if (view?.members.length === 0 && missing.join() === "etcd")
       throw errorOf(
         "TARGET_UNREACHABLE",
@@ -66,10 +66,10 @@ export async function waitReturned(op: ReturnedOp, context: ClusterContext, mach
 }
 
 interface Boots {
-  /** s since 1970 by each node's own clock. */
+  /** Boot times in Unix seconds, by each node's own clock. */
   readonly since: ReadonlyMap<string, number>;
   readonly earliestMs: number;
-  /** How long the first machine has been running. */
+  /** Uptime of the first machine to boot. */
   readonly ageMs: number;
 }
 
@@ -92,7 +92,7 @@ function serversReady(kube: KubeView | null): boolean {
   return servers.length > 0 && servers.every(isComponentUp);
 }
 
-/** Workloads with as many ready pods as before. Containers that are older than their machine's start are what the API still remembers. */
+/** Workloads with as many ready pods as before. Containers that predate their machine's boot are stale API state and don't count. */
 async function returned(
   workloads: readonly ReturningWorkload[],
   since: ReadonlyMap<string, number>,

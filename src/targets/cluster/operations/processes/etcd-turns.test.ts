@@ -4,7 +4,7 @@ import { etcdTurns } from "./etcd-turns.ts";
 const never = new AbortController().signal;
 const member = (name: string) => ({ name, peerUrl: "https://127.0.0.1:2380" });
 
-test("members started at once start in turn, each when the one before serves its peers", async () => {
+test("concurrent starts run in turn, each after the previous member serves its peers", async () => {
   const seen: string[] = [];
   let asked = 0;
   const inTurn = etcdTurns(async ({ name }) => {
@@ -17,7 +17,7 @@ test("members started at once start in turn, each when the one before serves its
   expect(seen).toEqual(["a", "a?", "a?", "b", "b?", "b?", "c"]);
 });
 
-test("nobody waits for a member before its own start, nor after one that failed for good", async () => {
+test("a start waits neither for the same member nor for one that failed for good", async () => {
   const seen: string[] = [];
   const inTurn = etcdTurns(async ({ name }) => {
     seen.push(`${name}?`);

@@ -1,6 +1,6 @@
-// etcd members of one cluster start in turn. Since 1.24 kubeadm has each compare its data with its peers' before it serves anybody (etcd's
-// --experimental-initial-corrupt-check, from 1.34 on the feature gate InitialCorruptCheck). A peer that is doing the same listens and does not
-// answer, so each waits out its request time-out for every such peer: three at once took 14 s to answer, in turn they take 4 s.
+// Starts etcd members one at a time. Since 1.24 kubeadm has each compare its data with its peers' before serving
+// (--experimental-initial-corrupt-check, or the InitialCorruptCheck feature gate from 1.34). A peer doing the same listens but doesn't reply,
+// costing one request timeout each: three at once took 14 s, in turn 4 s.
 
 import type { EtcdClients } from "../../../../clients/etcd/client.ts";
 import { readPage } from "../../../../clients/etcd/metrics.ts";
@@ -8,14 +8,14 @@ import type { ExpectedMember } from "../../../../clients/etcd/view.ts";
 import { monoMs, sleep } from "../../../../util/clock.ts";
 import { serial } from "../../../../util/serial.ts";
 
-/** A process is there about half a second before it serves its peers. One whose data is corrupt never does, and nobody waits for it longer. */
+/** A process serves its peers about half a second after it starts. One with corrupt data never does, hence the limit. */
 const SERVES_WITHIN_MS = 5_000;
 const ASK_MS = 500;
 const ASK_EVERY_MS = 100;
 
 type Member = Pick<ExpectedMember, "name" | "peerUrl">;
 
-/** Carries out starts of members one after the other, each when the one before serves its peers. */
+/** Runs member starts in sequence, each once the previous member serves its peers. */
 export type EtcdTurns = <T>(member: Member, start: () => Promise<T>, signal: AbortSignal) => Promise<T>;
 
 export function etcdTurns(serves: (member: Member) => Promise<boolean>): EtcdTurns {

@@ -1,4 +1,4 @@
-// Stopping, starting and freezing etcd members and Kubernetes components, through whatever keeps them up; and killing a container.
+// Stops, starts and freezes etcd members and Kubernetes components through their keepers, and kills containers.
 
 import { errorOf } from "../../../../core/errors.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
@@ -108,7 +108,7 @@ function memberKeeper(member: string, { layout, memberOf }: Places): EtcdKeeper 
   return requireOnItsNode(layout.etcd.keeper(memberOf(member)));
 }
 
-/** Components are named `<role>-<node>`. Throws USAGE for a name that stands for none. */
+/** Components are named `<role>-<node>`. Throws USAGE for an unknown name. */
 export function componentKeeper(name: string, { layout, machineOf }: Places): Keeper {
   const role = ROLES.find((each) => name.startsWith(`${each}-`));
   if (role === undefined) {
@@ -138,7 +138,7 @@ function describeSignal({ machine, role }: Component, name: "STOP" | "CONT"): st
   return `${machine.access.via} kill -${name} PID-OF-${role}`;
 }
 
-/** SIGKILL to a container's first process, if it is still that very process: a pid that was used again is never hit. */
+/** Sends SIGKILL to a container's first process, never to one that reused its pid. */
 async function killContainer(op: OpOf<"container.kill">, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
   const { node, namespace, pod, container, id, pid, startTime } = op;
   const killed = await signalOnNode(machineOf(node), { pid, startTime }, "KILL", signal);

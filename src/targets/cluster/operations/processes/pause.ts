@@ -1,4 +1,4 @@
-// Freezing a process and letting it go on: signals, which work the same whatever keeps it up.
+// Freezes and resumes processes with signals, which work under any supervisor.
 
 import { errorOf } from "../../../../core/errors.ts";
 import {
@@ -17,7 +17,7 @@ import { poll } from "../../../../util/poll.ts";
 
 const SIGNAL_BUDGET_MS = 10_000;
 
-/** Holds a process where it is (SIGSTOP). The kubelet kills a static pod's when its liveness probe has failed often enough (about 80 s). */
+/** Freezes a process with SIGSTOP. The kubelet kills a frozen static pod once its liveness probe gives up (about 80 s). */
 export async function pauseProcess(component: Component, context: Scanner, signal: AbortSignal): Promise<Json> {
   const found = await processesOf(component, context, signal);
   const process = found.at(-1);
@@ -33,7 +33,7 @@ export async function pauseProcess(component: Component, context: Scanner, signa
   return { ...named(component), did: "SIGSTOP", process: identityOf(process) };
 }
 
-/** Lets every paused process of the role go on (SIGCONT). */
+/** Resumes every paused process of the role with SIGCONT. */
 export async function resumeProcess(component: Component, context: Scanner, signal: AbortSignal): Promise<Json> {
   const paused = (await processesOf(component, context, signal)).filter(({ stopped }) => stopped);
   for (const process of paused) {

@@ -30,7 +30,7 @@ function pausedResidue({ node, scan }: NodeLeftovers, memberOn: Leftovers["membe
     }));
 }
 
-/** Components that are held down or have other settings than their own. */
+/** Components that are held down or have edited settings. */
 export function heldResidue({ node, scan, edited }: NodeLeftovers, memberOn: Leftovers["memberOn"]): readonly Residue[] {
   return [
     ...edited.map((role) => ({

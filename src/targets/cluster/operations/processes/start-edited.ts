@@ -1,4 +1,4 @@
-// Starting an etcd member with settings that are not its own. Its own are kept, and are what the next plain start goes by.
+// Starts an etcd member with edited settings. The originals are kept for the next normal start.
 
 import { errorOf } from "../../../../core/errors.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
@@ -11,15 +11,15 @@ import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
 
-/** A member that joins writes its log before it answers; on a busy machine that is seconds. */
+/** A joining member writes its log before it responds, which takes seconds on a busy machine. */
 const JOINED_BUDGET_MS = 90_000;
 const STATUS_DEADLINE_MS = 800;
-/** The leader's snapshot is followed by a record in the log and by the data itself: all of it within a quarter of a second, measured. */
+/** The leader's snapshot is followed by a log record and the data itself, measured at under 250 ms in all. */
 const SAVED_MS = 1_000;
 
 /**
- * `member.start` with more arguments, or as one that joins. One that joins takes its part in the cluster from its own log from then on, so the
- * original settings are put back at once, which starts it once more: nothing of ours stays behind.
+ * `member.start` with extra arguments, or as a joining member. Once joined, a member takes its membership from its own log, so it is restarted at
+ * once with its original settings.
  */
 export async function startEdited(
   op: OpOf<"member.start">,
@@ -36,7 +36,7 @@ export async function startEdited(
     args.push(
       `--initial-cluster=${await initialClusterFor(op.member, context.members, context.clients, signal)}`,
       "--initial-cluster-state=existing",
-      // etcd looks for itself in that list by name, and ours differs where its own is "default" or not unique.
+      // etcd finds itself in that list by name, and Firedrill's name differs if etcd's is "default" or not unique.
       `--name=${op.member}`,
     );
   }
@@ -50,8 +50,8 @@ export async function startEdited(
 }
 
 /**
- * Until it knows the cluster from its own data. That is so before it answers: what it first proposes, its name and addresses, is often lost with the
- * connections that the leader's snapshot replaces, and then it serves nobody until its request time-out is over, 7 s with a kubeadm cluster's settings.
+ * Waits until the member has the cluster in its own data, which happens before it responds. Its first proposal (name and addresses) is often lost
+ * when the leader's snapshot replaces the connections, and it then serves no clients until the request timeout, 7 s under kubeadm.
  */
 async function untilJoined(member: ClusterMember, context: ClusterContext, signal: AbortSignal): Promise<void> {
   using budget = deadline(say`"${member.name}" joining`, JOINED_BUDGET_MS, signal);
@@ -80,7 +80,7 @@ async function untilJoined(member: ClusterMember, context: ClusterContext, signa
   }
 }
 
-/** Whether raft has saved a snapshot: a member that began with an empty folder has it from the leader. */
+/** Whether raft has saved a snapshot; a member that started empty gets it from the leader. */
 async function hasSnapshot({ machine, dataDir }: ClusterMember, signal: AbortSignal): Promise<boolean> {
   return (await machine.access.script('set -- "$1"/member/snap/*.snap && [ -e "$1" ]', [dataDir], {}, signal)).exitCode === 0;
 }

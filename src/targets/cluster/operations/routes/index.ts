@@ -1,4 +1,4 @@
-// The host's own network: its service, its routes, and whether pods are still reached.
+// Operations on the host network: its service, its routes and pod reachability.
 
 import { errorOf, FiredrillError } from "../../../../core/errors.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
@@ -74,7 +74,7 @@ export function routeFamily(places: Places): Family<NamesOf<typeof routeOperatio
       },
       "wait.podsReached": {
         perform: (op, signal) => waitPodsReached(op, places, signal),
-        // Pods have other names tomorrow, and a plan that was approved must still match then.
+        // Omits pod names, which change, so that an approved plan still matches later.
         describe: ({ node, timeoutMs }) =>
           `wait until pods on ${machineOf(node).name} are reached from pods on other nodes, ${timeoutMs / 1000} s at most`,
         needs: ({ observers }) =>
@@ -98,7 +98,7 @@ function routesResidue(node: string, tag: string): Residue {
   };
 }
 
-/** systemd carries it out whether we are still connected or not; then the node may be away for a moment. */
+/** systemd finishes the restart even if we are disconnected; the node may be briefly unreachable. */
 async function restartNetwork(machine: NodeMachine, service: string, signal: AbortSignal): Promise<Json> {
   const before = await readNetworkService(machine, signal);
   const startedMs = monoMs();
@@ -151,7 +151,7 @@ async function waitPodsReached(
         }
         waiting = waiting.filter(({ address }) => !reached.has(address));
         if (waiting.length === 0) return true;
-        // A pod that was deleted or moved meanwhile is nobody's to wait for.
+        // Stop waiting for pods that were deleted or moved.
         const there = await unlessUnreachable(() => reader.containers(node, within), null, within);
         if (there !== null)
           waiting = waiting.filter((pod) => there.some((each) => each.namespace === pod.namespace && each.pod === pod.pod));

@@ -1,4 +1,4 @@
-// The scripts are real and run in a real shell, whose PATH has nothing but stand-ins for ip and systemctl and a few harmless programs.
+// The real scripts run in a real shell, whose PATH has only fake ip and systemctl and a few harmless programs.
 
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -14,7 +14,7 @@ const signal = new AbortController().signal;
 const TAG = "fd-ab12-1";
 const HARMLESS = ["cat", "grep", "mkdir", "mv", "rm", "rmdir", "sed", "tr"];
 
-/** Prints as iproute2 does, and knows a gateway only by the route to its network. */
+/** Fake `ip` with iproute2's output. A gateway is valid only with a route to its network. */
 const IP = `#!/bin/sh
 family=$1
 shift
@@ -67,7 +67,7 @@ const linesOf = (file: string): readonly string[] => readFileSync(join(root, fil
 const write = (file: string, lines: readonly string[]): void => writeFileSync(join(root, file), lines.map((line) => `${line}\n`).join(""));
 const kept = (): string => join(root, "kept", TAG);
 
-/** As containerd's folder tells of a container. */
+/** A container as containerd's folder describes it. */
 function containerLine(pod: string, pid: number): string {
   const labels = { "container-name": "main", "sandbox-name": pod, "sandbox-namespace": "demo" };
   const told = Object.entries(labels).map(([key, value]) => `${pod}/config.json:"io.kubernetes.cri.${key}":"${value}"`);
@@ -95,13 +95,13 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-test("routes that only a network plugin knows are deleted, and come back as they were", async () => {
+test("a network plugin's routes are deleted and restored unchanged", async () => {
   node.ownConnections = [{ client: "172.16.3.4", server: "10.0.0.5", port: 22 }];
   write("match-172.16.3.4", [ROUTES[0] ?? "", ROUTES[5] ?? ""]);
   await perform({ op: "routes.keep", node: "w-1", tag: TAG, service: null });
   expect(await perform({ op: "routes.drop", node: "w-1" })).toMatchObject({ dropped: 2 });
   expect(linesOf("route-4")).toEqual(ROUTES.filter((line) => !line.startsWith("10.244.1") && !line.startsWith("10.244.2")));
-  // Written down once: what is there now is not what was there before.
+  // A second save must not overwrite the original routes.
   await perform({ op: "routes.keep", node: "w-1", tag: TAG, service: null });
   expect(await perform({ op: "routes.bringBack", node: "w-1", tag: TAG })).toMatchObject({ added: 2 });
   expect(linesOf("route-4").toSorted()).toEqual(ROUTES.toSorted());
@@ -109,7 +109,7 @@ test("routes that only a network plugin knows are deleted, and come back as they
   expect(await perform({ op: "routes.bringBack", node: "w-1", tag: TAG })).toMatchObject({ added: 0 });
 });
 
-test("rules come back with their place, gateways after the route that leads to them, and nothing for a device that is gone", async () => {
+test("restores rules with their priority and gateways after their routes, skipping missing devices", async () => {
   await perform({ op: "routes.keep", node: "w-1", tag: TAG, service: "systemd-networkd" });
   write("route-4", []);
   write("rule-4", RULES.slice(0, 1));
@@ -121,7 +121,7 @@ test("rules come back with their place, gateways after the route that leads to t
   expect(linesOf("systemctl")).toEqual(["start systemd-networkd"]);
 });
 
-test("a service that does not start keeps no route from coming back, and is an error all the same", async () => {
+test("a service that fails to start is an error, but routes are still restored", async () => {
   await perform({ op: "routes.keep", node: "w-1", tag: TAG, service: "networking" });
   write("route-4", ROUTES.slice(0, 2));
   writeFileSync(join(root, "bin", "systemctl"), "#!/bin/sh\necho 'Unit networking.service is masked.' >&2\nexit 1\n");
@@ -130,7 +130,7 @@ test("a service that does not start keeps no route from coming back, and is an e
   expect(existsSync(kept())).toBe(true);
 });
 
-test("what cannot be put back is an error that names it, and stays written down", async () => {
+test("a route that cannot be restored is named in the error and stays saved", async () => {
   await perform({ op: "routes.keep", node: "w-1", tag: TAG, service: null });
   write("route-4", []);
   write("kept/fd-ab12-1/route4", ["10.244.1.0/24 via 10.0.0.1 dev eth0"]);
@@ -138,7 +138,7 @@ test("what cannot be put back is an error that names it, and stays written down"
   expect(existsSync(kept())).toBe(true);
 });
 
-test("a restart is over when the service has been restarted, also when the node is away for a moment", async () => {
+test("a restart waits for the service, even if the node is briefly unreachable", async () => {
   const answer = node.onScript;
   node.onScript = (text, args) => {
     const said = answer(text, args);
@@ -154,7 +154,7 @@ test("a restart is over when the service has been restarted, also when the node 
   expect(linesOf("systemctl")).toContain("restart --no-block systemd-networkd");
 });
 
-test("pods are asked for from another pod, until they answer or are gone; who stays silent is named", async () => {
+test("pods are probed from another pod until they respond or disappear, and silent ones are named", async () => {
   const observer = fakeNode("w-2", { address: "10.0.0.6" });
   const containers = (names: readonly string[]): string => names.map((name, index) => containerLine(name, 100 + index)).join("\n");
   let there = ["a", "b", "c"];

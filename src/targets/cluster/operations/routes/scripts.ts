@@ -1,18 +1,19 @@
 import { KEPT_ROUTES } from "../../../../nodes/layouts/own-paths.ts";
 import { readScript } from "../../../../system/read-script.ts";
 
-/** Services that look after a host's network, the likelier first where two of them run. */
+/** Host network services, the likelier first in case two are running. */
 const NETWORK_SERVICES = ["systemd-networkd", "NetworkManager", "wickedd", "networking"] as const;
 
 /**
- * POSIX shell functions, to be put in front of a script; a node's own dead-man uses them too. Local routes are the kernel's, and come with addresses.
- * `keep_routes TAG SERVICE` writes down every route and routing rule, once. `bring_back_routes TAG` starts the service if it is down, adds those that are
- * missing, and forgets them; nothing when none were kept. What went with its device, and what somebody has replaced, stays as it is.
- * `drop_routes CLIENT…` deletes the routes through a gateway that no network service would know, and spares the way to these addresses.
+ * POSIX shell functions to prepend to a script; undo timers use them too. Local routes belong to the kernel and come with addresses.
+ * `keep_routes TAG SERVICE` saves every route and routing rule, once.
+ * `bring_back_routes TAG` starts the service if it is down, adds the missing ones and deletes the saved list; without one it does nothing. Routes
+ * that were replaced or lost their device are left alone.
+ * `drop_routes CLIENT…` deletes gateway routes that no network service manages, sparing the routes to these addresses.
  */
 export const ROUTE_FUNCTIONS: string = readScript(import.meta.url, "route-functions.sh", { KEPT_ROUTES });
 
-/** Prints the service that looks after the network and which start of it this is; nothing when none does. */
+/** Prints the network service and an id of its current start; nothing if there is none. */
 export const FIND_NETWORK_SERVICE: string = readScript(import.meta.url, "find-network-service.sh", {
   NETWORK_SERVICES: NETWORK_SERVICES.join(" "),
 });

@@ -17,7 +17,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
-/** A runner with etcd `own`, and a node that runs `image`, whose programs say that they are of `inside`. */
+/** A runner with etcd `own`, and a node running `image`, whose programs report version `inside`. */
 function context(own: string | null, image: string, inside: string | null): ClusterContext & { readonly fetched: string[] } {
   const fetched: string[] = [];
   const said = (stdout: string, exitCode = 0): NodeResult => ({ exitCode, stdout, stderr: "", tookMs: 1 });
@@ -36,13 +36,13 @@ function context(own: string | null, image: string, inside: string | null): Clus
     if (own === null) throw errorOf("TOOL_MISSING", say`no etcd here`);
     return { version: own, source: "PATH" };
   };
-  // Only what finding programs uses.
+  // Only the fields that finding programs needs.
   return { ...kubeadmPlaces([{ ...node, access: { ...node.access, fetchFile } }]), dir, tools, fetched } as unknown as ClusterContext & {
     readonly fetched: string[];
   };
 }
 
-test("the runner's own programs are taken when they are of the cluster's minor release", async () => {
+test("the runner's programs are used if they match the cluster's minor release", async () => {
   const one = context("3.5.35", "registry.k8s.io/etcd:3.5.9-0", null);
   expect(await clusterTools(one, signal)).toMatchObject({ version: "3.5.35", source: "PATH" });
 });
@@ -54,7 +54,7 @@ test.each([null, "3.6.16"])("with %s on this machine the programs come out of th
   expect(one.fetched).toHaveLength(2);
 });
 
-test("where neither is to be had, it is told, and nothing is left", async () => {
+test("missing programs are reported and nothing is left behind", async () => {
   const none = context("3.6.16", "registry.k8s.io/etcd:3.5.9-0", null);
   await expect(clusterTools(none, signal)).rejects.toBeInstanceOf(FiredrillError);
   expect(existsSync(join(dir, "etcd-3.5.9", "etcd"))).toBe(false);

@@ -1,4 +1,4 @@
-// etcd's programs of the cluster's own minor release, on the runner's machine: another minor release may not read its data, or may write what it refuses.
+// Finds etcd programs of the cluster's minor release for the runner's machine, since other minor releases may be incompatible with its data.
 
 import { chmod, mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ import { ownTools } from "../data/restore-tool.ts";
 
 const COPY_MS = 120_000;
 
-/** The runner's own where they are of that release, else those in the image that the nodes run. Throws TOOL_MISSING when there are neither. */
+/** Uses the runner's programs if they match, else those from the nodes' image. Throws TOOL_MISSING if there are neither. */
 export async function clusterTools(context: ClusterContext, signal: AbortSignal): Promise<EtcdTools> {
   const found = await anyProgram(context, signal);
   if (found === null) return context.tools(signal);
@@ -35,7 +35,7 @@ export async function clusterTools(context: ClusterContext, signal: AbortSignal)
   );
 }
 
-/** What the first member that can be reached runs: whoever restores a cluster may have lost some of them. */
+/** The etcd of the first reachable member, since some may be lost during a restore. */
 async function anyProgram(context: ClusterContext, signal: AbortSignal) {
   for (const member of context.members) {
     try {

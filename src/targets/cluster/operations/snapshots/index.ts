@@ -13,7 +13,7 @@ import type { ClusterContext } from "../../context.ts";
 import { byGuardian, type ClusterEntry, type Family, type NamesOf } from "../family.ts";
 import { clusterTools } from "./cluster-tools.ts";
 
-/** For a plan that is printed before the programs were looked for. */
+/** Placeholders for a plan printed before the programs are found. */
 const TOOLS_BY_NAME: EtcdTools = {
   version: "",
   etcd: "etcd",
@@ -33,7 +33,7 @@ export function snapshotFamily(context: ClusterContext): Family<NamesOf<typeof s
     scratchDir: join(context.dir, "scratch"),
   });
   let finding: Promise<EtcdTools> | null = null;
-  /** Found once, for all who ask meanwhile. Another minor release saves and reads a snapshot as well, as far as it goes. */
+  /** Resolved once for all callers. Falls back to another minor release, which can usually save and read a snapshot too. */
   const programs = async (signal: AbortSignal): Promise<EtcdTools> => {
     finding ??= clusterTools(context, signal).catch(() => context.tools(signal));
     try {
@@ -62,7 +62,7 @@ export function snapshotFamily(context: ClusterContext): Family<NamesOf<typeof s
       "snapshot.remove": snapshot,
       "snapshot.unpack": snapshot,
       "snapshot.raise": {
-        // Its programs are found when they are needed, which is seldom: a cluster of Kubernetes' is compacted every five minutes.
+        // Finds its programs lazily. They are rarely needed, because Kubernetes compacts etcd every five minutes.
         perform: (op, signal) => raiseSnapshot(op, join(context.dir, "scratch"), (inner) => clusterTools(context, inner), signal),
         describe: describeRaise,
         needs: snapshotNeedsOf,
@@ -72,7 +72,7 @@ export function snapshotFamily(context: ClusterContext): Family<NamesOf<typeof s
   };
 }
 
-/** Certificates by name: they are in another private folder each time the cluster is opened, and a plan that was approved must still match then. */
+/** Strips certificate folders, which change each time the cluster is opened, so that an approved plan still matches. */
 function withoutFolders({ tls, ...rest }: Connection): Connection {
   if (tls === null) return { ...rest, tls };
   return {

@@ -48,7 +48,7 @@ const why = async (world: Partial<World>, controlPlane = true, command?: string[
     (error: unknown) => (error instanceof Error ? error.message : ""),
   );
 
-test("opens only when node, kubelet, control plane and etcd are right, and says what is not", async () => {
+test("the gate opens only when node, kubelet, control plane and etcd are healthy, and names what is not", async () => {
   const shut = 'the gate after "cp-1" stays shut after 0.1 s: ';
   expect(await why({ ready: false })).toBe(`${shut}node cp-1 is not ready`);
   expect(await why({ kubelet: "v1.33.13" })).toBe(`${shut}its kubelet is v1.33.13, not v1.34.4`);
@@ -58,22 +58,22 @@ test("opens only when node, kubelet, control plane and etcd are right, and says 
   expect(await why({})).toBe("passed");
 });
 
-test("a gate of the user's own has its say when all else is right, and is told the node", async () => {
+test("a custom gate runs after the built-in checks pass and receives the node name", async () => {
   expect(await why({}, true, ["test", "cp-1", "="])).toBe("passed");
   expect(await why({ ready: false }, false, ["false"])).not.toContain("false");
   expect(await why({}, false, ["false"])).toBe('the gate after "cp-1" stays shut after 0.1 s: "false cp-1" ended with exit code 1');
   const refused = passGate({ ...op, command: ["false"] }, machine(false), contextOf(WHOLE), signal);
   await expect(refused).rejects.toMatchObject({ code: "NOT_ACCOMPLISHED" });
-  // That there is no such program says nothing about the cluster.
+  // A missing program is not a finding about the cluster.
   const missing = passGate({ ...op, command: ["no-such-program-anywhere"] }, machine(false), contextOf(WHOLE), signal);
   await expect(missing).rejects.toMatchObject({ code: "TOOL_MISSING" });
 });
 
-test("of a worker the node alone is looked at", async () => {
+test("a worker's gate checks only the node", async () => {
   expect(await why({ server: "v1.33.13", answers: false }, false)).toBe("passed");
 });
 
-test("a node that still has pods a drain evicts is not touched", async () => {
+test("a node with evictable pods is not upgraded", async () => {
   const pod = (name: string, owner: string, annotations = {}): Pod => ({
     metadata: {
       name,

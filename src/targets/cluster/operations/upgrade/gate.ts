@@ -1,4 +1,4 @@
-// The gates of an upgrade: is a node drained before it is touched, and whole before the next one is?
+// Upgrade gates: a node must be drained before its upgrade, and healthy before the next one starts.
 
 import { errorOf, errorText, FiredrillError } from "../../../../core/errors.ts";
 import { componentOf } from "../../../../core/kube/client.ts";
@@ -20,17 +20,17 @@ type GateOp = OpOf<"upgrade.gate">;
 
 const POLL_EVERY_MS = 500;
 const CALL_MS = 3000;
-/** What the user's own gate may take each time it is asked. */
+/** Timeout for each run of the user's gate command. */
 const COMMAND_MS = 60_000;
-/** What is right must stay right this long: an API server that was replaced restarts once more when its etcd does. */
+/** The node must stay healthy this long, because a replaced API server restarts again when its etcd does. */
 const HOLDS_MS = 3000;
 const UNKNOWN = say`unknown`;
 const LIST_MS = 15_000;
 const SHOWN = 5;
-/** Consents are the drain's business: here counts what would have gone with all of them. */
+/** The drain handles consent; this check counts every pod that any option would evict. */
 const ALL = { ignoreDaemonSets: true, deleteEmptyDirData: true, force: true };
 
-/** A drain that ran out of time only says so. Throws NOT_ACCOMPLISHED when pods that a drain evicts are still on the node. */
+/** Throws NOT_ACCOMPLISHED if evictable pods remain on the node, since a drain that times out only reports it. */
 export async function requireDrained(node: string, context: Pick<ClusterContext, "kube">, signal: AbortSignal): Promise<void> {
   const query = { fieldSelector: `spec.nodeName=${node}`, deadlineMs: LIST_MS };
   const { items } = await kubeOf(context).list<Pod>("pods", query, signal);
@@ -43,7 +43,7 @@ export async function requireDrained(node: string, context: Pick<ClusterContext,
   );
 }
 
-/** Waits until nothing is missing, for a moment; throws NOT_ACCOMPLISHED, naming what is, when the time is up. */
+/** Waits until all checks pass and stay passing. On timeout, throws NOT_ACCOMPLISHED with the failing ones. */
 export async function passGate(op: GateOp, machine: NodeMachine, context: ClusterContext, signal: AbortSignal): Promise<Json> {
   const from = monoMs();
   using budget = deadline(say`the gate after ${op.node}`, op.timeoutMs, signal);
@@ -51,7 +51,7 @@ export async function passGate(op: GateOp, machine: NodeMachine, context: Cluste
   for (;;) {
     const missing = await missingAt(op, machine, context, signal).catch((error: unknown): readonly Text[] => {
       signal.throwIfAborted();
-      // A gate that cannot be asked says nothing about the cluster.
+      // A missing gate command is not a finding about the cluster.
       if (error instanceof FiredrillError && error.code === "TOOL_MISSING") throw error;
       return [errorText(error)];
     });
@@ -81,7 +81,7 @@ async function missingAt(op: GateOp, machine: NodeMachine, context: ClusterConte
   return missing.length === 0 && op.command !== undefined ? saidBy([...op.command, op.node], op, context, signal) : missing;
 }
 
-/** What the user's own gate has against going on; nothing when it ends with exit code 0. */
+/** Runs the user's gate command and returns its objection; empty on exit code 0. */
 async function saidBy(argv: readonly string[], op: GateOp, context: ClusterContext, signal: AbortSignal): Promise<readonly Text[]> {
   const [file = "", ...args] = argv;
   using place = commandPlace(op.surroundings, argv, context);

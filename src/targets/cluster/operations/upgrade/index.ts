@@ -1,4 +1,4 @@
-// Upgrading node by node, and the way back. How one node is upgraded is the layout's to know.
+// Node-by-node upgrade and rollback. The layout provides the steps for each node.
 
 import { errorOf } from "../../../../core/errors.ts";
 import type { Op } from "../../../../core/operations/index.ts";
@@ -93,7 +93,10 @@ function unsupported(): Family<NamesOf<typeof upgradeOperations>>["operations"] 
   return Object.fromEntries(upgradeOperations.map(({ name }) => [name, entry])) as Record<NamesOf<typeof upgradeOperations>, typeof entry>;
 }
 
-/** Whether to go back or on is a person's to say, and both are said: the way back needs the snapshot, which the run's journal knows of. */
+/**
+ * The operator must choose between rolling back and staying, so both commands are shown. A rollback needs the snapshot recorded in the run's
+ * journal.
+ */
 function upgradeResidue({ node, via }: NodeLeftovers, tag: string): Residue {
   const run = tag.split("-")[1] ?? "RUN";
   return {

@@ -58,19 +58,19 @@ function cluster(states: Record<string, State>, failAt: string | null = null) {
   };
 }
 
-test("nothing where there is no copy any more", async () => {
+test("a rollback without copies only removes the snapshot", async () => {
   const { did, run } = cluster({});
   expect(await run()).toMatchObject({ did: "nothing: no upgrade was begun" });
   expect(did).toEqual(["snapshot.remove"]);
 });
 
-test("an upgrade that was not begun costs nothing: the copies go, etcd is left alone", async () => {
+test("an upgrade that never began only discards its copies and leaves etcd alone", async () => {
   const { did, run } = cluster({ "cp-1": "copied", "cp-2": "copied", "w-1": "copied" });
   await run();
   expect(did).toEqual(["discard cp-1", "discard cp-2", "discard w-1", "snapshot.remove"]);
 });
 
-test("etcd is restored everywhere although one node alone was begun, in this order", async () => {
+test("etcd is restored on all members, in order, even if only one node began upgrading", async () => {
   const { did, run } = cluster({ "cp-1": "begun", "cp-2": "copied", "w-1": "copied" });
   await run();
   expect(did[0]).toBe("end cp-1");
@@ -94,14 +94,14 @@ test("etcd is restored everywhere although one node alone was begun, in this ord
   for (const [index, what] of order.entries()) {
     expect(first(what), what).toBeGreaterThan(index === 0 ? 0 : first(order[index - 1] ?? ""));
   }
-  // No member starts before every one is restored: they would form the old cluster again.
+  // No member starts until all are restored, or they would form the old cluster again.
   expect(last("data.restore")).toBeLessThan(first("member.start"));
   expect(did.filter((one) => one.startsWith("data.restore"))).toEqual(["data.restore cp-1", "data.restore cp-2"]);
   expect(did.filter((one) => one.startsWith("restore "))).toEqual(["restore cp-1"]);
   expect(did.slice(-4)).toEqual(["discard cp-1", "discard cp-2", "discard w-1", "snapshot.remove"]);
 });
 
-test("interrupted it begins anew, and the copies and the snapshot are there until the end", async () => {
+test("an interrupted rollback starts over, keeping the copies and snapshot until the end", async () => {
   const states: Record<string, State> = { "cp-1": "begun", "cp-2": "begun", "w-1": "begun" };
   const { did, run } = cluster(states, "wait.answers");
   await expect(run()).rejects.toThrow("interrupted");

@@ -1,5 +1,5 @@
-// Back to before an upgrade. Kubernetes has no downgrade, and a newer etcd's data is not an older one's: files and programs come from the copies,
-// etcd from the snapshot that was taken first.
+// Rolls back an upgrade. Kubernetes has no downgrade and an older etcd can't use a newer one's data, so files and programs come from the copies and
+// etcd from the pre-upgrade snapshot.
 
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
@@ -11,7 +11,7 @@ import type { Perform } from "../family.ts";
 
 type RollBackOp = OpOf<"upgrade.rollBack">;
 
-/** Rolls back what was begun. Done again after an interruption it begins anew; when it was done to its end there is nothing to do. */
+/** Rolls back the nodes that began upgrading. It starts over after an interruption, and does nothing once complete. */
 export async function rollBack(
   op: RollBackOp,
   context: Pick<ClusterContext, "machineOf" | "members"> & { readonly upgrade: UpgradeProcedures },
@@ -26,7 +26,7 @@ export async function rollBack(
   const begun = machines.filter(({ name }) => states.get(name) === "begun");
   const done: string[] = [];
   for (const machine of begun) await upgrade.abort(machine, signal);
-  // The control plane is upgraded from the first node on: without that one nothing of it was touched, or all of it is back already.
+  // The first node is upgraded first, so unless it is marked, the control plane is untouched or already restored.
   const first = op.controlPlanes[0];
   if (first !== undefined && states.get(first) === "begun") {
     await rollControlPlaneBack(
@@ -43,7 +43,7 @@ export async function rollBack(
     await upgrade.putBack(machine, op.tag, signal);
     done.push(machine.name);
   }
-  // First that one: as soon as its copy is gone, nobody restores etcd a second time, which would lose what was written since.
+  // Discard the first node's copy first: that prevents a second etcd restore, which would lose newer writes.
   for (const machine of machines) {
     if (states.get(machine.name) === "none") continue;
     await upgrade.discard(machine, op.tag, signal);
@@ -52,7 +52,7 @@ export async function rollBack(
   return { was: told, did: done.length === 0 ? "nothing: no upgrade was begun" : done };
 }
 
-/** What does not depend on each other is done at once on all nodes: meanwhile there is no API. */
+/** Independent steps run on all nodes in parallel, because the API is down meanwhile. */
 async function rollControlPlaneBack(
   op: RollBackOp,
   members: readonly string[],
@@ -70,7 +70,7 @@ async function rollControlPlaneBack(
   await onMembers((member) => perform({ op: "member.stop", member, how: "kill" }, signal));
   await Promise.all(begun.filter(({ controlPlane }) => controlPlane).map((machine) => upgrade.putBack(machine, tag, signal)));
   await onMembers(async (member) => {
-    // What an interrupted roll back has put aside or restored is of no more use: the snapshot is where this goes.
+    // Data left by an interrupted rollback is obsolete; the snapshot replaces it.
     await perform({ op: "data.discardAside", member, tag }, signal);
     await perform({ op: "data.setAside", member, tag }, signal);
     const restore: Op = { op: "data.restore", member, members: [...members], snapshot, token: tag, bumpRevision, markCompacted: true };
