@@ -1,4 +1,4 @@
-// One table a command: the parser, --help, docs/generated/cli.md and shell completion are made from it.
+// Each command has one help table, which drives the parser, --help, docs/generated/cli.md and shell completion.
 
 import { parseArgs } from "node:util";
 import type { Writing } from "../app/bucket/writing.ts";
@@ -12,37 +12,37 @@ export interface OptionHelp {
   /** Long name without dashes. */
   readonly flag: string;
   readonly short?: string;
-  /** What its value is called; without one it is a switch. */
+  /** Placeholder for the value. An option without one is a switch. */
   readonly value?: string;
   /** May be given more than once. */
   readonly multiple?: boolean;
   readonly description: string;
-  /** What happens without it, in words: shown, never applied. */
+  /** Describes the default for the help text. It is never applied. */
   readonly default?: string;
 }
 
 export interface CommandHelp {
   readonly name: string;
-  /** What follows `firedrill <name>`. */
+  /** The text after `firedrill <name>`. */
   readonly usage: string;
-  /** More than the summary, when there is more to say. */
+  /** Longer description, shown in addition to the summary. */
   readonly details?: string;
   readonly options: readonly OptionHelp[];
   readonly examples: readonly { readonly line: string; readonly what: string }[];
-  /** Exit codes it can end with, and when. */
+  /** Possible exit codes and their causes. */
   readonly exitCodes: readonly (readonly [code: number, when: string])[];
 }
 
-/** With the summary, which stands in the list of commands. */
+/** Adds the summary shown in the command list. */
 export interface FullHelp extends CommandHelp {
   readonly summary: string;
 }
 
-/** What a command's module exports. Its imports at the top must be light: heavy clients are imported within `run`. */
+/** Exports of a command module. Keep top-level imports light, and import heavy clients inside `run`. */
 export interface Command {
   readonly help: CommandHelp;
   readonly run: (args: readonly string[], io: Io) => Promise<number>;
-  /** Lets it work on a bucket as on a folder. Null: this time it goes to the bucket itself. */
+  /** Lets the command treat a bucket as a folder. Returns null if this invocation accesses the bucket directly. */
   readonly bucket?: BucketUser | undefined;
 }
 
@@ -51,18 +51,18 @@ export type BucketUse = { readonly reads: Wanted } | { readonly writes: Writing 
 
 export interface ParsedOptions {
   readonly positionals: readonly string[];
-  /** Was the switch given? */
+  /** Whether the switch was given. */
   readonly on: (flag: string) => boolean;
   /** The value given, or undefined. */
   readonly text: (flag: string) => string | undefined;
-  /** Every value given, of an option that may be repeated. */
+  /** All values of a repeatable option. */
   readonly list: (flag: string) => readonly string[];
 }
 
-/** Every command has it. */
+/** Added to every command. */
 export const HELP_OPTION: OptionHelp = { flag: "help", short: "h", description: "print this" };
 
-/** Arguments by a command's table; USAGE for anything that is not in it. */
+/** Parses arguments against the command's table, and throws USAGE for anything not in it. */
 export function parseOptions(help: CommandHelp, args: readonly string[]): ParsedOptions {
   const table = [...help.options, HELP_OPTION];
   const config = Object.fromEntries(
@@ -74,7 +74,7 @@ export function parseOptions(help: CommandHelp, args: readonly string[]): Parsed
       },
     ]),
   );
-  // strict off: its errors speak neither of the command nor of what was meant.
+  // Strict mode is off because its errors neither name the command nor suggest a fix.
   const { tokens } = parseArgs({ args: [...args], options: config, strict: false, allowPositionals: true, tokens: true });
   const given = new Map<string, readonly string[]>();
   const positionals: string[] = [];
@@ -108,7 +108,7 @@ function unknownOption(help: CommandHelp, rawName: string): FiredrillError {
   return errorOf("USAGE", say`unknown option "${rawName}"`, hint);
 }
 
-/** Of every command that takes playbooks. */
+/** Shared by all commands that take playbooks. */
 export const SET_OPTION: OptionHelp = {
   flag: "set",
   value: "NAME=VALUE",
@@ -122,7 +122,7 @@ export function optionText(option: OptionHelp): string {
   return option.short === undefined ? `    ${long}` : `-${option.short}, ${long}`;
 }
 
-/** Options as they were given, for a command line that is suggested next. */
+/** Turns the given options back into arguments, for a suggested follow-up command. */
 export function wordsOf(options: ParsedOptions, flags: readonly string[]): readonly string[] {
   return flags.flatMap((flag) => options.list(flag).flatMap((value) => (value === "" ? [`--${flag}`] : [`--${flag}`, value])));
 }

@@ -1,4 +1,4 @@
-// How a command line names a bucket, and one cluster in it.
+// Options that select a bucket and a cluster in it.
 
 import type { Io } from "../../app/io.ts";
 import { errorOf } from "../../core/errors.ts";
@@ -20,10 +20,10 @@ function isBucket(reports: string | undefined): reports is string {
   return reports?.startsWith("s3://") === true;
 }
 
-/** As commands print it: the bucket, and the run. */
+/** A run's address as commands print it: the bucket URL, then the run id. */
 export const RUN_ADDRESS: RegExp = /^(s3:\/\/.+)\/(\d{8}T\d{6}Z-[\w-]+)(\/[\w.-]*)?$/;
 
-/** Null where reports are in a folder. */
+/** The bucket URL, or null if reports are in a folder. */
 export function bucketNamed(help: CommandHelp, options: ParsedOptions, { env }: Pick<Io, "env">): string | null {
   const positional = /\[(DIR|BUCKET)/.test(help.usage) ? options.positionals[0] : undefined;
   const ofRun = help.name.startsWith("report ") ? RUN_ADDRESS.exec(options.positionals[0] ?? "")?.[1] : undefined;

@@ -1,4 +1,4 @@
-// The command on an API server of its own: files, exit codes, and what is refused.
+// Tests the command's output files, exit codes and usage errors against a fake API server.
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -42,7 +42,7 @@ async function check(...args: readonly string[]): Promise<Ran> {
   return ran(await runCli(["check", ...(args.includes("--sample") ? [] : ["--sample", "0s"]), ...args], io));
 }
 
-test("a kubeconfig alone is enough, and a baseline lets what was accepted pass", async () => {
+test("check needs only a kubeconfig, and a baseline lets accepted findings pass", async () => {
   writeFileSync(join(dir, "etcd.db"), snapshotOf(databaseFile()));
   const found = await check(
     "--backups",
@@ -76,7 +76,7 @@ test("a kubeconfig alone is enough, and a baseline lets what was accepted pass",
   expect(accepted.code, accepted.err).toBe(0);
   expect(accepted.out).toContain("Accepted by the baseline");
   expect(readFileSync(join(dir, "check.html"), "utf8")).toContain("Readiness of cluster:test");
-  // Somebody may have edited it.
+  // The baseline may have been edited by hand.
   expect(await check("--write-baseline", "accepted.yaml")).toMatchObject({ code: 2, err: expect.stringContaining("already exists") });
 });
 
@@ -89,20 +89,20 @@ test.each([
   [["--backups", "pvc://backups/etcd/"], "takes a pod to read"],
   [["--context", "other"], 'has no context "other"'],
   [["--target", "local"], "names no cluster"],
-])("%j is refused with what is wrong", async (args, said) => {
+])("check rejects %j and names the problem", async (args, said) => {
   const { code, err } = await check(...args);
   expect(err).toContain(said);
   expect([2, 3]).toContain(code);
 });
 
-test("a baseline with problems names each with its line", async () => {
+test("an invalid baseline reports each problem with its line", async () => {
   writeFileSync(join(dir, "bad.yaml"), "apiVersion: firedrill.dev/v1\nkind: Baseline\naccepted:\n  - finding: nodes\n    until: soon\n");
   const { code, err } = await check("--baseline", "bad.yaml");
   expect(code).toBe(2);
   for (const place of ["bad.yaml:4", "bad.yaml:5"]) expect(err).toContain(place);
 });
 
-test("a cluster that does not answer is not ready: exit code 3", async () => {
+test("check exits 3 if the cluster is unreachable", async () => {
   await server.kill();
   expect(await check()).toMatchObject({ code: 3, out: "" });
   await server.start();

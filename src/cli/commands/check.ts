@@ -63,7 +63,7 @@ export const help: CommandHelp = {
 
 const LONGEST_SAMPLE_MS = 600_000;
 
-/** Rehearsals of its backups ran on a local target. */
+/** Includes local targets, where the cluster's backups are rehearsed. */
 export const bucket: BucketUser = (options) => ({
   reads: { clusters: [filedUnder(options.text("target") ?? "cluster"), filedUnder("local")], summariesOnly: true },
 });
@@ -113,7 +113,7 @@ async function writeFiles(
   for (const [flag, render] of Object.entries(formats)) {
     const file = options.text(flag);
     if (file === undefined) continue;
-    // A baseline is edited by hand: it is not written over.
+    // Baselines are edited by hand, so never overwrite one.
     await writeText(io, file, await render(), flag === "write-baseline" ? "keep" : "replace");
     io.stderr.write(printLines([say`written to ${file}`], language));
   }

@@ -1,4 +1,4 @@
-// The commands that need no cluster, as a person would run them, but for the process around them.
+// Runs the commands that need no cluster as a user would, but in-process.
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -43,12 +43,12 @@ function write(name: string, content: string | Uint8Array): void {
   writeFileSync(join(cwd, name), content);
 }
 
-test("validate: a good playbook", async () => {
+test("validate accepts a valid playbook", async () => {
   write("playbooks/good.yaml", GOOD);
   expect(await run(validate, [])).toEqual({ code: 0, out: "ok  playbooks/good.yaml\n1 playbook, no problems\n", err: "" });
 });
 
-test("validate: good and bad ones, each problem with its place", async () => {
+test("validate lists valid and invalid playbooks, and locates each problem", async () => {
   write("p/a.yaml", GOOD);
   write("p/deep/b.yml", BAD);
   write("p/notes.txt", "not looked at");
@@ -59,7 +59,7 @@ test("validate: good and bad ones, each problem with its place", async () => {
   });
 });
 
-test("validate: files that cannot be read are problems too, and do not hide the others", async () => {
+test("validate reports unreadable files and still checks the others", async () => {
   write("latin.yaml", Uint8Array.from([0x61, 0x3a, 0x20, 0xe4]));
   write("large.yaml", "#".repeat(1024 * 1024 + 1));
   write("good.yaml", GOOD);
@@ -76,7 +76,7 @@ test("validate: files that cannot be read are problems too, and do not hide the 
   expect(ran.err).toContain('did you mean "good.yaml"?');
 });
 
-test("validate: without playbooks there is nothing to check, which is no success, and what to do is said", async () => {
+test("validate fails and suggests init if there are no playbooks", async () => {
   const nothing = { code: "USAGE", err: expect.stringContaining("firedrill init") as string };
   expect(await run(validate, [])).toMatchObject(nothing);
   mkdirSync(join(cwd, "playbooks"));
@@ -84,10 +84,10 @@ test("validate: without playbooks there is nothing to check, which is no success
   expect(JSON.parse((await run(validate, ["--json"])).out)).toMatchObject({ ok: false, problems: [{ file: "playbooks" }] });
 });
 
-/** What comes with Firedrill cannot know what a team has agreed on, and says so. */
+/** Bundled playbooks cannot know a team's agreed objectives, so they print a hint. */
 const EXAMPLE_VALUES = /^(hint: .+: objective "\S+" is an example value.*\n)*$/;
 
-test("what comes with Firedrill is found by its name from any folder, and called the same wherever that is installed", async () => {
+test("bundled playbooks resolve by name from any folder, and their names do not depend on the install path", async () => {
   const rows = JSON.parse((await run(list, ["--json"])).out) as readonly { readonly name: string; readonly file: string }[];
   const files = { "leader-crash": "firedrill/playbooks/leader-crash.yaml", "kind/node-lost": "firedrill/playbooks/kind/node-lost.yaml" };
   for (const [name, file] of Object.entries(files)) {
@@ -101,7 +101,7 @@ test("what comes with Firedrill is found by its name from any folder, and called
   expect((await run(explain, ["leader-crash"])).out).toContain("firedrill init --from leader-crash\n");
 });
 
-test("a wrong name, and a path of somebody else's checkout, get the right name", async () => {
+test("a typo or a path from another checkout gets the right name as a suggestion", async () => {
   for (const [typed, meant] of [
     ["leadr-crash", "leader-crash"],
     ["playbooks/leader-crash.yaml", "leader-crash"],
@@ -113,7 +113,7 @@ test("a wrong name, and a path of somebody else's checkout, get the right name",
     });
 });
 
-test("a playbook of the user's own comes before a shipped one of its name, and that is said; the other can still be had", async () => {
+test("a user's playbook shadows a bundled one with a note, and the bundled one stays available", async () => {
   for (const file of ["playbooks/leader-crash.yml", "leader-crash.yaml"]) {
     write(file, GOOD);
     const ran = await run(validate, ["leader-crash"]);
@@ -124,12 +124,12 @@ test("a playbook of the user's own comes before a shipped one of its name, and t
     out: "ok  firedrill/playbooks/leader-crash.yaml\n1 playbook, no problems\n",
     err: expect.stringMatching(EXAMPLE_VALUES) as string,
   });
-  // A folder that holds no playbooks is not in the way.
+  // A folder without playbooks does not shadow the name.
   mkdirSync(join(cwd, "demo"));
   expect((await run(validate, ["demo"])).out).toContain("ok  firedrill/playbooks/demo.yaml\n");
 });
 
-test("a suite may name what comes with Firedrill, beside its own", async () => {
+test("a suite can mix bundled and custom playbooks", async () => {
   write("mine/a.yaml", GOOD);
   const suite = "apiVersion: firedrill.dev/v1\nkind: Suite\nmetadata: { name: s, title: S }\nspec: { playbooks: [a, leader-crash] }\n";
   write("mine/suite.yaml", suite);
@@ -138,7 +138,7 @@ test("a suite may name what comes with Firedrill, beside its own", async () => {
   );
 });
 
-test("validate: a pattern, standard input, and overrides", async () => {
+test("validate accepts globs, standard input and overrides", async () => {
   write("a.yaml", GOOD);
   write("b.yaml", GOOD);
   expect((await run(validate, ["*.yaml"])).out).toBe("ok  a.yaml\nok  b.yaml\n2 playbooks, no problems\n");
@@ -149,7 +149,7 @@ test("validate: a pattern, standard input, and overrides", async () => {
   });
 });
 
-test("validate --json: one document", async () => {
+test("validate --json prints one document", async () => {
   write("b.yaml", BAD);
   const ran = await run(validate, ["b.yaml", "--json"]);
   expect({ ...ran, out: JSON.parse(ran.out) as unknown }).toEqual({
@@ -174,7 +174,7 @@ test("validate --json: one document", async () => {
   });
 });
 
-test("an unknown option, an option without its value, and a bad --set are usage errors with a way on", async () => {
+test("an unknown option, a missing value and a bad --set are usage errors with a hint", async () => {
   expect(await run(validate, ["--jsn"])).toMatchObject({ code: "USAGE", err: 'unknown option "--jsn"; did you mean "--json"?' });
   expect(await run(validate, ["--set"])).toMatchObject({
     code: "USAGE",
@@ -184,7 +184,7 @@ test("an unknown option, an option without its value, and a bad --set are usage 
   expect(await run(validate, ["--set", "hold"])).toMatchObject({ code: "USAGE" });
 });
 
-test("list: playbooks with title and cadence, bad ones said to be so", async () => {
+test("list shows each playbook's title and cadence, and marks invalid ones", async () => {
   write("playbooks/a.yaml", GOOD);
   write("playbooks/b.yaml", BAD);
   const own = "playbooks/a.yaml  weekly  It works\nplaybooks/b.yaml          has 1 problem; run `firedrill validate playbooks/b.yaml`\n";
@@ -193,13 +193,13 @@ test("list: playbooks with title and cadence, bad ones said to be so", async () 
   expect((await run(list, ["nowhere"])).code).toBe(2);
 });
 
-test.each(["drills", "assertions", "probes", "targets"])("list %s --json names each once", async (what) => {
+test.each(["drills", "assertions", "probes", "targets"])("list %s --json has no duplicate ids", async (what) => {
   const rows = JSON.parse((await run(list, [what, "--json"])).out) as readonly { readonly id: string }[];
   expect(rows.length).toBeGreaterThan(1);
   expect(new Set(rows.map(({ id }) => id)).size).toBe(rows.length);
 });
 
-test("explain: a drill, a field; a slip gets a suggestion", async () => {
+test("explain describes a drill or a field, and suggests a fix for a typo", async () => {
   const drill = (await run(explain, ["etcd-member-crash"])).out;
   expect(drill).toContain("etcd-member-crash (drill): ");
   expect(drill).toContain("member: member (default leader)");
@@ -218,7 +218,7 @@ test("explain: a name that is a drill and an assertion explains both", async () 
   expect(out).toContain("command (assertion): ");
 });
 
-test("schema: printed or written, the same", async () => {
+test("schema prints and writes the same content", async () => {
   const printed = await run(schema, []);
   expect(await run(schema, ["--out", "sub/s.json"])).toEqual({ code: 0, out: "", err: "wrote sub/s.json\n" });
   expect(readFileSync(join(cwd, "sub/s.json"), "utf8")).toBe(printed.out);
@@ -229,7 +229,7 @@ test("schema: printed or written, the same", async () => {
   });
 });
 
-test("init: writes two files, which validate, and never writes over one", async () => {
+test("init writes two valid files and never overwrites", async () => {
   expect((await run(init, ["lab"])).code).toBe(0);
   expect((readdirSync(join(cwd, "lab"), { recursive: true }) as string[]).toSorted()).toEqual([
     "playbooks",
@@ -245,7 +245,7 @@ test("init: writes two files, which validate, and never writes over one", async 
   expect(readdirSync(join(cwd, "lab"))).toEqual(["playbooks"]);
 });
 
-test("init: objectives are examples until somebody says where they were agreed", async () => {
+test("init's objectives count as examples until they have a source", async () => {
   const hint =
     'hint: playbooks/first-drill.yaml: objective "writes-back" is an example value: set your own, and say in "source" where it was agreed\n';
   await run(init, []);
@@ -260,7 +260,7 @@ test("init: objectives are examples until somebody says where they were agreed",
   expect(readFileSync(join(cwd, "playbooks/first-drill.yaml"), "utf8")).toContain('source: "SLA 4.2: \\"writes\\", # 5 s"\n');
 });
 
-test("init asks for the source on a terminal, and takes no answer for one", async () => {
+test("init prompts for the source on a terminal and accepts an empty answer", async () => {
   const asked = async (answer: string): Promise<string> => {
     rmSync(join(cwd, "playbooks"), { recursive: true, force: true });
     await init.run([], { ...keptIo(cwd).io, isTTY: true, ask: async () => answer });
@@ -270,7 +270,7 @@ test("init asks for the source on a terminal, and takes no answer for one", asyn
   expect(await asked("")).toContain("source: Replace this");
 });
 
-test("init --from: a copy of a shipped playbook, which validates", async () => {
+test("init --from writes a valid copy of a bundled playbook", async () => {
   expect((await run(init, ["--from", "kind/node-lost"])).out).toContain("firedrill run playbooks/node-lost.yaml\n");
   expect(readFileSync(join(cwd, "playbooks/node-lost.yaml"), "utf8")).toMatch(
     /^# yaml-language-server: \$schema=\.\/playbook\.schema\.json\n/,
@@ -297,7 +297,7 @@ test("completion bash: completes commands, their verbs, options, ids, and files 
   expect(complete("run", "leader")).toEqual(["leader-crash"]);
   expect(complete("run", "fire")).toEqual(["firedrill.bash"]);
   expect(complete("plan", "kind/node-r")).toEqual(["kind/node-reboot"]);
-  // A group is one word, and its verbs are the next.
+  // The first word completes to a group, the second to its subcommands.
   expect(complete("rep")).toEqual(["report"]);
   expect(complete("report", "ren")).toEqual(["render"]);
   expect(complete("report", "")).toEqual(verbsOf("report").map(({ name }) => name.slice("report ".length)));
@@ -307,7 +307,7 @@ test("completion bash: completes commands, their verbs, options, ids, and files 
   expect(complete("report", "nothing", "--")).toEqual([""]);
 });
 
-test("completion bash: targets are asked for when they are wanted, and a colon in one ends no word", async () => {
+test("bash completion looks up targets on demand and does not split them at the colon", async () => {
   write("firedrill.bash", (await run(await findCommand("completion"), ["bash"])).out);
   const complete = (line: string): readonly string[] => {
     const script = `firedrill() { printf '%s\\n' local kind:lab cluster:prod cluster:shop; }; source ./firedrill.bash; COMP_LINE=$1; COMP_POINT=\${#1}; COMP_WORDS=(firedrill run --target x); COMP_CWORD=3; _firedrill; printf '%s\\n' "\${COMPREPLY[@]}"`;
@@ -318,7 +318,7 @@ test("completion bash: targets are asked for when they are wanted, and a colon i
   expect(complete("firedrill run --target ")).toHaveLength(4);
 });
 
-test("completion of commands with two words: the verb stands behind its group, and nowhere else", async () => {
+test("completion offers a subcommand only after its group", async () => {
   expect(groups).toContain("report");
   const zsh = (await run(await findCommand("completion"), ["zsh"])).out;
   const fish = (await run(await findCommand("completion"), ["fish"])).out;

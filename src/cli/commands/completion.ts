@@ -23,12 +23,12 @@ const help: CommandHelp = {
   ],
 };
 
-/** The list of commands hands in its own help, because importing it from here would be a cycle. */
+/** The command list passes in its help, because importing it here would create a cycle. */
 export function completionCommand(allHelp: () => Promise<readonly FullHelp[]>): Command {
   return { help, run: async (args, io) => printScript(args, io, await allHelp()) };
 }
 
-/** Prints the script; it is made from the tables of all commands, so it knows what this version knows. */
+/** Prints a script generated from all command tables, so it always matches this version. */
 async function printScript(args: readonly string[], io: Io, helps: readonly FullHelp[]): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 1, 1);

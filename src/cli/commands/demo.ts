@@ -64,7 +64,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return exit;
 }
 
-/** Commands to go on with, in the way in which this one was started. */
+/** Suggests follow-up commands, with npx if this one was started that way. */
 function nextSteps({ env }: Io, language: Language): string {
   const firedrill = env["npm_command"] === "exec" ? "npx firedrill" : "firedrill";
   const steps = [

@@ -1,4 +1,4 @@
-// Which target a name means, with a docker that only says what it is asked.
+// Tests how target names are resolved, using a fake docker.
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ let out = "";
 beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), "fd-down-"));
   fake = fakePrograms();
-  // There are no containers any more: what is left of a cluster is its record.
+  // The containers are gone and only the cluster's record remains.
   fake.add("docker", ":");
   out = "";
 });
@@ -38,13 +38,13 @@ const keptKind = (name: string): void =>
     complete: true,
     containers: ["a"],
   });
-/** Also one whose description nobody can read is one of that name. */
+/** A target claims its name even if its description is unreadable. */
 const local = (name: string): void => {
   mkdirSync(join(home, "targets", name), { recursive: true });
   writeFileSync(join(home, "targets", name, "target.json"), "{}");
 };
 
-test("a throw-away kind cluster that was kept goes by its bare name", async () => {
+test("down resolves a kept disposable kind cluster by its bare name", async () => {
   keptKind("run-ab12cd");
   keptKind("run-other");
   expect(await down("run-ab12cd")).toBe(0);
@@ -52,7 +52,7 @@ test("a throw-away kind cluster that was kept goes by its bare name", async () =
   expect([existsSync(kindDir(home, "run-ab12cd")), existsSync(kindDir(home, "run-other"))]).toEqual([false, true]);
 });
 
-test("a name that a local target and a kind cluster share is asked about, and neither goes", async () => {
+test("down rejects a name shared by a local target and a kind cluster, and deletes neither", async () => {
   keptKind("lab");
   local("lab");
   await expect(down("lab")).rejects.toMatchObject({
@@ -65,6 +65,6 @@ test("a name that a local target and a kind cluster share is asked about, and ne
   expect([existsSync(kindDir(home, "lab")), existsSync(join(home, "targets", "lab"))]).toEqual([false, true]);
 });
 
-test("a name that none has is one sentence", async () => {
+test("down reports an unknown name as TARGET_UNKNOWN", async () => {
   await expect(down("nowhere")).rejects.toMatchObject({ code: "TARGET_UNKNOWN" });
 });

@@ -54,7 +54,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     const { stopped } = await destroyTarget(io, { ...target, force: options.on("force") }, io.interrupted);
     io.stdout.write(`${where} is gone (stopped ${stopped.join(", ") || "nothing: it was not running"})\n`);
     for (const active of runs) {
-      // A runner that still lives undoes its own.
+      // A live runner undoes its own faults.
       if (!runnerLives(io.home, active)) {
         const [{ undoCommands }, { messageText }] = await Promise.all([
           import("../../app/recover/undo-commands.ts"),
@@ -69,7 +69,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return EXIT.passed;
 }
 
-/** A bare name is whichever target has it; one that none has is looked for among the local ones, which then says so. */
+/** Resolves a bare name to the target that has it. An unknown name falls through to the local type, which reports the error. */
 function meant(text: string, known: readonly TargetName[]): TargetName {
   const { type, name } = parseNamed(text);
   if (type !== null) return { type, name };

@@ -27,7 +27,6 @@ export const help: CommandHelp = {
   ],
 };
 
-/** Prints what is known of a name. */
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 1, 1);
@@ -50,7 +49,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return EXIT.passed;
 }
 
-/** Prints a rule of `firedrill check`; false when none is called that. */
+/** Prints a `firedrill check` rule. Returns false if there is no such rule. */
 async function explainRule(io: Io, id: string): Promise<boolean> {
   const [{ rules }, { ruleText }] = await Promise.all([import("../../readiness/rules/index.ts"), import("../../readiness/docs.ts")]);
   const rule = rules.find((each) => each.id === id);
@@ -58,7 +57,7 @@ async function explainRule(io: Io, id: string): Promise<boolean> {
   return rule !== undefined;
 }
 
-/** Prints a playbook or suite that comes with Firedrill; false when none is called that. */
+/** Prints a bundled playbook or suite. Returns false if there is none of that name. */
 async function explainPlaybook(io: Io, name: string, registry: Registry): Promise<boolean> {
   const [found] = await readShipped(SHIPPED_PLAYBOOKS, registry, [name]);
   if (found === undefined) return false;

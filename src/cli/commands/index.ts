@@ -1,4 +1,4 @@
-// THE registration point of commands. Names and summaries are here so that `firedrill --help` loads nothing else.
+// The command registry. Names and summaries live here so that `firedrill --help` loads nothing else.
 
 import { errorOf } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
@@ -6,7 +6,7 @@ import { didYouMean } from "../../util/did-you-mean.ts";
 import type { Command, FullHelp } from "../command.ts";
 
 export interface CommandEntry {
-  /** One word, or two for the verb of a group: "report render". */
+  /** One word, or two for a subcommand such as "report render". */
   readonly name: string;
   readonly summary: string;
   readonly load: () => Promise<Command>;
@@ -135,17 +135,16 @@ export const commands: readonly CommandEntry[] = [
   },
 ];
 
-/** Names of groups: the first words of commands that have two. */
+/** Group names, which are the first words of two-word commands. */
 export const groups: readonly string[] = [
   ...new Set(commands.flatMap(({ name }) => (name.includes(" ") ? [name.split(" ")[0] ?? ""] : []))),
 ];
 
-/** Commands of a group. */
 export function verbsOf(group: string): readonly CommandEntry[] {
   return commands.filter(({ name }) => name.startsWith(`${group} `));
 }
 
-/** Splits a command line into the command's name and its arguments: a group takes its verb with it. */
+/** Splits a command line into the command name, including any subcommand, and its arguments. */
 export function splitCommand(argv: readonly string[]): { readonly name: string; readonly args: readonly string[] } {
   const [first = "", second = "", ...rest] = argv;
   if (groups.includes(first) && second !== "" && !second.startsWith("-")) return { name: `${first} ${second}`, args: rest };

@@ -46,7 +46,7 @@ const SCHEMA_HEADER = `# yaml-language-server: $schema=./playbook.schema.json
 # (Completion in editors: firedrill schema --out playbooks/playbook.schema.json)
 `;
 
-/** What `init` writes as playbooks/first-drill.yaml. */
+/** The contents of playbooks/first-drill.yaml as `init` writes it. */
 export const STARTER = `${SCHEMA_HEADER}apiVersion: firedrill.dev/v1
 kind: Playbook
 metadata:

@@ -34,7 +34,7 @@ const STARTERS: ReadonlySet<string> = new Set(["demo", "leader-crash"]);
 type Row = Readonly<Record<string, string>>;
 
 interface Section {
-  /** Shown where there are several. */
+  /** Shown only if there are several sections. */
   readonly heading: string;
   readonly rows: readonly Row[];
 }
@@ -74,14 +74,14 @@ async function sectionsOf(what: string | undefined, io: Io): Promise<readonly Se
   }
   const own = resolve(io.cwd, "playbooks");
   const there = (await stat(own).catch(() => null)) !== null;
-  // In a checkout of Firedrill.
+  // True in a checkout of Firedrill.
   const same = there && (await realpath(own)) === (await realpath(SHIPPED_PLAYBOOKS));
   const shipped = { heading: "With Firedrill:", rows: await shippedRows(registry, same ? "playbooks/" : SHIPPED_PREFIX) };
   const rows = there && !same ? await rowsIn("playbooks", io, registry) : null;
   return rows === null ? [shipped] : [{ heading: "Yours:", rows }, shipped];
 }
 
-/** The playbooks in a folder; null when there are none, which is said. */
+/** Lists the playbooks in a folder. If there are none, reports that and returns null. */
 async function rowsIn(folder: string, io: Io, registry: Registry): Promise<readonly Row[] | null> {
   const [read, { parsePlaybook }, { renderProblems }] = await Promise.all([
     readNamedPlaybooks(io, [folder]),
@@ -103,7 +103,7 @@ async function rowsIn(folder: string, io: Io, registry: Registry): Promise<reado
   });
 }
 
-/** What comes with Firedrill, whose files are in `folder`. */
+/** Lists the bundled playbooks, with file paths under `folder`. */
 async function shippedRows(registry: Registry, folder: string): Promise<readonly Row[]> {
   const { readShipped } = await import("../../playbook/shipped.ts");
   const all = await readShipped(SHIPPED_PLAYBOOKS, registry);
@@ -111,9 +111,9 @@ async function shippedRows(registry: Registry, folder: string): Promise<readonly
   return ordered.map(({ name, cadence, title }) => ({ name, file: `${folder}${name}.yaml`, cadence, title }));
 }
 
-/** Heads only on a terminal: scripts read these lines. */
+/** Column headers appear only on a terminal, because scripts parse these lines. */
 function table(body: readonly Row[], withHeads: boolean): string {
-  // The name is what to type; a file beside it is for programs.
+  // Users type the name, so the file column is only for JSON output.
   const columns = Object.keys(body[0] ?? {}).filter((column) => column !== "file");
   const rows = withHeads ? [Object.fromEntries(columns.map((column) => [column, column.toUpperCase()])), ...body] : body;
   const widths = columns.map((column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
