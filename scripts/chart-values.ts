@@ -1,4 +1,4 @@
-// The schema of the chart's values: the fleet's own settings, and those that only shape its pods.
+// Schema of the chart's values: the fleet settings plus the pod-only settings.
 import { z } from "zod";
 import { duration } from "../src/core/fields.ts";
 import { FLEET_VALUES } from "../src/fleet/settings.ts";
@@ -13,7 +13,7 @@ const cron = text.regex(/^(@(yearly|annually|monthly|weekly|daily|midnight|hourl
 
 const values = z.strictObject({
   ...FLEET_VALUES,
-  // What has no default may be empty here, so that the chart lints by itself; its templates ask for it.
+  // Values without a default may be empty here so that the chart lints on its own; the templates require them.
   playbooks: FLEET_VALUES.playbooks.extend({ run: z.array(text.min(1)) }),
   image: z.strictObject({
     repository: orEmpty("[^ @]+"),
@@ -57,7 +57,7 @@ const values = z.strictObject({
   nodeSelector: strings,
   tolerations: objects,
   priorityClassName: text,
-  // The condition by which another chart includes this one.
+  // Condition that a parent chart uses to include this one.
   enabled: z.boolean().optional(),
   // Helm adds it when this chart is a dependency of another.
   global: z.looseObject({}).optional(),

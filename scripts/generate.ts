@@ -1,4 +1,4 @@
-// Writes what is made from the code: schemas and docs/generated/. With --check, writes nothing and exits 1 when a file is stale.
+// Generates the schemas and docs/generated/ from the code. With --check, writes nothing and exits 1 if a file is stale.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -26,7 +26,7 @@ import { trustPage } from "./trust-page.ts";
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const GENERATED_DIR = "docs/generated";
 
-/** Every generated file: path from the repository's root, to its text. */
+/** Contents of every generated file, keyed by its path from the repository root. */
 export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
   const registry = await loadRegistry();
   const helps = await allHelp();
@@ -49,7 +49,7 @@ export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
   ]);
 }
 
-/** Paths that differ from what the code says now, or that nothing generates any more. */
+/** Paths of files that are out of date or no longer generated. */
 export async function staleFiles(): Promise<readonly string[]> {
   const wanted = await generatedFiles();
   const stale = [...wanted].filter(([path, text]) => textOf(path) !== text).map(([path]) => path);

@@ -1,5 +1,5 @@
-// Runs after `npm ci` and `npm install` in a checkout, and before packing: builds dist, and makes `npx firedrill` find this very checkout.
-// Plain JavaScript: the machine's own Node starts it, which may be too old for TypeScript.
+// Builds dist and points `npx firedrill` at this checkout. Runs after `npm ci` and `npm install` in a checkout, and before packing.
+// Plain JavaScript, because the system's Node may be too old for TypeScript.
 import { spawnSync } from "node:child_process";
 import {
   chmodSync,
@@ -23,8 +23,8 @@ const root = fileURLToPath(new URL("../", import.meta.url));
 const at = (path) => join(root, path);
 
 /**
- * Programs that hold an undo, or measure, have all they need in one file, loaded at their start: they go on when the package below them is updated or
- * removed. The command line loads what a command needs.
+ * Programs that hold an undo or take measurements are bundled as single files, so they keep running if the package is updated or removed. The CLI
+ * loads each command's code on demand.
  */
 const PROGRAMS = [
   { name: "cli/main", whole: false },
@@ -35,7 +35,7 @@ const PROGRAMS = [
   { name: "targets/local/supervisor", whole: true },
 ];
 
-/** As CommonJS, which starts a quarter faster: an `import` of one of Node's own modules loads all of its lazy parts, with node:http a whole fetch. */
+/** CommonJS starts 25 % faster: an `import` of a Node built-in loads all its lazy parts, which for node:http includes fetch. */
 const IN_CHUNKS = {
   format: "cjs",
   strict: true,
@@ -44,7 +44,7 @@ const IN_CHUNKS = {
   chunkFileNames: "chunks/[name]-[hash].cjs",
 };
 
-/** etcd3 reads its protocol from files beside it, which a bundle does not have: the bundle gets it as data. */
+/** Inlines etcd3's protocol as data, because a bundle has no .proto files beside it. */
 const etcdProtocol = {
   name: "etcd-protocol",
   transform: {
@@ -74,7 +74,7 @@ const inlineScripts = {
   },
 };
 
-/** Name, version and licence text of every package that something of is in the bundle, as their licences ask for. */
+/** Name, version and licence text of every bundled package, as their licences require. */
 function licencesOf(modules) {
   const folders = new Set([...modules].flatMap((id) => /^\0?(.*\/node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(id)?.[1] ?? []));
   const texts = [...folders].map((folder) => {
@@ -94,10 +94,10 @@ async function build() {
       cwd: root,
       input: { [name]: `src/${source}.ts` },
       platform: "node",
-      // Optional parts of `ws` and `pg`, which do without.
+      // Optional dependencies of `ws` and `pg`.
       external: ["bufferutil", "utf-8-validate", "pg-native", "cloudflare:sockets"],
       transform: { target: "node20.19" },
-      // All but its kubeconfigs is unused, and would be most of the package.
+      // Only its kubeconfig code is used; the rest would make up most of the package.
       treeshake: { moduleSideEffects: [{ test: /@kubernetes\/client-node/, sideEffects: false }] },
       plugins: [etcdProtocol, inlineScripts],
     });
@@ -109,8 +109,8 @@ async function build() {
 }
 
 /**
- * `npm install -g GIT-URL` has its clone installed "globally" as well: no tools to build with, and a link to the clone stands where the package is to go, which
- * would be unpacked into the clone and removed with it (npm/cli#9406).
+ * Works around npm/cli#9406: `npm install -g GIT-URL` also installs its clone "globally". The clone gets no build tools, and a link to it occupies
+ * the install path, so the package would be unpacked into the clone and deleted with it.
  */
 function repairGlobalClone() {
   const { npm_config_global: global, npm_config_global_prefix: prefix, npm_execpath: npm, ...env } = process.env;

@@ -1,6 +1,6 @@
-// Records the three sample runs in reports/samples: real runs on a real etcd cluster, one passed, one failed, one inconclusive.
-//   node scripts/record-samples.ts          (Linux, etcd on PATH or to be had; about a minute)
-// The runs under reports/samples/suite and exercise are of a real cluster that is reached by ssh, and stay as they are.
+// Records the three sample runs in reports/samples on a real etcd cluster: one passed, one failed, one inconclusive.
+//   node scripts/record-samples.ts          (Linux, etcd on PATH or obtainable; about a minute)
+// The runs in reports/samples/suite and exercise come from a real cluster reached over SSH and are left unchanged.
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -12,12 +12,12 @@ const samples = join(root, "reports", "samples");
 const bin = join(root, "bin", "firedrill.js");
 const temp = mkdtempSync(join(tmpdir(), "fd-samples-"));
 const reports = join(temp, "reports");
-// Paths and names that are in the journals for good.
+// These paths and names stay in the journals permanently.
 const home = join(tmpdir(), "firedrill-home");
 const OPERATOR = ["--operator", "sre-on-call"];
 const env = { ...process.env, FIREDRILL_HOME: home, FIREDRILL_REPORTS: reports, FIREDRILL_LANG: "en", CI: "true" };
 
-/** `exit`: what the run has to end with, or nothing is kept. */
+/** `exit` is the expected exit code; on any other, nothing is kept. */
 function run(args: readonly string[], exit: number): void {
   const ended = spawnSync(process.execPath, [bin, ...args], { cwd: root, env, encoding: "utf8" });
   process.stdout.write(`${args.join(" ")}: ${ended.status}\n`);
@@ -30,7 +30,7 @@ const AFTER = "  after: { recoveredFor: 2s, soak: 2s }\n";
 const crash = (hold: string): string =>
   `    - { name: Kill the leader, drill: etcd-member-crash, with: { member: leader }, hold: ${hold} }\n`;
 
-/** Playbooks that are only there to end in a certain way. */
+/** Writes a playbook whose only purpose is to produce a particular outcome. */
 function playbook(name: string, title: string, spec: string): string {
   const file = join(temp, `${name}.yaml`);
   writeFileSync(

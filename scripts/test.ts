@@ -1,13 +1,13 @@
 // Runs test suites, each in its own process, and prints the skipped tests, the failures and the totals.
 //   npm test                           the quick suites: unit, integration, the report in a browser, a few real drills
 //   npm run test:all                   every suite (--full)
-//   npm test -- --project e2e          one, or several
-//   npm test -- --project kind --all   kind, or ssh, with every control of every drill
+//   npm test -- --project e2e          one or more suites
+//   npm test -- --project kind --all   kind or ssh, with every control of every drill
 //   npm test -- --minutes 75           total time limit; a suite that gets no time fails
 //   npm test -- --failed lint          counts an earlier step as failed
 //   npm test -- --sums FILE            adds the results in the file to the totals, and writes them back
 //   npm test -- --label TEXT           is printed after each suite's name
-// Everything else goes to vitest, such as a file's name or -t, and is looked for in every suite.
+// Other arguments, such as a file name or -t, are passed to vitest for every suite.
 import { type ChildProcess, spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

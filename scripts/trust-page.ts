@@ -1,10 +1,10 @@
-// docs/trust.md, from what `npm run prove:… -- --keep` wrote.
+// Generates docs/trust.md from the results of `npm run prove:… -- --keep`.
 import { readFileSync } from "node:fs";
 import { at, type Result } from "../bench/compare.ts";
 import type { KeptResult } from "../prove/result.ts";
 
 interface Claim {
-  /** Files in prove/results, by the cluster that they are about. */
+  /** Files in prove/results, keyed by cluster. */
   readonly results: Readonly<Record<string, string>>;
   readonly title: string;
   readonly how: string;
@@ -64,7 +64,7 @@ const CLAIMS: readonly Claim[] = [
   },
 ];
 
-/** Why a goal is missed, by the benchmark's name. */
+/** Reasons for missed goals, keyed by benchmark name. */
 const LIMITS: Readonly<Record<string, string>> = {
   "validate one playbook": "Most of it is loading the definitions of all drills, checks and probes.",
   "validate 1,000 playbooks": "2 s: **missed**. Parsing the YAML with its positions takes nearly that by itself.",

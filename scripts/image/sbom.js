@@ -1,4 +1,4 @@
-// Prints what the image holds, as CycloneDX 1.6. Runs inside it, as its last step.
+// Prints the image's SBOM as CycloneDX 1.6. Runs inside the image as the last build step.
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 

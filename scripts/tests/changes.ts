@@ -1,9 +1,9 @@
-// The paths that a commit changes, for the choice of cluster suites.
+// Finds the paths that a commit changes, to select cluster suites.
 import { spawnSync } from "node:child_process";
 
 export interface Changes {
   readonly commit: string;
-  /** The revision compared with; null for a lone commit, as in a shallow clone. */
+  /** Base revision; null if there is no earlier commit, as in a shallow clone. */
   readonly base: string | null;
   readonly paths: readonly string[];
 }

@@ -72,7 +72,7 @@ export interface Choice {
   readonly changed: readonly string[];
 }
 
-/** Fills the budget with the most affected suites, then with those whose turn it is. `commit` is a number taken from the commit's hash. */
+/** Fills the budget with the most affected suites, then with those next in the rotation. `commit` is a number derived from the commit hash. */
 export function chooseSuites(paths: readonly string[], commit: number): readonly Choice[] {
   const turnsAway = (name: string): number =>
     (TURNS.findIndex((turn) => turn.includes(name)) - (commit % TURNS.length) + TURNS.length) % TURNS.length;

@@ -13,7 +13,7 @@ export function cpuTicks(): { readonly busy: number; readonly all: number; reado
   return { busy: all - times.reduce((sum, { idle }) => sum + idle, 0), all, stolenMs: Number(steal) * 10 };
 }
 
-/** Keeps every CPU busy for a moment, since a host takes nothing from an idle one. */
+/** Keeps every CPU busy briefly, because an idle CPU shows no steal time. */
 export async function measureStolenPercent(): Promise<number> {
   const before = cpuTicks();
   const spin = `while (performance.now() < ${BUSY_MS});`;

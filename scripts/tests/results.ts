@@ -44,7 +44,7 @@ export interface Sum extends Results {
   readonly tookMs: number;
   /** Load of all cores, including other processes; 0 to 100. */
   readonly busyPercent: number;
-  /** CPU time that a virtual machine's host gave to others. Much of it makes real drills miss their limits. */
+  /** CPU steal time of a virtual machine. High values make real drills miss their limits. */
   readonly stolenPercent?: number;
 }
 

@@ -14,7 +14,7 @@ export interface SuiteRun {
   readonly limitMs: number;
   /** Folder for vitest's results. */
   readonly folder: string;
-  /** For vitest: a file's name, -t. */
+  /** Arguments for vitest, such as a file name or -t. */
   readonly args: readonly string[];
   readonly env: NodeJS.ProcessEnv;
   /** Output file; null for the terminal. */

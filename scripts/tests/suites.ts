@@ -8,9 +8,9 @@ export interface Suite {
   readonly quick?: true;
   /** Needs dist, which is built once for all suites. */
   readonly built?: true;
-  /** A suite that this one runs beside, when both are asked for. */
+  /** Suite that this one runs in parallel with, if both are selected. */
   readonly beside?: string;
-  /** Compares times to a few milliseconds, so it is skipped while the host takes more than this share of the CPUs. */
+  /** Skips the suite above this CPU steal time, because it compares times to within a few milliseconds. */
   readonly maxStolenPercent?: number;
 }
 

@@ -1,4 +1,4 @@
-// Commands work on folders. For a bucket they get one: a copy to read, or an outbox to write to.
+// Presents a bucket to commands as a folder: a local copy for reading, or an outbox for writing.
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
@@ -14,7 +14,7 @@ import type { Io, Sink } from "../io.ts";
 
 type FolderWork = (io: Io, dir: string) => Promise<number>;
 
-/** What `work` writes into the copy goes back into the bucket. */
+/** Runs `work` on a local copy of the bucket, then uploads its changes. */
 export async function readFromBucket(io: Io, bucket: Bucket, wanted: Wanted, work: FolderWork): Promise<number> {
   const dir = mkdtempSync(join(tmpdir(), "firedrill-bucket-"));
   try {
@@ -26,7 +26,7 @@ export async function readFromBucket(io: Io, bucket: Bucket, wanted: Wanted, wor
         say`"${bucket.url}" has no cluster "${cluster}"`,
         say`list its clusters: firedrill overdue --json ${bucket.url}`,
       );
-    // The index of the whole bucket is the fleet's page.
+    // The bucket's top-level index is the fleet page.
     const rename = (page: string): string =>
       cluster === undefined ? page : page.replace(/^index(?=\.)/, clusterPage(cluster).replace(".html", ""));
     const ofCluster = cluster !== undefined &&
@@ -40,7 +40,7 @@ export async function readFromBucket(io: Io, bucket: Bucket, wanted: Wanted, wor
   }
 }
 
-/** Wherever `work` prints or throws the folder's path, the bucket's address stands instead. */
+/** Runs `work`, replacing the folder's path with the bucket URL in its output and errors. */
 export async function asBucket(io: Io, dir: string, url: string, work: FolderWork, index = "index."): Promise<number> {
   const shown = (text: string): string => withAddress(io, text, dir, url).replaceAll(`${url}/index.`, () => `${url}/${index}`);
   try {

@@ -1,4 +1,4 @@
-// Runs that another machine left open in a bucket. This home takes them up, so that `recover` treats them as its own.
+// Adopts runs that another machine left open in a bucket, so that `recover` treats them as local.
 
 import { join } from "node:path";
 import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
@@ -21,16 +21,16 @@ import { sendWaiting, sendWithinMs } from "./writing.ts";
 const FIRST_ANSWER_MS = 15_000;
 
 export interface OpenRunsRequest {
-  /** Null: all. */
+  /** Null means all clusters. */
   readonly cluster: string | null;
   readonly run?: string | undefined;
-  /** False where the cluster is not to be touched. */
+  /** False if the cluster must not be contacted. */
   readonly asksCluster: boolean;
 }
 
 /**
- * Does `recover` with the bucket's open runs among this home's, then sends what it wrote. A bucket that doesn't answer delays the undo of
- * this machine's own runs by seconds.
+ * Runs `recover` on the bucket's open runs as well as the local ones, then uploads the results. An unresponsive bucket delays the undo of local runs
+ * by only seconds.
  */
 export async function withOpenRuns<Result extends { readonly exitCode: number }>(
   io: Io,
@@ -66,7 +66,7 @@ export async function withOpenRuns<Result extends { readonly exitCode: number }>
   }
 }
 
-/** Adds to `runs` as it goes. Gives why a cluster's runs were left alone. */
+/** Appends each adopted run to `runs`. Returns the reasons for skipping a cluster's runs. */
 async function adoptOpenRuns(io: Io, bucket: Bucket, request: OpenRunsRequest, runs: string[]): Promise<readonly Text[]> {
   const { home, interrupted: signal } = io;
   const own = new Set(listActive(home).map(({ run }) => run));
@@ -96,7 +96,7 @@ async function adoptOpenRuns(io: Io, bucket: Bucket, request: OpenRunsRequest, r
   return alive;
 }
 
-/** The mark on the cluster tells. One that can't be opened is left for `recover` to explain. */
+/** Describes the run's live runner, based on the cluster's lock, or returns null. A cluster that can't be opened is left for `recover` to report. */
 export async function livingRunner(io: Io, run: string, where: TargetName & { readonly fingerprint?: string }): Promise<Text | null> {
   try {
     await using target = await openTarget(io, { ...where, inAnyState: true }, io.interrupted);

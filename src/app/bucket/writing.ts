@@ -1,4 +1,4 @@
-// Running drills whose reports go to a bucket, and sending what is left over.
+// Runs drills that report to a bucket, and uploads leftover reports.
 
 import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
 import { errorOf } from "../../core/errors.ts";
@@ -13,18 +13,18 @@ import { parseDuration } from "../../util/duration.ts";
 import type { Io } from "../io.ts";
 
 export interface Writing {
-  /** Under which name its attempts are filed. */
+  /** Name under which the attempts are filed. */
   readonly cluster: string | null;
-  /** The digest of an exercise's plan, which is continued where it began. */
+  /** Plan digest of an exercise, which resumes where it was started. */
   readonly exercise?: string | undefined;
   readonly round?: string;
 }
 
 const SEND_WITHIN = "30s";
-/** For reports of earlier commands, which must not hold up this one. */
+/** Time limit for uploading earlier commands' reports, which must not delay this command. */
 const EARLIER_WITHIN_MS = 20_000;
 
-/** Refuses to begin when the bucket can't be written: the undo has to get there before the fault. */
+/** Refuses to start if the bucket is not writable, because the undo must be uploaded before the fault is injected. */
 export async function writeToBucket(
   io: Io,
   bucket: Bucket,
@@ -62,7 +62,7 @@ export async function proveWritable(io: Io, bucket: Bucket): Promise<void> {
   if (warning !== null) io.stderr.write(`warning: ${messageText(warning)}\n`);
 }
 
-/** An approval counts once for everybody who shares the bucket. */
+/** An approval can be used only once across all machines that share the bucket. */
 function noteUsedApprovals(home: string, attempts: readonly Attempt[]): void {
   for (const { approval } of attempts)
     if (approval !== undefined && approvalUsedBy(home, approval.nonce) === null) useApproval(home, approval.nonce, approval.usedBy);
@@ -75,7 +75,7 @@ export function sendWithinMs({ env }: Io): number {
   return ms;
 }
 
-/** Sends outboxes that no process holds, of one bucket or of all. Gives how many were sent, and how many still wait. */
+/** Uploads unlocked outboxes, for one bucket or all. Returns how many were sent and how many are still pending. */
 export async function sendWaiting(io: Io, withinMs: number, url?: string): Promise<{ readonly sent: number; readonly waiting: number }> {
   const results: (boolean | null)[] = [];
   for (const label of waitingOutboxes(io.home))

@@ -1,4 +1,4 @@
-// Reads a cluster once, and judges its readiness by the rules.
+// Reads a cluster once and evaluates the readiness rules against it.
 
 import { errorOf } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
@@ -22,7 +22,7 @@ export interface CheckOptions extends TargetChoice {
   /** The folder or bucket that holds etcd's backups. */
   readonly backups?: string | undefined;
   readonly reportsDir: string;
-  /** The time for which metrics are sampled. */
+  /** Duration of metrics sampling. */
   readonly sampleMs: number;
   /** The lowest severity that fails the check. */
   readonly failOn: Severity;
@@ -30,7 +30,7 @@ export interface CheckOptions extends TargetChoice {
 }
 
 export interface CheckResult {
-  /** In English, for programs. */
+  /** Always in English, for machine-readable output. */
   readonly report: ReadinessReport;
   /** The same report in the reader's language. */
   readonly shown: ReadinessReport;
@@ -63,7 +63,7 @@ async function openChecked(io: Io, choice: TargetChoice): Promise<Target> {
   return openTarget(io, { ...request, ...named }, io.interrupted);
 }
 
-/** Throws TARGET_UNREACHABLE when nothing answers: a check of nothing must not pass. */
+/** Throws TARGET_UNREACHABLE if neither the API nor etcd responds, so that an empty check can't pass. */
 async function look(asked: Omit<CollectOptions, "view">, signal: AbortSignal): Promise<Omit<JudgeInput, "accepted">> {
   const { target } = asked;
   const view = await lookAtCluster(target, signal);

@@ -1,4 +1,4 @@
-// What `firedrill check` takes besides the cluster: a baseline, a folder of backups, drills that restored one, and which cluster is meant.
+// Inputs of `firedrill check` besides the cluster state: baseline, backups, past restore drills and the current context.
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { errorOf, FiredrillError } from "../../core/errors.ts";
@@ -14,7 +14,7 @@ import type { Io } from "../io.ts";
 
 const MAX_BYTES = 1024 * 1024;
 
-/** Reads a baseline. Throws USAGE with all problems of one that has any. */
+/** Reads a baseline. Throws USAGE, listing every problem, if it is invalid. */
 export async function readBaseline(io: Pick<Io, "cwd">, file: string): Promise<readonly Acceptance[]> {
   const path = resolve(io.cwd, file);
   const unusable = (why: string, hint: string): FiredrillError => errorOf("USAGE", say`"${file}" ${why}`, hint);
@@ -35,12 +35,15 @@ export async function readBaseline(io: Pick<Io, "cwd">, file: string): Promise<r
   throw errorOf("USAGE", say`"${file}" cannot be used as a baseline\n${problems}`, say`correct the file, and run the check again`);
 }
 
-/** Where backups are: a whole path, or the address of a bucket. */
+/** Backup location as an absolute path or a bucket URL. */
 export function backupsPlace({ cwd }: Pick<Io, "cwd">, path: string): string {
   return path.startsWith("s3://") ? path : resolve(cwd, path);
 }
 
-/** The newest backup at a place. Throws USAGE when there is no such folder or file, BACKUP_UNREACHABLE for a bucket that refuses; none there is a finding. */
+/**
+ * Finds the newest backup at a location. Throws USAGE if the path doesn't exist, and BACKUP_UNREACHABLE if the bucket refuses access. An empty
+ * location is a finding.
+ */
 export async function backupsAt(io: Pick<Io, "cwd" | "env" | "interrupted">, path: string): Promise<OutsideCluster["backups"]> {
   const from = backupsPlace(io, path);
   if (path.startsWith("pvc://"))
@@ -64,8 +67,8 @@ export async function backupsAt(io: Pick<Io, "cwd" | "env" | "interrupted">, pat
 }
 
 /**
- * Runs in a reports folder that restored a backup, or failed to: one of this cluster, or one that was rehearsed alone. Whose backup that was is told by the uid of
- * its namespace kube-system, or by the place where this cluster's backups are.
+ * Finds runs that restored, or failed to restore, a backup of this cluster, including standalone rehearsals. A backup is matched to the cluster by
+ * the uid of its kube-system namespace or by its location.
  */
 export async function restoresOf(
   { dir: reportsDir, summariesOnly }: { readonly dir: string; readonly summariesOnly: boolean },
@@ -79,7 +82,7 @@ export async function restoresOf(
     import("../rehearse/backup-comparison.ts"),
     import("../../clients/kube/inventory.ts"),
   ]);
-  // A cluster that does not answer is said elsewhere.
+  // An unreachable cluster is reported elsewhere.
   const uid = kube === null ? null : await clusterUid(kube, signal).catch(() => null);
   signal.throwIfAborted();
   const restoring = new Map(drills.filter(({ restoresBackup }) => restoresBackup).map(({ id, backupOf }) => [id, backupOf]));
@@ -95,7 +98,7 @@ export async function restoresOf(
     const restores = results.filter((record) => kindsOf(record).some((kind) => kind !== undefined));
     const passed = restores.findLast((record) => record.outcome === "passed" && isOwn(record));
     const last = restores.at(-1);
-    // A backup that doesn't restore can't tell whose it is; the last pass of its series can.
+    // A backup that fails to restore can't be matched to a cluster, so use the last passing run in its series.
     const isFailing =
       last?.outcome === "failed" &&
       last.isRehearsal &&
@@ -118,13 +121,13 @@ function isBelow(backup: string, place: string): boolean {
   return `${backup}/`.startsWith(`${place.replace(/\/+$/, "")}/`);
 }
 
-/** The file or folder that `firedrill rehearse-backup` was given; empty for any other run. */
+/** The file or folder passed to `firedrill rehearse-backup`; empty for any other run. */
 function rehearsedFrom({ parameters }: RunSummary): string {
   const given = parseJson(parameters);
   return isObject(given) && typeof given["backup"] === "string" ? given["backup"] : "";
 }
 
-/** The context that kubectl would use. Throws USAGE where there is none. */
+/** The context that kubectl would use. Throws USAGE if there is none. */
 export async function currentContext({ env }: Pick<Io, "env">): Promise<string> {
   const hint = "name a cluster: --target local:lab, --target cluster:prod or --context CONTEXT";
   const { mergeKubeconfigs, readKubeconfigFiles } = await import("../../clients/kube/kubeconfig-files.ts");

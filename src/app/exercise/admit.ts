@@ -1,4 +1,4 @@
-// Whether a plan still holds on the day: the same playbooks, the same cluster, a valid approval. Every reason against it, in one pass.
+// Checks that a plan is still valid at run time: same playbooks, same cluster, valid approval. Collects all problems in one pass.
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { Playbook, Registry } from "../../core/playbook.ts";
@@ -12,7 +12,7 @@ import { wallNow } from "../../util/clock.ts";
 import type { Io } from "../io.ts";
 import { parseAll, readNamedPlaybooks } from "../playbooks/load-playbooks.ts";
 
-/** A drill's playbook as it was planned, from the working folder or from beside the plan; else why not. */
+/** Loads a drill's planned playbook from the working directory or the plan's folder, or returns the problem. */
 export async function plannedPlaybook(
   io: Io,
   { file, set, plan }: PlannedDrill,
@@ -28,7 +28,7 @@ export async function plannedPlaybook(
   return "playbook" in parsed ? parsed : { problem: say`${file}: ${parsed.problems.map(({ message }) => message).join("; ")}` };
 }
 
-/** How the cluster differs from the one that was planned for. A version that can't be read now is left to the health check. */
+/** Differences between the cluster and the plan. A version that can't be read is left to the health check. */
 export async function clusterDrift({ target: planned }: ExercisePlan, target: Target, signal: AbortSignal): Promise<readonly Text[]> {
   if (approvalTarget(planned) !== approvalTarget(target))
     return [say`the plan is for ${approvalTarget(planned)}, but this is ${approvalTarget(target)}`];
@@ -43,7 +43,7 @@ export async function clusterDrift({ target: planned }: ExercisePlan, target: Ta
   });
 }
 
-/** Whether there is time for each drill is asked before each. */
+/** Ignores the remaining time, which is checked before each drill. */
 export function approvalProblems(
   io: Io,
   target: Target,

@@ -1,4 +1,4 @@
-// Which exercise a command means.
+// Finds the exercise that a command refers to.
 
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -9,12 +9,12 @@ import { listActive } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";
 import type { Io } from "../io.ts";
 
-/** It has not finished, and no review has closed it. */
+/** Whether the exercise is unfinished and has not been closed by a review. */
 export function canContinue(dir: string): boolean {
   return lastStep(readExercise(dir).events).type !== "exercise.finished" && !existsSync(join(dir, "review.json"));
 }
 
-/** The folder of the exercise that is running, or whose runner died; else of the newest in `reportsDir`, if that can continue. */
+/** Folder of the exercise that is running or whose runner died; otherwise the newest in `reportsDir`, if it can be resumed. */
 export function currentExercise(io: Io, wanted: string | undefined, reportsDir: string | null): string {
   const fits = (dir: string): boolean => dir.endsWith(wanted ?? "");
   const open = listActive(io.home)

@@ -15,7 +15,7 @@ import { writeExercisePlan } from "../plan/plan-file.ts";
 import { fitToTarget, type LoadedPlaybook } from "../playbooks/load-playbooks.ts";
 import { type TargetRequest, useTarget } from "../target/use-target.ts";
 
-/** Far more than an evening holds; each takes seconds to plan. */
+/** Far more than fit into one evening; each takes seconds to plan. */
 const MAX_DRILLS = 200;
 
 export interface ExerciseRequest {
@@ -33,7 +33,7 @@ export interface ExerciseRequest {
 export interface PlannedExercise {
   readonly exercise: ExercisePlan;
   readonly digest: string;
-  /** Refusals that may be over by the time it runs, such as a freeze. */
+  /** Refusals that may no longer apply at run time, such as a change freeze. */
   readonly notNow: readonly string[];
   readonly needsApproval: boolean;
   readonly exitCode: number;

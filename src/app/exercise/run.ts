@@ -51,7 +51,7 @@ export interface ExerciseOptions extends Display, ApprovalFiles, TargetChoice {
   readonly restart?: boolean;
   /** Asks before each drill. */
   readonly step?: boolean;
-  /** Every fault is undone by then. */
+  /** Deadline by which every fault is undone. */
   readonly until?: Date | undefined;
 }
 
@@ -74,7 +74,7 @@ interface Session extends SavedExercise {
 }
 
 interface Admitted {
-  /** By the number of their drill. */
+  /** Keyed by drill number. */
   readonly playbooks: ReadonlyMap<number, Playbook>;
   readonly approval: Approval | null;
   readonly until: Date | null;
@@ -108,13 +108,13 @@ export async function runExercise(io: Io, saved: SavedExercise, options: Exercis
   return { ...writeExercise(dir, session.signer, language, session.tell), dir };
 }
 
-/** The newest exercise of this plan, unless it is over. Running it all again takes --restart, so that a repeated command breaks nothing twice. */
+/** Finds the newest exercise of this plan, unless it is over. A rerun requires --restart, so that repeating a command never injects faults twice. */
 function toContinue(reportsDir: string, { exercise, digest }: SavedExercise): string | undefined {
   const dir = exercisesIn(reportsDir)
     .filter((each) => basename(each).includes(exercise.name.slice(0, 60)))
     .find((each) => {
       const { events } = readExercise(each);
-      // Older ones can't be of this plan, and need not be read.
+      // Stop at exercises that predate the plan; older ones need not be read.
       return events[0].data.digest === digest || events[0].ts < exercise.plannedAt;
     });
   if (dir === undefined || readExercise(dir).events[0].data.digest !== digest) return undefined;
@@ -122,7 +122,7 @@ function toContinue(reportsDir: string, { exercise, digest }: SavedExercise): st
   throw errorOf("GUARD_REFUSED", say`exercise ${basename(dir)} is over`, say`to run this plan again from its first drill, add --restart`);
 }
 
-/** Undoes what a dead runner left on this cluster. That needs no approval, so it comes before anything that may refuse. */
+/** Undoes faults that a dead runner left on this cluster. This needs no approval, so it runs before any check that could refuse. */
 async function recoverCluster({ io, exercise, signer, tell, language }: Session): Promise<void> {
   for (const active of listActive(io.home)) {
     if (active.target.fingerprint !== exercise.target.fingerprint || runnerLives(io.home, active)) continue;
@@ -220,7 +220,7 @@ async function runDrill(
 ): Promise<void> {
   const { io, id, exercise, digest, registry, reportsDir, operator, language } = session;
   const { target, onStop } = hooks;
-  // From the plan's file: the journal's copy has its secrets taken out.
+  // Use the plan file, because secrets are redacted in the journal's copy.
   const [playbook, planned] = [playbooks.get(drill), exercise.drills[drill - 1]?.plan];
   if (playbook === undefined || planned === undefined) throw new Error(`drill ${drill} was not admitted`);
   const result = await runPlaybook(
