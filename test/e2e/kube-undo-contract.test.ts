@@ -223,10 +223,8 @@ describe("undo through etcd's API", () => {
     ["compacts the history", { op: "etcd.compact", physical: true }],
     ["disarms NOSPACE", { op: "etcd.disarm", alarm: "NOSPACE" }],
   ])("%s", async (_title, op) => {
-    const {
-      members: [{ clientUrl = "" } = {}],
-      tls,
-    } = etcd.connection;
+    const { members, tls } = etcd.connection;
+    const clientUrl = members[0]?.clientUrl ?? "";
     const tlsFiles = { ca: tls?.caFile ?? "", cert: tls?.certFile ?? "", key: tls?.keyFile ?? "" };
     const member = { ...memberAt(node, kubeadm), name: "m1", clientUrl, tlsFiles };
     const client = etcdClientShell(node.name, [member], kubeadm);
