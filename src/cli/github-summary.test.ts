@@ -23,7 +23,7 @@ function tell(records: readonly RunRecord[], file: string | undefined, json = fa
   return { out, err };
 }
 
-test("appends to what other steps wrote, and annotates", () => {
+test("the summary is appended to earlier steps' output, and annotations are printed", () => {
   writeFileSync(summary, "before\n");
   const { out, err } = tell([failedRecord()], summary);
   expect(out.match(/^::error title=/gm)).toHaveLength(2);
@@ -31,12 +31,12 @@ test("appends to what other steps wrote, and annotates", () => {
   expect(readFileSync(summary, "utf8")).toMatch(/^before\n### ✗ .*: failed\n/);
 });
 
-test("keeps JSON on standard output whole", () => {
+test("with --json, annotations go to standard error", () => {
   const { out, err } = tell([failedRecord()], summary, true);
   expect([out, err.match(/^::error/gm)?.length]).toEqual(["", 2]);
 });
 
-test("outside of GitHub, and without a run, nothing is said", () => {
+test("nothing is printed outside GitHub or without a run", () => {
   for (const [records, file] of [
     [[failedRecord()], undefined],
     [[failedRecord()], ""],
@@ -45,7 +45,7 @@ test("outside of GitHub, and without a run, nothing is said", () => {
     expect(tell(records, file)).toEqual({ out: "", err: "" });
 });
 
-test("a summary that would be dropped whole is not added to; a file that cannot be written ends nothing", () => {
+test("a nearly full summary is left alone, and a write error is only a warning", () => {
   writeFileSync(summary, "x".repeat(1024 * 1024 - 50_000));
   expect(tell([passedRecord()], summary).err).toContain("no room left");
   expect(readFileSync(summary, "utf8")).not.toContain("###");

@@ -1,4 +1,4 @@
-// In a GitHub Actions job: what happened, where people look first. Nothing here may change how a command ends.
+// Writes the job summary and annotations in GitHub Actions. Nothing here may change a command's exit code.
 import { appendFileSync, statSync } from "node:fs";
 import type { Io } from "../app/io.ts";
 import { errorLine } from "../core/errors.ts";
@@ -6,16 +6,16 @@ import type { RunRecord } from "../core/records/record.ts";
 import { annotations, renderStepSummary, SUMMARY_BYTES, stepOutputs } from "../report/run/github.ts";
 import { ENGLISH, type Language } from "../text/say.ts";
 
-/** Over 1 MiB GitHub drops the summary of a step whole, with what others wrote there. Bytes. */
+/** GitHub drops a step's entire summary above 1 MiB, including text from other writers. */
 const GITHUB_LIMIT_BYTES = 1024 * 1024;
 
-/** What the job's summary is made of: the records in the language of `text`. */
+/** The records for the job summary, translated into `language`. */
 interface Summary {
   readonly records: readonly RunRecord[];
   readonly language: Language;
 }
 
-/** Appends the runs to $GITHUB_STEP_SUMMARY and prints annotations, when that variable is set; to standard error when standard output is JSON. */
+/** If $GITHUB_STEP_SUMMARY is set, appends the runs to it and prints annotations. With JSON output, they go to standard error. */
 export function tellGithub(
   io: Pick<Io, "env" | "stdout" | "stderr">,
   records: readonly RunRecord[],

@@ -1,10 +1,10 @@
-// What --help prints, wrapped to the terminal.
+// Renders --help, wrapped to the terminal width.
 import { wrapColumns } from "../report/columns.ts";
 import { version } from "../util/version.ts";
 import { type FullHelp, HELP_OPTION, optionText } from "./command.ts";
 import { type CommandEntry, commands, verbsOf } from "./commands/index.ts";
 
-/** The least room for a text, however narrow the terminal. */
+/** Minimum text width, however narrow the terminal. */
 const NARROWEST = 30;
 /** A longer option gets a line of its own. */
 const WIDEST_LEFT = 26;
@@ -31,7 +31,7 @@ export function commandHelp(help: FullHelp, columns: number): string {
   const options = [...help.options, HELP_OPTION].map(
     (option) => [optionText(option), `${option.description}${option.default === undefined ? "" : ` (default ${option.default})`}`] as const,
   );
-  // An example stays on one line, to be copied.
+  // Examples are not wrapped, so they can be copied.
   const examples = help.examples.flatMap(({ line, what }) => [`  ${line}`, ...hang("      ", what, columns)]);
   return page([
     hang("", `firedrill ${help.name}: ${help.summary}`, columns),

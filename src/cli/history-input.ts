@@ -1,4 +1,4 @@
-// What `report index`, `trend` and `clauses` have in common: which runs, as of when, and what could have been drilled.
+// Input shared by `report index`, `trend` and `clauses`: the runs, the reference date and the planned playbooks.
 
 import { readHistory } from "../app/history.ts";
 import type { Io } from "../app/io.ts";
@@ -20,7 +20,7 @@ export const HISTORY_OPTIONS: readonly OptionHelp[] = [
   { flag: "json", description: "print JSON instead" },
 ];
 
-/** Reads a reports folder by these options; null when a playbook has problems, which are printed. */
+/** Reads a reports folder. If a playbook has problems, prints them and returns null. */
 export async function historyInput(io: Io, reportsDir: string, options: ParsedOptions, language?: Language): Promise<IndexInput | null> {
   if (io.bucket === undefined) checkNestedReports(io, reportsDir, language, options.text("ledger"));
   const paths = options.list("playbooks");

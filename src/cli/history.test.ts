@@ -1,4 +1,4 @@
-// The commands over many runs, on folders: index, diff, trend, and those of the ledger.
+// Tests the multi-run commands on folders: index, diff, trend and the ledger commands.
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -32,7 +32,7 @@ afterEach(() => rmSync(cwd, { recursive: true, force: true }));
 
 const run = (command: Command, ...args: readonly string[]): Promise<Ran<number | string>> => commandIn(keptIo(cwd), command, args);
 
-/** A run's folder with a record and nothing else of a run. */
+/** Creates a run folder that holds only a record. */
 function folder(record: RunRecord, id: string, startedAt = "2026-05-31T09:00:00.000Z", indent = 1): void {
   const dir = join(cwd, "reports", id);
   mkdirSync(dir, { recursive: true });
@@ -40,13 +40,13 @@ function folder(record: RunRecord, id: string, startedAt = "2026-05-31T09:00:00.
   writeFileSync(join(dir, "run.json"), `${JSON.stringify({ ...startedAs(record, { run: id }), startedAt }, null, indent)}\n`);
 }
 
-/** Two runs that never change, with the files that today's code makes of them. */
+/** Copies two fixed runs, with their files rendered by the current code. */
 const copySamples = (): void => {
   const reports = join(cwd, "reports");
   cpSync(fixtures, reports, { recursive: true });
   for (const name of readdirSync(reports).filter((each) => each.startsWith("2026"))) writeReports(join(reports, name));
 };
-/** A sample whose run.json was changed after it was listed: a recovery of 1.05 s became one of 105 ms. */
+/** Edits a sample's run.json after it was checksummed, turning a 1.05 s recovery into 105 ms. */
 const editListed = (name: string): void => {
   const dir = join(cwd, "reports", name);
   writeFileSync(join(dir, "SHA256SUMS"), sha256Sums(dir));
@@ -56,13 +56,13 @@ const editListed = (name: string): void => {
 const ledger = (): string => join(cwd, "reports", "ledger.jsonl");
 
 describe("reading summaries", () => {
-  test.each(Object.entries(RECORDS))("the parts cut out of run.json give the same as the whole: %s", (name, record) => {
+  test.each(Object.entries(RECORDS))("a partial read of run.json gives the same summary as a full one: %s", (name, record) => {
     folder(record(), name);
     const whole = summaryOf({ ...startedAs(record(), { run: name }), startedAt: "2026-05-31T09:00:00.000Z" });
     expect(readSummary(join(cwd, "reports", name)).summary).toEqual(whole);
   });
 
-  test("also where a text looks like a key, and where the layout is another", () => {
+  test("a partial read handles text that looks like a key, and other indentation", () => {
     const text = '\n "outcome": "passed",\n "steps": [],';
     const record = { ...hostileRecord(text), outcome: "failed" as const };
     folder(record, "a");
@@ -80,7 +80,7 @@ describe("reading summaries", () => {
     expect(readSummary(join(cwd, "reports", "a")).summary?.outcome).toBe("passed");
   });
 
-  test("real ones", () => {
+  test("summaries of the sample runs match their full records", () => {
     for (const name of readdirSync(samples).filter((each) => each.startsWith("2026"))) {
       const record = JSON.parse(readFileSync(join(samples, name, "run.json"), "utf8")) as RunRecord;
       expect(readSummary(join(samples, name)).summary).toEqual(summaryOf(record));
@@ -101,11 +101,11 @@ describe("report index", () => {
     expect((await run(index, "--json")).out).toBe(bytes[1]);
   });
 
-  test("no such folder", async () => {
+  test("a missing folder is RUN_UNKNOWN", async () => {
     expect((await run(index)).code).toBe("RUN_UNKNOWN");
   });
 
-  test("a run whose folder holds nonsense, and a ledger that lost its tail, are told and stop nothing", async () => {
+  test("a corrupt run folder and a truncated ledger are reported but not fatal", async () => {
     copySamples();
     mkdirSync(join(cwd, "reports", "x"));
     writeFileSync(join(cwd, "reports", "x", "events.jsonl"), "nonsense\n");
@@ -117,7 +117,7 @@ describe("report index", () => {
     expect(readFileSync(join(cwd, "reports", "index.html"), "utf8")).toContain("names an entry that is not here");
   });
 
-  test("a merged ledger counts instead of the folder's own; playbooks never tried are listed", async () => {
+  test("--ledger replaces the folder's ledger, and playbooks that never ran are listed", async () => {
     copySamples();
     await run(merge, "fleet.jsonl", "reports/ledger.jsonl");
     rmSync(ledger());
@@ -130,7 +130,7 @@ describe("report index", () => {
     expect(JSON.parse(json)).toMatchObject({ playbooks: [{ name: "etcd-partition", attempts: 0, overdue: true }, {}, {}] });
   });
 
-  test("a run.json that is not what SHA256SUMS says is named, and nothing in it is believed", async () => {
+  test("a run.json that does not match SHA256SUMS is reported and ignored", async () => {
     copySamples();
     const name = "20261121T074944Z-leader-crash-2b00fa";
     const dir = join(cwd, "reports", name);
@@ -146,12 +146,12 @@ describe("report index", () => {
     const trended = await run(trend);
     expect(trended.out).toContain(problem);
     expect(trended.out).not.toContain("105 ms");
-    // The list without that line is as little of a voucher.
+    // A SHA256SUMS without the run.json line is rejected too.
     writeFileSync(join(dir, "SHA256SUMS"), readFileSync(join(dir, "SHA256SUMS"), "utf8").replace(/^.* run\.json\n/m, ""));
     expect((await run(index)).out).toContain(problem);
   });
 
-  test("open findings of a review", async () => {
+  test("an invalid review.json is reported", async () => {
     copySamples();
     const name = "20261121T074944Z-leader-crash-2b00fa";
     writeFileSync(join(cwd, "reports", name, "review.json"), "{}");
@@ -165,7 +165,7 @@ describe("report diff", () => {
     folder(restoredAfter(passedRecord(), 2000), "20261001T000000Z-etcd-leader-crash-bbbbbb", "2026-10-01T00:00:00.000Z");
   });
 
-  test("two runs by the ends of their ids; --fail-on slower tells by the exit code", async () => {
+  test("compares two runs by id suffix, and --fail-on slower sets the exit code", async () => {
     const { code, out } = await run(diff, "aaaaaa", "bbbbbb");
     expect(code).toBe(0);
     expect(out).toMatch(/✗ writes-back.*slower/);
@@ -174,7 +174,7 @@ describe("report diff", () => {
     expect(JSON.parse((await run(diff, "aaaaaa", "bbbbbb", "--json")).out)).toMatchObject({ schema: "firedrill.dev/diff/v1" });
   });
 
-  test("two quarters", async () => {
+  test("compares two quarters", async () => {
     expect((await run(diff, "--quarter", "2026Q3", "2026Q4")).out).toMatch(/✗ writes-back.*1 s +2 s +slower/);
     expect((await run(diff, "--quarter", "2026Q3", "2026Q4", "--fail-on", "slower", "--json")).code).toBe(1);
   });
@@ -185,12 +185,12 @@ describe("report diff", () => {
     [["aaaaaa", "zzzzzz"], /no run "zzzzzz"/],
     [["--quarter", "2026Q3", "2026Q5"], /"2026Q5" is not a quarter/],
     [["aaaaaa", "bbbbbb", "--fail-on", "faster"], /--fail-on "faster" is not known/],
-  ])("%o: a sentence", async (args, message) => {
+  ])("rejects %o with a clear message", async (args, message) => {
     expect((await run(diff, ...args)).err).toMatch(message);
   });
 });
 
-test("report diff: a run.json that was changed after it was listed is not believed: the journal is read", async () => {
+test("report diff reads the journal if run.json does not match its checksum", async () => {
   copySamples();
   const [one, other] = ["20261121T074944Z-leader-crash-2b00fa", "20261121T075001Z-total-loss-restore-14b6f6"];
   const before = await run(diff, one, other);
@@ -201,7 +201,7 @@ test("report diff: a run.json that was changed after it was listed is not believ
 });
 
 describe("report trend", () => {
-  test("for people, for dashboards, for one playbook", async () => {
+  test("prints text or JSON, and filters by playbook", async () => {
     copySamples();
     expect((await run(trend)).out).toContain("leader-crash: writes-back\n  2026-11-21 07:49:44 UTC  ✓ met  1.05 s  limit 5 s");
     const json = JSON.parse((await run(trend, "--json", "leader-crash")).out) as { readonly points: readonly object[] };
@@ -210,7 +210,7 @@ describe("report trend", () => {
     expect((await run(trend, "other")).err).toBe('no attempt at a playbook "other"; there are leader-crash, total-loss-restore');
   });
 
-  test("metrics are written as a whole, readable by others, and nothing else is left", async () => {
+  test("metrics are written atomically and readable by others, with no leftover files", async () => {
     copySamples();
     mkdirSync(join(cwd, "metrics"));
     expect(await run(trend, "--openmetrics", "metrics/f.prom")).toEqual({ code: 0, out: "metrics/f.prom: 2 playbooks\n", err: "" });
@@ -221,7 +221,7 @@ describe("report trend", () => {
 });
 
 describe("ledger verify", () => {
-  test("holds, and says what it did not check", async () => {
+  test("passes on an intact ledger and lists what it did not check", async () => {
     copySamples();
     const { code, out } = await run(verify);
     expect(code).toBe(0);
@@ -233,7 +233,7 @@ describe("ledger verify", () => {
     expect([removed.code, removed.out]).toEqual([1, expect.stringContaining("no entry has the digest")]);
   });
 
-  test("a tail that was cut off is found by the runs, and by a head noted before", async () => {
+  test("a truncated ledger is detected from the runs and from a previously noted head", async () => {
     copySamples();
     const { head } = JSON.parse((await run(verify, "--json")).out) as { readonly head: string };
     writeFileSync(ledger(), `${readFileSync(ledger(), "utf8").split("\n").slice(0, 2).join("\n")}\n`);
@@ -242,7 +242,7 @@ describe("ledger verify", () => {
     expect(out.match(/ {2}✗ /g)).toHaveLength(2);
   });
 
-  test("one opened and not closed is told and is no damage", async () => {
+  test("an unclosed attempt is reported but is not an error", async () => {
     copySamples();
     writeFileSync(ledger(), `${readFileSync(ledger(), "utf8").split("\n").slice(0, 3).join("\n")}\n`);
     rmSync(join(cwd, "reports", "20261121T075001Z-total-loss-restore-14b6f6"), { recursive: true });
@@ -250,13 +250,13 @@ describe("ledger verify", () => {
     expect([code, out]).toEqual([0, expect.stringContaining("– not closed: 20261121T075001Z-total-loss-restore-14b6f6")]);
   });
 
-  test("no such ledger", async () => {
+  test("a missing ledger is RUN_UNKNOWN", async () => {
     expect((await run(verify)).code).toBe("RUN_UNKNOWN");
   });
 });
 
 describe("ledger merge", () => {
-  test("a runner's own ledger is never written over; what is no ledger is refused", async () => {
+  test("never overwrites a runner's ledger, and rejects files that are not ledgers", async () => {
     copySamples();
     expect((await run(merge, "reports/ledger.jsonl", "reports/ledger.jsonl")).err).toContain("exists and is not a merged ledger");
     writeFileSync(join(cwd, "x"), "nonsense\n");
@@ -265,7 +265,7 @@ describe("ledger merge", () => {
     expect(readdirSync(cwd)).not.toContain("out.jsonl");
   });
 
-  test("what was merged before stays in it, and the runs beside it can be held against it", async () => {
+  test("keeps previously merged entries, and the result verifies against the runs", async () => {
     copySamples();
     await run(merge, "fleet.jsonl", "reports/ledger.jsonl");
     const before = readFileSync(join(cwd, "fleet.jsonl"), "utf8");
@@ -275,7 +275,7 @@ describe("ledger merge", () => {
     expect((await run(verify, "fleet.jsonl", "--reports", "reports")).out).toContain("held against 2 run folders");
   });
 
-  test("damage in a source is written, named, and the exit code says so", async () => {
+  test("a damaged source is merged and reported, with exit code 1", async () => {
     copySamples();
     const lines = readFileSync(ledger(), "utf8").split("\n");
     writeFileSync(ledger(), [lines[0], ...lines.slice(2)].join("\n"));

@@ -13,7 +13,7 @@ afterEach(() => rmSync(cwd, { recursive: true, force: true }));
 const LAB = { type: "local", name: "lab" } as const;
 const config = (name: string, server: string): string => kubeconfigText({ name, server, ca: "Y2E=", cert: "Y2VydA==", key: "a2V5" });
 
-test("the same file takes the next target of that name, and a new empty one its first", () => {
+test("a kubeconfig is written to an empty file, or over an earlier one of the same target", () => {
   const io = { cwd } as Io;
   const own = join(cwd, "own");
   writeFileSync(join(cwd, "out"), "", { mode: 0o644 });
@@ -25,7 +25,7 @@ test("the same file takes the next target of that name, and a new empty one its 
   }
 });
 
-test("a file with anything else in it is refused and stays", () => {
+test("a file with other content is rejected and left unchanged", () => {
   const io = { cwd } as Io;
   const mine = config("production", "https://10.0.0.1");
   const both = `${config("firedrill-lab", "https://127.0.0.1:1")}- name: production\n`;

@@ -1,4 +1,4 @@
-// The file of `firedrill up --kubeconfig FILE`. What somebody else wrote there is never lost.
+// Writes the file for `firedrill up --kubeconfig FILE`, never overwriting other content.
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Io } from "../app/io.ts";
@@ -8,7 +8,7 @@ import { typeOf } from "../targets/index.ts";
 import { say } from "../text/say.ts";
 import { makeFolder } from "../util/files/make-folder.ts";
 
-/** Throws USAGE unless the file is missing, empty, or what an earlier `up` of this target wrote: before anything is made. */
+/** Throws USAGE unless the file is missing, empty, or from an earlier `up` of this target. Call it before creating anything. */
 export function requireOwnKubeconfig(io: Io, target: TargetName, kubeconfig: string): void {
   const file = resolve(io.cwd, kubeconfig);
   if (!existsSync(file)) return;
@@ -20,9 +20,9 @@ export function requireOwnKubeconfig(io: Io, target: TargetName, kubeconfig: str
   refuse("has other content, which would be lost", `name another file, and use both: export KUBECONFIG=${file}:OTHER-FILE`);
 }
 
-/** Writes a target's kubeconfig where it was asked for, for this user alone. */
+/** Copies a target's kubeconfig to the requested path, readable only by this user. */
 export function copyKubeconfig(io: Io, target: TargetName, from: string, to: string): void {
-  // The cluster took minutes to make, in which somebody may have written there.
+  // Check again, because the file may have changed in the minutes it took to create the cluster.
   requireOwnKubeconfig(io, target, to);
   const file = resolve(io.cwd, to);
   try {
@@ -41,7 +41,7 @@ export function copyKubeconfig(io: Io, target: TargetName, from: string, to: str
 
 function holdsOnly(target: TargetName, text: string): boolean {
   if (text.trim() === "") return true;
-  // Cluster, user and context have the same name, which nobody else gives.
+  // Cluster, user and context share one name that only Firedrill uses.
   const own = typeOf(target).contextName(target.name);
   const names = [...text.matchAll(/^[\s-]*name:\s*(\S+)\s*$/gm)].map((match) => match[1]);
   return /^kind: Config$/m.test(text) && names.length > 0 && names.every((each) => each === own);

@@ -23,13 +23,13 @@ async function printed(help: CommandHelp, args: readonly string[], env: Readonly
 const ENGLISH = 'firedrill: run "a" (pid 7) is using this cluster\n  next: wait for it, or end it with: firedrill stop a\n';
 const CHINESE = "firedrill: 运行“a”（进程号 7）正在使用该集群\n  下一步：请等待其结束，或将其终止：firedrill stop a\n";
 
-test("an expected error speaks the language of its command", async () => {
+test("an expected error is printed in the command's language", async () => {
   expect(await printed(HELP, ["--lang", "zh-CN"])).toBe(CHINESE);
   expect(await printed(HELP, [], { LANG: "zh_CN.UTF-8" })).toBe(CHINESE);
   expect(await printed(HELP, [])).toBe(ENGLISH);
 });
 
-test("it is English where a command has no language, and where the arguments are wrong", async () => {
+test("errors are in English if the command has no --lang or the arguments are invalid", async () => {
   expect(await printed({ ...HELP, options: [] }, [], { LANG: "zh_CN.UTF-8" })).toBe(ENGLISH);
   expect(await printed(HELP, ["--lang", "xx"])).toBe(ENGLISH);
 });

@@ -1,11 +1,11 @@
-// In which language a command speaks: asked for by a flag, by Firedrill's own variable, or by the locale.
+// Selects a command's language from --lang, FIREDRILL_LANG or the locale.
 
 import type { Io } from "../app/io.ts";
 import { LANGS, type Lang, parseLang } from "../text/lang.ts";
 import { ENGLISH, type Language, say } from "../text/say.ts";
 import { type CommandHelp, type OptionHelp, type ParsedOptions, parseOptions, usage } from "./command.ts";
 
-/** Of every command that writes or shows reports. */
+/** Shared by all commands that write or show reports. */
 export const LANG_OPTION: OptionHelp = {
   flag: "lang",
   value: "LANG",
@@ -13,10 +13,10 @@ export const LANG_OPTION: OptionHelp = {
   default: "FIREDRILL_LANG, else the locale, else en",
 };
 
-/** Locale variables, the first that is set decides (POSIX, 8.2). */
+/** Locale variables in order of precedence (POSIX, 8.2). */
 const LOCALE = ["LC_ALL", "LC_MESSAGES", "LANG"] as const;
 
-/** The language asked for. USAGE for a --lang without a dictionary; any other wish for one is English. */
+/** The requested language. An unsupported --lang throws USAGE, while an unsupported variable falls back to English. */
 export function langOf(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOptions): Lang {
   const flag = options.text("lang");
   if (flag !== undefined) {
@@ -28,13 +28,13 @@ export function langOf(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOp
   return parseLang(named ?? "") ?? "en";
 }
 
-/** The language asked for, with its dictionary. */
+/** Loads the requested language with its dictionary. */
 export async function languageFor(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOptions): Promise<Language> {
   const lang = langOf(io, help, options);
   return lang === "en" ? ENGLISH : (await import("../text/languages.ts")).LANGUAGES[lang];
 }
 
-/** The language for a command's error: English if the command has no --lang, or its arguments are what is wrong. */
+/** The language for a command's error. English if the command has no --lang or its arguments are invalid. */
 export async function errorLanguage(io: Pick<Io, "env">, help: CommandHelp, args: readonly string[]): Promise<Language> {
   try {
     return help.options.includes(LANG_OPTION) ? await languageFor(io, help, parseOptions(help, args)) : ENGLISH;

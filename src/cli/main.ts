@@ -1,4 +1,4 @@
-// The process: argv in, exit code out. The only place that makes an Io from the real thing.
+// The process entry point, and the only place that builds an Io from the real process.
 
 import { setMaxListeners } from "node:events";
 import { fstatSync, writeSync } from "node:fs";
@@ -22,17 +22,18 @@ import { listenForSignals } from "./signals.ts";
 
 /** Runs the command line of this process and sets its exit code. */
 export async function main(): Promise<void> {
-  // A cluster's machines and servers are all asked at once, under one signal: Node 20 takes more than ten listeners for a leak, and says so in mid-run.
+  // All machines and servers are queried at once under one signal, and Node 20 warns of a leak above ten listeners.
   setMaxListeners(0);
   requireWorkingFolder();
   const io = processIo();
   const code = await runCli(process.argv.slice(2), io);
   process.exitCode = code;
-  // A worker or a socket that is still open must not keep a finished command alive. A stream tells of its error a moment after it calls back.
+  // Exit explicitly, so an open worker or socket cannot keep a finished command alive. Wait a tick, because a stream emits its error just after the
+  // callback.
   process.stdout.write("", () => setImmediate(() => process.exit(whole(code))));
 }
 
-/** A CI job may wipe the folder that its shell stands in. */
+/** A CI job may have deleted its shell's working directory. */
 function requireWorkingFolder(): void {
   try {
     process.cwd();
@@ -44,10 +45,10 @@ function requireWorkingFolder(): void {
   }
 }
 
-/** The first error of standard output. */
+/** The first write error on standard output. */
 let outputError: unknown = null;
 
-/** The exit code, given that standard output took everything. A reader that had enough (`| head`) is no trouble; a full disk is. */
+/** Adjusts the exit code if standard output failed. A closed pipe (`| head`) is fine, but a full disk is not. */
 function whole(code: number): number {
   const why = systemCode(outputError);
   if (outputError === null || why === "EPIPE") return code;
@@ -95,7 +96,7 @@ export async function runCli(argv: readonly string[], io: Io): Promise<number> {
 function wantsHelp(command: Command, args: readonly string[]): boolean {
   const before = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;
   if (!before.includes("--help") && !before.includes("-h")) return false;
-  // An unknown option beside --help is still worth an answer.
+  // Show help even if another option is unknown.
   try {
     return parseOptions(command.help, args).on("help");
   } catch (error) {
@@ -104,15 +105,15 @@ function wantsHelp(command: Command, args: readonly string[]): boolean {
   }
 }
 
-/** What is a key or opens one. */
+/** Variables that hold a key or grant access. */
 const SECRETS: readonly string[] = ["FIREDRILL_SIGNING_KEY", "FIREDRILL_REVIEW_KEY", "FIREDRILL_KEY_PASSPHRASE", "FIREDRILL_WEBHOOK_URL"];
 
 function processIo(): Io {
   const env = withoutEmpty(process.env);
   const home = stateFolder(env, process.cwd());
-  // A command of a playbook's runs in another folder, and may start Firedrill itself.
+  // A playbook's command runs in another folder and may start Firedrill itself.
   if (env["FIREDRILL_HOME"] !== undefined) process.env["FIREDRILL_HOME"] = home;
-  // For this process alone: the programs that a drill starts, supervisors that stay among them, inherit what is left.
+  // Remove secrets so that child processes, including long-lived supervisors, do not inherit them.
   for (const name of SECRETS) delete process.env[name];
   const sink = (stream: NodeJS.WriteStream, write = (text: string): void => void stream.write(text)): Sink => ({
     write,
@@ -120,7 +121,7 @@ function processIo(): Io {
       return stream.columns ?? 80;
     },
   });
-  // A reader that went away (`firedrill run | head`) must not end a run before it is undone.
+  // A closed pipe (`firedrill run | head`) must not end a run before its faults are undone.
   process.stdout.on("error", (error) => (outputError ??= error));
   process.stderr.on("error", () => undefined);
   const stderr = sink(process.stderr);
@@ -142,7 +143,7 @@ function processIo(): Io {
           say`run it in a terminal, or leave the step out`,
         );
       const reader = createInterface({ input: process.stdin, output: process.stderr });
-      // readline takes Ctrl-C for itself.
+      // readline intercepts Ctrl-C.
       reader.on("SIGINT", () => process.kill(process.pid, "SIGINT"));
       try {
         return await reader.question(`${question}\n> `, { signal });
@@ -160,7 +161,7 @@ function processIo(): Io {
   };
 }
 
-/** To a file: Node's own stream takes it for done when the disk had room for a part. */
+/** Writes standard output to a file. Node's own stream treats a partial write to a full disk as success. */
 function writeOut(text: string): void {
   const bytes = Buffer.from(text);
   try {

@@ -1,4 +1,4 @@
-// CI leaves one reports folder for each job. Downloaded side by side, their runs lie further down than any command reads.
+// CI produces one reports folder per job. Downloaded side by side, their runs are nested deeper than any command reads.
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import type { Io } from "../app/io.ts";
@@ -12,7 +12,7 @@ import { systemCode } from "../util/files/write-error.ts";
 /** As deep as PIPELINE/JOB/ARTIFACT/reports. */
 const MAX_LEVELS = 4;
 
-/** Warns of runs that lie further down. Throws RUN_UNKNOWN where there is nothing else to read. */
+/** Warns about runs in subfolders, or throws RUN_UNKNOWN if there is nothing else to read. */
 export function checkNestedReports(io: Io, reportsDir: string, language?: Language, ledger = join(reportsDir, "ledger.jsonl")): void {
   const nested = reportsFolders(reportsDir)
     .filter((dir) => dir !== reportsDir && holdsRuns(dir))
@@ -28,7 +28,7 @@ export function checkNestedReports(io: Io, reportsDir: string, language?: Langua
   io.stderr.write(`${messageText(say`${what}; ${cure}`, language)}\n`);
 }
 
-/** The folder itself, or those below it, that hold a ledger or runs. */
+/** Finds the folders at or below `dir` that contain a ledger or runs. */
 export function reportsFolders(dir: string, levels = MAX_LEVELS): readonly string[] {
   const below = levels === 0 ? [] : subfolders(dir).filter((folder) => !isRun(folder));
   const isOne = holdsRuns(dir) || ledgerFilesIn(dir).length > 0;
@@ -57,7 +57,7 @@ function subfolders(dir: string): readonly string[] {
       .map(({ name }) => join(dir, name))
       .toSorted();
   } catch (error) {
-    // Such as lost+found, which only root may read.
+    // Skip unreadable folders such as lost+found.
     if (systemCode(error) === null) throw error;
     return [];
   }

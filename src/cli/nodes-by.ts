@@ -1,4 +1,4 @@
-// The options that say how nodes are reached, for `target add` and `rbac`.
+// Node access options for `target add` and `rbac`.
 import { errorOf } from "../core/errors.ts";
 import { NAMESPACE_NAME, NODE_POD_DEFAULTS } from "../core/kube/node-pods.ts";
 import { say } from "../text/say.ts";

@@ -13,7 +13,7 @@ export function setFlags(options: ParsedOptions): Readonly<Record<string, string
   return Object.fromEntries(pairs);
 }
 
-/** A whole number within bounds, or undefined when the option is absent. */
+/** Parses an integer within bounds. Returns undefined if the option is absent. */
 export function numberFlag(options: ParsedOptions, flag: string, min: number, max: number): number | undefined {
   const text = options.text(flag);
   if (text === undefined) return undefined;
@@ -37,7 +37,7 @@ export function membersFlag(options: ParsedOptions): number | undefined {
   return members;
 }
 
-/** Refuses arguments behind a command that takes none, or too many. */
+/** Throws USAGE if there are too few or too many positional arguments. */
 export function expectPositionals(help: CommandHelp, options: ParsedOptions, min: number, max: number): void {
   const count = options.positionals.length;
   if (count >= min && count <= max) return;
@@ -45,7 +45,7 @@ export function expectPositionals(help: CommandHelp, options: ParsedOptions, min
   throw errorOf("USAGE", what, say`usage: firedrill ${help.name} ${help.usage}`);
 }
 
-/** Without an offset a time is this machine's. A day alone is its midnight, and a time alone is today's. */
+/** Parses a time, local unless it has an offset. A bare date means midnight, and a bare time means today. */
 export function timeFlag(options: ParsedOptions, flag: string): Date | undefined {
   const text = options.text(flag);
   if (text === undefined) return undefined;

@@ -1,4 +1,4 @@
-// The period that a command is about, from --quarter or from --from and --to.
+// Parses a command's period from --quarter, or --from and --to.
 import { type Period, parseDays, parseQuarter } from "../report/history/quarter.ts";
 import { isMessage, say } from "../text/say.ts";
 import { type CommandHelp, type OptionHelp, type ParsedOptions, usage } from "./command.ts";
@@ -9,7 +9,7 @@ export const PERIOD_OPTIONS: readonly OptionHelp[] = [
   { flag: "to", value: "DATE", description: "its last day, included, such as 2027-03-31 (UTC)" },
 ];
 
-/** null: none was named. */
+/** Returns null if no period was given. */
 export function periodOf(help: CommandHelp, options: ParsedOptions): Period | null {
   const [quarter, from, to] = [options.text("quarter"), options.text("from"), options.text("to")];
   if (quarter !== undefined && (from ?? to) !== undefined)

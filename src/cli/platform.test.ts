@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { commands } from "./commands/index.ts";
 import { requirePlatform } from "./platform.ts";
 
-test("elsewhere than on Linux, commands for clusters say so, and commands for files work", () => {
+test("off Linux, cluster commands are refused and file commands work", () => {
   const refused = (platform: string): readonly string[] =>
     commands.flatMap(({ name }) => {
       try {

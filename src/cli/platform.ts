@@ -1,7 +1,7 @@
 import { errorOf } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 
-/** Commands that start, look at or break clusters. The others read and write files, and work wherever Node does. */
+/** Commands that start, inspect or break clusters. The others only use files and work wherever Node does. */
 const ON_LINUX: ReadonlySet<string> = new Set(["demo", "run", "plan", "recover", "stop", "up", "status", "down"]);
 
 const NAMES: Readonly<Record<string, string>> = { darwin: "macOS", win32: "Windows" };

@@ -1,4 +1,4 @@
-// Gets metrics to Prometheus: through a Pushgateway, or by answering its scrapes.
+// Publishes metrics to Prometheus through a Pushgateway or a scrape endpoint.
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { Io } from "../app/io.ts";
@@ -9,7 +9,7 @@ import { deadline, sleep } from "../util/clock.ts";
 
 const CONTENT_TYPE = { "content-type": "text/plain; version=0.0.4; charset=utf-8" };
 const PUSH_MS = 30_000;
-/** Reading a large fleet takes longer than a scrape may, and each read costs a request for every cluster. */
+/** Reading a large fleet outlasts a scrape timeout and costs one request per cluster. */
 const READ_EVERY_MS = 300_000;
 const AFTER_FAILURE_MS = 30_000;
 
@@ -27,7 +27,7 @@ export async function pushMetrics(gateway: string, text: string, signal: AbortSi
     throw errorOf("TOOL_FAILED", say`the Pushgateway at ${url.host} didn't take the metrics: ${why}`, say`check its address`);
 }
 
-/** While `read` fails, the last text is served: its timestamps age, and that raises the alarm. */
+/** While `read` fails, serves the last result, whose aging timestamps trigger the alert. */
 export async function serveMetrics(io: Io, port: number, read: () => Promise<string>): Promise<void> {
   let text: string | null = null;
   const server = createServer(({ url }, response) => {

@@ -28,7 +28,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   "REVIEW_REFUSED",
 ]);
 
-/** Prints an error and gives the exit code it stands for. Only bugs show a stack. */
+/** Prints an error and returns its exit code. Only bugs show a stack trace. */
 export function renderError(error: unknown, io: Pick<Io, "stderr" | "color" | "env">, language = ENGLISH): number {
   const print = (what: Text, cure?: Text): void => {
     io.stderr.write(`${paint(io, "red", "firedrill:")} ${redact(messageText(what, language))}\n`);

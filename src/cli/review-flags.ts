@@ -1,4 +1,4 @@
-// What the options of `report review` and its file ask for, as one change.
+// Combines the options and file of `report review` into one change.
 
 import { errorOf } from "../core/errors.ts";
 import type { Proposal } from "../core/records/exercise-record.ts";
@@ -8,7 +8,7 @@ import type { ReviewFile } from "../playbook/review.ts";
 import { say } from "../text/say.ts";
 import type { ParsedOptions } from "./command.ts";
 
-/** Options that change a review; without one of them it is only shown. */
+/** Options that change a review. Without any, the review is only shown. */
 const CHANGING = [
   "file",
   "reviewer",
@@ -25,12 +25,11 @@ const CHANGING = [
   "retest-of",
 ] as const;
 
-/** Whether the command line asks for a change. */
 export function asksForChange(options: ParsedOptions): boolean {
   return CHANGING.some((flag) => options.on(flag));
 }
 
-/** File and options together; USAGE when they contradict each other, or when who reviewed is missing. `runId` gives the id of a run that is named. */
+/** Merges the file and options. Throws USAGE if they conflict or the reviewer is missing. `runId` resolves a run's name to its id. */
 export function changeOf(
   options: ParsedOptions,
   file: ReviewFile | null,

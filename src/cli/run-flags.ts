@@ -1,11 +1,11 @@
-// Flags that the commands which run drills have in common.
+// Flags shared by the commands that run drills.
 
 import type { Display } from "../app/progress.ts";
 import type { ApprovalFiles } from "../app/run/approval.ts";
 import type { Language } from "../text/say.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";
 
-/** Of every command that writes a run's reports. */
+/** Shared by all commands that write a run's reports. */
 export const KEY_OPTION: OptionHelp = {
   flag: "key",
   value: "FILE",
@@ -28,7 +28,7 @@ export const APPROVAL_OPTIONS: readonly OptionHelp[] = [
   },
 ];
 
-/** Of the commands that speak into an exercise. */
+/** Shared by the commands that add notes or answers to an exercise. */
 export const SPEAKER_OPTIONS: readonly OptionHelp[] = [
   { flag: "by", value: "NAME", description: "who says so, for the report", default: "the login name" },
   { flag: "exercise", value: "ID", description: "which exercise, by its id or the end of it", default: "the only open one" },

@@ -6,7 +6,7 @@ import { isExercise } from "../journal/exercise-journal.ts";
 import { say } from "../text/say.ts";
 import { isFolder } from "../util/files/is-folder.ts";
 
-/** Throws RUN_UNKNOWN unless the reports folder is there. */
+/** Throws RUN_UNKNOWN unless the reports folder exists. */
 export function expectFolder(io: Pick<Io, "cwd">, dir: string): void {
   if (isFolder(dir)) return;
   const shown = relative(io.cwd, dir) || ".";
@@ -14,7 +14,7 @@ export function expectFolder(io: Pick<Io, "cwd">, dir: string): void {
   throw errorOf("RUN_UNKNOWN", say`there is no folder "${shown}"`, say`the first run makes it`);
 }
 
-/** A run's folder from its path, its id, or the end of its id. RUN_UNKNOWN when there is none or more than one. */
+/** Finds a run's folder by path, id or id suffix. Throws RUN_UNKNOWN unless exactly one matches. */
 export function runFolder(io: Io, run: string, reportsDir: string): string {
   const path = resolve(io.cwd, run);
   if (existsSync(join(path, "events.jsonl")) || isExercise(path)) return path;

@@ -1,4 +1,4 @@
-// The flags that name a target, or say what a disposable one is made of.
+// Flags that select a target or configure a disposable one.
 
 import { resolveTarget, type TargetChoice, type TargetRequest } from "../app/target/use-target.ts";
 import { errorOf } from "../core/errors.ts";
@@ -7,7 +7,7 @@ import { say } from "../text/say.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";
 import { membersFlag } from "./parse-flags.ts";
 
-/** The options that say what a kind cluster is made of. */
+/** Options that configure a kind cluster. */
 export const KIND_OPTIONS: readonly OptionHelp[] = [
   {
     flag: "config",
@@ -23,7 +23,7 @@ export const KIND_OPTIONS: readonly OptionHelp[] = [
   },
 ];
 
-/** Of every command that takes a cluster of the user's own. */
+/** Shared by all commands that take one of the user's own clusters. */
 export const CONFIG_OPTION: OptionHelp = {
   flag: "config-file",
   value: "FILE",
@@ -31,7 +31,7 @@ export const CONFIG_OPTION: OptionHelp = {
   default: "firedrill.config.yaml here or in a folder above",
 };
 
-/** The options of `run` and `plan` that say where an existing cluster is. */
+/** Options of `run` and `plan` that locate an existing cluster. */
 export const WHERE_OPTIONS: readonly OptionHelp[] = [
   {
     flag: "context",
@@ -41,7 +41,7 @@ export const WHERE_OPTIONS: readonly OptionHelp[] = [
   CONFIG_OPTION,
 ];
 
-/** The options of `run` and `plan` that say so. */
+/** Options of `run` and `plan` that configure a disposable cluster. */
 export const OVERRIDE_OPTIONS: readonly OptionHelp[] = [
   {
     flag: "members",
@@ -63,7 +63,7 @@ export function targetOverrides(options: ParsedOptions): TargetOverrides {
   return { ...overrides, config: options.text("config"), image: options.text("image") };
 }
 
-/** `--with kubernetes`; the only thing there is to add. */
+/** Parses `--with`, whose only valid value is "kubernetes". */
 export function withKubernetesFlag(options: ParsedOptions): boolean {
   const text = options.text("with");
   if (text === undefined || text === "kubernetes") return text !== undefined;

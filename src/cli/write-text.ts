@@ -4,7 +4,7 @@ import type { Io } from "../app/io.ts";
 import { errorOf } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 
-/** Writes a file and the folders above it. `keep` refuses when there is one already. */
+/** Writes a file, creating its parent folders. With `keep`, throws if the file exists. */
 export async function writeText(
   io: Pick<Io, "cwd" | "interrupted">,
   file: string,

@@ -14,7 +14,7 @@ interface Rule {
   readonly verbs: readonly string[];
 }
 
-test("prints roles with what needs each rule, and the same objects as JSON", async () => {
+test("rbac prints roles with the reason for each rule, and the same objects as JSON", async () => {
   const { code, out } = await run("pod-kill", "--service-account", "drills/runner");
   expect(code).toBe(0);
   const objects = parseAllDocuments(out).map((document) => document.toJS() as { kind: string; metadata: object; rules?: readonly Rule[] });
@@ -46,7 +46,7 @@ const rulesOf = async (...args: readonly string[]) => {
   return objects.flatMap(({ metadata, rules = [] }) => rules.map((rule) => ({ ...metadata, ...rule })));
 };
 
-test("a check has a role that only reads; a backup in a claim takes its namespace alone", async () => {
+test("the role for check is read-only, and a backup in a PVC needs only its namespace", async () => {
   const checked = await rulesOf("--check");
   expect(new Set(checked.flatMap(({ verbs }) => verbs))).toEqual(new Set(["get", "list"]));
   expect(checked.flatMap(({ resources = [] }) => resources)).toEqual(expect.arrayContaining(["services", "apiservices", "nodes/proxy"]));
@@ -55,14 +55,14 @@ test("a check has a role that only reads; a backup in a claim takes its namespac
   expect(backup).toMatchObject(Array.from({ length: 3 }, () => ({ namespace: "backups" })));
 });
 
-test("the customers' probe may run pods in its own namespace only", async () => {
+test("the client probe may run pods only in its own namespace", async () => {
   const rules = await rulesOf("pod-kill");
   const writes = rules.filter(({ resources, verbs }) => resources?.some((each) => each.startsWith("pods")) && verbs.includes("create"));
   expect(writes).toMatchObject([{ namespace: "firedrill-probes" }, { namespace: "firedrill-probes" }]);
   expect(JSON.stringify(await rulesOf("pod-kill", "--set", "service=none"))).not.toContain("firedrill-probes");
 });
 
-test("two playbooks share rules; a name is text wherever it stands", async () => {
+test("two playbooks share rules, and names are escaped in YAML", async () => {
   const { out } = await run("pod-kill", "coredns-outage", "--name", "a: [b", "--user", 'x"y');
   const [, role, binding] = parseAllDocuments(out).map((document) => document.toJS() as object);
   expect(role).toMatchObject({ kind: "ClusterRole", metadata: { name: "a: [b" } });
@@ -70,7 +70,7 @@ test("two playbooks share rules; a name is text wherever it stands", async () =>
   expect(out.match(/resources: \["statefulsets"\]/g)).toHaveLength(1);
 });
 
-test("says what a root shell is, prints the line for it, and none where nobody goes to the nodes", async () => {
+test("--sudoers warns about the root shell, and prints a rule only if nodes are accessed", async () => {
   expect((await run("leader-crash", "--sudoers", "ops")).out).toMatch(
     /is root there[^]*etcd-member-crash[^]*\nops ALL=\(root\) NOPASSWD: \/bin\/sh ""\n$/,
   );
@@ -78,7 +78,7 @@ test("says what a root shell is, prints the line for it, and none where nobody g
   for (const bad of ["ops ALL=(ALL) ALL", "a\nb", ""]) expect(await run("leader-crash", "--sudoers", bad)).toMatchObject({ code: "USAGE" });
 });
 
-test("refuses what is no account, and two at once", async () => {
+test("rbac rejects an invalid service account and two subjects at once", async () => {
   for (const bad of ["runner", "a/b/c", "Drills/runner"])
     expect(await run("pod-kill", "--service-account", bad)).toMatchObject({ code: "USAGE" });
   expect(await run("pod-kill", "--user", "a", "--group", "b")).toMatchObject({ code: "USAGE" });

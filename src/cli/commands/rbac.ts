@@ -65,7 +65,7 @@ export const help: CommandHelp = {
   ],
 };
 
-/** What is done through the API, or on this machine; everything else takes a way into the nodes. */
+/** Capabilities served by the API or this machine. All others need node access. */
 const WITHOUT_NODES: ReadonlySet<Capability> = new Set<Capability>(["kube", "command", "operator", "backup"]);
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
@@ -150,13 +150,13 @@ function subjectOf(options: ParsedOptions): Subject | null {
   );
 }
 
-/** It runs on this machine, beside every cluster: all that it may ask one for is a backup. */
+/** Whether the playbook runs only on this machine and needs at most a backup from a cluster. */
 function isAlone(playbook: Playbook, registry: Registry): boolean {
   const needs = needsOf(playbook, registry).flatMap((part) => part.needs);
   return needs.length > 0 && needs.every((capability) => capability === "backup");
 }
 
-/** Parts of the playbooks that take a way into the nodes, one phrase each. */
+/** One phrase for each playbook part that needs node access. */
 function reasonsForNodes(playbooks: readonly Playbook[], registry: Registry): readonly string[] {
   const parts = playbooks.flatMap((playbook) => needsOf(playbook, registry));
   const reasons = parts.flatMap(({ part, id, needs }) => {

@@ -1,4 +1,4 @@
-// A run whose target is not found: closed where it is certain that the machines are gone, or where a person says so, and never else.
+// A run whose target is missing is closed only if the machines are certainly gone, or the operator says so.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
@@ -27,14 +27,14 @@ afterEach(() => {
   rmSync(cwd, { recursive: true, force: true });
 });
 
-/** A docker daemon by its id, with these containers and no cluster that is listed. */
+/** Fakes a docker daemon with this id and these containers, and no listed cluster. */
 const docker = (daemon: string, ...containers: readonly string[]): void =>
   fake.add(
     "docker",
     `case "$*" in info*) echo ${daemon};; "ps --all --quiet --no-trunc") printf '%s\\n' ${containers.join(" ") || "''"};; esac`,
   );
 
-/** A run that died on this target, with nothing but the first line of its journal. */
+/** Creates a run that died on this target, with only the first line of its journal. */
 function died(type: string, on: { readonly bootId?: string; readonly host?: string } = {}): void {
   const reports = join(cwd, "reports", "r1");
   rmSync(reports, { recursive: true, force: true });
@@ -54,7 +54,7 @@ const lastLine = (): unknown => readLedger(join(cwd, "reports")).entries.at(-1);
 
 const note = async (): Promise<void> => noteDaemon(join(cwd, "home"), "lab", { fingerprint: "f", containers: [{ id: "c1" }] }, never);
 
-test("a kind cluster that another docker has stays open", async () => {
+test("a run stays open if its kind cluster is on another docker daemon", async () => {
   died("kind");
   docker("daemon-a", "c1");
   await note();
@@ -63,7 +63,7 @@ test("a kind cluster that another docker has stays open", async () => {
   expect([open(), lastLine()]).toEqual([["r1"], undefined]);
 });
 
-test("a kind cluster is not taken for gone without notes of it, or while docker does not answer", async () => {
+test("a kind cluster is not considered gone if it has no record or docker is unreachable", async () => {
   const lab = { name: "lab", fingerprint: "f", bootId: "", hostname: null };
   expect(await kindExistence(join(cwd, "home"), lab, never)).toMatchObject({
     gone: false,
@@ -76,7 +76,7 @@ test("a kind cluster is not taken for gone without notes of it, or while docker 
   expect([silent.gone, messageText(silent.why)]).toEqual([false, expect.stringContaining("does not answer")]);
 });
 
-test("a kind cluster whose own docker has none of its containers is gone: the run is closed, and the ledger says why", async () => {
+test("a run is closed, with the reason in the ledger, if its kind cluster's containers are gone", async () => {
   died("kind");
   docker("daemon-a", "c1");
   await note();
@@ -86,7 +86,7 @@ test("a kind cluster whose own docker has none of its containers is gone: the ru
   expect(lastLine()).toMatchObject({ event: "closed", run: "r1", detail: expect.stringContaining("has none of its containers any more") });
 });
 
-test("a local target without a folder is gone where it ran, and on another machine nobody can tell", async () => {
+test("a local target without a folder counts as gone only on the machine where it ran", async () => {
   died("local", { bootId: "other", host: "elsewhere" });
   expect(await run()).toMatchObject({ code: 4, out: expect.stringContaining('it ran on the machine "elsewhere"') });
   expect(open()).toEqual(["r1"]);
@@ -95,7 +95,7 @@ test("a local target without a folder is gone where it ran, and on another machi
   expect(open()).toEqual([]);
 });
 
-test("a type of target that this version does not know is an error, and no local target", async () => {
+test("an unknown target type is an error and is not treated as local", async () => {
   died("mainframe");
   expect(await run()).toMatchObject({
     code: 4,
@@ -104,7 +104,7 @@ test("a type of target that this version does not know is an error, and no local
   expect(open()).toEqual(["r1"]);
 });
 
-test("a person closes a run by name, and the ledger says who", async () => {
+test("--forget closes the named run and records the user in the ledger", async () => {
   died("mainframe");
   expect(await run("--forget")).toMatchObject({ code: "USAGE" });
   expect(open()).toEqual(["r1"]);
@@ -119,7 +119,7 @@ function describeCluster(): void {
   fake.add("ssh", "printf 'ssh: connect to host jump port 22: Connection refused\\nkex_exchange_identification: closed\\n' >&2; exit 255");
 }
 
-test("a dead jump host is named, the cluster is not called broken, and the run stays open", async () => {
+test("an unreachable jump host is named, the cluster is not reported broken, and the run stays open", async () => {
   describeCluster();
   const cause = expect.stringMatching(/could not look at cluster:lab.*the jump host "jump"/);
   expect(await commandIn(keptIo(cwd), status, ["lab"])).toMatchObject({ code: 3, out: cause });
@@ -130,7 +130,7 @@ test("a dead jump host is named, the cluster is not called broken, and the run s
   expect(open()).toEqual(["r1"]);
 });
 
-test("an empty home points to the clusters that the folder describes", async () => {
+test("with an empty home, status and recover point to the configured clusters", async () => {
   describeCluster();
   expect((await commandIn(keptIo(cwd), status, [])).out).toMatch(/^cluster:lab .*firedrill status cluster:lab\n$/);
   expect(await run()).toMatchObject({ code: 0, err: expect.stringContaining("--target cluster:lab --sweep") });
@@ -141,7 +141,7 @@ test("only a cluster that Firedrill can delete is offered for deletion", async (
   expect(await run()).toMatchObject({ code: 4, out: expect.not.stringContaining("firedrill down") });
 });
 
-test("a report that can't be written is a warning, and the cluster is not called broken", async () => {
+test("a failed report write is a warning, and the cluster is not reported broken", async () => {
   died("local");
   mkdirSync(join(cwd, "reports", "r1", "run.json"));
   const ran = await run();

@@ -1,4 +1,4 @@
-// What cannot be a rehearsal is said before anything starts.
+// Invalid rehearsals are rejected before anything starts.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -27,6 +27,6 @@ test.each([
   [["--prints", "1", "dump://a.db"], /--prints has no query/],
   [["dump://gone.sql"], /there is no file ".*gone\.sql"/],
   [["--etcd-only", "--encryption-config", "a.db", "a.db"], /--etcd-only starts none/],
-])("%j", async (args, message) => {
+])("rehearse-backup rejects %j", async (args, message) => {
   await expect(run(args, keptIo(dir).io)).rejects.toMatchObject({ code: "USAGE", message: expect.stringMatching(message) as string });
 });

@@ -27,7 +27,6 @@ const SCHEMAS: ReadonlyMap<string, () => Promise<object>> = new Map([
   ["config", async () => (await import("../../targets/profile/json-schema.ts")).configJsonSchema()],
 ]);
 
-/** Prints the schema, or writes it. */
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 1);

@@ -40,7 +40,7 @@ export const help: CommandHelp = {
 };
 
 interface TargetStatus extends TargetName {
-  /** What it is, for its first line. */
+  /** Short description for the target's first line. */
   readonly about: string;
   readonly throwAway: boolean;
   readonly runningDrill: string | null;
@@ -48,7 +48,7 @@ interface TargetStatus extends TargetName {
   readonly residue: readonly Residue[];
   readonly timers: readonly UndoTimerState[];
   readonly problem: string | null;
-  /** The problem is our way in, not the cluster. */
+  /** Set if the problem is our access to the cluster, not the cluster itself. */
   readonly unreachable?: true;
 }
 
@@ -70,7 +70,7 @@ const AFTERMATH = {
   "nothing-broken": { style: "green", label: "nothing was broken", next: "close it" },
 } as const;
 
-/** Logins behind a jump host that hangs time out a few at a time. */
+/** Generous, because logins through a hung jump host time out a few at a time. */
 const LOOK_MS = 90_000;
 
 type Looked = Pick<TargetStatus, "view" | "residue" | "timers" | "problem" | "unreachable" | "runningDrill">;
@@ -94,7 +94,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   }
   const open = listActive(io.home).filter((active) => isWanted(active.target));
   const runs = open.map((active) => runStatus(io, active, open, targets));
-  // While a drill runs, what it broke is where it should be.
+  // Faults are expected while a drill is running.
   const broken =
     runs.some(({ alive }) => !alive) ||
     targets.some(
@@ -129,7 +129,7 @@ async function look(io: Io, name: TargetName): Promise<Looked> {
   using budget = deadline(say`looking at ${targetText(name)}`, LOOK_MS, io.interrupted);
   try {
     await using target = await openTarget(io, { ...name, inAnyState: true, needsMachines: true }, budget.signal);
-    // One after the other: the search starts shells and reads a lot, and what it keeps waiting would seem not to answer.
+    // Run these in sequence, because the residue search is heavy and would make members look unresponsive.
     const view = await lookAtCluster(target, budget.signal);
     const residue = await findResidue(target, budget.signal);
     return {
@@ -199,7 +199,7 @@ function render(io: Io, targets: readonly TargetStatus[], notLookedAt: readonly 
     else {
       const { style, label, next } = AFTERMATH[run.state];
       const verdict = `${paint(io, style, `${label}:`)} ${plainText(run.detail ?? "")}`;
-      // An exercise and its drill have the same one.
+      // An exercise and its drill share a verdict, so print it once.
       if (verdict !== lastVerdict) lines.push(verdict);
       lastVerdict = verdict;
       lines.push(`  the runner of ${where} died; ${next}: firedrill recover`);
@@ -208,7 +208,7 @@ function render(io: Io, targets: readonly TargetStatus[], notLookedAt: readonly 
   return `${lines.join("\n")}\n`;
 }
 
-/** Machines that are not simply running. */
+/** Lines for machines in any state other than running. */
 function machineLines({ view }: TargetStatus): readonly string[] {
   return (view?.machines ?? [])
     .filter(({ power }) => power !== "running")

@@ -106,7 +106,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return EXIT.passed;
 }
 
-/** `layered`: Kubernetes is something that is added, and not what the target is. */
+/** `layered` is true if Kubernetes is an optional add-on for this target type. */
 function startRequest(name: string, options: ParsedOptions, layered: boolean): StartRequest {
   const quota = options.text("quota");
   const quotaBytes = quota === undefined ? null : parseSize(quota);

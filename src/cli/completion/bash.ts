@@ -20,7 +20,7 @@ export function bashScript(rows: readonly Row[]): string {
     "_firedrill() {",
     "  local cur=${COMP_WORDS[COMP_CWORD]} prev=${COMP_WORDS[COMP_CWORD-1]} name=${COMP_WORDS[1]} flags='' words='' files='' valued=''",
     "  COMPREPLY=()",
-    // A colon ends a word for bash: the line itself says what was typed, and what stands before the colon is there already.
+    // Bash splits words at colons, so read the typed word from the line and omit the part before the colon.
     "  local line=${COMP_LINE-}; line=${line:0:${COMP_POINT-0}}; local typed=${line##* }; line=${line% *}",
     ...targetCase("${line##* }", "--target|-t", TARGET_VALUES),
     '  if [ "$COMP_CWORD" -eq 1 ]; then',
@@ -28,7 +28,7 @@ export function bashScript(rows: readonly Row[]): string {
     "    return",
     "  fi",
     ...targetCase('"$name ${cur:-_}"', withTargets.join("|"), EXISTING_TARGETS),
-    // The verb of a group is part of the command's name.
+    // A subcommand is part of the command name.
     '  case "$name" in',
     `    ${groups.map(quoted).join("|")}) if [ "$COMP_CWORD" -gt 2 ]; then name+=" \${COMP_WORDS[2]}"; fi ;;`,
     "  esac",

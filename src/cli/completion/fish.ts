@@ -1,6 +1,6 @@
 import { EXISTING_TARGETS, isFirstWord, type Row, TARGET_VALUES, takesTarget } from "./table.ts";
 
-/** For fish. Conditions compare the words typed so far with a command's own: "init" is one command and "keys init" another. */
+/** The fish script. Conditions match all words typed so far, to tell "init" from "keys init". */
 export function fishScript(rows: readonly Row[]): string {
   const text = (value: string): string => `'${value.replaceAll("\\", "\\\\").replaceAll("'", "\\'")}'`;
   const next = (after: string, entries: readonly Pick<Row, "name" | "summary">[]): readonly string[] => {

@@ -1,27 +1,27 @@
-// What a shell may complete, as one table. Words come from our own tables, but are quoted all the same: a summary may hold an apostrophe.
+// The completion table for all shells. Its words come from our own tables but are still quoted, because a summary may contain an apostrophe.
 import type { FullHelp, OptionHelp } from "../command.ts";
 
-/** Words a command takes, by command; the arguments of the others complete to files. */
+/** Argument completions by command. Commands not listed complete file names. */
 export type CommandWords = Readonly<Record<string, Pick<Row, "words" | "files" | "targets">>>;
 
-/** What may stand behind one or two words of a command line. */
+/** Completions for one command or group. */
 export interface Row {
-  /** The words: "run", "report render", or "report" for a group, whose words are its verbs. */
+  /** For example "run", "report render", or the group "report", whose `words` are its subcommands. */
   readonly name: string;
   readonly summary: string;
   readonly options: readonly OptionHelp[];
   readonly words: readonly string[];
-  /** Files as well. */
+  /** Whether file names are completed too. */
   readonly files: boolean;
-  /** Its arguments are targets that exist. */
+  /** Whether the arguments are existing targets. */
   readonly targets?: boolean;
-  /** Of a group: its commands, named by their verbs. */
+  /** A group's subcommands, named without the group. */
   readonly verbs: readonly Pick<Row, "name" | "summary">[];
 }
 
 const HELP: OptionHelp = { flag: "help", short: "h", description: "print help" };
 
-/** The one table all three scripts are printed from: every command, and every group before its commands. */
+/** Builds the table behind all three scripts, with each group before its commands. */
 export function rowsOf(commands: readonly FullHelp[], words: CommandWords): readonly Row[] {
   const rows = new Map<string, Row>();
   for (const { name, summary, options } of commands) {
@@ -40,14 +40,14 @@ export function isFirstWord({ name }: Row): boolean {
   return !name.includes(" ");
 }
 
-/** For bash and zsh. */
+/** Quotes text for bash and zsh. */
 export function quoted(text: string): string {
   return `'${text.replaceAll("'", `'\\''`)}'`;
 }
 
-/** Options whose value is a target. What there is changes, so the shell asks each time. */
+/** Command that lists values for target options. Targets change, so the shell runs it each time. */
 export const TARGET_VALUES = "firedrill target list --values 2>/dev/null";
-/** Without the bare types, which stand for a target that is still to be made. */
+/** Omits bare types, which mean a target that has yet to be created. */
 export const EXISTING_TARGETS: string = `${TARGET_VALUES} | grep :`;
 
 export function takesTarget({ flag, value }: OptionHelp): boolean {

@@ -1,6 +1,6 @@
 import { EXISTING_TARGETS, isFirstWord, quoted, type Row, TARGET_VALUES, takesTarget } from "./table.ts";
 
-/** For zsh, as a function in a folder of $fpath or sourced. */
+/** The zsh script, which can be sourced or autoloaded from $fpath. */
 export function zshScript(rows: readonly Row[]): string {
   const groups = rows.filter(({ verbs }) => verbs.length > 0);
   const plain = (text: string): string => text.replaceAll(/[[\]:\\]/g, (char) => `\\${char}`);
@@ -19,7 +19,7 @@ export function zshScript(rows: readonly Row[]): string {
     const rest = quoted(row.words.length === 0 ? wordless : row.files ? both : `*:word:${words}`);
     return `        ${word}) _arguments ${[...options, rest].join(" ")} ;;`;
   };
-  // One function a level: `*::` leaves the word before it as the first of those that the next level sees.
+  // One function per level. `*::` makes the preceding word the first one that the next level sees.
   const level = (fn: string, what: string, entries: readonly Pick<Row, "name" | "summary">[], branches: readonly string[]): string[] => [
     `${fn}() {`,
     "  local -a commands",
@@ -57,7 +57,7 @@ export function zshScript(rows: readonly Row[]): string {
       first,
       first.map((row) => branch(row, row.name)),
     ),
-    // Sourced: register. Autoloaded from $fpath: run.
+    // Run the function if autoloaded from $fpath, and register it if sourced.
     'if [ "$funcstack[1]" = "_firedrill" ]; then _firedrill "$@"; else compdef _firedrill firedrill; fi',
     "",
   ].join("\n");

@@ -1,4 +1,4 @@
-// Picks the drills of a first exercise by planning each against the cluster. Only looks.
+// Picks the drills of a first exercise by planning each against the cluster. Read-only.
 import { basename } from "node:path";
 import type { Io } from "../../app/io.ts";
 import { fitToTarget, parseAll } from "../../app/playbooks/load-playbooks.ts";
@@ -15,11 +15,11 @@ import { copyForExercise } from "./copy.ts";
 interface Candidate {
   readonly shipped: string;
   readonly assumption: Message;
-  /** Why it would be too much for a first exercise, although no guard refuses it. */
+  /** Returns a reason if the drill is too risky for a first exercise, even though no guard refuses it. */
   readonly tooRisky?: (target: Target, signal: AbortSignal) => Promise<Text | null>;
 }
 
-/** The backup first, then from the mildest fault up. Each takes away one of several replicas. */
+/** The backup drill first, then faults from the mildest up. Each removes one of several replicas. */
 const CANDIDATES: readonly Candidate[] = [
   { shipped: "etcd-snapshot", assumption: say`A snapshot of etcd can be restored.` },
   { shipped: "pod-kill", assumption: say`A killed pod is replaced in time.` },
@@ -35,14 +35,14 @@ interface ChosenDrill {
   readonly title: string;
   readonly text: string;
   readonly assumption: Message;
-  /** What was found on the cluster. */
+  /** Parameter values discovered on the cluster. */
   readonly set: Readonly<Record<string, string>>;
 }
 
 export interface Choice {
   readonly drills: readonly ChosenDrill[];
   readonly leftOut: readonly { readonly shipped: string; readonly reason: Text }[];
-  /** What would refuse a run at this moment, such as a freeze. */
+  /** Reasons a run would be refused right now, such as a freeze. */
   readonly notNow: readonly Text[];
 }
 
@@ -58,7 +58,7 @@ export async function chooseDrills(io: Io, target: Target, onProgress: (what: Te
     const text = await copyForExercise(shipped, target.environment);
     const [parsed] = await parseAll(io, { files: [{ file: name, text, sha256: sha256(text) }] }, registry, {});
     if (parsed === undefined || "problems" in parsed) throw new Error(`the copy of "${shipped}" has problems`);
-    // What it finds is shown with the result.
+    // Discovered values are shown later, with the result.
     const playbook = await fitToTarget(parsed.playbook, target, () => undefined, signal);
     const { drill, ...resolved } = await resolveDrill({ playbook, registry, target, seed: 0, shell: io }, facts, signal);
     const danger = drill !== null && drill.dangers.length > 0 ? say`it would take down the API or etcd's quorum here` : null;

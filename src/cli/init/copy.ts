@@ -1,4 +1,4 @@
-// Shipped playbooks as the user's own.
+// Copies bundled playbooks for the user to edit.
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
@@ -23,7 +23,7 @@ export async function copyOf(wanted: string, header: string): Promise<string> {
   return text.replace(/^# yaml-language-server: .*\n/, () => header);
 }
 
-/** Without the example's owner and disposable cluster, due with the quarter's exercise, and allowed on production if that is where it will run. */
+/** Copies a playbook without its example owner and target, makes it quarterly, and allows production if it will run there. */
 export async function copyForExercise(shipped: string, environment: Environment): Promise<string> {
   const text = (await copyOf(shipped, "")).replace(/^ {2}(?:owner|target): .*\n/gm, "").replace(/^( {2}cadence:) .*/m, "$1 quarterly");
   return environment === "production" ? text.replace(/^spec:\n/m, "$&  environments: [disposable, staging, production]\n") : text;

@@ -19,29 +19,32 @@ function folder(): string {
   return cwd;
 }
 
-test.each(["staging", "production"] as const)("an exercise for %s loads as written, and nothing was touched", async (environment) => {
-  const { io } = keptIo(folder());
-  const target = memoryTarget({ kubernetes: "kubeadm", environment });
-  const draft = await draftExercise(io, target, ".", ENGLISH);
-  await writeDraft(io, draft, ".", "SLA 4", ENGLISH);
-  const playbooks = (await loadPlaybooks(io, [suitePath(".", target.name)], await loadRegistry(), {}, false)) ?? [];
-  const names = playbooks.map(({ name }) => name);
-  expect(names).toContain("apiserver-kill");
-  expect(names.includes("node-drain")).toBe(environment === "staging");
-  for (const { environments } of playbooks) expect(environments.includes("production")).toBe(environment === "production");
-  expect(readFileSync(join(io.cwd, "exercises", target.name, "apiserver-kill.yaml"), "utf8")).toContain('source: "SLA 4"');
-  expect(target.performed).toEqual([]);
-  await expect(writeDraft(io, draft, ".", "", ENGLISH)).rejects.toThrow("already exists");
-});
+test.each(["staging", "production"] as const)(
+  "an exercise drafted for %s loads as written and leaves the cluster untouched",
+  async (environment) => {
+    const { io } = keptIo(folder());
+    const target = memoryTarget({ kubernetes: "kubeadm", environment });
+    const draft = await draftExercise(io, target, ".", ENGLISH);
+    await writeDraft(io, draft, ".", "SLA 4", ENGLISH);
+    const playbooks = (await loadPlaybooks(io, [suitePath(".", target.name)], await loadRegistry(), {}, false)) ?? [];
+    const names = playbooks.map(({ name }) => name);
+    expect(names).toContain("apiserver-kill");
+    expect(names.includes("node-drain")).toBe(environment === "staging");
+    for (const { environments } of playbooks) expect(environments.includes("production")).toBe(environment === "production");
+    expect(readFileSync(join(io.cwd, "exercises", target.name, "apiserver-kill.yaml"), "utf8")).toContain('source: "SLA 4"');
+    expect(target.performed).toEqual([]);
+    await expect(writeDraft(io, draft, ".", "", ENGLISH)).rejects.toThrow("already exists");
+  },
+);
 
-test("where nothing can run, each reason is told", async () => {
+test("if no drill can run, each reason is printed", async () => {
   const { io, ran } = keptIo(folder());
   const target = memoryTarget({ members: 1 });
   await expect(draftExercise(io, target, ".", ENGLISH)).rejects.toMatchObject({ code: "GUARD_REFUSED" });
   expect(ran(0).err.match(/^left out: /gm)).toHaveLength(7);
 });
 
-test("what a cluster said stays text, and no placeholder becomes a statement", () => {
+test("values from the cluster are escaped, and placeholders stay comments", () => {
   const text = 'a"}\nkind: #';
   const drills = [{ name: "p", title: "", text: "", assumption: say`First exercise`, set: { selector: text, namespace: "007" } }];
   const suite = readSuite(suiteText({ drills, leftOut: [{ shipped: "q", reason: text }], notNow: [] }, "prod", CHINESE), "s.yaml");

@@ -1,4 +1,4 @@
-// `init --for`: a first exercise for one cluster.
+// Drafts a first exercise for one cluster, for `init --for`.
 import { join } from "node:path";
 import type { Io } from "../../app/io.ts";
 import { errorOf } from "../../core/errors.ts";
@@ -15,7 +15,7 @@ export function suitePath(folder: string, targetName: string): string {
   return join(folder, "exercises", `${targetName}.yaml`);
 }
 
-/** Throws GUARD_REFUSED where the cluster is another one than was added, or no drill can run on it. */
+/** Throws GUARD_REFUSED if the cluster is not the one that was added, or no drill can run on it. */
 export async function draftExercise(io: Io, target: Target, folder: string, language: Language): Promise<Draft> {
   const { name, identity, environment } = target;
   if (identity?.ok === false) throw errorOf("GUARD_REFUSED", identity.message ?? known(identity.detail));

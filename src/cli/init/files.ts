@@ -1,4 +1,4 @@
-// Writes what `init` drafted, with the source of the user's objectives filled in.
+// Writes the files that `init` drafted, with the source of the user's objectives filled in.
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Io } from "../../app/io.ts";
@@ -9,11 +9,11 @@ import { writeText } from "../write-text.ts";
 
 export interface Draft {
   readonly files: readonly { readonly path: string; readonly text: string }[];
-  /** Printed once they are written. */
+  /** Printed after the files are written. */
   readonly summary: readonly Text[];
 }
 
-/** Reports are large and come anew with every run; the ledger is the part worth keeping. */
+/** Reports are large and every run adds more, so only the ledger is worth committing. */
 const REPORTS_IGNORE = "*\n!.gitignore\n!ledger.jsonl\n";
 
 export function refuseExisting({ cwd }: Io, paths: readonly string[]): void {
@@ -42,10 +42,10 @@ export async function writeDraft(
   io.stdout.write(printLines(["", ...summary], language));
 }
 
-/** An objective's source that is still ours: quoted or not, to the end of its line. */
+/** Matches an objective's placeholder source, quoted or not, to the end of the line. */
 const EXAMPLE = /^( +source: )"?Replace (?:this|(?:by|with) your own)\b.*$/m;
 
-/** Empty without an answer: the objectives stay examples, and reports say so. */
+/** Returns "" without an answer. The objectives then stay examples, and reports mark them as such. */
 async function askForSource({ isTTY, ask, interrupted }: Io): Promise<string> {
   if (!isTTY) return "";
   const question = "Where were your recovery objectives agreed? (a contract, a ticket, a meeting; Enter: not yet)";
@@ -57,6 +57,6 @@ async function askForSource({ isTTY, ask, interrupted }: Io): Promise<string> {
 }
 
 function withSource(text: string, source: string): string {
-  // A string in JSON is one in YAML, whatever is in it.
+  // Any JSON string is a valid YAML string.
   return source === "" ? text : text.replace(new RegExp(EXAMPLE, "gm"), (_line, key: string) => `${key}${JSON.stringify(source)}`);
 }

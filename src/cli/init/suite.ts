@@ -1,13 +1,13 @@
-// The suite of a first exercise. What only people know stays a comment: a placeholder must not end up in a report as evidence.
+// The suite of a first exercise. Fields only the user can fill in stay comments, so no placeholder ends up in a report as evidence.
 import { oneLine } from "../../report/html/escape.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
 import type { Choice } from "./choose.ts";
 
 export const NOT_CONSIDERED = say`A first exercise also leaves out lost nodes, partitions, lost quorum and restores in place. See them with: firedrill list`;
 
-/** `folder` holds the playbooks, and lies beside the suite. */
+/** `folder` holds the playbooks and is next to the suite. */
 export function suiteText({ drills, leftOut }: Choice, folder: string, language: Language): string {
-  // A string in JSON is one in YAML, whatever is in it.
+  // Any JSON string is a valid YAML string.
   const quoted = (text: Text): string => JSON.stringify(messageText(text, language));
   const comment = (text: Text): string => `# ${oneLine(messageText(text, language))}`;
   const entries = drills.flatMap(({ name, set }) => {

@@ -11,7 +11,7 @@ import { messageJson, say } from "../../text/say.ts";
 import { shellWords } from "../../util/shell-words.ts";
 import { tellGithub } from "../github-summary.ts";
 
-/** `again`: the arguments of the `run` that continues it. */
+/** `again` holds the `run` arguments that continue the exercise. */
 export function printExercise(io: Io, result: ExerciseResult, { json = false, language }: Display, again: readonly string[]): void {
   const { record, runs, dir } = result;
   const { id, state, outcome, exitCode, verdict, leftBroken } = record;

@@ -8,7 +8,7 @@ import { recoveryPrinter } from "./recovery.ts";
 import { printRehearsal } from "./rehearsal.ts";
 import { printRuns } from "./runs.ts";
 
-/** A pod's log reads like the output of the commands that do the same work. */
+/** Makes a pod's log match the output of the equivalent commands. */
 export function fleetPrinter(language: Language): FleetPrinter {
   const noFlags = (): readonly string[] => [];
   return {

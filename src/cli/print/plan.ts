@@ -14,7 +14,7 @@ export interface PlanPrinting {
   readonly json?: boolean;
   readonly verbose?: boolean;
   readonly out: string | undefined;
-  /** The given flags among these, for the commands that are suggested next. */
+  /** Returns the arguments the user gave for these flags, for suggested follow-up commands. */
   readonly words: (flags: readonly string[]) => readonly string[];
 }
 
@@ -44,7 +44,7 @@ export function printExercisePlan(io: Io, planned: PlannedExercise, options: Pla
   }
 }
 
-/** What comes after a plan for a cluster that others use. Nothing for a disposable one. */
+/** Next steps after planning against a shared cluster. Empty for a disposable one. */
 function nextAfterPlan({ target, needsApproval }: Planned, planFile: string | undefined, playbook: string): readonly string[] {
   if (target.environment === "disposable") return [];
   const where = targetText(target);

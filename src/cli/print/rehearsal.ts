@@ -8,7 +8,7 @@ import { shellWords } from "../../util/shell-words.ts";
 import type { PlanPrinting } from "./plan.ts";
 import { printRuns } from "./runs.ts";
 
-/** A rehearsal that needs a saved plan ends with the commands that make and run one. */
+/** Prints a rehearsal. If it needs a saved plan, adds the commands that create and run one. */
 export async function printRehearsal(io: Io, { request, done }: Rehearsal, display: Display, given: PlanPrinting["words"]): Promise<void> {
   await printRuns(io, done, display);
   const refused = done.find(({ record }) => record?.guards.some(({ guard, ok }) => guard === "consent" && !ok) === true);
@@ -17,7 +17,7 @@ export async function printRehearsal(io: Io, { request, done }: Rehearsal, displ
   (display.json === true ? io.stderr : io.stdout).write(printLines(commands, display.language));
 }
 
-/** Unwrapped, so that they can be pasted. */
+/** The commands are not wrapped, so they can be pasted. */
 function planCommands(
   { kind, playbook, parameters, unplanned }: RehearsalRequest,
   given: PlanPrinting["words"],

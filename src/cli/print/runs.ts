@@ -8,7 +8,7 @@ import { listNames } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 
-/** Prints how runs ended: the summary of each, repetitions, totals. */
+/** Prints each run's summary, then repetition statistics and totals. */
 export async function printRuns(io: Io, done: readonly RunDone[], options: Display & { readonly repeat?: number }): Promise<void> {
   const { language, repeat = 1 } = options;
   if (options.json) {
@@ -48,7 +48,7 @@ export async function printRuns(io: Io, done: readonly RunDone[], options: Displ
   }
 }
 
-/** In a GitHub Actions job, adds the runs that count to the step's summary. */
+/** In a GitHub Actions job, adds the runs to the step summary, except those replaced by a retry. */
 export async function printGithubSummary(io: Io, done: readonly RunDone[], { json = false, language }: Display): Promise<void> {
   const { tellGithub } = await import("../github-summary.ts");
   const counting = done.filter(({ isRetried }) => isRetried !== true);

@@ -1,10 +1,10 @@
-// Roles as objects for `kubectl apply`, and as YAML that says of each rule what needs it.
+// Renders roles as objects for `kubectl apply`, and as YAML with the reason for each rule.
 import { PROBES_NAMESPACE } from "../../core/kube/permission.ts";
 import type { RoleRule, Roles } from "./roles.ts";
 
 const API_GROUP = "rbac.authorization.k8s.io";
 
-/** Who gets the roles; a service account is made, with its namespace. */
+/** The subject bound to the roles. A service account is created along with its namespace. */
 export type Subject =
   | { readonly kind: "User" | "Group"; readonly name: string }
   | { readonly kind: "ServiceAccount"; readonly name: string; readonly namespace: string };
@@ -24,7 +24,7 @@ const PROBES: ManifestObject = {
   metadata: { name: PROBES_NAMESPACE, labels: { "pod-security.kubernetes.io/enforce": "restricted" } },
 };
 
-/** In the order in which they can be applied. */
+/** Builds the objects in the order they can be applied. */
 export function manifestOf(roles: Roles, name: string, subject: Subject | null): readonly ManifestObject[] {
   const account: readonly ManifestObject[] =
     subject?.kind === "ServiceAccount"
@@ -51,18 +51,18 @@ export function manifestOf(roles: Roles, name: string, subject: Subject | null):
   ];
 }
 
-/** OpenShift would otherwise reset the first label, and keep pods to its default nodes. */
+/** Without these settings, OpenShift would reset the first label and restrict pods to its default nodes. */
 export function privilegedNamespace(name: string): ManifestObject {
   const labels = { "pod-security.kubernetes.io/enforce": "privileged", "security.openshift.io/scc.podSecurityLabelSync": "false" };
   return { apiVersion: "v1", kind: "Namespace", metadata: { name, labels, annotations: { "openshift.io/node-selector": "" } } };
 }
 
-/** Objects as the API takes them, without the reasons. */
+/** Strips the reasons, leaving objects the API accepts. */
 export function plainObjects(objects: readonly ManifestObject[]): readonly object[] {
   return objects.map(({ rules, ...object }) => ({ ...object, ...(rules === undefined ? {} : { rules: rules.map(({ rule }) => rule) }) }));
 }
 
-/** One document an object. JSON is YAML: whatever somebody calls a namespace stays text. */
+/** One document per object. Values are written as JSON, so any namespace name stays a string. */
 export function manifestYaml(objects: readonly ManifestObject[]): string {
   return objects.map((object) => `---\n${documentOf(object)}`).join("");
 }

@@ -10,13 +10,13 @@ async function rbac(...set: readonly string[]) {
 
 const SCALES_DNS = /namespace: "kube-system" \}\nrules:\n(?: {2}.*\n)*.*deployments/;
 
-test("a parameter for one playbook leaves the other's roles where they are", async () => {
+test("a parameter scoped to one playbook does not move the other's roles", async () => {
   const { code, out, err } = await rbac("pod-kill.namespace=front");
   expect([code, out.includes('namespace: "front"'), out.includes('"demo"'), SCALES_DNS.test(out)]).toEqual([0, true, false, true]);
   expect(err).toMatch(/^note: applying these replaces earlier roles named "firedrill".*\n$/);
 });
 
-test("roles that move together, or go to a default namespace, are pointed out", async () => {
+test("a note warns about roles that move together or use a default namespace", async () => {
   expect((await rbac("namespace=front")).err).toContain("moves the roles of all of pod-kill, coredns-outage");
   expect((await rbac()).err).toContain("--set pod-kill.namespace=NAMESPACE");
 });

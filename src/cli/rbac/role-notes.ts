@@ -1,9 +1,9 @@
-// Warnings to read before the printed roles are applied: a role replaces its namesake, and some namespaces are only defaults.
+// Warnings to read before applying the printed roles. A role replaces any of the same name, and some namespaces are only defaults.
 import type { Playbook } from "../../core/playbook.ts";
 import { say, type Text } from "../../text/say.ts";
 import type { Roles } from "./roles.ts";
 
-/** `set`: as `--set` gave it. */
+/** `set` holds the raw `--set` values. */
 export function roleNotes(
   playbooks: readonly Playbook[],
   set: Readonly<Record<string, string>>,

@@ -1,4 +1,4 @@
-// Permissions as roles of Kubernetes: each thing once, with everything that needs it.
+// Turns permissions into Kubernetes roles, with one rule per resource and all the reasons for it.
 import { groupOf, KUBE_VERBS, type KubeAccess, type KubeVerb, mergeAccesses, resourceOf } from "../../core/kube/permission.ts";
 import type { AskedPermission } from "../../runner/guards/permissions.ts";
 import { messageText } from "../../text/say.ts";
@@ -11,7 +11,7 @@ export interface RoleRule {
     readonly nonResourceURLs?: readonly string[];
     readonly verbs: readonly KubeVerb[];
   };
-  /** Parts of a run, each with what it does with it. */
+  /** The parts of a run that need this rule, and their purposes. */
   readonly needs: readonly { readonly by: string; readonly purposes: readonly string[] }[];
 }
 
@@ -20,10 +20,10 @@ export interface Roles {
   readonly byNamespace: ReadonlyMap<string, readonly RoleRule[]>;
 }
 
-/** Open to every user by Kubernetes' own roles system:discovery and system:public-info-viewer. */
+/** Open to every user through the built-in roles system:discovery and system:public-info-viewer. */
 const PUBLIC: ReadonlySet<string> = new Set(["/readyz", "/version", "/apis"]);
 
-/** Roles that allow all of it, and nothing that was not asked for. */
+/** Builds roles that grant exactly the requested permissions. */
 export function rolesFor(asked: readonly AskedPermission[]): Roles {
   const accesses = mergeAccesses(asked).filter(({ access }) => !PUBLIC.has(access.on));
   const places = new Map<string, { readonly first: KubeAccess; readonly verbs: Set<KubeVerb>; readonly reasons: Set<AskedPermission> }>();

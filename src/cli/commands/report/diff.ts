@@ -74,7 +74,7 @@ interface Compared {
   readonly worse: boolean;
 }
 
-/** `say`: null for JSON. */
+/** Compares two runs. A null `language` selects JSON. */
 async function runs(io: Io, reportsDir: string, a: string, b: string, language: Language | null): Promise<Compared> {
   const [{ readRecord }, { diffRuns }, { renderRunDiff }, { oneLine }, { messageJson, messageText }] = await Promise.all([
     import("../../../evidence/run-summary.ts"),

@@ -103,7 +103,7 @@ function pathOf(io: Io, path: string | undefined): string | null {
   return path === undefined ? null : resolve(io.cwd, path);
 }
 
-/** null: nothing is to be redacted. */
+/** The fields to redact, or null without --redact. */
 async function fieldsOf(options: ParsedOptions): Promise<ReadonlySet<RedactField> | null> {
   const { REDACT_FIELDS } = await import("../../../evidence/redact/rules.ts");
   const all = Object.keys(REDACT_FIELDS) as RedactField[];

@@ -74,7 +74,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return EXIT.passed;
 }
 
-/** In pieces of some size: a line at a time would be a system call for each sample. */
+/** Writes in chunks, to avoid one system call per sample. */
 function printAll(io: Io, lines: Iterable<string>): void {
   let piece = "";
   for (const line of lines) {

@@ -1,4 +1,4 @@
-// Reviews as a person makes them, on copies of a sample run that is sealed and signed.
+// Runs the review command on copies of a sealed and signed sample run.
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -19,13 +19,13 @@ import { sha256 } from "../../../util/digest.ts";
 import { help, run } from "./review.ts";
 
 const RUNS = fileURLToPath(new URL("../../../../test/fixtures/runs/", import.meta.url));
-/** Two that passed. */
+/** Two runs that passed. */
 const [FIRST = "", SECOND = ""] = readdirSync(RUNS).filter((name) => /-(leader-crash|total-loss-restore)-/.test(name));
 const RUN_KEY = generateKey(undefined);
 const REVIEW_KEY = generateKey(undefined);
 const OTHER_KEY = generateKey(undefined);
 
-/** Both with their reports, made once for all tests. */
+/** Both runs with their reports, rendered once for all tests. */
 const rendered = mkdtempSync(join(tmpdir(), "fd-review-runs-"));
 beforeAll(() => {
   for (const name of [FIRST, SECOND]) {
@@ -57,7 +57,7 @@ const FINDINGS = `findings:
   - { title: The runbook is old, severity: low }
 `;
 
-/** A first revision with two findings, signed by the review's key. */
+/** Writes a first revision with two findings, signed with the review key. */
 async function reviewed(): Promise<void> {
   writeFileSync(join(cwd, "r.yaml"), FINDINGS);
   const ran = await review(["--file", "r.yaml", "--reviewer", "Bo", "--decision", "accepted-with-findings", "--key", "review.pem"]);
@@ -68,7 +68,7 @@ function known(name: "review" | "other" | "run", role: KeyRole, limits: Partial<
   return { ...singleKey(`${name}.pub`, cwd, role), ...limits };
 }
 
-/** Names and details of what does not hold. */
+/** Names and details of the checks that fail. */
 function broken(keys: readonly KnownKey[]): readonly string[] {
   return verifyReview(dir, keys)
     .checks.filter(({ ok }) => !ok)
@@ -91,7 +91,7 @@ function rewrite(change: (review: Review) => Review): void {
   writeFileSync(join(dir, "review.json"), renderReview(change(stored())));
 }
 
-test("a review is written beside the run, whose own files keep their bytes; its second key verifies", async () => {
+test("a review leaves the run's files unchanged and verifies with its own key", async () => {
   const before = digests();
   expect(await review([])).toEqual({ code: 0, out: `${FIRST}: not reviewed\n`, err: "" });
   await reviewed();
@@ -115,7 +115,7 @@ test("a review is written beside the run, whose own files keep their bytes; its 
   expect(verifyReview(dir, keys).checks.map(({ name }) => name)).toEqual(["review", "reviewed run", "review signature", "review key"]);
 });
 
-test("it is shown with the age of each finding, and as JSON", async () => {
+test("a review is shown with each finding's age, as text or JSON", async () => {
   await reviewed();
   const { out } = await review([]);
   expect(out).toContain(`${FIRST}: accepted-with-findings by Bo, `);
@@ -130,7 +130,7 @@ test("it is shown with the age of each finding, and as JSON", async () => {
   ]);
 });
 
-test("each change is a revision that follows from the one before, whose signature is kept", async () => {
+test("each change adds a chained revision and keeps the previous signature", async () => {
   await reviewed();
   const first = readFileSync(join(dir, "review.json"));
   const by = ["--reviewer", "Cy", "--key", "review.pem"];
@@ -150,7 +150,7 @@ test("each change is a revision that follows from the one before, whose signatur
   expect(broken([known("review", "review")])).toEqual([]);
 });
 
-test("a finding that is given again changes, and none goes away", async () => {
+test("resubmitting a finding updates it and removes no others", async () => {
   await reviewed();
   writeFileSync(
     join(cwd, "r.yaml"),
@@ -164,7 +164,7 @@ test("a finding that is given again changes, and none goes away", async () => {
   ]);
 });
 
-test("problems of the file come with their place, and nothing is written", async () => {
+test("errors in the review file are reported with their position, and nothing is written", async () => {
   writeFileSync(join(cwd, "r.yaml"), "reviewer: Bo\ndecision: fine\n");
   const ran = await review(["--file", "r.yaml", "--key", "review.pem"]);
   expect(ran.code).toBe(2);
@@ -184,14 +184,14 @@ test.each([
   [["--reviewer", "Bo", "--note", "x"], "--note and --retested-by belong to"],
   [["--reviewer", "Bo", "--close", "F1", "--retested-by", FIRST], "a run cannot be its own retest"],
   [["--reviewer", "Bo", "--decision", "accepted", "--unsigned"], "--key signs and --unsigned does not"],
-])("%j is refused", async (args, message) => {
+])("report review rejects %j", async (args, message) => {
   const ran = await review([...args, "--key", "review.pem"]);
   expect(ran.code).toBe("USAGE");
   expect(ran.err).toContain(message);
   expect(readReview(dir).review).toBeNull();
 });
 
-test("contradictions with what is there are refused", async () => {
+test("changes that contradict the existing review are rejected", async () => {
   await reviewed();
   const by = ["--reviewer", "Bo", "--key", "review.pem"];
   expect((await review(["--decision", "accepted", ...by])).err).toContain("findings are open: F1, F2");
@@ -206,7 +206,7 @@ test("contradictions with what is there are refused", async () => {
   expect(stored().revision).toBe(1);
 });
 
-test("a run cannot have retested what was found after it; another playbook is noted", async () => {
+test("a retest must be newer than the run it retests, and a different playbook gets a note", async () => {
   await reviewed();
   const by = ["--reviewer", "Bo", "--key", "review.pem"];
   expect((await review(["--retest-of", SECOND, ...by])).err).toContain(`run ${SECOND} is newer than the reviewed one, which cannot have`);
@@ -225,7 +225,7 @@ test("a run cannot have retested what was found after it; another playbook is no
   expect([code, err]).toEqual([0, expect.stringContaining(`note: run ${SECOND} is of playbook total-loss-restore, not of leader-crash`)]);
 });
 
-test("without a key nothing is written, unless that is what was asked for; the review says so", async () => {
+test("a review needs a key unless --unsigned is given, and is then marked unsigned", async () => {
   const args = ["--reviewer", "Bo", "--decision", "accepted"];
   expect(await review(args)).toMatchObject({ code: "USAGE" });
   expect(await review(args, { FIREDRILL_REVIEW_KEY: REVIEW_KEY.privatePem })).toMatchObject({ code: 0 });
@@ -240,17 +240,17 @@ test("without a key nothing is written, unless that is what was asked for; the r
   ).toContain("it is not signed");
 });
 
-test("the key that signed the run is refused; on a disposable target --same-key lets it, and says so", async () => {
+test("the run's own key is rejected, except with --same-key on a disposable target, which is recorded", async () => {
   const args = ["--reviewer", "Bo", "--decision", "accepted", "--key", "run.pem"];
   expect(await review(args)).toMatchObject({ code: "REVIEW_REFUSED" });
-  // Not by what the bundle says of itself alone: that is easily edited.
+  // The check must not rely only on the bundle's own claims, which are easy to edit.
   renameSync(join(dir, "run.att.sigstore.json"), join(cwd, "bundle"));
   expect(await review(args)).toMatchObject({ code: "REVIEW_REFUSED" });
   renameSync(join(cwd, "bundle"), join(dir, "run.att.sigstore.json"));
   expect((await review([...args, "--same-key"])).out).toContain("which signed the run, too");
   const keys = [known("run", "review")];
   expect(broken(keys)).toEqual([]);
-  // A review that hides it is found out.
+  // A review that hides the key reuse is detected.
   rewrite((old) => ({ ...old, sameKey: false }));
   expect(broken([])).toEqual(["review key: review.json, revision 1: the run's own key signed the review"]);
   const json = readFileSync(join(dir, "run.json"), "utf8");
@@ -259,7 +259,7 @@ test("the key that signed the run is refused; on a disposable target --same-key 
   expect((await review([...args, "--same-key"])).err).toContain("--same-key is for disposable targets");
 });
 
-test("an edited review, a foreign key, an expired key and a key for something else are each named", async () => {
+test("verification reports an edited review, an unknown key, an expired key and a key with the wrong role", async () => {
   await reviewed();
   expect(broken([known("other", "review")])).toEqual([
     `review signature: review.json, revision 1: key ${REVIEW_KEY.keyId} is not among the keys given`,
@@ -278,7 +278,7 @@ test("an edited review, a foreign key, an expired key and a key for something el
   ]);
 });
 
-test("a byte of review.json that changes is found without any key, wherever JSON cares or not", async () => {
+test("any changed byte in review.json is detected without a key, even if the JSON is equivalent", async () => {
   await reviewed();
   await review(["--close", "F1", "--note", "done", "--reviewer", "Bo", "--key", "review.pem"]);
   const good = readFileSync(join(dir, "review.json"), "utf8");
@@ -296,7 +296,7 @@ test("a byte of review.json that changes is found without any key, wherever JSON
   }
 });
 
-test("a revision that was changed or cut out of the history, and a finding that vanished, break the chain", async () => {
+test("an edited or removed revision, or a missing finding, breaks the chain", async () => {
   await reviewed();
   for (const note of ["one", "two"])
     await review([note === "one" ? "--close" : "--reopen", "F1", "--note", note, "--reviewer", "Bo", "--key", "review.pem"]);
@@ -315,7 +315,7 @@ test("a revision that was changed or cut out of the history, and a finding that 
   expect(problemOf({ ...whole, findings: [...whole.findings, ...whole.findings] })).toContain("two findings with the same id");
 });
 
-test("a run that changed after its review is told, and not reviewed further", async () => {
+test("a run that changed after its review is reported and cannot be reviewed further", async () => {
   await reviewed();
   const file = join(dir, "run.json");
   writeFileSync(file, readFileSync(file, "utf8").replace("passed", "failed"));
@@ -327,14 +327,14 @@ test("a run that changed after its review is told, and not reviewed further", as
   });
 });
 
-test("the review of another run does not pass for this one's", async () => {
+test("a review copied from another run fails verification", async () => {
   await reviewed();
   for (const name of ["review.json", "review.json.sig"]) cpSync(join(dir, name), join(cwd, "reports", SECOND, name));
   dir = join(cwd, "reports", SECOND);
   expect(broken([known("review", "review")])).toEqual(["reviewed run: run.json changed after the review"]);
 });
 
-test("a signature that a power cut kept from its name gets it; one without its review goes", async () => {
+test("a signature left pending by a power cut is renamed into place, and an orphaned one is removed", async () => {
   await reviewed();
   const waiting = join(dir, `.review.json.sig.${sha256(readFileSync(join(dir, "review.json")))}`);
   renameSync(join(dir, "review.json.sig"), waiting);
@@ -344,9 +344,9 @@ test("a signature that a power cut kept from its name gets it; one without its r
   expect(readdirSync(dir).filter((name) => name.startsWith("."))).toEqual([]);
 });
 
-test("a review that cannot be written leaves the one before it as it was, with its signature", async () => {
+test("a failed write leaves the previous review and its signature intact", async () => {
   await reviewed();
-  // As a full disk would: the new signature could be written, and the new review not.
+  // Simulates a full disk, where the new signature is written but the new review is not.
   mkdirSync(join(dir, `review.json.part-${process.pid}`));
   const ran = await review(["--close", "F1", "--note", "x", "--reviewer", "Bo", "--key", "review.pem"]);
   expect(ran).toMatchObject({ code: "DATA_DIR_UNUSABLE", err: expect.stringContaining("(EISDIR)") as string });
@@ -354,7 +354,7 @@ test("a review that cannot be written leaves the one before it as it was, with i
   expect(broken([known("review", "review")])).toEqual([]);
 });
 
-test("docs/evidence.md names options that exist, and openssl says the same of a signature", async () => {
+test("the options in docs/evidence.md exist, and openssl agrees on signature validity", async () => {
   const page = readFileSync(fileURLToPath(new URL("../../../../docs/evidence.md", import.meta.url)), "utf8");
   const lines = page.split("\n").filter((line) => line.startsWith("firedrill report review"));
   expect(lines.length).toBeGreaterThan(3);
@@ -369,7 +369,7 @@ test("docs/evidence.md names options that exist, and openssl says the same of a 
   expect(openssl()).not.toContain("OK");
 });
 
-test("hostile names stay text on the terminal", async () => {
+test("hostile names are escaped on the terminal", async () => {
   const hostile = "\u001b[2J<script>\u202e]]>\u0007" + "x".repeat(500);
   writeFileSync(
     join(cwd, "r.yaml"),

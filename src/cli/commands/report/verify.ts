@@ -123,7 +123,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return failed === 0 ? EXIT.passed : EXIT.failed;
 }
 
-/** A folder that has lost its journal is still one to look at. */
+/** Resolves a run's folder, even one that has lost its journal. */
 function folderOf(io: Io, name: string, reportsDir: string): string {
   const path = resolve(io.cwd, name);
   return ["SHA256SUMS", "run.json"].some((file) => existsSync(join(path, file))) ? path : runFolder(io, name, reportsDir);

@@ -107,7 +107,7 @@ function render(found: Inspection, io: Io): string {
   ].join("\n");
 }
 
-/** Columns as wide as their widest cell; the last runs on. */
+/** Pads each column but the last to its widest cell. */
 function aligned(rows: readonly (readonly string[])[]): readonly string[] {
   const widths = (rows[0] ?? []).map((_cell, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
   return rows.map((row) =>
