@@ -1,14 +1,14 @@
 import type { ClusterSchedule } from "../report/history/history.ts";
 import type { OffsiteCopy } from "../runner/offsite.ts";
 
-/** Where text goes. */
+/** An output stream. */
 export interface Sink {
   readonly write: (text: string) => void;
-  /** Width in characters; 80 when it is no terminal. Changes when the window does. */
+  /** Width in characters; 80 if not a terminal. Follows window resizes. */
   readonly columns: number;
 }
 
-/** The context of every function in `app`: all that it may use of the process. Made in cli/main.ts, and by hand in tests. */
+/** The only access to the process for functions in `app`. Created in cli/main.ts, or by hand in tests. */
 export interface Io {
   readonly stdout: Sink;
   readonly stderr: Sink;
@@ -16,20 +16,20 @@ export interface Io {
   readonly stdin: () => Promise<Uint8Array>;
   /** Standard input is not a terminal, so `ask` would fail. */
   readonly isUnattended?: boolean;
-  /** Asks the person at the terminal; USAGE when there is none. */
+  /** Prompts at the terminal; throws USAGE if there is none. */
   readonly ask: (question: string, signal: AbortSignal) => Promise<string>;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly cwd: string;
-  /** Standard output is a terminal that a person looks at. */
+  /** Standard output is an interactive terminal. */
   readonly isTTY: boolean;
   readonly color: boolean;
-  /** Where Firedrill keeps its own state. */
+  /** Firedrill's state directory. */
   readonly home: string;
-  /** Who is running this, as the machine knows them. */
+  /** Operating system user name. */
   readonly user: string;
   /** Aborts at the first Ctrl-C, SIGTERM or SIGHUP. */
   readonly interrupted: AbortSignal;
-  /** Set while the reports folder stands for a bucket. */
+  /** Set while the reports folder is backed by a bucket. */
   readonly bucket?: {
     readonly offsite?: OffsiteCopy;
     readonly summariesOnly?: boolean;

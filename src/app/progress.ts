@@ -2,7 +2,7 @@ import type { Progress } from "../report/progress/progress.ts";
 import type { Language } from "../text/say.ts";
 import type { Io } from "./io.ts";
 
-/** The form of progress and results. */
+/** Output format of progress and results. */
 export interface Display {
   readonly json?: boolean;
   readonly quiet?: boolean;
@@ -12,7 +12,7 @@ export interface Display {
   readonly language: Language;
 }
 
-/** The progress display that fits: JSON when asked, a live view on a terminal, plain lines elsewhere. */
+/** Opens the progress display: JSON if requested, a live view on a terminal, otherwise plain lines. */
 export async function openProgress(io: Io, options: Display): Promise<Progress> {
   if (options.json) return (await import("../report/progress/plain.ts")).jsonProgress(io.stdout);
   if (io.isTTY && !options.quiet)

@@ -1,6 +1,6 @@
 import type { Registry } from "../core/playbook.ts";
 
-/** Every drill, assertion and probe there is; loaded when first needed. */
+/** Lazily loads all drills, assertions and probes. */
 export async function loadRegistry(): Promise<Registry> {
   const [{ drills }, { assertions }, { probes }] = await Promise.all([
     import("../drills/index.ts"),

@@ -1,4 +1,4 @@
-// Signing as commands see it: where the key comes from, and closing a run's folder with it.
+// Finds the signing key and seals a run's folder with it.
 import { relative } from "node:path";
 import { errorLine } from "../core/errors.ts";
 import { findSigner } from "../evidence/find-signer.ts";
@@ -6,14 +6,14 @@ import type { Signer } from "../evidence/keys.ts";
 import { sealRun } from "../evidence/seal.ts";
 import type { Io } from "./io.ts";
 
-/** The key to sign runs with, or null. Read before anything is broken: a key that cannot be used must not be found out afterwards. Throws KEY_UNUSABLE. */
+/** Loads the signing key, or returns null. Call it before injecting a fault, so that a bad key is found early. Throws KEY_UNUSABLE. */
 export function signerOf(io: Pick<Io, "cwd" | "env" | "stderr">, flag: string | undefined): Signer | null {
   const found = findSigner({ flag, cwd: io.cwd, env: io.env, variable: "FIREDRILL_SIGNING_KEY" });
   if (found?.warning != null) io.stderr.write(`warning: ${found.warning}\n`);
   return found?.signer ?? null;
 }
 
-/** The same where work has to go on without a key that cannot be used: putting back what is broken comes before signing it. */
+/** Like `loadSigner`, but only warns about an unusable key, because recovery matters more than signing. */
 export function signerIfUsable(io: Pick<Io, "cwd" | "env" | "stderr">, flag: string | undefined): Signer | null {
   try {
     return signerOf(io, flag);
@@ -24,8 +24,8 @@ export function signerIfUsable(io: Pick<Io, "cwd" | "env" | "stderr">, flag: str
 }
 
 /**
- * Writes SHA256SUMS into a run's folder, and with a key signs it. What somebody has to know goes to `warn`, one sentence each: also that it
- * could not be done, for the run is over and its outcome does not hang on it.
+ * Writes SHA256SUMS to a run's folder and signs it if there is a key. Warnings and failures go to `warn`, one sentence each, because the run's
+ * outcome doesn't depend on sealing.
  */
 export function sealFolder(io: Pick<Io, "cwd">, dir: string, signer: Signer | null, warn: (text: string) => void): void {
   const shown = relative(io.cwd, dir) || ".";

@@ -1,4 +1,4 @@
-// From the Secrets of a management cluster to the clusters of a fleet.
+// Discovers a fleet's clusters from the management cluster's Secrets.
 
 import type { KubeClient } from "../core/kube/client.ts";
 import { ENVIRONMENTS, type Environment } from "../core/target/environment.ts";
@@ -9,7 +9,7 @@ import { CALL, throughOutage } from "./management.ts";
 import { type Endpoint, endpointOf, isSameCluster, isSameServer, type Secret, secretText } from "./secrets.ts";
 import { type ClusterSource, type Fleet, settingsOf } from "./settings.ts";
 
-/** Says where the credentials are, and holds none. */
+/** Points to the credentials but doesn't contain them. */
 export interface FleetCluster {
   readonly name: string;
   readonly environment: Environment;
@@ -20,7 +20,7 @@ export interface FleetCluster {
 
 export interface Listed {
   readonly clusters: readonly FleetCluster[];
-  /** Names that a Secret or the values give and that can't be drilled, with why. */
+  /** Clusters named by a Secret or the values that can't be drilled, with the reason. */
   readonly dropped: ReadonlyMap<string, Text>;
   readonly notes: readonly Text[];
 }
@@ -33,7 +33,7 @@ const SELECTORS = { kubeconfig: NAME_LABEL, clusterApi: CLUSTER_API_LABEL, argoc
 interface Found {
   readonly cluster: FleetCluster;
   readonly endpoint: Endpoint | null;
-  /** A label or the values give its name, so the user means a cluster of its own. */
+  /** The name comes from a label or the values, so the user means a distinct cluster. */
   readonly isNamed: boolean;
 }
 
@@ -61,7 +61,7 @@ export async function listClusters(kube: KubeClient, fleet: Fleet, signal: Abort
   return { ...listed, dropped: new Map([...listed.dropped, ...absent]) };
 }
 
-/** A cluster that is listed twice is drilled once, as the more careful of its environments. */
+/** A cluster that is listed twice is drilled once, with the stricter environment. */
 function withoutDoubles(found: readonly Found[]): Listed {
   const place = ({ cluster }: Found): string => `${cluster.namespace}/${cluster.secret}`;
   const dropped = new Map<string, Text>();
@@ -95,12 +95,12 @@ function withoutDoubles(found: readonly Found[]): Listed {
   return { clusters: clusters.toSorted((a, b) => (a.name < b.name ? -1 : 1)), dropped, notes };
 }
 
-/** Cluster API's providers for EKS and GKE write this one beside NAME-kubeconfig, with a credential plugin in place of a short token. */
+/** Name of the Secret that Cluster API's EKS and GKE providers write beside NAME-kubeconfig, with a credential plugin instead of a short-lived token. */
 export function userSecretName(secret: string): string {
   return secret.replace(/-kubeconfig$/, "-user-kubeconfig");
 }
 
-/** Its label calls it NAME-user, which another cluster may also be called. */
+/** Compares endpoints, because the copy is labelled NAME-user, which could also be another cluster's name. */
 async function isUserCopy(secret: Secret, all: readonly Secret[]): Promise<boolean> {
   if (!secret.metadata.name.endsWith("-user-kubeconfig")) return false;
   const main = all.find((other) => other !== secret && userSecretName(other.metadata.name) === secret.metadata.name);
@@ -110,13 +110,13 @@ async function isUserCopy(secret: Secret, all: readonly Secret[]): Promise<boole
 
 function nameOf(type: ClusterSource["type"], secret: Secret): string | null {
   const { name, labels = {} } = secret.metadata;
-  // Cluster API puts its label on the cluster's authorities and keys as well.
+  // Cluster API also labels the cluster's CA and key Secrets.
   if (type === "clusterApi" && name !== `${labels[CLUSTER_API_LABEL]}-kubeconfig`) return null;
   const given = { kubeconfig: name, clusterApi: labels[CLUSTER_API_LABEL], argocd: secretText(secret, "name") }[type];
   return clusterType.nameByContext?.(labels[NAME_LABEL] || given || name) ?? null;
 }
 
-/** Production unless a label or the values say otherwise; also when the label is misspelt. */
+/** Defaults to production unless a label or the values override it. A misspelt label also means production. */
 export function environmentOf({ clusters }: Fleet, name: string, ...secrets: readonly Secret[]): Environment {
   const labels = secrets.flatMap(({ metadata }) => metadata.labels?.[ENVIRONMENT_LABEL] ?? []);
   const labelled = labels.map((label) => ENVIRONMENTS.find((each) => each === label) ?? "production");

@@ -1,4 +1,4 @@
-// What a drill's pod gets of one cluster. Its init container writes it; the container that drills has no way to the management API.
+// Credentials of one cluster for a drill pod. The init container writes them, because the drill container has no access to the management API.
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { errorOf } from "../core/errors.ts";
@@ -15,7 +15,7 @@ import { endpointOf, isSameCluster, kubeconfigIn, type Secret, secretText } from
 import { type Fleet, settingsOf } from "./settings.ts";
 
 export interface Places {
-  /** Volumes of the chart, each a folder in this one. */
+  /** Parent folder of the chart's volumes. */
   readonly mounts: string;
   readonly playbooks: string;
   readonly credentials: string;
@@ -24,7 +24,7 @@ export interface Places {
 export const PLAN_FILE = "plan.json";
 export const OPERATOR_KEY = "operator-key";
 
-/** Read now, not when the round began, so a token that was renewed meanwhile is the new one. Gives the cluster as its Secret describes it now. */
+/** Reads the Secret now rather than at the start of the round, to pick up a renewed token. Returns the cluster as the Secret currently describes it. */
 export async function fetchCredentials(
   kube: KubeClient,
   fleet: Fleet,
@@ -52,7 +52,7 @@ export async function fetchCredentials(
   makeFolder(credentials, 0o700);
   if (sshSecret !== undefined) {
     const ssh = await read(fleet.namespace, sshSecret);
-    // OpenSSH refuses a key with a carriage return, or without its last line end.
+    // OpenSSH rejects a key with a carriage return or without a final newline.
     for (const key of Object.keys(ssh.data ?? {})) writeFileAtomic(join(credentials, key), `${secretText(ssh, key)}\n`);
   }
   writeFileAtomic(join(credentials, "kubeconfig"), kubeconfigIn(cluster.type, user?.isUsable === true ? user.secret : secret));
@@ -63,13 +63,13 @@ export async function fetchCredentials(
     [join(approvals, `${cluster.name}.approval.json`), "plan.approval.json"],
   ] as const)
     if (existsSync(from)) writeFileAtomic(join(credentials, name), readFileSync(from));
-  // Copied, because ssh-keygen refuses a key that a group may read.
+  // Copied because ssh-keygen rejects a group-readable key.
   const operatorKey = join(mounts, "operator", "ssh-privatekey");
   if (existsSync(operatorKey)) writeFileAtomic(join(credentials, OPERATOR_KEY), `${pastedText(readFileSync(operatorKey))}\n`);
   return cluster;
 }
 
-/** Cluster API's NAME-user-kubeconfig renews its token, if the image has its plugin. Null where it is absent or another cluster's. */
+/** Cluster API's NAME-user-kubeconfig, which renews its token if the image has its plugin. Null if it is missing or belongs to another cluster. */
 async function userCopyOf(
   main: Secret,
   secret: Secret | null,
@@ -82,7 +82,7 @@ async function userCopyOf(
   return { secret, isUsable: plugin === "" || programFolders().some((folder) => existsSync(resolve(folder, plugin))) };
 }
 
-/** The firedrill.config.yaml of a pod: its one cluster. Relative paths in it start at the playbooks' folder. */
+/** A pod's firedrill.config.yaml, with its single cluster. Paths in it are relative to the playbooks folder. */
 export function profileText(fleet: Fleet, { name, environment }: FleetCluster, { mounts, credentials }: Places): string {
   const { context, nodes, autoUndo, sshSecret, ssh, etcd, power, notify } = settingsOf(fleet, name);
   const sshFiles = { config: ["-F", ""], "ssh-privatekey": ["-i", ""], known_hosts: ["-o", "UserKnownHostsFile="] };

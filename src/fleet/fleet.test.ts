@@ -48,13 +48,13 @@ async function listed(secrets: readonly ReturnType<typeof secret>[], clusters: o
   return { ...found, kube, fleet, names: found.clusters.map(({ name, environment }) => `${name} ${environment}`) };
 }
 
-test("every wrong value is named in one pass", () => {
+test("all invalid values are reported at once", () => {
   expect(() => fleetWith({ sources: [{ type: "flux" }] }, { reports: "/tmp", waves: [["A"]] })).toThrow(/has 3 problems/);
   for (const path of ["../x", "a/../../x", "/etc"])
     expect(() => fleetWith(ALL_SOURCES, { approvals: { folder: path } })).toThrow("a folder inside the source");
 });
 
-test("the three kinds of Secrets give clusters, which are production unless somebody says otherwise", async () => {
+test("all three Secret types yield clusters, which default to production", async () => {
   const capi = { "cluster.x-k8s.io/cluster-name": "edge" };
   const { names } = await listed(
     [
@@ -70,7 +70,7 @@ test("the three kinds of Secrets give clusters, which are production unless some
   expect(names).toEqual(["edge production", "plain staging", "shop-eu production", "typo production"]);
 });
 
-test("a cluster that is listed twice is drilled once and carefully, and one name for two clusters not at all", async () => {
+test("a duplicate cluster is drilled once with the stricter environment; a name shared by two clusters is dropped", async () => {
   const { names, notes, dropped } = await listed([
     secret("a", { "firedrill.dev/cluster": "", ...STAGING }, { kubeconfig: at("same") }),
     secret("b", { "firedrill.dev/cluster": "" }, { kubeconfig: at("same") }),
@@ -80,7 +80,7 @@ test("a cluster that is listed twice is drilled once and carefully, and one name
   expect([names, notes.length, [...dropped.keys()]]).toEqual([["a production"], 1, ["twin"]]);
 });
 
-test("a pod reads its Secret as it is when its turn comes", async () => {
+test("a pod reads the current Secret when its turn comes", async () => {
   const argo = (token: string, labels: object) =>
     secret(
       "c",
@@ -101,7 +101,7 @@ test("a pod reads its Secret as it is when its turn comes", async () => {
 
 const named = (name: string) => ({ "firedrill.dev/cluster": name });
 
-test("one kubeconfig serves two clusters by its contexts; without them, the second is reported", async () => {
+test("one kubeconfig serves two clusters through contexts; without contexts, the second is dropped", async () => {
   const hosts = ["east", "west"];
   const kubeconfig = JSON.stringify({
     "current-context": "east",
@@ -127,7 +127,7 @@ async function fetched(secrets: Parameters<typeof listed>[0], clusters: object =
   return { names, read: (file: string) => readFileSync(join(credentials, file), "utf8") };
 }
 
-test("Cluster API's kubeconfig for users is preferred where its plugin is installed, and is no cluster of its own", async () => {
+test("Cluster API's user kubeconfig is preferred if its plugin is installed, and is not listed as a separate cluster", async () => {
   const pair = (command: string, host = "eks") => [
     secret("eks-kubeconfig", { "cluster.x-k8s.io/cluster-name": "eks", ...STAGING }, { value: at("eks", "short") }),
     secret(
@@ -157,7 +157,7 @@ test("Secrets that were saved on Windows work, and Argo CD's AWS profile is pass
   expect(read("kubeconfig")).toMatch(/"server":"https:\/\/c".*"--profile","ops"/);
 });
 
-test("a backup in the cluster becomes a playbook with values of its own; one in a bucket is restored by the pod", () => {
+test("an in-cluster backup adds a playbook with its own values; a bucket backup is restored by the pod", () => {
   const settings = { a: { backup: { from: "velero://schedule/nightly", maxAge: "2d" } }, b: { backup: "s3://b/etcd/" } };
   const fleet = fleetWith({ ...ALL_SOURCES, settings }, { playbooks: { run: ["pod-kill"], set: { "pod-kill": { namespace: "shop" } } } });
   expect(settingsOf(fleet, "a")).toMatchObject({
@@ -170,13 +170,13 @@ test("a backup in the cluster becomes a playbook with values of its own; one in 
   expect(() => fleetWith({ ...ALL_SOURCES, settings: { a: { backup: "dump:///x" } } })).toThrow("velero://");
 });
 
-test("a round passes only by runs of its own, and never by none", () => {
+test("a round passes only on its own runs, and never without any", () => {
   const attempts = [attempt("2026-12-21", "passed", { round: "first", playbook: "pod-kill" })];
   expect(hasPassedAll(attempts, "first", ["pod-kill"])).toBe(true);
   expect([hasPassedAll(attempts, "second", ["pod-kill"]), hasPassedAll(attempts, "first", [])]).toEqual([false, false]);
 });
 
-test("a cluster goes with the first wave that names it", () => {
+test("a cluster joins the first wave that names it", () => {
   const clusters = ["canary", "prod", "staging-1", "staging-2"].map((name) => ({ name }) as FleetCluster);
   const waves = inWaves(clusters, [["staging-2", "can"], ["staging-*"], ["none"]]);
   expect(waves.map((wave) => wave.map(({ name }) => name))).toEqual([["staging-2"], ["staging-1"], [], ["canary", "prod"]]);
@@ -203,7 +203,7 @@ test.each([
   ).toBe(code);
 });
 
-test("a failed limit is never tried again, a spent approval neither, and a broken cluster beats all", () => {
+test("a failed run or a spent approval is never retried, and a broken cluster takes precedence", () => {
   expect(needsTry([attempt("2026-12-21", "failed", { exitCode: 130 })])).toBe(false);
   expect(roundExit([tries("inconclusive")], false)).toBe(6);
   expect(roundExit([tries("inconclusive"), [attempt("2026-12-21", "error", { exitCode: 4 })]], true)).toBe(4);

@@ -15,7 +15,7 @@ export function openManagement(env: Readonly<Record<string, string | undefined>>
   return openOwnApi(env, defaultKubeconfig(env));
 }
 
-/** Repeats a call while the API is down. An API server that is starting also refuses with 403, until it has read its roles. */
+/** Retries a call while the API is down. A starting API server also returns 403 until it has loaded its roles. */
 export async function throughOutage<T>(call: () => Promise<T>, signal: AbortSignal): Promise<T> {
   let wasDown = false;
   for (const untilMs = monoMs() + OUTAGE_MS; ; await sleep(AGAIN_MS, signal)) {

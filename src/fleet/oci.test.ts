@@ -8,7 +8,7 @@ import { pullArtifact } from "./oci.ts";
 
 const CONTENT = "kind: Playbook\n";
 
-/** A registry that hands out tokens and redirects to its blobs, as the large ones do, with one file pushed by oras. */
+/** Pulls one oras-pushed file from a fake registry that issues tokens and redirects blob requests, like the major registries. */
 async function pull(title: string, served: string, password = "right"): Promise<string> {
   const dir = mkdtempSync(join(tmpdir(), "fd-oci-"));
   onTestFinished(() => rmSync(dir, { recursive: true }));
@@ -32,11 +32,11 @@ async function pull(title: string, served: string, password = "right"): Promise<
   return readFileSync(join(dir, "into", title), "utf8");
 }
 
-test("a file is pulled with a token, which its storage doesn't get", async () => {
+test("a file is pulled with a token that is not sent to blob storage", async () => {
   expect(await pull("weekly/kill.yaml", CONTENT)).toBe(CONTENT);
 });
 
-test("a wrong password, changed content and a path outside are refused", async () => {
+test("a wrong password, a digest mismatch and path traversal are rejected", async () => {
   await expect(pull("kill.yaml", CONTENT, "wrong")).rejects.toThrow("status 401");
   await expect(pull("kill.yaml", "kind: Other\n")).rejects.toThrow("doesn't match its digest");
   await expect(pull("../kill.yaml", CONTENT)).rejects.toThrow("lies outside");

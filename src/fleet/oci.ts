@@ -1,4 +1,4 @@
-// Pulls files from a registry, as `oras push` and `flux push artifact` put them there.
+// Pulls files pushed to a registry with `oras push` or `flux push artifact`.
 // Sources: github.com/opencontainers/distribution-spec/blob/main/spec.md, distribution.github.io/distribution/spec/auth/token
 import { writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
@@ -63,7 +63,7 @@ function registryReader(base: string, login: string | null, signal: AbortSignal)
       authorization = await answerChallenge(response.headers.get("www-authenticate") ?? "", login, signal);
       response = await ask();
     }
-    // Blobs often lie in a bucket, which must not get the registry's credentials.
+    // Blobs are often served from a bucket, which must not receive the registry's credentials.
     const location = response.headers.get("location");
     if (!response.ok && location !== null) response = await webRequest(new URL(location, url), { signal });
     if (!response.ok) throw refusal(say`status ${`${response.status}`}`);
@@ -92,7 +92,7 @@ function loginFor(dockerConfig: string | null, host: string): string | null {
   return `Basic ${textAt(entry, "auth") || Buffer.from(`${textAt(entry, "username")}:${textAt(entry, "password")}`).toString("base64")}`;
 }
 
-/** oras calls a plain file a tar layer too, so the content decides. */
+/** Detects the format from the content, because oras also labels a plain file as a tar layer. */
 async function unpack(layer: Readonly<Record<string, unknown>>, body: Buffer, into: string): Promise<void> {
   const write = (name: string, bytes: Buffer, flag: "w" | "a"): void => {
     const file = resolve(into, name);

@@ -1,4 +1,4 @@
-// Gets a fleet's playbooks into a folder: from a ConfigMap, a git repository or an OCI artifact.
+// Fetches a fleet's playbooks into a folder from a ConfigMap, a git repository or an OCI artifact.
 import { copyFileSync, existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { errorOf } from "../core/errors.ts";
@@ -13,7 +13,7 @@ import type { Fleet } from "./settings.ts";
 
 const GIT_MS = 300_000;
 
-/** Where the playbooks are, once they were fetched `into` a folder. */
+/** Path of the playbooks after they are fetched to `into`. */
 export function playbooksFolder({ playbooks }: Fleet, into: string): string {
   return join(into, playbooks.git?.path ?? playbooks.oci?.path ?? "");
 }
@@ -28,7 +28,7 @@ export async function fetchPlaybooks(fleet: Fleet, mounts: string, into: string,
   if (git !== undefined) await fetchGit(git, secret, into, signal);
   else if (oci !== undefined) await pullArtifact({ ...oci, dockerConfig: secret(".dockerconfigjson") }, into, signal);
   else if (configMap !== undefined) {
-    // A mounted ConfigMap is links into folders named "..data" and the like.
+    // A mounted ConfigMap consists of symlinks into folders such as "..data".
     for (const name of readdirSync(join(mounts, "playbooks")).filter((each) => !each.startsWith("..")))
       copyFileSync(join(mounts, "playbooks", name), join(into, name));
   }
@@ -36,7 +36,7 @@ export async function fetchPlaybooks(fleet: Fleet, mounts: string, into: string,
     throw errorOf("USAGE", say`there is no folder "${git?.path ?? oci?.path ?? ""}"`, say`correct the chart's values`);
 }
 
-/** Credentials go through the environment and private files, and are gone afterwards. */
+/** Passes credentials through the environment and private files, which are removed afterwards. */
 async function fetchGit(
   { url, ref }: NonNullable<Fleet["playbooks"]["git"]>,
   secret: (key: string) => string | null,

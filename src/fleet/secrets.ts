@@ -1,4 +1,4 @@
-// What a cluster's Secret holds, whichever tool wrote it.
+// Reads a cluster's Secret in any supported format.
 
 import { mergeKubeconfigs } from "../clients/kube/kubeconfig-files.ts";
 import { kubeconfigOf } from "../clients/kube/kubeconfig-text.ts";
@@ -14,17 +14,17 @@ export interface Secret extends KubeObject {
   readonly data?: Readonly<Record<string, string>>;
 }
 
-/** Where one context of a Secret leads. Fields that it doesn't set are empty. */
+/** Endpoint of one context in a Secret. Unset fields are empty. */
 export interface Endpoint {
   readonly server: string;
-  /** With one address, these still tell clusters apart: behind a gateway, a proxy or a tunnel. */
+  /** Distinguishes clusters that share an address behind a gateway, proxy or tunnel. */
   readonly route: string;
   readonly authority: string;
   /** The command of its credential plugin. */
   readonly plugin: string;
 }
 
-/** Null where the Secret is damaged; its pod says how. */
+/** Null if the Secret is malformed; its pod reports the details. */
 export async function endpointOf(type: ClusterSource["type"], secret: Secret, context: string | undefined): Promise<Endpoint | null> {
   try {
     const files = [{ file: secret.metadata.name, text: kubeconfigIn(type, secret) }];
@@ -49,7 +49,7 @@ export function isSameCluster(a: Endpoint | null, b: Endpoint | null): boolean {
 
 export function isSameServer(a: Endpoint | null, b: Endpoint | null): boolean {
   if (a === null || b === null) return false;
-  // A bundle holds the old authority beside the new one, and a Secret may name none.
+  // A CA bundle may hold both the old and the new CA, and a Secret may have none.
   return a.server === b.server && (a.authority.includes(b.authority) || b.authority.includes(a.authority));
 }
 

@@ -1,4 +1,4 @@
-// What a fleet's file says. The chart writes it from its values, whose schema is made from these definitions.
+// Schema of the fleet file. The chart renders the file from its values, whose schema is generated from these definitions.
 import { readFileSync } from "node:fs";
 import { z } from "zod";
 import { errorOf, errorText } from "../core/errors.ts";
@@ -16,7 +16,7 @@ const text = (): z.ZodString => z.string().min(1);
 const clusterName = z.string().regex(TARGET_NAME, { error: "a target's name has up to 40 lower-case letters, digits and dashes" });
 const bucketUrl = z.string().regex(/^s3:\/\/[^/]+/, { error: "write it as s3://BUCKET/PREFIX" });
 const value = z.union([z.string(), z.number(), z.boolean()]);
-/** A parameter for every playbook that has it, or a playbook's name with parameters for it alone. */
+/** Each entry is a parameter for every playbook that has it, or a playbook name with its own parameters. */
 const values = z.record(z.string(), z.union([value, z.record(z.string(), value)]));
 const backupUrl = z.string().regex(/^(s3|velero|cnpg):\/\/[^/]+/, {
   error: "write it as s3://BUCKET/PREFIX/, velero://schedule/NAME or cnpg://NAMESPACE/CLUSTER",
@@ -110,7 +110,7 @@ const fleetShape = z.strictObject({
 });
 export type Fleet = z.output<typeof fleetShape>["spec"];
 
-/** Throws USAGE with every problem and its place. */
+/** Throws USAGE, listing every problem with its position. */
 export function readFleet(file: string): Fleet {
   let content: string;
   try {
@@ -135,9 +135,9 @@ export function readFleet(file: string): Fleet {
 }
 
 export interface SettingsOf extends Omit<ClusterSettings, "playbooks" | "set" | "backup"> {
-  /** With the playbook of a backup that is restored in the cluster. */
+  /** Includes the restore playbook of an in-cluster backup. */
   readonly playbooks: readonly string[];
-  /** As `--set` takes them. */
+  /** In `--set` format. */
   readonly set: Readonly<Record<string, string>>;
   /** A backup in a bucket, which the pod restores by itself. */
   readonly snapshot: { readonly from: string; readonly maxAge: string | undefined } | null;
@@ -148,7 +148,7 @@ export function settingsOf({ clusters, playbooks }: Fleet, name: string): Settin
   const { backup: given, ...own } = (Object.hasOwn(clusters.settings, name) ? clusters.settings[name] : undefined) ?? {};
   const ownList = own.playbooks ?? clusters.defaults.playbooks;
   const list = ownList ?? playbooks.run;
-  // Values for the fleet's playbooks would be unknown parameters of other ones.
+  // Values for the fleet's default playbooks would be unknown parameters in other playbooks.
   const set = {
     ...(ownList === undefined && flatten(playbooks.set)),
     ...(own.playbooks === undefined && flatten(clusters.defaults.set)),
@@ -158,7 +158,7 @@ export function settingsOf({ clusters, playbooks }: Fleet, name: string): Settin
   if (given === undefined) return common;
   const { from, maxAge } = typeof given === "string" ? { from: given, maxAge: undefined } : given;
   if (from.startsWith("s3:")) return { ...common, snapshot: { from, maxAge } };
-  // A copy in the cluster is a drill like the others, with their guards, plans and approvals.
+  // An in-cluster restore is an ordinary drill, with the same guards, plans and approvals.
   const restore = from.replace(/:.*/s, "-restore");
   return {
     ...common,

@@ -1,4 +1,4 @@
-// Which playbooks a cluster's pod still has to run in this round. The bucket knows, so it holds for a pod that replaces another.
+// Decides which playbooks a cluster's pod still has to run in this round. The state is in the bucket, so it survives pod replacement.
 
 import { EXIT } from "../core/outcome.ts";
 import type { Attempt } from "../core/records/bucket-records.ts";
@@ -6,12 +6,12 @@ import { type Fleet, settingsOf } from "./settings.ts";
 
 /** The playbook that restores a cluster's snapshot from a bucket. */
 export const SNAPSHOT_PLAYBOOK = "backup-rehearsal";
-/** Like 3, but after the last try: the Job must not start another pod. */
+/** Like exit code 3, but after the last try, so that the Job starts no further pod. */
 export const EXIT_NO_RESULT = 6;
 const MAX_TRIES = 2;
 const FINAL: ReadonlySet<number | null> = new Set([EXIT.passed, EXIT.failed, EXIT.usage, EXIT.refused]);
 
-/** Everything that a round runs for a cluster with these playbooks. */
+/** The playbooks, plus the snapshot rehearsal if the cluster has one. */
 export function withSnapshot(fleet: Fleet, cluster: string, playbooks: readonly string[]): readonly string[] {
   return settingsOf(fleet, cluster).snapshot === null ? playbooks : [...playbooks, SNAPSHOT_PLAYBOOK];
 }
@@ -25,7 +25,7 @@ export function needsTry(tries: readonly Attempt[]): boolean {
   return tries.length < MAX_TRIES && !tries.some(({ exitCode, outcome }) => FINAL.has(exitCode) || outcome === "failed");
 }
 
-/** For the Job's podFailurePolicy. `tries`: those of each playbook. */
+/** Exit code for the Job's podFailurePolicy. `tries` holds one list per playbook. */
 export function roundExit(tries: readonly (readonly Attempt[])[], mayRepeat: boolean): number {
   const codes = tries.map((each) => each.at(-1)?.exitCode ?? null);
   if (codes.includes(EXIT.leftBroken)) return EXIT.leftBroken;
@@ -34,7 +34,7 @@ export function roundExit(tries: readonly (readonly Attempt[])[], mayRepeat: boo
   return worst ?? (codes.length > 0 && codes.every((code) => code === EXIT.passed) ? EXIT.passed : EXIT_NO_RESULT);
 }
 
-/** A pass needs a passed run in this very round: an earlier round's says nothing of it. */
+/** Only runs that passed in this round count. */
 export function hasPassedAll(attempts: readonly Attempt[], round: string, playbooks: readonly string[]): boolean {
   const tries = playbooks.map((playbook) => triesOf(attempts, round, playbook));
   return roundExit(tries, false) === EXIT.passed;

@@ -1,4 +1,4 @@
-// A round as Kubernetes runs it: one Indexed Job for each wave, one index for each cluster.
+// Runs a round on Kubernetes, with one Indexed Job per wave and one index per cluster.
 import { objectsAt, textAt, valueAt } from "../core/kube/api-signs.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import type { KubeObject, OwnerReference, Pod } from "../core/kube/objects.ts";
@@ -13,11 +13,11 @@ import { CALL, throughOutage } from "./management.ts";
 export const CLUSTERS_ANNOTATION = "firedrill.dev/clusters";
 export const ROUND_ANNOTATION = "firedrill.dev/round";
 const INDEX_ANNOTATION = "batch.kubernetes.io/job-completion-index";
-/** A Job's annotations hold 256 KiB. */
+/** A Job's annotations are limited to 256 KiB. */
 const MAX_IN_JOB = 1000;
 const POLL_EVERY_MS = 3_000;
 
-/** Each cluster goes with the first wave that names it, and the rest come last. A named wave may be empty. */
+/** Assigns each cluster to the first wave that names it; the rest come last. A named wave may be empty. */
 export function inWaves(clusters: readonly FleetCluster[], waves: readonly (readonly string[])[]): readonly (readonly FleetCluster[])[] {
   const patterns = waves.map((names) => new RegExp(`^(${names.map((name) => name.replace(/\*+/g, ".*")).join("|")})$`));
   const groups = groupBy(clusters, ({ name }) => patterns.findIndex((pattern) => pattern.test(name)));
@@ -38,7 +38,7 @@ export function roundOf({ name, uid }: OwnerReference): string {
   return `${name.slice(0, 45).replace(/-$/, "")}-${uid.slice(0, 5)}`;
 }
 
-/** Its name follows from the round's, so a pod that takes over a round finds the Job that is there. */
+/** The name is derived from the round's, so a pod that takes over a round finds the existing Job. */
 export function waveJob(template: KubeObject, { number, clusters, owner, namespace, leftSeconds }: Wave): KubeObject {
   const annotations = { [ROUND_ANNOTATION]: roundOf(owner), [CLUSTERS_ANNOTATION]: JSON.stringify(clusters) };
   const metadata = { ...template.metadata, name: `${roundOf(owner)}-w${number}`, namespace, annotations, ownerReferences: [owner] };
@@ -51,16 +51,16 @@ export function clustersOf(job: KubeObject): readonly FleetCluster[] {
 }
 
 export interface WaveEnd {
-  /** `stopped`: by a cluster left broken, by the deadline, or by somebody who deleted the Job. */
+  /** `stopped` means that a cluster was left broken, the deadline passed or the Job was deleted. */
   readonly state: "passed" | "not passed" | "stopped";
   readonly why: Text;
-  /** As its Job lists them, which may be older than this process. */
+  /** As listed in the Job, which may predate this process. */
   readonly clusters: readonly FleetCluster[];
-  /** By cluster: why its pod did not start. */
+  /** Reason why a pod did not start, keyed by cluster. */
   readonly stuck: ReadonlyMap<string, string>;
 }
 
-/** Creates the Job unless it exists, and waits for its end. */
+/** Creates the Job unless it exists, and waits for it to finish. */
 export async function runWave(kube: KubeClient, wanted: KubeObject, signal: AbortSignal): Promise<WaveEnd> {
   const { name, namespace = "" } = wanted.metadata;
   const where = { ...CALL, namespace };

@@ -9,13 +9,13 @@ const next = { drill: 1, planned: { title: "Crash" } } as DrillProgress;
 const { signal } = new AbortController();
 const promptWith = (ask: Io["ask"]) => stepPrompt({} as Io, { ask, line: () => undefined } as unknown as Screen, ENGLISH);
 
-test("a line that is no answer is named in the next question", async () => {
+test("the prompt quotes an invalid answer when it asks again", async () => {
   const asked: string[] = [];
   await promptWith(async (question) => (asked.push(question) === 1 ? "y" : "stop"))(next, signal);
   expect(asked[1]).toMatch(/^"y" is not an answer/);
 });
 
-test("the next question opens only when the last one has closed", async () => {
+test("a prompt opens only after the previous one has closed", async () => {
   const closing = deferred<string>();
   let asked = 0;
   const prompt = promptWith(async () => (++asked === 1 ? await closing.promise : "stop"));

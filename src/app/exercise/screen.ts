@@ -1,4 +1,4 @@
-// What the people in an exercise see and type: a board on a terminal, plain lines in a log, JSON for programs.
+// Exercise display and input: a live board on a terminal, plain lines in a log, JSON for programs.
 
 import { statSync } from "node:fs";
 import { join } from "node:path";
@@ -18,12 +18,12 @@ import type { Io } from "../io.ts";
 import { type Display, openProgress } from "../progress.ts";
 
 const REDRAW_EVERY_MS = 500;
-/** A line that arrives sooner was typed before the question, such as a second person's answer to the last one. */
+/** Input that arrives sooner was typed before the prompt, such as a second person's answer to the previous one. */
 const TYPED_AHEAD_MS = 300;
 const [HOME, CLEAR_SCREEN, CLEAR_LINE, CLEAR_BELOW] = ["\u001b[H", "\u001b[2J", "\u001b[K", "\u001b[J"];
 
 export interface Screen extends Progress {
-  /** Holds the board still while somebody types. */
+  /** Pauses redrawing while the user types. */
   readonly ask: Io["ask"];
 }
 
@@ -32,7 +32,7 @@ export async function openScreen(io: Io, dir: string, options: Display, hasLease
   return isBoard ? boardScreen(io, dir, options.language, hasLease) : await logScreen(io, dir, options, hasLease);
 }
 
-/** Calls `onChange` when the journal has grown. A journal that can't be read must not end a drill from a timer: the exercise notices by itself. */
+/** Calls `onChange` when the journal has grown. Read errors are ignored so that a timer can't abort a drill; the exercise detects them itself. */
 function follower(dir: string, onChange: () => void): () => void {
   let size = 0;
   return () => {
@@ -67,7 +67,7 @@ function boardScreen(io: Io, dir: string, language: Language, hasLease: boolean)
     event: board.event,
     line: ({ kind, text }) => {
       board.tell(text);
-      // No report repeats these, and the board will draw over them.
+      // Keep errors for later: they are in no report, and the board draws over them.
       if (kind === "bad") problems.push(`${messageText(oneLine(text), language)}\n`);
     },
     ask: async (question, signal) => {
@@ -119,7 +119,7 @@ async function logScreen(io: Io, dir: string, options: Display, hasLease: boolea
   };
 }
 
-/** Asks "go, skip or stop" at the terminal, or takes the next line of a pipe. Gives null when neither has an answer. */
+/** Asks "go, skip or stop" at the terminal, or reads the next line from a pipe. Returns null if there is no answer. */
 export function stepPrompt(
   io: Io,
   screen: Screen,
@@ -127,7 +127,7 @@ export function stepPrompt(
 ): (next: DrillProgress, signal: AbortSignal) => Promise<Answer | null> {
   let piped: Promise<string[]> | undefined;
   let asking: Promise<unknown> = Promise.resolve();
-  // A question that was answered elsewhere closes a moment later, and would take the next one's prompt and keyboard with it.
+  // Serialize prompts: one that was answered elsewhere closes late, and would steal the next prompt's display and input.
   const askInTurn: Io["ask"] = (question, signal) => {
     const answer = asking.then(() => screen.ask(question, signal));
     asking = answer.catch(() => undefined);
@@ -150,7 +150,7 @@ export function stepPrompt(
         remark = typed.trim() === "" ? "" : `${messageText(oneLine(why), language)}\n`;
       }
     } catch (error) {
-      // Anything else is the end of the terminal's input, or an answer from elsewhere.
+      // Any other error means that terminal input ended or the answer came from elsewhere.
       if (!(error instanceof FiredrillError)) return null;
       piped ??= io.stdin().then((bytes) => new TextDecoder().decode(bytes).split("\n"));
       const lines = await piped;

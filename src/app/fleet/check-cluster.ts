@@ -1,4 +1,4 @@
-// Whether a round could drill one cluster: each playbook is planned against it, with the guards of `firedrill plan`.
+// Checks that a round could drill a cluster, by planning each playbook against it with the guards of `firedrill plan`.
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { listObjects } from "../../clients/s3/objects.ts";
@@ -22,9 +22,9 @@ import { refuseUnasked } from "./run-playbooks.ts";
 
 export interface ClusterCheck {
   readonly problems: readonly Text[];
-  /** Refusals that may be over by the next round, such as a freeze. */
+  /** Refusals that may no longer apply in the next round, such as a change freeze. */
   readonly notNow: readonly Text[];
-  /** It did not answer, so nothing is known of its setup. */
+  /** The cluster is unreachable, so its setup is unchecked. */
   readonly isDown: boolean;
 }
 
@@ -40,7 +40,7 @@ export async function checkCluster(outer: FleetPod, kube: KubeClient, listed: Fl
     writeFileAtomic(configFile, profileText(fleet, cluster, places));
     await using target = await openTarget(io, { type: "cluster", name: cluster.name, configFile }, io.interrupted);
     refuseUnasked(pod, target);
-    // A calendar that can't be read throws here; the guard would take it for a freeze.
+    // Throws if the calendar is unreadable, which the guard would report as a freeze.
     target.freeze?.(wallNow(), wallNow());
     const { problems, notNow } = await planEach(pod, target);
     return { problems: [...problems, ...(await findSnapshotProblems(pod, cluster.name))], notNow, isDown: false };
@@ -61,7 +61,7 @@ async function planEach(pod: FleetPod, target: Target): Promise<Pick<ClusterChec
     const playbook = await fitToTarget(loaded, target, () => undefined, signal);
     const resolved = await resolveDrill({ playbook, registry, target, seed: freshSeed(), shell: pod.io }, facts, signal);
     problems.push(...resolved.reasons.map((why) => say`${playbook.name}: ${why}`));
-    // A round reads the same Secret, so its credentials would be no better.
+    // Credential problems are permanent, because a round reads the same Secret.
     for (const { guard, message, detail } of resolved.notNow)
       (guard === "credentials" ? problems : notNow).push(say`${playbook.name}: ${message ?? detail}`);
   }

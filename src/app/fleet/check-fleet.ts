@@ -1,4 +1,4 @@
-// What `helm test` runs: everything that a round needs, looked at without breaking anything.
+// Read-only check of everything that a round needs, run by `helm test`.
 
 import { openBucket } from "../../clients/s3/bucket.ts";
 import { EXIT } from "../../core/outcome.ts";
@@ -55,7 +55,7 @@ async function checkClusters(pod: FleetPod, print: (ok: boolean, text: Text) => 
     for (const why of notNow) pod.io.stderr.write(`note: ${messageText(say`${label}: ${say`refused just now: ${why}`}`)}\n`);
   }
   const ready = checks.filter(({ problems }) => problems.length === 0).length;
-  // One cluster that is down must not fail an upgrade of the chart. A mistake in the setup must.
+  // An unreachable cluster must not fail a chart upgrade, but a misconfiguration must.
   const isMisconfigured = dropped.size > 0 || checks.some(({ problems, isDown }) => problems.length > 0 && !isDown);
   print(ready > 0 && !isMisconfigured, say`${ready} of ${counted(playbooks.size, "cluster")} can be drilled`);
   return isMisconfigured ? EXIT.refused : ready > 0 ? EXIT.passed : EXIT.inconclusive;

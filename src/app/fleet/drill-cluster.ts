@@ -1,4 +1,4 @@
-// One index of a wave: finishes what a dead pod left, then runs what this round still needs on one cluster.
+// Runs one index of a wave: recovers after a dead pod, then runs the round's remaining playbooks on one cluster.
 
 import { join } from "node:path";
 import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
@@ -28,7 +28,7 @@ import { noteRefused } from "../run/refused.ts";
 import { type Assignment, type DrillPod, podFor, readAssignment } from "./pod.ts";
 import { approvedExercise, runPlaybooks } from "./run-playbooks.ts";
 
-/** A dead runner's mark on a node counts as alive for a minute. */
+/** A dead runner's lock on a node looks live for a minute. */
 const DEAD_AFTER_MS = 100_000;
 
 export async function drillCluster(outer: DrillPod): Promise<number> {
@@ -56,7 +56,7 @@ export async function drillCluster(outer: DrillPod): Promise<number> {
       earlier,
       outbox.attempts().map(({ attempt }) => attempt),
     );
-    // An approval counts once, unless its exercise was cut short.
+    // An approval is single-use, unless its exercise was interrupted.
     const isSpent = attempts.some((each) => each.round === round && each.approval !== undefined);
     return roundExit(tries(attempts), !isSpent || exercisesIn(outbox.reportsDir).some(canContinue));
   });
@@ -74,7 +74,7 @@ async function writeClusterPage({ io, language, print }: DrillPod, dir: string):
   return EXIT.passed;
 }
 
-/** Gives the exit code of `recover`. Sweeping starts whatever is down, so it comes only when the journal wasn't enough. */
+/** Returns the exit code of `recover`. A sweep starts everything that is down, so it runs only if recovery from the journal was not enough. */
 async function finishOpenRuns({ io, language, print }: DrillPod, bucket: Bucket, { cluster, round }: Assignment): Promise<number> {
   const attempts = await readAttempts(bucket, cluster.name, io.interrupted);
   const open = attempts.find(({ openOn }) => openOn?.type === "cluster");
@@ -95,7 +95,7 @@ async function finishOpenRuns({ io, language, print }: DrillPod, bucket: Bucket,
   return code === EXIT.leftBroken ? attempt(true) : code;
 }
 
-/** Leaves a ledger line for each playbook in `todo`, whatever happens. Gives 0 where those lines say how it went. */
+/** Writes a ledger entry for each playbook in `todo`, even on failure. Returns 0 if those entries hold the outcome. */
 async function work(
   pod: DrillPod,
   outbox: Outbox,
@@ -117,7 +117,7 @@ async function work(
     );
     const tried = new Set(outbox.attempts().flatMap(({ attempt }) => (before.has(attempt.run) ? [] : [attempt.playbook])));
     const rest = io.interrupted.aborted ? [] : names.filter((name) => !tried.has(name)).map((name) => ({ name }));
-    // That the cluster is broken stands with the run that broke it.
+    // A broken cluster is recorded against the run that broke it.
     await noteRefused(io, rest, where, why, exitCode === EXIT.refused ? undefined : { outcome: "error", exitCode: EXIT.inconclusive });
     return exitCode === EXIT.leftBroken || exitCode === EXIT.bug ? exitCode : EXIT.passed;
   };

@@ -1,4 +1,4 @@
-// What every command of a fleet finds in its pod.
+// Pod context shared by all fleet commands.
 
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
@@ -23,13 +23,13 @@ import type { RunDone } from "../run/run-many.ts";
 
 export interface FleetPod extends Places {
   readonly fleet: Fleet;
-  /** Where the whole source of the playbooks is fetched to. */
+  /** Folder that the full playbook source is fetched into. */
   readonly source: string;
-  /** Stands in the playbooks' folder, and is known by the fleet's name. */
+  /** Has the playbooks folder as its cwd and the fleet's name as its user. */
   readonly io: Io;
 }
 
-/** Prints the results of what a pod does. Each method takes the context in which that happened. */
+/** Prints a pod's results. Each method takes the context that produced the result. */
 export interface FleetPrinter {
   readonly runs: (io: Io, done: readonly RunDone[], language: Language) => Promise<void>;
   readonly exercisePlan: (io: Io, planned: PlannedExercise, planFile: string) => void;
@@ -37,7 +37,7 @@ export interface FleetPrinter {
   readonly rehearsal: (io: Io, rehearsal: Rehearsal) => Promise<void>;
   readonly recovery: (io: Io, hasSwept: boolean) => RecoveryListener;
   readonly index: (io: Io, file: string, history: IndexInput) => void;
-  /** Returns the exit code that the error stands for. */
+  /** Returns the error's exit code. */
   readonly error: (io: Io, error: unknown) => number;
 }
 
@@ -56,18 +56,18 @@ export function openPod(io: Io, file: string): FleetPod {
   return { fleet, ...places, io: { ...io, cwd: playbooks, user: `fleet ${fleet.name}` } };
 }
 
-/** A variable that the chart sets. */
+/** Reads an environment variable that the chart sets. */
 export function podVariable({ env }: Io, name: string): string {
   const value = env[name];
   if (value !== undefined) return value;
   throw errorOf("USAGE", say`${name} is not set`, say`run this command in a pod of the chart: docs/fleet.md`);
 }
 
-/** From the init container to the one that drills. */
+/** Data passed from the init container to the drill container. */
 export interface Assignment {
   readonly cluster: FleetCluster;
   readonly round: string;
-  /** Why its credentials or playbooks could not be fetched. */
+  /** Error from fetching the credentials or playbooks. */
   readonly problem: string | null;
 }
 
@@ -83,7 +83,7 @@ export function readAssignment({ credentials }: Places): Assignment {
   throw errorOf("USAGE", say`there is no file "${file}"`, say`run this command in a pod of the chart: docs/fleet.md`);
 }
 
-/** With the release of etcd's tools that the values choose for this cluster. */
+/** Selects the etcd tools release that the chart's values set for this cluster. */
 export function podFor<Pod extends FleetPod>(pod: Pod, cluster: string): Pod {
   const { etcdTools } = settingsOf(pod.fleet, cluster);
   return etcdTools === undefined ? pod : { ...pod, io: { ...pod.io, env: { ...pod.io.env, FIREDRILL_ASSETS: `/opt/etcd/${etcdTools}` } } };
@@ -95,7 +95,7 @@ export interface ClusterPlaybooks {
   readonly exercise: Suite | undefined;
 }
 
-/** Prints every problem. Throws PLAYBOOK_INVALID when there is one. */
+/** Prints all problems and throws PLAYBOOK_INVALID if there are any. */
 export async function playbooksOf({ io, fleet }: FleetPod, cluster: string): Promise<ClusterPlaybooks> {
   const { playbooks: names, set } = settingsOf(fleet, cluster);
   const read = await readNamedPlaybooks(io, names);

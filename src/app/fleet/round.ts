@@ -1,4 +1,4 @@
-// One round over a fleet. Its only state is its Jobs and the bucket, so another pod can take it up at any point.
+// Runs one round over a fleet. All state is in the Jobs and the bucket, so another pod can resume at any point.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -114,7 +114,7 @@ export function fleetRecord(
   };
 }
 
-/** Every playbook of every cluster leaves a line in a ledger, also where no pod got to it. */
+/** Writes a ledger entry for each playbook that no pod ran. */
 async function noteNotDrilled(
   { io, fleet }: FleetPod,
   bucket: Bucket,
@@ -123,7 +123,7 @@ async function noteNotDrilled(
   why: ReadonlyMap<string, Text>,
 ): Promise<void> {
   const silent = await mapAtOnce([...why], AT_ONCE, async ([name, reason]) => {
-    // A record that can't be read is a finding of its own.
+    // An unreadable record is reported as a separate finding.
     const attempts = await readAttempts(bucket, name, io.interrupted).catch(() => null);
     const playbooks = withSnapshot(fleet, name, survey.playbooks.get(name) ?? []).filter(
       (each) => attempts !== null && triesOf(attempts, round, each).length === 0,

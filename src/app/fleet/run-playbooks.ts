@@ -1,4 +1,4 @@
-// How a fleet's pod comes by a plan: production brings one that two people signed; elsewhere the pod plans for itself.
+// Runs a fleet pod's playbooks. Production needs a plan signed by two people; elsewhere the pod makes its own.
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -30,7 +30,7 @@ import { type DrillPod, type FleetPod, playbooksOf } from "./pod.ts";
 
 const FIRST_LOOK_MS = 15_000;
 
-/** The digest of the exercise that was approved for this cluster. A plan that can't be read is told when it is run. */
+/** Digest of the exercise approved for this cluster. An unreadable plan is reported when it runs. */
 export function approvedExercise({ io, credentials }: FleetPod): string | undefined {
   try {
     const saved = readPlanFile(io, join(credentials, PLAN_FILE));
@@ -40,7 +40,7 @@ export function approvedExercise({ io, credentials }: FleetPod): string | undefi
   }
 }
 
-/** Throws GUARD_REFUSED for what only the chart's values can allow. */
+/** Throws GUARD_REFUSED if the cluster needs an opt-in that the chart's values don't give. */
 export function refuseUnasked(
   { fleet }: FleetPod,
   { name, environment, hostsRunner }: Pick<Target, "name" | "environment" | "hostsRunner">,
@@ -125,7 +125,7 @@ async function holdExercise({ io, language, print }: DrillPod, saved: SavedExerc
 
 async function runEach(pod: DrillPod, target: Target, playbooks: readonly LoadedPlaybook[], todo: Todo): Promise<void> {
   const signal = pod.io.interrupted;
-  // What was wrong before the first drill is for each playbook's steady state to judge.
+  // Problems that predate the first drill are left to each playbook's steady-state check.
   const wasHealthy = playbooks.length > 1 && (await provedHealthy(target, signal, FIRST_LOOK_MS)).healthy;
   const isLeftBroken = ({ exitCode }: RunDone): boolean => exitCode === EXIT.leftBroken;
   const { done, unhealthy } = await runInTurn(playbooks, {

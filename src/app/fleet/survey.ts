@@ -1,4 +1,4 @@
-// Everything that a round needs before its first Job: playbooks that are valid, the clusters, and their waves.
+// Gathers a round's inputs before its first Job: validated playbooks, clusters and waves.
 import { errorOf } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { type FleetCluster, type Listed, listClusters } from "../../fleet/clusters.ts";
@@ -15,7 +15,7 @@ export interface Survey extends Listed {
   readonly playbooks: ReadonlyMap<string, readonly string[]>;
 }
 
-/** Prints what is odd. Throws for what is wrong. */
+/** Prints warnings and throws on errors. */
 export async function surveyFleet(pod: FleetPod, kube: KubeClient): Promise<Survey> {
   const { fleet, io } = pod;
   await fetchPlaybooks(fleet, pod.mounts, pod.source, io.interrupted);
@@ -34,7 +34,7 @@ export async function surveyFleet(pod: FleetPod, kube: KubeClient): Promise<Surv
   }
   for (const note of listed.notes) io.stderr.write(`note: ${messageText(note)}\n`);
   const waves = inWaves(listed.clusters, fleet.waves);
-  // Without its canary, the next wave would be the first to meet a bad playbook.
+  // An empty canary wave would expose the next wave to a bad playbook first.
   const problems: Text[] = [
     ...(names.length === 0 ? [say`no Secret matches clusters.sources`] : []),
     ...fleet.waves.flatMap((wave, index) =>

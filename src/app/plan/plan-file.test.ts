@@ -9,7 +9,7 @@ import { writePlanFile } from "./plan-file.ts";
 test.each([
   ["postgres://app@db/shop", false],
   ["postgres://app:hunter2@db/shop", true],
-])("a plan with the parameter %s is private and warned of: %s", (dsn, isPrivate) => {
+])("a plan with the parameter %s is saved as private, with a warning: %s", (dsn, isPrivate) => {
   const [cwd, said] = [mkdtempSync(join(tmpdir(), "fd-plan-")), [] as string[]];
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   const io = { cwd, user: "ada", stderr: { write: (line: string) => said.push(line) } } as unknown as Io;

@@ -31,7 +31,7 @@ export function writeExercisePlan(io: Io, file: string, exercise: ExercisePlan, 
   save(io, file, { firedrill: "exercise-plan/v1", digest, exercise });
 }
 
-/** A plan can't be redacted: what is approved is what runs. */
+/** A plan can't be redacted, because it must run exactly as approved. */
 function save(io: Io, file: string, saved: object): void {
   const hasSecret = holdsSecret(saved);
   writeFileAtomic(resolve(io.cwd, file), `${JSON.stringify(saved, null, 2)}\n`, hasSecret ? 0o600 : 0o644);
@@ -51,7 +51,7 @@ export interface SavedExercise {
   readonly exercise: ExercisePlan;
 }
 
-/** The digest is computed again, so that an edited file is not taken for the approved one. */
+/** Recomputes the digest, so that an edited file can't pass as the approved one. */
 export function readPlanFile(io: Io, file: string): SavedPlan | SavedExercise {
   let text: string;
   try {
@@ -90,7 +90,7 @@ function isOrigin(value: unknown): value is PlanOrigin {
   return isObject(value) && ["target", "plannedBy", "plannedAt"].every((field) => typeof value[field] === "string");
 }
 
-/** As far as a plan is read by others than the runner, which makes its own. */
+/** Checks only the fields read outside the runner, which builds its own plan. */
 function isPlan(value: unknown): value is Plan {
   if (!isObject(value)) return false;
   const { parameters, playbook, steps, target } = value;

@@ -1,4 +1,4 @@
-// Plans one playbook against a live target, which is only read.
+// Plans one playbook against a live target without changing it.
 import { EXIT } from "../../core/outcome.ts";
 import type { Plan } from "../../core/plan.ts";
 import type { Registry } from "../../core/playbook.ts";
@@ -37,7 +37,7 @@ export interface Planned {
   readonly exitCode: number;
 }
 
-/** Throws the guard's refusal when the target lacks what planning itself needs. */
+/** Throws the guard's refusal if the target lacks something that planning needs. */
 export async function planPlaybook(io: Io, options: PlanOptions): Promise<Planned> {
   const { registry, seed, out } = options;
   const tell = (text: Text): void => io.stderr.write(`${messageText(text)}\n`);

@@ -18,7 +18,7 @@ test.each([
   ]);
 });
 
-test("the customers' probe changes a playbook's subject only when a Service is named", async () => {
+test("the service probe changes a playbook's subject only when a Service is named", async () => {
   const subjects = async (set: Record<string, string>) =>
     (await load(set, "managed/worker-lost")).map((each) => subjectField(each).subject);
   expect(await subjects({ probeImage: "mirror.test/node:24" })).toEqual(["watch=demo"]);

@@ -8,10 +8,10 @@ import { groupBy } from "../../util/group-by.ts";
 import type { Io } from "../io.ts";
 import { loadRegistry } from "../registry.ts";
 
-/** The folder of the playbooks that come with Firedrill. */
+/** Folder of the bundled playbooks. */
 export const SHIPPED_PLAYBOOKS: string = packageFile("playbooks");
 
-/** Reads every playbook named, those that come with Firedrill by their names; says which one is used where a name stands for two. */
+/** Reads the given playbooks, including bundled ones by name. Prints which one is used if a name is ambiguous. */
 export async function readNamedPlaybooks(io: Io, names: readonly string[]): Promise<PlaybookTexts> {
   const { readPlaybooks } = await import("../../playbook/read.ts");
   const read = await readPlaybooks(names, { cwd: io.cwd, stdin: io.stdin, shipped: SHIPPED_PLAYBOOKS }, io.interrupted);
@@ -20,14 +20,14 @@ export async function readNamedPlaybooks(io: Io, names: readonly string[]): Prom
 }
 
 export interface LoadedPlaybook extends Playbook {
-  /** The same text with more parameters set; null when it is not valid with them. */
+  /** Re-parses the playbook with additional parameter values; null if they make it invalid. */
   readonly withValues?: (values: Readonly<Record<string, string>>) => Promise<Playbook | null>;
 }
 
 type Values = Readonly<Record<string, string>>;
 type Checked = { readonly file: string } & ({ readonly playbook: LoadedPlaybook } | { readonly problems: readonly Problem[] });
 
-/** Parses what was read. `set` goes to each playbook that has such a parameter, and is a problem only where none has. */
+/** Parses the playbook texts. Each `set` value applies to every playbook with that parameter, and is an error only if none has it. */
 export async function parseAll(
   io: Io,
   { files }: Pick<PlaybookTexts, "files">,
@@ -70,13 +70,16 @@ export async function parseAll(
   return problems.length === 0 ? checked : [...checked, { file: SET_FILE, problems }];
 }
 
-/** In the DNS playbooks, the released `service` is the DNS Service. Its name has no namespace, so a suite's `service=shop/web` means the application's. */
+/**
+ * In the DNS playbooks, the already released `service` parameter is the DNS Service. That name has no namespace, so a suite's `service=shop/web`
+ * must mean the application's Service.
+ */
 function moveAppService(set: Values): Values {
   const { service = "", ...others } = set;
   return service.includes("/") || service === "none" ? { appService: service, ...others } : set;
 }
 
-/** Reads and checks every playbook named; prints all problems of all of them and gives null when there is any. */
+/** Reads and validates the given playbooks. If there are problems, prints them all and returns null. */
 export async function loadPlaybooks(
   io: Io,
   named: readonly string[] | PlaybookTexts,
@@ -107,7 +110,7 @@ export async function fitToTarget(
     import("../../runner/plan/pace.ts"),
     loadRegistry(),
   ]);
-  // The guards that follow say what is wrong with the API, and put the attempt into the ledger.
+  // The guards that follow report API problems and record the attempt in the ledger.
   const keepDefaults = (error: unknown): Readonly<Record<string, string>> => {
     tell(say`could not look up parameters, so their defaults apply: ${errorText(error)}`);
     return {};
@@ -128,7 +131,7 @@ export async function fitToTarget(
   return fitted;
 }
 
-/** The ledger, the index and trends know a playbook by its name alone. */
+/** Warns about duplicate names, because the ledger, index and trends identify a playbook by name alone. */
 function noteSameNames(io: Io, playbooks: readonly Playbook[]): void {
   for (const [name, same] of groupBy(playbooks, (playbook) => playbook.name)) {
     const distinct = [...new Set(same.map(({ file }) => file))];

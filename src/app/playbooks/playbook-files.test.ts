@@ -40,7 +40,7 @@ spec:
   return restore?.kind === "drill" ? restore.with["from"] : undefined;
 }
 
-test("a file is looked for in the playbook's folder, then where Firedrill was started; a step's name stays one", async () => {
+test("a file resolves against the playbook's folder, then the working directory; a step name is left unchanged", async () => {
   expect(await read("Save")).toBe("Save");
   expect(await read("beside.db")).toBe(join(dir, "books/beside.db"));
   expect(await read("both.db")).toBe(join(dir, "books/both.db"));
@@ -61,7 +61,7 @@ test.each([
   ["./besides.db", "unusable-file", /no such file/, /did you mean ".*\/books\/beside.db"\?/],
   ["empty.db", "unusable-file", /is empty/, /name another backup/],
   ["member.db", "unusable-file", /checksum .* is missing/, /etcdctl snapshot save/],
-])("%s is refused at its place", async (from, code, message, hint) => {
+])("%s is rejected with its position", async (from, code, message, hint) => {
   const at = `    - { name: Restore, drill: etcd-snapshot-restore, with: { from: `.length + 1;
   expect(await read(from)).toEqual([
     {
@@ -76,19 +76,19 @@ test.each([
   ]);
 });
 
-test("a step that takes no snapshot gives none", async () => {
+test("restoring from a step that takes no snapshot is rejected", async () => {
   const found = await read("Save", { first: "{ name: Save, drill: etcd-compact }" });
   expect(found).toMatchObject([{ code: "unknown-step", message: 'step "Save" takes no snapshot' }]);
 });
 
-test("a check of a snapshot's age names an earlier step", async () => {
+test("a snapshot age check must name an earlier snapshot step", async () => {
   const check = (from: string): string => `{ name: Look, check: [{ snapshot-fresh: { from: ${from}, maxAge: 1m } }] }`;
   expect(await read("Save", { last: check("Save") })).toBe("Save");
   expect(await read("Save", { last: check("Sav") })).toMatchObject([{ code: "unknown-step", message: 'no step called "Sav"', line: 8 }]);
   expect(await read("Save", { last: check("Restore") })).toMatchObject([{ message: 'step "Restore" takes no snapshot' }]);
 });
 
-test("a file that a command of an earlier step may write need not be there yet", async () => {
+test("a file need not exist yet if an earlier command step may create it", async () => {
   const first = "{ name: Fetch it, drill: command, with: { argv: [./fetch.sh] } }";
   expect(await read("./fetched.db", { first })).toBe(join(dir, "books/fetched.db"));
 });

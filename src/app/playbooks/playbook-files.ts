@@ -1,4 +1,4 @@
-// The files that a playbook's steps take are looked at before anything else is done with it.
+// Validates the files that a playbook's steps refer to, before the playbook is used.
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
@@ -10,7 +10,7 @@ import { STDIN_FILE } from "../../playbook/read.ts";
 import { neither } from "../../playbook/sources.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 
-/** The playbook with whole paths in the place of the files it names, or what is wrong with them. Gives problems as they are. */
+/** Returns the playbook with absolute file paths, or the problems with those files. Parse problems are passed through. */
 export async function withFiles(
   parsed: Parsed,
   cwd: string,
@@ -30,7 +30,7 @@ export async function withFiles(
   return problems.length > 0 ? { problems } : { playbook: { ...playbook, method } };
 }
 
-/** Relative to the playbook. Up to 0.1.0 it was to where Firedrill was started, and a file that is only there is still found. */
+/** Resolves a path relative to the playbook. Falls back to the working directory, which was the base up to 0.1.0. */
 function pathOf(name: string, playbook: string, cwd: string): string {
   const folder = playbook === STDIN_FILE ? cwd : dirname(resolve(cwd, playbook));
   const [here, there] = [resolve(folder, name), resolve(cwd, name)];

@@ -1,4 +1,4 @@
-// One run that ended without undoing: recovered by its journal on its target, or closed because that is gone.
+// Recovers one run that ended without its undo: follows its journal, or closes the run if its target is gone.
 
 import { dirname } from "node:path";
 import { errorAndCure, errorText, FiredrillError } from "../../core/errors.ts";
@@ -16,7 +16,7 @@ import { webhooksFor } from "../run/webhooks.ts";
 import { destroyTarget, isOutOfReach } from "../target/open-target.ts";
 import { openTargetOf } from "./run-target.ts";
 
-/** What goes wrong with one run must not keep the others from being put back. */
+/** Returns errors as results, so that one failing run doesn't block recovery of the others. */
 export async function recoverInAnyCase(
   io: Io,
   active: ActiveRun,
@@ -84,7 +84,7 @@ async function recoverOne(
   return { ...recovered, restored: [...repaired, ...recovered.restored] };
 }
 
-/** Closes a run that nobody undoes any more, and says so in its report and the ledger. */
+/** Closes a run that will never be undone, and records that in its report and the ledger. */
 export async function closeLost(io: Io, active: ActiveRun, why: Text, signer: Signer | null, language: Language): Promise<void> {
   const { closeUnrecovered } = await import("../../runner/undo/recover.ts");
   const journal = closeUnrecovered(active, why, {
@@ -96,7 +96,7 @@ export async function closeLost(io: Io, active: ActiveRun, why: Text, signer: Si
   if (journal !== null) await tryReports(io, dirname(journal), { signer, language });
 }
 
-/** A report that can't be written says nothing about the cluster, so it is only a warning. */
+/** Failing to write a report doesn't affect the cluster, so it is only a warning. */
 async function tryReports(io: Io, dir: string, options: ReportOptions): Promise<boolean> {
   const warn = (text: Text): void => io.stderr.write(printLines([text], options.language));
   const written = await writeRunReports(io, dir, options, warn);

@@ -1,4 +1,4 @@
-// Undoes what dead runners left behind: from this home's journals, from a bucket's, or by sweeping a target.
+// Undoes faults left by dead runners, using local journals, a bucket's journals or a sweep of the target.
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -21,9 +21,9 @@ import { closeLost, recoverInAnyCase } from "./recover-run.ts";
 import { recoverAndSweep } from "./sweep.ts";
 
 export interface RecoverOptions {
-  /** A run's id, or the end of one. By default every open run. */
+  /** A run id or its suffix. Defaults to all open runs. */
   readonly run?: string | undefined;
-  /** Null: runs on every target. */
+  /** Null selects runs on all targets. */
   readonly target: TargetName | null;
   /** Also finishes the runs that other machines left open in this bucket. */
   readonly bucketUrl: string | null;
@@ -42,9 +42,9 @@ export interface Recovery {
   readonly results: readonly Recovered[];
   /** Targets that are still broken. */
   readonly broken: readonly string[];
-  /** Runs that stay open because their target was out of reach. */
+  /** Runs that stay open because their target was unreachable. */
   readonly unreached: readonly string[];
-  /** Described clusters that this home knows no run of; one may have died elsewhere. */
+  /** Configured clusters with no run recorded in this home; a runner may have died on another machine. */
   readonly unknown: readonly string[];
 }
 
@@ -62,7 +62,7 @@ export interface RecoveryListener {
 
 const NOTHING_UNDONE: Recovery = { exitCode: EXIT.passed, results: [], broken: [], unreached: [], unknown: [] };
 
-/** `listen` gets a context whose output names a bucket's address in place of its local copy. */
+/** `listen` gets a context whose output shows the bucket URL instead of the local copy's path. */
 export async function recover(io: Io, options: RecoverOptions, listen: (io: Io) => RecoveryListener): Promise<Recovery> {
   const { bucketUrl, target, run, dryRun, forget } = options;
   const work = (inner: Io): Promise<Recovery> => recoverOpenRuns(inner, options, listen(inner));
@@ -117,7 +117,7 @@ function judgeResults(results: readonly Recovered[]): Pick<Recovery, "exitCode" 
   return { broken, unreached, exitCode: broken.length > 0 ? EXIT.leftBroken : unreached.length > 0 ? EXIT.inconclusive : EXIT.passed };
 }
 
-/** Returns how many it found. */
+/** Returns the number of leftovers. */
 async function listLeftovers(
   io: Io,
   dead: readonly ActiveRun[],

@@ -1,4 +1,4 @@
-// The target that an unfinished run was on. Not to find it is no sign that its machines are gone: they may be on another docker, or another machine.
+// Finds the target of an unfinished run. A missing target doesn't prove that its machines are gone: they may be on another Docker daemon or host.
 import { existsSync } from "node:fs";
 import { errorText, errorWhat, FiredrillError } from "../../core/errors.ts";
 import type { Target } from "../../core/target/target.ts";
@@ -10,7 +10,7 @@ import { say } from "../../text/say.ts";
 import type { Io } from "../io.ts";
 import { hostOf, isOutOfReach, openTarget } from "../target/open-target.ts";
 
-/** Opens it, or says what became of it. Throws TARGET_UNKNOWN for a type that this version does not know, and MACHINES_UNREACHABLE. */
+/** Opens the target, or returns whether it still exists. Throws TARGET_UNKNOWN for a type unknown to this version, and MACHINES_UNREACHABLE. */
 export async function openTargetOf(io: Io, run: ActiveRun, repair: (repaired: string) => void): Promise<Target | TargetExistence> {
   const { type, name, fingerprint } = run.target;
   typeOf(run.target);
@@ -36,7 +36,7 @@ export async function openTargetOf(io: Io, run: ActiveRun, repair: (repaired: st
   }
 }
 
-/** What became of the target of a run, where it can be told. */
+/** Determines, where possible, whether a run's target still exists. */
 export async function fateOf(io: Io, run: ActiveRun): Promise<TargetExistence> {
   const { name, fingerprint } = run.target;
   const first = existsSync(run.journal) ? readJournal(run.journal).events[0] : undefined;

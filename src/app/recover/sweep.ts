@@ -1,4 +1,4 @@
-// The order of a recovery that also sweeps the target.
+// Orders the steps of a recovery that also sweeps the target.
 
 import { FiredrillError } from "../../core/errors.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
@@ -10,8 +10,8 @@ import type { Io } from "../io.ts";
 import { openTarget } from "../target/open-target.ts";
 
 /**
- * The journals first, because what they record is exact: a look takes data that was set aside for old where a member runs without it. API servers
- * before the journals, or each of their undos waits minutes for one. A journal that could not be followed may be after the sweep.
+ * Journals go before the sweep because they are exact: the sweep treats set-aside data as stale if a member runs without it. API servers are started
+ * first, or each undo would wait minutes for one. Journals that failed are retried after the sweep.
  */
 export async function recoverAndSweep(
   io: Io,
@@ -29,7 +29,7 @@ export async function recoverAndSweep(
     return [...repaired.splice(0), ...(await startApiServers(target, options))];
   };
   const restored = await (dead.length === 0 ? Promise.resolve([]) : begin()).catch(() => {
-    // What is wrong with the target is told by the journals, which are not held up by it.
+    // Journal recovery reports problems with the target, so don't let them block it here.
     io.interrupted.throwIfAborted();
     return [];
   });
@@ -39,7 +39,7 @@ export async function recoverAndSweep(
   const wasLeft = (index: number): boolean => (first[index]?.left.length ?? 0) > 0;
   await using target = await openTarget(io, { ...name, repair, inAnyState: true, needsMachines: true }, io.interrupted).catch(
     (error: unknown) => {
-      // A throw-away target goes with its last run.
+      // A disposable target is deleted with its last run.
       if (dead.length > 0 && error instanceof FiredrillError && error.code === "TARGET_UNKNOWN") return null;
       throw error;
     },
@@ -49,6 +49,6 @@ export async function recoverAndSweep(
   const swept = { ...found, restored: [...repaired, ...found.restored] };
   const again = await recoverRuns(dead.filter((_run, index) => wasLeft(index)));
   const before = first.map((done, index) => (wasLeft(index) ? { ...done, left: [] } : done));
-  // Whoever looked last says what is left.
+  // Only the last pass reports leftovers.
   return [...results, ...before, again.length === 0 ? swept : { ...swept, left: [] }, ...again];
 }

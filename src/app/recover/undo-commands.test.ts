@@ -24,13 +24,13 @@ async function undone(undo: readonly Op[]) {
   return undoCommands(io, { run: "r1", journal: journal.file } as ActiveRun);
 }
 
-test("an undo that the journal redacted is not run", async () => {
+test("a redacted undo command is not run", async () => {
   const surroundings = { folder: dir, kubeconfig: null, path: "", variables: {} };
   const { restored, left } = await undone([{ op: "command.run", timeoutMs: 5000, argv: ["touch", "token=abc"], surroundings }]);
   expect([restored, left.map((what) => messageText(what))]).toEqual([[], [expect.stringContaining("Undo it by hand")]]);
 });
 
-test("what a command did outside of a target that is gone is undone; what older versions recorded could hit another cluster and is not run", async () => {
+test("if the target is gone, external commands are still undone, except those from older versions, which could hit another cluster", async () => {
   const surroundings = { folder: dir, kubeconfig: null, path: "", variables: {} };
   const command = { op: "command.run", timeoutMs: 5000 } as const;
   for (const file of ["new", "old"]) writeFileSync(join(dir, file), "");

@@ -13,7 +13,7 @@ import type { Io } from "../io.ts";
 import { openTarget } from "../target/open-target.ts";
 import { namedTarget, resolveTarget, type TargetChoice } from "../target/use-target.ts";
 
-/** Counts what the cluster of `--against` has. Only reads. */
+/** Counts the objects in the `--against` cluster. Read-only. */
 export async function countsOfCluster(io: Io, choice: TargetChoice): Promise<Comparison> {
   const request = resolveTarget(choice);
   const name = namedTarget(request);

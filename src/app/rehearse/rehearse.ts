@@ -1,4 +1,4 @@
-// Restores a copy of one backup, as a run of the shipped playbook for its kind.
+// Restores a copy of a backup by running the bundled playbook for its kind.
 
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
@@ -20,7 +20,7 @@ import { countsOfCluster } from "./backup-comparison.ts";
 import { type RehearsalRequest, type RehearsalSettings, rehearsalRequest } from "./request.ts";
 
 export interface RehearseOptions extends RehearsalSettings, Display {
-  /** A path or an address. */
+  /** A path or URL. */
   readonly backup: string;
   readonly reportsDir: string;
   readonly operator?: string | undefined;
@@ -48,7 +48,7 @@ export async function rehearse(io: Io, options: RehearseOptions): Promise<Rehear
     ...options,
     playbooks: playbooks.map((playbook) => withParameters(playbook, { ...wanted, ...compared })),
     registry,
-    // With a snapshot, the context says where its claim or its original is.
+    // For a snapshot, the context locates its volume claim or source cluster.
     target: resolveTarget(isSnapshot ? { ...options, context: undefined } : options, "standalone"),
     isRehearsalCommand: true,
     signer: signerOf(io, options.keyFile),
@@ -71,7 +71,7 @@ function wantedOf(io: Io, options: RehearsalSettings): Readonly<Record<string, u
   };
 }
 
-/** How a claim is read; flags for it are refused where there is none. */
+/** Settings for reading a volume claim. Rejects these flags if the backup is not in one. */
 function volumeOf(options: RehearsalSettings, backup: string): { readonly volume?: Readonly<Record<string, unknown>> } {
   const { context, image, asRoot = false } = options;
   if (volumePlace(backup) !== null)

@@ -1,4 +1,4 @@
-// Chooses the shipped playbook that rehearses a backup of this kind, and its parameters.
+// Chooses the bundled playbook and parameters for rehearsing a backup.
 
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
@@ -36,7 +36,7 @@ export interface RehearsalSettings extends TargetChoice, Readonly<Partial<Record
 
 type Setting = keyof RehearsalSettings;
 
-/** The name by which users know a setting: "max-age" for `maxAge`. */
+/** Flag name of a setting, such as "max-age" for `maxAge`. */
 export function flagName(setting: Setting): string {
   return setting.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
@@ -47,9 +47,9 @@ function isGiven(value: RehearsalSettings[Setting]): boolean {
 
 interface Kind {
   readonly playbook: string;
-  /** Flags that become the playbook's parameters, besides those of every kind. */
+  /** Flags that become playbook parameters, in addition to the common ones. */
   readonly parameters: readonly Setting[];
-  /** Other flags that it takes. */
+  /** Other accepted flags. */
   readonly flags: readonly Setting[];
   readonly needsCluster?: true;
 }
@@ -86,7 +86,7 @@ export interface RehearsalRequest {
   readonly unplanned: readonly string[];
 }
 
-/** Throws USAGE for a path with nothing at it, and for a flag that is meant for another kind of backup. */
+/** Throws USAGE if the path doesn't exist or a flag belongs to another kind of backup. */
 export async function rehearsalRequest(io: Io, name: string, options: RehearsalSettings): Promise<RehearsalRequest> {
   const { kind, backup } = await identify(io, name, options);
   const { playbook, parameters, flags, needsCluster }: Kind = KINDS[kind];
@@ -145,7 +145,7 @@ function readableAddress(address: string, options: RehearsalSettings): string {
   );
 }
 
-/** A local path with nothing at it is a typing mistake. A bucket that can't be read is a result, which the run has to record. */
+/** A missing local path is a usage error, but an unreadable bucket is a result that the run must record. */
 async function detectKind(io: Io, place: string, options: RehearsalSettings): Promise<"etcd" | "dump"> {
   const { detectBackupKind } = await import("../../backups/obtain.ts");
   try {

@@ -12,12 +12,12 @@ import type { Io } from "../io.ts";
 
 export interface ApprovalFiles {
   readonly planFile?: string | undefined;
-  /** By default the file beside the plan. */
+  /** Defaults to the file beside the plan. */
   readonly approvalFile?: string | undefined;
   readonly operatorKey?: string | undefined;
 }
 
-/** The approval that goes with a plan, signed by the operator as well; null where there is none. Asks for the key before anything is drawn or broken. */
+/** Loads a plan's approval and countersigns it as the operator; null if there is none. Prompts for the key before any progress display or fault. */
 export async function loadApproval(
   io: Io,
   { planFile, approvalFile: named, operatorKey }: ApprovalFiles,
@@ -37,7 +37,7 @@ export async function loadApproval(
   return countersign(readApproval(path, file), key, (line) => io.stderr.write(`${line}\n`), io.interrupted);
 }
 
-/** Whose signatures an approval has, where the cluster asks for one. */
+/** Identifies an approval's signers, if the cluster requires approval. */
 export async function judgeApproval(io: Io, target: Target, signed: CountersignedPlan | null): Promise<Approval | null> {
   if (signed === null || target.approvers === undefined || !wantsApproval(target)) return null;
   const { readSigners } = await import("../../evidence/approval/two-people.ts");

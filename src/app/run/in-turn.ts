@@ -1,4 +1,4 @@
-// The one loop over playbooks that share a cluster. Exercises have their own, which can be resumed.
+// Runs playbooks in sequence on a shared cluster. Exercises have their own resumable loop.
 import type { Health } from "../../runner/health.ts";
 import type { Text } from "../../text/say.ts";
 import type { LoadedPlaybook } from "../playbooks/load-playbooks.ts";
@@ -7,11 +7,11 @@ interface Turns<Run> {
   readonly run: (playbook: LoadedPlaybook) => Promise<readonly Run[]>;
   /** True for a run after which no playbook may start. */
   readonly isLast: (run: Run) => boolean;
-  /** Asked between two playbooks. Null skips the check. */
+  /** Called between playbooks. Null skips the check. */
   readonly checkHealth: (() => Promise<Health>) | null;
 }
 
-/** Runs each playbook once the cluster has recovered from the one before. `unhealthy` says why the rest did not start. */
+/** Runs each playbook once the cluster has recovered from the previous one. `unhealthy` is the reason why the rest did not start. */
 export async function runInTurn<Run>(
   playbooks: readonly LoadedPlaybook[],
   { run, isLast, checkHealth }: Turns<Run>,

@@ -14,7 +14,7 @@ interface Attempted {
   readonly operator?: string | undefined;
 }
 
-/** Attempts that ended before there was a target to run on are attempts as well. */
+/** Records attempts that ended before a target was available in the ledger. */
 export async function noteRefused(
   io: Io,
   playbooks: readonly Pick<Playbook, "name">[],

@@ -6,7 +6,7 @@ import { systemCode, writeHint } from "../../util/files/write-error.ts";
 import { randomHex } from "../../util/random.ts";
 import type { Io } from "../io.ts";
 
-/** Tries the folder with a real write, so that no cluster is started for a run that cannot be recorded. */
+/** Tests the folder with a real write, so that no cluster is started for a run that can't be recorded. */
 export function requireReportsFolder(folder: string): void {
   let existing = folder;
   while (!existsSync(existing)) existing = dirname(existing);
@@ -27,7 +27,7 @@ export function requireReportsFolder(folder: string): void {
   }
 }
 
-/** Where reports go: `--reports`, else FIREDRILL_REPORTS, else ./reports. */
+/** The reports folder: `--reports`, else FIREDRILL_REPORTS, else ./reports. */
 export function reportsDirOf(io: Io, flag: string | undefined): string {
   return resolve(io.cwd, flag ?? io.env["FIREDRILL_REPORTS"] ?? "reports");
 }

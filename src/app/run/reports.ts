@@ -1,4 +1,4 @@
-// The one place where a run's reports are written, sealed and translated.
+// Writes, seals and translates a run's reports.
 
 import { relative } from "node:path";
 import { errorText } from "../../core/errors.ts";
@@ -17,7 +17,7 @@ export interface ReportOptions {
 }
 
 export interface RunReports {
-  /** In English, as run.json has it. */
+  /** In English, as in run.json. */
   readonly record: RunRecord | null;
   /** The same record in the reader's language. */
   readonly shown: RunRecord | null;

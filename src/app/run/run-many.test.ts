@@ -16,7 +16,7 @@ const groups = (type: "local" | "kind", name: string | null, ...playbooks: reado
     (group) => [group.spec?.type === "kind" ? group.spec.config : "local", ...group.playbooks.map((each) => each.name)],
   );
 
-test("playbooks for kind share one cluster of the largest layout asked for; one for another kind of cluster has its own", () => {
+test("kind playbooks share one cluster of the largest requested layout, unless they need a different kind of cluster", () => {
   const [small, large, upgrade] = [playbook("small", on("ci-small")), playbook("large", on("ha")), playbook("upgrade", on("ha-upgrade"))];
   expect(groups("kind", null, small, large)).toEqual([["ha", "small", "large"]]);
   expect(groups("kind", null, small)).toEqual([["ci-small", "small"]]);
@@ -26,7 +26,7 @@ test("playbooks for kind share one cluster of the largest layout asked for; one 
   ]);
 });
 
-test("a named target is shared by all; throw-away local ones are not shared", () => {
+test("all playbooks share a named target, but each gets its own disposable local one", () => {
   const [a, b] = [playbook("a", ""), playbook("b", "")];
   expect(groups("kind", "lab", a, b)).toEqual([["ha", "a", "b"]]);
   expect(groups("local", null, a, b)).toEqual([

@@ -1,4 +1,4 @@
-// Runs playbooks one after the other, each on its target, and says how they ended.
+// Runs playbooks in sequence, each on its target, and returns their outcomes.
 import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
@@ -33,12 +33,12 @@ export interface RunManyOptions extends Display, ReportOptions {
   readonly registry: Registry;
   readonly target: TargetRequest;
   readonly overrides?: TargetOverrides;
-  /** A saved plan's own seed comes first. */
+  /** A saved plan's seed takes precedence. */
   readonly seed?: number | undefined;
   readonly repeat?: number;
-  /** An inconclusive run is repeated, once. */
+  /** Retries an inconclusive run once. */
   readonly retry?: boolean;
-  /** The run that these repeat. */
+  /** Id of the run being retried. */
   readonly retryOf?: string | undefined;
   readonly reportsDir: string;
   readonly operator?: string | undefined;
@@ -46,14 +46,14 @@ export interface RunManyOptions extends Display, ReportOptions {
   readonly saved?: SavedPlan | undefined;
   /** A second person's approval of that plan. */
   readonly approval?: CountersignedPlan | null;
-  /** A fleet's own plan, made just before the run, takes the place of a saved one. */
+  /** A plan that the fleet made just before the run, used instead of a saved one. */
   readonly ownPlan?: { readonly digest: string | null } | undefined;
   readonly isRehearsalCommand?: boolean;
   readonly keep?: boolean;
 }
 
 const NO_OVERRIDES: TargetOverrides = { members: undefined, withKubernetes: false };
-/** No plan has this digest, so the run fails where planning failed, and records why. */
+/** Matches no plan, so the run hits the same error as planning did, and records it. */
 const UNMATCHED_DIGEST = "";
 
 export interface RunDone extends RunReports {
@@ -61,19 +61,18 @@ export interface RunDone extends RunReports {
   readonly exitCode: number;
   readonly dir: string | null;
   readonly seed: number;
-  /** What ended it before it had a verdict. */
+  /** The error that ended the run before a verdict. */
   readonly error?: Text;
   readonly runId: string;
-  /** Its target asks for a second person. */
+  /** The target requires a second person's approval. */
   readonly needsApproval?: boolean;
-  /** A second try follows, which counts in its place. */
+  /** A retry follows and replaces this result. */
   readonly isRetried?: true;
 }
 
 /**
- * Each playbook on a throw-away target of its own, or all of them on one: a target that was named, or one kind cluster for all that ask for the same.
- * Between playbooks on one target its health is waited for and proved. Stops at exit code 4 (something is left broken) and at an interruption; every
- * other outcome lets the next playbook run.
+ * Runs each playbook on its own disposable target, or on a shared one: a named target, or one kind cluster for all with the same requirements. Waits
+ * for a shared target to be healthy between playbooks. Stops only on exit code 4 (left broken) or an interruption.
  */
 export async function runMany(io: Io, options: RunManyOptions): Promise<readonly RunDone[]> {
   requireReportsFolder(options.reportsDir);
@@ -87,11 +86,11 @@ export async function runMany(io: Io, options: RunManyOptions): Promise<readonly
 
 interface Group {
   readonly playbooks: readonly LoadedPlaybook[];
-  /** Null where the target is named and nothing is made. */
+  /** Null for a named target, which is not created. */
   readonly spec: TargetSpec | null;
 }
 
-/** Playbooks that share a target, in the order they were named. What several share has everything that one of them asks for. */
+/** Groups playbooks by shared target, in the given order. A shared target meets the requirements of all its playbooks. */
 export function groupsOf(options: Pick<RunManyOptions, "playbooks" | "target" | "registry" | "overrides">): readonly Group[] {
   const { playbooks, target, registry, overrides = NO_OVERRIDES } = options;
   const wanted = playbooks.map((playbook) => ({ playbook, spec: specFor(playbook, registry, overrides, target.type) }));
@@ -247,7 +246,7 @@ async function runOnce(
   };
 }
 
-/** The worst exit code: 4 beats all, then a bug, an interruption, failed, refused, inconclusive. A run of nothing is inconclusive. */
+/** The worst exit code, in this order: 4 (left broken), bug, interrupted, usage, failed, refused, inconclusive. An empty list is inconclusive. */
 export function worstExit(codes: readonly number[]): number {
   const order = [EXIT.leftBroken, EXIT.bug, EXIT.interrupted, EXIT.usage, EXIT.failed, EXIT.refused, EXIT.inconclusive, EXIT.passed];
   return order.find((code) => codes.includes(code)) ?? EXIT.inconclusive;

@@ -1,4 +1,4 @@
-// Where notices go: what the cluster's profile names, and FIREDRILL_WEBHOOK_URL. A URL stays here: no message, journal or report has it.
+// Sends notices to the webhooks in the cluster's profile and to FIREDRILL_WEBHOOK_URL. URLs never appear in messages, journals or reports.
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { Undelivered, WEBHOOK_FORMATS, type Webhook, type WebhookFormat, type WebhookSource } from "../../core/records/notice.ts";
@@ -11,12 +11,12 @@ import { savedText } from "../../util/files/decode-text.ts";
 import { systemCode } from "../../util/files/write-error.ts";
 import type { Io } from "../io.ts";
 
-/** Answers that say "not now". */
+/** HTTP statuses worth retrying. */
 const TRANSIENT: ReadonlySet<number> = new Set([408, 429, 500, 502, 503, 504]);
 
 type Surroundings = Pick<Io, "cwd" | "env">;
 
-/** Everybody who is told of a run on this target. What is wrong with one shows when it is sent to: it must not keep anything from being undone. */
+/** All webhooks for a run on this target. Configuration errors surface only on sending, so that they can't block an undo. */
 export function webhooksFor(io: Surroundings, target: Pick<Target, "webhooks">, language: Language): readonly Webhook[] {
   const sources = [...(target.webhooks ?? []), ...ownWebhook(io.env)];
   return sources.map(({ url, format }, index) => ({
@@ -25,7 +25,7 @@ export function webhooksFor(io: Surroundings, target: Pick<Target, "webhooks">, 
   }));
 }
 
-/** Of whoever starts the run, for every target. */
+/** The webhook from the environment, which applies to every target. */
 function ownWebhook(env: Io["env"]): readonly { readonly url: WebhookSource["url"]; readonly format: string }[] {
   const [file, format = "json"] = [env["FIREDRILL_WEBHOOK_URL_FILE"], env["FIREDRILL_WEBHOOK_FORMAT"]];
   if (file !== undefined) return [{ format, url: { file } }];
@@ -52,7 +52,7 @@ function urlOf(source: WebhookSource["url"], { cwd, env }: Surroundings): URL {
   return url;
 }
 
-/** Delivered when it is answered with 2xx. A redirect would hand the notice to somebody else. */
+/** Only a 2xx response counts as delivered. Following a redirect would send the notice to another recipient. */
 async function post(url: URL, body: string, signal: AbortSignal): Promise<void> {
   const headers = { "content-type": "application/json" };
   const response = await webRequest(url, { method: "POST", headers, body, signal }).catch((error: unknown) => {

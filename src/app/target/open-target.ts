@@ -1,4 +1,4 @@
-// From the process's own things to what the registry of targets takes.
+// Adapts the process context to the target registry.
 
 import { FiredrillError } from "../../core/errors.ts";
 import type { Target } from "../../core/target/target.ts";
@@ -7,18 +7,18 @@ import { targetTypes, typeOf } from "../../targets/index.ts";
 import type { Text } from "../../text/say.ts";
 import type { Io } from "../io.ts";
 
-/** What types of target may use of this process. */
+/** The parts of the process context that target types may use. */
 export function hostOf(io: Io, onProgress: (what: Text) => void = () => undefined): TargetHost {
   const { home, cwd, env } = io;
   return { home, cwd, env, mayInstall: process.getuid?.() === 0, onProgress };
 }
 
-/** Opens a target that exists. Throws TARGET_UNKNOWN when it does not. */
+/** Opens an existing target. Throws TARGET_UNKNOWN if it doesn't exist. */
 export async function openTarget(io: Io, { type, ...request }: OpenRequest & TargetName, signal: AbortSignal): Promise<Target> {
   return typeOf({ type, name: request.name }).open(hostOf(io), request, signal);
 }
 
-/** Takes a target away. `force`: also a cluster that Firedrill did not make. Gives what was running. */
+/** Destroys a target and returns what was running. `force` allows a cluster that Firedrill did not create. */
 export async function destroyTarget(
   io: Io,
   { type, name, force }: TargetName & { readonly force: boolean },
@@ -27,13 +27,13 @@ export async function destroyTarget(
   return typeOf({ type, name }).destroy(hostOf(io), { name, force }, signal);
 }
 
-/** Names of the targets made from this home. */
+/** Names of the targets created from this home. */
 export async function ownTargets(io: Io): Promise<readonly TargetName[]> {
   const names = await Promise.all(targetTypes.map(async ({ type, names }) => (await names(io.home)).map((name) => ({ type, name }))));
   return names.flat();
 }
 
-/** Whether opening failed for want of a way in, which says nothing about the cluster. */
+/** Whether opening failed because the machines were unreachable, which implies nothing about the cluster's health. */
 export function isOutOfReach(error: unknown): boolean {
   return error instanceof FiredrillError && error.code === "MACHINES_UNREACHABLE";
 }

@@ -1,4 +1,4 @@
-// What a throw-away target is made of: the playbook's own wishes, what its drills need, and then the command line's.
+// Builds a disposable target's spec from the playbook, its drills' needs and the command-line overrides.
 
 import { errorOf } from "../../core/errors.ts";
 import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
@@ -8,7 +8,7 @@ import type { TargetMaker, TargetOverrides } from "../../core/target/target-type
 import { targetTypes, typeOf } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
 
-/** What is made for a playbook when no target is named; null where the type makes none. `type`: as the command line says, null when it says nothing. */
+/** Spec of the target to create when none is named; null if the type can't create one. `type` comes from the command line, and is null if not given. */
 export function specFor(playbook: Playbook, registry: Registry, overrides: TargetOverrides, type: string | null): TargetSpec | null {
   const chosen = type ?? playbook.target?.type ?? (needsNoCluster(playbook, registry, overrides) ? "standalone" : targetTypes[0].type);
   const { maker } = typeOf({ type: chosen, name: "" });
@@ -16,7 +16,7 @@ export function specFor(playbook: Playbook, registry: Registry, overrides: Targe
   return maker?.specFor(playbook.target, overrides, needsKubernetes(playbook, registry)) ?? null;
 }
 
-/** Throws USAGE for a wish that only targets of another type can fulfil. */
+/** Throws USAGE for an override that applies only to another target type. */
 function refuseStray(overrides: TargetOverrides, chosen: string, maker: TargetMaker | null): void {
   const { members, withKubernetes, config, image } = overrides;
   const given = { members: members !== undefined, with: withKubernetes, config: config !== undefined, image: image !== undefined };
@@ -29,7 +29,7 @@ function refuseStray(overrides: TargetOverrides, chosen: string, maker: TargetMa
 
 const WITHOUT_CLUSTER: ReadonlySet<Capability> = new Set(["backup", "command", "operator"]);
 
-/** A playbook of nothing but commands keeps its disposable cluster, which they may be meant for. */
+/** A playbook with only commands keeps its disposable cluster, because they may be aimed at it. */
 function needsNoCluster(playbook: Playbook, registry: Registry, { members, withKubernetes }: TargetOverrides): boolean {
   const parts = needsOf(playbook, registry);
   const { requires, probes, objectives } = playbook;

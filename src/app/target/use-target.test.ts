@@ -5,7 +5,7 @@ import { parsePlaybook } from "../../playbook/parse.ts";
 import { specFor } from "./target-spec.ts";
 import { parseNamed, parseTarget, resolveTarget } from "./use-target.ts";
 
-test("a target is a type, with a name or without", () => {
+test("parseTarget accepts a type with an optional name", () => {
   expect(parseTarget(undefined)).toEqual({ type: null, name: null });
   expect(parseTarget("local")).toEqual({ type: "local", name: null });
   expect(parseTarget("kind")).toEqual({ type: "kind", name: null });
@@ -14,7 +14,7 @@ test("a target is a type, with a name or without", () => {
   expect(() => parseTarget("k3d:x")).toThrow('"k3d:x" is not a target');
 });
 
-test("a cluster of the user's own is named by a file, or by a context alone", () => {
+test("an existing cluster is named by a config file or by a context alone", () => {
   expect(resolveTarget({ target: "cluster:prod", configFile: "f" })).toEqual({ type: "cluster", name: "prod", configFile: "f" });
   const context = "arn:aws:eks:eu-west-1:123456789012:cluster/Shop";
   expect(resolveTarget({ target: "cluster", context })).toEqual({
@@ -26,7 +26,7 @@ test("a cluster of the user's own is named by a file, or by a context alone", ()
   expect(() => resolveTarget({ target: "cluster:prod", context: "prod" })).toThrow("--context is for");
 });
 
-test("where a target must be named, its type may be left out", () => {
+test("parseNamed requires a name but not a type", () => {
   expect(parseNamed("lab")).toEqual({ type: null, name: "lab" });
   expect(parseNamed("kind:lab")).toEqual({ type: "kind", name: "lab" });
   expect(() => parseNamed("kind:")).toThrow('"kind:" names no target');
@@ -41,7 +41,7 @@ function playbook(target: string): Playbook {
 
 const none = { members: undefined, withKubernetes: false };
 
-test("the command line beats the playbook, and a playbook for another type of target says nothing about this one", () => {
+test("flags override the playbook's target, whose settings are ignored for another target type", () => {
   const plain = playbook("");
   const kind = playbook("  target: { type: kind, config: single, image: i, name: stays }\n");
   const local = playbook("  target: { members: 5 }\n");
@@ -54,7 +54,7 @@ test("the command line beats the playbook, and a playbook for another type of ta
   expect(specFor(local, smallRegistry, none, null)).toMatchObject({ type: "local", members: 5 });
 });
 
-test("an option for the other type of target is refused", () => {
+test("an option for another target type is refused", () => {
   expect(() => specFor(playbook(""), smallRegistry, { ...none, members: 5 }, "kind")).toThrow("--members is for a local target");
   expect(() => specFor(playbook(""), smallRegistry, { ...none, image: "i" }, null)).toThrow("--image is for a kind target");
 });

@@ -1,4 +1,4 @@
-// From `--target` to an open target: an existing one by name, or a throw-away one that goes when the command is done.
+// Opens the `--target`: an existing one by name, or a disposable one that is deleted when the command ends.
 
 import { errorOf } from "../../core/errors.ts";
 import type { TargetSpec } from "../../core/playbook.ts";
@@ -13,9 +13,9 @@ import { destroyTarget, hostOf, openTarget } from "./open-target.ts";
 const DESTROY_BUDGET_MS = 180_000;
 
 export interface TargetRequest {
-  /** Null: nobody said; what the playbook asks for, else the first type there is. */
+  /** Null if not given: the playbook's type applies, else the first registered type. */
   readonly type: string | null;
-  /** null: a throw-away one. */
+  /** Null for a disposable target. */
   readonly name: string | null;
   readonly configFile?: string;
   readonly context?: string;
@@ -39,7 +39,7 @@ export function resolveTarget({ target, context, configFile }: TargetChoice, byD
   throw errorOf("USAGE", say`--context is for a cluster that no file describes`, say`use --target ${type} --context ${context}`);
 }
 
-/** "local", "local:NAME", "kind", "kind:NAME", and so on for every type there is. */
+/** Parses "local", "local:NAME", "kind", "kind:NAME" and likewise for every other type. */
 export function parseTarget(text: string | undefined): TargetRequest {
   if (text === undefined) return { type: null, name: null };
   const [type = "", ...rest] = text.split(":");
@@ -53,12 +53,12 @@ export function parseTarget(text: string | undefined): TargetRequest {
   );
 }
 
-/** The target that `--target` names; where no type was said, of the first there is. */
+/** The target that `--target` names. The type defaults to the first registered one. */
 export function namedTarget({ type, name }: TargetRequest): TargetName | null {
   return name === null ? null : { type: type ?? targetTypes[0].type, name };
 }
 
-/** What kind of target `firedrill` means by a name: what stands before the colon, else any. */
+/** Parses "TYPE:NAME" or "NAME". Without a colon the type is null, which matches any. */
 export function parseNamed(text: string): { readonly type: string | null; readonly name: string } {
   if (!text.includes(":")) return { type: null, name: text };
   const { type, name } = parseTarget(text);
@@ -66,7 +66,7 @@ export function parseNamed(text: string): { readonly type: string | null; readon
   return { type, name };
 }
 
-/** A target's name: becomes a folder name and part of ids. */
+/** Validates a target name, which is used in folder names and ids. */
 export function checkName(name: string): string {
   if (/^[a-z0-9][a-z0-9-]{0,39}$/.test(name)) return name;
   throw errorOf("USAGE", say`"${name}" cannot name a target`, say`use up to 40 lower-case letters, digits and dashes`);
@@ -74,11 +74,11 @@ export function checkName(name: string): string {
 
 export interface UsedTarget {
   readonly target: Target;
-  /** Lets go of it; a throw-away one is destroyed unless `keep`. */
+  /** Releases the target, and destroys a disposable one unless `keep` is set. */
   readonly release: (keep: boolean) => Promise<void>;
 }
 
-/** Opens the asked-for target, starting a throw-away one when none is named: then `spec` says what. */
+/** Opens the requested target. If none is named, creates a disposable one from `spec`. */
 export async function useTarget(
   io: Io,
   request: TargetRequest,
@@ -101,7 +101,7 @@ export async function useTarget(
   };
 }
 
-/** `goes`: with the command. */
+/** `goes` is true if the target is deleted when the command ends. */
 async function makeOne(
   io: Io,
   { type }: TargetRequest,
