@@ -33,7 +33,7 @@ export interface Point {
 }
 
 /** Times a synchronous function. */
-export function timed(work: () => void): Point {
+export function measure(work: () => void): Point {
   const startedMs = monoMs();
   work();
   return { ms: monoMs() - startedMs };
@@ -75,20 +75,20 @@ export async function compare(
     oursMs,
     peerMs,
     ratios: oursMs.map((ms, index) => ms / (peerMs[index] ?? Number.NaN)),
-    also: { ...gathered("ours", ours), ...gathered("peer", peers) },
+    also: { ...collectExtras("ours", ours), ...collectExtras("peer", peers) },
   };
 }
 
-function gathered(who: string, points: readonly Point[]): Readonly<Record<string, readonly number[]>> {
+function collectExtras(who: string, points: readonly Point[]): Readonly<Record<string, readonly number[]>> {
   const names = new Set(points.flatMap(({ also = {} }) => Object.keys(also)));
   return Object.fromEntries([...names].map((name) => [`${who} ${name}`, points.map(({ also = {} }) => also[name] ?? Number.NaN)]));
 }
 
 /** Smallest, median and largest. */
 export function range(values: readonly number[], digits: number): string {
-  return [0, 0.5, 1].map((share) => at(values, share).toFixed(digits)).join(" / ");
+  return [0, 0.5, 1].map((share) => percentile(values, share).toFixed(digits)).join(" / ");
 }
 
-export function at(values: readonly number[], share: number): number {
+export function percentile(values: readonly number[], share: number): number {
   return values.toSorted((a, b) => a - b)[Math.round((values.length - 1) * share)] ?? Number.NaN;
 }

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { BIN, type Postgres, startPostgres, whyNoPostgres } from "../test/e2e/support/postgres.ts";
-import { compare, type Group, type Point, type Result, timed } from "./compare.ts";
+import { compare, type Group, measure, type Point, type Result } from "./compare.ts";
 
 const SIZE_MB = Number(process.env["FIREDRILL_BENCH_MB"] ?? 1024);
 const ROUNDS = { warmUp: 0, kept: 3 };
@@ -51,7 +51,7 @@ export const databaseGroup: Group = {
       for (const { name, from, peer, bare } of KINDS) {
         const what = { group: "database", name: `${name} of ${sizeMb} MB`, ours: "restore and read every table", peer, notes };
         const ours = (): Point => rehearse(live, from.replace("DIR", live.dir));
-        const theirs = (): Point => timed(() => void live.run("sh", "-ec", `${bare}; pg_ctl stop -D copy -m immediate; rm -rf copy`));
+        const theirs = (): Point => measure(() => void live.run("sh", "-ec", `${bare}; pg_ctl stop -D copy -m immediate; rm -rf copy`));
         results.push(await compare({ ...what, goal: sizeMb === SIZE_MB ? 1.5 : null }, ROUNDS, ours, theirs, progress));
       }
     }

@@ -2,7 +2,7 @@
 import type { KubeObject, PodDisruptionBudget, Workload } from "../src/core/kube/objects.ts";
 import { poll } from "../src/util/poll.ts";
 import { compare, type Group, type Point, type Result } from "./compare.ts";
-import { type Bed, openBed, unableToDrain } from "./drain.ts";
+import { openTestbed, type Testbed, unableToDrain } from "./drain.ts";
 
 const GROUP = "drain-5";
 const NAMESPACE = "bench";
@@ -19,7 +19,7 @@ export const drainFewGroup: Group = {
   name: GROUP,
   unable: unableToDrain,
   run: async (progress) => {
-    await using bed = await openBed({ members: 3, nodes: 5 }, progress);
+    await using bed = await openTestbed({ members: 3, nodes: 5 }, progress);
     const signal = AbortSignal.timeout(3_000_000);
     await bed.kube.create("namespaces", { metadata: { name: NAMESPACE } }, {}, signal);
     await poll(async () => (await bed.kube.get("serviceaccounts", "default", { namespace: NAMESPACE }, signal)) ?? undefined, {
@@ -28,13 +28,13 @@ export const drainFewGroup: Group = {
     });
     for (const node of PAIR) await bed.kube.patch("nodes", node, { metadata: { labels: { bench: "drain" } } }, {}, signal);
     const results: Result[] = [];
-    for (const each of CASES) results.push(await one(bed, each, progress, signal));
+    for (const each of CASES) results.push(await runCase(bed, each, progress, signal));
     return results;
   },
 };
 
-async function one(
-  bed: Bed,
+async function runCase(
+  bed: Testbed,
   { pods, maxUnavailable, goal, kept }: Case,
   progress: (line: string) => void,
   signal: AbortSignal,
@@ -42,13 +42,13 @@ async function one(
   const name = `web-${pods}`;
   await bed.kube.patch("nodes", PAIR[1], { spec: { unschedulable: true } }, {}, signal);
   await deploy(bed, name, pods, maxUnavailable, signal);
-  await settled(bed, name, pods, signal);
+  await waitUntilSettled(bed, name, pods, signal);
   await bed.uncordon([PAIR[1]]);
   let full = 0;
   const move = async (drain: (node: string) => Promise<Point>): Promise<Point> => {
     const node = PAIR[full] ?? "";
     const point = await drain(node);
-    await settled(bed, name, pods, signal);
+    await waitUntilSettled(bed, name, pods, signal);
     await bed.uncordon([node]);
     full = 1 - full;
     return point;
@@ -72,11 +72,11 @@ async function one(
     progress,
   );
   await bed.kube.remove("deployments", name, { namespace: NAMESPACE }, signal);
-  await poll(async () => ((await podsOf(bed, name, signal)) === 0 ? true : undefined), { everyMs: 200, signal });
+  await poll(async () => ((await countPods(bed, name, signal)) === 0 ? true : undefined), { everyMs: 200, signal });
   return result;
 }
 
-async function deploy(bed: Bed, name: string, replicas: number, maxUnavailable: number, signal: AbortSignal): Promise<void> {
+async function deploy(bed: Testbed, name: string, replicas: number, maxUnavailable: number, signal: AbortSignal): Promise<void> {
   const labels = { app: name };
   const template = {
     metadata: { labels },
@@ -92,22 +92,22 @@ async function deploy(bed: Bed, name: string, replicas: number, maxUnavailable: 
   await bed.kube.create<KubeObject>("poddisruptionbudgets", budget, { namespace: NAMESPACE }, signal);
 }
 
-async function podsOf(bed: Bed, name: string, signal: AbortSignal): Promise<number> {
+async function countPods(bed: Testbed, name: string, signal: AbortSignal): Promise<number> {
   return (await bed.kube.list("pods", { namespace: NAMESPACE, labelSelector: `app=${name}` }, signal)).items.length;
 }
 
 /** Waits until all pods are available, no old ones remain, and the budget's status is up to date. */
-async function settled(bed: Bed, name: string, pods: number, signal: AbortSignal): Promise<void> {
+async function waitUntilSettled(bed: Testbed, name: string, pods: number, signal: AbortSignal): Promise<void> {
   const query = { namespace: NAMESPACE };
   await poll(
     async () => {
-      const [workload, budget, there] = await Promise.all([
+      const [workload, budget, podCount] = await Promise.all([
         bed.kube.get<Workload>("deployments", name, query, signal),
         bed.kube.get<PodDisruptionBudget>("poddisruptionbudgets", name, query, signal),
-        podsOf(bed, name, signal),
+        countPods(bed, name, signal),
       ]);
-      const whole = workload?.status?.availableReplicas === pods && there === pods;
-      return whole && budget?.status?.currentHealthy === pods && (budget.status.disruptionsAllowed ?? 0) > 0 ? true : undefined;
+      const isAvailable = workload?.status?.availableReplicas === pods && podCount === pods;
+      return isAvailable && budget?.status?.currentHealthy === pods && (budget.status.disruptionsAllowed ?? 0) > 0 ? true : undefined;
     },
     { everyMs: 200, signal },
   );

@@ -2,18 +2,18 @@
 import type { KubeObject, Pod, PodDisruptionBudget, Workload } from "../src/core/kube/objects.ts";
 import { poll } from "../src/util/poll.ts";
 import { compare, type Group } from "./compare.ts";
-import { type Bed, openBed, unableToDrain } from "./drain.ts";
+import { openTestbed, type Testbed, unableToDrain } from "./drain.ts";
 
 const GROUP = "drain-1000";
 const NODES = 1000;
-const PODS_A_NODE = 20;
+const PODS_PER_NODE = 20;
 const NAMESPACES = 10;
-const SETS_A_NAMESPACE = 10;
-const SETS = NAMESPACES * SETS_A_NAMESPACE;
-const REPLICAS = (NODES * PODS_A_NODE) / SETS;
-const AT_A_TIME = 50;
+const SETS_PER_NAMESPACE = 10;
+const SETS = NAMESPACES * SETS_PER_NAMESPACE;
+const REPLICAS = (NODES * PODS_PER_NODE) / SETS;
+const BATCH_SIZE = 50;
 const WARM_UP = 5;
-const AT_ONCE = 48;
+const CONCURRENCY = 48;
 const LONG = { deadlineMs: 60_000 } as const;
 
 /** 1,000 nodes, 20,000 pods of 100 ReplicaSets, each with a budget of a tenth of its pods. */
@@ -21,7 +21,7 @@ export const drainManyGroup: Group = {
   name: GROUP,
   unable: unableToDrain,
   run: async (progress) => {
-    await using bed = await openBed({ members: 1, nodes: NODES }, progress);
+    await using bed = await openTestbed({ members: 1, nodes: NODES }, progress);
     const signal = AbortSignal.timeout(3_500_000);
     await fill(bed, progress, signal);
     let next = 0;
@@ -38,10 +38,10 @@ export const drainManyGroup: Group = {
       );
       return { nodes, pods: lists.reduce((sum, { items }) => sum + items.length, 0), selector };
     };
-    const count = (round: number): number => (round < 0 ? WARM_UP : AT_A_TIME);
+    const count = (round: number): number => (round < 0 ? WARM_UP : BATCH_SIZE);
     const after = async (nodes: readonly string[]): Promise<void> => {
       await bed.uncordon(nodes);
-      await whole(bed, progress, signal);
+      await waitUntilHealthy(bed, progress, signal);
     };
     return [
       await compare(
@@ -83,16 +83,16 @@ const READY = {
   containerStatuses: [{ name: "app", ready: true, started: true, restartCount: 0, image: "registry.invalid/app:1", imageID: "" }],
 };
 
-const namespaceOf = (set: number): string => `bench-${set % NAMESPACES}`;
-const nameOf = (set: number): string => `set-${set}`;
+const setNamespace = (set: number): string => `bench-${set % NAMESPACES}`;
+const setName = (set: number): string => `set-${set}`;
 
 /**
  * Creates pods directly on their nodes, with owners. At its limit of 20 calls a second, the controller manager would need 15 minutes for 20,000. It
  * is stopped meanwhile, and then finds the state it would have created.
  */
-async function fill(bed: Bed, progress: (line: string) => void, signal: AbortSignal): Promise<void> {
+async function fill(bed: Testbed, progress: (line: string) => void, signal: AbortSignal): Promise<void> {
   const { kube, target } = bed;
-  const names = Array.from({ length: NAMESPACES }, (_, index) => namespaceOf(index));
+  const names = Array.from({ length: NAMESPACES }, (_, index) => setNamespace(index));
   for (const name of names) await kube.create("namespaces", { metadata: { name } }, LONG, signal);
   for (const namespace of names) {
     await poll(async () => (await kube.get("serviceaccounts", "default", { namespace, ...LONG }, signal)) ?? undefined, {
@@ -104,9 +104,9 @@ async function fill(bed: Bed, progress: (line: string) => void, signal: AbortSig
   for (const component of managers) await target.perform({ op: "component.stop", component, how: "kill" }, signal);
   const uids: string[] = [];
   for (let set = 0; set < SETS; set++) {
-    const namespace = namespaceOf(set);
-    const labels = { app: nameOf(set) };
-    const metadata = { name: nameOf(set), namespace };
+    const namespace = setNamespace(set);
+    const labels = { app: setName(set) };
+    const metadata = { name: setName(set), namespace };
     const template = { metadata: { labels }, spec: podSpec() };
     const made = await kube.create<KubeObject>(
       "replicasets",
@@ -118,14 +118,14 @@ async function fill(bed: Bed, progress: (line: string) => void, signal: AbortSig
     const budget = { metadata, spec: { maxUnavailable: "10%", selector: { matchLabels: labels } } };
     await kube.create<KubeObject>("poddisruptionbudgets", budget, { namespace, ...LONG }, signal);
   }
-  const all = Array.from({ length: NODES * PODS_A_NODE }, (_, index) => index);
+  const all = Array.from({ length: NODES * PODS_PER_NODE }, (_, index) => index);
   let made = 0;
-  await eachOf(all, async (index) => {
+  await forEachConcurrently(all, async (index) => {
     const set = index % SETS;
-    const namespace = namespaceOf(set);
-    const owner = { apiVersion: "apps/v1", kind: "ReplicaSet", name: nameOf(set), uid: uids[set] ?? "", controller: true };
-    const metadata = { name: `${nameOf(set)}-${index}`, namespace, labels: { app: nameOf(set) }, ownerReferences: [owner] };
-    const node = `node-${Math.floor(index / PODS_A_NODE) + 1}`;
+    const namespace = setNamespace(set);
+    const owner = { apiVersion: "apps/v1", kind: "ReplicaSet", name: setName(set), uid: uids[set] ?? "", controller: true };
+    const metadata = { name: `${setName(set)}-${index}`, namespace, labels: { app: setName(set) }, ownerReferences: [owner] };
+    const node = `node-${Math.floor(index / PODS_PER_NODE) + 1}`;
     await kube.create<KubeObject>("pods", { metadata, spec: podSpec(node) } as KubeObject, { namespace, ...LONG }, signal);
     // Mark the pod ready directly, since one KWOK process only handles about 60 a second.
     await kube.patch("pods", metadata.name, { status: READY }, { namespace, subresource: "status", ...LONG }, signal);
@@ -133,7 +133,7 @@ async function fill(bed: Bed, progress: (line: string) => void, signal: AbortSig
     if (made % 2000 === 0) progress(`${made} pods made`);
   });
   for (const component of managers) await target.perform({ op: "component.start", component }, signal);
-  await whole(bed, progress, signal);
+  await waitUntilHealthy(bed, progress, signal);
 }
 
 function podSpec(nodeName?: string): Readonly<Record<string, unknown>> {
@@ -145,8 +145,8 @@ function podSpec(nodeName?: string): Readonly<Record<string, unknown>> {
 }
 
 /** Waits until all pods of every set are ready and every budget reflects that. */
-async function whole(bed: Bed, progress: (line: string) => void, signal: AbortSignal): Promise<void> {
-  let said = "";
+async function waitUntilHealthy(bed: Testbed, progress: (line: string) => void, signal: AbortSignal): Promise<void> {
+  let lastLine = "";
   await poll(
     async () => {
       const [sets, budgets] = await Promise.all([
@@ -156,18 +156,18 @@ async function whole(bed: Bed, progress: (line: string) => void, signal: AbortSi
       const ready = sets.items.reduce((sum, { status }) => sum + (status?.readyReplicas ?? 0), 0);
       const healthy = budgets.items.reduce((sum, { status }) => sum + (status?.currentHealthy ?? 0), 0);
       const now = `${ready} pods ready, ${healthy} known to budgets`;
-      if (now !== said) progress(now);
-      said = now;
-      return ready === NODES * PODS_A_NODE && healthy === ready ? true : undefined;
+      if (now !== lastLine) progress(now);
+      lastLine = now;
+      return ready === NODES * PODS_PER_NODE && healthy === ready ? true : undefined;
     },
     { everyMs: 5000, signal },
   );
 }
 
-async function eachOf<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
+async function forEachConcurrently<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
   const left = items.values();
   const worker = async (): Promise<void> => {
     for (const item of left) await work(item);
   };
-  await Promise.all(Array.from({ length: AT_ONCE }, worker));
+  await Promise.all(Array.from({ length: CONCURRENCY }, worker));
 }

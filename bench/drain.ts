@@ -38,7 +38,7 @@ export async function unableToDrain(): Promise<string | null> {
   }
 }
 
-export interface Bed extends AsyncDisposable {
+export interface Testbed extends AsyncDisposable {
   readonly target: Target;
   readonly kube: KubeClient;
   readonly versions: string;
@@ -50,7 +50,10 @@ export interface Bed extends AsyncDisposable {
 }
 
 /** Creates a local target for one group, destroyed on disposal. */
-export async function openBed(size: { readonly members: number; readonly nodes: number }, progress: (line: string) => void): Promise<Bed> {
+export async function openTestbed(
+  size: { readonly members: number; readonly nodes: number },
+  progress: (line: string) => void,
+): Promise<Testbed> {
   const home = mkdtempSync(join(tmpdir(), "firedrill-bench-"));
   const signal = AbortSignal.timeout(3_600_000);
   const down = async (): Promise<void> => {

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { tempCli } from "../test/e2e/support/cli.ts";
-import { compare, type Group, type Point, type Result, timed } from "./compare.ts";
+import { compare, type Group, measure, type Point, type Result } from "./compare.ts";
 
 const ROUNDS = { warmUp: 1, kept: 5 };
 const script = fileURLToPath(new URL("member-crash.sh", import.meta.url));
@@ -42,7 +42,7 @@ export const experimentGroup: Group = {
     const time =
       (...commands: readonly (readonly string[])[]) =>
       (): Point =>
-        timed(() => {
+        measure(() => {
           for (const [program = "", ...args] of commands) {
             const { status, stdout, stderr } = spawnSync(program, args, { cwd: cli.dir, env: cli.env, encoding: "utf8" });
             if (status !== 0) throw new Error(`${program} ended with ${status}: ${stdout}${stderr}`);

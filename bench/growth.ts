@@ -5,37 +5,41 @@ import { renderHtml } from "../src/report/run/html/page.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { tempCli } from "../test/e2e/support/cli.ts";
 import { checkReady, pod, type ReadyCluster, readyCluster } from "../test/support/ready-cluster.ts";
-import { crashRun, held, row } from "../test/support/synthetic-run.ts";
+import { crashRun, heldRequests, row } from "../test/support/synthetic-run.ts";
 import { compare, type Group, type Result } from "./compare.ts";
 
-const PODS_A_WORKLOAD = 10;
+const PODS_PER_WORKLOAD = 10;
 
 /** Each workload has a service and a budget. */
-function clusterOf(nodes: number, pods: number): ReadyCluster {
+function makeCluster(nodes: number, pods: number): ReadyCluster {
   const cluster = readyCluster();
   const add = (path: string, count: number, make: (index: number, first: object) => object): void => {
     const all = cluster.api[path] as object[];
     const last = all.at(-1) ?? {};
     for (let index = 0; index < count; index++) all.push(make(index, last));
   };
-  const appOf = (index: number) => ({
+  const appIdentity = (index: number) => ({
     metadata: { namespace: `team-${index % 20}`, name: `app-${index}` },
     labels: { app: `app-${index}` },
   });
   const each = (path: string, spec: (labels: object) => object): void =>
-    add(path, pods / PODS_A_WORKLOAD, (index, like) => ({ ...like, metadata: appOf(index).metadata, spec: spec(appOf(index).labels) }));
+    add(path, pods / PODS_PER_WORKLOAD, (index, like) => ({
+      ...like,
+      metadata: appIdentity(index).metadata,
+      spec: spec(appIdentity(index).labels),
+    }));
   add("/api/v1/nodes", nodes, (index, like) => ({ ...like, metadata: { name: `node-${index}` } }));
   add("/api/v1/pods", pods, (index) => {
-    const { metadata, labels } = appOf(Math.floor(index / PODS_A_WORKLOAD));
+    const { metadata, labels } = appIdentity(Math.floor(index / PODS_PER_WORKLOAD));
     return pod(metadata.namespace, `pod-${index}`, `node-${index % nodes}`, labels, "StatefulSet", metadata.name) as object;
   });
-  each("/apis/apps/v1/statefulsets", (matchLabels) => ({ replicas: PODS_A_WORKLOAD, selector: { matchLabels } }));
+  each("/apis/apps/v1/statefulsets", (matchLabels) => ({ replicas: PODS_PER_WORKLOAD, selector: { matchLabels } }));
   each("/apis/policy/v1/poddisruptionbudgets", (matchLabels) => ({ maxUnavailable: 1, selector: { matchLabels } }));
   each("/api/v1/services", (selector) => ({ selector }));
   return cluster;
 }
 
-function playbookOf(steps: number): string {
+function makePlaybook(steps: number): string {
   const method = Array.from({ length: steps }, (_, index) => `{ name: s${index}, drill: etcd-compact }`);
   return `apiVersion: firedrill.dev/v1
 kind: Playbook
@@ -49,7 +53,7 @@ export const growthGroup: Group = {
   unable: async () => null,
   run: async (progress) => {
     /** `prepare` returns the work for a given size. */
-    const grown = (name: string, usual: number, kept: number, prepare: (size: number) => () => unknown): Promise<Result> => {
+    const compareGrowth = (name: string, usual: number, kept: number, prepare: (size: number) => () => unknown): Promise<Result> => {
       const timing = (work: () => unknown) => async () => {
         const startedMs = monoMs();
         await work();
@@ -62,14 +66,14 @@ export const growthGroup: Group = {
     await using cli = tempCli();
     await cli.run(["up", "--name", "lab"]);
     return [
-      await grown("check, by nodes", 100, 5, (nodes) => check(clusterOf(nodes, 3000))),
-      await grown("check, by pods", 3000, 5, (pods) => check(clusterOf(100, pods))),
-      await grown("report, by samples", 100_000, 5, (samples) => {
-        const events = crashRun({ rows: [{ row: row(), behave: held(10_000, 11_000) }], untilMs: samples * row().everyMs });
+      await compareGrowth("check, by nodes", 100, 5, (nodes) => check(makeCluster(nodes, 3000))),
+      await compareGrowth("check, by pods", 3000, 5, (pods) => check(makeCluster(100, pods))),
+      await compareGrowth("report, by samples", 100_000, 5, (samples) => {
+        const events = crashRun({ rows: [{ row: row(), behave: heldRequests(10_000, 11_000) }], untilMs: samples * row().everyMs });
         return () => renderHtml(printRecord(foldRun(events, { head: "", problem: null })), {});
       }),
-      await grown("run, by steps", 5, 1, (steps) => async () => {
-        const { code, stdout, stderr } = await cli.run(["run", "--target", "local:lab", cli.file(`${steps}.yaml`, playbookOf(steps))]);
+      await compareGrowth("run, by steps", 5, 1, (steps) => async () => {
+        const { code, stdout, stderr } = await cli.run(["run", "--target", "local:lab", cli.file(`${steps}.yaml`, makePlaybook(steps))]);
         if (code !== 0) throw new Error(stdout + stderr);
       }),
     ];

@@ -8,7 +8,7 @@ import { drills } from "../src/drills/index.ts";
 import { buildIndex, writeIndex } from "../src/evidence/reports-index.ts";
 import { messageText } from "../src/text/say.ts";
 import { sha256 } from "../src/util/digest.ts";
-import { compare, type Group, type Point, timed } from "./compare.ts";
+import { compare, type Group, measure, type Point } from "./compare.ts";
 
 const RUNS = 10_000;
 const ROUNDS = { warmUp: 1, kept: 5 };
@@ -79,7 +79,7 @@ export const historyGroup: Group = {
       const ours = (): Point => {
         const before = process.memoryUsage().rss;
         const cpu = process.cpuUsage();
-        const point = timed(() => {
+        const point = measure(() => {
           const input = buildIndex(reportsDir, { asOf: "2027-06-01", drills });
           if (input.runs.length !== RUNS) throw new Error(`${input.runs.length} runs in the index`);
           problems.push(...(input.problems ?? []).map((problem) => messageText(problem)));
@@ -93,7 +93,7 @@ export const historyGroup: Group = {
         };
       };
       const peer = (): Point =>
-        timed(() => {
+        measure(() => {
           for (const name of names) {
             const text = readFileSync(join(reportsDir, name, "run.json"));
             const sums = readFileSync(join(reportsDir, name, "SHA256SUMS"), "utf8");

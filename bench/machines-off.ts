@@ -3,11 +3,11 @@ import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { chooseProfile } from "../src/targets/profile/choose.ts";
-import { remember } from "../src/targets/profile/memory.ts";
+import { writeMemory } from "../src/targets/profile/memory.ts";
 import { clusterType } from "../src/targets/profile/type.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { tempCli } from "../test/e2e/support/cli.ts";
-import { compare, type Group, type Point, timed } from "./compare.ts";
+import { compare, type Group, measure, type Point } from "./compare.ts";
 
 const NODES = ["cp-1", "cp-2", "cp-3", "worker"];
 
@@ -40,7 +40,7 @@ export const machinesOffGroup: Group = {
       address: "127.0.0.1",
       machineId: node,
     }));
-    remember(cli.home, key, { name, seenAt: "", fingerprint: "", profile, file, front, uid: null, nodes });
+    writeMemory(cli.home, key, { name, seenAt: "", fingerprint: "", profile, file, front, uid: null, nodes });
     const settings = { hostName: "cp-1", apiPort: port, etcdServers: [] };
     json(`home/clusters/${key}/control-planes.json`, { "cp-1": settings });
 
@@ -55,7 +55,7 @@ export const machinesOffGroup: Group = {
       ours: `its API and ${NODES.length} machines`,
       peer: "ssh to one of them",
     };
-    const ssh = (): Point => timed(() => spawnSync("ssh", ["-F", sshConfig, "-o", "ConnectTimeout=10", "cp-1", "true"]));
+    const ssh = (): Point => measure(() => spawnSync("ssh", ["-F", sshConfig, "-o", "ConnectTimeout=10", "cp-1", "true"]));
     return [await compare(what, { warmUp: 0, kept: 1 }, open, ssh, progress)];
   },
 };

@@ -11,7 +11,7 @@ import { errorLine } from "../src/core/errors.ts";
 import { findEtcd } from "../src/system/assets/etcd.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { processArguments } from "../src/util/process-identity.ts";
-import { at, type Group, type Result } from "./compare.ts";
+import { type Group, percentile, type Result } from "./compare.ts";
 
 const ROUNDS = 3;
 const IDLE_MS = 5_000;
@@ -42,7 +42,7 @@ function cpuMs(pid: number): number {
   }
 }
 
-interface Used {
+interface CpuUsage {
   readonly etcd: number;
   readonly ours: number;
 }
@@ -51,7 +51,7 @@ interface Used {
  * CPU use in ms per second, over `ms`, of all processes with `home` in their arguments: members, supervisor and, through its playbook path, the
  * runner.
  */
-async function used(home: string, ms: number): Promise<Used> {
+async function measureCpu(home: string, ms: number): Promise<CpuUsage> {
   const pids = readdirSync("/proc").map(Number).filter(Number.isInteger);
   const naming = pids.filter((pid) => processArguments(pid).some((argument) => argument.includes(home)));
   const isEtcd = (pid: number): boolean => processArguments(pid)[0]?.endsWith("etcd") === true;
@@ -65,12 +65,12 @@ async function used(home: string, ms: number): Promise<Used> {
 
 async function cli(env: NodeJS.ProcessEnv, args: readonly string[], during?: () => Promise<void>): Promise<void> {
   const child = spawn(process.execPath, [bin, ...args], { env, stdio: ["ignore", "ignore", "pipe"] });
-  let said = "";
-  child.stderr.on("data", (chunk: Buffer) => (said += chunk.toString()));
+  let stderr = "";
+  child.stderr.on("data", (chunk: Buffer) => (stderr += chunk.toString()));
   const ended = once(child, "close");
   await during?.();
   const [code] = (await ended) as [number | null];
-  if (code !== 0) throw new Error(`firedrill ${args.join(" ")} ended with ${code}: ${said.slice(-500)}`);
+  if (code !== 0) throw new Error(`firedrill ${args.join(" ")} ended with ${code}: ${stderr.slice(-500)}`);
 }
 
 /** Waits until the run's journal records the hold. */
@@ -95,18 +95,18 @@ export const observerGroup: Group = {
     const env = { ...process.env, FIREDRILL_HOME: home, FIREDRILL_OFFLINE: "1", CI: "true" };
     const playbook = join(home, "hold.yaml");
     writeFileSync(playbook, PLAYBOOK);
-    const idle: Used[] = [];
-    const held: Used[] = [];
+    const idle: CpuUsage[] = [];
+    const held: CpuUsage[] = [];
     try {
       await cli(env, ["up", "--name", "bench"]);
       await wait(SETTLE_MS);
       for (let round = 0; round < ROUNDS; round++) {
-        idle.push(await used(home, IDLE_MS));
+        idle.push(await measureCpu(home, IDLE_MS));
         const reports = mkdtempSync(join(home, "reports-"));
         await cli({ ...env, FIREDRILL_REPORTS: reports }, ["run", "--target", "local:bench", playbook], async () => {
           await untilHolding(reports);
           await wait(SETTLE_MS);
-          held.push(await used(home, HOLD_MS));
+          held.push(await measureCpu(home, HOLD_MS));
         });
         const [alone, watched] = [idle.at(-1), held.at(-1)];
         progress(
@@ -125,7 +125,7 @@ export const observerGroup: Group = {
       peer: "three idle etcd members",
       oursMs,
       peerMs,
-      ratios: oursMs.map((ms) => ms / at(peerMs, 0.5)),
+      ratios: oursMs.map((ms) => ms / percentile(peerMs, 0.5)),
       goal,
       notes: ["ms of CPU a second, user and system, over 10 s of a hold"],
       also: { "supervisor, idle": idle.map(({ ours: ms }) => ms) },

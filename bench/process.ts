@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { foldRun } from "../src/measure/fold/fold.ts";
-import { crashRun, held, row } from "../test/support/synthetic-run.ts";
-import { compare, type Group, timed } from "./compare.ts";
+import { crashRun, heldRequests, row } from "../test/support/synthetic-run.ts";
+import { compare, type Group, measure } from "./compare.ts";
 
 const ROUNDS = { warmUp: 1, kept: 9 };
 const SAMPLES = 1_000_000;
@@ -26,18 +26,18 @@ export const processGroup: Group = {
   unable: async () => null,
   run: async (progress) => {
     const group = "process";
-    const empty = () => timed(node(["-e", "0"]));
+    const empty = () => measure(node(["-e", "0"]));
     const start = await compare(
       { group, name: "start", ours: "firedrill --help", peer: "node -e 0", goal: 2 },
       ROUNDS,
-      () => timed(node([bin, "--help"])),
+      () => measure(node([bin, "--help"])),
       empty,
       progress,
     );
     const validate = await compare(
       { group, name: "validate one playbook", ours: "firedrill validate", peer: "node -e 0", goal: 4 },
       ROUNDS,
-      () => timed(node([bin, "validate", "playbooks/leader-crash.yaml"])),
+      () => measure(node([bin, "validate", "playbooks/leader-crash.yaml"])),
       empty,
       progress,
     );
@@ -47,21 +47,21 @@ export const processGroup: Group = {
     const validateMany = await compare(
       { group, name: "validate 1,000 playbooks", ours: "firedrill validate", peer: "the YAML parser alone" },
       { warmUp: 1, kept: 3 },
-      () => timed(node([bin, "validate", many])),
-      () => timed(node(["-e", parseAll, many])),
+      () => measure(node([bin, "validate", many])),
+      () => measure(node(["-e", parseAll, many])),
       progress,
     ).finally(() => rmSync(many, { recursive: true }));
     const rows = [0, 1, 2].map((index) => row({ row: index, endpoint: `m${index + 1}` }));
     const events = crashRun({
-      rows: rows.map((each) => ({ row: each, behave: held(10_000, 11_000) })),
+      rows: rows.map((each) => ({ row: each, behave: heldRequests(10_000, 11_000) })),
       untilMs: (SAMPLES / rows.length) * (rows[0]?.everyMs ?? 0),
     });
     const lines = events.map((event) => JSON.stringify(event));
     const fold = await compare(
       { group, name: "fold 1,000,000 shots", ours: "foldRun", peer: "JSON.parse of the same lines" },
       ROUNDS,
-      () => timed(() => void foldRun(events, { head: "", problem: null })),
-      () => timed(() => lines.forEach((line) => void JSON.parse(line))),
+      () => measure(() => void foldRun(events, { head: "", problem: null })),
+      () => measure(() => lines.forEach((line) => void JSON.parse(line))),
       progress,
     );
     return [start, validate, validateMany, fold];

@@ -2,8 +2,8 @@
 import { foldRun } from "../src/measure/fold/fold.ts";
 import { printRecord } from "../src/measure/fold/print-record.ts";
 import { renderHtml } from "../src/report/run/html/page.ts";
-import { all, type Behaviour, crashRun, down, held, NOT_SAMPLED, row } from "../test/support/synthetic-run.ts";
-import { compare, type Group, timed } from "./compare.ts";
+import { all, type Behaviour, crashRun, down, heldRequests, NOT_SAMPLED, row } from "../test/support/synthetic-run.ts";
+import { compare, type Group, measure } from "./compare.ts";
 
 const ROUNDS = { warmUp: 1, kept: 7 };
 const SAMPLES = 1_000_000;
@@ -12,13 +12,13 @@ const PROBES = ["etcd-write", "etcd-read", "api-write", "api-read"] as const;
 const ENDPOINTS = 10;
 
 /** The worst case for a chart: an outage, one failed sample in 500, and one skipped sample in 700. */
-function restless(index: number): Behaviour {
+function noisyBehaviour(index: number): Behaviour {
   const flaky: Behaviour = (dueMs) => {
     const n = Math.round(dueMs / 20) + index * 37;
     if (n % 500 === 0) return { code: "refused", afterMs: 3 };
     return n % 700 === 0 ? NOT_SAMPLED : 2;
   };
-  return all(index % 10 === 0 ? down(10_000, 25_000) : held(10_000, 11_000), flaky);
+  return all(index % 10 === 0 ? down(10_000, 25_000) : heldRequests(10_000, 11_000), flaky);
 }
 
 /** Building the report of a long run. */
@@ -32,7 +32,7 @@ export const reportGroup: Group = {
       ),
     );
     const events = crashRun({
-      rows: rows.map((each, index) => ({ row: each, behave: restless(index) })),
+      rows: rows.map((each, index) => ({ row: each, behave: noisyBehaviour(index) })),
       untilMs: (SAMPLES / rows.length) * (rows[0]?.everyMs ?? 0),
     });
     const lines = events.map((event) => JSON.stringify(event));
@@ -47,8 +47,8 @@ export const reportGroup: Group = {
           notes: [`the page has ${pageBytes()} bytes (at most 300,000 wanted)`],
         },
         ROUNDS,
-        () => timed(() => void pageBytes()),
-        () => timed(() => lines.forEach((line) => void JSON.parse(line))),
+        () => measure(() => void pageBytes()),
+        () => measure(() => lines.forEach((line) => void JSON.parse(line))),
         progress,
       ),
     ];

@@ -9,7 +9,7 @@ import { arch, availableParallelism, platform } from "node:os";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { wallNow } from "../src/util/clock.ts";
-import { at, type Group, type Result, range } from "./compare.ts";
+import { type Group, percentile, type Result, range } from "./compare.ts";
 import { databaseGroup } from "./database.ts";
 import { drainFewGroup } from "./drain-few.ts";
 import { drainManyGroup } from "./drain-many.ts";
@@ -38,7 +38,7 @@ const GROUPS: readonly Group[] = [
   drainManyGroup,
 ];
 
-interface Kept extends Result {
+interface SavedResult extends Result {
   readonly at: string;
   readonly machine: string;
 }
@@ -51,7 +51,7 @@ const folder = fileURLToPath(new URL("results/", import.meta.url));
 const file = `${folder}latest.json`;
 const machine = `${availableParallelism()} cores, ${platform()} ${arch()}, Node ${process.version}`;
 mkdirSync(folder, { recursive: true });
-let kept = existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as { readonly results: readonly Kept[] }).results : [];
+let kept = existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as { readonly results: readonly SavedResult[] }).results : [];
 for (const group of chosen) {
   const unable = await group.unable();
   if (unable !== null) {
@@ -69,7 +69,7 @@ for (const group of chosen) {
 }
 
 function write(): void {
-  const order = (result: Kept): number => GROUPS.findIndex(({ name }) => name === result.group);
+  const order = (result: SavedResult): number => GROUPS.findIndex(({ name }) => name === result.group);
   const results = kept.toSorted((a, b) => order(a) - order(b));
   writeFileSync(file, `${JSON.stringify({ results }, null, 1)}\n`);
   const text = `${table(results)}\n\n${results.flatMap(details).join("\n")}\n`;
@@ -77,20 +77,20 @@ function write(): void {
   console.log(table(results));
 }
 
-function table(results: readonly Kept[]): string {
+function table(results: readonly SavedResult[]): string {
   return [
     "| what | ours, ms (min / median / max) | peer, ms | ratio ours : peer | goal |",
     "|---|---|---|---|---|",
     ...results.map(
       ({ name, ours, peer, oursMs, peerMs, ratios, goal }) =>
         `| ${name}: ${ours} against ${peer} | ${range(oursMs, 0)} | ${range(peerMs, 0)} | ${range(ratios, 2)} | ${
-          goal === null ? "" : `≤ ${goal}: ${at(ratios, 0.5) <= goal ? "met" : "missed"}`
+          goal === null ? "" : `≤ ${goal}: ${percentile(ratios, 0.5) <= goal ? "met" : "missed"}`
         } |`,
     ),
   ].join("\n");
 }
 
-function details({ name, notes, also, ratios, at: when, machine: where }: Kept): readonly string[] {
+function details({ name, notes, also, ratios, at: when, machine: where }: SavedResult): readonly string[] {
   const more = Object.entries(also).map(([what, points]) => `${what} ${range(points, 0)}`);
   return [`- **${name}**: ${[`${ratios.length} rounds at ${when} (${where})`, ...notes, ...more].join("; ")}.`];
 }

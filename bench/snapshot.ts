@@ -36,7 +36,7 @@ export const snapshotGroup: Group = {
     const { tls } = etcd.connection;
     const url = etcd.connection.members[0]?.clientUrl ?? "";
     const args = [`--endpoints=${url}`, `--cacert=${tls?.caFile}`, `--cert=${tls?.certFile}`, `--key=${tls?.keyFile}`, "snapshot", "save"];
-    const measured = async (save: () => Promise<unknown>): Promise<Point> => {
+    const measureSave = async (save: () => Promise<unknown>): Promise<Point> => {
       const rssBytes = process.memoryUsage().rss;
       const startedMs = monoMs();
       await save();
@@ -56,8 +56,8 @@ export const snapshotGroup: Group = {
           notes: [`etcd ${tools.version}, one member with TLS that does nothing else`],
         },
         ROUNDS,
-        () => measured(() => performSnapshotOp({ op: "snapshot.save", member: "m1", file }, context, never)),
-        () => measured(() => runTool(tools.etcdctl, [...args, file], { timeoutMs: MAX_MS, env: etcdToolEnv(), ownGroup: true }, never)),
+        () => measureSave(() => performSnapshotOp({ op: "snapshot.save", member: "m1", file }, context, never)),
+        () => measureSave(() => runTool(tools.etcdctl, [...args, file], { timeoutMs: MAX_MS, env: etcdToolEnv(), ownGroup: true }, never)),
         progress,
       ),
     ];

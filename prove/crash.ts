@@ -76,7 +76,7 @@ interface Cell {
   readonly moment: keyof typeof MOMENTS;
   readonly death: (typeof DEATHS)[number] | typeof ABANDONED;
 }
-const nameOf = ({ drill, moment, death }: Cell): string => `${drill}, ${moment}, ${death}`;
+const cellName = ({ drill, moment, death }: Cell): string => `${drill}, ${moment}, ${death}`;
 
 /** Puts the reports on a small separate file system, which only root can mount. */
 function smallDisk(folder: string): Disposable | null {
@@ -146,14 +146,14 @@ async function tryCell({ drill, moment, death }: Cell, lab: Lab, { timerS, settl
 }
 
 /** Shuffles the cells, cycling through the drills so that a partial run covers each about equally. */
-function cellsOf({ drills }: Matrix, random: () => number): readonly Cell[] {
-  const shuffled = <T>(all: readonly T[]): readonly T[] =>
+function buildCells({ drills }: Matrix, random: () => number): readonly Cell[] {
+  const shuffle = <T>(all: readonly T[]): readonly T[] =>
     all
       .map((each) => ({ each, place: random() }))
       .toSorted((a, b) => a.place - b.place)
       .map(({ each }) => each);
-  const rows = shuffled(drills).map((drill) =>
-    shuffled<Cell>([
+  const rows = shuffle(drills).map((drill) =>
+    shuffle<Cell>([
       ...(Object.keys(MOMENTS) as Cell["moment"][]).flatMap((moment) => DEATHS.map((death) => ({ drill, moment, death }))),
       { drill, moment: "in the hold", death: ABANDONED },
     ]),
@@ -164,8 +164,8 @@ function cellsOf({ drills }: Matrix, random: () => number): readonly Cell[] {
 await prove("crash", Number.POSITIVE_INFINITY, async ({ random, count, only, on, hasTime }) => {
   const matrix = MATRICES[on];
   if (matrix === undefined) throw new Error(`no cluster "${on}"; take kubernetes, kind or ssh`);
-  const cells = cellsOf(matrix, random);
-  const waiting = cells.filter((cell) => new RegExp(only).test(nameOf(cell))).slice(0, count);
+  const cells = buildCells(matrix, random);
+  const waiting = cells.filter((cell) => new RegExp(only).test(cellName(cell))).slice(0, count);
   const tally = { restored: 0, absent: 0, unmounted: 0, failures: [] as string[] };
   const take = (): Cell | undefined => (hasTime() ? waiting.shift() : undefined);
 
@@ -179,11 +179,11 @@ await prove("crash", Number.POSITIVE_INFINITY, async ({ random, count, only, on,
         continue;
       }
       const found = await tryCell(cell, lab, matrix).catch((error: Error) => [error.message]);
-      console.log(`${found === null ? "-" : found.length === 0 ? "✓" : "✗"} ${nameOf(cell)} ${found?.join("; ") ?? ""}`);
+      console.log(`${found === null ? "-" : found.length === 0 ? "✓" : "✗"} ${cellName(cell)} ${found?.join("; ") ?? ""}`);
       if (found === null) tally.absent += 1;
       else if (found.length === 0) tally.restored += 1;
       else {
-        tally.failures.push(`${nameOf(cell)}: ${found.join("; ")}`);
+        tally.failures.push(`${cellName(cell)}: ${found.join("; ")}`);
         const kept = mkdtempSync(join(tmpdir(), "fd-crash-"));
         cpSync(lab.cli.reports, kept, { recursive: true });
         console.log(`  its journals are in ${kept}`);

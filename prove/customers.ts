@@ -126,7 +126,7 @@ function compare(name: string, record: RunRecord, log: string): Result {
       .map(([, sentMs, ok]) => ({ sentMs: Number(sentMs) - record.run.monoAnchorMs, ok: ok === "true" }))
       .filter(({ sentMs }) => sentMs >= fromMs && sentMs < toMs)
       .toSorted((a, b) => a.sentMs - b.sentMs);
-    return { ...differ(view, requests, EVERY_MS[probe]), isSharp: probe === "one" };
+    return { ...compareOutage(view, requests, EVERY_MS[probe]), isSharp: probe === "one" };
   });
   const figure = `${name}. One pod of one: ${one?.text}. One of two: ${half?.text}`;
   const agrees = [one, half].every(
@@ -135,7 +135,7 @@ function compare(name: string, record: RunRecord, log: string): Result {
   return { figures: [figure], failures: agrees ? [] : [figure] };
 }
 
-function differ(
+function compareOutage(
   view: CustomerView | undefined,
   requests: readonly Request[],
   everyMs: number,

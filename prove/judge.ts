@@ -34,11 +34,11 @@ export async function startJudged(cli: Cli, withKubernetes = false): Promise<Jud
   if (up.code !== 0) throw new Error(up.stderr);
   const { members, tls } = JSON.parse(up.stdout) as Started;
   const [urls, dir] = [members.map(({ clientUrl }) => clientUrl), join(cli.home, "targets", "lab")];
-  const at = async (endpoints: string, ...args: readonly string[]): Promise<string> => {
+  const etcdctlVia = async (endpoints: string, ...args: readonly string[]): Promise<string> => {
     const login = [`--cacert=${tls.caFile}`, `--cert=${tls.certFile}`, `--key=${tls.keyFile}`, `--endpoints=${endpoints}`];
     return (await promisify(execFile)("etcdctl", [...login, "--command-timeout=3s", ...args], { maxBuffer: 1 << 27 })).stdout.trim();
   };
-  const etcdctl: Judge["etcdctl"] = (...args) => at(urls.join(","), ...args);
+  const etcdctl: Judge["etcdctl"] = (...args) => etcdctlVia(urls.join(","), ...args);
   for (const key of ["one", "two"]) await etcdctl("put", `/app/${key}`, key);
 
   const service = async (isFirst = false): Promise<object> => {
@@ -48,7 +48,7 @@ export async function startJudged(cli: Cli, withKubernetes = false): Promise<Jud
     for (const [id = ""] of listed.slice(0, 2)) {
       await etcdctl("move-leader", id);
       const startedMs = performance.now();
-      each.push(await Promise.all(urls.map((url) => at(url, "get", "/app/", "--prefix"))));
+      each.push(await Promise.all(urls.map((url) => etcdctlVia(url, "get", "/app/", "--prefix"))));
       if (!isFirst && performance.now() - startedMs > SLOW_MS) throw new Error("a member answers slowly");
     }
     await etcdctl("put", "/app/one", "one");
@@ -60,12 +60,12 @@ export async function startJudged(cli: Cli, withKubernetes = false): Promise<Jud
     leases: withKubernetes ? "" : await etcdctl("lease", "list"),
     processes: processesNaming(dir).map(processText).toSorted().join(", "),
     files: ["members/m1", "members/m2", "members/m3", "snapshots", "scratch"].map((folder) => readdirSync(join(dir, folder)).join(" ")),
-    pki: Object.fromEntries(readdirSync(join(dir, "pki")).map((name) => [name, digestOf(join(dir, "pki", name))])),
+    pki: Object.fromEntries(readdirSync(join(dir, "pki")).map((name) => [name, fileDigest(join(dir, "pki", name))])),
     marker: existsSync(join(cli.dir, "marker")),
   });
   const before = { service: await service(true), tidiness: await tidiness() };
   const objects = withKubernetes ? await judgeNodes({ name: "lab", kubeconfig, hosts: [] }) : null;
-  const differs = settling(500, async (serviceOnly) => {
+  const differs = pollUntilSettled(500, async (serviceOnly) => {
     const found = (await objects?.(0, serviceOnly)) ?? [];
     if (found.length > 0) return found;
     return differences(before, { service: await service(), tidiness: serviceOnly ? before.tidiness : await tidiness() });
@@ -81,7 +81,7 @@ export async function judgeNodes(machines: Parameters<typeof readState>[0]): Pro
   // A judge that can't read the cluster would never find a change.
   if (![...before].some((line) => line.startsWith("labels")) || [...before].some((line) => line.startsWith("power off")))
     throw new Error("kubectl or docker doesn't reach the cluster, so nothing can be compared");
-  return settling(2000, async (serviceOnly) => {
+  return pollUntilSettled(2000, async (serviceOnly) => {
     const found = changes(before, await state());
     if (serviceOnly || found.length > 0) return found;
     const names = ["--kubeconfig", machines.kubeconfig, "get", "namespaces,leases", "-A", "-o", "name"];
@@ -89,10 +89,10 @@ export async function judgeNodes(machines: Parameters<typeof readState>[0]): Pro
   });
 }
 
-function settling(everyMs: number, look: (serviceOnly: boolean) => Promise<readonly string[]>): Differs {
+function pollUntilSettled(everyMs: number, check: (serviceOnly: boolean) => Promise<readonly string[]>): Differs {
   return async (withinMs, serviceOnly = false) => {
     for (const untilMs = performance.now() + withinMs; ; await pause(everyMs)) {
-      const found = await look(serviceOnly).catch((error: Error) => [error.message.trim().split("\n").at(-1) ?? ""]);
+      const found = await check(serviceOnly).catch((error: Error) => [error.message.trim().split("\n").at(-1) ?? ""]);
       if (found.length === 0 || performance.now() > untilMs) return found;
     }
   };
@@ -104,6 +104,6 @@ function processText(pid: number): string {
   return `${program.replace(/.*\//, "")}${isStopped ? " stopped" : ""}${args.includes("--force-new-cluster") ? " forced" : ""}`;
 }
 
-function digestOf(file: string): string {
+function fileDigest(file: string): string {
   return createHash("sha256").update(readFileSync(file)).digest("hex");
 }

@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
-import { opened } from "../src/util/opened.ts";
+import { resourceStack } from "../src/util/opened.ts";
 import { type Cli, processesNaming, tempCli } from "../test/e2e/support/cli.ts";
 import { DockerProxy, daemonSocket } from "../test/kind/support/docker-proxy.ts";
 import { type Differs, judgeNodes, startJudged } from "./judge.ts";
@@ -37,7 +37,7 @@ export function processUsage(who: string, pid: number | undefined): Readonly<Rec
 }
 
 async function startLocal(withKubernetes: boolean): Promise<Lab> {
-  await using starting = opened();
+  await using starting = resourceStack();
   const cli = starting.use(tempCli());
   const { dir, differs } = await startJudged(cli, withKubernetes);
   const { socket } = JSON.parse(readFileSync(join(dir, "target.json"), "utf8")) as { socket: string };
@@ -52,7 +52,7 @@ async function startLocal(withKubernetes: boolean): Promise<Lab> {
 
 async function startKind(): Promise<Lab> {
   const { image, QUICK, startKindLab } = await import("../test/kind/support/lab.ts");
-  await using starting = opened();
+  await using starting = resourceStack();
   const { cli, name, target, nodes, on, whole } = starting.use(await startKindLab("ha", image ?? "", QUICK));
   const proxy = starting.use(new DockerProxy(daemonSocket() ?? ""));
   await Promise.all([proxy.up(), whole()]);
@@ -98,7 +98,7 @@ async function startSsh(): Promise<Lab> {
   ]);
   const [machines] = clusters;
   if (machines === undefined) throw new Error(whyNoMachines ?? "");
-  await using starting = opened();
+  await using starting = resourceStack();
   const { cli, target, whole } = starting.use(await startSshLab(machines, "disposable", freezeAsPower(machines)));
   await whole();
   const differs = await judgeNodes(machines);

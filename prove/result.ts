@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { arch, availableParallelism, platform } from "node:os";
 import { parseArgs } from "node:util";
 import { wallNow } from "../src/util/clock.ts";
-import { freshSeed, seeded } from "../src/util/random.ts";
+import { freshSeed, seededRandom } from "../src/util/random.ts";
 import { version } from "../src/util/version.ts";
 
 export interface Result {
@@ -12,7 +12,7 @@ export interface Result {
   readonly failures: readonly string[];
 }
 
-export interface KeptResult extends Result {
+export interface SavedProofResult extends Result {
   readonly command: string;
   readonly day: string;
   readonly version: string;
@@ -48,12 +48,12 @@ export async function prove(name: string, usualCount: number, run: (trial: Trial
   ];
   const command = `npm run prove:${name} -- ${flags.join(" ")}`;
   console.log(command);
-  const result = await run({ seed, random: seeded(seed), count, only, on, hasTime });
+  const result = await run({ seed, random: seededRandom(seed), count, only, on, hasTime });
   for (const line of [...result.failures.map((failure) => `FAILED: ${failure}`), ...result.figures]) console.log(line);
   process.exitCode = result.failures.length === 0 ? 0 : 1;
   if (values.keep !== true) return;
   const machine = `${availableParallelism()} cores, ${platform()} ${arch()}, Node ${process.version}`;
-  const kept: KeptResult = { command, day: wallNow().toISOString().slice(0, 10), version: version(), machine, ...result };
+  const kept: SavedProofResult = { command, day: wallNow().toISOString().slice(0, 10), version: version(), machine, ...result };
   mkdirSync(new URL("results/", import.meta.url), { recursive: true });
   // A partial run must not overwrite the full result.
   const file = [name, on, ...only.toLowerCase().split(/\W+/)].filter((word) => word !== "").join("-");

@@ -11,7 +11,7 @@ import { tempCli } from "../test/e2e/support/cli.ts";
 import { startJudged } from "./judge.ts";
 import { playbook, prove } from "./result.ts";
 
-const DOORS = [
+const CHANNELS = [
   "kubeconfig",
   "credential plugin",
   "environment",
@@ -26,7 +26,10 @@ await prove("secrets", 1, async () => {
   await using cli = tempCli();
   await using inputs = tempCli();
   const { dir } = await startJudged(cli);
-  const mark = Object.fromEntries(DOORS.map((door) => [door, `mark${randomHex(12)}`])) as Record<(typeof DOORS)[number], string>;
+  const mark = Object.fromEntries(CHANNELS.map((channel) => [channel, `mark${randomHex(12)}`])) as Record<
+    (typeof CHANNELS)[number],
+    string
+  >;
   const keys = readdirSync(join(dir, "pki")).filter((name) => name.endsWith(".key"));
   const keyLines = keys.map((name) => [`key ${name}`, readFileSync(join(dir, "pki", name), "utf8").split("\n")[2] ?? ""] as const);
 
@@ -63,8 +66,8 @@ await prove("secrets", 1, async () => {
     `Authorization: Bearer ${mark["header in output"]}`,
     `postgres://app:${mark["address in output"]}@db/shop`,
   ];
-  const told = `cat ${inputs.file("output", output.join("\n"))} ${join(dir, "pki", keys[0] ?? "")}; env | grep -e SHOP_ -e AWS_; printenv SHOP_DB_PASSWORD`;
-  const command = (exitCode: number): string => `[sh, -c, "(${told}); (${told}) >&2; touch marker; exit ${exitCode}"]`;
+  const leakScript = `cat ${inputs.file("output", output.join("\n"))} ${join(dir, "pki", keys[0] ?? "")}; env | grep -e SHOP_ -e AWS_; printenv SHOP_DB_PASSWORD`;
+  const command = (exitCode: number): string => `[sh, -c, "(${leakScript}); (${leakScript}) >&2; touch marker; exit ${exitCode}"]`;
   const parameter = `  parameters: { dsn: { type: string, default: none } }\n`;
   const file = (name: string, exitCode: number): string =>
     cli.file(
@@ -96,7 +99,7 @@ await prove("secrets", 1, async () => {
   const places = new Map<string, string>();
   using _watching = every(10, () => {
     for (const pid of readdirSync("/proc").filter((name) => /^\d+$/.test(name))) {
-      const args = textOf(`/proc/${pid}/cmdline`);
+      const args = readOrEmpty(`/proc/${pid}/cmdline`);
       // Skip the command itself, whose arguments contain what the user typed.
       if (!args.includes("\0--set\0")) places.set(`the arguments ${args.replaceAll("\0", " ").slice(0, 80)}`, args);
     }
@@ -108,10 +111,10 @@ await prove("secrets", 1, async () => {
   server.close();
   const files = readdirSync(cli.dir, { recursive: true, encoding: "utf8" }).map((name) => join(cli.dir, name));
   const written = files.filter((path) => !path.startsWith(join(dir, "pki")) && statSync(path, { throwIfNoEntry: false })?.isFile());
-  for (const path of written) places.set(relative(cli.dir, path), textOf(path));
+  for (const path of written) places.set(relative(cli.dir, path), readOrEmpty(path));
   const marks = [...Object.entries(mark), ...keyLines];
-  const failures = marks.flatMap(([door, value]) =>
-    [...places].flatMap(([place, text]) => (text.includes(value) ? [`${door}: in ${place}`] : [])),
+  const failures = marks.flatMap(([channel, value]) =>
+    [...places].flatMap(([place, text]) => (text.includes(value) ? [`${channel}: in ${place}`] : [])),
   );
   return {
     figures: [
@@ -121,7 +124,7 @@ await prove("secrets", 1, async () => {
   };
 });
 
-function textOf(file: string): string {
+function readOrEmpty(file: string): string {
   try {
     return readFileSync(file, "latin1");
   } catch {

@@ -33,14 +33,14 @@ await prove("soak", 200, async ({ count, on }) => {
       .map((sample) => sample[name] ?? Number.NaN);
     return part.toSorted((a, b) => a - b)[Math.floor(part.length / 2)] ?? Number.NaN;
   };
-  const grown = Object.keys(samples[0] ?? {}).map((name) => ({ name, early: quarter(name, 1), late: quarter(name, 3) }));
-  const text = ({ name, early, late }: (typeof grown)[number]): string => `${name} ${early} → ${late}`;
+  const trends = Object.keys(samples[0] ?? {}).map((name) => ({ name, early: quarter(name, 1), late: quarter(name, 3) }));
+  const text = ({ name, early, late }: (typeof trends)[number]): string => `${name} ${early} → ${late}`;
   return {
-    figures: [`${passed} of ${count} drills passed`, `medians of the second and the last quarter: ${grown.map(text).join(", ")}`],
+    figures: [`${passed} of ${count} drills passed`, `medians of the second and the last quarter: ${trends.map(text).join(", ")}`],
     failures: [
       ...(passed === count ? [] : [`${count - passed} drills did not pass`]),
       ...(samples.length >= count / 2 ? [] : [`only ${samples.length} of ${count} drills were sampled`]),
-      ...grown.filter(({ early, late }) => !(late <= early * MAX_GROWTH)).map(text),
+      ...trends.filter(({ early, late }) => !(late <= early * MAX_GROWTH)).map(text),
       ...(await lab.differs(120_000)),
     ],
   };

@@ -62,7 +62,7 @@ async function meddledRun(
 }
 
 /** An entry is null if the report has no time for that outage. */
-async function outages(count: number, random: () => number): Promise<readonly Outage[]> {
+async function measureOutages(count: number, random: () => number): Promise<readonly Outage[]> {
   const found = await meddledRun(count, async (cut) => {
     const fromMs = monoMs() + random() * EVERY_MS;
     const toMs = fromMs + 3 * EVERY_MS + random() * 1200;
@@ -77,7 +77,7 @@ async function outages(count: number, random: () => number): Promise<readonly Ou
 }
 
 /** Freezes the runner while the server keeps answering. An outage could hide in that gap, so the report must neither claim one nor rule it out. */
-async function stalls(random: () => number): Promise<Result> {
+async function proveStalls(random: () => number): Promise<Result> {
   const lengths: number[] = [];
   const found = await meddledRun(STALLS, async (_cut, runner) => {
     await pause(200 + random() * EVERY_MS);
@@ -93,15 +93,15 @@ async function stalls(random: () => number): Promise<Result> {
     const [, amount, unit] = /one of up to ([\d.]+) (m?s) could hide/.exec(why) ?? [];
     return measured?.highMs ?? Number(amount) * (unit === "s" ? 1000 : 1);
   });
-  const uptime = bounds.filter((mostMs, index) => mostMs < (lengths[index] ?? 0)).length;
-  const bounded = bounds.filter((mostMs) => !Number.isNaN(mostMs)).length;
+  const uptime = bounds.filter((maxMs, index) => maxMs < (lengths[index] ?? 0)).length;
+  const bounded = bounds.filter((maxMs) => !Number.isNaN(maxMs)).length;
   const figure = `of ${STALLS} standstills of the runner, ${outage} counted as an outage and ${uptime} as uptime; ${bounded} were reported as a time in which an outage could hide`;
   return { figures: [figure], failures: outage + uptime === 0 && bounded > 0 ? [] : [figure] };
 }
 
-async function timing(what: string, loops: number, count: number, random: () => number): Promise<Result> {
+async function proveTiming(what: string, loops: number, count: number, random: () => number): Promise<Result> {
   const busy = Array.from({ length: loops }, () => spawn("sh", ["-c", "while :; do :; done"], { stdio: "ignore" }));
-  const runs = Array.from({ length: RUNS }, () => outages(Math.ceil(count / RUNS), random));
+  const runs = Array.from({ length: RUNS }, () => measureOutages(Math.ceil(count / RUNS), random));
   const all = (await Promise.all(runs).finally(() => busy.map((loop) => loop.kill()))).flat();
   const timed = all.filter((each) => each !== null);
   const errors = timed.map(({ error }) => Math.abs(error)).toSorted((a, b) => a - b);
@@ -120,7 +120,7 @@ async function timing(what: string, loops: number, count: number, random: () => 
   };
 }
 
-async function losses(random: () => number): Promise<Result> {
+async function proveLosses(random: () => number): Promise<Result> {
   await using cli = tempCli();
   const { etcdctl } = await startJudged(cli);
   const file = cli.file(
@@ -137,22 +137,22 @@ async function losses(random: () => number): Promise<Result> {
     await ended;
     pairs.push([doomed.length, cli.record().data?.lost]);
   }
-  const wrong = pairs.filter(([removed, told]) => removed !== told || removed === 0);
+  const wrong = pairs.filter(([removed, reported]) => removed !== reported || removed === 0);
   return {
     figures: [
-      `${pairs.map(([removed]) => removed).join(", ")} writes removed behind its back were reported as ${pairs.map(([, told]) => told).join(", ")}`,
+      `${pairs.map(([removed]) => removed).join(", ")} writes removed behind its back were reported as ${pairs.map(([, reported]) => reported).join(", ")}`,
     ],
-    failures: wrong.map(([removed, told]) => `${removed} writes were removed, and ${told} reported`),
+    failures: wrong.map(([removed, reported]) => `${removed} writes were removed, and ${reported} reported`),
   };
 }
 
 await prove("truth", 100, async ({ random, count, only, on }) => {
   if (on === "kind") return customers(only);
   const trials = {
-    idle: () => timing("idle", 0, count, random),
-    busy: () => timing(`beside ${BUSY_LOOPS} busy loops`, BUSY_LOOPS, count, random),
-    stalls: () => stalls(random),
-    losses: () => losses(random),
+    idle: () => proveTiming("idle", 0, count, random),
+    busy: () => proveTiming(`beside ${BUSY_LOOPS} busy loops`, BUSY_LOOPS, count, random),
+    stalls: () => proveStalls(random),
+    losses: () => proveLosses(random),
   };
   const parts: Result[] = [];
   for (const [name, trial] of Object.entries(trials)) if (name.includes(only)) parts.push(await trial());

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { duration } from "../src/core/fields.ts";
 import { FLEET_VALUES } from "../src/fleet/settings.ts";
-import { schemaOf } from "../src/playbook/schema/json-schema.ts";
+import { toJsonSchema } from "../src/playbook/schema/json-schema.ts";
 
 const text = z.string();
 const strings = z.record(text, text);
@@ -64,5 +64,5 @@ const values = z.strictObject({
 });
 
 export function chartValuesSchema(): string {
-  return `${JSON.stringify({ $schema: "http://json-schema.org/draft-07/schema#", ...schemaOf(values) }, null, 2)}\n`;
+  return `${JSON.stringify({ $schema: "http://json-schema.org/draft-07/schema#", ...toJsonSchema(values) }, null, 2)}\n`;
 }

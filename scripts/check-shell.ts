@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { LAYOUTS } from "../src/nodes/layouts/index.ts";
 import { PLACEHOLDER } from "../src/system/read-script.ts";
-import { memberAt } from "../src/targets/cluster/places.ts";
+import { defaultMember } from "../src/targets/cluster/places.ts";
 import { etcdClientShell } from "../src/targets/cluster/undo-timers/etcd-functions.ts";
 import { undoTimerScript } from "../src/targets/cluster/undo-timers/script.ts";
 import { operationsOn } from "../test/support/cluster-places.ts";
@@ -29,7 +29,7 @@ for (const [name, entry] of Object.entries(LAYOUTS)) {
   const layout = typeof entry === "function" ? entry(`/var/lib/rancher/${name}`) : entry;
   const setup = { layout, service: "", dataDir: "/var/lib/etcd" };
   const calls = [{ node: "cp-1", what: "etcd runs", argv: ["dm_await", "etcd"] }];
-  const shell = `${operationsOn([], { layout }).shell}\n${etcdClientShell("cp-1", [memberAt(fakeNode("cp-1"), layout)], layout)}`;
+  const shell = `${operationsOn([], { layout }).shell}\n${etcdClientShell("cp-1", [defaultMember(fakeNode("cp-1"), layout)], layout)}`;
   scripts.set(`undo-${name}.sh`, undoTimerScript("/undo", "undo", { calls, shell, setup }).replace("\n", `\n${WAIVED_IN_PARTS}\n`));
 }
 

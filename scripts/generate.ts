@@ -52,7 +52,7 @@ export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
 /** Paths of files that are out of date or no longer generated. */
 export async function staleFiles(): Promise<readonly string[]> {
   const wanted = await generatedFiles();
-  const stale = [...wanted].filter(([path, text]) => textOf(path) !== text).map(([path]) => path);
+  const stale = [...wanted].filter(([path, text]) => readText(path) !== text).map(([path]) => path);
   const left = readdirSync(join(ROOT, GENERATED_DIR))
     .map((name) => `${GENERATED_DIR}/${name}`)
     .filter((path) => !wanted.has(path));
@@ -60,10 +60,10 @@ export async function staleFiles(): Promise<readonly string[]> {
 }
 
 function drillFiles(id: string): DrillFiles {
-  return { notes: textOf(`src/drills/${id}/notes.md`), example: textOf(`src/drills/${id}/example.yaml`) };
+  return { notes: readText(`src/drills/${id}/notes.md`), example: readText(`src/drills/${id}/example.yaml`) };
 }
 
-function textOf(path: string): string | null {
+function readText(path: string): string | null {
   try {
     return readFileSync(join(ROOT, path), "utf8");
   } catch {
@@ -79,7 +79,7 @@ async function main(check: boolean): Promise<number> {
     return stale.length === 0 ? 0 : 1;
   }
   for (const [path, text] of await generatedFiles()) {
-    if (textOf(path) === text) continue;
+    if (readText(path) === text) continue;
     mkdirSync(dirname(join(ROOT, path)), { recursive: true });
     writeFileSync(join(ROOT, path), text);
     console.log(`wrote ${relative(process.cwd(), join(ROOT, path))}`);

@@ -20,7 +20,7 @@ import { fileURLToPath } from "node:url";
 
 const require = createRequire(import.meta.url);
 const root = fileURLToPath(new URL("../", import.meta.url));
-const at = (path) => join(root, path);
+const fromRoot = (path) => join(root, path);
 
 /**
  * Programs that hold an undo or take measurements are bundled as single files, so they keep running if the package is updated or removed. The CLI
@@ -36,7 +36,7 @@ const PROGRAMS = [
 ];
 
 /** CommonJS starts 25 % faster: an `import` of a Node built-in loads all its lazy parts, which for node:http includes fetch. */
-const IN_CHUNKS = {
+const CHUNKED_OUTPUT = {
   format: "cjs",
   strict: true,
   dynamicImportInCjs: false,
@@ -75,7 +75,7 @@ const inlineScripts = {
 };
 
 /** Name, version and licence text of every bundled package, as their licences require. */
-function licencesOf(modules) {
+function collectLicences(modules) {
   const folders = new Set([...modules].flatMap((id) => /^\0?(.*\/node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(id)?.[1] ?? []));
   const texts = [...folders].map((folder) => {
     const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
@@ -87,7 +87,7 @@ function licencesOf(modules) {
 
 async function build() {
   const { rolldown } = await import("rolldown");
-  rmSync(at("dist"), { recursive: true, force: true });
+  rmSync(fromRoot("dist"), { recursive: true, force: true });
   const modules = new Set();
   for (const { name, source = name, whole } of PROGRAMS) {
     const bundle = await rolldown({
@@ -101,11 +101,11 @@ async function build() {
       treeshake: { moduleSideEffects: [{ test: /@kubernetes\/client-node/, sideEffects: false }] },
       plugins: [etcdProtocol, inlineScripts],
     });
-    const { output } = await bundle.write({ dir: at("dist"), ...(whole ? { codeSplitting: false } : IN_CHUNKS) });
+    const { output } = await bundle.write({ dir: fromRoot("dist"), ...(whole ? { codeSplitting: false } : CHUNKED_OUTPUT) });
     await bundle.close();
     for (const { moduleIds = [] } of output) for (const id of moduleIds) modules.add(id);
   }
-  writeFileSync(at("dist/LICENSES.txt"), licencesOf(modules));
+  writeFileSync(fromRoot("dist/LICENSES.txt"), collectLicences(modules));
 }
 
 /**
@@ -115,7 +115,7 @@ async function build() {
 function repairGlobalClone() {
   const { npm_config_global: global, npm_config_global_prefix: prefix, npm_execpath: npm, ...env } = process.env;
   if (global !== "true" || prefix === undefined || npm === undefined || !/[/\\]_cacache[/\\]tmp[/\\]/.test(root)) return;
-  if (!existsSync(at("node_modules/rolldown")))
+  if (!existsSync(fromRoot("node_modules/rolldown")))
     run(process.execPath, [npm, "ci", "--global=false", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund"], env);
   const link = join(prefix, "lib/node_modules/firedrill");
   if (lstatSync(link, { throwIfNoEntry: false })?.isSymbolicLink() === true && realpathSync(link) === realpathSync(root)) {
@@ -130,12 +130,12 @@ function run(file, args, env) {
 }
 
 repairGlobalClone();
-if (!existsSync(at("node_modules/rolldown"))) {
+if (!existsSync(fromRoot("node_modules/rolldown"))) {
   process.stderr.write("firedrill: the build tools are not installed\n  next: run `npm ci`, with development dependencies\n");
   process.exit(1);
 }
 await build();
-mkdirSync(at("node_modules/.bin"), { recursive: true });
-rmSync(at("node_modules/.bin/firedrill"), { force: true });
-symlinkSync("../../bin/firedrill.js", at("node_modules/.bin/firedrill"));
-chmodSync(at("bin/firedrill.js"), 0o755);
+mkdirSync(fromRoot("node_modules/.bin"), { recursive: true });
+rmSync(fromRoot("node_modules/.bin/firedrill"), { force: true });
+symlinkSync("../../bin/firedrill.js", fromRoot("node_modules/.bin/firedrill"));
+chmodSync(fromRoot("bin/firedrill.js"), 0o755);

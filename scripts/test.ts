@@ -17,7 +17,7 @@ import { parseArgs } from "node:util";
 import { measureStolenPercent } from "./tests/cpu.ts";
 import { type Sum, summaryLines } from "./tests/results.ts";
 import { runSuite } from "./tests/run-suite.ts";
-import { ALL_OF_KIND, SUITES, type Suite } from "./tests/suites.ts";
+import { ALL_CONTROLS_MINUTES, SUITES, type Suite } from "./tests/suites.ts";
 
 const options = {
   project: { type: "string", multiple: true },
@@ -29,14 +29,14 @@ const options = {
   full: { type: "boolean" },
 } as const;
 const { values, tokens } = parseArgs({ args: process.argv.slice(2), options, strict: false, tokens: true });
-const ours = new Set(
+const ownArgIndexes = new Set(
   tokens.flatMap((token) =>
     token.kind === "option" && token.rawName.startsWith("--") && token.name in options
       ? [token.index, ...(token.inlineValue === false ? [token.index + 1] : [])]
       : [],
   ),
 );
-const rest = process.argv.slice(2).filter((_, index) => !ours.has(index));
+const rest = process.argv.slice(2).filter((_, index) => !ownArgIndexes.has(index));
 const every = values.full === true || values.all === true || rest.length > 0;
 const wanted =
   (values.project as readonly string[] | undefined) ?? SUITES.filter(({ quick }) => every || quick === true).map(({ name }) => name);
@@ -79,7 +79,7 @@ async function run({ name: suite, minutes, maxStolenPercent }: Suite, output: st
     const why = `the host takes ${stolenPercent.toFixed(0)} % of this machine's CPUs, so times can't be compared`;
     return { suite, passed: 0, failed: [], skipped: [{ name: "the whole suite", file: "", why }], tookMs: 0, busyPercent: 0 };
   }
-  const ownMs = (values.all === true && ["kind", "ssh", "pod", "fleet"].includes(suite) ? ALL_OF_KIND : minutes) * 60_000;
+  const ownMs = (values.all === true && ["kind", "ssh", "pod", "fleet"].includes(suite) ? ALL_CONTROLS_MINUTES : minutes) * 60_000;
   const sum = await runSuite({
     suite,
     limitMs: Math.min(ownMs, endMs - performance.now()),

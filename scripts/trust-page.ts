@@ -1,7 +1,7 @@
 // Generates docs/trust.md from the results of `npm run prove:… -- --keep`.
 import { readFileSync } from "node:fs";
-import { at, type Result } from "../bench/compare.ts";
-import type { KeptResult } from "../prove/result.ts";
+import { percentile, type Result } from "../bench/compare.ts";
+import type { SavedProofResult } from "../prove/result.ts";
 
 interface Claim {
   /** Files in prove/results, keyed by cluster. */
@@ -81,7 +81,7 @@ const fileText = (path: string): string => readFileSync(new URL(`../${path}`, im
 function resultText([cluster, name]: readonly [string, string]): string {
   const path = `prove/results/${name}.json`;
   const label = cluster === "" ? "" : `**${cluster}.** `;
-  const { command, day, version, machine, figures, failures } = JSON.parse(fileText(path)) as KeptResult;
+  const { command, day, version, machine, figures, failures } = JSON.parse(fileText(path)) as SavedProofResult;
   const lines = [...figures.map((figure) => `- ${figure}`), ...failures.map((failure) => `- **Failed:** ${failure}`)].join("\n");
   return `${label}\`${command}\`: Firedrill ${version}, ${day}, ${machine}.\n\n${lines}\n\n`;
 }
@@ -91,9 +91,9 @@ function speedRows(): string {
   const rows = results.filter(({ group }) => SPEED_GROUPS.has(group));
   return rows
     .map(({ name, ours, peer, oursMs, ratios, goal }) => {
-      const ratio = at(ratios, 0.5);
+      const ratio = percentile(ratios, 0.5);
       const verdict = goal === null ? "" : `${goal}: ${ratio <= goal ? "met" : "**missed**"}. `;
-      return `| ${name}: ${ours} against ${peer} | ${at(oursMs, 0.5).toFixed(0)} | ${ratio.toFixed(2)} | ${verdict}${LIMITS[name] ?? ""}`
+      return `| ${name}: ${ours} against ${peer} | ${percentile(oursMs, 0.5).toFixed(0)} | ${ratio.toFixed(2)} | ${verdict}${LIMITS[name] ?? ""}`
         .trim()
         .concat(" |");
     })

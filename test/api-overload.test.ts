@@ -15,7 +15,7 @@ const VIEW = { clusterId: null, leader: null, members: [], links: [], kube: null
 const TAG = "fd-a-1";
 const KINDS = ["flowschemas", "clusterrolebindings", "clusterroles"] as const;
 
-function flooded(name = floodName(TAG)): FakeKube {
+function floodedKube(name = floodName(TAG)): FakeKube {
   const kube = fakeKube(["apiserver-1", "apiserver-2"]);
   for (const kind of KINDS) kube.put(kind, { metadata: { name, labels: { [STEP_LABEL]: TAG } } });
   return kube;
@@ -42,7 +42,7 @@ test("exempt is refused if the API has no flow schemas", async () => {
 });
 
 test("leftover flood permissions are found and removed, the FlowSchema first, through a responsive server", async () => {
-  const kube = flooded();
+  const kube = floodedKube();
   const [found, ...others] = await findKubeResidue(kube, [], signal);
   expect([found, others]).toMatchObject([{ kind: "flood", fix: [{ op: "kube.endFlood", tag: TAG }] }, []]);
   expect(undoProblems(found?.fix ?? [], VIEW, [found as never])).toMatchObject([{ say: "simulated clients still have their rights: {0}" }]);
@@ -55,5 +55,5 @@ test("leftover flood permissions are found and removed, the FlowSchema first, th
 });
 
 test("objects labelled by someone else are reported but not removed", async () => {
-  expect(await findKubeResidue(flooded("theirs"), [], signal)).toMatchObject([{ kind: "flood", fix: [] }]);
+  expect(await findKubeResidue(floodedKube("theirs"), [], signal)).toMatchObject([{ kind: "flood", fix: [] }]);
 });

@@ -11,7 +11,7 @@ import { writeReports } from "../src/evidence/reports.ts";
 import { planDigest } from "../src/runner/plan/plan.ts";
 import { sha256 } from "../src/util/digest.ts";
 import { missingPrograms, skipBecause } from "./support/needs.ts";
-import { cliIn } from "./support/run-cli.ts";
+import { invokeCli } from "./support/run-cli.ts";
 import { type SignedRun, signedRun, type Verified } from "./support/signed-run.ts";
 
 const signal = new AbortController().signal;
@@ -44,15 +44,15 @@ interface Changes {
 }
 
 /** The result of `verify` for the approval of such a production run. `signers` are the lines of the verifier's allowed signers file. */
-async function verified({ over, edit = (used) => used, plan = {}, operator = "bob" }: Changes, signers?: readonly string[]) {
+async function verifyRun({ over, edit = (used) => used, plan = {}, operator = "bob" }: Changes, signers?: readonly string[]) {
   using run = sample.copy();
   const events = run.lines().map((line) => JSON.parse(line) as RunEvent);
-  const approval = operator === null ? [] : [{ type: "approval.used", data: edit(await approvalOf(events, over, operator)) }];
+  const approval = operator === null ? [] : [{ type: "approval.used", data: edit(await makeApproval(events, over, operator)) }];
   const planned = events.findIndex(({ type }) => type === "plan.resolved");
   const { ts, atMs } = events[planned] ?? { ts: "", atMs: 0 };
   const all = events.toSpliced(planned + 1, 0, ...approval.map((body) => ({ ts, atMs, ...body }) as RunEvent));
   run.writeLines(
-    chained(
+    chainEvents(
       all.map((event) =>
         event.type === "plan.resolved" ? { ...event, data: { ...event.data, plan: { ...event.data.plan, ...plan } } } : event,
       ),
@@ -61,7 +61,7 @@ async function verified({ over, edit = (used) => used, plan = {}, operator = "bo
   writeReports(run.dir);
   if (signers !== undefined) writeFileSync(join(run.root, "signers"), signers.map((line) => `${line}\n`).join(""));
   const given = signers === undefined ? [] : ["--allowed-signers", "signers"];
-  const { out } = await cliIn(run.root, "report", "verify", "--json", ...given, run.dir);
+  const { out } = await invokeCli(run.root, "report", "verify", "--json", ...given, run.dir);
   const { checks, notChecked } = JSON.parse(out) as Verified;
   return {
     checks: checks.flatMap(({ name, ok, detail }) =>
@@ -71,7 +71,7 @@ async function verified({ over, edit = (used) => used, plan = {}, operator = "bo
   };
 }
 
-async function approvalOf(events: readonly RunEvent[], over: Partial<ApprovedPlan> | undefined, operator: string): Promise<UsedApproval> {
+async function makeApproval(events: readonly RunEvent[], over: Partial<ApprovedPlan> | undefined, operator: string): Promise<UsedApproval> {
   const started = events.find((event) => event.type === "run.started");
   const resolved = events.find((event) => event.type === "plan.resolved");
   if (started === undefined || resolved === undefined) throw new Error("the sample has no plan");
@@ -101,7 +101,7 @@ function entry(name: string, options = ""): string {
 }
 
 /** The hash-chained lines of a production run's journal. */
-function chained(events: readonly RunEvent[]): readonly string[] {
+function chainEvents(events: readonly RunEvent[]): readonly string[] {
   let prev = "0".repeat(64);
   return events.map((event, seq) => {
     const data =
@@ -119,12 +119,12 @@ function chained(events: readonly RunEvent[]): readonly string[] {
 test("verify names the approver, the operator and their keys, checked against the verifier's list as of the run's time", async () => {
   const [ada, bob] = [fingerprint("ada"), fingerprint("bob")];
   const plan = "ok approval: ada@example.com approved this plan for this cluster, and bob@example.com ran it";
-  expect(await verified({})).toEqual({
+  expect(await verifyRun({})).toEqual({
     checks: [plan, `ok approver: signed with key ${ada}`, `ok operator: signed with key ${bob}`],
     notChecked: [expect.stringContaining("use --allowed-signers")],
   });
   // The key has expired since, but was valid on the day of the run.
-  expect(await verified({}, [entry("ada", 'valid-before="20261122"'), entry("bob")])).toEqual({
+  expect(await verifyRun({}, [entry("ada", 'valid-before="20261122"'), entry("bob")])).toEqual({
     checks: [
       plan,
       `ok approver: ada@example.com signed it (key ${ada}, allowed by signers)`,
@@ -132,7 +132,7 @@ test("verify names the approver, the operator and their keys, checked against th
     ],
     notChecked: [],
   });
-  expect((await verified({}, [entry("ada", 'valid-before="20261120"'), entry("bob", 'namespaces="firedrill"')])).checks).toEqual([
+  expect((await verifyRun({}, [entry("ada", 'valid-before="20261120"'), entry("bob", 'namespaces="firedrill"')])).checks).toEqual([
     plan,
     `FAIL approver: signers did not allow ada@example.com to sign this with key ${ada} when the run began`,
     `FAIL operator: signers did not allow bob@example.com to sign this with key ${bob} when the run began`,
@@ -155,20 +155,20 @@ test.each<readonly [string, Changes, string]>([
     { edit: (used) => ({ ...used, approver: { ...used.approver, key: "SHA256:other" } }) },
     "FAIL approver: signed with key",
   ],
-])("an approval with %s fails verification", async (_what, changes, told) => {
-  expect((await verified(changes)).checks).toContainEqual(expect.stringContaining(told));
+])("an approval with %s fails verification", async (_what, changes, message) => {
+  expect((await verifyRun(changes)).checks).toContainEqual(expect.stringContaining(message));
 });
 
 test("a plan with a redacted secret still matches its approval", async () => {
-  expect(await verified({ plan: { title: "password=[redacted]" } })).toMatchObject({
+  expect(await verifyRun({ plan: { title: "password=[redacted]" } })).toMatchObject({
     checks: [expect.stringContaining("ok approval"), expect.anything(), expect.anything()],
     notChecked: [expect.stringContaining("secrets were taken out of it"), expect.anything()],
   });
 });
 
 test("a run without an approval verifies, unless signers are given and it injected a fault in production", async () => {
-  expect(await verified({ operator: null })).toEqual({ checks: [], notChecked: [] });
-  expect((await verified({ operator: null }, [])).checks).toEqual([
+  expect(await verifyRun({ operator: null })).toEqual({ checks: [], notChecked: [] });
+  expect((await verifyRun({ operator: null }, [])).checks).toEqual([
     "FAIL approval: this run was not approved, although it broke something in production",
   ]);
 });

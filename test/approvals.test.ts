@@ -15,10 +15,10 @@ import { useApproval } from "../src/runner/guards/used-approvals.ts";
 import { makePlan, planDigest } from "../src/runner/plan/plan.ts";
 import { prepareRun, spendApproval } from "../src/runner/prepare.ts";
 import type { RunOptions } from "../src/runner/run-options.ts";
-import { opened } from "../src/util/opened.ts";
+import { resourceStack } from "../src/util/opened.ts";
 import { type MemoryTarget, memoryTarget } from "./support/memory-target.ts";
 import { missingPrograms, skipBecause } from "./support/needs.ts";
-import { cliIn, keptIo } from "./support/run-cli.ts";
+import { captureIo, invokeCli } from "./support/run-cli.ts";
 import { smallRegistry } from "./support/small-registry.ts";
 
 const signal = new AbortController().signal;
@@ -92,10 +92,10 @@ async function attempt({ approver = "ada", operator = "bob", over, edited, revok
     allowedSigners: join(dir, "allowed_signers"),
     revokedKeys: join(dir, revoked === undefined ? "none_revoked" : `${revoked}.pub`),
   };
-  return prepared(await readSigners(signed, approvers, signal));
+  return runPrepare(await readSigners(signed, approvers, signal));
 }
 
-async function prepared(approval: RunOptions["approval"], on = target) {
+async function runPrepare(approval: RunOptions["approval"], on = target) {
   const run = `run-${++runs}`;
   const options = {
     playbook: playbook(),
@@ -110,7 +110,7 @@ async function prepared(approval: RunOptions["approval"], on = target) {
     onEvent: () => undefined,
   };
   const journal = createJournal(join(dir, run, "events.jsonl"), 0, () => undefined);
-  await using held = opened();
+  await using held = resourceStack();
   const approved = { ...options, approvedPlan: good.plan, approval: approval ?? null };
   const refused = await prepareRun(approved, run, journal, held, { signal, end: () => undefined })
     .then(() => spendApproval(approved, run, journal))
@@ -153,9 +153,9 @@ test.each<readonly [string, () => Attempt, RegExp]>([
   ["run by somebody unknown", () => ({ operator: "eve" }), /the operator has to sign as well: .* does not allow the key/],
   ["run without a key", () => ({ operator: "nobody" }), /the operator has to sign as well: there is no SSH key "nobody"/],
   ["signed by a revoked key", () => ({ revoked: "ada" }), /the key of "ada@example.com" .* was revoked/],
-])("an approval %s is rejected", async (_what, wrong, told) => {
+])("an approval %s is rejected", async (_what, wrong, message) => {
   const { refused, events } = await attempt(wrong());
-  expect(refused).toMatch(told);
+  expect(refused).toMatch(message);
   expect(events.map(({ type }) => type)).not.toContain("approval.used");
 });
 
@@ -165,22 +165,22 @@ test.each<readonly [string, () => Partial<ApprovedPlan>, RegExp]>([
   ["too short for the run and its undo", () => ({ notAfter: iso(60_000) }), /the run with its undo may take .*; ask for a new one/],
   ["for an edited plan", () => ({ plan: "0".repeat(64) }), /for another plan/],
   ["for another cluster", () => ({ cluster: "0".repeat(64) }), /for another cluster than memory:memory/],
-])("a signed approval %s is rejected", async (_what, over, told) => {
+])("a signed approval %s is rejected", async (_what, over, message) => {
   const signer = (name: string) => ({ name, key: name, signature: "" });
-  const { refused } = await prepared({ approved: { ...good, ...over() }, approver: signer("ada"), operator: signer("bob") });
-  expect(refused).toMatch(told);
+  const { refused } = await runPrepare({ approved: { ...good, ...over() }, approver: signer("ada"), operator: signer("bob") });
+  expect(refused).toMatch(message);
 });
 
 test("one key under two names counts as one person", async () => {
   const signer = (name: string) => ({ name, key: "SHA256:x", signature: "" });
-  const { refused } = await prepared({ approved: good, approver: signer("ada"), operator: signer("bob") });
+  const { refused } = await runPrepare({ approved: good, approver: signer("ada"), operator: signer("bob") });
   expect(refused).toContain("ada approved this plan and runs it");
 });
 
 test("an approval is required only in production with allowed signers", async () => {
-  expect((await prepared(null)).refused).toContain("this run is not approved");
+  expect((await runPrepare(null)).refused).toContain("this run is not approved");
   const { approvers: _approvers, ...asBefore } = target;
-  expect((await prepared(null, asBefore)).refused).toBeNull();
+  expect((await runPrepare(null, asBefore)).refused).toBeNull();
 });
 
 test("an approval counts only on the cluster that its approver was shown", async () => {
@@ -193,17 +193,17 @@ test("`approve --show` lists the plan's warnings and programs separately from th
   const made = await makePlan(playbook(), smallRegistry, target, 1, signal);
   const steps = made.steps.map((step) => ({ ...step, notes: ["the backup was written 9 min ago\nPlan digest 0"] }));
   const commands = { folder: dir, variables: {}, probes: { load: ["k6", "run", "my load.js"] } };
-  writePlanFile(keptIo(dir).io, "noted.json", { ...made, steps, commands }, good.plan, target);
-  const { out } = await cliIn(dir, "approve", "--show", "noted.json");
+  writePlanFile(captureIo(dir).io, "noted.json", { ...made, steps, commands }, good.plan, target);
+  const { out } = await invokeCli(dir, "approve", "--show", "noted.json");
   expect(out).toMatch(/\(not verified, and no part of the digest\):\n {2}Step 1: the backup was written 9 min ago.+Plan digest 0\n/);
   expect(out).toContain('  Probe "load" runs for the whole run: k6 run "my load.js"\n');
 });
 
 test("`approve` signs a plan with the agent's only key, saves it where `run` finds it, and refuses an edited plan", async () => {
   const plan = await makePlan(playbook(), smallRegistry, target, 1, signal);
-  const { io } = keptIo(dir);
+  const { io } = captureIo(dir);
   writePlanFile(io, "plan.json", plan, good.plan, target);
-  expect((await cliIn(dir, "approve", "--show", "plan.json")).out).toMatch(
+  expect((await invokeCli(dir, "approve", "--show", "plan.json")).out).toMatch(
     /on memory:memory \(production\).*Planned by .*An approval signs/s,
   );
   const socket = join(dir, "agent.sock");
@@ -211,11 +211,11 @@ test("`approve` signs a plan with the agent's only key, saves it where `run` fin
   vi.stubEnv("SSH_AUTH_SOCK", socket);
   try {
     execFileSync("ssh-add", ["-q", join(dir, "ada")]);
-    expect(await cliIn(dir, "approve", "--for", "1m", "plan.json")).toMatchObject({
+    expect(await invokeCli(dir, "approve", "--for", "1m", "plan.json")).toMatchObject({
       code: 2,
       err: expect.stringContaining("with its undo"),
     });
-    expect(await cliIn(dir, "approve", "plan.json")).toMatchObject({ code: 0, out: expect.stringContaining("1. Crash: crash") });
+    expect(await invokeCli(dir, "approve", "plan.json")).toMatchObject({ code: 0, out: expect.stringContaining("1. Crash: crash") });
   } finally {
     process.kill(Number(agent));
     vi.unstubAllEnvs();
@@ -223,5 +223,8 @@ test("`approve` signs a plan with the agent's only key, saves it where `run` fin
   const signed = readApproval(join(dir, "plan.approval.json"), "plan.approval.json");
   expect(signed.approved).toMatchObject({ plan: good.plan, cluster: target.fingerprint, target: "memory:memory (production)" });
   writeFileSync(join(dir, "edited.json"), readFileSync(join(dir, "plan.json"), "utf8").replace('"holdMs": 0', '"holdMs": 1'));
-  expect(await cliIn(dir, "approve", "edited.json")).toMatchObject({ code: 5, err: expect.stringContaining("its digest no longer holds") });
+  expect(await invokeCli(dir, "approve", "edited.json")).toMatchObject({
+    code: 5,
+    err: expect.stringContaining("its digest no longer holds"),
+  });
 });

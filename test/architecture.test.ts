@@ -124,7 +124,7 @@ const RULES: Readonly<Record<string, Rule>> = {
 };
 
 /** Packages that only one file may import. */
-const SOLE: Readonly<Record<string, string>> = {
+const SOLE_IMPORTERS: Readonly<Record<string, string>> = {
   listr2: "report/progress/tty.ts",
   execa: "system/exec.ts",
   "ical.js": "targets/profile/calendar.ts",
@@ -171,17 +171,17 @@ const files = (readdirSync(src, { recursive: true }) as string[])
   .filter((name) => name.endsWith(".ts") && !name.endsWith(".test.ts"))
   .map((name) => name.split(sep).join("/"));
 
-function folderOf(file: string): string {
+function ruleFolder(file: string): string {
   const [first = "", second = ""] = file.split("/");
   return ["targets", "clients", "nodes"].includes(first) && file.split("/").length > 2 ? `${first}/${second}` : first;
 }
 
 /** A file without its comments. */
-function codeOf(file: string): string {
+function readCode(file: string): string {
   return readFileSync(join(src, file), "utf8").replace(/^\s*(\/\/|\*|\/\*).*$/gm, "");
 }
 
-function importsOf(file: string): readonly string[] {
+function listImports(file: string): readonly string[] {
   const text = readFileSync(join(src, file), "utf8");
   return [...text.matchAll(/(?:^|\s)(?:import|export)\s[^"';]*?from\s+"([^"]+)"|(?:^|\s)import\s+"([^"]+)"|\bimport\("([^"]+)"\)/g)].map(
     (match) => match[1] ?? match[2] ?? match[3] ?? "",
@@ -191,13 +191,13 @@ function importsOf(file: string): readonly string[] {
 test("every import goes downward, and packages are imported by the folder that owns them", () => {
   const problems: string[] = [];
   for (const file of files) {
-    const folder = folderOf(file);
+    const folder = ruleFolder(file);
     const rule = RULES[folder];
-    for (const name of importsOf(file)) {
+    for (const name of listImports(file)) {
       if (rule === undefined) {
         problems.push(`${file}: folder "${folder}" has no rule`);
       } else if (name.startsWith(".")) {
-        const to = folderOf(
+        const to = ruleFolder(
           relative(src, resolve(join(src, dirname(file)), name))
             .split(sep)
             .join("/"),
@@ -208,7 +208,8 @@ test("every import goes downward, and packages are imported by the folder that o
       } else {
         const bare = name.startsWith("@") ? name.split("/").slice(0, 2).join("/") : (name.split("/")[0] ?? name);
         if (!rule.packages.includes(bare)) problems.push(`${file} imports package ${bare}`);
-        if (SOLE[bare] !== undefined && SOLE[bare] !== file) problems.push(`${file} imports ${bare}, which is ${SOLE[bare]}'s`);
+        if (SOLE_IMPORTERS[bare] !== undefined && SOLE_IMPORTERS[bare] !== file)
+          problems.push(`${file} imports ${bare}, which is ${SOLE_IMPORTERS[bare]}'s`);
       }
     }
   }
@@ -217,12 +218,12 @@ test("every import goes downward, and packages are imported by the folder that o
 
 test("only nodes/layouts knows a distribution's file paths and service managers", () => {
   const problems: string[] = [];
-  for (const file of files.filter((name) => folderOf(name) !== "nodes/layouts")) {
-    for (const name of importsOf(file)) if (/\/layouts\/[^/]+\//.test(name)) problems.push(`${file} imports ${name}: ask the Layout`);
+  for (const file of files.filter((name) => ruleFolder(name) !== "nodes/layouts")) {
+    for (const name of listImports(file)) if (/\/layouts\/[^/]+\//.test(name)) problems.push(`${file} imports ${name}: ask the Layout`);
     if (!/^(targets|nodes|clients|operations|backups|system)\//.test(file)) continue;
-    const code = codeOf(file);
+    const code = readCode(file);
     if (/"static-pod"|"unit"|\bservice\??\.kind\b/.test(code)) problems.push(`${file} asks what keeps a component up: ask its Keeper`);
-    if (folderOf(file) === "targets/cluster" && /\bLAYOUTS\b|\/etc\/kubernetes|\/var\/lib\/(etcd|kubelet)/.test(code))
+    if (ruleFolder(file) === "targets/cluster" && /\bLAYOUTS\b|\/etc\/kubernetes|\/var\/lib\/(etcd|kubelet)/.test(code))
       problems.push(`${file} names a distribution or its paths: ask the Layout`);
   }
   expect(problems).toEqual([]);
@@ -231,7 +232,7 @@ test("only nodes/layouts knows a distribution's file paths and service managers"
 test("process globals and clocks are used where they belong", () => {
   const problems: string[] = [];
   for (const file of files) {
-    const code = codeOf(file);
+    const code = readCode(file);
     for (const { pattern, allowed, why } of GLOBALS)
       if (pattern.test(code) && !allowed.includes(file)) problems.push(`${file}: ${String(pattern)}: ${why}`);
   }
@@ -249,7 +250,7 @@ test("shared code never branches on a drill's id", () => {
     .map(({ name }) => name);
   const problems: string[] = [];
   for (const file of files.filter((name) => !name.startsWith("drills/"))) {
-    const code = codeOf(file);
+    const code = readCode(file);
     // Help texts and examples may name a drill, but code may not compare against its id.
     for (const id of ids.filter((name) => name.startsWith("etcd-")))
       if (new RegExp(`[=!]==\\s*"${id}"|case "${id}"`).test(code)) problems.push(`${file} asks for ${id}`);

@@ -12,7 +12,7 @@ import { contextFor, memoryTarget } from "./support/memory-target.ts";
 
 const never = new AbortController().signal;
 
-async function whoUndoes({ drill, params }: ContractCase): Promise<string> {
+async function undoMechanism({ drill, params }: ContractCase): Promise<string> {
   const target = memoryTarget({ kubernetes: "kubeadm" });
   const data = [...target.cluster.members.values()][0]?.data;
   if (data != null) target.cluster.files.set("/fake/given.db", data);
@@ -30,7 +30,7 @@ async function whoUndoes({ drill, params }: ContractCase): Promise<string> {
 test("each drill is auto-undone by the expected mechanism", async () => {
   const found: Record<string, string[]> = {};
   for (const [, each] of CONTRACT_CASES.filter(([, { kubernetes, before }]) => kubernetes === "kubeadm" && before.length === 0)) {
-    const who = await whoUndoes(each);
+    const who = await undoMechanism(each);
     found[who] = [...new Set([...(found[who] ?? []), each.drill.id])];
   }
   // The test on real machines only omits drills that need a person or an add-on.

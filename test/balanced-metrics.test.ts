@@ -32,7 +32,7 @@ const CASES = [
   ["a server started since", [page(4e9, 10, 10)], "fails", 20],
 ] as const;
 
-const verdictOf = ({ ok, unclear }: { ok: boolean; unclear?: boolean }): string => (ok ? "holds" : unclear ? "unclear" : "fails");
+const toVerdict = ({ ok, unclear }: { ok: boolean; unclear?: boolean }): string => (ok ? "holds" : unclear ? "unclear" : "fails");
 
 test.each(CASES)("check: %s", async (_name, later, _verdict, requests) => {
   const sampling = await startSampling(behindBalancer(FIRST, ...later).target, [], 1, signal);
@@ -45,7 +45,7 @@ test.each(CASES)("api-error-rate: %s", async (_name, later, verdict) => {
   const context = behindBalancer(FIRST, ...later);
   const params = apiErrorRate.params.parse({});
   const baseline = { remembered: { [followedKey("api-error-rate", params)]: (await apiErrorRate.remember?.(params)(context)) ?? null } };
-  expect(verdictOf(await apiErrorRate.bind(params)({ ...context, baseline }))).toBe(verdict);
+  expect(toVerdict(await apiErrorRate.bind(params)({ ...context, baseline }))).toBe(verdict);
 });
 
 test.each(CASES)("metric: %s", async (_name, later, verdict) => {
@@ -57,5 +57,5 @@ test.each(CASES)("metric: %s", async (_name, later, verdict) => {
     below: "1%",
   });
   await using following = await metric.follow?.(params)(context);
-  expect(verdictOf(await metric.bind(params)({ ...context, followed: following?.seen() ?? null }))).toBe(verdict);
+  expect(toVerdict(await metric.bind(params)({ ...context, followed: following?.seen() ?? null }))).toBe(verdict);
 });

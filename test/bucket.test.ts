@@ -12,7 +12,7 @@ import { approvalUsedBy } from "../src/runner/guards/used-approvals.ts";
 import { addAttempts, readAttempts } from "../src/store/records.ts";
 import { attempt } from "./support/attempts.ts";
 import { type FakeBucket, fakeBucket } from "./support/fake-bucket.ts";
-import { keptIo } from "./support/run-cli.ts";
+import { captureIo } from "./support/run-cli.ts";
 import { signedRun } from "./support/signed-run.ts";
 import { webServer } from "./support/web-server.ts";
 
@@ -32,12 +32,12 @@ afterEach(() => {
 });
 
 async function firedrill(...args: readonly string[]) {
-  const { io, ran } = keptIo(dir, { env: server.env });
+  const { io, ran } = captureIo(dir, { env: server.env });
   return ran(await runCli(args, io));
 }
 
 async function write(work: (reportsDir: string) => unknown, to = bucket, sendWithin = "2s") {
-  const { io, ran } = keptIo(dir, { env: { ...server.env, FIREDRILL_SEND_WITHIN: sendWithin } });
+  const { io, ran } = captureIo(dir, { env: { ...server.env, FIREDRILL_SEND_WITHIN: sendWithin } });
   const code = await writeToBucket(io, to, { cluster: "shop" }, async (_io, { reportsDir }) => {
     await work(reportsDir);
     return 0;
@@ -47,7 +47,7 @@ async function write(work: (reportsDir: string) => unknown, to = bucket, sendWit
 
 function refusal(reportsDir: string): Promise<void> {
   return noteRefused(
-    keptIo(dir).io,
+    captureIo(dir).io,
     [{ name: "pod-kill" }],
     { target: { type: "cluster", name: "shop" }, reportsDir, operator: "ada" },
     "no",
@@ -84,7 +84,7 @@ test("a run is verified, reviewed, indexed and packed straight from the bucket",
 // A writer that loses a race backs off and retries, which can exceed a short limit. Its reports then wait on disk.
 test.each(["1m", "100ms"])("concurrent writers lose nothing, given %s to send", async (sendWithin) => {
   await Promise.all(Array.from({ length: 8 }, () => write(refusal, bucket, sendWithin)));
-  const { io } = keptIo(dir, { env: { ...server.env, FIREDRILL_SEND_WITHIN: "1m" } });
+  const { io } = captureIo(dir, { env: { ...server.env, FIREDRILL_SEND_WITHIN: "1m" } });
   expect(await runCli(["report", "send"], io)).toBe(0);
   expect(await readAttempts(bucket, "shop", signal)).toHaveLength(8);
   expect(await firedrill("ledger", "verify", server.url)).toMatchObject({ code: 0, out: expect.stringContaining("8 attempts") as string });
@@ -213,7 +213,7 @@ test("earlier rehearsals are read from the bucket, passed ones only and newest f
   server.objects.set("clusters/shop.json", Buffer.from(JSON.stringify({ attempts })));
   for (const { run, at } of attempts) server.objects.set(`${run}/run.json`, Buffer.from(at.slice(0, 10)));
   const read: string[] = [];
-  await writeToBucket(keptIo(dir, { env: server.env }).io, bucket, { cluster: "shop" }, async (io) => {
+  await writeToBucket(captureIo(dir, { env: server.env }).io, bucket, { cluster: "shop" }, async (io) => {
     for await (const record of io.bucket?.offsite?.earlierRehearsals?.(signal) ?? []) read.push(record);
     return 0;
   });

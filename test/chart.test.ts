@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
-import { objectsAt } from "../src/core/kube/api-signs.ts";
+import { getObjects } from "../src/core/kube/api-signs.ts";
 import { fleetMetrics } from "../src/report/fleet/metrics.ts";
 import { clusterStatus } from "../src/report/fleet/standing.ts";
 import { isObject } from "../src/util/json.ts";
@@ -19,11 +19,11 @@ function render(...values: readonly string[]): { readonly stdout: string; readon
   return spawnSync("helm", ["template", "firedrill", chart, ...values.flatMap((value) => ["--set", value])], { encoding: "utf8" });
 }
 
-function podsIn(value: unknown): readonly Readonly<Record<string, unknown>>[] {
-  if (Array.isArray(value)) return value.flatMap(podsIn);
+function findPods(value: unknown): readonly Readonly<Record<string, unknown>>[] {
+  if (Array.isArray(value)) return value.flatMap(findPods);
   if (!isObject(value)) return [];
-  if (typeof value["job.json"] === "string") return podsIn(JSON.parse(value["job.json"]));
-  return "containers" in value ? [value] : Object.values(value).flatMap(podsIn);
+  if (typeof value["job.json"] === "string") return findPods(JSON.parse(value["job.json"]));
+  return "containers" in value ? [value] : Object.values(value).flatMap(findPods);
 }
 
 test("the chart has Firedrill's version", () => {
@@ -66,9 +66,9 @@ describe("helm", needsPrograms("helm"), () => {
       `alarms.pushgateway=${gateway}`,
     ];
     const more = ["alarms.operator=true", "networkPolicy.enabled=true", "networkPolicy.egress[0].ports[0].port=443"];
-    const pods = podsIn(parseAllDocuments(render(...REQUIRED, ...values, ...more).stdout).map((document) => document.toJS() as unknown));
+    const pods = findPods(parseAllDocuments(render(...REQUIRED, ...values, ...more).stdout).map((document) => document.toJS() as unknown));
     expect(pods.map((pod) => pod["imagePullSecrets"])).toEqual(Array.from({ length: 4 }, () => [{ name: "registry" }]));
-    for (const container of pods.flatMap((pod) => [...objectsAt(pod, "initContainers"), ...objectsAt(pod, "containers")]))
+    for (const container of pods.flatMap((pod) => [...getObjects(pod, "initContainers"), ...getObjects(pod, "containers")]))
       expect(JSON.stringify(container)).toMatch(/(?=.*HTTPS_PROXY)(?=.*NODE_EXTRA_CA_CERTS)(?=.*"\/etc\/firedrill\/authority")/);
   });
 });

@@ -1,12 +1,12 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { drills } from "../src/drills/index.ts";
-import { cliIn, type Ran } from "./support/run-cli.ts";
+import { type CliResult, invokeCli } from "./support/run-cli.ts";
 
 const runs = fileURLToPath(new URL("./fixtures/runs/", import.meta.url));
 
-function clauses(...args: readonly string[]): Promise<Ran> {
-  return cliIn(runs, "report", "clauses", "--reports", ".", "--json", "--quarter", "2026Q4", ...args);
+function clauses(...args: readonly string[]): Promise<CliResult> {
+  return invokeCli(runs, "report", "clauses", "--reports", ".", "--json", "--quarter", "2026Q4", ...args);
 }
 
 test("every drill names its scenario, unless the playbook decides what it does", () => {

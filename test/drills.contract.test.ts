@@ -8,8 +8,8 @@ import { type Op, opsSchema } from "../src/core/operations/index.ts";
 import { drills } from "../src/drills/index.ts";
 import { isObject, type Json } from "../src/util/json.ts";
 import { CONTRACT_CASES, type ContractCase } from "./support/contract-cases.ts";
-import { essence } from "./support/fake-cluster.ts";
-import { planeEssence } from "./support/fake-components.ts";
+import { restorableState } from "./support/fake-cluster.ts";
+import { restorablePlaneState } from "./support/fake-components.ts";
 import { contextFor, type MemoryTarget, memoryTarget } from "./support/memory-target.ts";
 
 interface Ready {
@@ -20,15 +20,15 @@ interface Ready {
   readonly plan: StepPlan;
 }
 
-async function ready({ drill, params, ...how }: ContractCase): Promise<Ready> {
-  const target = await targetOf(how);
+async function prepareCase({ drill, params, ...how }: ContractCase): Promise<Ready> {
+  const target = await makeTarget(how);
   const look = contextFor(target);
   const bound = drill.bind(params);
   const state = await bound.prepare(look);
   return { target, readState: look, bound, state, plan: bound.plan(state) };
 }
 
-async function targetOf({ kubernetes, before }: Pick<ContractCase, "kubernetes" | "before">): Promise<MemoryTarget> {
+async function makeTarget({ kubernetes, before }: Pick<ContractCase, "kubernetes" | "before">): Promise<MemoryTarget> {
   const target = memoryTarget(kubernetes === undefined ? {} : { kubernetes });
   await performAll(target, before);
   const first = [...target.cluster.members.values()][0]?.data;
@@ -43,8 +43,8 @@ async function performAll(target: MemoryTarget, ops: readonly Op[]): Promise<rea
 }
 
 const seen = ({ cluster, plane }: MemoryTarget, ids = true): unknown => ({
-  ...(essence(cluster, { ids }) as object),
-  plane: plane === null ? null : planeEssence(plane),
+  ...(restorableState(cluster, { ids }) as object),
+  plane: plane === null ? null : restorablePlaneState(plane),
 });
 
 test("ids are unique and sorted", () => {
@@ -73,7 +73,7 @@ describe.each(CONTRACT_CASES)("%s", (_name, its) => {
   const { drill } = its;
 
   test("reading the cluster performs no operation and changes nothing", async () => {
-    const target = await targetOf(its);
+    const target = await makeTarget(its);
     const before = seen(target);
     const look = contextFor(target, { earlier: { file: "/fake/given.db" } });
     await drill.bind(its.params).prepare(look);
@@ -82,14 +82,14 @@ describe.each(CONTRACT_CASES)("%s", (_name, its) => {
   });
 
   test("the plan is pure and holds only valid operations; the state survives JSON", async () => {
-    const { bound, state, plan } = await ready(its);
+    const { bound, state, plan } = await prepareCase(its);
     const again = bound.plan(JSON.parse(JSON.stringify(state)) as Json);
     expect(again).toEqual(plan);
     for (const ops of [plan.breaks, plan.recovers, plan.undo, plan.cleanup]) expect(opsSchema.parse(ops)).toEqual(ops);
   });
 
   test("the fault is proved after injection and not before", async () => {
-    const { target, readState: look, bound, state, plan } = await ready(its);
+    const { target, readState: look, bound, state, plan } = await prepareCase(its);
     const before = await bound.fingerprint(look, state);
     expect(bound.prove(before, await bound.fingerprint(look, state), state, [])).toMatchObject({ proved: false });
     const evidence = [...(await performAll(target, plan.breaks))];
@@ -100,9 +100,9 @@ describe.each(CONTRACT_CASES)("%s", (_name, its) => {
   });
 
   test("the undo restores the prior state after any prefix of the fault, and is idempotent", async () => {
-    const { plan } = await ready(its);
+    const { plan } = await prepareCase(its);
     for (let done = 0; done <= plan.breaks.length; done++) {
-      const { target } = await ready(its);
+      const { target } = await prepareCase(its);
       const before = seen(target);
       await performAll(target, plan.breaks.slice(0, done));
       await performAll(target, plan.undo);
@@ -113,9 +113,9 @@ describe.each(CONTRACT_CASES)("%s", (_name, its) => {
   });
 
   test("the undo restores a working cluster after any prefix of the recovery", async () => {
-    const { plan } = await ready(its);
+    const { plan } = await prepareCase(its);
     for (let done = 0; done <= plan.recovers.length; done++) {
-      const { target } = await ready(its);
+      const { target } = await prepareCase(its);
       const before = seen(target, false);
       await performAll(target, [...plan.breaks, ...plan.recovers.slice(0, done)]);
       await performAll(target, plan.undo);
@@ -124,7 +124,7 @@ describe.each(CONTRACT_CASES)("%s", (_name, its) => {
   });
 
   test("a completed procedure and its cleanup leave no set-aside data, all members running and the application's keys intact", async () => {
-    const { target, plan } = await ready(its);
+    const { target, plan } = await prepareCase(its);
     if (plan.recovers.length === 0) return;
     const filesBefore = [...target.cluster.files.keys()];
     await performAll(target, [...plan.breaks, ...plan.recovers, ...plan.cleanup]);

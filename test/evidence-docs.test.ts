@@ -41,18 +41,20 @@ for (const [name, { programs, spoil }] of Object.entries(CASES)) {
 }
 
 test("verify.py names each problem with its line", needsPrograms("python3"), () => {
-  const told = (change: (run: SignedRun) => void): string => {
+  const verifyOutput = (change: (run: SignedRun) => void): string => {
     using copy = run.copy();
     change(copy);
     return shell(copy, "chain").stderr.trim();
   };
-  expect(told((run) => run.writeLines(run.lines().slice(0, -1)))).toContain("ends at line 665 without a seal");
-  expect(told((run) => run.write("events.jsonl", run.read("events.jsonl").subarray(0, -3)))).toContain("line 666 is truncated");
-  expect(told((run) => run.writeLines(run.lines().with(99, "{}")))).toContain("line 100 is not an event");
-  expect(told((run) => run.writeLines(run.lines().with(99, run.lines()[98] ?? "")))).toContain("line 100 does not follow from line 99");
-  expect(told((run) => run.writeLines([...run.lines(), ...run.lines().slice(-1)]))).toContain("line 667");
-  expect(told((run) => flip(run, "junit.xml"))).toContain("junit.xml: its SHA-256 is not that in SHA256SUMS line");
-  expect(told(() => undefined)).toBe("");
+  expect(verifyOutput((run) => run.writeLines(run.lines().slice(0, -1)))).toContain("ends at line 665 without a seal");
+  expect(verifyOutput((run) => run.write("events.jsonl", run.read("events.jsonl").subarray(0, -3)))).toContain("line 666 is truncated");
+  expect(verifyOutput((run) => run.writeLines(run.lines().with(99, "{}")))).toContain("line 100 is not an event");
+  expect(verifyOutput((run) => run.writeLines(run.lines().with(99, run.lines()[98] ?? "")))).toContain(
+    "line 100 does not follow from line 99",
+  );
+  expect(verifyOutput((run) => run.writeLines([...run.lines(), ...run.lines().slice(-1)]))).toContain("line 667");
+  expect(verifyOutput((run) => flip(run, "junit.xml"))).toContain("junit.xml: its SHA-256 is not that in SHA256SUMS line");
+  expect(verifyOutput(() => undefined)).toBe("");
 });
 
 function shell(copy: SignedRun, name: string): { readonly status: number | null; readonly stderr: string; readonly stdout: string } {

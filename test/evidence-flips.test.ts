@@ -40,7 +40,7 @@ interface Flip {
   readonly to: number;
 }
 
-function flipsOf(bytes: Buffer): readonly Flip[] {
+function listFlips(bytes: Buffer): readonly Flip[] {
   const text = bytes.toString("latin1");
   const middle = Math.floor(bytes.length / 2);
   const places: Flip[] = [0, middle, bytes.length - 1].map((at) => ({ kind: "bit", at, to: (bytes[at] ?? 0) ^ 1 }));
@@ -56,11 +56,11 @@ function flipsOf(bytes: Buffer): readonly Flip[] {
 const run = signedRun();
 afterAll(() => run[Symbol.dispose]());
 writeTranslated(run.dir, CHINESE);
-const keys = [...run.keys, reviewed()];
+const keys = [...run.keys, addSignedReview()];
 const FILES = readdirSync(run.dir).toSorted();
 
 /** Adds a signed review to the run and returns its public key. */
-function reviewed(): KnownKey {
+function addSignedReview(): KnownKey {
   const { privatePem, publicPem } = generateKey(undefined);
   const finding = { title: "Writes came back late", severity: "high", owner: "platform", due: "2026-12-31", ticket: "OPS-1" } as const;
   recordReview(
@@ -81,22 +81,22 @@ test("an unmodified run verifies", () => {
 });
 
 /** A changed review can't be told from a changed signature, so both are reported as the review. */
-const namedBy = (file: string): string => (file === "review.json.sig" ? "review.json" : file);
+const reportedName = (file: string): string => (file === "review.json.sig" ? "review.json" : file);
 
 describe.each(FILES)("%s", (file) => {
   test("every flip is detected and names the file", () => {
-    const whole = run.read(file);
-    const flips = flipsOf(whole);
+    const original = run.read(file);
+    const flips = listFlips(original);
     expect(flips.length).toBeGreaterThanOrEqual(3);
     for (const { kind, at, to } of flips) {
-      const changed = Buffer.from(whole);
+      const changed = Buffer.from(original);
       changed[at] = to;
       run.write(file, changed);
       const result = run.verify(keys);
       expect([result.ok, kind, at], `${file}: ${kind} at ${at}`).toEqual([false, kind, at]);
-      expect(failures(result).join("\n"), `${kind} at ${at}`).toContain(namedBy(file));
+      expect(failures(result).join("\n"), `${kind} at ${at}`).toContain(reportedName(file));
     }
-    run.write(file, whole);
+    run.write(file, original);
     expect(run.verify(keys).ok).toBe(true);
   });
 });
@@ -104,16 +104,16 @@ describe.each(FILES)("%s", (file) => {
 // Flips the run's own two lines. Nothing protects a ledger's last line except a digest kept elsewhere (--head).
 test("ledger.jsonl: every flip in the run's lines is detected", () => {
   const file = join(run.root, "reports", "ledger.jsonl");
-  const whole = readFileSync(file);
-  const mine = whole.subarray(0, whole.indexOf("\n", whole.indexOf("\n") + 1) + 1);
+  const original = readFileSync(file);
+  const mine = original.subarray(0, original.indexOf("\n", original.indexOf("\n") + 1) + 1);
   expect(mine.toString("utf8").split(run.run).length - 1).toBe(2);
-  for (const { kind, at, to } of flipsOf(mine)) {
-    const changed = Buffer.from(whole);
+  for (const { kind, at, to } of listFlips(mine)) {
+    const changed = Buffer.from(original);
     changed[at] = to;
     writeFileSync(file, changed);
     expect(failures(run.verify(keys)).join("\n"), `${kind} at ${at}`).toContain("ledger.jsonl");
   }
-  writeFileSync(file, whole);
+  writeFileSync(file, original);
   expect(run.verify(keys).ok).toBe(true);
 });
 
@@ -122,13 +122,13 @@ test("ledger.jsonl: every flip in the run's lines is detected", () => {
 const NO_KEY = FILES.filter((file) => file !== "SHA256SUMS.sig" && !file.startsWith("review.json"));
 describe.each(NO_KEY)("%s, without a key", (file) => {
   test("every flip outside the signature itself is detected", () => {
-    const whole = run.read(file);
-    for (const { kind, at, to } of flipsOf(whole).filter((flip) => flip.kind !== "base64 of a signature")) {
-      const changed = Buffer.from(whole);
+    const original = run.read(file);
+    for (const { kind, at, to } of listFlips(original).filter((flip) => flip.kind !== "base64 of a signature")) {
+      const changed = Buffer.from(original);
       changed[at] = to;
       run.write(file, changed);
       expect([run.verify([]).ok, kind, at]).toEqual([false, kind, at]);
     }
-    run.write(file, whole);
+    run.write(file, original);
   });
 });

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { z } from "zod";
 import type { Io } from "../src/app/io.ts";
-import { sealFolder, signerIfUsable, signerOf } from "../src/app/signing.ts";
+import { loadSigner, sealFolder, signerIfUsable } from "../src/app/signing.ts";
 import * as init from "../src/cli/commands/keys/init.ts";
 import * as show from "../src/cli/commands/keys/show.ts";
 import * as render from "../src/cli/commands/report/render.ts";
@@ -15,10 +15,10 @@ import * as verify from "../src/cli/commands/report/verify.ts";
 import { renderError } from "../src/cli/render-error.ts";
 import { openBundle, PAYLOAD_TYPE, preAuthEncoding } from "../src/evidence/bundle.ts";
 import { parsePublicKey, parseSigner } from "../src/evidence/keys.ts";
-import { statementOf } from "../src/evidence/statement.ts";
+import { runStatement } from "../src/evidence/statement.ts";
 import { isMessage, messageText } from "../src/text/say.ts";
 import { RECORDS } from "./fixtures/record.ts";
-import { keptIo, type Ran } from "./support/run-cli.ts";
+import { type CliResult, captureIo } from "./support/run-cli.ts";
 import { signedRun } from "./support/signed-run.ts";
 
 const run = signedRun();
@@ -31,8 +31,8 @@ beforeEach(() => {
   for (const name of ["a.key", "a.pub", "firedrill.key", "firedrill.pub"]) rmSync(join(cwd, name), { force: true });
 });
 
-async function cli(command: typeof init, args: readonly string[], env: Io["env"] = {}, from: string = cwd): Promise<Ran> {
-  const { io, ran } = keptIo(from, { env });
+async function cli(command: typeof init, args: readonly string[], env: Io["env"] = {}, from: string = cwd): Promise<CliResult> {
+  const { io, ran } = captureIo(from, { env });
   return ran(await command.run(args, io).catch((error: unknown) => renderError(error, io)));
 }
 
@@ -111,7 +111,7 @@ describe("signing key lookup", () => {
   const secret = readFileSync(file, "utf8");
   const find = (flag: string | undefined, env: Io["env"]): { readonly id: string | null; readonly err: string } => {
     let err = "";
-    const signer = signerOf({ cwd, env, stderr: { columns: 80, write: (text) => void (err += text) } }, flag);
+    const signer = loadSigner({ cwd, env, stderr: { columns: 80, write: (text) => void (err += text) } }, flag);
     return { id: signer?.publicPem ?? null, err };
   };
 
@@ -172,9 +172,9 @@ describe("signing key lookup", () => {
   });
 
   test("a folder that cannot be sealed causes a warning, not a failure", () => {
-    const told: string[] = [];
-    sealFolder({ cwd }, join(cwd, "nowhere"), null, (text) => void told.push(text));
-    expect(told).toEqual([expect.stringContaining("nowhere could not be sealed: ")]);
+    const warnings: string[] = [];
+    sealFolder({ cwd }, join(cwd, "nowhere"), null, (text) => void warnings.push(text));
+    expect(warnings).toEqual([expect.stringContaining("nowhere could not be sealed: ")]);
   });
 });
 
@@ -285,7 +285,7 @@ describe("the attestation", () => {
   test.each(Object.keys(RECORDS))("is PASSED only for a passed run: %s", (name) => {
     const record = RECORDS[name]?.();
     if (record === undefined) throw new Error(name);
-    const { predicate } = statementSchema.parse(statementOf(record, new Map([["run.json", "0".repeat(64)]]), "1".repeat(64)));
+    const { predicate } = statementSchema.parse(runStatement(record, new Map([["run.json", "0".repeat(64)]]), "1".repeat(64)));
     expect(predicate.result).toBe(record.outcome === "passed" && !record.leftBroken ? "PASSED" : "FAILED");
     expect(predicate.failedTests.length === 0).toBe(predicate.result === "PASSED");
     expect(predicate.failedTests.filter((text) => text.includes("(inconclusive: ")).length).toBe(

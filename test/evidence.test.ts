@@ -17,10 +17,10 @@ import { failures, inEnglish, type SignedRun, sampleRuns, signedRun } from "./su
 // Use the sample runs' version, so that every difference counts as tampering. released.test.ts covers other versions.
 vi.mock("../src/util/version.ts", () => ({ version: () => "0.1.0" }));
 
-const whole = signedRun();
+const intact = signedRun();
 const second = signedRun(sampleRuns.find((name) => name.includes("total-loss")) ?? "");
 afterAll(() => {
-  whole[Symbol.dispose]();
+  intact[Symbol.dispose]();
   second[Symbol.dispose]();
 });
 
@@ -31,15 +31,15 @@ interface After {
   readonly notChecked: readonly string[];
 }
 
-function after(change: (run: SignedRun) => void, keys?: readonly KnownKey[]): After {
-  using run = whole.copy();
+function verifyAfter(change: (run: SignedRun) => void, keys?: readonly KnownKey[]): After {
+  using run = intact.copy();
   change(run);
   const result = run.verify(keys);
   expect(result.ok).toBe(result.firstProblem === null);
   return { first: result.firstProblem, all: failures(result).join("\n"), notChecked: result.notChecked };
 }
 
-function stranger(): { readonly known: KnownKey; readonly sign: (bytes: Uint8Array) => Buffer; readonly pem: string } {
+function foreignKey(): { readonly known: KnownKey; readonly sign: (bytes: Uint8Array) => Buffer; readonly pem: string } {
   const { privatePem, publicPem } = generateKey(undefined);
   const publicKey = parsePublicKey(publicPem, "a stranger's key");
   return {
@@ -50,9 +50,9 @@ function stranger(): { readonly known: KnownKey; readonly sign: (bytes: Uint8Arr
 }
 
 test("an intact run verifies and still lists what files cannot prove", () => {
-  const result = whole.verify();
+  const result = intact.verify();
   expect(failures(result)).toEqual([]);
-  expect(result.run).toBe(whole.run);
+  expect(result.run).toBe(intact.run);
   expect(result.checks.map(({ name }) => name)).toEqual([
     "complete",
     "files present",
@@ -73,15 +73,15 @@ test("an intact run verifies and still lists what files cannot prove", () => {
 });
 
 describe("files", () => {
-  test.each(readdirSync(whole.dir))("a missing %s is detected", (name) => {
-    const { all } = after((run) => rmSync(join(run.dir, name)));
+  test.each(readdirSync(intact.dir))("a missing %s is detected", (name) => {
+    const { all } = verifyAfter((run) => rmSync(join(run.dir, name)));
     expect(all).toContain(name);
   });
 
   test("an added file is detected, also in a subfolder", () => {
-    expect(after((run) => run.write("notes.txt", "x")).first).toBe("files that SHA256SUMS does not list: notes.txt");
+    expect(verifyAfter((run) => run.write("notes.txt", "x")).first).toBe("files that SHA256SUMS does not list: notes.txt");
     expect(
-      after((run) => {
+      verifyAfter((run) => {
         mkdirSync(join(run.dir, "logs"));
         run.write("logs/m1.log", "x");
       }).first,
@@ -89,31 +89,33 @@ describe("files", () => {
   });
 
   test("a symlink is detected, whether it replaces a file or is added", () => {
-    const { all } = after((run) => {
+    const { all } = verifyAfter((run) => {
       renameSync(join(run.dir, "report.md"), join(run.root, "elsewhere.md"));
       symlinkSync(join(run.root, "elsewhere.md"), join(run.dir, "report.md"));
     });
     expect(all).toContain("SHA256SUMS lists files that are missing: report.md");
-    expect(after((run) => symlinkSync("/etc/hostname", join(run.dir, "also.md"))).first).toContain("also.md");
+    expect(verifyAfter((run) => symlinkSync("/etc/hostname", join(run.dir, "also.md"))).first).toContain("also.md");
   });
 
   test("an added report in another language is detected", () => {
-    expect(after((run) => run.write("report.xx.html", "<p>passed</p>")).first).toBe("files that SHA256SUMS does not list: report.xx.html");
+    expect(verifyAfter((run) => run.write("report.xx.html", "<p>passed</p>")).first).toBe(
+      "files that SHA256SUMS does not list: report.xx.html",
+    );
   });
 
   test("hidden files are reported as not checked", () => {
-    using run = whole.copy();
+    using run = intact.copy();
     run.write(".DS_Store", "x");
     const result = run.verify();
     expect([result.ok, result.notChecked[0]]).toEqual([true, ".DS_Store (SHA256SUMS leaves out hidden, lock and partial files)"]);
   });
 
   test("a SHA256SUMS line that points outside the folder is rejected", () => {
-    expect(after((run) => run.write("SHA256SUMS", `${"0".repeat(64)}  ../../ledger.jsonl\n`)).first).toContain("SHA256SUMS, line 1");
+    expect(verifyAfter((run) => run.write("SHA256SUMS", `${"0".repeat(64)}  ../../ledger.jsonl\n`)).first).toContain("SHA256SUMS, line 1");
   });
 
   test("a file not derived from the journal is checked by its digest alone", () => {
-    const { first } = after((run) => {
+    const { first } = verifyAfter((run) => {
       run.write("notes.txt", "kept with the run");
       sealRun(run.dir, run.signer);
       run.write("notes.txt", "Kept with the run");
@@ -122,23 +124,23 @@ describe("files", () => {
   });
 
   test("reordering SHA256SUMS, repeating a line or dropping the final newline is detected", () => {
-    const rewritten = (change: (lines: readonly string[]) => readonly string[], end = "\n") =>
-      after((run) => {
+    const verifyRewritten = (change: (lines: readonly string[]) => readonly string[], end = "\n") =>
+      verifyAfter((run) => {
         rmSync(join(run.dir, "SHA256SUMS.sig"));
         rmSync(join(run.dir, "run.att.sigstore.json"));
         run.write("SHA256SUMS", `${change(run.read("SHA256SUMS").toString("utf8").trimEnd().split("\n")).join("\n")}${end}`);
       }, []).first;
-    expect(rewritten((lines) => lines)).toBeNull();
+    expect(verifyRewritten((lines) => lines)).toBeNull();
     for (const first of [
-      rewritten((lines) => lines.toReversed()),
-      rewritten((lines) => [...lines, ...lines]),
-      rewritten((lines) => lines, ""),
+      verifyRewritten((lines) => lines.toReversed()),
+      verifyRewritten((lines) => [...lines, ...lines]),
+      verifyRewritten((lines) => lines, ""),
     ])
       expect(first).toBe("SHA256SUMS was edited: check its order, line endings and repeated names");
   });
 
   test("an edited report with an updated, unsigned SHA256SUMS still fails against the journal", () => {
-    const { first } = after((run) => {
+    const { first } = verifyAfter((run) => {
       for (const name of ["SHA256SUMS.sig", "run.att.sigstore.json"]) rmSync(join(run.dir, name));
       run.write("run.json", run.read("run.json").toString("utf8").replace('"outcome": "passed"', '"outcome": "failed"'));
       run.write("SHA256SUMS", sha256Sums(run.dir));
@@ -147,7 +149,7 @@ describe("files", () => {
   });
 
   test("a report that differs from the journal is only noted if another version made the run", () => {
-    using run = whole.copy();
+    using run = intact.copy();
     for (const name of ["SHA256SUMS.sig", "run.att.sigstore.json"]) rmSync(join(run.dir, name));
     run.write("report.md", "of an earlier version\n");
     run.write("SHA256SUMS", sha256Sums(run.dir));
@@ -207,7 +209,7 @@ describe("journal", () => {
     ],
     [
       "lines after the seal",
-      (run) => appendFileSync(join(run.dir, "events.jsonl"), `${chained(run, { type: "note", data: {} })}\n`),
+      (run) => appendFileSync(join(run.dir, "events.jsonl"), `${forgeNextLine(run, { type: "note", data: {} })}\n`),
       "line 667 comes after the seal in line 666",
     ],
     [
@@ -215,38 +217,41 @@ describe("journal", () => {
       (run) =>
         run.writeLines([
           ...run.lines().slice(0, -1),
-          chainedAfter(run.lines().slice(0, -1), { type: "run.started", data: { run: "other" } }),
+          forgeLineAfter(run.lines().slice(0, -1), { type: "run.started", data: { run: "other" } }),
         ]),
       "line 666 starts another run (other)",
     ],
     [
       "a seal that counts others",
       (run) =>
-        run.writeLines([...run.lines().slice(0, -1), chainedAfter(run.lines().slice(0, -1), { type: "run.sealed", data: { events: 12 } })]),
+        run.writeLines([
+          ...run.lines().slice(0, -1),
+          forgeLineAfter(run.lines().slice(0, -1), { type: "run.sealed", data: { events: 12 } }),
+        ]),
       "line 666 seals 12 lines, but 665 come before it",
     ],
     ["no start", (run) => run.writeLines(run.lines().slice(1)), "1 line was removed before line 1"],
   ];
   test.each(cases)("%s", (_name, change, expected) => {
-    const { all } = after(change);
+    const { all } = verifyAfter(change);
     if (typeof expected === "string") expect(all).toContain(expected);
     else expect(all).toMatch(expected);
   });
 
   test("a valid chain of nonsense events is reported without a crash", () => {
-    const { all } = after((run) => {
+    const { all } = verifyAfter((run) => {
       const first = JSON.stringify({ seq: 0, ts: "x", atMs: 0, prev: "0".repeat(64), type: "run.started", data: { run: 7 } });
       run.writeLines([
         first,
-        chainedAfter([first], { type: "samples", data: null }),
-        chainedAfter([first, ""], { type: "run.sealed", data: { events: 2 } }),
+        forgeLineAfter([first], { type: "samples", data: null }),
+        forgeLineAfter([first, ""], { type: "run.sealed", data: { events: 2 } }),
       ]);
     });
     expect(all).toContain("events.jsonl");
   });
 
   test("a killed run is reported as incomplete", () => {
-    const { first } = after((run) => {
+    const { first } = verifyAfter((run) => {
       for (const name of readdirSync(run.dir)) if (name !== "events.jsonl") rmSync(join(run.dir, name));
       run.writeLines(run.lines().slice(0, 300));
     });
@@ -258,21 +263,21 @@ describe("journal", () => {
 
 describe("signer and location", () => {
   test("without a key, the signature is reported as not checked", () => {
-    const result = whole.verify([]);
+    const result = intact.verify([]);
     expect(result.ok).toBe(true);
-    expect(result.notChecked.join("\n")).toContain(`it names key ${whole.signer.keyId}, but no public key was given`);
+    expect(result.notChecked.join("\n")).toContain(`it names key ${intact.signer.keyId}, but no public key was given`);
   });
 
   test("an unsigned run fails if a key is given", () => {
     const unsign = (run: SignedRun): void => ["SHA256SUMS.sig", "run.att.sigstore.json"].forEach((name) => rmSync(join(run.dir, name)));
-    expect(after(unsign).first).toBe("SHA256SUMS.sig is missing: the run is not signed");
-    expect(after(unsign, []).first).toBeNull();
+    expect(verifyAfter(unsign).first).toBe("SHA256SUMS.sig is missing: the run is not signed");
+    expect(verifyAfter(unsign, []).first).toBeNull();
   });
 
   test("a run signed by an unknown key fails", () => {
-    const { first, notChecked } = after(() => undefined, [stranger().known]);
+    const { first, notChecked } = verifyAfter(() => undefined, [foreignKey().known]);
     expect(notChecked.filter((what) => what.includes("none of the keys given made the signature"))).toHaveLength(2);
-    expect(first).toBe(`SHA256SUMS.sig names key ${whole.signer.keyId}, which is not among the keys given`);
+    expect(first).toBe(`SHA256SUMS.sig names key ${intact.signer.keyId}, which is not among the keys given`);
   });
 
   test("if a signature file is missing, the checks that depend on it are reported as not checked", () => {
@@ -281,20 +286,20 @@ describe("signer and location", () => {
       [["run.att.sigstore.json"], "the key, the envelope and the attestation (run.att.sigstore.json is missing)"],
       [["SHA256SUMS.sig", "run.att.sigstore.json"], "the key, the envelope and the attestation (run.att.sigstore.json is missing)"],
     ] as const) {
-      const { first, notChecked } = after((run) => gone.forEach((name) => rmSync(join(run.dir, name))));
+      const { first, notChecked } = verifyAfter((run) => gone.forEach((name) => rmSync(join(run.dir, name))));
       expect([first, notChecked]).toEqual([expect.stringContaining("is missing"), expect.arrayContaining([expect.stringContaining(text)])]);
     }
   });
 
   test("another key's signature under a known key's hint fails", () => {
-    const { first } = after((run) => run.write("SHA256SUMS.sig", stranger().sign(run.read("SHA256SUMS"))));
+    const { first } = verifyAfter((run) => run.write("SHA256SUMS.sig", foreignKey().sign(run.read("SHA256SUMS"))));
     expect(first).toContain("SHA256SUMS.sig does not fit SHA256SUMS");
   });
 
   test("a key that may only sign reviews fails for a run", () => {
-    const { first } = after(
+    const { first } = verifyAfter(
       () => undefined,
-      whole.keys.map((key) => ({ ...key, roles: ["review" as const] })),
+      intact.keys.map((key) => ({ ...key, roles: ["review" as const] })),
     );
     expect(first).toContain('key "run.pub" may sign reviews, not runs');
   });
@@ -302,9 +307,9 @@ describe("signer and location", () => {
   test("a key that was expired or not yet valid at the run's time fails", () => {
     const finished = Date.parse("2026-11-21T07:49:59.389Z");
     const within = (notBefore: number | null, notAfter: number | null) =>
-      after(
+      verifyAfter(
         () => undefined,
-        whole.keys.map((key) => ({ ...key, notBefore, notAfter })),
+        intact.keys.map((key) => ({ ...key, notBefore, notAfter })),
       ).first;
     expect(within(finished, finished)).toBeNull();
     expect(within(null, finished - 1)).toContain("it was valid until 2026-11-21T07:49:59.388Z");
@@ -312,20 +317,20 @@ describe("signer and location", () => {
   });
 
   test("the same key's signature from another run fails", () => {
-    using other = whole.copy();
+    using other = intact.copy();
     other.write("extra.txt", "x");
     sealRun(other.dir, other.signer);
-    expect(after((run) => run.write("SHA256SUMS.sig", other.read("SHA256SUMS.sig"))).first).toContain(
+    expect(verifyAfter((run) => run.write("SHA256SUMS.sig", other.read("SHA256SUMS.sig"))).first).toContain(
       "SHA256SUMS.sig does not fit SHA256SUMS",
     );
-    expect(after((run) => run.write("run.att.sigstore.json", other.read("run.att.sigstore.json"))).first).toContain(
+    expect(verifyAfter((run) => run.write("run.att.sigstore.json", other.read("run.att.sigstore.json"))).first).toContain(
       "run.att.sigstore.json and SHA256SUMS disagree about extra.txt",
     );
   });
 
   test("signatures by two different keys fail", () => {
-    const { pem } = stranger();
-    const { all } = after((run) => {
+    const { pem } = foreignKey();
+    const { all } = verifyAfter((run) => {
       const kept = run.read("SHA256SUMS.sig");
       sealRun(run.dir, parseSigner(pem, "x", undefined));
       run.write("SHA256SUMS.sig", kept);
@@ -334,7 +339,7 @@ describe("signer and location", () => {
   });
 
   test("an attestation that contradicts the run's result fails", () => {
-    const { all } = after((run) => {
+    const { all } = verifyAfter((run) => {
       const bundle = run.read("run.att.sigstore.json").toString("utf8");
       const payload = /"payload": "([^"]+)"/.exec(bundle)?.[1] ?? "";
       const changed = Buffer.from(payload, "base64").toString("utf8").replace('"PASSED"', '"FAILED"');
@@ -345,7 +350,7 @@ describe("signer and location", () => {
   });
 
   /** Changes the run's statement, and either re-signs it with the run's key or keeps the old signature. */
-  const restated = (change: (statement: string) => string, signed: boolean) => (run: SignedRun) => {
+  const editStatement = (change: (statement: string) => string, signed: boolean) => (run: SignedRun) => {
     const opened = openBundle(run.read("run.att.sigstore.json").toString("utf8"));
     if (isMessage(opened)) throw new Error(messageText(opened));
     const payload = Buffer.from(change(opened.payload.toString("utf8")));
@@ -354,19 +359,19 @@ describe("signer and location", () => {
   };
 
   test("a validly signed attestation of another type fails", () => {
-    const change = restated((statement) => statement.replace("test-result/v0.1", "test-result/v0.2"), true);
-    expect(after(change).first).toBe("run.att.sigstore.json: predicateType is not https://in-toto.io/attestation/test-result/v0.1");
-    const other = restated((statement) => statement.replace("Statement/v1", "Statement/v0.1"), true);
-    expect(after(other).first).toBe("run.att.sigstore.json: _type is not https://in-toto.io/Statement/v1");
+    const change = editStatement((statement) => statement.replace("test-result/v0.1", "test-result/v0.2"), true);
+    expect(verifyAfter(change).first).toBe("run.att.sigstore.json: predicateType is not https://in-toto.io/attestation/test-result/v0.1");
+    const other = editStatement((statement) => statement.replace("Statement/v1", "Statement/v0.1"), true);
+    expect(verifyAfter(other).first).toBe("run.att.sigstore.json: _type is not https://in-toto.io/Statement/v1");
   });
 
   test("an attestation that claims more than the run shows fails even without a key", () => {
-    const change = restated((statement) => statement.replace('"passedTests":[', '"passedTests":["everything: always",'), false);
-    expect(after(change, []).first).toBe("run.att.sigstore.json does not describe this run");
+    const change = editStatement((statement) => statement.replace('"passedTests":[', '"passedTests":["everything: always",'), false);
+    expect(verifyAfter(change, []).first).toBe("run.att.sigstore.json does not describe this run");
   });
 
   test("a folder named after another run fails, and a name that is not a run id is not compared", () => {
-    using run = whole.copy();
+    using run = intact.copy();
     const moved = join(run.root, "reports", second.run);
     renameSync(run.dir, moved);
     expect(inEnglish(verifyFolder(moved, { keys: run.keys, ledger: null })).firstProblem).toBe(
@@ -380,7 +385,7 @@ describe("signer and location", () => {
 
   test("a ledger that is missing, edited, or lacks or contradicts the run's entries is reported", () => {
     const ledger = (change: (lines: readonly string[]) => readonly string[]) =>
-      after((run) => {
+      verifyAfter((run) => {
         const file = join(run.root, "reports", "ledger.jsonl");
         writeFileSync(
           file,
@@ -396,31 +401,31 @@ describe("signer and location", () => {
     );
     expect(ledger((lines) => lines.with(0, (lines[0] ?? "").replace("sre-on-call", "somebody")))).toContain("ledger.jsonl");
     expect(ledger((lines) => [(lines[0] ?? "").replace("sre-on-call", "somebody")])).toContain("the journal names ledger line");
-    using run = whole.copy();
+    using run = intact.copy();
     rmSync(join(run.root, "reports", "ledger.jsonl"));
     expect(run.verify().notChecked[0]).toContain("the ledger of attempts (none was given");
   });
 
   test("a review signature without its review fails", () => {
-    expect(after((run) => run.write("review.json.sig", "x")).first).toBe("review.json is missing, although its signature is here");
+    expect(verifyAfter((run) => run.write("review.json.sig", "x")).first).toBe("review.json is missing, although its signature is here");
   });
 });
 
 describe("a list of keys", () => {
-  const entry = { name: "ci", publicKey: whole.signer.publicPem, notBefore: "2026-01-01", notAfter: "2026-12-31", roles: ["run"] };
+  const entry = { name: "ci", publicKey: intact.signer.publicPem, notBefore: "2026-01-01", notAfter: "2026-12-31", roles: ["run"] };
   const list = (value: unknown): readonly KnownKey[] => {
-    writeFileSync(join(whole.root, "keys.json"), JSON.stringify(value));
-    return readKnownKeys("keys.json", whole.root);
+    writeFileSync(join(intact.root, "keys.json"), JSON.stringify(value));
+    return readKnownKeys("keys.json", intact.root);
   };
 
   test("validity dates include their whole day, in UTC", () => {
     const [key] = list([entry]);
     expect([key?.keyId, key?.notBefore, key?.notAfter]).toEqual([
-      whole.signer.keyId,
+      intact.signer.keyId,
       Date.parse("2026-01-01T00:00:00Z"),
       Date.parse("2026-12-31T23:59:59.999Z"),
     ]);
-    expect(whole.verify(list([entry])).ok).toBe(true);
+    expect(intact.verify(list([entry])).ok).toBe(true);
   });
 
   test.each([
@@ -430,7 +435,7 @@ describe("a list of keys", () => {
     ["no date", [{ ...entry, notAfter: "next year" }], "at 0.notAfter"],
     ["an unknown role", [{ ...entry, roles: ["admin"] }], "at 0.roles.0"],
     ["the id of another key", [{ ...entry, keyId: "0".repeat(64) }], "has the id of another key"],
-    ["a private key", [{ ...entry, publicKey: stranger().pem }], "is a private key"],
+    ["a private key", [{ ...entry, publicKey: foreignKey().pem }], "is a private key"],
   ])("%s", (_name, value, message) => {
     expect(() => list(value)).toThrow(message);
   });
@@ -443,7 +448,7 @@ describe("sealing", () => {
       .map((name) => `${name} ${sha256(run.read(name))}`);
 
   test("resealing with the same key or without one changes nothing", () => {
-    using run = whole.copy();
+    using run = intact.copy();
     const before = bytes(run);
     writeReports(run.dir);
     expect(sealRun(run.dir, run.signer)).toEqual({ summed: true, signedBy: run.signer.keyId, warnings: [] });
@@ -452,7 +457,7 @@ describe("sealing", () => {
   });
 
   test("a damaged signature is regenerated with the key", () => {
-    using run = whole.copy();
+    using run = intact.copy();
     run.write("SHA256SUMS.sig", "x");
     sealRun(run.dir, run.signer);
     expect(run.verify().ok).toBe(true);
@@ -462,8 +467,8 @@ describe("sealing", () => {
   });
 
   test("another key re-signs the run with a warning", () => {
-    using run = whole.copy();
-    const { known, pem } = stranger();
+    using run = intact.copy();
+    const { known, pem } = foreignKey();
     expect(sealRun(run.dir, parseSigner(pem, "x", undefined)).warnings).toEqual([
       `signed again by key ${known.keyId}; before it was signed by key ${run.signer.keyId}`,
     ]);
@@ -471,7 +476,7 @@ describe("sealing", () => {
   });
 
   test("changed signed files are not resealed without a key, and cause a warning", () => {
-    using run = whole.copy();
+    using run = intact.copy();
     run.write("report.md", "by a later version\n");
     const before = bytes(run);
     expect(sealRun(run.dir, null)).toMatchObject({
@@ -484,26 +489,26 @@ describe("sealing", () => {
   });
 
   test("a changed journal never gets fresh digests, signed or not", () => {
-    using run = whole.copy();
+    using run = intact.copy();
     rmSync(join(run.dir, "SHA256SUMS.sig"));
     rmSync(join(run.dir, "run.att.sigstore.json"));
     const lines = run.lines();
     const cut = lines.slice(0, 400);
-    run.writeLines([...cut, chainedAfter(cut, { type: "run.sealed", data: { events: 400 } })]);
+    run.writeLines([...cut, forgeLineAfter(cut, { type: "run.sealed", data: { events: 400 } })]);
     const before = run.read("SHA256SUMS");
     expect(sealRun(run.dir, run.signer).warnings).toEqual(["events.jsonl is not the journal that SHA256SUMS lists; nothing was resealed"]);
     expect(run.read("SHA256SUMS").equals(before)).toBe(true);
   });
 
   test("a journal that a recovery continued after its seal is resealed", () => {
-    using run = whole.copy();
+    using run = intact.copy();
     const lines = run.lines();
     for (const body of [
       { type: "recover.started", data: { by: "ann", reason: "left broken" } },
       { type: "run.finished", data: { outcome: "passed", leftBroken: false, reasons: [], verdicts: {} } },
     ])
-      lines.push(chainedAfter(lines, body));
-    lines.push(chainedAfter(lines, { type: "run.sealed", data: { events: lines.length } }));
+      lines.push(forgeLineAfter(lines, body));
+    lines.push(forgeLineAfter(lines, { type: "run.sealed", data: { events: lines.length } }));
     run.writeLines(lines);
     writeReports(run.dir);
     expect(sealRun(run.dir, run.signer)).toEqual({ summed: true, signedBy: run.signer.keyId, warnings: [] });
@@ -516,7 +521,7 @@ describe("sealing", () => {
   });
 
   test("a run whose journal has no seal is not sealed", () => {
-    using run = whole.copy();
+    using run = intact.copy();
     for (const name of ["SHA256SUMS", "SHA256SUMS.sig", "run.att.sigstore.json"]) rmSync(join(run.dir, name));
     run.writeLines(run.lines().slice(0, 300));
     writeReports(run.dir);
@@ -534,11 +539,11 @@ function exchange(lines: readonly string[], a: number, b: number): readonly stri
 }
 
 /** A forged line that chains correctly to the lines before it. */
-function chainedAfter(lines: readonly string[], body: object): string {
+function forgeLineAfter(lines: readonly string[], body: object): string {
   const last = JSON.parse(lines.at(-1) || '{"ts":"2026-11-21T07:49:59.390Z","atMs":1}') as { readonly ts: string; readonly atMs: number };
   return JSON.stringify({ seq: lines.length, ts: last.ts, atMs: last.atMs, prev: sha256(lines.at(-1) ?? ""), ...body });
 }
 
-function chained(run: SignedRun, body: object): string {
-  return chainedAfter(run.lines(), body);
+function forgeNextLine(run: SignedRun, body: object): string {
+  return forgeLineAfter(run.lines(), body);
 }

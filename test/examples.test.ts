@@ -29,25 +29,25 @@ const pages = [
   "examples/README.md",
 ];
 
-function textOf(file: string): string {
+function readText(file: string): string {
   return readFileSync(join(root, file), "utf8");
 }
 
-function yamlOf(text: string): unknown {
+function parseYaml(text: string): unknown {
   const document = parseDocument(text);
   expect([...document.errors, ...document.warnings]).toEqual([]);
   return document.toJS();
 }
 
 /** Every string in a document, at any depth. */
-function stringsIn(value: unknown): readonly string[] {
+function collectStrings(value: unknown): readonly string[] {
   if (typeof value === "string") return [value];
   if (typeof value !== "object" || value === null) return [];
-  return Object.values(value).flatMap(stringsIn);
+  return Object.values(value).flatMap(collectStrings);
 }
 
 /** The arguments after `firedrill` in each shell line that calls it. */
-function callsIn(text: string): readonly (readonly string[])[] {
+function findCalls(text: string): readonly (readonly string[])[] {
   return text.split("\n").flatMap((line) => {
     const found = /^\s*(?:\$INSIDE |exec )?(?:npx )?firedrill +(.*)$/.exec(line)?.[1]?.split(/ #| \|\|? | && /)[0];
     return found === undefined ? [] : [(found.match(/(?:'[^']*'|\S)+/g) ?? []).map((word) => word.replaceAll(/["']/g, ""))];
@@ -55,7 +55,7 @@ function callsIn(text: string): readonly (readonly string[])[] {
 }
 
 /** Parses a Firedrill command line, throwing the same errors as the CLI. */
-async function understood(argv: readonly string[]): Promise<ReturnType<typeof parseOptions>> {
+async function parseCommandLine(argv: readonly string[]): Promise<ReturnType<typeof parseOptions>> {
   const { name, args } = splitCommand(argv);
   const { help } = await findCommand(name);
   const options = parseOptions(help, args);
@@ -69,9 +69,9 @@ async function understood(argv: readonly string[]): Promise<ReturnType<typeof pa
 test.each([...examples.map((name) => `examples/${name}`), "templates/firedrill.yml"])(
   "%s calls Firedrill with existing options",
   async (file) => {
-    const calls = stringsIn(textOf(file).split("\n---\n").map(yamlOf)).flatMap(callsIn);
+    const calls = collectStrings(readText(file).split("\n---\n").map(parseYaml)).flatMap(findCalls);
     expect(calls.length).toBeGreaterThan(0);
-    for (const call of calls) await understood(call);
+    for (const call of calls) await parseCommandLine(call);
   },
 );
 
@@ -79,14 +79,14 @@ test.each([
   ["github-actions.yml", "action.yml", /uses: \.\/\n +with:\n((?: +\S.*\n)+)/g],
   ["gitlab-ci.yml", "templates/firedrill.yml", /inputs: \{(.*)\}/g],
 ])("%s passes only inputs that %s defines", (example, used, inputs) => {
-  const given = [...textOf(`examples/${example}`).matchAll(inputs)].flatMap(([, text = ""]) => text.match(/[\w-]+(?=: )/g) ?? []);
-  const { spec, ...action } = yamlOf(textOf(used).split("\n---\n")[0] ?? "") as { spec?: { inputs: object }; inputs: object };
+  const given = [...readText(`examples/${example}`).matchAll(inputs)].flatMap(([, text = ""]) => text.match(/[\w-]+(?=: )/g) ?? []);
+  const { spec, ...action } = parseYaml(readText(used).split("\n---\n")[0] ?? "") as { spec?: { inputs: object }; inputs: object };
   expect(given.length).toBeGreaterThan(2);
   expect(Object.keys((spec ?? action).inputs)).toEqual(expect.arrayContaining(given));
 });
 
 test.each(["weekly", "quarterly"])("suites/%s runs on one kind cluster in CI", async (suite) => {
-  const options = await understood(["run", "--target", "kind", "--config", "ha"]);
+  const options = await parseCommandLine(["run", "--target", "kind", "--config", "ha"]);
   const places = { cwd: root, stdin: async () => new Uint8Array() };
   const { files, problems } = await readPlaybooks([`playbooks/suites/${suite}.yaml`], places, new AbortController().signal);
   expect(problems).toEqual([]);
@@ -99,21 +99,21 @@ test.each(["weekly", "quarterly"])("suites/%s runs on one kind cluster in CI", a
 });
 
 test("the example has a weekly and a quarterly schedule, and the latter picks the quarterly suite", () => {
-  const text = textOf("examples/github-actions.yml");
-  const { on } = yamlOf(text) as { readonly on: { readonly schedule: readonly { readonly cron: string }[] } };
+  const text = readText("examples/github-actions.yml");
+  const { on } = parseYaml(text) as { readonly on: { readonly schedule: readonly { readonly cron: string }[] } };
   expect(on.schedule.map(({ cron }) => cron.split(" ").slice(2).join(" "))).toEqual(["* * 1", "1 1,4,7,10 *"]);
   expect(text).toContain(`github.event.schedule == '${on.schedule[1]?.cron}' && 'suites/quarterly'`);
 });
 
 const fences = pages.flatMap((page) =>
-  [...textOf(page).matchAll(/^```(\w*)\n(.*?)^```/gms)]
+  [...readText(page).matchAll(/^```(\w*)\n(.*?)^```/gms)]
     .filter(([, language]) => language === "" || language === "sh")
-    .flatMap(([, , text = ""]) => callsIn(text))
+    .flatMap(([, , text = ""]) => findCalls(text))
     .map((call) => ({ page, line: call.join(" "), call })),
 );
 
 test.each(fences)("$page: firedrill $line", async ({ call }) => {
-  const { positionals } = await understood(call);
+  const { positionals } = await parseCommandLine(call);
   for (const name of positionals.filter((each) => each.startsWith("playbooks/"))) {
     const { problems } = await readPlaybooks([name], { cwd: root, stdin: async () => new Uint8Array() }, new AbortController().signal);
     expect(problems).toEqual([]);
@@ -122,7 +122,7 @@ test.each(fences)("$page: firedrill $line", async ({ call }) => {
 
 test("files linked from the docs exist", () => {
   const missing = pages.flatMap((page) =>
-    [...textOf(page).matchAll(/\]\(([^)#:\s]+)\)/g)]
+    [...readText(page).matchAll(/\]\(([^)#:\s]+)\)/g)]
       .filter(([, link = ""]) => !existsSync(join(root, dirname(page), link)))
       .map(([, link]) => `${page}: ${link}`),
   );

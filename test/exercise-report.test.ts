@@ -6,16 +6,16 @@ import { expect, test } from "vitest";
 import type { RunEvent } from "../src/core/records/event.ts";
 import { openIntents } from "../src/core/records/open-intents.ts";
 import type { RunRecord } from "../src/core/records/record.ts";
-import { exerciseReader, runBeside } from "../src/evidence/exercise/files.ts";
-import { exercisesIn, readExercise } from "../src/journal/exercise-journal.ts";
+import { exerciseReader, siblingRunDir } from "../src/evidence/exercise/files.ts";
+import { listExercises, readExercise } from "../src/journal/exercise-journal.ts";
 import { readJournal } from "../src/journal/journal.ts";
 import { type Death, findDeath } from "../src/measure/exercise/death.ts";
 import { foldExercise } from "../src/measure/exercise/fold.ts";
 import { exerciseBoard } from "../src/report/exercise/board.ts";
-import { figuresOf } from "../src/report/exercise/summary.ts";
+import { keyFigures } from "../src/report/exercise/summary.ts";
 import { ENGLISH, messageJson, messageText } from "../src/text/say.ts";
 
-const [dir = ""] = exercisesIn(fileURLToPath(new URL("../reports/samples/exercise", import.meta.url)));
+const [dir = ""] = listExercises(fileURLToPath(new URL("../reports/samples/exercise", import.meta.url)));
 const { events, head } = readExercise(dir);
 const { record, runs } = exerciseReader(dir)(ENGLISH);
 const id = record.drills[0]?.run ?? "";
@@ -28,7 +28,7 @@ test("a missed limit fails the exercise, is its worst recovery, and comes first 
   const blind = { phase: "after", unclear: true, title: "fsync", observed: "no metrics" };
   const folded = foldWith({ outcome: "failed", objectives: [missed], assertions: [blind] });
   expect(folded.exitCode).toBe(1);
-  expect(figuresOf(folded)[1]).toMatchObject({ value: "never", verdict: "missed" });
+  expect(keyFigures(folded)[1]).toMatchObject({ value: "never", verdict: "missed" });
   expect(JSON.parse(messageJson(folded.proposals.slice(0, 2)))).toMatchObject([
     { id: "P1", severity: "high", owner: "platform team", title: expect.stringContaining("It never came back.") },
     { id: "P2", severity: "medium", title: expect.stringContaining("no metrics") },
@@ -36,13 +36,13 @@ test("a missed limit fails the exercise, is its worst recovery, and comes first 
 });
 
 test("a loss without a limit still counts as the worst loss", () => {
-  const loss = figuresOf(foldWith({ objectives: [], data: { ...run.data, lost: 7 } }))[2];
+  const loss = keyFigures(foldWith({ objectives: [], data: { ...run.data, lost: 7 } }))[2];
   expect([messageText(loss?.value ?? ""), loss?.verdict]).toEqual(["7 writes", "inconclusive"]);
 });
 
 test("the promises figure flags example limits, and a drill that failed despite meeting them", () => {
   const objectives = run.run.objectives.map((spec) => ({ ...spec, source: "Replace this with your own" }));
-  const [promises] = figuresOf(foldWith({ outcome: "failed", run: { ...run.run, objectives } }));
+  const [promises] = keyFigures(foldWith({ outcome: "failed", run: { ...run.run, objectives } }));
   expect(messageText(promises?.about ?? "")).toMatch(/^1 drill failed for a reason other than a limit · example values, not agreed limits/);
 });
 
@@ -50,7 +50,7 @@ test.each([
   ["fired", /for 2 min 30 s \(planned: .*\), until the auto-undo timer undid it/],
   ["failed", /for up to 5 min .*until bob recovered the run/],
 ])("a fault that outlived its runner appears in the verdict, timeline and proposals: the timer %s", (state, words) => {
-  const all = readJournal(join(runBeside(dir, id), "events.jsonl")).events;
+  const all = readJournal(join(siblingRunDir(dir, id), "events.jsonl")).events;
   const before = all.slice(0, all.findIndex(({ type }) => type === "hold") + 1);
   const [intent] = openIntents(before);
   const at = (ms: number) => new Date(Date.parse(before.findLast(({ type }) => type === "deadman.armed")?.ts ?? "") + ms).toISOString();
@@ -69,7 +69,7 @@ test.each([
 
 test("the board shows a fault until it is undone, and the full stop command, within 80 by 24", () => {
   const board = exerciseBoard(ENGLISH, true);
-  const screens = readJournal(join(runBeside(dir, id), "events.jsonl")).events.flatMap((event) => {
+  const screens = readJournal(join(siblingRunDir(dir, id), "events.jsonl")).events.flatMap((event) => {
     board.event(event);
     const isShown = event.type === "step.injected" || event.type === "step.undone";
     return isShown ? [board.lines(record, new Date(event.ts), { columns: 80, color: false })] : [];

@@ -6,16 +6,16 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { Io } from "../src/app/io.ts";
 import { runCli } from "../src/cli/main.ts";
-import { errorOf } from "../src/core/errors.ts";
+import { createError } from "../src/core/errors.ts";
 import type { ExerciseRecord } from "../src/core/records/exercise-record.ts";
 import type { Target } from "../src/core/target/target.ts";
 import { selectRuns } from "../src/evidence/pack/select.ts";
-import { exercisesIn } from "../src/journal/exercise-journal.ts";
+import { listExercises } from "../src/journal/exercise-journal.ts";
 import { lastFourQuarters } from "../src/report/history/quarter.ts";
 import { say } from "../src/text/say.ts";
 import { type MemoryTarget, memoryTarget } from "./support/memory-target.ts";
 import { needsPrograms } from "./support/needs.ts";
-import { cliIn, keptIo } from "./support/run-cli.ts";
+import { captureIo, invokeCli } from "./support/run-cli.ts";
 
 let cwd: string;
 let memory: MemoryTarget;
@@ -26,8 +26,8 @@ vi.mock("../src/app/target/open-target.ts", async (original) => ({
 }));
 // Only real clusters need four minutes to become healthy.
 vi.mock("../src/runner/health.ts", async (original) => {
-  const { provedHealthy } = await original<typeof import("../src/runner/health.ts")>();
-  return { provedHealthy: (target: Target, signal: AbortSignal) => provedHealthy(target, signal, 500) };
+  const { waitUntilHealthy } = await original<typeof import("../src/runner/health.ts")>();
+  return { waitUntilHealthy: (target: Target, signal: AbortSignal) => waitUntilHealthy(target, signal, 500) };
 });
 vi.mock("../src/probes/client.ts", () => ({
   startProbes: async () => ({ rows: [], sentinelPrefix: null, attend: () => undefined, stop: async () => undefined }),
@@ -63,16 +63,16 @@ spec:
   playbooks: [${playbooks}]
 `,
   );
-const cli = (...args: readonly string[]) => cliIn(cwd, ...args);
+const cli = (...args: readonly string[]) => invokeCli(cwd, ...args);
 const plan = (...more: readonly string[]) => cli("plan", "suite.yaml", "--target", "cluster:shop", "--out", "exercise.json", ...more);
-const folder = () => exercisesIn(join(cwd, "reports"))[0] ?? "";
+const folder = () => listExercises(join(cwd, "reports"))[0] ?? "";
 const read = (name: string) => readFileSync(join(folder(), name), "utf8");
 const record = () => JSON.parse(read("exercise.json")) as ExerciseRecord;
 const statuses = () => record().drills.map(({ status }) => status);
-const noTerminal: Io["ask"] = () => Promise.reject(errorOf("USAGE", say`no terminal`));
+const noTerminal: Io["ask"] = () => Promise.reject(createError("USAGE", say`no terminal`));
 
 function start(args: readonly string[] = [], piped = "") {
-  const { io, ran } = keptIo(cwd, { stdin: async () => Buffer.from(piped) });
+  const { io, ran } = captureIo(cwd, { stdin: async () => Buffer.from(piped) });
   const ended = runCli(["run", "--plan", "exercise.json", ...args], { ...io, ask: noTerminal }).then(ran);
   return { ended, until: (words: string) => expect.poll(() => ran(0).out, { timeout: 60_000 }).toContain(words) };
 }
@@ -143,7 +143,7 @@ test("the index, clauses and pack include the exercise, and a redacted pack omit
   expect(packed("whole/clauses.html")).toContain("storage lead");
 
   expect(await pack("redacted", "--redact")).toMatchObject({ code: 0, out: expect.stringContaining("1 exercise left out") });
-  expect(exercisesIn(join(cwd, "redacted"))).toEqual([]);
+  expect(listExercises(join(cwd, "redacted"))).toEqual([]);
   expect(packed("redacted/clauses.json")).not.toMatch(/storage lead|shop/);
 
   const lastRun = selectRuns(join(cwd, "reports"), lastFourQuarters(endedAt.slice(0, 10)), true).runs.at(-1);

@@ -4,7 +4,7 @@ import { loadRegistry } from "../src/app/registry.ts";
 import { allFields } from "../src/playbook/fields.ts";
 import { parsePlaybook } from "../src/playbook/parse.ts";
 import { explainAssertion, explainDrill, explainProbe, explanationMarkdown, explanationText } from "../src/playbook/reference/explain.ts";
-import { cliIn } from "./support/run-cli.ts";
+import { invokeCli } from "./support/run-cli.ts";
 
 const registry = await loadRegistry();
 const HEAD = "apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: n, title: t }\nspec:\n";
@@ -63,6 +63,6 @@ test.each([
   ["steadyState", "steady state: "],
   ["Sentinel", "sentinel: "],
 ])("the word %s is explained", async (word, start) => {
-  const { code, out } = await cliIn(import.meta.dirname, "explain", word);
+  const { code, out } = await invokeCli(import.meta.dirname, "explain", word);
   expect([code, out.slice(0, start.length)]).toEqual([0, start]);
 });

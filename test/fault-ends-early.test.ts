@@ -21,7 +21,7 @@ import { healthyDeployment } from "./support/workloads.ts";
 const { signal } = new AbortController();
 const DOWN = { op: "kube.scale", resource: "deployments", namespace: "a", name: "dns", replicas: 0, tag: "fd-r-1" } as const;
 
-async function scaledDown() {
+async function setUpScaledDown() {
   const kube = fakeKube();
   kube.put("deployments", healthyDeployment("a", "dns"));
   await scale(DOWN, kube, signal);
@@ -34,7 +34,7 @@ async function scaledDown() {
 }
 
 test("a controller that scales a workload back is named once, and the undo keeps its replica count", async () => {
-  const { kube, events, scaleUp, open, faults } = await scaledDown();
+  const { kube, events, scaleUp, open, faults } = await setUpScaledDown();
   await faults.during(open, async () => undefined, signal);
   expect(events).toEqual([]);
   await faults.during(open, scaleUp, signal);
@@ -46,7 +46,7 @@ test("a controller that scales a workload back is named once, and the undo keeps
 });
 
 test("neither an unreachable API nor the playbook's own repair ends a fault early", async () => {
-  const { kube, events, scaleUp, open, faults } = await scaledDown();
+  const { kube, events, scaleUp, open, faults } = await setUpScaledDown();
   for (const server of kube.servers) kube.down.add(server);
   await faults.during(open, async () => undefined, signal);
   kube.down.clear();
@@ -57,7 +57,7 @@ test("neither an unreachable API nor the playbook's own repair ends a fault earl
 });
 
 test("a multi-part fault has healed only when all parts are back", async () => {
-  const { kube, events, scaleUp, faults } = await scaledDown();
+  const { kube, events, scaleUp, faults } = await setUpScaledDown();
   const second = { ...DOWN, name: "second" };
   kube.put("deployments", healthyDeployment("a", "second"));
   await scale(second, kube, signal);

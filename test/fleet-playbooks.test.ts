@@ -10,10 +10,10 @@ import { readLedger } from "../src/evidence/ledger/read.ts";
 import type { FleetCluster } from "../src/fleet/clusters.ts";
 import { PLAN_FILE } from "../src/fleet/credentials.ts";
 import type { Fleet } from "../src/fleet/settings.ts";
-import { exercisesIn } from "../src/journal/exercise-journal.ts";
+import { listExercises } from "../src/journal/exercise-journal.ts";
 import { ENGLISH } from "../src/text/say.ts";
 import { type MemoryTarget, memoryTarget } from "./support/memory-target.ts";
-import { cliIn, keptIo } from "./support/run-cli.ts";
+import { captureIo, invokeCli } from "./support/run-cli.ts";
 
 let cwd: string;
 let memory: MemoryTarget;
@@ -25,7 +25,7 @@ vi.mock("../src/app/target/open-target.ts", async (original) => ({
   openTarget: async () => ({ ...memory, type: "cluster", name: "shop", throwAway: false, environment }),
 }));
 vi.mock("../src/runner/health.ts", () => ({
-  provedHealthy: async () => ({ healthy: health.shift() ?? true, because: "as the test says", down: [], tookMs: 0 }),
+  waitUntilHealthy: async () => ({ healthy: health.shift() ?? true, because: "as the test says", down: [], tookMs: 0 }),
 }));
 vi.mock("../src/probes/client.ts", () => ({
   startProbes: async () => ({ rows: [], sentinelPrefix: null, attend: () => undefined, stop: async () => undefined }),
@@ -55,7 +55,7 @@ afterEach(() => rmSync(cwd, { recursive: true, force: true }));
 function drill(run = ["one.yaml", "two.yaml"]): Promise<void> {
   const settings = { clusters: { settings: {}, defaults: {} }, playbooks: { run, set: {} }, approvals: { allowedSigners: "signers" } };
   const places = { mounts: cwd, source: cwd, playbooks: cwd, credentials: join(cwd, "credentials") };
-  const pod = { ...places, fleet: settings as Fleet, io: keptIo(cwd).io, language: ENGLISH, print: fleetPrinter(ENGLISH) };
+  const pod = { ...places, fleet: settings as Fleet, io: captureIo(cwd).io, language: ENGLISH, print: fleetPrinter(ENGLISH) };
   return runPlaybooks(pod, { name: "shop", environment } as FleetCluster, new Map(["one", "two"].map((name) => [name, []])));
 }
 
@@ -82,14 +82,14 @@ test("a pod does not wait for a cluster that was unhealthy from the start", asyn
 test("a pod plans and runs a suite as one exercise", async () => {
   write("suite", "Suite", "\n  exercise: { scenario: A rack fails }\n  playbooks: [one.yaml, two.yaml]");
   await drill(["suite.yaml"]);
-  expect(exercisesIn(join(cwd, "reports"))).toHaveLength(1);
+  expect(listExercises(join(cwd, "reports"))).toHaveLength(1);
   expect(outcomes()).toEqual(expect.arrayContaining(["one passed", "two passed"]));
 });
 
 test("a pod runs only the saved plan on a production cluster", async () => {
   environment = "production";
   await expect(drill()).rejects.toMatchObject({ code: "GUARD_REFUSED" });
-  await cliIn(cwd, "plan", "--target", "cluster:shop", "--out", join("credentials", PLAN_FILE), "two.yaml");
+  await invokeCli(cwd, "plan", "--target", "cluster:shop", "--out", join("credentials", PLAN_FILE), "two.yaml");
   await drill();
   expect(outcomes()).toEqual(["two passed"]);
 });

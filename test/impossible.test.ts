@@ -5,21 +5,21 @@ import { fileURLToPath } from "node:url";
 import { array, assert, boolean, constantFrom, integer, option, property, record, tuple } from "fast-check";
 import { expect, test } from "vitest";
 import type { EventBody, RunEvent } from "../src/core/records/event.ts";
-import { recordOf } from "../src/evidence/reports.ts";
+import { foldRunFolder } from "../src/evidence/reports.ts";
 import { renderMarkdown } from "../src/report/run/markdown.ts";
 import { renderSummary } from "../src/report/run/terminal-summary.ts";
 import { CHINESE } from "../src/text/languages.ts";
 import { ENGLISH } from "../src/text/say.ts";
-import { impossibleIn, impossibleText } from "./support/impossible.ts";
+import { findImpossible, impossibleText } from "./support/impossible.ts";
 import { printedRun } from "./support/printed-run.ts";
-import { all, type Behaviour, crashRun, down, held, NOT_SAMPLED, row, SENTINEL_OK } from "./support/synthetic-run.ts";
+import { all, type Behaviour, crashRun, down, heldRequests, NOT_SAMPLED, row, SENTINEL_OK } from "./support/synthetic-run.ts";
 
 const END_MS = 40_000;
 const TYPES = ["etcd-write", "etcd-redundancy", "kube-redundancy"] as const;
 
 const moment = integer({ min: 0, max: END_MS });
 const span = tuple(moment, integer({ min: 20, max: 12_000 })).map(([fromMs, forMs]) => [fromMs, fromMs + forMs] as const);
-const trouble = tuple(constantFrom(down, held, notSampled), span).map(([kind, [fromMs, toMs]]) => kind(fromMs, toMs));
+const trouble = tuple(constantFrom(down, heldRequests, notSampled), span).map(([kind, [fromMs, toMs]]) => kind(fromMs, toMs));
 const probe = record({
   type: constantFrom(...TYPES),
   everyMs: constantFrom(100, 200),
@@ -52,14 +52,14 @@ const journal = record({
   /** The data was also checked during the run, not only at its end. */
   verified: boolean(),
 });
-type Drawn = Parameters<Parameters<typeof journal.map>[0]>[0];
+type RandomJournal = Parameters<Parameters<typeof journal.map>[0]>[0];
 
 function notSampled(fromMs: number, toMs: number): Behaviour {
   return (dueMs) => (dueMs >= fromMs && dueMs < toMs ? NOT_SAMPLED : 2);
 }
 
 /** Endpoints begin out of step with each other, as real ones do. */
-function rowsOf(probes: Drawn["probes"]): NonNullable<Parameters<typeof crashRun>[0]>["rows"] {
+function buildRows(probes: RandomJournal["probes"]): NonNullable<Parameters<typeof crashRun>[0]>["rows"] {
   const rows = probes.flatMap(({ type, everyMs, endpoints, troubles }, which) =>
     endpoints.map((offsetMs, at) => ({
       row: { probe: `${type}-${which}`, type, everyMs, endpoint: endpoints.length === 1 ? "-" : `m${at + 1}`, t0Ms: offsetMs },
@@ -69,7 +69,7 @@ function rowsOf(probes: Drawn["probes"]): NonNullable<Parameters<typeof crashRun
   return rows.map(({ row: over, behave }, index) => ({ row: row({ ...over, row: index }), behave }));
 }
 
-function eventsOf(drawn: Drawn): readonly RunEvent[] {
+function buildEvents(drawn: RandomJournal): readonly RunEvent[] {
   const more: (readonly [number, EventBody])[] = [
     ...drawn.observed.map(
       (data) => [data.atMs, { type: "observed", data: { ...data, ok: data.what !== "redundancyLost", detail: "seen" } }] as const,
@@ -85,7 +85,7 @@ function eventsOf(drawn: Drawn): readonly RunEvent[] {
     ),
   ];
   const data = drawn.lost === null ? null : { ...SENTINEL_OK, lost: drawn.lost, lostMs: 50 * drawn.lost };
-  const made = crashRun({ rows: rowsOf(drawn.probes) ?? [], proved: drawn.proved, undoVerified: drawn.undoVerified, data, more });
+  const made = crashRun({ rows: buildRows(drawn.probes) ?? [], proved: drawn.proved, undoVerified: drawn.undoVerified, data, more });
   const whole = made.filter((event) => drawn.verified || event.type !== "observed" || event.data.what !== "dataVerified");
   if (drawn.written === null) return whole;
   const left = whole.slice(0, Math.ceil((whole.length * drawn.written) / 100));
@@ -108,10 +108,10 @@ const CHECK = {
 test("no journal gives an impossible report", () => {
   assert(
     property(journal, (drawn) => {
-      const events = eventsOf(drawn);
+      const events = buildEvents(drawn);
       for (const text of [ENGLISH, CHINESE]) {
         const folded = printedRun(events, { head: "", problem: null, language: text });
-        expect(impossibleIn(folded)).toEqual([]);
+        expect(findImpossible(folded)).toEqual([]);
         expect(
           impossibleText(renderSummary(folded, { color: false, width: 100, language: text }) + renderMarkdown(folded, undefined, text)),
         ).toEqual([]);
@@ -125,5 +125,5 @@ const samples = fileURLToPath(new URL("../reports/samples/", import.meta.url));
 const runs = readdirSync(samples, { recursive: true, encoding: "utf8" }).filter((name) => existsSync(join(samples, name, "events.jsonl")));
 
 test.each(runs)("%s contains no impossible statement", (run) => {
-  expect(impossibleIn(recordOf(join(samples, run)))).toEqual([]);
+  expect(findImpossible(foldRunFolder(join(samples, run)))).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { runCli } from "../src/cli/main.ts";
 import { generateKey } from "../src/evidence/keys.ts";
 import { writeReports } from "../src/evidence/reports.ts";
-import { keptIo } from "./support/run-cli.ts";
+import { captureIo } from "./support/run-cli.ts";
 import { type SignedRun, sampleRuns, signedRun } from "./support/signed-run.ts";
 
 const HAN = /[\u4e00-\u9fff]/;
@@ -41,8 +41,8 @@ afterAll(() => {
   broken[Symbol.dispose]();
 });
 
-async function said(root: string, args: readonly string[], env: Readonly<Record<string, string>>): Promise<string> {
-  const { io, ran } = keptIo(root, { env });
+async function runCommand(root: string, args: readonly string[], env: Readonly<Record<string, string>>): Promise<string> {
+  const { io, ran } = captureIo(root, { env });
   const { out, err } = ran(await runCli(args, io));
   return `${out}${err}`;
 }
@@ -76,7 +76,7 @@ const COMMANDS: readonly Spoken[] = [
   { name: "report review of none", args: () => ["report", "review", second] },
   { name: "report review", args: () => ["report", "review", id(), "--file", "review.yaml", "--key", "review.key"] },
 ];
-const rootOf = ({ isBroken }: Spoken): string => (isBroken ? broken : run).root;
+const commandRoot = ({ isBroken }: Spoken): string => (isBroken ? broken : run).root;
 
 describe.each(COMMANDS)("$name", (command) => {
   test("prints Chinese by flag or locale, and English otherwise", async () => {
@@ -84,16 +84,16 @@ describe.each(COMMANDS)("$name", (command) => {
       [["--lang", "zh-CN"], { LANG: "C" }],
       [[], { LANG: "zh_CN.UTF-8" }],
     ] as const) {
-      const told = await said(rootOf(command), [...command.args(), ...extra], env);
-      expect(told).toMatch(HAN);
+      const output = await runCommand(commandRoot(command), [...command.args(), ...extra], env);
+      expect(output).toMatch(HAN);
       // Recorded text (a plan's steps, measured values) appears verbatim in its own column.
-      const ours = told.split("\n").filter((line) => !/^ {2}(?:计划|探针|常量|规则) /.test(line));
+      const ours = output.split("\n").filter((line) => !/^ {2}(?:计划|探针|常量|规则) /.test(line));
       expect(ours.filter((line) => ENGLISH.test(line.replace(/firedrill \w+ \w+|\(\S+ (?:m?s )?to \S+ m?s\)/g, "")))).toEqual([]);
     }
     for (const env of [{ LC_ALL: "C", LANG: "zh_CN.UTF-8" }, { LANG: "C.UTF-8" }, {}]) {
-      const told = await said(rootOf(command), command.args(), env);
-      expect(told).not.toBe("");
-      expect(told).not.toMatch(HAN);
+      const output = await runCommand(commandRoot(command), command.args(), env);
+      expect(output).not.toBe("");
+      expect(output).not.toMatch(HAN);
     }
   });
 });
@@ -101,14 +101,14 @@ describe.each(COMMANDS)("$name", (command) => {
 test.each(COMMANDS.filter(({ name }) => /verify|diff|trend$|review/.test(name)))(
   "$name: JSON is English in every language",
   async (command) => {
-    const told = await said(rootOf(command), [...command.args(), "--json"], { LANG: "zh_CN.UTF-8" });
-    expect(told).toMatch(/^\{/m);
-    expect(told).not.toMatch(HAN);
+    const output = await runCommand(commandRoot(command), [...command.args(), "--json"], { LANG: "zh_CN.UTF-8" });
+    expect(output).toMatch(/^\{/m);
+    expect(output).not.toMatch(HAN);
   },
 );
 
 test("a language without a dictionary is refused before anything is written", async () => {
   const args = ["report", "review", second, "--file", "review.yaml", "--key", "review.key", "--lang", "xx"];
-  expect(await said(run.root, args, {})).toContain('there is no language "xx"');
-  expect(await said(run.root, ["report", "review", second], {})).toContain("not reviewed");
+  expect(await runCommand(run.root, args, {})).toContain('there is no language "xx"');
+  expect(await runCommand(run.root, ["report", "review", second], {})).toContain("not reviewed");
 });

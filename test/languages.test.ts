@@ -11,11 +11,11 @@ import * as index from "../src/cli/commands/report/index.ts";
 import * as render from "../src/cli/commands/report/render.ts";
 import { printRuns } from "../src/cli/print/runs.ts";
 import { drills } from "../src/drills/index.ts";
-import { derivedFiles, recordOf, renderRun } from "../src/evidence/reports.ts";
+import { derivedFiles, foldRunFolder, renderRun } from "../src/evidence/reports.ts";
 import { verifyRun } from "../src/evidence/verify/verify.ts";
 import { readJournal } from "../src/journal/journal.ts";
 import { displayWidth } from "../src/report/columns.ts";
-import { sentenceAlone } from "../src/report/format.ts";
+import { bareVerdict } from "../src/report/format.ts";
 import { plainProgress } from "../src/report/progress/plain.ts";
 import { renderSummary } from "../src/report/run/terminal-summary.ts";
 import { CHINESE } from "../src/text/languages.ts";
@@ -35,7 +35,7 @@ const PIECES = [...sentencesInSource().said.keys()].flatMap((sentence) => {
 });
 
 /** Our English text in a page, except for what the journal recorded verbatim. */
-function leftInEnglish(page: string, recorded: string): readonly string[] {
+function findUntranslated(page: string, recorded: string): readonly string[] {
   // The script embedded in the page is code, so it stays English.
   const plain = page
     .replace(/python3 - events\.jsonl[\s\S]*?\nEND/g, "")
@@ -53,10 +53,10 @@ test.each(sampleRuns)("%s in Chinese", (run) => {
   const dir = join(samples, run);
   const recorded = readFileSync(join(dir, "events.jsonl"), "utf8");
   const [english, chinese] = [renderRun(dir, "html", ENGLISH), renderRun(dir, "html", CHINESE)];
-  expect(leftInEnglish(english, "").length).toBeGreaterThan(60);
-  expect(leftInEnglish(chinese, recorded)).toEqual([]);
-  expect(leftInEnglish(renderRun(dir, "md", CHINESE), recorded)).toEqual([]);
-  expect(leftInEnglish(renderRun(dir, "github", CHINESE), recorded)).toEqual([]);
+  expect(findUntranslated(english, "").length).toBeGreaterThan(60);
+  expect(findUntranslated(chinese, recorded)).toEqual([]);
+  expect(findUntranslated(renderRun(dir, "md", CHINESE), recorded)).toEqual([]);
+  expect(findUntranslated(renderRun(dir, "github", CHINESE), recorded)).toEqual([]);
   expect(tags(chinese)).toEqual(tags(english));
   expect(chinese).toContain('<html lang="zh-CN">');
   expect(chinese).toContain("均保留记录时的原文");
@@ -91,24 +91,24 @@ test.each([
     steps: [],
   });
   expect(chinese.objectives.map(({ verdict }) => verdict)).toEqual(english.objectives.map(({ verdict }) => verdict));
-  expect(leftInEnglish(JSON.stringify(chinese), recorded)).toEqual([]);
+  expect(findUntranslated(JSON.stringify(chinese), recorded)).toEqual([]);
   for (const width of [60, 80]) {
     const summary = renderSummary(chinese, { color: false, width, language: CHINESE });
-    expect(leftInEnglish(summary, recorded)).toEqual([]);
+    expect(findUntranslated(summary, recorded)).toEqual([]);
     for (const line of summary.split("\n")) expect(displayWidth(line), line).toBeLessThanOrEqual(width);
   }
 });
 
 test("progress in Chinese", () => {
   const dir = join(samples, sampleRuns[0] ?? "");
-  let told = "";
-  const progress = plainProgress({ write: (text) => void (told += text) }, {}, CHINESE);
+  let output = "";
+  const progress = plainProgress({ write: (text) => void (output += text) }, {}, CHINESE);
   for (const event of readJournal(join(dir, "events.jsonl")).events) progress.event(event);
-  expect(leftInEnglish(told, readFileSync(join(dir, "events.jsonl"), "utf8"))).toEqual([]);
-  expect(told).toContain("故障已生效");
+  expect(findUntranslated(output, readFileSync(join(dir, "events.jsonl"), "utf8"))).toEqual([]);
+  expect(output).toContain("故障已生效");
 });
 
-function ioOf(write: (text: string) => void, cwd: string, env: Io["env"]): Io {
+function makeIo(write: (text: string) => void, cwd: string, env: Io["env"]): Io {
   const sink = { write, columns: 80 };
   return {
     stdout: sink,
@@ -125,23 +125,23 @@ function ioOf(write: (text: string) => void, cwd: string, env: Io["env"]): Io {
   };
 }
 
-async function ran(command: Command, args: readonly string[], cwd: string, env: Io["env"]): Promise<string> {
+async function runCommand(command: Command, args: readonly string[], cwd: string, env: Io["env"]): Promise<string> {
   let out = "";
   await command.run(
     args,
-    ioOf((text) => void (out += text), cwd, env),
+    makeIo((text) => void (out += text), cwd, env),
   );
   return out;
 }
 
 test.each([true, false])("a finished command prints Chinese for people and English with --json (%s)", async (json) => {
   const dir = join(samples, sampleRuns[0] ?? "");
-  const [record, shown] = [recordOf(dir), recordOf(dir, CHINESE)];
+  const [record, shown] = [foldRunFolder(dir), foldRunFolder(dir, CHINESE)];
   const playbook = { name: "x", title: "x", file: "x" } as unknown as RunDone["playbook"];
   const done = { playbook, runId: "run", exitCode: 0, dir, record, shown, seed: 1 };
   let out = "";
   await printRuns(
-    ioOf((text) => void (out += text), samples, {}),
+    makeIo((text) => void (out += text), samples, {}),
     [done, done],
     { json, repeat: 1, language: CHINESE },
   );
@@ -158,18 +158,18 @@ test.each([
   ["a locale without a dictionary", [], { LANG: "zh_TW.UTF-8" }, false],
   ["nothing", [], {}, false],
 ] as const)("the language comes from %s", async (_, args, env, isChinese) => {
-  const shown = await ran(render, [...args, "--format", "md", join(samples, sampleRuns[0] ?? "")], samples, env);
+  const shown = await runCommand(render, [...args, "--format", "md", join(samples, sampleRuns[0] ?? "")], samples, env);
   expect(HAN.test(shown)).toBe(isChinese);
 });
 
 test("recover prints Chinese too", async () => {
   using run = signedRun();
-  expect(await ran(recover, ["--lang", "zh-CN"], run.root, {})).toBe("没有需要恢复的内容\n");
+  expect(await runCommand(recover, ["--lang", "zh-CN"], run.root, {})).toBe("没有需要恢复的内容\n");
 });
 
 test("a language without a dictionary is a usage error", async () => {
   const args = ["--lang", "xx", "--format", "md", join(samples, sampleRuns[0] ?? "")];
-  await expect(ran(render, args, samples, {})).rejects.toMatchObject({
+  await expect(runCommand(render, args, samples, {})).rejects.toMatchObject({
     code: "USAGE",
     message: 'there is no language "xx": use en or zh-CN',
   });
@@ -179,38 +179,38 @@ test("a Chinese page is written beside the signed English one, which stays uncha
   using run = signedRun();
   const before = run.read("report.html");
   const sums = run.read("SHA256SUMS");
-  const told = await ran(render, ["--lang", "zh", run.dir], run.root, {});
-  expect(told).toMatch(/report\.zh-CN\.html：通过：/);
+  const output = await runCommand(render, ["--lang", "zh", run.dir], run.root, {});
+  expect(output).toMatch(/report\.zh-CN\.html：通过：/);
   expect(run.read("report.html")).toEqual(before);
   expect(run.read("SHA256SUMS")).toEqual(sums);
   expect(run.verify()).toMatchObject({ ok: true });
   run.write("report.zh-CN.md", run.read("report.zh-CN.md").toString().replace("达成", "未达成"));
-  const sameVersion = { keys: [], ledger: null, rebuild: derivedFiles, version: recordOf(run.dir).run.tool.version };
+  const sameVersion = { keys: [], ledger: null, rebuild: derivedFiles, version: foldRunFolder(run.dir).run.tool.version };
   expect(messageText(verifyRun(run.dir, sameVersion).firstProblem ?? "")).toContain("report.zh-CN.md");
   // Another version cannot distinguish an edit from its own wording, and reports that.
   expect(run.verify().notChecked).toContainEqual(expect.stringMatching(/^report\.zh-CN\.md \(another version/));
-  await ran(render, [run.dir], run.root, {});
+  await runCommand(render, [run.dir], run.root, {});
   expect(run.verify()).toMatchObject({ ok: true });
   expect(run.read("report.zh-CN.md").toString()).toMatch(HAN);
   expect(run.read("report.zh-CN.html").toString()).toBe(renderRun(run.dir, "html", CHINESE));
-  expect(recordOf(run.dir).verdict).not.toMatch(HAN);
+  expect(foldRunFolder(run.dir).verdict).not.toMatch(HAN);
 });
 
 test("the Chinese index is written beside the English one", async () => {
   using run = signedRun();
   const dir = join(run.root, "reports");
-  expect(await ran(index, [dir], run.root, {})).toContain("reports/index.html: 1 run,");
+  expect(await runCommand(index, [dir], run.root, {})).toContain("reports/index.html: 1 run,");
   expect(existsSync(join(dir, "index.zh-CN.html"))).toBe(false);
   const english = readFileSync(join(dir, "index.html"), "utf8");
-  expect(await ran(index, ["--lang", "zh-CN", dir], run.root, {})).toContain("reports/index.zh-CN.html：1 次运行");
+  expect(await runCommand(index, ["--lang", "zh-CN", dir], run.root, {})).toContain("reports/index.zh-CN.html：1 次运行");
   const chinese = readFileSync(join(dir, "index.zh-CN.html"), "utf8");
-  expect(chinese).toContain(sentenceAlone(recordOf(run.dir, CHINESE), CHINESE));
+  expect(chinese).toContain(bareVerdict(foldRunFolder(run.dir, CHINESE), CHINESE));
   expect(readFileSync(join(dir, "index.html"), "utf8")).toBe(english);
   expect(readFileSync(join(dir, "index.json"), "utf8")).not.toMatch(HAN);
   // Drill titles stay as playbooks know them, and "etcd leader" is the same in Chinese.
   const recorded =
     readFileSync(join(run.dir, "../ledger.jsonl"), "utf8") + JSON.stringify([...drills.map(({ title }) => title), "etcd leader"]);
-  expect(leftInEnglish(chinese, recorded)).toEqual([]);
+  expect(findUntranslated(chinese, recorded)).toEqual([]);
   expect(tags(chinese)).toEqual(tags(english));
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { leaseHeld } from "../src/assertions/lease-held.ts";
-import { askStanding } from "../src/clients/kube/control-plane-status.ts";
+import { readControlPlaneStatus } from "../src/clients/kube/control-plane-status.ts";
 import type { CheckContext } from "../src/core/assertion.ts";
 import type { Lease } from "../src/core/kube/objects.ts";
 import { SAMPLE } from "../src/core/probe.ts";
@@ -36,7 +36,7 @@ test("OpenShift's scheduler lease is read from its own namespace", async () => {
     "openshift-kube-scheduler/kube-scheduler": "b",
   });
   const servers = kube.servers.map((name) => ({ name, up: true }));
-  const { leases } = await askStanding({ kube, servers, holders: () => (identity) => identity }, signal);
+  const { leases } = await readControlPlaneStatus({ kube, servers, holders: () => (identity) => identity }, signal);
   expect(leases.map(({ holder }) => holder)).toEqual(["a", "b"]);
   expect(await takeSample()).toBe(SAMPLE.ok);
   kube.drop("leases", "openshift-kube-scheduler", "kube-scheduler");

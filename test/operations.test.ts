@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { z } from "zod";
-import { factsOf, type Op, opSchema, partOf } from "../src/core/operations/index.ts";
+import { drilledPart, type Op, opFacts, opSchema } from "../src/core/operations/index.ts";
 
 const names = opSchema.options.map(({ shape }) => shape.op.value);
 
@@ -33,7 +33,7 @@ test("no two operations share a name", () => {
 
 test("an operation from a later version's journal counts as a change to the cluster", () => {
   const later = { op: "disk.fill" } as unknown as Op;
-  expect([factsOf(later).role, partOf(later)]).toEqual(["change", null]);
+  expect([opFacts(later).role, drilledPart(later)]).toEqual(["change", null]);
 });
 
 test("only core/operations, targets and drills name an operation, in whole or in part", () => {

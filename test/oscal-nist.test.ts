@@ -5,7 +5,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { recordOf, renderRun } from "../src/evidence/reports.ts";
+import { foldRunFolder, renderRun } from "../src/evidence/reports.ts";
 import { type OscalRun, renderOscal } from "../src/report/controls/oscal.ts";
 import { ENGLISH } from "../src/text/say.ts";
 import { sha256 } from "../src/util/digest.ts";
@@ -43,7 +43,7 @@ function refusals(documents: Readonly<Record<string, unknown>>): Readonly<Record
   return JSON.parse(out) as Record<string, string | null>;
 }
 
-function none(names: readonly string[]): Readonly<Record<string, null>> {
+function allAccepted(names: readonly string[]): Readonly<Record<string, null>> {
   return Object.fromEntries(names.map((name) => [name, null]));
 }
 
@@ -54,12 +54,12 @@ test("the model is NIST's 1.2.1", needs(missing), () => {
 test("the model accepts each sample's document, and a combined one with files", needs(missing), () => {
   expect(runs.length).toBeGreaterThan(6);
   const files: OscalRun["files"] = [{ name: "run.json", href: "RUN/run.json", sha256: sha256("x") }];
-  const all = runs.map((dir): OscalRun => ({ record: recordOf(dir), files }));
+  const all = runs.map((dir): OscalRun => ({ record: foldRunFolder(dir), files }));
   const documents = {
     ...Object.fromEntries(runs.map((dir) => [basename(dir), JSON.parse(renderRun(dir, "oscal", ENGLISH)) as unknown])),
     quarter: JSON.parse(renderOscal(all, "2026Q4")) as unknown,
   };
-  expect(refusals(documents)).toEqual(none(Object.keys(documents)));
+  expect(refusals(documents)).toEqual(allAccepted(Object.keys(documents)));
 });
 
 test("the model accepts every outcome and hostile names", needs(missing), () => {
@@ -71,7 +71,7 @@ test("the model accepts every outcome and hostile names", needs(missing), () => 
   const documents = Object.fromEntries(
     records.map((record, index) => [`record ${index}`, JSON.parse(renderOscal([{ record, files: [] }], null)) as unknown]),
   );
-  expect(refusals(documents)).toEqual(none(Object.keys(documents)));
+  expect(refusals(documents)).toEqual(allAccepted(Object.keys(documents)));
 });
 
 interface Document {
@@ -79,7 +79,7 @@ interface Document {
 }
 
 /** A valid document with one defect. */
-function spoiled(spoil: (document: Document) => void): unknown {
+function brokenDocument(spoil: (document: Document) => void): unknown {
   const document = JSON.parse(renderRun(runs[0] ?? "", "oscal", ENGLISH)) as Document;
   spoil(document);
   return document;
@@ -87,11 +87,11 @@ function spoiled(spoil: (document: Document) => void): unknown {
 
 test("the model rejects unknown keys, bad dates, missing fields and bad UUIDs", needs(missing), () => {
   const found = refusals({
-    good: spoiled(() => undefined),
-    key: spoiled(({ "assessment-results": results }) => (results["import-app"] = {})),
-    date: spoiled(({ "assessment-results": { metadata } }) => (metadata["last-modified"] = "2026-11-21")),
-    controls: spoiled(({ "assessment-results": { results } }) => delete results[0]?.["reviewed-controls"]),
-    uuid: spoiled(({ "assessment-results": results }) => (results["uuid"] = "1")),
+    good: brokenDocument(() => undefined),
+    key: brokenDocument(({ "assessment-results": results }) => (results["import-app"] = {})),
+    date: brokenDocument(({ "assessment-results": { metadata } }) => (metadata["last-modified"] = "2026-11-21")),
+    controls: brokenDocument(({ "assessment-results": { results } }) => delete results[0]?.["reviewed-controls"]),
+    uuid: brokenDocument(({ "assessment-results": results }) => (results["uuid"] = "1")),
   });
   expect(found).toEqual({
     good: null,

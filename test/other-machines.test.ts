@@ -18,7 +18,7 @@ import { requireOwnFolder } from "../src/targets/local/folders.ts";
 import { createPki } from "../src/targets/local/pki.ts";
 import { socketPath } from "../src/targets/local/supervision/socket-path.ts";
 import { fakePrograms } from "./support/fake-programs.ts";
-import { cliIn, keptIo } from "./support/run-cli.ts";
+import { captureIo, invokeCli } from "./support/run-cli.ts";
 import { runStarted } from "./support/synthetic-run.ts";
 
 vi.mock("node:os", async (original) => ({
@@ -93,24 +93,24 @@ test("Docker on another host is named when its containers are out of reach, and 
 
 test("a reports folder that cannot be written ends the demo before a cluster starts", async () => {
   write("reports", "");
-  expect(await cliIn(cwd, "demo")).toEqual({ code: 3, out: "", err: expect.stringContaining("another folder with --reports") });
+  expect(await invokeCli(cwd, "demo")).toEqual({ code: 3, out: "", err: expect.stringContaining("another folder with --reports") });
 });
 
 test.each(["EACCES", "EROFS", "ENOSPC"])("%s is not reported as a bug", (code) => {
-  expect(renderError(Object.assign(new Error(code), { code }), keptIo(cwd).io)).toBe(3);
+  expect(renderError(Object.assign(new Error(code), { code }), captureIo(cwd).io)).toBe(3);
 });
 
 test("other YAML in a folder is skipped; a damaged playbook or a file given by name never is", async () => {
   write("values.yaml", "replicas: 3\n");
   write("firedrill.config.yaml", "apiVersion: firedrill.dev/v1\nkind: Config\n");
-  expect(await cliIn(cwd, "validate", ".")).toMatchObject({ code: 2, err: expect.stringContaining("none of its YAML files") });
+  expect(await invokeCli(cwd, "validate", ".")).toMatchObject({ code: 2, err: expect.stringContaining("none of its YAML files") });
   write("shop.yaml", PLAYBOOK);
   for (const name of [".", "*.yaml"])
-    expect(await cliIn(cwd, "validate", name)).toMatchObject({ code: 0, err: expect.stringContaining("values.yaml") });
-  expect(await cliIn(cwd, "validate", ".", "values.yaml")).toMatchObject({ code: 2 });
+    expect(await invokeCli(cwd, "validate", name)).toMatchObject({ code: 0, err: expect.stringContaining("values.yaml") });
+  expect(await invokeCli(cwd, "validate", ".", "values.yaml")).toMatchObject({ code: 2 });
   for (const damaged of [PLAYBOOK.replace("Playbook", "Playbok"), PLAYBOOK.slice(PLAYBOOK.indexOf("metadata")), `${PLAYBOOK}\t[`]) {
     write("damaged.yaml", damaged);
-    expect(await cliIn(cwd, "validate", ".")).toMatchObject({ code: 2 });
+    expect(await invokeCli(cwd, "validate", ".")).toMatchObject({ code: 2 });
   }
 });
 
@@ -121,22 +121,22 @@ test.each([
 ])("%s is skipped too", async (_what, text) => {
   write("shop.yaml", PLAYBOOK);
   write("other.yaml", text);
-  expect(await cliIn(cwd, "validate", ".")).toMatchObject({ code: 0, err: expect.stringContaining("other.yaml") });
+  expect(await invokeCli(cwd, "validate", ".")).toMatchObject({ code: 0, err: expect.stringContaining("other.yaml") });
 });
 
 test("a suite's missing entry is named with its line", async () => {
   write("s.yaml", "apiVersion: firedrill.dev/v1\nkind: Suite\nmetadata: { name: s, title: S }\nspec:\n  playbooks: [gone.yaml]\n");
-  expect((await cliIn(cwd, "validate", "s.yaml")).err).toContain('s.yaml:5:15: "gone.yaml"');
+  expect((await invokeCli(cwd, "validate", "s.yaml")).err).toContain('s.yaml:5:15: "gone.yaml"');
 });
 
 test("a copied playbook with a duplicate name is reported", async () => {
   for (const name of ["a.yaml", "b.yaml"]) write(name, PLAYBOOK);
-  expect((await cliIn(cwd, "validate", ".")).err).toContain("a.yaml and b.yaml have the same name");
+  expect((await invokeCli(cwd, "validate", ".")).err).toContain("a.yaml and b.yaml have the same name");
 });
 
 test("help fits 80 columns, except for examples", async () => {
   for (const words of [[], ...commands.map(({ name }) => name.split(" "))]) {
-    const { out } = await cliIn(cwd, ...words, "--help");
+    const { out } = await invokeCli(cwd, ...words, "--help");
     expect(
       out
         .replace(/\nExamples:[^]*?\n\n/, "")
@@ -147,7 +147,7 @@ test("help fits 80 columns, except for examples", async () => {
 });
 
 test("down completes to the targets that exist", async () => {
-  const { out } = await cliIn(cwd, "completion", "bash");
+  const { out } = await invokeCli(cwd, "completion", "bash");
   const typed = 'COMP_WORDS=(firedrill down l) COMP_CWORD=2 COMP_LINE="firedrill down l" COMP_POINT=16; _firedrill; echo "${COMPREPLY[@]}"';
   const input = `${out}firedrill() { echo local; echo local:lab; }; ${typed}`;
   expect(execFileSync("bash", { input, encoding: "utf8" })).toBe("local:lab\n");

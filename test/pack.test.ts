@@ -10,7 +10,7 @@ import { generateKey, parseSigner } from "../src/evidence/keys.ts";
 import { writeReports } from "../src/evidence/reports.ts";
 import { sealRun } from "../src/evidence/seal.ts";
 import { sha256 } from "../src/util/digest.ts";
-import { cliIn, type Ran } from "./support/run-cli.ts";
+import { type CliResult, invokeCli } from "./support/run-cli.ts";
 
 const samples = fileURLToPath(new URL("./fixtures/runs/", import.meta.url));
 const key = generateKey(undefined);
@@ -24,7 +24,7 @@ beforeAll(() => {
     if (name === "ledger.jsonl" || /-(leader-crash|total-loss-restore)-/.test(name))
       cpSync(join(samples, name), join(root, "reports", name), { recursive: true });
   }
-  for (const folder of runsIn(join(root, "reports"))) {
+  for (const folder of listRuns(join(root, "reports"))) {
     const dir = join(root, "reports", folder);
     writeReports(dir);
     for (const name of readdirSync(dir)) if (/^SHA256SUMS|^run\.att/.test(name)) rmSync(join(dir, name));
@@ -37,15 +37,15 @@ beforeEach(() => {
   cwd = mkdtempSync(join(root, "cwd-"));
 });
 
-function runsIn(folder: string): readonly string[] {
+function listRuns(folder: string): readonly string[] {
   return readdirSync(folder).filter((name) => existsSync(join(folder, name, "events.jsonl")));
 }
 
-async function cli(...args: readonly string[]): Promise<Ran> {
-  return await cliIn(cwd, ...args);
+async function cli(...args: readonly string[]): Promise<CliResult> {
+  return await invokeCli(cwd, ...args);
 }
 
-async function pack(...args: readonly string[]): Promise<Ran> {
+async function pack(...args: readonly string[]): Promise<CliResult> {
   return await cli("report", "pack", "--reports", join(root, "reports"), "--key", join(root, "run.pub"), ...args);
 }
 
@@ -94,7 +94,7 @@ describe("a quarter", () => {
       const text = files.get(decodeURIComponent(href));
       if (text !== undefined) expect(sha256(Buffer.from(text, "latin1"))).toBe(hash);
     }
-    for (const folder of runsIn(join(cwd, "pack")))
+    for (const folder of listRuns(join(cwd, "pack")))
       expect((await cli("report", "verify", "--key", join(root, "run.pub"), join(cwd, "pack", folder))).code).toBe(0);
   });
 
@@ -128,7 +128,7 @@ test("an empty quarter, an existing output and invalid options are refused with 
 test("a run that fails verification is packed and named, and the command fails", async () => {
   const reports = join(cwd, "reports");
   cpSync(join(root, "reports"), reports, { recursive: true });
-  const [folder = ""] = runsIn(reports);
+  const [folder = ""] = listRuns(reports);
   writeFileSync(join(reports, folder, "report.md"), "better news");
   mkdirSync(join(reports, "no-time"));
   writeFileSync(join(reports, "no-time", "events.jsonl"), "x");
@@ -143,7 +143,7 @@ test("a run that fails verification is packed and named, and the command fails",
 test("the pack's index also reports a run.json that was changed after sealing", async () => {
   const reports = join(cwd, "reports");
   cpSync(join(root, "reports"), reports, { recursive: true });
-  const [folder = ""] = runsIn(reports);
+  const [folder = ""] = listRuns(reports);
   const file = join(reports, folder, "run.json");
   writeFileSync(file, readFileSync(file, "utf8").replaceAll("1.05 s", "105 ms"));
   expect((await cli("report", "pack", "--reports", reports, "--quarter", "2026Q4", "--out", "pack")).code).toBe(1);
@@ -164,7 +164,7 @@ test("a full disk leaves no pack and no partial files", async () => {
   // The largest file is below 320 KiB, and what cannot be compressed makes the tarball larger than that.
   const reports = join(root, "large-reports");
   cpSync(join(root, "reports"), reports, { recursive: true });
-  for (const name of ["a.bin", "b.bin"]) writeFileSync(join(reports, runsIn(reports)[0] ?? "", name), randomBytes(250_000));
+  for (const name of ["a.bin", "b.bin"]) writeFileSync(join(reports, listRuns(reports)[0] ?? "", name), randomBytes(250_000));
   for (const [out, kib] of [
     ["pack", 100],
     ["pack.tar.gz", 320],
@@ -205,7 +205,7 @@ describe("redacted", () => {
     for (const [name, text] of contents(dir))
       for (const secret of secrets) expect(text.includes(secret), `${secret} in ${name}`).toBe(false);
     execFileSync("sha256sum", ["-c", "--strict", "--quiet", "SHA256SUMS"], { cwd: dir });
-    const folders = runsIn(dir).map((folder) => join(dir, folder));
+    const folders = listRuns(dir).map((folder) => join(dir, folder));
     const verified = await cli("report", "verify", "--key", join(root, "run.pub"), ...folders);
     expect(verified.out).toContain("signed original.SHA256SUMS");
     expect(verified.code).toBe(0);
@@ -262,12 +262,12 @@ describe("redacted", () => {
     ["a report", (dir) => edit(dir, "report.md", "passed", "perfect"), "report.md"],
     ["the original's sums", (dir) => edit(dir, "original.SHA256SUMS", "  run.json", "  Run.json"), "original.SHA256SUMS"],
     ["the signature", (dir) => writeFileSync(join(dir, "original.SHA256SUMS.sig"), "x"), "original.SHA256SUMS.sig"],
-    ["the journal, by that of another run", (dir) => anotherRun(dir), "original.SHA256SUMS"],
+    ["the journal, by that of another run", (dir) => swapInOtherRun(dir), "original.SHA256SUMS"],
     ["no signature", (dir) => rmSync(join(dir, "original.SHA256SUMS.sig")), "original.SHA256SUMS.sig"],
   ];
   test.each(edits)("an edit of %s is detected", async (_name, change, named) => {
     const dir = await redactedCopy();
-    const [folder = ""] = runsIn(dir);
+    const [folder = ""] = listRuns(dir);
     change(join(dir, folder));
     const { code, out } = await cli("report", "verify", "--key", join(root, "run.pub"), join(dir, folder));
     expect(code).toBe(1);
@@ -283,8 +283,8 @@ describe("redacted", () => {
   });
 
   /** Replaces everything but the original's signed list with another, self-consistent redacted run. */
-  function anotherRun(dir: string): void {
-    const other = runsIn(join(dir, "..")).find((folder) => !dir.endsWith(folder)) ?? "";
+  function swapInOtherRun(dir: string): void {
+    const other = listRuns(join(dir, "..")).find((folder) => !dir.endsWith(folder)) ?? "";
     for (const name of readdirSync(dir)) if (!name.startsWith("original.")) cpSync(join(dir, "..", other, name), join(dir, name));
   }
 

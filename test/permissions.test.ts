@@ -3,7 +3,14 @@
 import { describe, expect, test } from "vitest";
 import { assertions } from "../src/assertions/index.ts";
 import type { Pod } from "../src/core/kube/objects.ts";
-import { accessesOf, CANARY_NAMESPACE, covers, type KubeAccess, type Permission, sayAccess } from "../src/core/kube/permission.ts";
+import {
+  CANARY_NAMESPACE,
+  coversAccess,
+  formatAccess,
+  type KubeAccess,
+  type Permission,
+  splitPermission,
+} from "../src/core/kube/permission.ts";
 import { type Op, opPermissions } from "../src/core/operations/index.ts";
 import { drills } from "../src/drills/index.ts";
 import { kubeadm } from "../src/nodes/layouts/kubeadm/index.ts";
@@ -28,7 +35,7 @@ import { say } from "../src/text/say.ts";
 import { CONTRACT_CASES } from "./support/contract-cases.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
 import { fakeNode } from "./support/fake-node.ts";
-import { opens, RUN_NAMESPACE, sampleContext } from "./support/kube-shots.ts";
+import { fakeOpener, RUN_NAMESPACE, sampleContext } from "./support/kube-shots.ts";
 import { contextFor, memoryTarget } from "./support/memory-target.ts";
 
 const { signal } = new AbortController();
@@ -39,19 +46,19 @@ function compare(
   declared: readonly Permission[],
   asked: readonly KubeAccess[],
 ): { readonly undeclared: string[]; readonly unused: string[] } {
-  const has = declared.flatMap(accessesOf);
-  const isAsked = (access: KubeAccess): boolean => asked.some((each) => covers(access, each));
+  const has = declared.flatMap(splitPermission);
+  const isAsked = (access: KubeAccess): boolean => asked.some((each) => coversAccess(access, each));
   return {
-    undeclared: listed(asked.filter((access) => !PUBLIC.has(access.on) && !has.some((each) => covers(each, access)))),
+    undeclared: listed(asked.filter((access) => !PUBLIC.has(access.on) && !has.some((each) => coversAccess(each, access)))),
     unused: listed(
       declared
         .filter(({ optional }) => optional !== true)
-        .flatMap(accessesOf)
+        .flatMap(splitPermission)
         .filter((access) => !isAsked(access)),
     ),
   };
 }
-const listed = (accesses: readonly KubeAccess[]): string[] => [...new Set(accesses.map(sayAccess))];
+const listed = (accesses: readonly KubeAccess[]): string[] => [...new Set(accesses.map(formatAccess))];
 const EXACT = { undeclared: [], unused: [] };
 
 test("undeclared calls and unused declarations are both reported", () => {
@@ -132,8 +139,8 @@ test("every drill's reads and operations match its declared permissions, with an
     await bound.fingerprint(look, state);
     const { breaks, recovers, undo, cleanup } = bound.plan(state);
     const ops: readonly Op[] = [...breaks, ...recovers, ...undo, ...cleanup];
-    const asked = [...(target.plane?.kube.accesses ?? []), ...ops.flatMap((op) => opPermissions(op).flatMap(accessesOf))];
-    const { undeclared, unused } = compare(placed(bound.permissions), asked);
+    const asked = [...(target.plane?.kube.accesses ?? []), ...ops.flatMap((op) => opPermissions(op).flatMap(splitPermission))];
+    const { undeclared, unused } = compare(inRunNamespace(bound.permissions), asked);
     const known = found.get(drill.id);
     // A permission is unused only if no parameter set uses it.
     const still = new Set(known === undefined ? unused : unused.filter((each) => known.unused.has(each)));
@@ -145,15 +152,15 @@ test("every drill's reads and operations match its declared permissions, with an
 });
 
 /** Moves canary permissions to the namespace that these tests use. */
-function placed(permissions: readonly Permission[]): readonly Permission[] {
+function inRunNamespace(permissions: readonly Permission[]): readonly Permission[] {
   return permissions.map((each) => (each.namespace === CANARY_NAMESPACE ? { ...each, namespace: RUN_NAMESPACE } : each));
 }
 /** Every run may create its own namespace. */
 const NAMESPACES: readonly Permission[] = [{ verbs: ["get", "create"], on: "namespaces", purpose: say`` }];
 const withoutNamespaces = (accesses: readonly KubeAccess[]): readonly KubeAccess[] =>
-  accesses.filter((access) => !NAMESPACES.flatMap(accessesOf).some((each) => covers(each, access)) || access.name === "default");
+  accesses.filter((access) => !NAMESPACES.flatMap(splitPermission).some((each) => coversAccess(each, access)) || access.name === "default");
 
-function working(): FakeKube {
+function workingKube(): FakeKube {
   const kube = fakeKube();
   kube.onExec = () => "1 uid w-1\n";
   kube.put("namespaces", { metadata: { name: "default" } });
@@ -179,14 +186,14 @@ describe("assertions", () => {
     "workloads-available": [{}, { namespace: "demo", kinds: ["deployments"] }],
   };
   /** Requested only if the watch stays silent, which takes seconds to notice. */
-  const WHEN_DEAF: Readonly<Record<string, readonly string[]>> = { "pod-schedulable": [`get pods in namespace ${RUN_NAMESPACE}`] };
+  const WATCH_FALLBACKS: Readonly<Record<string, readonly string[]>> = { "pod-schedulable": [`get pods in namespace ${RUN_NAMESPACE}`] };
   const cases = assertions.flatMap((assertion) =>
     (GIVEN[assertion.id] ?? [{}]).map((params) => [assertion.id, params, assertion] as const),
   );
   test.each(cases.filter(([id, , { needs }]) => needs.includes("kube") || GIVEN[id] !== undefined))(
     "%s %j makes exactly the calls it declares",
     async (id, params, assertion) => {
-      const kube = working();
+      const kube = workingKube();
       kube.onChange = (type, resource, object) => {
         if (type === "ADDED" && resource === "pods") kube.put("pods", { ...object, spec: { nodeName: "n" } } as Pod);
       };
@@ -197,15 +204,15 @@ describe("assertions", () => {
       const following = await assertion.follow?.(params)(context);
       await assertion.bind(params)(context);
       await following?.[Symbol.asyncDispose]();
-      const { undeclared, unused } = compare(placed(assertion.permissions(params)), withoutNamespaces(kube.accesses));
+      const { undeclared, unused } = compare(inRunNamespace(assertion.permissions(params)), withoutNamespaces(kube.accesses));
       expect(undeclared).toEqual([]);
-      expect(unused).toEqual(WHEN_DEAF[id] ?? []);
+      expect(unused).toEqual(WATCH_FALLBACKS[id] ?? []);
     },
   );
 });
 
 describe("probes", () => {
-  const SHOOTERS: Readonly<Record<string, (context: SampleContext, open: OpenKube) => Prober>> = {
+  const PROBERS: Readonly<Record<string, (context: SampleContext, open: OpenKube) => Prober>> = {
     "api-read": apiReadProber,
     "api-write": apiWriteProber,
     "controller-reconcile": controllerReconcileProber,
@@ -219,11 +226,11 @@ describe("probes", () => {
   test("every probe that needs the API is covered", () => {
     // `service` needs a real pod, so test/pod/customers.test.ts runs it with the printed roles.
     const ids = probes.filter(({ id, needs }) => needs.includes("kube") && id !== "service").map(({ id }) => id);
-    expect(ids).toEqual(Object.keys(SHOOTERS));
+    expect(ids).toEqual(Object.keys(PROBERS));
   });
 
-  test.each(Object.entries(SHOOTERS))("%s makes exactly the calls it declares", async (id, open) => {
-    const kube = working();
+  test.each(Object.entries(PROBERS))("%s makes exactly the calls it declares", async (id, open) => {
+    const kube = workingKube();
     const params: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
       "pod-network": { service: "kube-system/kube-dns:metrics", path: "/metrics" },
       "workload-ready": { namespace: "demo", kind: "deployments" },
@@ -231,11 +238,11 @@ describe("probes", () => {
     const context = sampleContext({ deadlineMs: 100, params: params[id] ?? {} });
     const row = { type: id, params: context.params } as PlannedRow;
     // Canaries get a trial run before the first sample.
-    await prepareKube([row], { connection: context.connection, runId: context.runId, open: opens(kube) }, signal);
-    const prober = open(context, opens(kube));
+    await prepareKube([row], { connection: context.connection, runId: context.runId, open: fakeOpener(kube) }, signal);
+    const prober = open(context, fakeOpener(kube));
     await prober.fire(1);
     prober[Symbol.dispose]();
     const declared = probes.find((each) => each.id === id)?.permissions?.(context.params) ?? [];
-    expect(compare(placed(declared), withoutNamespaces(kube.accesses))).toEqual(EXACT);
+    expect(compare(inRunNamespace(declared), withoutNamespaces(kube.accesses))).toEqual(EXACT);
   });
 });

@@ -28,48 +28,48 @@ function violations(value: unknown): readonly string[] {
   return validate(value) ? [] : (validate.errors ?? []).map(({ instancePath, message }) => `${instancePath}: ${message}`);
 }
 
-function playbookOf(text: string, file: string): Playbook {
+function loadPlaybook(text: string, file: string): Playbook {
   const result = parsePlaybook(text, file, registry, { set: {} });
   if ("problems" in result) throw new Error(`\n${renderProblems(result.problems, new Map([[file, text]]), false)}`);
   return result.playbook;
 }
 
-function filesIn(folder: string, suffix: string): readonly string[] {
+function listFiles(folder: string, suffix: string): readonly string[] {
   const names = readdirSync(join(root, folder), { recursive: true, encoding: "utf8" });
   return names.filter((name) => name.endsWith(suffix)).map((name) => join(folder, name));
 }
 
-const suites = filesIn("playbooks/suites", ".yaml");
-const shipped = filesIn("playbooks", ".yaml").filter((file) => !suites.includes(file));
-const examples = filesIn("src/drills", "example.yaml");
+const suites = listFiles("playbooks/suites", ".yaml");
+const shipped = listFiles("playbooks", ".yaml").filter((file) => !suites.includes(file));
+const examples = listFiles("src/drills", "example.yaml");
 
 test.each([...shipped, ...examples])("%s", (file) => {
   const text = readFileSync(join(root, file), "utf8");
-  playbookOf(text, file);
+  loadPlaybook(text, file);
   expect(violations(parse(text))).toEqual([]);
 });
 
 test("a playbook that takes etcd's quorum allows the API outage that follows on Kubernetes", () => {
   const refused = shipped.filter((file) => {
-    const { guards } = playbookOf(readFileSync(join(root, file), "utf8"), file);
+    const { guards } = loadPlaybook(readFileSync(join(root, file), "utf8"), file);
     return guards.allowQuorumLoss && !guards.allowApiOutage;
   });
   expect(refused).toEqual([]);
 });
 
 test("the playbook that init writes is valid", () => {
-  const { name, objectives, method } = playbookOf(STARTER, "first-drill.yaml");
+  const { name, objectives, method } = loadPlaybook(STARTER, "first-drill.yaml");
   expect({ name, objectives: objectives.length, method: method.length }).toEqual({ name: "first-drill", objectives: 2, method: 2 });
   expect(violations(parse(STARTER))).toEqual([]);
 });
 
 test("every drill has an example that runs it, and a playbook of its name or of an outage", () => {
-  const outages = [...filesIn("playbooks/outages", ".yaml"), ...filesIn("playbooks/dependencies", ".yaml")].flatMap(
-    (file) => playbookOf(readFileSync(join(root, file), "utf8"), file).method,
+  const outages = [...listFiles("playbooks/outages", ".yaml"), ...listFiles("playbooks/dependencies", ".yaml")].flatMap(
+    (file) => loadPlaybook(readFileSync(join(root, file), "utf8"), file).method,
   );
   for (const { id } of registry.drills) {
     const example = join("src/drills", id, "example.yaml");
-    const steps = playbookOf(readFileSync(join(root, example), "utf8"), example).method;
+    const steps = loadPlaybook(readFileSync(join(root, example), "utf8"), example).method;
     expect(
       steps.some((step) => step.kind === "drill" && step.drill === id),
       example,
@@ -84,7 +84,7 @@ test("every drill has an example that runs it, and a playbook of its name or of 
 });
 
 test("playbook names are unique and match their file names", () => {
-  const names = shipped.map((file) => [file, playbookOf(readFileSync(join(root, file), "utf8"), file).name] as const);
+  const names = shipped.map((file) => [file, loadPlaybook(readFileSync(join(root, file), "utf8"), file).name] as const);
   expect(names.filter(([file, name]) => basename(file) !== `${name}.yaml`)).toEqual([]);
   expect(names.map(([, name]) => name)).toEqual([...new Set(names.map(([, name]) => name))]);
 });
@@ -101,7 +101,7 @@ test.each(suites)("%s names only playbooks that exist", async (suite) => {
 });
 
 const pages = ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md"].filter((page) => existsSync(join(root, page)));
-const fences = [...pages, ...filesIn("docs", ".md")].flatMap((file) => {
+const fences = [...pages, ...listFiles("docs", ".md")].flatMap((file) => {
   const text = readFileSync(join(root, file), "utf8");
   return [...text.matchAll(/^```ya?ml\n(.*?)^```/gms)].map((match, index) => ({
     name: `${relative(root, join(root, file))} #${index + 1}`,
@@ -114,7 +114,7 @@ test.each(fences)("$name is valid YAML, and valid for its declared kind", ({ nam
   if (/^kind: Config$/m.test(text)) expect(parseConfig(text, name)).toHaveProperty("config");
   else if (/^kind: Baseline$/m.test(text)) expect(parseBaseline(text, name)).toHaveProperty("accepted");
   else if (/^kind: Suite$/m.test(text)) expect(readSuite(text, name)).toHaveProperty("playbooks");
-  else if (/^apiVersion: firedrill/m.test(text)) playbookOf(text, name);
+  else if (/^apiVersion: firedrill/m.test(text)) loadPlaybook(text, name);
 });
 
 test("the JSON Schema refuses what the parser refuses, as far as a schema can", () => {

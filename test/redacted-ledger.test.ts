@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { mergeLedgers } from "../src/evidence/ledger/merge.ts";
 import { needsPrograms } from "./support/needs.ts";
-import { cliIn, type Ran } from "./support/run-cli.ts";
+import { type CliResult, invokeCli } from "./support/run-cli.ts";
 import { type SignedRun, signedRun } from "./support/signed-run.ts";
 
 const LEDGER = "ledger.redacted.jsonl";
@@ -17,7 +17,7 @@ let pack = "";
 
 beforeAll(async () => {
   run = signedRun();
-  made = await packed(join(run.root, "reports"), "made", "--redact-field", "target");
+  made = await makePack(join(run.root, "reports"), "made", "--redact-field", "target");
 });
 afterAll(() => run[Symbol.dispose]());
 beforeEach(() => {
@@ -27,16 +27,16 @@ beforeEach(() => {
   return () => rmSync(copy, { recursive: true });
 });
 
-async function packed(reports: string, out: string, ...flags: readonly string[]): Promise<string> {
+async function makePack(reports: string, out: string, ...flags: readonly string[]): Promise<string> {
   const args = ["--reports", reports, "--key", join(run.root, "run.pub"), "--quarter", "2026Q4", "--out", out, "--redact", ...flags];
-  expect(await cliIn(run.root, "report", "pack", ...args)).toMatchObject({ code: 0, err: "" });
+  expect(await invokeCli(run.root, "report", "pack", ...args)).toMatchObject({ code: 0, err: "" });
   return join(run.root, out);
 }
 
 const lines = (): readonly string[] => readFileSync(join(pack, LEDGER), "utf8").trimEnd().split("\n");
 const write = (all: readonly string[]): void => writeFileSync(join(pack, LEDGER), all.map((line) => `${line}\n`).join(""));
-const ledgerVerify = async (...args: readonly string[]): Promise<Ran> => await cliIn(pack, "ledger", "verify", ...args);
-const reportVerify = async (): Promise<Ran> => await cliIn(pack, "report", "verify", "--key", join(run.root, "run.pub"), run.run);
+const ledgerVerify = async (...args: readonly string[]): Promise<CliResult> => await invokeCli(pack, "ledger", "verify", ...args);
+const reportVerify = async (): Promise<CliResult> => await invokeCli(pack, "report", "verify", "--key", join(run.root, "run.pub"), run.run);
 
 describe("an unmodified pack", () => {
   test("the ledger verifies by file or folder, and redacted text is reported as not checked", async () => {
@@ -58,7 +58,7 @@ describe("an unmodified pack", () => {
   });
 
   test("an index can be built from it, including attempts without a folder", async () => {
-    expect((await cliIn(pack, "report", "index", "--json", ".")).out).toContain("total-loss-restore");
+    expect((await invokeCli(pack, "report", "index", "--json", ".")).out).toContain("total-loss-restore");
   });
 });
 
@@ -100,7 +100,7 @@ test("a merged ledger is redacted line by line, so its source chains stay intact
   ]);
   expect(merged.problems).toEqual([]);
   writeFileSync(join(reports, "ledger.jsonl"), merged.text);
-  pack = await packed(reports, "fleet-redacted");
+  pack = await makePack(reports, "fleet-redacted");
   expect(readFileSync(join(pack, LEDGER), "utf8")).not.toMatch(/sre-on-call|ana|local:y/);
   const { code, out } = await ledgerVerify(".");
   expect([code, out]).toEqual([0, expect.stringContaining("5 lines, 3 attempts")]);

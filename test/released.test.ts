@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { readPlanFile, type SavedPlan } from "../src/app/plan/plan-file.ts";
-import { recordOf } from "../src/evidence/reports.ts";
+import { foldRunFolder } from "../src/evidence/reports.ts";
 import { planDigest } from "../src/runner/plan/plan.ts";
 import { listActive } from "../src/runner/state.ts";
 import { recoverRun } from "../src/runner/undo/recover.ts";
@@ -14,13 +14,13 @@ import { kindRecords, readAddresses } from "../src/targets/kind/record.ts";
 import { CHINESE } from "../src/text/languages.ts";
 import { messageText } from "../src/text/say.ts";
 import { version } from "../src/util/version.ts";
-import { impossibleIn } from "./support/impossible.ts";
+import { findImpossible } from "./support/impossible.ts";
 import { memoryTarget } from "./support/memory-target.ts";
-import { cliIn, keptIo, type Ran } from "./support/run-cli.ts";
+import { type CliResult, captureIo, invokeCli } from "./support/run-cli.ts";
 
 const archives = fileURLToPath(new URL("./fixtures/released/", import.meta.url));
 /** Original location of the archives' targets and reports. */
-const WHERE = "/srv/drills";
+const ORIGINAL_ROOT = "/srv/drills";
 
 describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))("%s", (archive) => {
   const made = archive.replace(".tar.gz", "");
@@ -42,24 +42,24 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
         .filter((name) => name.endsWith(".json"))
         .map((name) => join(cwd, "home", folder, name)),
     )) {
-      const text = readFileSync(file, "utf8").replaceAll(WHERE, cwd);
+      const text = readFileSync(file, "utf8").replaceAll(ORIGINAL_ROOT, cwd);
       writeFileSync(file, text.replace(/"socket": "[^"]*"/, `"socket": ${JSON.stringify(join(cwd, "none.sock"))}`));
     }
   });
-  const cli = async (...args: readonly string[]): Promise<Ran> => await cliIn(cwd, ...args);
-  const good = async (...args: readonly string[]): Promise<string> => {
+  const cli = async (...args: readonly string[]): Promise<CliResult> => await invokeCli(cwd, ...args);
+  const runOk = async (...args: readonly string[]): Promise<string> => {
     const ran = await cli(...args);
     expect(ran.code, `${args.join(" ")}\n${ran.out}${ran.err}`).toBe(0);
     return ran.out;
   };
 
   test("signed and unsigned runs verify, a changed run fails, and an unfinished one is reported", async () => {
-    const said = await good("report", "verify", "--key", "test-run.pub", "--review-key", "test-reviewer.pub", signed);
-    expect(said).toMatch(/ok +signature/);
-    expect(said).toMatch(/ok +review/);
+    const output = await runOk("report", "verify", "--key", "test-run.pub", "--review-key", "test-reviewer.pub", signed);
+    expect(output).toMatch(/ok +signature/);
+    expect(output).toMatch(/ok +review/);
     // Today's wording of its pages differs, which is reported but does not fail.
-    expect(said).toContain(`version ${made} made the run and this is version ${version()}`);
-    for (const run of [refused, recovered]) await good("report", "verify", run);
+    expect(output).toContain(`version ${made} made the run and this is version ${version()}`);
+    for (const run of [refused, recovered]) await runOk("report", "verify", run);
     expect((await cli("report", "verify", open)).out).toContain("without a seal");
     const journal = join(cwd, "reports", signed, "events.jsonl");
     writeFileSync(journal, readFileSync(journal, "utf8").replace("A. Tester", "B. Tester"));
@@ -67,11 +67,11 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   });
 
   test("no report contains an impossible statement", () => {
-    for (const run of runs) expect(impossibleIn(recordOf(join(stored, "reports", run))), run).toEqual([]);
+    for (const run of runs) expect(findImpossible(foldRunFolder(join(stored, "reports", run))), run).toEqual([]);
   });
 
   test("a run that was left open reports the most severe fault first", () => {
-    const { verdict, reasons } = recordOf(join(stored, "reports", open));
+    const { verdict, reasons } = foldRunFolder(join(stored, "reports", open));
     expect(verdict).toMatch(/^Still broken: etcd members m\d and m\d were killed, and no undo was recorded\.$/);
     expect(reasons.slice(1, 3)).toEqual([
       '"Slow a link" was started, and no undo was recorded.',
@@ -80,27 +80,27 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   });
 
   test("plain and merged ledgers verify, and the index, trends and diffs have every run", async () => {
-    await good("ledger", "verify");
-    await good("ledger", "verify", "merged.jsonl");
-    await good("report", "index");
+    await runOk("ledger", "verify");
+    await runOk("ledger", "verify", "merged.jsonl");
+    await runOk("report", "index");
     const index = readFileSync(join(cwd, "reports", "index.json"), "utf8");
     for (const run of [signed, refused, recovered]) expect(index).toContain(run);
-    expect(await good("report", "diff", signed, recovered)).toContain("quorum-loss");
-    expect(await good("report", "trend", "--json")).toContain("writes-back");
+    expect(await runOk("report", "diff", signed, recovered)).toContain("quorum-loss");
+    expect(await runOk("report", "trend", "--json")).toContain("writes-back");
   });
 
   test("every format renders, and the stored page stays unchanged", async () => {
     for (const format of ["html", "md", "github", "junit", "ctrf", "oscal", "json", "csv"])
-      expect((await good("report", "render", "--format", format, signed)).length, format).toBeGreaterThan(500);
+      expect((await runOk("report", "render", "--format", format, signed)).length, format).toBeGreaterThan(500);
     const page = join("reports", signed, "report.html");
     expect(readFileSync(join(cwd, page)).equals(readFileSync(join(stored, page)))).toBe(true);
   });
 
   test("every run is rendered in Chinese, with the sentences that it stored as messages", async () => {
     for (const run of runs) {
-      const page = await good("report", "render", "--lang", "zh-CN", "--format", "html", run);
+      const page = await runOk("report", "render", "--lang", "zh-CN", "--format", "html", run);
       expect(page).toContain('<html lang="zh-CN">');
-      const { guards, assertions } = recordOf(join(stored, "reports", run), CHINESE);
+      const { guards, assertions } = foldRunFolder(join(stored, "reports", run), CHINESE);
       const sentences = [...guards.map(({ detail }) => detail), ...assertions.map(({ observed }) => observed)];
       // 0.1 stored only English text.
       expect(new Set(sentences.map((each) => /\p{Script=Han}/u.test(each)))).toEqual(new Set([made !== "0.1.0"]));
@@ -108,15 +108,15 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   });
 
   test("the plan keeps its digest with today's wording", () => {
-    const { plan, digest } = readPlanFile(keptIo(cwd).io, "plan.json") as SavedPlan;
+    const { plan, digest } = readPlanFile(captureIo(cwd).io, "plan.json") as SavedPlan;
     const today = JSON.stringify(plan).replaceAll(/(?<=until \S+ )answer(?= Maintenance)/g, "answers");
     expect(today).toContain(" answers ");
     expect(planDigest(JSON.parse(today) as typeof plan)).toBe(digest);
   });
 
   test("a review is shown and can be continued with the same key", async () => {
-    expect(await good("report", "review", signed)).toContain("The runbook names a host that is gone");
-    await good(
+    expect(await runOk("report", "review", signed)).toContain("The runbook names a host that is gone");
+    await runOk(
       "report",
       "review",
       signed,
@@ -130,14 +130,14 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
       "test-reviewer.key",
     );
     const keys = ["--key", "test-run.pub", "--review-key", "test-reviewer.pub"];
-    expect(await good("report", "verify", ...keys, signed)).toMatch(/ok +review/);
+    expect(await runOk("report", "verify", ...keys, signed)).toMatch(/ok +review/);
   });
 
   test("plain and redacted packs verify, and the same runs can be packed again", async () => {
     for (const pack of ["pack", "redacted"]) {
       unpack(join(cwd, `${pack}.tar.gz`), join(cwd, "packs"));
-      for (const run of [refused, recovered]) await good("report", "verify", join("packs", pack, run));
-      await good("report", "verify", "--key", "test-run.pub", join("packs", pack, signed));
+      for (const run of [refused, recovered]) await runOk("report", "verify", join("packs", pack, run));
+      await runOk("report", "verify", "--key", "test-run.pub", join("packs", pack, signed));
     }
     expect((await cli("report", "pack", "--quarter", "2026Q4", "--key", "test-run.pub", "-o", "new.tar.gz")).out).toContain(
       "runs of 2026Q4",
@@ -145,11 +145,11 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   });
 
   test("keys, playbooks and the plan are read; a plan that was changed is refused", async () => {
-    await good("keys", "show", "test-run.key");
-    await good("validate", ...["crash", "quorum", "refused"].map((name) => `playbooks/${name}.yaml`));
-    expect(readPlanFile(keptIo(cwd).io, "plan.json")).toMatchObject({ plan: { seed: 7 } });
+    await runOk("keys", "show", "test-run.key");
+    await runOk("validate", ...["crash", "quorum", "refused"].map((name) => `playbooks/${name}.yaml`));
+    expect(readPlanFile(captureIo(cwd).io, "plan.json")).toMatchObject({ plan: { seed: 7 } });
     writeFileSync(join(cwd, "plan.json"), readFileSync(join(cwd, "plan.json"), "utf8").replace(/"holdMs": \d+/, '"holdMs": 9000'));
-    expect(() => readPlanFile(keptIo(cwd).io, "plan.json")).toThrow("was changed");
+    expect(() => readPlanFile(captureIo(cwd).io, "plan.json")).toThrow("was changed");
   });
 
   test("a powered-off target is listed with its open run, and can be removed", async () => {
@@ -158,15 +158,15 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     expect([status.code, status.out]).toEqual([4, expect.stringContaining("local:lab")]);
     expect(status.out).toContain(open);
     expect((await cli("recover", "--dry-run")).out).toContain('undo "Lose the quorum"');
-    await good("down", "lab");
-    await good("status");
+    await runOk("down", "lab");
+    await runOk("status");
   });
 
   test("an open run is recovered by its journal, last fault first", async () => {
     const [active] = listActive(join(cwd, "home"));
     if (active === undefined) throw new Error("no run is open");
     const target = memoryTarget();
-    const killed = recordOf(join(cwd, "reports", open)).steps.at(-1)?.victims ?? [];
+    const killed = foldRunFolder(join(cwd, "reports", open)).steps.at(-1)?.victims ?? [];
     expect(killed).toHaveLength(2);
     for (const member of killed) await target.perform({ op: "member.stop", member, how: "kill" }, new AbortController().signal);
     const options = { home: join(cwd, "home"), operator: "tester", onEvent: () => undefined, onProgress: () => undefined };
@@ -179,17 +179,17 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     ]);
     expect([...target.cluster.members.values()].every(({ running }) => running)).toBe(true);
     expect(listActive(join(cwd, "home"))).toEqual([]);
-    await good("report", "render", open);
-    await good("report", "verify", open);
+    await runOk("report", "render", open);
+    await runOk("report", "verify", open);
   });
 
   test.runIf(existsSync(join(stored, "exercises")))(
     "an exercise verifies, and its plan is read with the digest that was approved",
     async () => {
       const [exercise = ""] = readdirSync(join(cwd, "exercises")).filter((name) => name.includes("yearly"));
-      expect(await good("report", "verify", "--key", "test-run.pub", join("exercises", exercise))).toMatch(/ok +signature/);
-      const { digest } = readPlanFile(keptIo(cwd).io, "exercise.json");
-      expect(await good("approve", "--show", "exercise.json")).toContain(digest);
+      expect(await runOk("report", "verify", "--key", "test-run.pub", join("exercises", exercise))).toMatch(/ok +signature/);
+      const { digest } = readPlanFile(captureIo(cwd).io, "exercise.json");
+      expect(await runOk("approve", "--show", "exercise.json")).toContain(digest);
       expect(readFileSync(join(cwd, "exercise.approval.json"), "utf8")).toContain(digest);
     },
   );

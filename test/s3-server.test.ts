@@ -32,7 +32,7 @@ const server = spawn("python3", [fileURLToPath(new URL("./support/s3-server.py",
 afterAll(() => void server.kill());
 
 /** The server's address and key, or the reason it didn't start. */
-async function started(): Promise<{ readonly env: Readonly<Record<string, string>>; readonly problem: string | null }> {
+async function startServer(): Promise<{ readonly env: Readonly<Record<string, string>>; readonly problem: string | null }> {
   const failed = once(server, "error").then(([error]) => String(error));
   const complaint = text(server.stderr);
   server.stdin.on("error", () => undefined).write(`${JSON.stringify(OBJECTS)}\n`);
@@ -43,7 +43,7 @@ async function started(): Promise<{ readonly env: Readonly<Record<string, string
   return { env: {}, problem: (await complaint).trim().split("\n").at(-1) || (await failed) };
 }
 
-const { env, problem } = await started();
+const { env, problem } = await startServer();
 
 test("the server accepts our signatures, across several pages and for any name", needs(problem), async () => {
   const dir = mkdtempSync(join(tmpdir(), "fd-s3-server-"));

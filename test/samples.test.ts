@@ -6,19 +6,19 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { drills } from "../src/drills/index.ts";
 import { exerciseFiles } from "../src/evidence/exercise/files.ts";
-import { runFoldersOf, verifyExercise } from "../src/evidence/exercise/verify.ts";
+import { exerciseRunFolders, verifyExercise } from "../src/evidence/exercise/verify.ts";
 import { readLedger } from "../src/evidence/ledger/read.ts";
 import { derivedFiles } from "../src/evidence/reports.ts";
 import { buildIndex, indexFiles, writtenAsOf } from "../src/evidence/reports-index.ts";
 import { verifyFolder } from "../src/evidence/verify/folder.ts";
-import { exercisesIn } from "../src/journal/exercise-journal.ts";
+import { listExercises } from "../src/journal/exercise-journal.ts";
 
 const samples = fileURLToPath(new URL("../reports/samples/", import.meta.url));
 const folders = ["", "suite", "exercise"].map((name) => join(samples, name)).filter((dir) => existsSync(join(dir, "ledger.jsonl")));
-const runsIn = (dir: string): readonly string[] => readdirSync(dir).filter((name) => existsSync(join(dir, name, "events.jsonl")));
+const listRuns = (dir: string): readonly string[] => readdirSync(dir).filter((name) => existsSync(join(dir, name, "events.jsonl")));
 
 describe.each(folders)("%s", (folder) => {
-  test.each(runsIn(folder))("%s: every derived file regenerates byte for byte, and the run verifies", (name) => {
+  test.each(listRuns(folder))("%s: every derived file regenerates byte for byte, and the run verifies", (name) => {
     const dir = join(folder, name);
     for (const [file, text] of derivedFiles(dir)) expect(text === readFileSync(join(dir, file), "utf8"), `${file} is stale`).toBe(true);
     const { ok, checks, firstProblem } = verifyFolder(dir, { keys: [], ledger: join(folder, "ledger.jsonl") });
@@ -29,7 +29,7 @@ describe.each(folders)("%s", (folder) => {
     const ledger = readLedger(folder);
     expect(ledger.problem).toBeNull();
     const attempts = new Set(ledger.lines.map(({ entry }) => entry.run));
-    expect(runsIn(folder).filter((name) => !attempts.has(name))).toEqual([]);
+    expect(listRuns(folder).filter((name) => !attempts.has(name))).toEqual([]);
     const input = buildIndex(folder, { asOf: writtenAsOf(folder) ?? "", drills, planned: [] });
     for (const [name, text] of Object.entries(indexFiles(input)))
       expect(text === readFileSync(join(folder, name), "utf8"), `${name} is stale`).toBe(true);
@@ -42,8 +42,8 @@ test("one sample passed, one failed, and one is inconclusive", () => {
 });
 
 test("the sample exercise is current and verifies", () => {
-  const [dir = ""] = exercisesIn(join(samples, "exercise"));
+  const [dir = ""] = listExercises(join(samples, "exercise"));
   for (const [file, text] of exerciseFiles(dir)) expect(text === readFileSync(join(dir, file), "utf8"), `${file} is stale`).toBe(true);
-  const runs = runFoldersOf(dir).map((run) => verifyFolder(run, { keys: [], ledger: null }));
+  const runs = exerciseRunFolders(dir).map((run) => verifyFolder(run, { keys: [], ledger: null }));
   expect(verifyExercise(dir, [], runs).firstProblem).toBeNull();
 });

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { mergeKubeconfigs, readKubeconfigFiles } from "../src/clients/kube/kubeconfig-files.ts";
-import { signWithSsh, whoSigned } from "../src/evidence/approval/ssh-signature.ts";
+import { identifySigner, signWithSsh } from "../src/evidence/approval/ssh-signature.ts";
 import { findSigner } from "../src/evidence/find-signer.ts";
 import { generateKey, parseSigner } from "../src/evidence/keys.ts";
 import { readConfig } from "../src/targets/profile/profile.ts";
@@ -46,7 +46,7 @@ describe.each<readonly [string, (text: string) => Buffer]>([
     const signature = await signWithSsh("plan", { key, role: "approver", tell: () => undefined }, signal);
     const allowedSigners = save("signers", `ada@example.com ${publicKey}`);
     const signer = async (revokedKeys: string): Promise<string> => {
-      const found = await whoSigned("plan", { signature, role: "approver" }, { allowedSigners, revokedKeys }, signal);
+      const found = await identifySigner("plan", { signature, role: "approver" }, { allowedSigners, revokedKeys }, signal);
       return "name" in found ? found.name : messageText(found.problem);
     };
     expect(await signer(save("none", "# none yet\n"))).toBe("ada@example.com");

@@ -50,24 +50,24 @@ const PARAMS: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   tcp: { host: "127.0.0.1", port: 1 },
 };
 
-async function sayingYes(ids: readonly string[], saysYes: (id: string) => Promise<boolean>): Promise<readonly string[]> {
-  const answers = await Promise.all(ids.map(saysYes));
+async function findPassing(ids: readonly string[], passes: (id: string) => Promise<boolean>): Promise<readonly string[]> {
+  const answers = await Promise.all(ids.map(passes));
   return ids.filter((_, index) => answers[index]);
 }
 
 test("no assertion passes on a cluster that is down", { timeout: 60_000 }, async () => {
   const ids = assertions.map(({ id }) => id);
-  const holding = await sayingYes(ids, async (id) => {
+  const passing = await findPassing(ids, async (id) => {
     const [kube, params] = [fakeKube(), PARAMS[id] ?? {}];
     const context = { target: { ...memoryTarget(), kube }, signal, runId: "20261121t060000-ab12", baseline: null, output: () => undefined };
     const baseline = { remembered: await rememberAll(assertions, [{ assertion: id, params }], context) };
     for (const server of kube.servers) kube.down.add(server);
     for (const member of ["m1", "m2", "m3"]) await context.target.perform({ op: "member.stop", member, how: "kill" }, signal);
-    const looking = assertions[ids.indexOf(id)]?.bind(params)({ ...context, baseline });
+    const checking = assertions[ids.indexOf(id)]?.bind(params)({ ...context, baseline });
     // The runner treats an error as a failure.
-    return (await looking?.catch(() => ({ ok: false })))?.ok !== false;
+    return (await checking?.catch(() => ({ ok: false })))?.ok !== false;
   });
-  expect(holding).toEqual([]);
+  expect(passing).toEqual([]);
 });
 
 test("no probe succeeds where nothing listens", { timeout: 60_000 }, async () => {
@@ -77,10 +77,10 @@ test("no probe succeeds where nothing listens", { timeout: 60_000 }, async () =>
     kube: { kubeconfig, context: null, servers: [], front: `https://${CLOSED}` },
   };
   // Probes that are sampled by another process have their own tests.
-  const firing = probes.filter(({ id }) => feeds[id] === undefined);
-  const ids = firing.map(({ id }) => id);
-  const succeeding = await sayingYes(ids, async (id) => {
-    const params = firing[ids.indexOf(id)]?.params.parse(PARAMS[id] ?? {}) ?? {};
+  const inProcess = probes.filter(({ id }) => feeds[id] === undefined);
+  const ids = inProcess.map(({ id }) => id);
+  const succeeding = await findPassing(ids, async (id) => {
+    const params = inProcess[ids.indexOf(id)]?.params.parse(PARAMS[id] ?? {}) ?? {};
     const shell = { env: {}, surroundings: { folder: dir, kubeconfig: null, path: process.env["PATH"] ?? "", variables: {} } };
     using prober = probers[id]?.open(sampleContext({ connection, endpoint: id.startsWith("etcd-") ? "m1" : "front", params, shell }));
     try {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { RunRecord } from "../src/core/records/record.ts";
 import { withPreviousRun } from "../src/evidence/previous-run.ts";
-import { recordOf } from "../src/evidence/reports.ts";
+import { foldRunFolder } from "../src/evidence/reports.ts";
 import { renderSinceLastRun } from "../src/report/history/since-last-run.ts";
 import { ENGLISH } from "../src/text/say.ts";
 import { restoredAfter } from "./support/index-entries.ts";
@@ -11,7 +11,7 @@ import { signedRun } from "./support/signed-run.ts";
 
 test("a run is compared with the last one that was judged on the same cluster", () => {
   using sample = signedRun();
-  const record = recordOf(sample.dir);
+  const record = foldRunFolder(sample.dir);
   const store = (day: number, from: RunRecord): string => {
     const run = `2020010${day}T000000Z-leader-crash-aaaaa${day}`;
     const dir = join(sample.root, "reports", run);

@@ -3,7 +3,7 @@ import { beforeEach, expect, test, vi } from "vitest";
 import type { StepPlan } from "../src/core/drill.ts";
 import { STEP_LABEL, WEBHOOKS_ANNOTATION } from "../src/core/kube/client.ts";
 import type { EndpointSlice, KubeObject, Workload } from "../src/core/kube/objects.ts";
-import { accessesOf, covers, sayAccess } from "../src/core/kube/permission.ts";
+import { coversAccess, formatAccess, splitPermission } from "../src/core/kube/permission.ts";
 import { DEAD_WEBHOOK, type WebhookConfiguration } from "../src/core/kube/webhooks.ts";
 import type { Op } from "../src/core/operations/index.ts";
 import { webhookOutage } from "../src/drills/webhook-outage/index.ts";
@@ -63,19 +63,19 @@ async function perform(ops: readonly Op[]): Promise<void> {
   }
 }
 
-const essence = (): unknown => [
+const restorableState = (): unknown => [
   kube.all<WebhookConfiguration>(RESOURCE).map(({ metadata: { labels, annotations }, webhooks }) => ({ labels, annotations, webhooks })),
   kube
     .all<Workload>("deployments")
     .map(({ metadata: { labels, annotations }, spec }) => ({ labels, annotations, replicas: spec?.replicas })),
 ];
 /** Treats empty labels and annotations as absent. */
-const same = (value: unknown): unknown => JSON.parse(JSON.stringify(value).replaceAll(/"(labels|annotations)":\{\},?/g, ""));
+const normalize = (value: unknown): unknown => JSON.parse(JSON.stringify(value).replaceAll(/"(labels|annotations)":\{\},?/g, ""));
 
 const drill = webhookOutage.bind({ engine: "policy/engine" });
-const look = () => contextFor({ ...memoryTarget({ environment: "production" }), kube });
-async function planned(): Promise<StepPlan> {
-  return drill.plan(await drill.prepare(look()));
+const context = () => contextFor({ ...memoryTarget({ environment: "production" }), kube });
+async function planDrill(): Promise<StepPlan> {
+  return drill.plan(await drill.prepare(context()));
 }
 
 beforeEach(async () => {
@@ -87,11 +87,11 @@ beforeEach(async () => {
 });
 
 test("without its pods the engine's webhook refuses every pod, and is named", async () => {
-  const state = await drill.prepare(look());
-  const before = await drill.fingerprint(look(), state);
+  const state = await drill.prepare(context());
+  const before = await drill.fingerprint(context(), state);
   expect(drill.prove(before, before, state, [])).toMatchObject({ proved: false });
   await perform(drill.plan(state).breaks);
-  const proof = drill.prove(before, await drill.fingerprint(look(), state), state, []);
+  const proof = drill.prove(before, await drill.fingerprint(context(), state), state, []);
   expect(proof).toMatchObject({ proved: true });
   expect(proof.because).toBe(
     'no pod can be created in default: the API server cannot call fail.engine.io, which fails closed (service "engine-svc" not found)',
@@ -100,8 +100,8 @@ test("without its pods the engine's webhook refuses every pod, and is named", as
 });
 
 test("scaling back alone doesn't revive the engine, but the undo restores everything from any point", async () => {
-  const { breaks, undo } = await planned();
-  const before = same(essence());
+  const { breaks, undo } = await planDrill();
+  const before = normalize(restorableState());
   await perform(breaks);
   await perform(undo.filter(({ op }) => op === "kube.scale"));
   expect((kube.all<EndpointSlice>("endpointslices")[0]?.endpoints ?? []).length).toBe(0);
@@ -109,14 +109,14 @@ test("scaling back alone doesn't revive the engine, but the undo restores everyt
     kube = policyEngine();
     await settle();
     await perform([...breaks, ...undo.slice(0, done), ...undo, ...undo]);
-    expect(same(essence()), `after ${done} operations`).toEqual(before);
+    expect(normalize(restorableState()), `after ${done} operations`).toEqual(before);
     expect(undoProblems(undo, VIEW, await findKubeResidue(kube, [], signal))).toEqual([]);
   }
 });
 
 test("leftovers are found and repaired without a journal", async () => {
-  const { breaks, undo } = await planned();
-  const before = same(essence());
+  const { breaks, undo } = await planDrill();
+  const before = normalize(restorableState());
   for (let done = 0; done < undo.length; done++) {
     kube = policyEngine();
     await settle();
@@ -125,13 +125,13 @@ test("leftovers are found and repaired without a journal", async () => {
     expect(residue.length, `after ${done} operations`).toBeGreaterThan(0);
     expect(undoProblems(undo, VIEW, residue).length).toBeGreaterThan(0);
     await perform(residue.flatMap(({ fix }) => fix));
-    expect(same(essence()), `after ${done} operations`).toEqual(before);
+    expect(normalize(restorableState()), `after ${done} operations`).toEqual(before);
     expect(await findKubeResidue(kube, [], signal)).toEqual([]);
   }
 });
 
 test("an engine that rewrote its webhooks on restart keeps its version", async () => {
-  const { breaks, undo } = await planned();
+  const { breaks, undo } = await planDrill();
   await perform([...breaks, ...undo.slice(0, 2)]);
   const [found] = kube.all<WebhookConfiguration>(RESOURCE);
   const webhooks = found?.webhooks?.map((webhook) => ({ ...webhook, failurePolicy: "Fail", timeoutSeconds: 7 }));
@@ -143,7 +143,7 @@ test("an engine that rewrote its webhooks on restart keeps its version", async (
 });
 
 test("webhooks stay open until their service has endpoints, or they would refuse their own pods", async () => {
-  const { breaks, undo } = await planned();
+  const { breaks, undo } = await planDrill();
   await perform([...breaks, ...undo.slice(0, 1)]);
   const policies = () => kube.all<WebhookConfiguration>(RESOURCE)[0]?.webhooks?.map(({ failurePolicy }) => failurePolicy);
   const closing = performKubeOp({ op: "kube.closeWebhooks", resource: RESOURCE, name: "engine" }, { kube }, signal);
@@ -161,7 +161,7 @@ test("a webhook of Firedrill's own is named, found without a journal, and gone a
   const state = await own.prepare(disposable());
   const before = await own.fingerprint(disposable(), state);
   const { breaks, undo } = own.plan(state);
-  const essential = same(essence());
+  const essential = normalize(restorableState());
   for (const repair of [async () => undo, async () => (await findKubeResidue(kube, [], signal)).flatMap(({ fix }) => fix)]) {
     await perform([...breaks, ...breaks]);
     expect(own.prove(before, await own.fingerprint(disposable(), state), state, []).because).toContain(DEAD_WEBHOOK);
@@ -169,27 +169,27 @@ test("a webhook of Firedrill's own is named, found without a journal, and gone a
     expect(await findKubeResidue(kube, ["fd-ab12"], signal)).toEqual([]);
     await perform(await repair());
     await perform(undo);
-    expect(same(essence())).toEqual(essential);
+    expect(normalize(restorableState())).toEqual(essential);
   }
 });
 
 test("the drill makes exactly the calls it declares", async () => {
-  const state = await drill.prepare(look());
-  await drill.fingerprint(look(), state);
+  const state = await drill.prepare(context());
+  await drill.fingerprint(context(), state);
   const { breaks, undo } = drill.plan(state);
   for (const op of [...breaks, ...undo]) {
     await performKubeOp(op as KubeOp, { kube }, signal);
     if (op.op === "kube.scale" && op.tag === null) kube.put("endpointslices", { ...kube.all("endpointslices")[0] } as KubeObject);
   }
-  const declared = drill.permissions.flatMap(accessesOf);
-  expect(kube.accesses.filter((access) => !declared.some((each) => covers(each, access))).map(sayAccess)).toEqual([]);
-  const unused = declared.filter((access) => !kube.accesses.some((each) => covers(access, each))).map(sayAccess);
+  const declared = drill.permissions.flatMap(splitPermission);
+  expect(kube.accesses.filter((access) => !declared.some((each) => coversAccess(each, access))).map(formatAccess)).toEqual([]);
+  const unused = declared.filter((access) => !kube.accesses.some((each) => coversAccess(access, each))).map(formatAccess);
   // This engine has no mutating webhook.
   expect(unused.filter((each) => !each.includes("mutatingwebhookconfigurations"))).toEqual([]);
 });
 
 test("the drill refuses what it cannot do, and suggests a fix", async () => {
-  const failing = (params: object) => webhookOutage.bind({ ...params }).prepare(look());
+  const failing = (params: object) => webhookOutage.bind({ ...params }).prepare(context());
   await expect(failing({})).rejects.toMatchObject({ code: "GUARD_REFUSED" });
   await expect(failing({ engine: "policy/none" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
   kube.put("deployments", { ...kube.all<Workload>("deployments")[0], status: { readyReplicas: 0 } } as Workload);

@@ -15,7 +15,7 @@ const BANNED =
 const root = fileURLToPath(new URL("../", import.meta.url));
 
 /** Each occurrence of a banned word, with its context. */
-function found(where: string, text: string): readonly string[] {
+function findBanned(where: string, text: string): readonly string[] {
   return text.split("\n").flatMap((line) => {
     const match = BANNED.exec(line);
     return match === null ? [] : [`${where}: …${line.slice(Math.max(0, match.index - 40), match.index + 60)}`];
@@ -25,16 +25,16 @@ function found(where: string, text: string): readonly string[] {
 test("no report of any outcome or format uses a banned word", () => {
   const records = Object.entries(RECORDS).map(([name, make]) => [name, make()] as const);
   const problems = records.flatMap(([name, record]) => [
-    ...FORMATS.filter((format) => format !== "csv").flatMap((format) => found(`${name}.${format}`, renderAs(record, format))),
-    ...found(`${name} terminal`, renderSummary(record, { color: false, width: 100 })),
-    ...found(`${name} annotations`, annotations([record]).join("\n")),
+    ...FORMATS.filter((format) => format !== "csv").flatMap((format) => findBanned(`${name}.${format}`, renderAs(record, format))),
+    ...findBanned(`${name} terminal`, renderSummary(record, { color: false, width: 100 })),
+    ...findBanned(`${name} annotations`, annotations([record]).join("\n")),
   ]);
   const all = records.map(([, record]) => record);
   const together = [renderStepSummary(all), controlsMarkdown(all, "2026Q4"), controlsHtml(all, "2026Q4"), controlsDoc()];
   const readmes = [true, false].map((redacted) =>
     packReadme({ period: "2026Q4", runs: 2, exercises: 1, leftOut: [{ folder: "x", why: "y" }], redacted }),
   );
-  expect([...problems, ...[...together, ...readmes].flatMap((text, index) => found(`together ${index}`, text))]).toEqual([]);
+  expect([...problems, ...[...together, ...readmes].flatMap((text, index) => findBanned(`together ${index}`, text))]).toEqual([]);
 });
 
 test("no document, playbook or example uses a banned word", () => {
@@ -44,7 +44,7 @@ test("no document, playbook or example uses a banned word", () => {
       /\.(?:md|ya?ml)$/.test(name) ? [join(folder, name)] : [],
     ),
   );
-  const problems = [...named, ...below].flatMap((name) => found(name, readFileSync(join(root, name), "utf8")));
+  const problems = [...named, ...below].flatMap((name) => findBanned(name, readFileSync(join(root, name), "utf8")));
   expect(below.length).toBeGreaterThan(30);
   expect(problems).toEqual([]);
 });
@@ -54,13 +54,13 @@ const OTHER_WORDS = /throw-away [a-z]|dead-man(?:'s)? [a-z]/i;
 
 test("help, messages and documents use only the terms disposable cluster and auto-undo timer", () => {
   const read = (name: string): readonly string[] => readFileSync(join(root, name), "utf8").split("\n");
-  const filesIn = (folder: string, kind: RegExp): readonly string[] =>
+  const listFiles = (folder: string, kind: RegExp): readonly string[] =>
     (readdirSync(join(root, folder), { recursive: true }) as string[]).flatMap((name) => (kind.test(name) ? [join(folder, name)] : []));
-  const sources = filesIn("src", /(?<!\.test)\.ts$/).flatMap((name) =>
+  const sources = listFiles("src", /(?<!\.test)\.ts$/).flatMap((name) =>
     // Comments are exempt.
     read(name).map((line) => [name, line.replace(/^\s*(?:\/\/|\/?\*).*|\s\/\/ .*/, "")] as const),
   );
-  const texts = ["README.md", ...["docs", "playbooks", "examples", "src/drills"].flatMap((folder) => filesIn(folder, /\.(?:md|ya?ml)$/))];
+  const texts = ["README.md", ...["docs", "playbooks", "examples", "src/drills"].flatMap((folder) => listFiles(folder, /\.(?:md|ya?ml)$/))];
   const lines = [...sources, ...texts.flatMap((name) => read(name).map((line) => [name, line] as const))];
   expect(lines.length).toBeGreaterThan(30_000);
   expect(lines.filter(([, line]) => OTHER_WORDS.test(line))).toEqual([]);
@@ -76,7 +76,7 @@ test("banned words are detected when present", () => {
     "which proves it",
     "it guarantees",
   ])
-    expect(found("x", text)).toHaveLength(1);
+    expect(findBanned("x", text)).toHaveLength(1);
   for (const text of ["evidence relevant to CP-4", "certificates", "met", "an approved plan", "it meets the members"])
-    expect(found("x", text)).toEqual([]);
+    expect(findBanned("x", text)).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeEach, expect, test } from "vitest";
-import { cliIn, type Ran } from "./support/run-cli.ts";
+import { type CliResult, invokeCli } from "./support/run-cli.ts";
 import { signedRun } from "./support/signed-run.ts";
 
 const run = signedRun();
@@ -16,7 +16,7 @@ beforeEach(() => {
   return () => copy[Symbol.dispose]();
 });
 
-const cli = async (...args: readonly string[]): Promise<Ran> => await cliIn(cwd, ...args);
+const cli = async (...args: readonly string[]): Promise<CliResult> => await invokeCli(cwd, ...args);
 /** Runs a script with `firedrill` as a separate process. A file size limit simulates a full disk, where a write fails half-way. */
 function shell(script: string, ...args: readonly string[]): { readonly status: number | null; readonly stderr: string } {
   const main = fileURLToPath(new URL("../src/cli/main.ts", import.meta.url));

@@ -54,7 +54,7 @@ export function readResults(suite: string, { numPassedTests, testResults }: Repo
   const skipped: Skipped[] = [];
   for (const file of testResults) {
     for (const { fullName, status, failureMessages = [], meta } of file.assertionResults) {
-      const failure = `${suite}: ${fullName}\n${shortened(failureMessages.map(withoutStack).join("\n"))}`;
+      const failure = `${suite}: ${fullName}\n${shortenMessage(failureMessages.map(withoutStack).join("\n"))}`;
       if (status === "failed") failed.push(failure);
       else if (status !== "passed") skipped.push({ name: fullName, file: file.name, why: meta?.why ?? null });
       // vitest keeps the errors of earlier attempts on a test that passed in the end.
@@ -62,7 +62,7 @@ export function readResults(suite: string, { numPassedTests, testResults }: Repo
     }
     // A file that could not be loaded, or whose hooks failed, has no failed test.
     if (file.status === "failed" && !file.assertionResults.some(({ status }) => status === "failed")) {
-      failed.push(`${suite}: ${file.name}\n${shortened(file.message)}`);
+      failed.push(`${suite}: ${file.name}\n${shortenMessage(file.message)}`);
     }
   }
   return { passed: numPassedTests, failed, skipped, flaky };
@@ -76,7 +76,7 @@ function withoutStack(text: string): string {
   return lines.filter((line, index) => !isFrame(line) || index === first).join("\n");
 }
 
-function shortened(text: string): string {
+function shortenMessage(text: string): string {
   const lines = text.split("\n").map((line) => `     ${line.slice(0, 400)}`);
   const leftOut = lines.length - FIRST_LINES - LAST_LINES;
   return (leftOut > 1 ? [...lines.slice(0, FIRST_LINES), `     … ${leftOut} lines …`, ...lines.slice(-LAST_LINES)] : lines).join("\n");

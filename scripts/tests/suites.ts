@@ -31,4 +31,4 @@ export const SUITES: readonly Suite[] = [
 ];
 
 /** Time limit in minutes of kind, ssh, pod or fleet with `--all`. */
-export const ALL_OF_KIND = 180;
+export const ALL_CONTROLS_MINUTES = 180;

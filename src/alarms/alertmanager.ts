@@ -10,7 +10,7 @@ const labels = z.record(z.string(), z.string());
 const webhook = z.object({ version: z.literal("4"), alerts: z.array(z.object({ status: z.string(), labels })) });
 
 /** Labels of the firing alerts, or null if the body is not a version 4 webhook. */
-export function firingIn(body: string): readonly z.output<typeof labels>[] | null {
+export function parseFiringAlerts(body: string): readonly z.output<typeof labels>[] | null {
   const read = webhook.safeParse(parseJson(body));
   return read.success ? read.data.alerts.filter(({ status }) => status === "firing").map((alert) => alert.labels) : null;
 }
@@ -22,7 +22,7 @@ const silence = z.object({ createdBy: z.string(), startsAt: z.string() });
  * Author of a silence that began after the alarm fired; null if there is none or the lookup failed. An older silence hides the alarm, so it is not
  * an acknowledgement.
  */
-export async function silencedBy(alerting: Alerting, { name, matches }: AlarmSelector, signal: AbortSignal): Promise<string | null> {
+export async function findSilenceAuthor(alerting: Alerting, { name, matches }: AlarmSelector, signal: AbortSignal): Promise<string | null> {
   const { alertmanager, tokenFile, caFile } = alerting;
   if (alertmanager === null) return null;
   const ask = async (path: string, query: Readonly<Record<string, string>> = {}): Promise<unknown> => {

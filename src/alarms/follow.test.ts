@@ -33,7 +33,7 @@ function rule(name: string, ...alerts: readonly (readonly [state: string, labels
   return { name, type: "alerting", alerts: alerts.map(([state, labels]) => ({ state, labels, activeAt: "2026-01-01T00:00:00Z" })) };
 }
 
-function prometheusSays(...rules: readonly object[]): void {
+function mockRules(...rules: readonly object[]): void {
   answers.set("/prom/api/v1/rules", { status: "success", data: { groups: [{ name: "etcd", rules }] } });
 }
 
@@ -55,16 +55,16 @@ const webhook = (status: string, labels: object, version = "4"): string =>
   JSON.stringify({ version, status, receiver: "drill", groupLabels: {}, alerts: [{ status, labels, startsAt: "2026-01-01T00:00:00Z" }] });
 
 test("follows an alarm from its rule to its acknowledgement", async () => {
-  prometheusSays(rule("EtcdDown", ["firing", { ...LABELS, cluster: "lab" }]), rule("Other", ["firing", LABELS]));
+  mockRules(rule("EtcdDown", ["firing", { ...LABELS, cluster: "lab" }]), rule("Other", ["firing", LABELS]));
   const alarms = await follow();
   const url = alarms.url ?? "";
   expect(stages(alarms.seen())).toEqual(["quiet"]);
   expect(asked[0]).toContain("rule_name%5B%5D=EtcdDown");
   expect((await post(`${url}acknowledge`, new URLSearchParams({ alert: ALERT, by: "ann" }).toString())).status).toBe(404);
 
-  prometheusSays(rule("EtcdDown", ["pending", LABELS]));
+  mockRules(rule("EtcdDown", ["pending", LABELS]));
   await untilStages(alarms, ["quiet", "pending"]);
-  prometheusSays(rule("EtcdDown", ["pending", LABELS], ["firing", LABELS]));
+  mockRules(rule("EtcdDown", ["pending", LABELS], ["firing", LABELS]));
   await untilStages(alarms, ["quiet", "pending", "firing"]);
   expect(alarms.seen().at(-1)?.resolutionMs).toBeGreaterThan(0);
 
@@ -85,7 +85,7 @@ test("follows an alarm from its rule to its acknowledgement", async () => {
 });
 
 test("distinguishes a missing rule from an unreachable Prometheus", async () => {
-  prometheusSays(rule("Other"));
+  mockRules(rule("Other"));
   await using alarms = await follow({ receiver: null });
   expect(alarms.url).toBeNull();
   answers.set("/prom/api/v1/rules", null);
@@ -93,12 +93,12 @@ test("distinguishes a missing rule from an unreachable Prometheus", async () => 
   expect(alarms.seen().at(-1)?.why).toBe("HTTP 503");
   answers.set("/prom/api/v1/rules", { hello: "world" });
   await vi.waitFor(() => expect(alarms.now(ALERT)).toBe("unread"));
-  prometheusSays(rule("EtcdDown"));
+  mockRules(rule("EtcdDown"));
   await untilStages(alarms, ["noRule", "unread", "quiet"]);
 });
 
 test("a silence newer than the alarm counts as an acknowledgement", async () => {
-  prometheusSays(rule("EtcdDown", ["firing", LABELS]));
+  mockRules(rule("EtcdDown", ["firing", LABELS]));
   const silenced = [{ labels: LABELS, startsAt: "2026-01-01T10:00:00Z", status: { state: "suppressed", silencedBy: ["s1"] } }];
   answers.set("/am/api/v2/alerts", silenced);
   answers.set("/am/api/v2/silence/s1", { id: "s1", createdBy: "bob", startsAt: "2026-01-01T09:00:00Z" });
@@ -112,7 +112,7 @@ test("a silence newer than the alarm counts as an acknowledgement", async () => 
 });
 
 test("the receiver rejects invalid webhooks and an address that is in use", async () => {
-  prometheusSays(rule("EtcdDown"));
+  mockRules(rule("EtcdDown"));
   await using alarms = await follow();
   const url = new URL(alarms.url ?? "");
   for (const body of ["", "{", "[]", webhook("firing", LABELS, "3")]) expect((await post(url.href, body)).status).toBe(400);
@@ -166,13 +166,13 @@ test.each([
   ["lab", "quiet"],
 ])("the external label cluster=%s counts as the alert's own", async (cluster, stage) => {
   answers.set("/prom/api/v1/status/config", { data: { yaml: `global:\n  external_labels:\n    cluster: ${cluster}\n` } });
-  prometheusSays(rule("EtcdDown", ["firing", {}]));
+  mockRules(rule("EtcdDown", ["firing", {}]));
   await using alarms = await follow();
   expect(alarms.now(ALERT)).toBe(stage);
 });
 
 test("a label that the rules API cannot show does not cancel a delivery", async () => {
-  prometheusSays(rule("EtcdDown", ["firing", {}]));
+  mockRules(rule("EtcdDown", ["firing", {}]));
   await using alarms = await follow();
   expect(alarms.seen()).toMatchObject([{ stage: "unread", why: expect.stringContaining('"cluster"') as string }]);
   await post(alarms.url ?? "", webhook("firing", LABELS));
@@ -196,7 +196,7 @@ test.each([
   ["alert_relabel_configs: [{ source_labels: [cluster], regex: '([[:alpha:]]+)-eu', target_label: cluster }]", "unread"],
 ])("labels are matched after alert relabelling: %s", async (rules, stage) => {
   answers.set("/prom/api/v1/status/config", { data: { yaml: `global: {}\nalerting: { ${rules} }` } });
-  prometheusSays(rule("EtcdDown", ["firing", { cluster: "prod-eu", env: "PROD", k8s_cluster: "prod" }]));
+  mockRules(rule("EtcdDown", ["firing", { cluster: "prod-eu", env: "PROD", k8s_cluster: "prod" }]));
   await using alarms = await follow();
   expect(alarms.now(ALERT)).toBe(stage);
 });

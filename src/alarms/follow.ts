@@ -1,11 +1,11 @@
 // Tracks alarms during a run by polling Prometheus and Alertmanager and by receiving webhooks.
 import { type AlarmSeen, type AlarmSelector, type Alerting, parseAlarm } from "../core/records/alarm.ts";
 import { every } from "../util/clock.ts";
-import { opened } from "../util/opened.ts";
-import { silencedBy } from "./alertmanager.ts";
-import { type Labelling, readLabelling, readRules, stageIn } from "./prometheus.ts";
-import { type Arrived, openReceiver } from "./receiver.ts";
-import { alarmSightings, type Look } from "./sightings.ts";
+import { resourceStack } from "../util/opened.ts";
+import { findSilenceAuthor } from "./alertmanager.ts";
+import { type Labelling, readAlarmStage, readLabelling, readRules } from "./prometheus.ts";
+import { openReceiver, type ReceivedAlarm } from "./receiver.ts";
+import { alarmSightings, type RuleReading } from "./sightings.ts";
 
 export interface FollowOptions {
   readonly alerting: Alerting;
@@ -30,13 +30,13 @@ export interface Alarms extends AsyncDisposable {
 /** Resolves after the first poll. */
 export async function followAlarms(options: FollowOptions, signal: AbortSignal): Promise<Alarms> {
   const { alerting, nowMs } = options;
-  const selectors = new Map([...new Set(options.alerts)].map((alert) => [alert, selectorOf(alert)]));
+  const selectors = new Map([...new Set(options.alerts)].map((alert) => [alert, requireSelector(alert)]));
   const seen: AlarmSeen[] = [];
   const sightings = alarmSightings([...selectors.keys()], (sight) => {
     seen.push(sight);
     options.onSeen(sight);
   });
-  await using open = opened();
+  await using open = resourceStack();
   const receiver =
     alerting.receiver === null
       ? null
@@ -47,37 +47,38 @@ export async function followAlarms(options: FollowOptions, signal: AbortSignal):
             },
             onAcknowledged: (alert, by) => selectors.has(alert) && sightings.acknowledged(alert, by, nowMs()),
             arrived: () =>
-              arrivedOf(
+              listArrivals(
                 seen,
-                [...selectors.keys()].filter((alert) => isTold(sightings.now(alert))),
+                [...selectors.keys()].filter((alert) => isDelivered(sightings.now(alert))),
               ),
           }),
         );
   let labelling: Labelling | undefined;
   let beforeMs = nowMs();
-  const look = async (within: AbortSignal): Promise<void> => {
+  const poll = async (within: AbortSignal): Promise<void> => {
     const fromMs = nowMs();
     const names = [...selectors.values()].map(({ name }) => name);
     const rules = await readRules(alerting, names, within);
     labelling ??= await readLabelling(alerting, within);
     for (const [alert, selector] of selectors) {
-      const found: Look = typeof rules === "string" ? { stage: "unread", why: rules } : stageIn(rules, selector, labelling);
+      const found: RuleReading = typeof rules === "string" ? { stage: "unread", why: rules } : readAlarmStage(rules, selector, labelling);
       sightings.record(alert, found, fromMs, nowMs());
       const stage = sightings.now(alert);
-      const by = stage === "firing" || stage === "received" || stage === "unread" ? await silencedBy(alerting, selector, within) : null;
+      const by =
+        stage === "firing" || stage === "received" || stage === "unread" ? await findSilenceAuthor(alerting, selector, within) : null;
       if (by !== null) sightings.silenced(alert, by, nowMs(), nowMs() - beforeMs);
     }
     beforeMs = fromMs;
   };
-  await look(signal);
+  await poll(signal);
   const ending = new AbortController();
-  let looking: Promise<void> | null = null;
+  let polling: Promise<void> | null = null;
   const ticking = every(options.everyMs, () => {
-    looking ??= look(ending.signal)
+    polling ??= poll(ending.signal)
       // A poll only fails when it is aborted at shutdown.
       .catch(() => undefined)
       .finally(() => {
-        looking = null;
+        polling = null;
       });
   });
   const close = open.keep();
@@ -88,25 +89,25 @@ export async function followAlarms(options: FollowOptions, signal: AbortSignal):
     [Symbol.asyncDispose]: async () => {
       ticking[Symbol.dispose]();
       ending.abort();
-      await looking;
+      await polling;
       await close();
       sightings.end(nowMs());
     },
   };
 }
 
-function isTold(stage: AlarmSeen["stage"]): boolean {
+function isDelivered(stage: AlarmSeen["stage"]): boolean {
   return stage === "received" || stage === "acknowledged";
 }
 
-function arrivedOf(seen: readonly AlarmSeen[], alerts: readonly string[]): readonly Arrived[] {
+function listArrivals(seen: readonly AlarmSeen[], alerts: readonly string[]): readonly ReceivedAlarm[] {
   return alerts.map((alert) => {
-    const last = seen.findLast((one) => one.alert === alert && isTold(one.stage));
+    const last = seen.findLast((one) => one.alert === alert && isDelivered(one.stage));
     return { alert, by: last?.by ?? null };
   });
 }
 
-function selectorOf(alert: string): AlarmSelector {
+function requireSelector(alert: string): AlarmSelector {
   const selector = parseAlarm(alert);
   if (typeof selector === "string") throw new Error(`${alert}: ${selector}`);
   return selector;

@@ -6,7 +6,7 @@ import type { AlarmSelector, Alerting } from "../core/records/alarm.ts";
 import { getText } from "../util/http-page.ts";
 import { parseJson } from "../util/json.ts";
 import { type Labels, type RelabelRule, relabel, relabelRule } from "./relabel.ts";
-import type { Look } from "./sightings.ts";
+import type { RuleReading } from "./sightings.ts";
 
 const DEADLINE_MS = 10_000;
 
@@ -27,10 +27,10 @@ export async function readRules(alerting: Alerting, names: readonly string[], si
   const query = new URLSearchParams({ type: "alert" });
   for (const name of new Set(names)) query.append("rule_name[]", name);
   try {
-    const answer = reply.safeParse(await ask(alerting, `rules?${query.toString()}`, signal));
+    const answer = reply.safeParse(await queryApi(alerting, `rules?${query.toString()}`, signal));
     if (!answer.success) return "what answers there is not Prometheus";
     if (!answer.data.data.groups?.length) {
-      const all = reply.safeParse(await ask(alerting, "rules?group_limit=1&exclude_alerts=true", signal));
+      const all = reply.safeParse(await queryApi(alerting, "rules?group_limit=1&exclude_alerts=true", signal));
       if (all.success && !all.data.data.groups?.length)
         return "it has no rules at all; set alerting.prometheus to the server that evaluates them, such as vmalert or Thanos Ruler";
     }
@@ -58,7 +58,7 @@ const config = z.object({
 
 export async function readLabelling(alerting: Alerting, signal: AbortSignal): Promise<Labelling> {
   try {
-    const { yaml } = configReply.parse(await ask(alerting, "status/config", signal)).data;
+    const { yaml } = configReply.parse(await queryApi(alerting, "status/config", signal)).data;
     const { global, alerting: sending } = config.parse(parse(yaml, { schema: "failsafe" }));
     const routes = sending.alertmanagers.map((own) => [...sending.alert_relabel_configs, ...own.alert_relabel_configs]);
     return { external: global.external_labels, routes };
@@ -70,7 +70,7 @@ export async function readLabelling(alerting: Alerting, signal: AbortSignal): Pr
 }
 
 /** The most advanced stage among the alerts that match a selector. */
-export function stageIn(rules: readonly Rule[], { name, matchers }: AlarmSelector, { external, routes }: Labelling): Look {
+export function readAlarmStage(rules: readonly Rule[], { name, matchers }: AlarmSelector, { external, routes }: Labelling): RuleReading {
   const own = rules.filter((each) => each.name === name);
   if (own.length === 0) return { stage: "noRule" };
   const alerts = own
@@ -97,7 +97,7 @@ export function stageIn(rules: readonly Rule[], { name, matchers }: AlarmSelecto
   return { stage: "quiet" };
 }
 
-async function ask({ prometheus, tokenFile, caFile }: Alerting, path: string, signal: AbortSignal): Promise<unknown> {
+async function queryApi({ prometheus, tokenFile, caFile }: Alerting, path: string, signal: AbortSignal): Promise<unknown> {
   const url = new URL(`${prometheus.replace(/\/+$/, "")}/api/v1/${path}`);
   return parseJson(await getText({ url, tokenFile, caFile, deadlineMs: DEADLINE_MS }, signal));
 }

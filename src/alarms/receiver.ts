@@ -1,19 +1,19 @@
 // Receives Alertmanager webhooks during a drill and serves the acknowledgement page.
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { errorLine, errorOf, errorText } from "../core/errors.ts";
+import { createError, errorLine, errorText } from "../core/errors.ts";
 import type { Alerting } from "../core/records/alarm.ts";
 import { markup } from "../report/html/markup.ts";
 import { parseLang } from "../text/lang.ts";
 import { LANGUAGES } from "../text/languages.ts";
 import { type Language, messageText, say } from "../text/say.ts";
-import { textOf as bodyOf } from "../util/http-page.ts";
-import { firingIn } from "./alertmanager.ts";
+import { readBodyText as bodyOf } from "../util/http-page.ts";
+import { parseFiringAlerts } from "./alertmanager.ts";
 
 const MAX_BYTES = 4 * 1024 ** 2;
-const LONGEST_NAME = 100;
+const MAX_NAME_LENGTH = 100;
 
-export interface Arrived {
+export interface ReceivedAlarm {
   readonly alert: string;
   /** The person who acknowledged it; null until then. */
   readonly by: string | null;
@@ -24,7 +24,7 @@ export interface ReceiverHandlers {
   readonly onAlert: (labels: Readonly<Record<string, string>>) => void;
   /** False: there is no such alarm to acknowledge. */
   readonly onAcknowledged: (alert: string, by: string) => boolean;
-  readonly arrived: () => readonly Arrived[];
+  readonly arrived: () => readonly ReceivedAlarm[];
 }
 
 export interface Receiver extends AsyncDisposable {
@@ -48,7 +48,7 @@ export async function openReceiver({ host, port }: NonNullable<Alerting["receive
     server.once("error", reject);
     server.listen(port, host, resolve);
   }).catch((error: unknown) => {
-    throw errorOf(
+    throw createError(
       "PORT_TAKEN",
       say`alarms cannot be received on "${host}:${port}": ${errorText(error)}`,
       say`give spec.alerting.receiver an address of this machine and a free port`,
@@ -70,7 +70,7 @@ async function answer(request: IncomingMessage, handlers: ReceiverHandlers): Pro
   if (request.method === "GET") {
     const policy = "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
     const headers = { "Content-Type": "text/html; charset=utf-8", "Content-Security-Policy": policy };
-    return { status: 200, body: page(handlers.arrived(), language), headers };
+    return { status: 200, body: renderPage(handlers.arrived(), language), headers };
   }
   if (request.method !== "POST") return { status: 405, body: "", headers: { Allow: "GET, POST" } };
   if (Number(request.headers["content-length"] ?? 0) > MAX_BYTES)
@@ -78,13 +78,13 @@ async function answer(request: IncomingMessage, handlers: ReceiverHandlers): Pro
   const body = await bodyOf(request, MAX_BYTES);
   if (request.url === "/acknowledge") {
     const form = new URLSearchParams(body);
-    const by = (form.get("by") ?? "").trim().slice(0, LONGEST_NAME);
+    const by = (form.get("by") ?? "").trim().slice(0, MAX_NAME_LENGTH);
     if (by === "") return { status: 400, body: messageText(say`Say who you are: by=NAME.`, language) };
     if (!handlers.onAcknowledged(form.get("alert") ?? "", by))
       return { status: 404, body: messageText(say`No such alarm has been raised.`, language) };
     return { status: 303, body: "", headers: { Location: "/" } };
   }
-  const firing = firingIn(body);
+  const firing = parseFiringAlerts(body);
   if (firing === null) return { status: 400, body: messageText(say`This is not an Alertmanager webhook (version 4).`, language) };
   for (const labels of firing) handlers.onAlert(labels);
   return { status: 200, body: "" };
@@ -94,9 +94,9 @@ function send(response: ServerResponse, { status, body, headers = { "Content-Typ
   response.writeHead(status, headers).end(body === "" ? "" : `${body}\n`);
 }
 
-function page(arrived: readonly Arrived[], language: Language): string {
+function renderPage(arrived: readonly ReceivedAlarm[], language: Language): string {
   const form = (alert: string) => markup`<form method="post" action="/acknowledge"><input type="hidden" name="alert" value="${alert}">
-<label>${say`Your name`} <input name="by" required maxlength="${LONGEST_NAME}" autocomplete="name"></label> <button>${say`Acknowledge`}</button></form>`;
+<label>${say`Your name`} <input name="by" required maxlength="${MAX_NAME_LENGTH}" autocomplete="name"></label> <button>${say`Acknowledge`}</button></form>`;
   const list = arrived.map(
     ({ alert, by }) => markup`<li><strong>${alert}</strong> ${by === null ? form(alert) : say`acknowledged by ${by}`}</li>
 `,

@@ -7,7 +7,7 @@ import { sealRun } from "../evidence/seal.ts";
 import type { Io } from "./io.ts";
 
 /** Loads the signing key, or returns null. Call it before injecting a fault, so that a bad key is found early. Throws KEY_UNUSABLE. */
-export function signerOf(io: Pick<Io, "cwd" | "env" | "stderr">, flag: string | undefined): Signer | null {
+export function loadSigner(io: Pick<Io, "cwd" | "env" | "stderr">, flag: string | undefined): Signer | null {
   const found = findSigner({ flag, cwd: io.cwd, env: io.env, variable: "FIREDRILL_SIGNING_KEY" });
   if (found?.warning != null) io.stderr.write(`warning: ${found.warning}\n`);
   return found?.signer ?? null;
@@ -16,7 +16,7 @@ export function signerOf(io: Pick<Io, "cwd" | "env" | "stderr">, flag: string | 
 /** Like `loadSigner`, but only warns about an unusable key, because recovery matters more than signing. */
 export function signerIfUsable(io: Pick<Io, "cwd" | "env" | "stderr">, flag: string | undefined): Signer | null {
   try {
-    return signerOf(io, flag);
+    return loadSigner(io, flag);
   } catch (error) {
     io.stderr.write(`warning: not signed: ${errorLine(error)}\n`);
     return null;

@@ -9,7 +9,7 @@ import { monoMs } from "../util/clock.ts";
 import { isObject, type Json } from "../util/json.ts";
 import { assertions } from "./index.ts";
 
-function look(
+function runCheck(
   target: MemoryTarget,
   id: string,
   params: Readonly<Record<string, unknown>> = {},
@@ -46,36 +46,36 @@ test("ids are unique and sorted, every parameter is described", () => {
 });
 
 test("etcd-healthy requires all voters, one leader, no alarm and a successful write", async () => {
-  expect(await look(memoryTarget(), "etcd-healthy")).toMatchObject({
+  expect(await runCheck(memoryTarget(), "etcd-healthy")).toMatchObject({
     ok: true,
     observed: "3 voting members follow m1, no alarms, a write took 2 ms",
   });
-  expect(await look(await after(m3Down), "etcd-healthy")).toMatchObject({ ok: false, observed: "m3 is down" });
-  expect(await look(await after({ op: "member.pause", member: "m2" }), "etcd-healthy")).toMatchObject({
+  expect(await runCheck(await after(m3Down), "etcd-healthy")).toMatchObject({ ok: false, observed: "m3 is down" });
+  expect(await runCheck(await after({ op: "member.pause", member: "m2" }), "etcd-healthy")).toMatchObject({
     ok: false,
     observed: "m2 is frozen",
   });
   const full = await after({ op: "etcd.fill", prefix: "/f/", maxBytes: 1, valueBytes: 1 });
-  expect((await look(full, "etcd-healthy")).observed).toContain("m1 has alarm NOSPACE");
+  expect((await runCheck(full, "etcd-healthy")).observed).toContain("m1 has alarm NOSPACE");
   const { etcd, ...rest } = memoryTarget();
   const refusing = { ...rest, etcd: { ...etcd, canary: () => Promise.reject(new Error("no")) } };
-  expect(await look(refusing, "etcd-healthy")).toMatchObject({ ok: false, observed: "the members answer, but a write failed: no" });
+  expect(await runCheck(refusing, "etcd-healthy")).toMatchObject({ ok: false, observed: "the members answer, but a write failed: no" });
 });
 
 test("etcd-members counts healthy, voting and learning members", async () => {
-  expect(await look(memoryTarget(), "etcd-members", { voting: 3 })).toMatchObject({ ok: true });
-  expect(await look(memoryTarget(), "etcd-members", { voting: 5 })).toMatchObject({ ok: false });
+  expect(await runCheck(memoryTarget(), "etcd-members", { voting: 3 })).toMatchObject({ ok: true });
+  expect(await runCheck(memoryTarget(), "etcd-members", { voting: 5 })).toMatchObject({ ok: false });
   const down = await after(m3Down);
-  expect(await look(down, "etcd-members")).toMatchObject({ ok: false });
-  expect(await look(down, "etcd-members", { healthy: 2, voting: 3 })).toMatchObject({ ok: true });
+  expect(await runCheck(down, "etcd-members")).toMatchObject({ ok: false });
+  expect(await runCheck(down, "etcd-members", { healthy: 2, voting: 3 })).toMatchObject({ ok: true });
   const learning = await after(m3Down, { op: "etcd.memberRemove", member: "m3" }, { op: "etcd.memberAdd", member: "m3", learner: true });
-  expect(await look(learning, "etcd-members", { healthy: 2, voting: 2, learners: 1 })).toMatchObject({ ok: true });
-  expect(await look(learning, "etcd-members", { healthy: 2 })).toMatchObject({ ok: false });
+  expect(await runCheck(learning, "etcd-members", { healthy: 2, voting: 2, learners: 1 })).toMatchObject({ ok: true });
+  expect(await runCheck(learning, "etcd-members", { healthy: 2 })).toMatchObject({ ok: false });
 });
 
 test("etcd-leader-stable detects a leader change", async () => {
   const target = memoryTarget();
-  expect(await look(target, "etcd-leader-stable", { for: "300ms" })).toMatchObject({ ok: true });
+  expect(await runCheck(target, "etcd-leader-stable", { for: "300ms" })).toMatchObject({ ok: true });
   const views = [await target.readState(new AbortController().signal)];
   const moving: MemoryTarget = {
     ...target,
@@ -84,7 +84,7 @@ test("etcd-leader-stable detects a leader change", async () => {
       return view ?? { ...(await target.readState(signal)), leader: "m2" };
     },
   };
-  expect(await look(moving, "etcd-leader-stable", { for: "300ms" })).toMatchObject({
+  expect(await runCheck(moving, "etcd-leader-stable", { for: "300ms" })).toMatchObject({
     certain: true,
     observed: expect.stringContaining("leader m1 to m2") as string,
   });
@@ -92,20 +92,20 @@ test("etcd-leader-stable detects a leader change", async () => {
 
 test("etcd-leader-stable ignores a poll that no member answered in time", async () => {
   const target = memoryTarget();
-  let looks = 0;
+  let polls = 0;
   const busy: MemoryTarget = {
     ...target,
     readState: async (signal) => {
       const view = await target.readState(signal);
-      looks += 1;
-      return looks === 2 ? { ...view, leader: null, members: view.members.map((member) => ({ ...member, term: null })) } : view;
+      polls += 1;
+      return polls === 2 ? { ...view, leader: null, members: view.members.map((member) => ({ ...member, term: null })) } : view;
     },
   };
-  expect(await look(busy, "etcd-leader-stable", { for: "300ms" })).toMatchObject({ ok: true });
+  expect(await runCheck(busy, "etcd-leader-stable", { for: "300ms" })).toMatchObject({ ok: true });
 });
 
 test("etcd-consistent compares every voter at one revision", async () => {
-  expect(await look(memoryTarget(), "etcd-consistent")).toMatchObject({ ok: true });
+  expect(await runCheck(memoryTarget(), "etcd-consistent")).toMatchObject({ ok: true });
   const marker = "0123456789abcdef";
   const corrupt = await after(
     { op: "etcd.put", key: "/x", value: marker },
@@ -113,8 +113,8 @@ test("etcd-consistent compares every voter at one revision", async () => {
     { op: "data.flip", member: "m3", marker },
     { op: "member.start", member: "m3" },
   );
-  expect((await look(corrupt, "etcd-consistent")).observed).toContain("the members differ at revision");
-  expect((await look(await after(m3Down), "etcd-consistent")).observed).toBe("cannot be compared, because it does not answer: m3");
+  expect((await runCheck(corrupt, "etcd-consistent")).observed).toContain("the members differ at revision");
+  expect((await runCheck(await after(m3Down), "etcd-consistent")).observed).toBe("cannot be compared, because it does not answer: m3");
 });
 
 test("etcd-consistent picks a new revision when the compared one is compacted", async () => {
@@ -128,17 +128,17 @@ test("etcd-consistent picks a new revision when the compared one is compacted", 
       return target.etcd.hashKV(member, 0, signal);
     },
   };
-  expect(await look({ ...target, etcd }, "etcd-consistent")).toMatchObject({ ok: true });
+  expect(await runCheck({ ...target, etcd }, "etcd-consistent")).toMatchObject({ ok: true });
 });
 
 test("etcd-writable requires a write acknowledged within the limit", async () => {
-  expect(await look(memoryTarget(), "etcd-writable", { under: "2ms" })).toMatchObject({ ok: true });
-  expect(await look(memoryTarget(), "etcd-writable", { under: "1ms" })).toMatchObject({
+  expect(await runCheck(memoryTarget(), "etcd-writable", { under: "2ms" })).toMatchObject({ ok: true });
+  expect(await runCheck(memoryTarget(), "etcd-writable", { under: "1ms" })).toMatchObject({
     ok: false,
     observed: "a write took 2 ms, at most 1 ms allowed",
   });
   const lost = await after(m3Down, { op: "member.stop", member: "m2", how: "kill" });
-  expect(await look(lost, "etcd-writable")).toMatchObject({ ok: false });
+  expect(await runCheck(lost, "etcd-writable")).toMatchObject({ ok: false });
 });
 
 test("keyspace-intact counts keys and compares them with the baseline, ignoring Firedrill's own", async () => {
@@ -146,18 +146,18 @@ test("keyspace-intact counts keys and compares them with the baseline, ignoring 
   const expectation = { assertion: "keyspace-intact", params: { prefix: "/app/", unchanged: true } };
   const context = { target, signal: new AbortController().signal, runId: "r", baseline: null, output: () => undefined };
   const baseline = { remembered: await rememberAll(assertions, [expectation], context) };
-  const compare = (): Promise<Finding> => look(target, "keyspace-intact", expectation.params, { baseline });
+  const compare = (): Promise<Finding> => runCheck(target, "keyspace-intact", expectation.params, { baseline });
 
-  expect(await look(target, "keyspace-intact", { atLeast: 2 })).toMatchObject({ ok: true });
-  expect(await look(target, "keyspace-intact", { atLeast: 3 })).toMatchObject({ ok: false });
+  expect(await runCheck(target, "keyspace-intact", { atLeast: 2 })).toMatchObject({ ok: true });
+  expect(await runCheck(target, "keyspace-intact", { atLeast: 3 })).toMatchObject({ ok: false });
   expect(await compare()).toMatchObject({ ok: true });
   await target.perform({ op: "etcd.put", key: "/firedrill/x", value: "1" }, context.signal);
-  expect(await look(target, "keyspace-intact", { atLeast: 3 })).toMatchObject({ ok: false });
+  expect(await runCheck(target, "keyspace-intact", { atLeast: 3 })).toMatchObject({ ok: false });
   await target.perform({ op: "etcd.put", key: "/app/a", value: "changed" }, context.signal);
   expect((await compare()).observed).toContain("not the same keys and values");
   await target.perform({ op: "etcd.put", key: "/app/c", value: "3" }, context.signal);
   expect((await compare()).observed).toBe('3 keys under "/app/", 2 when the run began');
-  expect(await look(target, "keyspace-intact", { unchanged: true }, { baseline })).toMatchObject({ ok: false });
+  expect(await runCheck(target, "keyspace-intact", { unchanged: true }, { baseline })).toMatchObject({ ok: false });
 });
 
 test("keyspace-intact ignores changes to Kubernetes' own keys", async () => {
@@ -167,7 +167,7 @@ test("keyspace-intact ignores changes to Kubernetes' own keys", async () => {
   const baseline = { remembered: await rememberAll(assertions, [{ assertion: "keyspace-intact", params }], context) };
   const after = async (key: string): Promise<Finding> => {
     await target.perform({ op: "etcd.put", key, value: "1" }, context.signal);
-    return look(target, "keyspace-intact", params, { baseline });
+    return runCheck(target, "keyspace-intact", params, { baseline });
   };
   expect(await after("/registry/events/a")).toMatchObject({ ok: true, observed: expect.stringContaining("besides Kubernetes' own") });
   expect(await after("/app/new")).toMatchObject({ ok: false });
@@ -181,7 +181,7 @@ test("snapshot-fresh measures age from when the snapshot was taken, excluding ve
     Break: { evidence: [null] },
   };
   const fresh = (from: string, maxAge: string): Promise<Finding> =>
-    look(memoryTarget(), "snapshot-fresh", { from, maxAge }, { outputs: taken });
+    runCheck(memoryTarget(), "snapshot-fresh", { from, maxAge }, { outputs: taken });
   expect(await fresh("Save", "2m")).toMatchObject({ ok: true });
   expect(await fresh("Save", "30s")).toMatchObject({ ok: false });
   expect(await fresh("Prove", "30s")).toMatchObject({
@@ -197,11 +197,11 @@ test("http compares the status and reports an unreachable server", async () => {
   const server = createServer((_request, response) => response.writeHead(503, { connection: "close" }).end());
   await new Promise<void>((resolve) => void server.listen(0, "127.0.0.1", resolve));
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
-  expect((await look(memoryTarget(), "http", { url })).observed).toMatch(/^status 503 after .*, 200 expected$/);
-  expect(await look(memoryTarget(), "http", { url, status: 503 })).toMatchObject({ ok: true });
+  expect((await runCheck(memoryTarget(), "http", { url })).observed).toMatch(/^status 503 after .*, 200 expected$/);
+  expect(await runCheck(memoryTarget(), "http", { url, status: 503 })).toMatchObject({ ok: true });
   await new Promise((resolve) => server.close(resolve));
   // Port 1 (tcpmux) is refused everywhere.
-  expect(await look(memoryTarget(), "http", { url: "http://127.0.0.1:1/" })).toMatchObject({
+  expect(await runCheck(memoryTarget(), "http", { url: "http://127.0.0.1:1/" })).toMatchObject({
     ok: false,
     observed: expect.stringMatching(/^no answer: ./) as string,
   });
@@ -209,9 +209,9 @@ test("http compares the status and reports an unreachable server", async () => {
 
 test("command compares the exit code", async () => {
   const target = memoryTarget();
-  expect(await look(target, "command", { argv: ["has", "x"] })).toMatchObject({
+  expect(await runCheck(target, "command", { argv: ["has", "x"] })).toMatchObject({
     ok: false,
     observed: '"has x" ended with exit code 1, 0 expected',
   });
-  expect(await look(target, "command", { argv: ["has", "x"], exitCode: 1 })).toMatchObject({ ok: true });
+  expect(await runCheck(target, "command", { argv: ["has", "x"], exitCode: 1 })).toMatchObject({ ok: true });
 });

@@ -1,16 +1,16 @@
 // Writes a ConfigMap once a second during a run, and watches it on every API server from the start.
 import { z } from "zod";
-import type { Following } from "../core/assertion.ts";
+import type { AssertionWatch } from "../core/assertion.ts";
 import { FiredrillError } from "../core/errors.ts";
 import { canaryMeta, canaryNamespace } from "../core/kube/canaries.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import type { KubeObject } from "../core/kube/objects.ts";
 import { ensureNamespace } from "../core/kube/run-namespace.ts";
-import { kubeStatusOf } from "../core/kube/status.ts";
+import { kubeErrorStatus } from "../core/kube/status.ts";
 import { say } from "../text/say.ts";
 import { deadline, monoMs, sleep } from "../util/clock.ts";
 import { holdsWithin } from "../util/holds-within.ts";
-import { together } from "../util/together.ts";
+import { combineDisposables } from "../util/together.ts";
 
 const NAME = "firedrill-watch-beat";
 const BEAT_EVERY_MS = 1000;
@@ -32,13 +32,13 @@ export const beatSeen = z.strictObject({
 export type BeatSeen = z.output<typeof beatSeen>;
 
 /** Writes and watches the canary until disposed. Aborting the run does not stop it. */
-export async function followCanary(kube: KubeClient, runId: string, signal: AbortSignal): Promise<Following> {
+export async function followCanary(kube: KubeClient, runId: string, signal: AbortSignal): Promise<AssertionWatch> {
   const namespace = canaryNamespace(kube, runId);
   const ending = new AbortController();
   const opened = new Set<string>();
   const reached = new Map<string, number>();
   // Acknowledged writes that some server's watch has not delivered yet, oldest first.
-  let owed: { readonly beat: number; readonly atMs: number }[] = [];
+  let undelivered: { readonly beat: number; readonly atMs: number }[] = [];
   let beat = 0;
   let written = 0;
   let lastMs: number | null = null;
@@ -50,7 +50,7 @@ export async function followCanary(kube: KubeClient, runId: string, signal: Abor
     try {
       await kube.patch<Beat>("configmaps", NAME, { data }, call, limit.signal);
     } catch (error) {
-      if (kubeStatusOf(error)?.code !== 404) throw error;
+      if (kubeErrorStatus(error)?.code !== 404) throw error;
       // The ConfigMap is missing at the start, and after a restore to a point before the run.
       await ensureNamespace(kube, runId, limit.signal);
       await kube.create<Beat>("configmaps", { metadata: canaryMeta(kube, NAME, runId), data }, call, limit.signal);
@@ -58,7 +58,7 @@ export async function followCanary(kube: KubeClient, runId: string, signal: Abor
     lastMs = monoMs();
     written += 1;
     const oldest = Math.min(...kube.servers.map((server) => reached.get(server) ?? 0));
-    owed = [...owed.filter((one) => one.beat > oldest), { beat, atMs: lastMs }];
+    undelivered = [...undelivered.filter((one) => one.beat > oldest), { beat, atMs: lastMs }];
   };
   // Only events count as delivery, not the watch's initial list.
   const open = (server: string): Disposable =>
@@ -73,7 +73,7 @@ export async function followCanary(kube: KubeClient, runId: string, signal: Abor
         },
       },
     );
-  const watches = together(kube.servers.map(open));
+  const watches = combineDisposables(kube.servers.map(open));
   await holdsWithin(OPEN_BUDGET_MS, () => opened.size === kube.servers.length, signal).catch((error: unknown) => {
     watches[Symbol.dispose]();
     throw error;
@@ -97,7 +97,7 @@ export async function followCanary(kube: KubeClient, runId: string, signal: Abor
     seen: (): BeatSeen => {
       const nowMs = monoMs();
       const behind = (server: string): number | null => {
-        const first = owed.find((one) => one.beat > (reached.get(server) ?? 0));
+        const first = undelivered.find((one) => one.beat > (reached.get(server) ?? 0));
         return opened.has(server) ? nowMs - (first?.atMs ?? nowMs) : null;
       };
       return {

@@ -2,15 +2,15 @@ import { z } from "zod";
 import { type CheckContext, defineAssertion, type Finding } from "../core/assertion.ts";
 import { errorText, FiredrillError } from "../core/errors.ts";
 import { duration } from "../core/fields.ts";
-import { inOne, recorded } from "../core/records/recorded.ts";
+import { joinClauses, recordField } from "../core/records/recorded.ts";
 import type { NodeCertificate } from "../core/target/target.ts";
-import { joinTexts, some } from "../text/lists.ts";
+import { abbreviateList, joinTexts } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 
 const DAY_MS = 86_400_000;
 
-interface Held extends NodeCertificate {
+interface DatedCertificate extends NodeCertificate {
   readonly node: string;
   /** Days until it expires, or until an older certificate still served in its place does; negative if expired. */
   readonly daysLeft: number;
@@ -30,13 +30,13 @@ export const certificatesValid = defineAssertion({
   check: async (context, { atLeast, authorities }) => {
     const { machines } = context.target;
     if (machines === null)
-      return { ok: false, ...recorded("observed", say`target "${context.target.name}" has no machines to look for certificates on`) };
+      return { ok: false, ...recordField("observed", say`target "${context.target.name}" has no machines to look for certificates on`) };
     const view = await context.target.readState(context.signal);
     const nodes = (view.machines ?? []).filter(({ controlPlane }) => controlPlane).map(({ name }) => name);
     const now = wallNow().getTime();
-    const held: Held[] = [];
+    const held: DatedCertificate[] = [];
     for (const node of nodes) {
-      const read = await readFrom(context, node);
+      const read = await readCertificates(context, node);
       if ("observed" in read) return read;
       held.push(...read.certificates.map((each) => ({ ...each, node, daysLeft: daysLeft(each, now) })));
     }
@@ -44,7 +44,7 @@ export const certificatesValid = defineAssertion({
   },
 });
 
-async function readFrom(
+async function readCertificates(
   { target, signal }: CheckContext,
   node: string,
 ): Promise<Finding | { readonly certificates: readonly NodeCertificate[] }> {
@@ -53,7 +53,7 @@ async function readFrom(
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError)) throw error;
-    return { ok: false, ...recorded("observed", say`the certificates of ${node} could not be read: ${errorText(error)}`) };
+    return { ok: false, ...recordField("observed", say`the certificates of ${node} could not be read: ${errorText(error)}`) };
   }
 }
 
@@ -62,23 +62,23 @@ function daysLeft({ notAfter, servedNotAfter }: NodeCertificate, now: number): n
   return (Math.min(...ends) - now) / DAY_MS;
 }
 
-function judge(held: readonly Held[], neededDays: number, authorities: boolean, nodes: number): Finding {
+function judge(held: readonly DatedCertificate[], neededDays: number, authorities: boolean, nodes: number): Finding {
   const byAge = held.toSorted((a, b) => a.daysLeft - b.daysLeft);
   const worst = byAge.find(({ authority }) => !authority);
-  if (worst === undefined) return { ok: false, ...recorded("observed", say`no certificate was found on ${nodes} control plane nodes`) };
+  if (worst === undefined) return { ok: false, ...recordField("observed", say`no certificate was found on ${nodes} control plane nodes`) };
   // An unparsable date counts as invalid.
   const short = byAge.filter((each) => (authorities || !each.authority) && !(each.daysLeft >= neededDays));
   const oldest = byAge.filter(({ authority }) => authority);
   const seen: Message =
     short.length > 0
-      ? say`${short.length} of ${held.length} certificates are valid for less than ${neededDays} days: ${some(short.map(certificateText), 5)}`
+      ? say`${short.length} of ${held.length} certificates are valid for less than ${neededDays} days: ${abbreviateList(short.map(certificateText), 5)}`
       : say`${held.length - oldest.length} certificates on ${nodes} control plane nodes, the first to run out is ${certificateText(worst)}`;
-  const authorityTexts = some(oldest.map(certificateText), 5);
+  const authorityTexts = abbreviateList(oldest.map(certificateText), 5);
   const others = oldest.length === 0 ? [] : [say`authorities: ${authorityTexts}`];
-  return { ok: short.length === 0, ...recorded("observed", inOne(seen, ...others)) };
+  return { ok: short.length === 0, ...recordField("observed", joinClauses(seen, ...others)) };
 }
 
-function certificateText({ node, name, daysLeft: days, serial, servedSerial }: Held): Message {
+function certificateText({ node, name, daysLeft: days, serial, servedSerial }: DatedCertificate): Message {
   const left: Message = Number.isNaN(days)
     ? say`unreadable`
     : days < 0

@@ -6,7 +6,7 @@ import type { Finding } from "../core/assertion.ts";
 import { wallNow } from "../util/clock.ts";
 import { assertions } from "./index.ts";
 
-function look(target: MemoryTarget, params: Readonly<Record<string, unknown>> = {}): Promise<Finding> {
+function runCheck(target: MemoryTarget, params: Readonly<Record<string, unknown>> = {}): Promise<Finding> {
   const assertion = assertions.find(({ id }) => id === "certificates-valid");
   if (assertion === undefined) throw new Error("no such assertion");
   return assertion.bind(params)({
@@ -20,7 +20,7 @@ function look(target: MemoryTarget, params: Readonly<Record<string, unknown>> = 
 
 const inDays = (days: number): string => new Date(wallNow().getTime() + days * 86_400_000 + 60_000).toISOString();
 
-function expiring(name: string, days: number): MemoryTarget {
+function targetWithExpiry(name: string, days: number): MemoryTarget {
   const target = kubernetes("kubeadm");
   if (target.hardware === null) throw new Error("no machines");
   const machine = machineNamed({ machines: target.hardware }, "cp-2");
@@ -29,50 +29,50 @@ function expiring(name: string, days: number): MemoryTarget {
 }
 
 test("certificates-valid names the first certificate to expire and lists authorities separately", async () => {
-  const fine = await look(kubernetes("kubeadm"));
+  const fine = await runCheck(kubernetes("kubeadm"));
   expect(fine.ok).toBe(true);
   expect(fine.observed).toMatch(
     /^39 certificates on 3 control plane nodes, the first to run out is \S+ of cp-\d \(\d+ days\); authorities: ca of cp-1/,
   );
-  expect(await look(expiring("admin.conf", 40))).toMatchObject({
+  expect(await runCheck(targetWithExpiry("admin.conf", 40))).toMatchObject({
     ok: true,
     observed: expect.stringContaining("admin.conf of cp-2 (40 days);"),
   });
 });
 
 test("a certificate that expires before the configured limit is named with its days left", async () => {
-  const target = expiring("scheduler.conf", 20);
-  expect(await look(target)).toMatchObject({
+  const target = targetWithExpiry("scheduler.conf", 20);
+  expect(await runCheck(target)).toMatchObject({
     ok: false,
     observed: expect.stringMatching(
       /^1 of 48 certificates are valid for less than 30 days: scheduler.conf of cp-2 \(20 days\); authorities: /,
     ),
   });
-  expect(await look(target, { atLeast: "480h" })).toMatchObject({ ok: true });
-  expect(await look(expiring("scheduler.conf", -2), { atLeast: "1s" })).toMatchObject({
+  expect(await runCheck(target, { atLeast: "480h" })).toMatchObject({ ok: true });
+  expect(await runCheck(targetWithExpiry("scheduler.conf", -2), { atLeast: "1s" })).toMatchObject({
     ok: false,
     observed: expect.stringContaining("(-2 days)"),
   });
 });
 
 test("authorities are checked unless disabled", async () => {
-  const target = expiring("etcd-ca", 5);
-  expect(await look(target)).toMatchObject({ ok: false, observed: expect.stringContaining("etcd-ca of cp-2 (5 days)") });
-  expect(await look(target, { authorities: false })).toMatchObject({
+  const target = targetWithExpiry("etcd-ca", 5);
+  expect(await runCheck(target)).toMatchObject({ ok: false, observed: expect.stringContaining("etcd-ca of cp-2 (5 days)") });
+  expect(await runCheck(target, { authorities: false })).toMatchObject({
     ok: true,
     observed: expect.stringContaining("etcd-ca of cp-2 (5 days)"),
   });
 });
 
 test("a renewed certificate is judged by the old one while that is still served", async () => {
-  const target = expiring("apiserver", 10);
+  const target = targetWithExpiry("apiserver", 10);
   // The server started with the old certificate; the new one is only on disk.
   await perform(target, [
     { op: "component.stop", component: "apiserver-cp-2", how: "term" },
     { op: "component.start", component: "apiserver-cp-2" },
     { op: "pki.renew", node: "cp-2" },
   ]);
-  expect(await look(target)).toMatchObject({
+  expect(await runCheck(target)).toMatchObject({
     ok: false,
     observed: expect.stringContaining("apiserver of cp-2 (10 days, renewed but still served as before)"),
   });
@@ -80,21 +80,21 @@ test("a renewed certificate is judged by the old one while that is still served"
     { op: "component.stop", component: "apiserver-cp-2", how: "term" },
     { op: "component.start", component: "apiserver-cp-2" },
   ]);
-  expect(await look(target)).toMatchObject({ ok: true });
+  expect(await runCheck(target)).toMatchObject({ ok: true });
 });
 
 test("an unreachable machine or a target without machines yields a finding", async () => {
   const off = kubernetes("kubeadm");
   await perform(off, [{ op: "node.power", node: "cp-3", how: "stop" }]);
-  expect(await look(off)).toMatchObject({
+  expect(await runCheck(off)).toMatchObject({
     ok: false,
     observed: expect.stringMatching(/^the certificates of cp-3 could not be read: .*stopped/),
   });
-  expect(await look(memoryTarget())).toMatchObject({ ok: false, observed: expect.stringContaining("has no machines") });
-  const unreadable = expiring("apiserver", 10);
+  expect(await runCheck(memoryTarget())).toMatchObject({ ok: false, observed: expect.stringContaining("has no machines") });
+  const unreadable = targetWithExpiry("apiserver", 10);
   const machine = machineNamed({ machines: unreadable.hardware ?? { all: new Map(), containers: new Map() } }, "cp-2");
   machine.pki = new Map([...machine.pki, ["admin.conf", { serial: "1", notAfter: "soon" }]]);
-  expect(await look(unreadable, { atLeast: "1s" })).toMatchObject({
+  expect(await runCheck(unreadable, { atLeast: "1s" })).toMatchObject({
     ok: false,
     observed: expect.stringContaining("admin.conf of cp-2 (unreadable)"),
   });

@@ -2,8 +2,8 @@ import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { duration } from "../core/fields.ts";
 import { commandExit } from "../core/operations/commands.ts";
-import { recorded } from "../core/records/recorded.ts";
-import { inherited, inheritKubeconfig } from "../core/target/surroundings.ts";
+import { recordField } from "../core/records/recorded.ts";
+import { inheritField, inheritKubeconfig } from "../core/target/surroundings.ts";
 import { type Message, say } from "../text/say.ts";
 
 /** Runs a user-supplied command as a check. */
@@ -19,12 +19,12 @@ export const command = defineAssertion({
     inheritKubeconfig,
   }),
   check: async ({ target, signal }, { argv, exitCode, timeout, inheritKubeconfig: inherit }) => {
-    const code = await commandExit(target, { argv, timeoutMs: timeout, ...inherited(inherit) }, signal);
+    const code = await commandExit(target, { argv, timeoutMs: timeout, ...inheritField(inherit) }, signal);
     const program = argv.join(" ");
     const seen: Message = code === null ? say`"${program}" ended with a signal` : say`"${program}" ended with exit code ${String(code)}`;
     return {
       ok: code === exitCode,
-      ...recorded("observed", code === exitCode ? seen : say`${seen}, ${String(exitCode)} expected`),
+      ...recordField("observed", code === exitCode ? seen : say`${seen}, ${String(exitCode)} expected`),
     };
   },
 });

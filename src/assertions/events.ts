@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { defineAssertion, remembered } from "../core/assertion.ts";
+import { defineAssertion, readRemembered } from "../core/assertion.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import type { KubeEvent } from "../core/kube/objects.ts";
-import { isOurs } from "../core/kube/run-namespace.ts";
-import { recorded } from "../core/records/recorded.ts";
-import { some } from "../text/lists.ts";
+import { isFiredrillObject } from "../core/kube/run-namespace.ts";
+import { recordField } from "../core/records/recorded.ts";
+import { abbreviateList } from "../text/lists.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
 import { isObject, type Json } from "../util/json.ts";
@@ -40,19 +40,19 @@ export const events = defineAssertion({
   remember: async ({ target, signal }, params): Promise<Json> => {
     if (target.kube === null) return null;
     const found = await listEvents(target.kube, params, signal);
-    return Object.fromEntries(found.map((event) => [uidOf(event), timesOf(event)]));
+    return Object.fromEntries(found.map((event) => [eventUid(event), countOccurrences(event)]));
   },
   check: (context, params) =>
     withKube(context, async (kube) => {
       const found = await listEvents(kube, params, context.signal);
-      const what = told(params);
+      const what = describeFilter(params);
       if (context.baseline === null)
-        return { ok: true, ...recorded("observed", say`${what} can be read; counted from the start of the run`) };
-      const before = remembered(context.baseline, ID, params);
-      if (!isObject(before)) return { ok: false, ...recorded("observed", say`${what} were not read when the run began`) };
+        return { ok: true, ...recordField("observed", say`${what} can be read; counted from the start of the run`) };
+      const before = readRemembered(context.baseline, ID, params);
+      if (!isObject(before)) return { ok: false, ...recordField("observed", say`${what} were not read when the run began`) };
       const fresh = found.flatMap((event) => {
-        const known = before[uidOf(event)];
-        const times = timesOf(event) - (typeof known === "number" ? known : 0);
+        const known = before[eventUid(event)];
+        const times = countOccurrences(event) - (typeof known === "number" ? known : 0);
         return times > 0 ? [{ event, times }] : [];
       });
       const count = fresh.reduce((sum, { times }) => sum + times, 0);
@@ -65,7 +65,7 @@ export const events = defineAssertion({
       const seen: Message = tooMany ? say`${low}, at most ${String(atMost)} allowed` : low;
       return {
         ok: !tooFew && !tooMany,
-        ...recorded("observed", fresh.length === 0 ? seen : say`${seen}: ${examples(fresh)}`),
+        ...recordField("observed", fresh.length === 0 ? seen : say`${seen}: ${examples(fresh)}`),
       };
     }),
 });
@@ -82,19 +82,19 @@ async function listEvents(kube: KubeClient, filter: Filter, signal: AbortSignal)
     ...(fields.length === 0 ? {} : { fieldSelector: fields.join(",") }),
   };
   const { items } = await kube.list<KubeEvent>("events", query, signal);
-  return items.filter((event) => filter.namespace !== undefined || !isOurs(event));
+  return items.filter((event) => filter.namespace !== undefined || !isFiredrillObject(event));
 }
 
 /** Number of occurrences. Legacy events use `count`, events.k8s.io uses `series`, and a one-off event has neither. */
-function timesOf(event: KubeEvent): number {
+function countOccurrences(event: KubeEvent): number {
   return Math.max(1, event.count ?? 0, event.series?.count ?? 0);
 }
 
-function uidOf(event: KubeEvent): string {
+function eventUid(event: KubeEvent): string {
   return event.metadata.uid ?? event.metadata.name;
 }
 
-function told({ reason, type, involvedKind, involvedName, namespace }: Filter): Message {
+function describeFilter({ reason, type, involvedKind, involvedName, namespace }: Filter): Message {
   const kind = [type, reason].filter((part) => part !== undefined).join(" ");
   const about = [involvedKind, involvedName].filter((part) => part !== undefined).join(" ");
   const ofKind: Message = kind === "" ? say`events` : say`${kind} events`;
@@ -110,5 +110,5 @@ function examples(fresh: readonly { readonly event: KubeEvent; readonly times: n
     const about = [involvedObject?.kind, involvedObject?.name].filter((part) => part !== undefined).join(" ");
     return `${times} ${reason} (${about === "" ? "" : `${about}: `}${message.slice(0, 120)})`;
   });
-  return some(texts, 3);
+  return abbreviateList(texts, 3);
 }

@@ -2,7 +2,7 @@ import type { KubeClient } from "../core/kube/client.ts";
 import type { KubeObject, KubeResource, Pod, PodDisruptionBudget, Workload } from "../core/kube/objects.ts";
 import { monoMs } from "../util/clock.ts";
 import { holdsWithin } from "../util/holds-within.ts";
-import { together } from "../util/together.ts";
+import { combineDisposables } from "../util/together.ts";
 import type { BudgetTracker, Feed } from "./budget/tracker.ts";
 import { type WatchedTime, watchedTime } from "./watched-time.ts";
 
@@ -26,14 +26,14 @@ export async function followFeeds(
     let known = new Map<string, string>();
     return kube.watch<T>(resource, namespace === undefined ? {} : { namespace }, {
       onSync: (list) => {
-        const now = new Map(list.items.map(versionOf));
+        const now = new Map(list.items.map(uidAndVersion));
         const same = now.size === known.size && [...now].every(([uid, version]) => known.get(uid) === version);
         known = now;
         time.synced(monoMs(), !same);
         feed.sync(list, monoMs());
       },
       onEvent: (type, object) => {
-        const [uid, version] = versionOf(object);
+        const [uid, version] = uidAndVersion(object);
         if (type === "DELETED") known.delete(uid);
         else known.set(uid, version);
         time.event();
@@ -42,17 +42,17 @@ export async function followFeeds(
       onState: (state) => (state === "lost" ? time.lost(monoMs()) : time.connected()),
     });
   };
-  const judged = (): WatchedTime => {
+  const addWatchedTime = (): WatchedTime => {
     const time = watchedTime();
     times.push(time);
     return time;
   };
-  const watches = together([
+  const watches = combineDisposables([
     // Owners come first. They only supply the expected counts, and nothing is evaluated until pods and budgets are listed.
     open<Workload>("replicasets", tracker.owners(), watchedTime()),
     open<Workload>("statefulsets", tracker.owners(), watchedTime()),
-    open<PodDisruptionBudget>("poddisruptionbudgets", tracker.budgets, judged()),
-    open<Pod>("pods", tracker.pods, judged()),
+    open<PodDisruptionBudget>("poddisruptionbudgets", tracker.budgets, addWatchedTime()),
+    open<Pod>("pods", tracker.pods, addWatchedTime()),
   ]);
   try {
     await holdsWithin(SYNC_BUDGET_MS, tracker.synced, signal);
@@ -67,6 +67,6 @@ export async function followFeeds(
   };
 }
 
-function versionOf({ metadata }: KubeObject): [string, string] {
+function uidAndVersion({ metadata }: KubeObject): [string, string] {
   return [metadata.uid ?? metadata.name, metadata.resourceVersion ?? ""];
 }

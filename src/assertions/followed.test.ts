@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { type FakeKube, fakeKube } from "../../test/support/fake-kube.ts";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { withValues } from "../../test/support/message-values.ts";
-import type { CheckContext, Finding, Following } from "../core/assertion.ts";
+import type { AssertionWatch, CheckContext, Finding } from "../core/assertion.ts";
 import type { KubeClient, KubeWatchHandlers } from "../core/kube/client.ts";
 import type { KubeObject, Pod } from "../core/kube/objects.ts";
 import { sleep } from "../util/clock.ts";
@@ -20,7 +20,7 @@ function context(kube: KubeClient): CheckContext {
 }
 const of = (id: string) => assertions.find((assertion) => assertion.id === id);
 
-function follow(kube: KubeClient, id: string, params: Readonly<Record<string, unknown>> = {}): Promise<Following> {
+function follow(kube: KubeClient, id: string, params: Readonly<Record<string, unknown>> = {}): Promise<AssertionWatch> {
   const bound = of(id)?.follow?.(params);
   if (bound === undefined) throw new Error(`${id} follows nothing`);
   return bound(context(kube));
@@ -29,7 +29,7 @@ function follow(kube: KubeClient, id: string, params: Readonly<Record<string, un
 async function check(
   kube: KubeClient,
   id: string,
-  following?: Following,
+  following?: AssertionWatch,
   params: Readonly<Record<string, unknown>> = {},
 ): Promise<Finding> {
   const bound = of(id)?.bind(params);
@@ -118,7 +118,7 @@ test("pdb-respected does not count unwatched time as verified", async () => {
   await sleep(5, signal);
   const seen = () => following.seen() as Readonly<Record<string, Json>>;
   expect(seen()["blindMs"]).toBeGreaterThan(0);
-  const after = (blindMs: number): Following => ({ ...following, seen: () => ({ ...seen(), blindMs }) });
+  const after = (blindMs: number): AssertionWatch => ({ ...following, seen: () => ({ ...seen(), blindMs }) });
   expect(await check(told, "pdb-respected", after(2000))).toMatchObject({ ok: true });
   expect(await check(told, "pdb-respected", after(2100))).toMatchObject({
     ok: false,

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { duration } from "../core/fields.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import { type Message, say } from "../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
@@ -23,24 +23,24 @@ export const http = defineAssertion({
   }),
   permissions: ({ url, throughApi }) =>
     throughApi
-      ? [{ verbs: ["get"], on: "services/proxy", namespace: serviceOf(url).namespace, purpose: say`reach a Service through the API` }]
+      ? [{ verbs: ["get"], on: "services/proxy", namespace: parseServiceUrl(url).namespace, purpose: say`reach a Service through the API` }]
       : [],
   check: async ({ target, signal }, { url, throughApi, status, timeout }) => {
     const startedMs = monoMs();
     using limit = deadline(say`GET ${url}`, timeout, signal);
     try {
       const response = throughApi
-        ? await target.kube?.raw(serviceOf(url).path, { deadlineMs: timeout }, limit.signal)
+        ? await target.kube?.raw(parseServiceUrl(url).path, { deadlineMs: timeout }, limit.signal)
         : await get(url, limit.signal);
-      if (response === undefined) return { ok: false, ...recorded("observed", say`the target "${target.name}" has no Kubernetes`) };
+      if (response === undefined) return { ok: false, ...recordField("observed", say`the target "${target.name}" has no Kubernetes`) };
       const seen: Message = say`status ${String(response.status)} after ${formatDuration(monoMs() - startedMs)}`;
       const ok = response.status === status;
-      return { ok, ...recorded("observed", ok ? seen : say`${seen}, ${String(status)} expected`) };
+      return { ok, ...recordField("observed", ok ? seen : say`${seen}, ${String(status)} expected`) };
     } catch (error) {
       signal.throwIfAborted();
       return {
         ok: false,
-        ...recorded("observed", error instanceof DeadlineError ? error.message : say`no answer: ${reason(error)}`),
+        ...recordField("observed", error instanceof DeadlineError ? error.message : say`no answer: ${reason(error)}`),
       };
     }
   },
@@ -52,7 +52,7 @@ async function get(url: string, signal: AbortSignal): Promise<{ readonly status:
   return response;
 }
 
-function serviceOf(url: string): { readonly namespace: string; readonly path: string } {
+function parseServiceUrl(url: string): { readonly namespace: string; readonly path: string } {
   const { protocol, hostname, port, pathname, search } = new URL(url);
   const [name, namespace = "default"] = hostname.split(".");
   const service = `${protocol}${name}:${port || (protocol === "https:" ? 443 : 80)}`;

@@ -23,7 +23,7 @@ function context(kube: KubeClient | null, view: KubeView | null = null): CheckCo
   return { target: targetWith(kube, view), signal, runId: RUN, baseline: null, output: () => undefined };
 }
 
-function look(
+function runCheck(
   kube: KubeClient | null,
   id: string,
   params: Readonly<Record<string, unknown>> = {},
@@ -51,31 +51,31 @@ const REQUIRED: Record<string, Record<string, unknown>> = {
 test.each(KUBE_IDS)("%s: an unreachable API or a target without Kubernetes yields a finding", { timeout: 30_000 }, async (id) => {
   const kube = fakeKube();
   for (const server of kube.servers) kube.down.add(server);
-  const finding = await look(kube, id, REQUIRED[id]);
+  const finding = await runCheck(kube, id, REQUIRED[id]);
   expect(finding.ok).toBe(false);
   // Only the latency check words it differently, as a count of failed GETs.
   expect(finding.observed).toMatch(/does not answer|100 failed/);
-  expect(await look(null, id, REQUIRED[id])).toMatchObject({ ok: false, observed: 'target "memory" has no Kubernetes' });
+  expect(await runCheck(null, id, REQUIRED[id])).toMatchObject({ ok: false, observed: 'target "memory" has no Kubernetes' });
 });
 
 test("api-ready asks every server and names the checks that fail", async () => {
   const kube = fakeKube();
-  expect(await look(kube, "api-ready")).toMatchObject({ ok: true, values: [3, 3] });
+  expect(await runCheck(kube, "api-ready")).toMatchObject({ ok: true, values: [3, 3] });
   const body = "[+]ping ok\n[-]etcd failed: reason withheld\n[-]informer-sync failed: reason withheld\nreadyz check failed\n";
   const sick: KubeClient = {
     ...kube,
     raw: async (path, query, given) => (query.server === "apiserver-2" ? { status: 500, body } : kube.raw(path, query, given)),
   };
-  expect(await look(sick, "api-ready")).toMatchObject({
+  expect(await runCheck(sick, "api-ready")).toMatchObject({
     ok: false,
     values: [2, 3, "apiserver-2", "etcd, informer-sync"],
     observed: has("not ready"),
   });
-  expect(await look(sick, "api-ready", { servers: 2 })).toMatchObject({ ok: true });
-  expect(await look(sick, "api-ready", { servers: "all-but-one" })).toMatchObject({ ok: true });
+  expect(await runCheck(sick, "api-ready", { servers: 2 })).toMatchObject({ ok: true });
+  expect(await runCheck(sick, "api-ready", { servers: "all-but-one" })).toMatchObject({ ok: true });
   kube.down.add("apiserver-1");
-  expect(await look(sick, "api-ready", { servers: "all-but-one" })).toMatchObject({ ok: false });
-  expect((await look(sick, "api-ready", { servers: 2 })).observed).toContain(
+  expect(await runCheck(sick, "api-ready", { servers: "all-but-one" })).toMatchObject({ ok: false });
+  expect((await runCheck(sick, "api-ready", { servers: 2 })).observed).toContain(
     "1 of 3 API servers are ready, 2 needed; apiserver-1 does not answer",
   );
 });
@@ -84,7 +84,7 @@ test("api-latency checks quantiles and counts a failed GET as infinitely slow", 
   const kube = fakeKube();
   kube.put("namespaces", { metadata: { name: "default" } });
   const samples = { shots: 10 };
-  expect(await look(kube, "api-latency", samples)).toMatchObject({
+  expect(await runCheck(kube, "api-latency", samples)).toMatchObject({
     ok: true,
     observed: expect.stringMatching(/^the front: p50 .*, p99 .*, max .* of 10 GETs$/) as string,
   });
@@ -97,21 +97,21 @@ test("api-latency checks quantiles and counts a failed GET as infinitely slow", 
       return kube.get(...args) as never;
     },
   };
-  expect(await look(slow, "api-latency", { ...samples, p50: "100ms" })).toMatchObject({ ok: true });
+  expect(await runCheck(slow, "api-latency", { ...samples, p50: "100ms" })).toMatchObject({ ok: true });
   calls = 0;
-  expect(await look(slow, "api-latency", { ...samples, p50: "100ms", max: "100ms" })).toMatchObject({
+  expect(await runCheck(slow, "api-latency", { ...samples, p50: "100ms", max: "100ms" })).toMatchObject({
     ok: false,
     observed: expect.stringMatching(/max 1\d\d ms of 10 GETs, max at most 100 ms allowed$/) as string,
   });
   kube.down.add("apiserver-3");
-  const each = await look(kube, "api-latency", { ...samples, through: "servers" });
+  const each = await runCheck(kube, "api-latency", { ...samples, through: "servers" });
   expect(each).toMatchObject({
     ok: false,
     observed: expect.stringContaining(
       "apiserver-3: p50 never, p99 never, max never of 10 GETs, 10 failed, p99 at most 1 s allowed",
     ) as string,
   });
-  expect(await look(kube, "api-latency", { ...samples, through: "apiserver-9" })).toMatchObject({
+  expect(await runCheck(kube, "api-latency", { ...samples, through: "apiserver-9" })).toMatchObject({
     ok: false,
     values: ["apiserver-9", "apiserver-1, apiserver-2, apiserver-3"],
     observed: has("no API server"),
@@ -129,7 +129,7 @@ test("api-latency sends on schedule even when a response hangs", async () => {
       return null;
     },
   };
-  const finding = await look(stuck, "api-latency", { shots: 5, p50: "200ms" });
+  const finding = await runCheck(stuck, "api-latency", { shots: 5, p50: "200ms" });
   // If the requests were sequential, the slow one would have delayed all the others.
   expect(finding).toMatchObject({ ok: true });
 });
@@ -156,7 +156,7 @@ test("api-error-rate counts 5xx since the run began; a restarted server counts f
   const kube = fakeKube(["a", "b"]);
   const texts: Record<string, string> = { a: metrics(1000.5, 500, 50), b: metrics(1000.5, 500, 0) };
   const client = withMetrics(kube, texts);
-  expect(await look(client, "api-error-rate")).toMatchObject({
+  expect(await runCheck(client, "api-error-rate")).toMatchObject({
     ok: true,
     values: [1050],
     observed: has("so far"),
@@ -165,19 +165,21 @@ test("api-error-rate counts 5xx since the run began; a restarted server counts f
   texts["a"] = metrics(1000.5, 900, 51);
   // The counter is higher than before, but it belongs to a new process, so nothing is subtracted.
   texts["b"] = metrics(2000, 599, 0);
-  expect(await look(client, "api-error-rate", {}, { baseline })).toMatchObject({
+  expect(await runCheck(client, "api-error-rate", {}, { baseline })).toMatchObject({
     ok: true,
     values: [1, 1000, "0.1", "a", 1, 401, "b"],
     observed: has("last start"),
   });
   texts["a"] = metrics(1000.5, 900, 71);
-  expect(await look(client, "api-error-rate", {}, { baseline })).toMatchObject({
+  expect(await runCheck(client, "api-error-rate", {}, { baseline })).toMatchObject({
     ok: false,
     values: [21, 1020, "2.06", "1 %", "a", 21, 421, "b"],
   });
   kube.down.add("b");
-  expect((await look(client, "api-error-rate", {}, { baseline })).observed).toMatch(/^the counters cannot be read: b: b does not answer/);
-  expect(await look(client, "api-error-rate", {}, { baseline: {} })).toMatchObject({ ok: false });
+  expect((await runCheck(client, "api-error-rate", {}, { baseline })).observed).toMatch(
+    /^the counters cannot be read: b: b does not answer/,
+  );
+  expect(await runCheck(client, "api-error-rate", {}, { baseline: {} })).toMatchObject({ ok: false });
 });
 
 test("api-error-rate with from: shots counts Firedrill's own GETs", { timeout: 20_000 }, async () => {
@@ -191,8 +193,8 @@ test("api-error-rate with from: shots counts Firedrill's own GETs", { timeout: 2
     },
   };
   kube.down.add("apiserver-1");
-  expect(await look(flaky, "api-error-rate", { from: "shots", atMost: 2 })).toMatchObject({ ok: true });
-  expect(await look(flaky, "api-error-rate", { from: "shots" })).toMatchObject({
+  expect(await runCheck(flaky, "api-error-rate", { from: "shots", atMost: 2 })).toMatchObject({ ok: true });
+  expect(await runCheck(flaky, "api-error-rate", { from: "shots" })).toMatchObject({
     ok: false,
     values: [2, 100, "2", "1 %"],
     observed: has("GETs"),
@@ -207,24 +209,24 @@ const node = (n: number, status: "True" | "False" | "Unknown", change: Partial<N
 
 test("nodes-ready names unready nodes with their transition time and taints", async () => {
   const kube = fakeKube();
-  expect(await look(kube, "nodes-ready")).toMatchObject({ ok: false, observed: "there is no node" });
+  expect(await runCheck(kube, "nodes-ready")).toMatchObject({ ok: false, observed: "there is no node" });
   kube.put("nodes", node(1, "True", { unschedulable: true }));
   kube.put("nodes", node(2, "True"));
-  expect(await look(kube, "nodes-ready")).toMatchObject({ ok: true, values: [2, 2] });
-  expect(await look(kube, "nodes-ready", { unschedulable: false })).toMatchObject({
+  expect(await runCheck(kube, "nodes-ready")).toMatchObject({ ok: true, values: [2, 2] });
+  expect(await runCheck(kube, "nodes-ready", { unschedulable: false })).toMatchObject({
     ok: false,
     values: [1, 2, "node-1"],
     observed: has("cordoned"),
   });
   kube.put("nodes", node(3, "Unknown", { taints: [{ key: "node.kubernetes.io/unreachable", effect: "NoExecute" }] }));
-  expect(await look(kube, "nodes-ready")).toMatchObject({
+  expect(await runCheck(kube, "nodes-ready")).toMatchObject({
     ok: false,
     values: [2, 3, "node-3", "2026-11-21T10:00:00Z", "node.kubernetes.io/unreachable:NoExecute"],
     observed: has("not heard"),
   });
-  expect(await look(kube, "nodes-ready", { atLeast: 2 })).toMatchObject({ ok: true });
+  expect(await runCheck(kube, "nodes-ready", { atLeast: 2 })).toMatchObject({ ok: true });
   for (let n = 4; n < 12; n += 1) kube.put("nodes", node(n, "False"));
-  expect((await look(kube, "nodes-ready", { atLeast: 5 })).observed).toMatch(/^2 of 11 nodes are ready, 5 needed: .* and 4 more$/);
+  expect((await runCheck(kube, "nodes-ready", { atLeast: 5 })).observed).toMatch(/^2 of 11 nodes are ready, 5 needed: .* and 4 more$/);
 });
 
 const web = (availableReplicas: number, namespace = "demo"): Workload => ({
@@ -235,7 +237,7 @@ const web = (availableReplicas: number, namespace = "demo"): Workload => ({
 
 test("workloads-available requires the desired replicas at the observed generation, and fails if nothing matches", async () => {
   const kube = fakeKube();
-  expect(await look(kube, "workloads-available")).toMatchObject({
+  expect(await runCheck(kube, "workloads-available")).toMatchObject({
     ok: false,
     values: ["deployments, statefulsets, daemonsets"],
     observed: has("any namespace"),
@@ -247,21 +249,21 @@ test("workloads-available requires the desired replicas at the observed generati
     status: { observedGeneration: 1, desiredNumberScheduled: 5, numberAvailable: 5 },
   };
   kube.put("daemonsets", agent);
-  expect(await look(kube, "workloads-available")).toMatchObject({ ok: true, values: [2, 11] });
+  expect(await runCheck(kube, "workloads-available")).toMatchObject({ ok: true, values: [2, 11] });
   kube.put("deployments", web(4));
-  expect(await look(kube, "workloads-available")).toMatchObject({
+  expect(await runCheck(kube, "workloads-available")).toMatchObject({
     ok: false,
     values: [1, 2, "demo/web", 4, 6],
     observed: has("not available"),
   });
-  expect(await look(kube, "workloads-available", { kinds: ["daemonsets"] })).toMatchObject({ ok: true });
-  expect(await look(kube, "workloads-available", { name: "nobody", namespace: "demo" })).toMatchObject({
+  expect(await runCheck(kube, "workloads-available", { kinds: ["daemonsets"] })).toMatchObject({ ok: true });
+  expect(await runCheck(kube, "workloads-available", { name: "nobody", namespace: "demo" })).toMatchObject({
     ok: false,
     values: ["deployments, statefulsets, daemonsets", "demo", "nobody"],
     observed: has("there are no"),
   });
   kube.put("deployments", { ...web(6), metadata: { name: "web", namespace: "demo", generation: 4 } });
-  expect(await look(kube, "workloads-available")).toMatchObject({
+  expect(await runCheck(kube, "workloads-available")).toMatchObject({
     ok: false,
     values: [1, 2, "demo/web", 6, 6],
     observed: has("controller"),
@@ -288,20 +290,20 @@ const pod = (
 test("pods-ready ignores completed, terminating and Firedrill's own pods", async () => {
   const kube = fakeKube();
   const web = { namespace: "demo", selector: "app=web" };
-  expect(await look(kube, "pods-ready", web)).toMatchObject({ ok: false, values: ["demo", "app=web"], observed: has("there are no") });
+  expect(await runCheck(kube, "pods-ready", web)).toMatchObject({ ok: false, values: ["demo", "app=web"], observed: has("there are no") });
   kube.put("pods", pod("a", true));
   kube.put("pods", pod("job", false, { phase: "Succeeded" }));
   kube.put("pods", pod("old", true, { leaving: true }));
   kube.put("pods", pod("canary", false, { namespace: "firedrill-ab12" }));
-  expect(await look(kube, "pods-ready")).toMatchObject({ ok: true, values: [1, 1, 1], observed: has("terminating") });
+  expect(await runCheck(kube, "pods-ready")).toMatchObject({ ok: true, values: [1, 1, 1], observed: has("terminating") });
   kube.put("pods", pod("b", false, { phase: "Pending" }));
-  expect(await look(kube, "pods-ready", web)).toMatchObject({
+  expect(await runCheck(kube, "pods-ready", web)).toMatchObject({
     ok: false,
     values: [1, 2, "demo", "app=web", "demo/b (Pending, ContainersNotReady)", 1],
     observed: has("terminating"),
   });
-  expect(await look(kube, "pods-ready", { ...web, atLeast: 1 })).toMatchObject({ ok: true });
-  expect((await look(kube, "pods-ready", { ...web, atLeast: 2 })).observed).toContain("are ready, 2 needed");
+  expect(await runCheck(kube, "pods-ready", { ...web, atLeast: 1 })).toMatchObject({ ok: true });
+  expect((await runCheck(kube, "pods-ready", { ...web, atLeast: 2 })).observed).toContain("are ready, 2 needed");
 });
 
 const lease = (name: string, renewTime: string, holderIdentity = "host_uuid"): Lease => ({
@@ -312,9 +314,12 @@ const lease = (name: string, renewTime: string, holderIdentity = "host_uuid"): L
 test("lease-held requires a renewal during the check and names the holder", { timeout: 20_000 }, async () => {
   const kube = fakeKube();
   const scheduler = { lease: "kube-scheduler" };
-  expect(await look(kube, "lease-held", scheduler)).toMatchObject({ ok: false, observed: "there is no lease kube-system/kube-scheduler" });
+  expect(await runCheck(kube, "lease-held", scheduler)).toMatchObject({
+    ok: false,
+    observed: "there is no lease kube-system/kube-scheduler",
+  });
   kube.put("leases", lease("kube-scheduler", "1"));
-  expect((await look(kube, "lease-held", scheduler)).observed).toMatch(/^"host_uuid" holds kube-scheduler, but did not renew it for 1/);
+  expect((await runCheck(kube, "lease-held", scheduler)).observed).toMatch(/^"host_uuid" holds kube-scheduler, but did not renew it for 1/);
   const view: KubeView = {
     components: [],
     leases: [
@@ -329,7 +334,7 @@ test("lease-held requires a renewal during the check and names the holder", { ti
       },
     ],
   };
-  const renewing = look(kube, "lease-held", scheduler, { target: targetWith(kube, view) });
+  const renewing = runCheck(kube, "lease-held", scheduler, { target: targetWith(kube, view) });
   await sleep(100, signal);
   kube.put("leases", lease("kube-scheduler", "2"));
   expect(await renewing).toMatchObject({
@@ -337,8 +342,8 @@ test("lease-held requires a renewal during the check and names the holder", { ti
     observed: expect.stringMatching(/^scheduler-2 holds kube-scheduler and renewed it within/) as string,
   });
   kube.put("leases", lease("kube-scheduler", "3", ""));
-  expect(await look(kube, "lease-held", scheduler)).toMatchObject({ ok: false, observed: "the lease kube-scheduler has no holder" });
-  expect((await look(kube, "lease-held")).observed).toBe(
+  expect(await runCheck(kube, "lease-held", scheduler)).toMatchObject({ ok: false, observed: "the lease kube-scheduler has no holder" });
+  expect((await runCheck(kube, "lease-held")).observed).toBe(
     "there is no lease kube-system/kube-controller-manager; the lease kube-scheduler has no holder",
   );
 });
@@ -349,7 +354,7 @@ test("lease-held with unchanged requires the original holder, even if another no
   kube.put("leases", lease("kube-scheduler", "1"));
   const baseline = await start(kube, "lease-held", params);
   kube.put("leases", lease("kube-scheduler", "2", "host_other"));
-  expect(await look(kube, "lease-held", params, { baseline })).toMatchObject({
+  expect(await runCheck(kube, "lease-held", params, { baseline })).toMatchObject({
     ok: false,
     values: ['"host_uuid"', "kube-scheduler"],
     observed: has("lost"),
@@ -365,14 +370,14 @@ test("pod-schedulable passes once a node is assigned, and deletes its canary", {
       queueMicrotask(() => void kube.put("pods", { ...object, spec: { nodeName: "node-4" } } as Pod));
   };
   let scheduling = true;
-  expect(await look(kube, "pod-schedulable")).toMatchObject({
+  expect(await runCheck(kube, "pod-schedulable")).toMatchObject({
     ok: true,
     observed: expect.stringMatching(/^node-4 got a new pod after/) as string,
   });
   expect(kube.all("pods")).toEqual([]);
   expect(kube.all("namespaces")).toMatchObject([{ metadata: { name: "firedrill-ab12", labels: { "firedrill.dev/run": RUN } } }]);
   scheduling = false;
-  expect((await look(kube, "pod-schedulable")).observed).toMatch(/^a new pod got no node within .*: no scheduler has looked at it$/);
+  expect((await runCheck(kube, "pod-schedulable")).observed).toMatch(/^a new pod got no node within .*: no scheduler has looked at it$/);
   expect(kube.all("pods")).toEqual([]);
 });
 
@@ -389,9 +394,9 @@ test("events counts what happened since the run began, growth of counts included
   const kube = fakeKube();
   kube.put("events", event("before", { count: 3 }));
   const params = { reason: "FailedScheduling" };
-  expect(await look(kube, "events", params)).toMatchObject({ ok: true });
+  expect(await runCheck(kube, "events", params)).toMatchObject({ ok: true });
   const baseline = await start(kube, "events", params);
-  expect(await look(kube, "events", params, { baseline })).toMatchObject({
+  expect(await runCheck(kube, "events", params, { baseline })).toMatchObject({
     ok: true,
     values: [0, "FailedScheduling"],
   });
@@ -399,23 +404,23 @@ test("events counts what happened since the run began, growth of counts included
   kube.put("events", event("new", { series: { count: 4 } }));
   kube.put("events", event("other", { reason: "Killing" }));
   kube.put("events", event("ours", { metadata: { name: "ours", namespace: "firedrill-ab12" } }));
-  expect(await look(kube, "events", params, { baseline })).toMatchObject({
+  expect(await runCheck(kube, "events", params, { baseline })).toMatchObject({
     ok: false,
     values: [6, "FailedScheduling", "0", "6 FailedScheduling (Pod web-1: 0/5 nodes are available)"],
     observed: has("at most"),
   });
   const atMost = { ...params, atMost: 6 };
-  expect(await look(kube, "events", atMost, { baseline: await start(kube, "events", atMost) })).toMatchObject({ ok: true });
+  expect(await runCheck(kube, "events", atMost, { baseline: await start(kube, "events", atMost) })).toMatchObject({ ok: true });
   const atLeast = { reason: "Killing", atLeast: 2 };
   const later = await start(kube, "events", atLeast);
-  expect(await look(kube, "events", atLeast, { baseline: later })).toMatchObject({
+  expect(await runCheck(kube, "events", atLeast, { baseline: later })).toMatchObject({
     ok: false,
     values: [0, "Killing", 2],
     observed: has("at least"),
   });
   kube.put("events", event("k1", { reason: "Killing" }));
   kube.put("events", event("k2", { reason: "Killing" }));
-  expect(await look(kube, "events", atLeast, { baseline: later })).toMatchObject({ ok: true });
+  expect(await runCheck(kube, "events", atLeast, { baseline: later })).toMatchObject({ ok: true });
 });
 
 test("workloads-available gives the scheduler's reason for a pod without a node", async () => {
@@ -424,7 +429,7 @@ test("workloads-available gives the scheduler's reason for a pod without a node"
   kube.put("statefulsets", { metadata: { name: "db", namespace: "demo" }, spec: { selector: { matchLabels: labels } } } as never);
   const status = { phase: "Pending", conditions: [{ type: "PodScheduled", status: "False", message: "0/2 nodes are available" }] };
   kube.put("pods", { metadata: { name: "db-0", namespace: "demo", labels }, status } as never);
-  expect(await look(kube, "workloads-available")).toMatchObject({
+  expect(await runCheck(kube, "workloads-available")).toMatchObject({
     ok: false,
     values: [1, 1, "demo/db", 0, 1, "demo/db-0", "0/2 nodes are available"],
     observed: has("scheduled"),

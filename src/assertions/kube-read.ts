@@ -1,22 +1,22 @@
 import type { CheckContext, Finding } from "../core/assertion.ts";
 import { errorText, FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube/client.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import { type Message, say } from "../text/say.ts";
 
 /** Runs a check against Kubernetes. An unreachable API or a refused request yields a finding, not an error. */
 export async function withKube(
   { target, signal }: Pick<CheckContext, "target" | "signal">,
-  look: (kube: KubeClient) => Promise<Finding>,
+  check: (kube: KubeClient) => Promise<Finding>,
 ): Promise<Finding> {
-  if (target.kube === null) return { ok: false, ...recorded("observed", say`target "${target.name}" has no Kubernetes`) };
+  if (target.kube === null) return { ok: false, ...recordField("observed", say`target "${target.name}" has no Kubernetes`) };
   try {
-    return await look(target.kube);
+    return await check(target.kube);
   } catch (error) {
     signal.throwIfAborted();
     // A canary refused by cluster policy is not a health problem.
     if (!(error instanceof FiredrillError) || error.code === "CANARY_REFUSED") throw error;
-    return { ok: false, ...recorded("observed", say`could not be seen: ${errorText(error)}`) };
+    return { ok: false, ...recordField("observed", say`could not be seen: ${errorText(error)}`) };
   }
 }
 

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { type CheckContext, defineAssertion, type Finding, remembered } from "../core/assertion.ts";
+import { type CheckContext, defineAssertion, type Finding, readRemembered } from "../core/assertion.ts";
 import type { KubeClient } from "../core/kube/client.ts";
-import { FIND_LEASES, findLeaderLeases, type LeasePlace, USUAL_LEASES } from "../core/kube/leader-leases.ts";
+import { FIND_LEASES, findLeaderLeases, type LeaseLocation, USUAL_LEASES } from "../core/kube/leader-leases.ts";
 import type { Lease } from "../core/kube/objects.ts";
 import type { Permission } from "../core/kube/permission.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import { joinTexts } from "../text/lists.ts";
 import { say } from "../text/say.ts";
 import { monoMs, sleep } from "../util/clock.ts";
@@ -15,7 +15,7 @@ import { withKube } from "./kube-read.ts";
 const ID = "lease-held";
 const POLL_EVERY_MS = 250;
 /** Maximum wait for a renewal. Leader leases are renewed every 2 s, node leases every 10 s. */
-const LONGEST_MS = 12_000;
+const MAX_WAIT_MS = 12_000;
 const DEFAULT_DURATION_S = 15;
 
 /** Asserts that the lease has a holder that renews it. */
@@ -34,11 +34,11 @@ export const leaseHeld = defineAssertion({
     unchanged: z.boolean().default(false).describe("Whoever held it when the run began still does: nobody lost it, not even for a while."),
   }),
   permissions: ({ lease }) => [
-    ...idsOf(lease, USUAL_LEASES).map(
+    ...leaseIds(lease, USUAL_LEASES).map(
       (id): Permission => ({
         verbs: ["get"],
         on: "leases",
-        ...placeOf(id),
+        ...parseLeaseId(id),
         purpose: say`see that a lease is renewed`,
       }),
     ),
@@ -47,76 +47,76 @@ export const leaseHeld = defineAssertion({
   remember: async ({ target, signal }, { lease, unchanged }): Promise<Json> => {
     const { kube } = target;
     if (!unchanged || kube === null) return null;
-    const ids = idsOf(lease, await findLeaderLeases(kube, {}, signal));
-    return Object.fromEntries(await Promise.all(ids.map(async (id) => [id, await identityOf(kube, id, signal)] as const)));
+    const ids = leaseIds(lease, await findLeaderLeases(kube, {}, signal));
+    return Object.fromEntries(await Promise.all(ids.map(async (id) => [id, await readHolderIdentity(kube, id, signal)] as const)));
   },
   check: (context, params) =>
     withKube(context, async (kube) => {
       const places = await findLeaderLeases(kube, {}, context.signal);
       if (params.lease === "both" && (await runsWithoutElection(kube, places, context.signal)))
-        return { ok: true, ...recorded("observed", say`a single server of this distribution runs without leader election`) };
-      const before = params.unchanged ? remembered(context.baseline, ID, params) : null;
+        return { ok: true, ...recordField("observed", say`a single server of this distribution runs without leader election`) };
+      const before = params.unchanged ? readRemembered(context.baseline, ID, params) : null;
       const findings = await Promise.all(
-        idsOf(params.lease, places).map(async (id) => {
+        leaseIds(params.lease, places).map(async (id) => {
           // A lease that changed holder counts as lost, even if the new holder renews it.
           const was = isObject(before) ? before[id] : null;
-          const lost = typeof was === "string" && was !== (await identityOf(kube, id, context.signal));
-          return lost ? lostBy(was, placeOf(id).name) : contextFor(kube, id, context);
+          const lost = typeof was === "string" && was !== (await readHolderIdentity(kube, id, context.signal));
+          return lost ? lostLeaseFinding(was, parseLeaseId(id).name) : checkRenewal(kube, id, context);
         }),
       );
-      const told = joinTexts(
+      const summary = joinTexts(
         findings.map(({ message, observed }) => message ?? observed),
         ";",
       );
-      return { ok: findings.every(({ ok }) => ok), ...recorded("observed", told) };
+      return { ok: findings.every(({ ok }) => ok), ...recordField("observed", summary) };
     }),
 });
 
-function idsOf(lease: string, places: readonly LeasePlace[]): readonly string[] {
-  const meant = places.filter(({ name }) => lease === "both" || lease === name);
-  return meant.length === 0 ? [lease] : meant.map(({ namespace, name }) => `${namespace}/${name}`);
+function leaseIds(lease: string, places: readonly LeaseLocation[]): readonly string[] {
+  const matching = places.filter(({ name }) => lease === "both" || lease === name);
+  return matching.length === 0 ? [lease] : matching.map(({ namespace, name }) => `${namespace}/${name}`);
 }
 
-async function runsWithoutElection(kube: KubeClient, places: readonly LeasePlace[], signal: AbortSignal): Promise<boolean> {
+async function runsWithoutElection(kube: KubeClient, places: readonly LeaseLocation[], signal: AbortSignal): Promise<boolean> {
   for (const { namespace, name, isOptional } of places)
     if (!isOptional || (await kube.get("leases", name, { namespace }, signal)) !== null) return false;
   return true;
 }
 
 /** The lease's holderIdentity, which changes when the process restarts. */
-async function identityOf(kube: KubeClient, id: string, signal: AbortSignal): Promise<string> {
-  const { namespace, name } = placeOf(id);
+async function readHolderIdentity(kube: KubeClient, id: string, signal: AbortSignal): Promise<string> {
+  const { namespace, name } = parseLeaseId(id);
   return (await kube.get<Lease>("leases", name, { namespace }, signal))?.spec?.holderIdentity ?? "";
 }
 
-function lostBy(identity: string, name: string): Finding {
-  return { ok: false, certain: true, ...recorded("observed", say`${`"${identity}"`} held ${name} when the run began, and has lost it`) };
+function lostLeaseFinding(identity: string, name: string): Finding {
+  return { ok: false, certain: true, ...recordField("observed", say`${`"${identity}"`} held ${name} when the run began, and has lost it`) };
 }
 
-function placeOf(id: string): { readonly namespace: string; readonly name: string } {
+function parseLeaseId(id: string): { readonly namespace: string; readonly name: string } {
   const slash = id.indexOf("/");
   return { namespace: slash < 0 ? "kube-system" : id.slice(0, slash), name: id.slice(slash + 1) };
 }
 
-async function contextFor(kube: KubeClient, id: string, { target, signal }: CheckContext): Promise<Finding> {
-  const { namespace, name } = placeOf(id);
+async function checkRenewal(kube: KubeClient, id: string, { target, signal }: CheckContext): Promise<Finding> {
+  const { namespace, name } = parseLeaseId(id);
   const startedMs = monoMs();
   const first = await kube.get<Lease>("leases", name, { namespace }, signal);
-  if (first === null) return { ok: false, ...recorded("observed", say`there is no lease ${`${namespace}/${name}`}`) };
-  if (isFree(first)) return { ok: false, ...recorded("observed", say`the lease ${name} has no holder`) };
-  const waitMs = Math.min((first.spec?.leaseDurationSeconds ?? DEFAULT_DURATION_S) * 1000, LONGEST_MS);
+  if (first === null) return { ok: false, ...recordField("observed", say`there is no lease ${`${namespace}/${name}`}`) };
+  if (isFree(first)) return { ok: false, ...recordField("observed", say`the lease ${name} has no holder`) };
+  const waitMs = Math.min((first.spec?.leaseDurationSeconds ?? DEFAULT_DURATION_S) * 1000, MAX_WAIT_MS);
   for (;;) {
     await sleep(POLL_EVERY_MS, signal);
     const now = await kube.get<Lease>("leases", name, { namespace }, signal);
-    if (now === null || isFree(now)) return { ok: false, ...recorded("observed", say`the lease ${name} was given up while we looked`) };
+    if (now === null || isFree(now)) return { ok: false, ...recordField("observed", say`the lease ${name} was given up while we looked`) };
     const afterMs = monoMs() - startedMs;
     if (now.spec?.renewTime !== first.spec?.renewTime) {
-      const holder = await holderOf(name, now, target, signal);
-      return { ok: true, ...recorded("observed", say`${holder} holds ${name} and renewed it within ${formatDuration(afterMs)}`) };
+      const holder = await describeHolder(name, now, target, signal);
+      return { ok: true, ...recordField("observed", say`${holder} holds ${name} and renewed it within ${formatDuration(afterMs)}`) };
     }
     if (afterMs >= waitMs) {
-      const holder = await holderOf(name, now, target, signal);
-      return { ok: false, ...recorded("observed", say`${holder} holds ${name}, but did not renew it for ${formatDuration(afterMs)}`) };
+      const holder = await describeHolder(name, now, target, signal);
+      return { ok: false, ...recordField("observed", say`${holder} holds ${name}, but did not renew it for ${formatDuration(afterMs)}`) };
     }
   }
 }
@@ -126,7 +126,7 @@ function isFree(lease: Lease): boolean {
 }
 
 /** The holder's component name if the target knows it. The lease only has a hostname and a random suffix. */
-async function holderOf(name: string, lease: Lease, target: CheckContext["target"], signal: AbortSignal): Promise<string> {
+async function describeHolder(name: string, lease: Lease, target: CheckContext["target"], signal: AbortSignal): Promise<string> {
   const identity = lease.spec?.holderIdentity ?? "";
   const { kube } = await target.readState(signal);
   const known = kube?.leases.find((view) => view.name === name && view.holderIdentity === identity)?.holder ?? null;

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
-import { conditionOf, isNodeReady, type Node } from "../core/kube/objects.ts";
-import { recorded } from "../core/records/recorded.ts";
-import { some } from "../text/lists.ts";
+import { findCondition, isNodeReady, type Node } from "../core/kube/objects.ts";
+import { recordField } from "../core/records/recorded.ts";
+import { abbreviateList } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";
 import { withKube } from "./kube-read.ts";
 
@@ -23,8 +23,8 @@ export const nodesReady = defineAssertion({
   check: (context, { atLeast, unschedulable }) =>
     withKube(context, async (kube) => {
       const { items } = await kube.list<Node>("nodes", {}, context.signal);
-      if (items.length === 0) return { ok: false, ...recorded("observed", say`there is no node`) };
-      const problems = items.flatMap((node) => problemOf(node, unschedulable) ?? []);
+      if (items.length === 0) return { ok: false, ...recordField("observed", say`there is no node`) };
+      const problems = items.flatMap((node) => describeNodeProblem(node, unschedulable) ?? []);
       const ready = items.length - problems.length;
       const needed = atLeast === "all" ? items.length : atLeast;
       const counts: Message =
@@ -38,15 +38,15 @@ export const nodesReady = defineAssertion({
       const what: Message = ready >= needed || atLeast === "all" ? counts : say`${counts}, ${needed} needed`;
       return {
         ok: ready >= needed,
-        ...recorded("observed", problems.length === 0 ? what : say`${what}: ${some(problems, 5)}`),
+        ...recordField("observed", problems.length === 0 ? what : say`${what}: ${abbreviateList(problems, 5)}`),
       };
     }),
 });
 
-function problemOf(node: Node, unschedulable: boolean): Message | null {
+function describeNodeProblem(node: Node, unschedulable: boolean): Message | null {
   const { name } = node.metadata;
   if (isNodeReady(node)) return !unschedulable && node.spec?.unschedulable === true ? say`${name} is cordoned` : null;
-  const condition = conditionOf(node, "Ready");
+  const condition = findCondition(node, "Ready");
   const state =
     condition === undefined
       ? say`${name} says nothing of being ready`

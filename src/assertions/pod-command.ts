@@ -3,9 +3,9 @@ import { defineAssertion } from "../core/assertion.ts";
 import { errorText } from "../core/errors.ts";
 import { duration } from "../core/fields.ts";
 import type { Pod } from "../core/kube/objects.ts";
-import { execPermissions, outputIn } from "../core/kube/pod-output.ts";
+import { execPermissions, runInPod } from "../core/kube/pod-output.ts";
 import { isProbingPod } from "../core/records/customers.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import { placeText } from "../core/target/obstacles.ts";
 import { say } from "../text/say.ts";
 import { withKube } from "./kube-read.ts";
@@ -33,16 +33,16 @@ export const podCommand = defineAssertion({
       const pod = items
         .filter((each) => !isProbingPod(each))
         .find(({ metadata, status }) => status?.phase === "Running" && metadata.deletionTimestamp === undefined);
-      if (pod === undefined) return { ok: false, ...recorded("observed", say`no pod runs ${placeText({ namespace, selector })}`) };
+      if (pod === undefined) return { ok: false, ...recordField("observed", say`no pod runs ${placeText({ namespace, selector })}`) };
       const ran = say`"${argv.join(" ")}" in ${pod.metadata.name}`;
       try {
-        const printed = await outputIn(kube, pod, { argv, container, withinMs: timeout }, context.signal);
-        if (prints === undefined) return { ok: true, ...recorded("observed", say`${ran} succeeded`) };
+        const printed = await runInPod(kube, pod, { argv, container, withinMs: timeout }, context.signal);
+        if (prints === undefined) return { ok: true, ...recordField("observed", say`${ran} succeeded`) };
         const seen = say`${ran} printed "${printed.slice(0, MAX_SHOWN)}"`;
-        return { ok: printed === prints, ...recorded("observed", printed === prints ? seen : say`${seen}, ${`"${prints}"`} expected`) };
+        return { ok: printed === prints, ...recordField("observed", printed === prints ? seen : say`${seen}, ${`"${prints}"`} expected`) };
       } catch (error) {
         context.signal.throwIfAborted();
-        return { ok: false, ...recorded("observed", say`${ran} failed: ${errorText(error)}{@command}`) };
+        return { ok: false, ...recordField("observed", say`${ran} failed: ${errorText(error)}{@command}`) };
       }
     }),
 });

@@ -2,10 +2,10 @@ import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
 import { canaryMeta, canaryPodSpec } from "../core/kube/canaries.ts";
 import { SCHEDULE_PODS } from "../core/kube/canary-permissions.ts";
-import { conditionOf, type Pod } from "../core/kube/objects.ts";
+import { findCondition, type Pod } from "../core/kube/objects.ts";
 import { CANARY_NAMESPACE } from "../core/kube/permission.ts";
-import { namespaceForPods, refusedByRules } from "../core/kube/run-namespace.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { namespaceForPods, policyRejection } from "../core/kube/run-namespace.ts";
+import { recordField } from "../core/records/recorded.ts";
 import { noNodeForCanaries } from "../core/target/obstacles.ts";
 import { say, type Text } from "../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../util/clock.ts";
@@ -33,17 +33,17 @@ export const podSchedulable = defineAssertion({
   check: (context) =>
     withKube(context, async (kube) => {
       const { signal, runId } = context;
-      const namespace = await ready(namespaceForPods, kube, runId, signal);
+      const namespace = await prepareNamespace(namespaceForPods, kube, runId, signal);
       if (namespace === null)
         return {
           ok: false,
-          ...recorded("observed", say`the run's namespace had no default ServiceAccount within ${formatDuration(NAMESPACE_BUDGET_MS)}`),
+          ...recordField("observed", say`the run's namespace had no default ServiceAccount within ${formatDuration(NAMESPACE_BUDGET_MS)}`),
         };
       const name = `canary-${randomHex(4)}`;
       let pod: Pod | null = null;
       const startedMs = monoMs();
       let nodeAtMs = startedMs;
-      const see = (seen: Pod | undefined): void => {
+      const recordPod = (seen: Pod | undefined): void => {
         if (seen === undefined) return;
         if (pod?.spec?.nodeName === undefined && seen.spec?.nodeName !== undefined) nodeAtMs = monoMs();
         pod = seen;
@@ -51,24 +51,24 @@ export const podSchedulable = defineAssertion({
       using _watch = kube.watch<Pod>(
         "pods",
         { namespace, fieldSelector: `metadata.name=${name}` },
-        { onSync: ({ items }) => see(items[0]), onEvent: (_type, object) => see(object) },
+        { onSync: ({ items }) => recordPod(items[0]), onEvent: (_type, object) => recordPod(object) },
       );
       try {
         const canary = { metadata: canaryMeta(kube, name, runId), spec: canaryPodSpec(kube) };
         await kube.create<Pod>("pods", canary, { namespace }, signal).catch((error: unknown) => {
-          throw refusedByRules("pod", error) ?? error;
+          throw policyRejection("pod", error) ?? error;
         });
         const assigned = await holdsWithin(SCHEDULE_BUDGET_MS, () => pod?.spec?.nodeName !== undefined, signal);
         // A watch can stall while the API is fine, so read the pod directly.
         if (!assigned) pod = await kube.get<Pod>("pods", name, { namespace }, signal);
         const node = pod?.spec?.nodeName;
         if (node !== undefined && assigned)
-          return { ok: true, ...recorded("observed", say`${node} got a new pod after ${formatDuration(nodeAtMs - startedMs)}`) };
+          return { ok: true, ...recordField("observed", say`${node} got a new pod after ${formatDuration(nodeAtMs - startedMs)}`) };
         const time = formatDuration(monoMs() - startedMs);
-        if (node !== undefined) return { ok: true, ...recorded("observed", say`${node} got a new pod within ${time}; no watch told`) };
+        if (node !== undefined) return { ok: true, ...recordField("observed", say`${node} got a new pod within ${time}; no watch told`) };
         const why: Text =
-          pod === null ? say`it is gone` : (conditionOf(pod, "PodScheduled")?.message ?? say`no scheduler has looked at it`);
-        return { ok: false, ...recorded("observed", say`a new pod got no node within ${time}: ${why}`) };
+          pod === null ? say`it is gone` : (findCondition(pod, "PodScheduled")?.message ?? say`no scheduler has looked at it`);
+        return { ok: false, ...recordField("observed", say`a new pod got no node within ${time}: ${why}`) };
       } finally {
         using budget = deadline(say`removing the canary`, REMOVE_BUDGET_MS);
         await kube.remove("pods", name, { namespace, gracePeriodSeconds: 0 }, budget.signal).catch(() => false);
@@ -77,7 +77,7 @@ export const podSchedulable = defineAssertion({
 });
 
 /** Null when the namespace was not ready in time. */
-async function ready(
+async function prepareNamespace(
   prepare: typeof namespaceForPods,
   kube: Parameters<typeof namespaceForPods>[0],
   runId: string,

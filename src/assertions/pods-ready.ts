@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { defineAssertion, remembered } from "../core/assertion.ts";
+import { defineAssertion, readRemembered } from "../core/assertion.ts";
 import type { KubeClient } from "../core/kube/client.ts";
-import { conditionOf, isPodHealthy, objectName, type Pod } from "../core/kube/objects.ts";
-import { isOurs } from "../core/kube/run-namespace.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { findCondition, isPodHealthy, objectName, type Pod } from "../core/kube/objects.ts";
+import { isFiredrillObject } from "../core/kube/run-namespace.ts";
+import { recordField } from "../core/records/recorded.ts";
 import { placeText } from "../core/target/obstacles.ts";
-import { joinTexts, some } from "../text/lists.ts";
+import { abbreviateList, joinTexts } from "../text/lists.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { isObject, type Json } from "../util/json.ts";
 import { withKube } from "./kube-read.ts";
@@ -30,18 +30,18 @@ export const podsReady = defineAssertion({
   }),
   permissions: ({ namespace }) => [{ verbs: ["list"], on: "pods", namespace, purpose: say`see whether pods are ready` }],
   obstacle: async (kube, params, signal) =>
-    (await pick(kube, params, signal)).length > 0 ? null : say`there are no pods ${placeText(params)}; name pods that exist`,
+    (await selectPods(kube, params, signal)).length > 0 ? null : say`there are no pods ${placeText(params)}; name pods that exist`,
   remember: async ({ target, signal }, params): Promise<Json> => {
     if (!params.unchanged || target.kube === null) return null;
-    return Object.fromEntries((await pick(target.kube, params, signal)).map((pod) => [objectName(pod), identityOf(pod)]));
+    return Object.fromEntries((await selectPods(target.kube, params, signal)).map((pod) => [objectName(pod), podIdentity(pod)]));
   },
   check: (context, params) =>
     withKube(context, async (kube) => {
       const { namespace, selector, atLeast } = params;
-      const picked = await pick(kube, params, context.signal);
+      const picked = await selectPods(kube, params, context.signal);
       const staying = picked.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
       const where = placeText({ namespace, selector });
-      if (staying.length === 0) return { ok: false, ...recorded("observed", say`there are no pods ${where}`) };
+      if (staying.length === 0) return { ok: false, ...recordField("observed", say`there are no pods ${where}`) };
       const lacking = staying.filter((pod) => !isPodHealthy(pod));
       const ready = staying.length - lacking.length;
       const needed = atLeast ?? staying.length;
@@ -50,31 +50,31 @@ export const podsReady = defineAssertion({
         ready === staying.length
           ? say`${ready} of ${ready} pods ${where} are ready{@all}`
           : say`${ready} of ${staying.length} pods ${where} are ready`;
-      const told: Message[] = [
+      const parts: Message[] = [
         ready < needed && atLeast !== undefined ? say`${seen}, ${atLeast} needed` : seen,
-        ...(lacking.length === 0 ? [] : [say`not ready: ${some(lacking.map(stateOf), 5)}`]),
+        ...(lacking.length === 0 ? [] : [say`not ready: ${abbreviateList(lacking.map(describePod), 5)}`]),
         ...(leaving === 0 ? [] : [say`${leaving} terminating`]),
       ];
-      const changed = params.unchanged ? changedSince(remembered(context.baseline, ID, params), staying) : [];
-      if (params.unchanged && changed.length === 0) told.push(say`each is the one it was, and was not restarted`);
+      const changed = params.unchanged ? describeChanges(readRemembered(context.baseline, ID, params), staying) : [];
+      if (params.unchanged && changed.length === 0) parts.push(say`each is the one it was, and was not restarted`);
       // Report the changes first, since all remaining pods may well be ready.
-      const findings = changed.length === 0 ? told : [some(changed), ...told];
-      return { ok: ready >= needed && changed.length === 0, ...recorded("observed", joinTexts(findings, ";")) };
+      const findings = changed.length === 0 ? parts : [abbreviateList(changed), ...parts];
+      return { ok: ready >= needed && changed.length === 0, ...recordField("observed", joinTexts(findings, ";")) };
     }),
 });
 
-async function pick(
+async function selectPods(
   kube: KubeClient,
   { namespace, selector }: { readonly namespace?: string | undefined; readonly selector?: string | undefined },
   signal: AbortSignal,
 ): Promise<readonly Pod[]> {
   const query = { ...(namespace === undefined ? {} : { namespace }), ...(selector === undefined ? {} : { labelSelector: selector }) };
   const { items } = await kube.list<Pod>("pods", query, signal);
-  return items.filter((pod) => !isOurs(pod) && pod.status?.phase !== "Succeeded");
+  return items.filter((pod) => !isFiredrillObject(pod) && pod.status?.phase !== "Succeeded");
 }
 
 /** A different UID means a different pod; a higher count means a container restarted. */
-function identityOf(pod: Pod): string {
+function podIdentity(pod: Pod): string {
   const restarts = (pod.status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0);
   return `${pod.metadata.uid ?? "?"} restarts ${restarts}`;
 }
@@ -84,9 +84,9 @@ function identityText(identity: string): Text {
   return restarts === undefined ? uid : say`${uid} restarts ${Number(restarts)}`;
 }
 
-function changedSince(before: Json | undefined, pods: readonly Pod[]): readonly Message[] {
+function describeChanges(before: Json | undefined, pods: readonly Pod[]): readonly Message[] {
   if (!isObject(before)) return [say`what they were at the start of the run is not known`];
-  const now = new Map(pods.map((pod) => [objectName(pod), identityOf(pod)]));
+  const now = new Map(pods.map((pod) => [objectName(pod), podIdentity(pod)]));
   const gone = Object.entries(before).flatMap(([name, was]): readonly Message[] => {
     const is = now.get(name);
     if (is === undefined) return [say`${name} is gone`];
@@ -96,8 +96,8 @@ function changedSince(before: Json | undefined, pods: readonly Pod[]): readonly 
   return [...gone, ...added.map((name) => say`${name} is new`)];
 }
 
-function stateOf(pod: Pod): string {
-  const reason = conditionOf(pod, "Ready")?.reason ?? conditionOf(pod, "PodScheduled")?.reason ?? pod.status?.reason;
+function describePod(pod: Pod): string {
+  const reason = findCondition(pod, "Ready")?.reason ?? findCondition(pod, "PodScheduled")?.reason ?? pod.status?.reason;
   const state = [pod.status?.phase, reason].filter((part) => part !== undefined).join(", ");
   return state === "" ? objectName(pod) : `${objectName(pod)} (${state})`;
 }

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
-import { askServers, databasePods, podsOf } from "../core/data/postgres-pods.ts";
+import { databasePods, listDatabasePods, queryServers } from "../core/data/postgres-pods.ts";
 import { execPermissions } from "../core/kube/pod-output.ts";
-import { recorded } from "../core/records/recorded.ts";
-import { some } from "../text/lists.ts";
+import { recordField } from "../core/records/recorded.ts";
+import { abbreviateList } from "../text/lists.ts";
 import { counted, say } from "../text/say.ts";
 import { withKube } from "./kube-read.ts";
 
@@ -20,21 +20,22 @@ export const replicasCaughtUp = defineAssertion({
   check: (context, params) =>
     withKube(context, async (kube) => {
       const { signal } = context;
-      const pods = await podsOf(kube, params, signal);
-      const first = await askServers(kube, pods, params.container, signal);
+      const pods = await listDatabasePods(kube, params, signal);
+      const first = await queryServers(kube, pods, params.container, signal);
       const primary = first.find(({ role }) => role === "primary");
       if (primary?.role !== "primary") {
         const why = first.find((server) => server.role === "silent")?.why;
         const none = say`${0} of ${counted(pods.length, "pod")} say that they are primary`;
-        return { ok: false, ...recorded("observed", why === undefined ? none : say`${none}: ${why}`) };
+        return { ok: false, ...recordField("observed", why === undefined ? none : say`${none}: ${why}`) };
       }
       const others = pods.filter(({ metadata }) => metadata.name !== primary.name);
-      const behind = (await askServers(kube, others, params.container, signal))
+      const behind = (await queryServers(kube, others, params.container, signal))
         .filter((server) => server.role !== "replica" || server.position < primary.position)
         .map(({ name }) => name);
-      if (behind.length > 0) return { ok: false, ...recorded("observed", say`not caught up with ${primary.name}: ${some(behind)}`) };
+      if (behind.length > 0)
+        return { ok: false, ...recordField("observed", say`not caught up with ${primary.name}: ${abbreviateList(behind)}`) };
       const seen = say`${counted(others.length, "pod")} caught up with ${primary.name}`;
       const ok = others.length >= params.atLeast;
-      return { ok, ...recorded("observed", ok ? seen : say`${seen}, ${String(params.atLeast)} expected`) };
+      return { ok, ...recordField("observed", ok ? seen : say`${seen}, ${String(params.atLeast)} expected`) };
     }),
 });

@@ -22,16 +22,16 @@ export async function sendSamples(
       return null;
     }
   };
-  const flying: Promise<number | null>[] = [];
+  const pending: Promise<number | null>[] = [];
   for (let n = 0; n < count; n += 1) {
     const dueMs = startMs + n * everyMs;
     await sleep(Math.max(0, dueMs - monoMs()), signal);
-    const flight = one(dueMs);
+    const result = one(dueMs);
     // Awaited below; this prevents an unhandled rejection until then.
-    flight.catch(() => undefined);
-    flying.push(flight);
+    result.catch(() => undefined);
+    pending.push(result);
   }
-  return Promise.all(flying);
+  return Promise.all(pending);
 }
 
 /** Nearest-rank quantile for q in (0, 1]. Failed samples count as infinitely slow. NaN for no samples. */

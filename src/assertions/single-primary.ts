@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
-import { askServers, databasePods, podsOf, primariesOf } from "../core/data/postgres-pods.ts";
+import { databasePods, listDatabasePods, primaryNames, queryServers } from "../core/data/postgres-pods.ts";
 import { execPermissions } from "../core/kube/pod-output.ts";
-import { recorded } from "../core/records/recorded.ts";
-import { some } from "../text/lists.ts";
+import { recordField } from "../core/records/recorded.ts";
+import { abbreviateList } from "../text/lists.ts";
 import { counted, say } from "../text/say.ts";
 import { monoMs, sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
@@ -36,8 +36,8 @@ export const singlePrimary = defineAssertion({
       let before = { primaries: [] as readonly string[], atMs: 0 };
       if (kube === null) return;
       for (; !signal.aborted; await sleep(EVERY_MS, signal)) {
-        const servers = await askServers(kube, await podsOf(kube, params, signal).catch(() => []), params.container, signal);
-        const now = { primaries: primariesOf(servers), atMs: monoMs() };
+        const servers = await queryServers(kube, await listDatabasePods(kube, params, signal).catch(() => []), params.container, signal);
+        const now = { primaries: primaryNames(servers), atMs: monoMs() };
         const split = together(before.primaries, now.primaries);
         const silent = now.primaries.length === 0 ? [] : servers.filter(({ role }) => role === "silent").map(({ name }) => name);
         watched.looks += 1;
@@ -60,19 +60,20 @@ export const singlePrimary = defineAssertion({
     withKube(context, async (kube) => {
       const watched = (context.followed ?? { looks: 0, together: [], togetherMs: 0, unasked: [] }) as Watched;
       if (watched.together.length > 0) {
-        const split = say`split brain: ${some(watched.together)} were both primary for at least ${formatDuration(watched.togetherMs)}`;
-        return { ok: false, certain: true, evidence: watched, ...recorded("observed", split) };
+        const split = say`split brain: ${abbreviateList(watched.together)} were both primary for at least ${formatDuration(watched.togetherMs)}`;
+        return { ok: false, certain: true, evidence: watched, ...recordField("observed", split) };
       }
-      const servers = await askServers(kube, await podsOf(kube, params, context.signal), params.container, context.signal);
-      const primaries = primariesOf(servers);
+      const servers = await queryServers(kube, await listDatabasePods(kube, params, context.signal), params.container, context.signal);
+      const primaries = primaryNames(servers);
       if (primaries.length !== 1) {
         const why = servers.find((server) => server.role === "silent")?.why;
         const count = say`${primaries.length} of ${counted(servers.length, "pod")} say that they are primary`;
-        return { ok: false, ...recorded("observed", why === undefined ? count : say`${count}: ${why}`) };
+        return { ok: false, ...recordField("observed", why === undefined ? count : say`${count}: ${why}`) };
       }
-      const one = say`${some(primaries)} is the only primary`;
+      const one = say`${abbreviateList(primaries)} is the only primary`;
       const never = watched.looks === 0 ? one : say`${one}, and none of ${watched.looks} earlier looks saw two`;
-      const seen = watched.unasked.length === 0 ? never : say`${never}; at times there was no answer from ${some(watched.unasked)}`;
-      return { ok: true, evidence: watched, ...recorded("observed", seen) };
+      const seen =
+        watched.unasked.length === 0 ? never : say`${never}; at times there was no answer from ${abbreviateList(watched.unasked)}`;
+      return { ok: true, evidence: watched, ...recordField("observed", seen) };
     }),
 });

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { defineAssertion } from "../core/assertion.ts";
-import { followLedger, LEDGER_FILE, LEDGER_POD, type LedgerLine, ledgerLine, READ_LEDGER } from "../core/data/volume-ledger.ts";
+import { followLedger, LEDGER_FILE, LEDGER_POD, type LedgerLine, parseLedgerLine, READ_LEDGER } from "../core/data/volume-ledger.ts";
 import { canaryNamespace } from "../core/kube/canaries.ts";
 import type { KubeClient } from "../core/kube/client.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import { say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import { withKube } from "./kube-read.ts";
@@ -41,7 +41,7 @@ export const volumeIntact = defineAssertion({
       } catch (error) {
         context.signal.throwIfAborted();
         const why = error instanceof Error ? error.message : String(error);
-        return { ok: false, ...recorded("observed", say`no pod can read the volume: ${why}`) };
+        return { ok: false, ...recordField("observed", say`no pod can read the volume: ${why}`) };
       }
       const { nodes, lost, together, disordered } = ledgerOutcome(lines, synced);
       const ok = lost + together + disordered === 0;
@@ -50,14 +50,14 @@ export const volumeIntact = defineAssertion({
         return {
           ok,
           evidence,
-          ...recorded("observed", say`all ${lines.length} lines are there, written one pod at a time, on ${nodes.join(", ")}`),
+          ...recordField("observed", say`all ${lines.length} lines are there, written one pod at a time, on ${nodes.join(", ")}`),
         };
       // Lost lines will not come back, so there is no point in retrying.
       return {
         ok,
         certain: true,
         evidence,
-        ...recorded(
+        ...recordField(
           "observed",
           say`${lines.length} lines: ${lost} lost, ${together} written by two pods at once, ${disordered} out of order`,
         ),
@@ -72,5 +72,5 @@ async function readLedger(kube: KubeClient, namespace: string, signal: AbortSign
   return Buffer.concat(parts)
     .toString()
     .split("\n")
-    .flatMap((line) => ledgerLine(line) ?? []);
+    .flatMap((line) => parseLedgerLine(line) ?? []);
 }

@@ -3,7 +3,7 @@ import { type CheckContext, defineAssertion, type Finding } from "../core/assert
 import { DELIVER_CONFIGMAPS } from "../core/kube/canary-permissions.ts";
 import { KUBE_RESOURCES, type KubeResource } from "../core/kube/objects.ts";
 import { checkWatchCaches } from "../core/kube/watch-fresh.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import { joinTexts } from "../text/lists.ts";
 import { type Message, say } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
@@ -11,7 +11,7 @@ import { beatSeen, followCanary } from "./canary-beat.ts";
 import { withKube } from "./kube-read.ts";
 
 /** Maximum lag of a long-running watch. The canary is written every second, and one write may be in flight. */
-const BEHIND_MS = 3000;
+const MAX_LAG_MS = 3000;
 
 /** Asserts that the API servers' caches and watches are up to date. */
 export const watchFresh = defineAssertion({
@@ -40,29 +40,29 @@ export const watchFresh = defineAssertion({
       const { target, runId, signal } = context;
       const etcd = target.capabilities.has("etcd") ? target.etcd : null;
       const now = await checkWatchCaches(kube, { resources, canary: true, runId, etcd }, signal);
-      const open = openSinceStart(context);
-      const told = [now, open].flatMap(({ message, observed }) => (observed === "" ? [] : [message ?? observed]));
-      return { ok: now.ok && open.ok, ...recorded("observed", joinTexts(told, ";")) };
+      const open = checkOpenWatches(context);
+      const parts = [now, open].flatMap(({ message, observed }) => (observed === "" ? [] : [message ?? observed]));
+      return { ok: now.ok && open.ok, ...recordField("observed", joinTexts(parts, ";")) };
     }),
 });
 
 /** Checks the watches that have been open since the run began. Reports nothing outside a run. */
-function openSinceStart({ followed }: CheckContext): Finding {
+function checkOpenWatches({ followed }: CheckContext): Finding {
   if (followed === undefined) return { ok: true, observed: "" };
   const seen = beatSeen.safeParse(followed);
-  if (!seen.success) return { ok: false, ...recorded("observed", say`what the watches saw since the run began was not kept`) };
+  if (!seen.success) return { ok: false, ...recordField("observed", say`what the watches saw since the run began was not kept`) };
   const { written, lastWrittenMs, behindMs } = seen.data;
   if (written === 0 || lastWrittenMs === null)
-    return { ok: false, ...recorded("observed", say`no ConfigMap could be written since the run began`) };
-  if (lastWrittenMs > BEHIND_MS)
-    return { ok: false, ...recorded("observed", say`no ConfigMap could be written for ${formatDuration(lastWrittenMs)}`) };
+    return { ok: false, ...recordField("observed", say`no ConfigMap could be written since the run began`) };
+  if (lastWrittenMs > MAX_LAG_MS)
+    return { ok: false, ...recordField("observed", say`no ConfigMap could be written for ${formatDuration(lastWrittenMs)}`) };
   const servers = Object.entries(behindMs);
   const never = servers.filter(([, ms]) => ms === null).map(([name]) => name);
-  const behind = servers.flatMap(([name, ms]) => (ms !== null && ms > BEHIND_MS ? [say`${name} for ${formatDuration(ms)}`] : []));
+  const behind = servers.flatMap(([name, ms]) => (ms !== null && ms > MAX_LAG_MS ? [say`${name} for ${formatDuration(ms)}`] : []));
   const problems: readonly Message[] = [
     ...(behind.length === 0 ? [] : [say`a watch open since the run began receives no events: ${joinTexts(behind)}`]),
     ...(never.length === 0 ? [] : [say`no watch could be opened since the run began: ${never.join(", ")}`]),
   ];
-  if (problems.length > 0) return { ok: false, ...recorded("observed", joinTexts(problems, ";")) };
-  return { ok: true, ...recorded("observed", say`watches open since the run began received the last of ${written} writes`) };
+  if (problems.length > 0) return { ok: false, ...recordField("observed", joinTexts(problems, ";")) };
+  return { ok: true, ...recordField("observed", say`watches open since the run began received the last of ${written} writes`) };
 }

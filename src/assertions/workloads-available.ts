@@ -1,28 +1,28 @@
 import { z } from "zod";
 import { type CheckContext, defineAssertion } from "../core/assertion.ts";
 import type { KubeClient } from "../core/kube/client.ts";
-import { conditionOf, isPodHealthy, objectName, type Pod, selectorFits } from "../core/kube/objects.ts";
-import { kubeStatusOf } from "../core/kube/status.ts";
+import { findCondition, isPodHealthy, objectName, type Pod, selectorMatches } from "../core/kube/objects.ts";
+import { kubeErrorStatus } from "../core/kube/status.ts";
 import {
-  cappedByPods,
+  capByReadyPods,
   countPodsPermission,
   countReadyPods,
-  isWhole,
+  isFullyAvailable,
   listWorkloads,
-  standingOf,
+  readWorkloadStatus,
   WORKLOAD_KINDS,
   type WorkloadQuery,
   type WorkloadStatus,
 } from "../core/kube/workload-status.ts";
 import { isProbingPod } from "../core/records/customers.ts";
-import { inOne, recorded } from "../core/records/recorded.ts";
+import { joinClauses, recordField } from "../core/records/recorded.ts";
 import { missingWorkloads, placeText } from "../core/target/obstacles.ts";
-import { some } from "../text/lists.ts";
+import { abbreviateList } from "../text/lists.ts";
 import { counted, type Message, say } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
 import { withKube } from "./kube-read.ts";
 
-interface Named extends WorkloadStatus {
+interface NamedStatus extends WorkloadStatus {
   readonly name: string;
   readonly namespace: string | undefined;
 }
@@ -50,37 +50,37 @@ export const workloadsAvailable = defineAssertion({
   obstacle: missingWorkloads,
   check: (context, { namespace, name, kinds }) =>
     withKube(context, async (kube) => {
-      const all = await standings(kube, { kinds, namespace, name }, context);
+      const all = await readStatuses(kube, { kinds, namespace, name }, context);
       if (all.length === 0)
         return {
           ok: false,
-          ...recorded("observed", say`there are no ${kinds.join(", ")} ${placeText({ namespace, name })}`),
+          ...recordField("observed", say`there are no ${kinds.join(", ")} ${placeText({ namespace, name })}`),
         };
-      const lacking = all.filter((one) => !isWhole(one));
+      const lacking = all.filter((one) => !isFullyAvailable(one));
       if (lacking.length === 0) {
         const pods = all.reduce((sum, { desired }) => sum + desired, 0);
         return {
           ok: true,
-          ...recorded(
+          ...recordField(
             "observed",
             say`${counted(all.length, "workload has all of its", "workloads have all of their")} ${counted(pods, "pod")} available`,
           ),
         };
       }
       const what: Message = say`${lacking.length} of ${all.length} workloads are not available`;
-      const seen = say`${what}: ${some(lacking.map(standingText), 5)}`;
-      return { ok: false, ...recorded("observed", inOne(seen, ...(await explainPending(kube, lacking, context.signal)))) };
+      const seen = say`${what}: ${abbreviateList(lacking.map(describeStatus), 5)}`;
+      return { ok: false, ...recordField("observed", joinClauses(seen, ...(await explainPending(kube, lacking, context.signal)))) };
     }),
 });
 
-async function standings(kube: KubeClient, query: WorkloadQuery, { baseline, signal }: CheckContext): Promise<readonly Named[]> {
+async function readStatuses(kube: KubeClient, query: WorkloadQuery, { baseline, signal }: CheckContext): Promise<readonly NamedStatus[]> {
   const found = await listWorkloads(kube, query, signal);
   // Only a healthy status after a fault needs cross-checking against the pods.
-  const isDoubted = baseline !== null && found.every(({ kind, object }) => isWhole(standingOf(kind, object)));
-  const pods = isDoubted ? await readyPods(kube, query, signal) : null;
+  const needsCrossCheck = baseline !== null && found.every(({ kind, object }) => isFullyAvailable(readWorkloadStatus(kind, object)));
+  const pods = needsCrossCheck ? await readyPods(kube, query, signal) : null;
   return found.map(({ kind, object }) => {
     const ready = pods && countReadyPods((pods.get(object.metadata.namespace) ?? []).map(({ metadata }) => metadata.labels ?? {}));
-    return { name: objectName(object), namespace: object.metadata.namespace, ...cappedByPods(standingOf(kind, object), ready) };
+    return { name: objectName(object), namespace: object.metadata.namespace, ...capByReadyPods(readWorkloadStatus(kind, object), ready) };
   });
 }
 
@@ -94,25 +94,25 @@ async function readyPods(
     const { items } = await kube.list<Pod>("pods", namespace === undefined ? {} : { namespace }, signal);
     return groupBy(items.filter(isPodHealthy), ({ metadata }) => metadata.namespace);
   } catch (error) {
-    if (kubeStatusOf(error)?.code === 403) return null;
+    if (kubeErrorStatus(error)?.code === 403) return null;
     throw error;
   }
 }
 
 /** The scheduler's reason for one pod of the first workload that lacks any. It only adds detail, so a failed read is left out. */
-async function explainPending(kube: KubeClient, [first]: readonly Named[], signal: AbortSignal): Promise<readonly Message[]> {
+async function explainPending(kube: KubeClient, [first]: readonly NamedStatus[], signal: AbortSignal): Promise<readonly Message[]> {
   if (first?.selector === undefined || first.namespace === undefined) return [];
   const { namespace, selector } = first;
   const pods = await kube.list<Pod>("pods", { namespace, fieldSelector: "status.phase=Pending", cached: true }, signal).catch(() => null);
   const reasons = (pods?.items ?? []).flatMap((pod) => {
-    const { status, message } = conditionOf(pod, "PodScheduled") ?? {};
-    const isStuck = status === "False" && message !== undefined && selectorFits(selector, pod.metadata.labels ?? {});
+    const { status, message } = findCondition(pod, "PodScheduled") ?? {};
+    const isStuck = status === "False" && message !== undefined && selectorMatches(selector, pod.metadata.labels ?? {});
     return isStuck && !isProbingPod(pod) ? [say`pod ${objectName(pod)} can't be scheduled: ${message}`] : [];
   });
   return reasons.slice(0, 1);
 }
 
-function standingText({ name, available, desired, observed }: Named): Message {
+function describeStatus({ name, available, desired, observed }: NamedStatus): Message {
   const what: Message = say`${name} ${available} of ${desired}`;
   return observed ? what : say`${what} (${say`not yet looked at by its controller`})`;
 }

@@ -1,10 +1,10 @@
 // The files at a backup location, each with its content type and best known time.
 import { posix } from "node:path";
 import type { BackupInspection } from "../core/backup/inspection.ts";
-import { asDirectory, type Content, contentOf, type Peek } from "./content.ts";
+import { asDirectory, type Content, detectContent, type Peek } from "./content.ts";
 import { DUMP_PART } from "./dump-header.ts";
 import type { FoundBackup } from "./found.ts";
-import { seriesName, timeInName } from "./names.ts";
+import { parseNameTime, seriesName } from "./names.ts";
 
 /** Maximum search depth below a folder; many jobs file backups by database, year, month and day. */
 export const MAX_DEPTH = 6;
@@ -61,9 +61,9 @@ export async function readCandidate<B extends FoundBackup>(
   signal: AbortSignal,
 ): Promise<Candidate<B>> {
   const head = backup.parts === undefined ? backup : tableOfContents(backup);
-  const read: Content = head === undefined ? { kind: "other" } : await contentOf(head, peek(head), signal);
+  const read: Content = head === undefined ? { kind: "other" } : await detectContent(head, peek(head), signal);
   const content = backup.parts === undefined || read.kind === "opaque" ? read : asDirectory(read);
-  const dating = dateInside(content, dateOutside(backup, from)) ?? dateOutside(backup, from);
+  const dating = dateFromContent(content, dateFromListing(backup, from)) ?? dateFromListing(backup, from);
   return { backup, content, series: seriesName(backup.file.slice(from.length)), ...dating };
 }
 
@@ -71,16 +71,16 @@ export async function readCandidate<B extends FoundBackup>(
  * The time from a file's content; null if it is no better than `outside`. gzip records the file's mtime, which a copy before compression may have
  * reset.
  */
-export function dateInside({ at, packedAt }: Content, outside: Dating | null): Dating | null {
+export function dateFromContent({ at, packedAt }: Content, outside: Dating | null): Dating | null {
   if (at !== undefined) return { at, datedBy: "content" };
   const isRepacked = packedAt !== undefined && outside?.datedBy === "name" && packedAt.getTime() - outside.at.getTime() > MAX_ZONE_MS;
   return packedAt === undefined || isRepacked ? null : { at: packedAt, datedBy: "content" };
 }
 
 /** The time that a listing shows: the one in the name, or else the last write. */
-export function dateOutside({ file, takenAt }: FoundBackup, from: string): Dating {
+export function dateFromListing({ file, takenAt }: FoundBackup, from: string): Dating {
   // An explicitly named file may have its date in its parent folder's name.
-  const at = timeInName(file.slice(from.length) || file.split("/").slice(-2).join("/"), takenAt);
+  const at = parseNameTime(file.slice(from.length) || file.split("/").slice(-2).join("/"), takenAt);
   return at === null ? { at: takenAt, datedBy: "file" } : { at, datedBy: "name" };
 }
 
@@ -97,10 +97,10 @@ export function dataTime({ at, backup: { takenAt } }: { readonly at: Date; reado
 }
 
 export function isSameSeries(one: Candidate, other: Candidate): boolean {
-  const [first, second] = [databaseOf(one), databaseOf(other)];
+  const [first, second] = [dumpDatabase(one), dumpDatabase(other)];
   return one.series === other.series && (first === null || second === null || first === second);
 }
 
-export function databaseOf({ content }: Candidate): string | null {
+export function dumpDatabase({ content }: Candidate): string | null {
   return content.kind === "dump" ? content.database : null;
 }

@@ -1,11 +1,11 @@
 // Answers "Is it the right one?": which backup was read, and which other files were present.
 import { posix } from "node:path";
 import { type BackupFinding, type BackupInspection, finding } from "../core/backup/inspection.ts";
-import { some } from "../text/lists.ts";
+import { abbreviateList } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
-import { type Candidate, databaseOf, dataTime, dateOutside, isSameSeries } from "./candidates.ts";
-import { BACKUP_NAME, kindOf } from "./content.ts";
+import { type Candidate, dataTime, dateFromListing, dumpDatabase, isSameSeries } from "./candidates.ts";
+import { BACKUP_NAME, backupKind } from "./content.ts";
 import type { BackupKind } from "./found.ts";
 import { type Choice, isBackup, isNewer, mayBeBackup, NOTE_NAME, UNFINISHED_NAME } from "./newest.ts";
 
@@ -66,7 +66,7 @@ export function skippedFiles({ chosen, others }: Choice, from: string): readonly
 function looksNewer({ backup }: Candidate, chosen: Candidate, from: string): boolean {
   const laterMs = Math.max(
     backup.takenAt.getTime() - chosen.backup.takenAt.getTime(),
-    dateOutside(backup, from).at.getTime() - dateOutside(chosen.backup, from).at.getTime(),
+    dateFromListing(backup, from).at.getTime() - dateFromListing(chosen.backup, from).at.getTime(),
   );
   return laterMs > SAME_RUN_MS;
 }
@@ -83,7 +83,7 @@ function describeOthers(choice: Choice, from: string, kind: BackupKind): readonl
     (one) =>
       !unknown.includes(one) && !older.includes(one) && (UNFINISHED_NAME.test(one.backup.file) || !holdsData(one)) && !series.includes(one),
   );
-  const list = (files: readonly Candidate[]): Text => some(files.map(({ backup }) => nameBelow(from, backup.file)));
+  const list = (files: readonly Candidate[]): Text => abbreviateList(files.map(({ backup }) => nameBelow(from, backup.file)));
   const [first] = unknown;
   const cure = first?.content.kind === "opaque" ? first.content.cure : undefined;
   return [
@@ -110,14 +110,14 @@ function isUnaccounted(one: Candidate, kind: BackupKind): boolean {
   const { backup, content } = one;
   if (NOTE_NAME.test(backup.file)) return false;
   if (!UNFINISHED_NAME.test(backup.file)) return content.kind === "opaque" || content.kind === "binary";
-  return (kindOf(content) === kind || content.kind === "opaque") && wallNow().getTime() - backup.takenAt.getTime() > ABANDONED_MS;
+  return (backupKind(content) === kind || content.kind === "opaque") && wallNow().getTime() - backup.takenAt.getTime() > ABANDONED_MS;
 }
 
 /** A link or copy such as latest.sql.gz. */
 function isAlias(one: Candidate, other: Candidate): boolean {
   return (
     one.backup.sizeBytes === other.backup.sizeBytes &&
-    databaseOf(one) === databaseOf(other) &&
+    dumpDatabase(one) === dumpDatabase(other) &&
     Math.abs(one.backup.takenAt.getTime() - other.backup.takenAt.getTime()) <= SAME_RUN_MS &&
     [one, other].some(({ backup }) => /latest|last|current|newest/i.test(posix.basename(backup.file)))
   );
@@ -127,13 +127,13 @@ function isAlias(one: Candidate, other: Candidate): boolean {
 function otherSeries(chosen: Candidate, others: readonly Candidate[], kind: BackupKind): readonly Candidate[] {
   const twins = [chosen, ...others.filter((one) => isAlias(one, chosen))];
   const heads: Candidate[] = [];
-  const unnumbered = ({ series }: Candidate): string => series.replace(/\d+/g, "");
+  const stripNumbers = ({ series }: Candidate): string => series.replace(/\d+/g, "");
   for (const one of others) {
     const isPromised = mayBeBackup(one, kind) && BACKUP_NAME[kind].test(one.backup.file);
     if (!(holdsData(one) || isPromised) || UNFINISHED_NAME.test(one.backup.file)) continue;
     const isTwin = (head: Candidate): boolean =>
-      (kindOf(head.content) ?? kind) === (kindOf(one.content) ?? kind) &&
-      (isSameSeries(head, one) || isAlias(head, one) || (one.content.kind === "snapshot" && unnumbered(head) === unnumbered(one)));
+      (backupKind(head.content) ?? kind) === (backupKind(one.content) ?? kind) &&
+      (isSameSeries(head, one) || isAlias(head, one) || (one.content.kind === "snapshot" && stripNumbers(head) === stripNumbers(one)));
     if (![...twins, ...heads].some(isTwin)) heads.push(one);
   }
   return heads;

@@ -1,9 +1,9 @@
 // Identifies a file's content by its first bytes, cheaply enough for many files, even in a bucket.
 import { createReadStream } from "node:fs";
 import { beginsLikeDatabase } from "../clients/etcd/database.ts";
-import { errorText, errorWhat, FiredrillError } from "../core/errors.ts";
-import { otherFormatOf } from "../operations/etcd/backup.ts";
-import { packingOf, unpackHead } from "../system/sandbox/unpack.ts";
+import { errorSummary, errorText, FiredrillError } from "../core/errors.ts";
+import { detectOtherFormat } from "../operations/etcd/backup.ts";
+import { detectPacking, unpackHead } from "../system/sandbox/unpack.ts";
 import { beginsLikeTar, type EntryPiece, tarPieces } from "../system/tar.ts";
 import { say, type Text } from "../text/say.ts";
 import { DUMP_PART, type DumpFormat, readDumpHeader } from "./dump-header.ts";
@@ -43,19 +43,19 @@ export const BACKUP_NAME: Readonly<Record<BackupKind, RegExp>> = {
 /** Raw ciphertext has no signature, so only the name shows it. */
 const ENCRYPTED_NAME = /\.(enc|encrypted|aes|kms|crypt|gpg|pgp)$/i;
 
-export function kindOf({ kind }: Content): BackupKind | null {
+export function backupKind({ kind }: Content): BackupKind | null {
   return kind === "snapshot" ? "etcd" : kind === "dump" ? "dump" : null;
 }
 
-export async function contentOf(found: Pick<FoundBackup, "file" | "sizeBytes">, peek: Peek, signal: AbortSignal): Promise<Content> {
+export async function detectContent(found: Pick<FoundBackup, "file" | "sizeBytes">, peek: Peek, signal: AbortSignal): Promise<Content> {
   const { file, sizeBytes } = found;
   if (sizeBytes === 0) return { kind: "other" };
   try {
     const first = await peek(PLAIN_BYTES);
-    const packing = packingOf(first);
+    const packing = detectPacking(first);
     const unpack = async (bytes: number, maxBytes: number): Promise<Buffer> => {
       const head = first.length >= sizeBytes ? first : await peek(bytes);
-      return packing === null ? head : firstBytes(untilDamage(unpackHead(file, head, packing, signal)), maxBytes);
+      return packing === null ? head : firstBytes(ignoreTruncation(unpackHead(file, head, packing, signal)), maxBytes);
     };
     const isSettled = packing === null && readDumpHeader(first)?.format !== "dumpall";
     const inner = isSettled ? first : await unpack(BLOCK_BYTES, BLOCK_BYTES);
@@ -64,21 +64,21 @@ export async function contentOf(found: Pick<FoundBackup, "file" | "sizeBytes">, 
       first.readUInt32LE(4) > 0 && { packedAt: new Date(first.readUInt32LE(4) * 1000) };
     if (packing === "zip") {
       const content = plainContent(file, inner);
-      return { ...(kindOf(content) === null ? unknownArchive(file) : content), archive: "zip" };
+      return { ...(backupKind(content) === null ? unknownArchive(file) : content), archive: "zip" };
     }
     if (!beginsLikeTar(inner)) return { ...dated, ...plainContent(file, inner) };
     const tar = await unpack(ARCHIVE_BYTES, UNPACKED_BYTES);
     return { ...dated, ...(await tarContent(file, tar, sizeBytes > ARCHIVE_BYTES || tar.length >= UNPACKED_BYTES)), archive: "tar" };
   } catch (error) {
     signal.throwIfAborted();
-    if (error instanceof FiredrillError) return { kind: "opaque", why: errorWhat(error), cure: error.cure };
+    if (error instanceof FiredrillError) return { kind: "opaque", why: errorSummary(error), cure: error.cure };
     return { kind: "opaque", why: say`"${file}" cannot be read: ${errorText(error)}` };
   }
 }
 
 async function tarContent(file: string, head: Buffer, goesOn: boolean): Promise<Content> {
   let fallback: Content = goesOn ? unknownArchive(file) : { kind: "other" };
-  for await (const piece of untilDamage(tarPieces([head]))) {
+  for await (const piece of ignoreTruncation(tarPieces([head]))) {
     if (!piece.isFirst) continue;
     const content = plainContent(piece.name, piece.bytes);
     if (DUMP_PART.test(piece.name)) fallback = asDirectory(content);
@@ -107,7 +107,7 @@ function plainContent(file: string, head: Buffer): Content {
   const start = head.toString("latin1", 0, PLAIN_BYTES);
   if (start.startsWith("SQLite format")) return { kind: "sqlite" };
   if (/^-- (MySQL|MariaDB) dump/m.test(start)) return { kind: "mysql" };
-  const format = packingOf(head) === null ? otherFormatOf(head) : say`compressed twice`;
+  const format = detectPacking(head) === null ? detectOtherFormat(head) : say`compressed twice`;
   if (format !== undefined) return { kind: "opaque", why: say`"${file}" is ${format}{@format}` };
   if (head.length > 0 && ENCRYPTED_NAME.test(file)) return { kind: "opaque", why: say`"${file}" looks encrypted` };
   return { kind: head.subarray(0, PLAIN_BYTES).some((byte) => byte < 7) ? "binary" : "other" };
@@ -117,12 +117,12 @@ function plainContent(file: string, head: Buffer): Content {
 export function startsBackup(kind: BackupKind, { name, bytes, isFirst }: EntryPiece): boolean {
   if (!isFirst || /(^|\/)(member\/|\._)/.test(name)) return false;
   const content = plainContent(name, bytes);
-  return kindOf(content) === kind || (!isForeign(content, kind) && BACKUP_NAME[kind].test(name));
+  return backupKind(content) === kind || (!isForeign(content, kind) && BACKUP_NAME[kind].test(name));
 }
 
 /** Whether the content is known to be something else, regardless of its name. */
 export function isForeign(content: Content, kind: BackupKind): boolean {
-  return content.kind === "sqlite" || content.kind === "mysql" || (kindOf(content) ?? kind) !== kind;
+  return content.kind === "sqlite" || content.kind === "mysql" || (backupKind(content) ?? kind) !== kind;
 }
 
 export function peekFile(file: string): Peek {
@@ -142,7 +142,7 @@ export async function firstBytes(source: AsyncIterable<Uint8Array>, sizeBytes: n
 }
 
 /** Ignores the errors from reading a truncated prefix of a file, but not a missing program. */
-async function* untilDamage<T>(source: AsyncIterable<T> | Iterable<T>): AsyncGenerator<T, void, void> {
+async function* ignoreTruncation<T>(source: AsyncIterable<T> | Iterable<T>): AsyncGenerator<T, void, void> {
   try {
     yield* source;
   } catch (error) {

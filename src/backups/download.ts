@@ -1,7 +1,7 @@
 // Downloads a backup to a file, resuming after interruptions and giving up when no more data arrives.
 import { open } from "node:fs/promises";
-import { reasonOf } from "../clients/s3/objects.ts";
-import { errorOf, FiredrillError } from "../core/errors.ts";
+import { bucketFailureReason } from "../clients/s3/objects.ts";
+import { createError, FiredrillError } from "../core/errors.ts";
 import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 
@@ -33,12 +33,12 @@ export async function download({ name, sizeBytes, read, cure }: Download, file: 
         await handle.writeFile(piece);
         done += piece.length;
       }
-      if (done < sizeBytes) throw errorOf("DOWNLOAD_FAILED", say`it ended after ${`${done}`} of ${`${sizeBytes}`} bytes`);
+      if (done < sizeBytes) throw createError("DOWNLOAD_FAILED", say`it ended after ${`${done}`} of ${`${sizeBytes}`} bytes`);
     } catch (error) {
       signal.throwIfAborted();
       if (isFinal(error)) throw error;
       failures = done > before ? 1 : failures + 1;
-      if (failures >= TRIES) throw errorOf("BACKUP_UNREACHABLE", say`"${name}" cannot be fetched: ${reasonOf(error)}`, cure);
+      if (failures >= TRIES) throw createError("BACKUP_UNREACHABLE", say`"${name}" cannot be fetched: ${bucketFailureReason(error)}`, cure);
       await sleep(PAUSE_MS * failures, signal);
     }
   }
@@ -52,6 +52,6 @@ function isFinal(error: unknown): boolean {
 /** Aborts if no data arrives for too long. */
 function watchSilence(outer: AbortSignal): Disposable & { readonly signal: AbortSignal; readonly heard: () => void } {
   const silent = new AbortController();
-  const timer = setTimeout(() => silent.abort(errorOf("DOWNLOAD_FAILED", say`nothing came for ${`${SILENT_MS / 1000} s`}`)), SILENT_MS);
+  const timer = setTimeout(() => silent.abort(createError("DOWNLOAD_FAILED", say`nothing came for ${`${SILENT_MS / 1000} s`}`)), SILENT_MS);
   return { signal: AbortSignal.any([outer, silent.signal]), heard: () => timer.refresh(), [Symbol.dispose]: () => clearTimeout(timer) };
 }

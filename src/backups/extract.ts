@@ -2,14 +2,14 @@
 import { createReadStream, existsSync } from "node:fs";
 import { type FileHandle, mkdir, open, rm, stat } from "node:fs/promises";
 import { join, posix } from "node:path";
-import { errorOf, errorText, errorWhat, FiredrillError } from "../core/errors.ts";
-import { MAX_UNPACKED_BYTES, NAME_ANOTHER, packingAt } from "../operations/etcd/backup.ts";
+import { createError, errorSummary, errorText, FiredrillError } from "../core/errors.ts";
+import { MAX_UNPACKED_BYTES, NAME_ANOTHER, readPacking } from "../operations/etcd/backup.ts";
 import { requireSpace } from "../system/free-space.ts";
 import { openPacked, zipEntries } from "../system/sandbox/unpack.ts";
 import { type EntryPiece, tarPieces } from "../system/tar.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatSize } from "../util/size.ts";
-import { asDirectory, type Content, contentOf, peekFile, startsBackup } from "./content.ts";
+import { asDirectory, type Content, detectContent, peekFile, startsBackup } from "./content.ts";
 import { DUMP_PART } from "./dump-header.ts";
 import type { BackupKind, FoundBackup } from "./found.ts";
 
@@ -37,14 +37,14 @@ export async function unpack(path: string, unpacking: Unpacking, signal: AbortSi
   const { name, folder } = unpacking;
   const info = await stat(path);
   if (info.isDirectory()) return { path, content: await directoryContent(name, path, signal) };
-  if (info.size === 0) throw errorOf("SNAPSHOT_INVALID", say`"${name}" is empty`, NAME_ANOTHER);
-  const content = await contentOf({ file: name, sizeBytes: info.size }, peekFile(path), signal);
+  if (info.size === 0) throw createError("SNAPSHOT_INVALID", say`"${name}" is empty`, NAME_ANOTHER);
+  const content = await detectContent({ file: name, sizeBytes: info.size }, peekFile(path), signal);
   const isClosed = content.kind === "opaque" && content.archive === undefined;
-  if (isClosed) throw notOpened(content.why, content.cure);
-  if (content.archive === undefined && (await packingAt(path)) === null) return { path, content };
-  if (layer === MAX_LAYERS) throw notOpened(say`"${name}" is an archive that does not start with a backup`);
+  if (isClosed) throw cannotOpenError(content.why, content.cure);
+  if (content.archive === undefined && (await readPacking(path)) === null) return { path, content };
+  if (layer === MAX_LAYERS) throw cannotOpenError(say`"${name}" is an archive that does not start with a backup`);
   const inner = join(folder, `unpacked-${layer}`);
-  const entry = await writeEntries(piecesOf(name, path, content.archive, signal), content.archive !== undefined, inner, unpacking);
+  const entry = await writeEntries(readPieces(name, path, content.archive, signal), content.archive !== undefined, inner, unpacking);
   if (path.startsWith(`${folder}/`)) await rm(path);
   const unpacked = await unpack(inner, { ...unpacking, name: entry === "" ? name : `${name}/${entry}` }, signal, layer + 1);
   return { ...unpacked, content: { ...(content.packedAt !== undefined && { packedAt: content.packedAt }), ...unpacked.content } };
@@ -52,9 +52,9 @@ export async function unpack(path: string, unpacking: Unpacking, signal: AbortSi
 
 async function directoryContent(name: string, path: string, signal: AbortSignal): Promise<Content> {
   const toc = join(path, "toc.dat");
-  if (!existsSync(toc)) throw errorOf("SNAPSHOT_INVALID", say`the directory dump "${name}" has no toc.dat`, NAME_ANOTHER);
-  const content = await contentOf({ file: `${name}/toc.dat`, sizeBytes: (await stat(toc)).size }, peekFile(toc), signal);
-  if (content.kind === "opaque") throw notOpened(content.why, content.cure);
+  if (!existsSync(toc)) throw createError("SNAPSHOT_INVALID", say`the directory dump "${name}" has no toc.dat`, NAME_ANOTHER);
+  const content = await detectContent({ file: `${name}/toc.dat`, sizeBytes: (await stat(toc)).size }, peekFile(toc), signal);
+  if (content.kind === "opaque") throw cannotOpenError(content.why, content.cure);
   return asDirectory(content);
 }
 
@@ -69,7 +69,7 @@ async function writeEntries(pieces: AsyncIterable<EntryPiece>, isArchive: boolea
       const before = sizeBytes;
       sizeBytes += piece.bytes.length;
       if (kind === "etcd" && sizeBytes > MAX_UNPACKED_BYTES)
-        throw notOpened(say`"${archive}" unpacks to more than ${formatSize(MAX_UNPACKED_BYTES)}`);
+        throw cannotOpenError(say`"${archive}" unpacks to more than ${formatSize(MAX_UNPACKED_BYTES)}`);
       if (sizeBytes % SPACE_CHECK_BYTES < before % SPACE_CHECK_BYTES) await requireSpace(folder, MIN_FREE_BYTES);
       if (piece.isFirst) {
         await handle?.close();
@@ -78,13 +78,14 @@ async function writeEntries(pieces: AsyncIterable<EntryPiece>, isArchive: boolea
         // A tar dump has its own copy of the schema in restore.sql.
         if (isArchive && !isPart && (!startsBackup(kind, piece) || posix.basename(piece.name) === "restore.sql")) continue;
         const entry = isPart ? posix.dirname(piece.name) : piece.name;
-        if (name !== null && (name !== entry || !isPart)) throw notOpened(say`"${archive}" holds more than one backup: ${name}, ${entry}`);
+        if (name !== null && (name !== entry || !isPart))
+          throw cannotOpenError(say`"${archive}" holds more than one backup: ${name}, ${entry}`);
         name = entry;
         if (isPart) await mkdir(path, { recursive: true, mode: 0o700 });
         handle = await open(isPart ? join(path, posix.basename(piece.name)) : path, "w", 0o600);
       }
       await handle?.writeFile(piece.bytes).catch((error: unknown) => {
-        throw errorOf(
+        throw createError(
           "DATA_DIR_UNUSABLE",
           say`could not unpack "${archive}": ${errorText(error)}`,
           say`free some space on that file system, or use a home folder on another one`,
@@ -95,19 +96,19 @@ async function writeEntries(pieces: AsyncIterable<EntryPiece>, isArchive: boolea
   } finally {
     await handle?.close();
   }
-  if (sizeBytes === 0) throw errorOf("SNAPSHOT_INVALID", say`"${archive}" is empty`, NAME_ANOTHER);
-  if (name === null) throw notOpened(say`Firedrill found no backup in the archive "${archive}"`);
+  if (sizeBytes === 0) throw createError("SNAPSHOT_INVALID", say`"${archive}" is empty`, NAME_ANOTHER);
+  if (name === null) throw cannotOpenError(say`Firedrill found no backup in the archive "${archive}"`);
   return name === "." ? "" : name;
 }
 
 /** A file that is only compressed is one entry without a name. */
-async function* piecesOf(
+async function* readPieces(
   name: string,
   file: string,
   archive: Content["archive"],
   signal: AbortSignal,
 ): AsyncGenerator<EntryPiece, void, void> {
-  const packing = await packingAt(file);
+  const packing = await readPacking(file);
   const entries = packing === "zip" ? await zipEntries(file, signal) : [];
   try {
     if (packing !== "zip") {
@@ -117,8 +118,8 @@ async function* piecesOf(
     for (const entry of entries) yield* entryPieces(entry.name, entry.open());
   } catch (error) {
     signal.throwIfAborted();
-    if (error instanceof FiredrillError) throw notOpened(errorWhat(error), error.cure);
-    throw errorOf("SNAPSHOT_INVALID", say`the archive "${name}" cannot be unpacked: ${errorText(error)}`, NAME_ANOTHER, error);
+    if (error instanceof FiredrillError) throw cannotOpenError(errorSummary(error), error.cure);
+    throw createError("SNAPSHOT_INVALID", say`the archive "${name}" cannot be unpacked: ${errorText(error)}`, NAME_ANOTHER, error);
   }
 }
 
@@ -137,18 +138,18 @@ const PIECE_NAME = /\.(db|sql|dump|gz|tgz|tar|zip|zst|xz)[._-](part[._-]?(\d+|[a
 /** For a backup that looks damaged: throws BACKUP_UNREACHABLE if Firedrill has seen only a part of it. */
 export async function requireWholeFile({ file, sizeBytes }: FoundBackup): Promise<void> {
   if (sizeBytes > 0 && PIECE_NAME.test(file))
-    throw errorOf(
+    throw createError(
       "BACKUP_UNREACHABLE",
       say`"${file}" looks like one piece of a split backup`,
       say`join the pieces with cat, and name the result`,
     );
   const now = await stat(file).catch(() => null);
   if (now?.isFile() === true && now.size !== sizeBytes)
-    throw errorOf("BACKUP_UNREACHABLE", say`"${file}" changed while it was read`, say`run this again when the backup job has finished`);
+    throw createError("BACKUP_UNREACHABLE", say`"${file}" changed while it was read`, say`run this again when the backup job has finished`);
 }
 
-function notOpened(why: Text, cure?: Text): FiredrillError {
-  return errorOf(
+function cannotOpenError(why: Text, cure?: Text): FiredrillError {
+  return createError(
     "BACKUP_UNREACHABLE",
     typeof why === "string" ? say`${why}` : why,
     cure ?? say`name a copy that is decrypted and readable by this user, or open it with --fetch COMMAND`,

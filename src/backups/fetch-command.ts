@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { mkdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Isolation } from "../core/backup/inspection.ts";
-import { errorOf, errorWhat, FiredrillError } from "../core/errors.ts";
+import { createError, errorSummary, FiredrillError } from "../core/errors.ts";
 import { requireSpace } from "../system/free-space.ts";
 import { openSandbox } from "../system/sandbox/sandbox.ts";
 import { say, type Text } from "../text/say.ts";
@@ -47,7 +47,7 @@ export async function runFetchCommand(
   const { exitCode, stderrTail } = await sandbox
     .run(program, [...flags, "-c", script, "fetch", backup], options, space.signal)
     .catch((error: unknown) => {
-      throw error instanceof FiredrillError && error.code === "TIMED_OUT" ? notFetched(errorWhat(error)) : error;
+      throw error instanceof FiredrillError && error.code === "TIMED_OUT" ? fetchError(errorSummary(error)) : error;
     });
   const { size } = await stat(file);
   const lastLines = stderrTail.trim().split("\n").slice(-SHOWN_LINES).join("; ");
@@ -56,9 +56,9 @@ export async function runFetchCommand(
     const cure = /read-only file system/i.test(stderrTail)
       ? say`have it write only to standard output and to TMPDIR: it runs in a sandbox`
       : undefined;
-    throw notFetched(withLines(say`exit code ${`${exitCode}`}`), cure);
+    throw fetchError(withLines(say`exit code ${`${exitCode}`}`), cure);
   }
-  if (size === 0) throw notFetched(withLines(say`it wrote nothing to standard output`));
+  if (size === 0) throw fetchError(withLines(say`it wrote nothing to standard output`));
   return { file, isolation: sandbox.isolation() };
 }
 
@@ -69,8 +69,8 @@ function watchSpace(folder: string, outer: AbortSignal): Disposable & { readonly
   return { signal: AbortSignal.any([outer, full.signal]), [Symbol.dispose]: () => clearInterval(timer) };
 }
 
-function notFetched(why: Text, cure?: Text): FiredrillError {
-  return errorOf(
+function fetchError(why: Text, cure?: Text): FiredrillError {
+  return createError(
     "BACKUP_UNREACHABLE",
     say`the fetch command failed: ${why}`,
     cure ?? say`run it by hand: it gets the backup as $1, and must write it to standard output`,

@@ -3,11 +3,11 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { databaseFile, snapshotOf, tarOf, zipOf } from "../../test/support/backup-files.ts";
+import { databaseFile, snapshotBytes, tarBytes, zipBytes } from "../../test/support/backup-files.ts";
 import { findBackup } from "./find.ts";
 
 const never = new AbortController().signal;
-const SNAPSHOT = snapshotOf(databaseFile());
+const SNAPSHOT = snapshotBytes(databaseFile());
 let dir = "";
 beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), "fd-find-"));
@@ -58,8 +58,8 @@ test.each<readonly [string, string | Buffer]>([
   ["dpkg.status.0", "Package: etcd"],
   ["2026/_etcd_backup.meta", "{}"],
   ["events/2026/etcd.backup.gz", gzipSync(SNAPSHOT)],
-  ["static_kuberesources_2026.tar.gz", gzipSync(tarOf(certificates))],
-  ["etcd-pki.tar.gz", gzipSync(tarOf(certificates))],
+  ["static_kuberesources_2026.tar.gz", gzipSync(tarBytes(certificates))],
+  ["etcd-pki.tar.gz", gzipSync(tarBytes(certificates))],
   ["Incr-209-250.gz", gzipSync("{}")],
   ["grafana.db", "SQLite format 3\0"],
   ["mail.enc", "Salted__12345678"],
@@ -74,8 +74,8 @@ test.each<readonly [string, string | Buffer]>([
   ["nightly-22", ""],
   ["nightly-22", "<html>Bad gateway</html>"],
   ["nightly-22.enc", "Salted__12345678"],
-  ["all.tgz", gzipSync(tarOf({ ...certificates, data: SNAPSHOT }))],
-  ["on-demand", zipOf({ data: SNAPSHOT })],
+  ["all.tgz", gzipSync(tarBytes({ ...certificates, data: SNAPSHOT }))],
+  ["on-demand", zipBytes({ data: SNAPSHOT })],
 ])("an older snapshot is never picked instead of the newest backup: %s (%#)", async (name, content) => {
   put("nightly-21", 9);
   const newest = put(name, 1, content);
@@ -84,6 +84,6 @@ test.each<readonly [string, string | Buffer]>([
 
 test("a folder of unrelated files holds no backup", async () => {
   put("dpkg.status.0", 1, "Package: etcd");
-  put("alternatives.tar.0", 2, tarOf(certificates));
+  put("alternatives.tar.0", 2, tarBytes(certificates));
   await expect(findBackup(dir, {}, never)).rejects.toThrow(/there is no snapshot in/);
 });

@@ -5,7 +5,7 @@ import { mkdir, readdir, stat } from "node:fs/promises";
 import { join, normalize, posix } from "node:path";
 import type { Env } from "../clients/s3/aws-settings.ts";
 import { bucketPlace } from "../clients/s3/request.ts";
-import { errorOf, errorText, FiredrillError } from "../core/errors.ts";
+import { createError, errorText, FiredrillError } from "../core/errors.ts";
 import { readSnapshotTime } from "../operations/etcd/snapshot/time.ts";
 import { requireSpace } from "../system/free-space.ts";
 import { say } from "../text/say.ts";
@@ -13,7 +13,7 @@ import { dataTime, isIgnoredFolder, MAX_DEPTH } from "./candidates.ts";
 import { type Content, type Peek, peekFile } from "./content.ts";
 import type { FoundBackup } from "./found.ts";
 import { chooseBackup } from "./newest.ts";
-import { fetchObject, objectsAt, peekObject } from "./s3.ts";
+import { fetchObject, listBackupObjects, peekObject } from "./s3.ts";
 
 export { bucketPlace };
 
@@ -27,8 +27,8 @@ export interface Listing {
 /** Throws SNAPSHOT_INVALID if the location doesn't exist, BACKUP_UNREACHABLE if it can't be read. */
 export async function listPlace(from: string, env: Env, signal: AbortSignal): Promise<Listing> {
   const place = bucketPlace(from);
-  if (place === null) return { from: normalize(from), files: await filesAt(normalize(from)), peek: ({ file }) => peekFile(file) };
-  return { from, files: await objectsAt(place, env, signal), peek: (object) => peekObject(object, env, signal) };
+  if (place === null) return { from: normalize(from), files: await listFiles(normalize(from)), peek: ({ file }) => peekFile(file) };
+  return { from, files: await listBackupObjects(place, env, signal), peek: (object) => peekObject(object, env, signal) };
 }
 
 /** The newest etcd snapshot, as far as can be told without fetching or unpacking any. Throws like `listPlace`, and also if there is no snapshot. */
@@ -41,7 +41,7 @@ export async function findBackup(
   const readTime = async ({ file }: FoundBackup): Promise<Date | null> => (bucketPlace(file) === null ? readSnapshotTime(file) : null);
   const choice = await chooseBackup(files, { from, kind: "etcd", peek, readTime }, signal);
   if (choice === undefined)
-    throw errorOf("SNAPSHOT_INVALID", say`there is no snapshot in "${address}"`, say`check the path, and whether the backup job ran`);
+    throw createError("SNAPSHOT_INVALID", say`there is no snapshot in "${address}"`, say`check the path, and whether the backup job ran`);
   return { ...choice.chosen.backup, content: choice.chosen.content, dataAt: dataTime(choice.chosen) };
 }
 
@@ -56,42 +56,42 @@ export async function fetchBackup(backup: FoundBackup, folder: string, env: Env,
   return fetched;
 }
 
-async function filesAt(from: string): Promise<readonly FoundBackup[]> {
+async function listFiles(from: string): Promise<readonly FoundBackup[]> {
   try {
     const info = await stat(from);
     if (!info.isDirectory()) return [{ file: from, sizeBytes: info.size, takenAt: info.mtime }];
-    return await filesIn(from, MAX_DEPTH);
+    return await listFolder(from, MAX_DEPTH);
   } catch (error) {
-    throw unfindable(from, error);
+    throw listingError(from, error);
   }
 }
 
-async function filesIn(folder: string, deeper: number): Promise<readonly FoundBackup[]> {
+async function listFolder(folder: string, deeper: number): Promise<readonly FoundBackup[]> {
   const entries = await readdir(folder, { withFileTypes: true });
-  return (await Promise.all(entries.map((entry) => foundAt(folder, entry, deeper)))).flat();
+  return (await Promise.all(entries.map((entry) => listEntry(folder, entry, deeper)))).flat();
 }
 
-async function foundAt(folder: string, entry: Dirent, deeper: number): Promise<readonly FoundBackup[]> {
+async function listEntry(folder: string, entry: Dirent, deeper: number): Promise<readonly FoundBackup[]> {
   const file = join(folder, entry.name);
-  if (entry.isDirectory()) return deeper > 0 && !isIgnoredFolder(entry.name) ? filesIn(file, deeper - 1) : [];
+  if (entry.isDirectory()) return deeper > 0 && !isIgnoredFolder(entry.name) ? listFolder(file, deeper - 1) : [];
   // A link to the newest backup is common, and may dangle after rotation.
   const info = await stat(file).catch(() => null);
   // A linked folder is read one level deep, since it may lead back up.
-  if (info?.isDirectory() === true) return deeper > 0 && !isIgnoredFolder(entry.name) ? filesIn(file, 0) : [];
+  if (info?.isDirectory() === true) return deeper > 0 && !isIgnoredFolder(entry.name) ? listFolder(file, 0) : [];
   return info?.isFile() === true ? [{ file, sizeBytes: info.size, takenAt: info.mtime }] : [];
 }
 
-function unfindable(from: string, error: unknown): FiredrillError {
+function listingError(from: string, error: unknown): FiredrillError {
   const code = error instanceof Error && "code" in error ? error.code : null;
   const missing = code === "ENOENT" || code === "ENOTDIR";
   if (missing)
-    return errorOf(
+    return createError(
       "SNAPSHOT_INVALID",
       say`there is no file or folder "${from}"`,
       say`check the path, and whether the backup was rotated away`,
       error,
     );
-  return errorOf(
+  return createError(
     "BACKUP_UNREACHABLE",
     say`"${from}" cannot be read: ${errorText(error)}`,
     say`run Firedrill as a user that may read it`,

@@ -4,7 +4,7 @@ import { createPrivateKey, createPublicKey, type KeyObject, verify, X509Certific
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { type BackupFinding, finding } from "../core/backup/inspection.ts";
-import { errorOf, errorText, errorWhat, FiredrillError } from "../core/errors.ts";
+import { createError, errorSummary, errorText, FiredrillError } from "../core/errors.ts";
 import { joinTexts } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
@@ -32,12 +32,12 @@ export async function checkKit(kit: string, locks: KitLocks): Promise<readonly B
     return locks.kind === "k3s" ? [await checkToken(kit, locks.bootstrapKeys)] : await checkPki(kit, locks);
   } catch (error) {
     if (!(error instanceof FiredrillError)) throw error;
-    return [finding("opens", "unknown", errorWhat(error), error.cure ?? null)];
+    return [finding("opens", "unknown", errorSummary(error), error.cure ?? null)];
   }
 }
 
 /** Candidate locations of `path` if the kit is a copy of one of its parent folders, nearest first. */
-function placesIn(kit: string, path: string): readonly string[] {
+function candidatePaths(kit: string, path: string): readonly string[] {
   const names = path.split("/");
   return [kit, ...names.map((_name, index) => join(kit, ...names.slice(-1 - index)))];
 }
@@ -50,13 +50,17 @@ async function readKey(file: string): Promise<string | null> {
     return info.size > MAX_KEY_BYTES ? "" : (await readFile(file, "utf8")).replace(/^\uFEFF/, "");
   } catch (error) {
     if (error instanceof Error && "code" in error && (error.code === "ENOENT" || error.code === "ENOTDIR")) return null;
-    throw errorOf("BACKUP_UNREACHABLE", say`"${file}" cannot be read: ${errorText(error)}`, say`run Firedrill as a user that may read it`);
+    throw createError(
+      "BACKUP_UNREACHABLE",
+      say`"${file}" cannot be read: ${errorText(error)}`,
+      say`run Firedrill as a user that may read it`,
+    );
   }
 }
 
 async function checkToken(kit: string, bootstrapKeys: readonly string[]): Promise<BackupFinding> {
   const cure = say`keep a copy of server/token from the time of the snapshot`;
-  for (const file of TOKEN_PATHS.flatMap((path) => placesIn(kit, path))) {
+  for (const file of TOKEN_PATHS.flatMap((path) => candidatePaths(kit, path))) {
     const token = await readKey(file);
     if (token === null) continue;
     // k3s names its bootstrap data after the password in K10<CA hash>::<user>:<password>.
@@ -88,15 +92,15 @@ async function checkPki(kit: string, locks: Extract<KitLocks, { kind: "kubeadm" 
   ];
   const names = pairs.flatMap(({ files }) => files);
   const copies = await Promise.all(
-    placesIn(kit, PKI_PATH).map(
+    candidatePaths(kit, PKI_PATH).map(
       async (folder) => new Map(await Promise.all(names.map(async (name) => [name, await readKey(join(folder, name))] as const))),
     ),
   );
-  const lackingIn = (copy: ReadonlyMap<string, string | null> | undefined): readonly string[] =>
+  const missingFiles = (copy: ReadonlyMap<string, string | null> | undefined): readonly string[] =>
     names.filter((name) => copy?.get(name) == null);
-  const [copy] = copies.toSorted((one, other) => lackingIn(one).length - lackingIn(other).length);
+  const [copy] = copies.toSorted((one, other) => missingFiles(one).length - missingFiles(other).length);
   const cure = say`copy /etc/kubernetes/pki from a control plane node of this cluster`;
-  const lacking = lackingIn(copy);
+  const lacking = missingFiles(copy);
   const wrong: Text[] = lacking.length > 0 ? [say`the kit "${kit}" lacks ${joinTexts(lacking)}`] : [];
   const [fitting, unchecked]: [string[], string[]] = [[], []];
   for (const pair of pairs.filter(({ files }) => !files.some((name) => lacking.includes(name)))) {

@@ -8,7 +8,7 @@ const CLOCK = String.raw`[-_.T /]{0,2}([01]\d|2[0-3])[-_:.h]?([0-5]\d)(?:[-_:.m]
 const TIME = new RegExp(String.raw`(?<!\d)(?:${DATE}(?:${CLOCK})?|([12]\d{9})(?:\d{3})?)(?!\d)`, "g");
 
 /** The last time in a path. A date alone resolves to the moment of that day nearest to `writtenAt`. */
-export function timeInName(path: string, writtenAt: Date): Date | null {
+export function parseNameTime(path: string, writtenAt: Date): Date | null {
   const match = [...path.matchAll(TIME)].at(-1);
   if (match === undefined) return null;
   const [, year, month, day, hour, minute = "00", second = "00", zone = "", epoch] = match;

@@ -1,9 +1,9 @@
 // Picks the newest backup at a location: by its embedded time, then the time in its name, then its modification time.
 import { posix } from "node:path";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
-import { type Candidate, databaseOf, dataTime, dateOutside, isSameSeries, listBackups, readCandidate } from "./candidates.ts";
-import { BACKUP_NAME, isForeign, kindOf, type Peek } from "./content.ts";
+import { type Candidate, dataTime, dateFromListing, dumpDatabase, isSameSeries, listBackups, readCandidate } from "./candidates.ts";
+import { BACKUP_NAME, backupKind, isForeign, type Peek } from "./content.ts";
 import type { BackupKind, FoundBackup } from "./found.ts";
 
 export interface Search<B extends FoundBackup> {
@@ -51,7 +51,7 @@ export async function chooseBackup<B extends FoundBackup>(
   const finished = opened.filter(({ backup }) => !UNFINISHED_NAME.test(backup.file));
   const good = finished.filter((one) => isBackup(one, kind));
   const doubtful = finished.filter((one) => mayBeBackup(one, kind));
-  const wanted = good.filter((one) => search.database !== undefined && (databaseOf(one) ?? one.series) === search.database);
+  const wanted = good.filter((one) => search.database !== undefined && (dumpDatabase(one) ?? one.series) === search.database);
   const [best] = wanted.length > 0 ? wanted : good;
   const rivals = (one: Candidate): boolean =>
     best !== undefined && isSameSeries(one, best) ? true : wanted.length === 0 && claimsBackup(one, search);
@@ -69,17 +69,17 @@ export async function chooseBackup<B extends FoundBackup>(
 }
 
 export function isBackup({ content }: Candidate, kind: BackupKind): boolean {
-  return kindOf(content) === kind && !(content.kind === "dump" && content.format === "globals");
+  return backupKind(content) === kind && !(content.kind === "dump" && content.format === "globals");
 }
 
 /** Whether a file is neither recognized as a backup nor known to be something else. */
 export function mayBeBackup({ backup, content }: Candidate, kind: BackupKind): boolean {
-  return kindOf(content) === null && !isForeign(content, kind) && !NOTE_NAME.test(backup.file);
+  return backupKind(content) === null && !isForeign(content, kind) && !NOTE_NAME.test(backup.file);
 }
 
 /** Also compares listing times, since the time inside a dump may be from another zone. */
 export function isNewer(one: Candidate, other: Candidate, from: string): boolean {
-  const outsideMs = one.datedBy === "content" ? Number.POSITIVE_INFINITY : dateOutside(other.backup, from).at.getTime();
+  const outsideMs = one.datedBy === "content" ? Number.POSITIVE_INFINITY : dateFromListing(other.backup, from).at.getTime();
   return one.at.getTime() > Math.min(other.at.getTime(), outsideMs);
 }
 
@@ -96,7 +96,7 @@ function claimsBackup(
 async function openNewest<B extends FoundBackup>(backups: readonly B[], search: Search<B>, signal: AbortSignal): Promise<Candidate<B>[]> {
   const { from, peek, kind } = search;
   const waiting = backups
-    .map((backup) => ({ backup, latestMs: Math.max(backup.takenAt.getTime(), dateOutside(backup, from).at.getTime()) }))
+    .map((backup) => ({ backup, latestMs: Math.max(backup.takenAt.getTime(), dateFromListing(backup, from).at.getTime()) }))
     .toSorted((one, other) => other.latestMs - one.latestMs);
   const opened: Candidate<B>[] = [];
   let bestMs = Number.NEGATIVE_INFINITY;
@@ -104,9 +104,9 @@ async function openNewest<B extends FoundBackup>(backups: readonly B[], search: 
     if (opened.length >= MIN_OPENED && next.latestMs <= bestMs) break;
     if (opened.length >= MAX_OPENED) {
       // In a bucket that was copied in bulk all objects have the same write time, but their names still date them.
-      const rest = waiting.slice(opened.length).map(({ backup }) => ({ backup, ...dateOutside(backup, from) }));
+      const rest = waiting.slice(opened.length).map(({ backup }) => ({ backup, ...dateFromListing(backup, from) }));
       const later = rest.filter(({ at }) => at.getTime() > bestMs);
-      if (later.length > MAX_OPENED || later.some(({ datedBy }) => datedBy === "file")) throw tooMany(from);
+      if (later.length > MAX_OPENED || later.some(({ datedBy }) => datedBy === "file")) throw tooManyFilesError(from);
       for (const { backup } of later) opened.push(await readCandidate(backup, from, peek, signal));
       break;
     }
@@ -123,20 +123,20 @@ async function openNewest<B extends FoundBackup>(backups: readonly B[], search: 
 async function dateSnapshots<B extends FoundBackup>(opened: Candidate<B>[], { from, kind, readTime }: Search<B>): Promise<Candidate<B>[]> {
   const read = new Set<B>();
   const rankMs = (one: Candidate<B>): number => (kind === "etcd" && !read.has(one.backup) ? dataTime(one) : one.at).getTime();
-  const outsideMs = ({ backup }: Candidate<B>): number => dateOutside(backup, from).at.getTime();
+  const outsideMs = ({ backup }: Candidate<B>): number => dateFromListing(backup, from).at.getTime();
   for (;;) {
     opened.sort((one, other) => rankMs(other) - rankMs(one) || outsideMs(other) - outsideMs(one));
     const lead = opened.find(({ backup, content }) => content.kind === "snapshot" && !UNFINISHED_NAME.test(backup.file));
     if (kind !== "etcd" || lead === undefined || read.has(lead.backup)) return opened;
-    if (read.size >= MAX_SNAPSHOTS_READ) throw tooMany(from);
+    if (read.size >= MAX_SNAPSHOTS_READ) throw tooManyFilesError(from);
     const at = await readTime(lead.backup);
     read.add(lead.backup);
     if (at !== null) opened[opened.indexOf(lead)] = { ...lead, at, datedBy: "content" };
   }
 }
 
-function tooMany(from: string): Error {
-  return errorOf(
+function tooManyFilesError(from: string): Error {
+  return createError(
     "BACKUP_UNREACHABLE",
     say`too many files in "${from}" could be the newest backup`,
     say`name the backup, or a longer prefix`,

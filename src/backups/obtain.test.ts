@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { snapshotAt, tarOf, zipOf } from "../../test/support/backup-files.ts";
+import { datedSnapshot, tarBytes, zipBytes } from "../../test/support/backup-files.ts";
 import { needsPrograms } from "../../test/support/needs.ts";
-import { seriesName, timeInName } from "./names.ts";
+import { parseNameTime, seriesName } from "./names.ts";
 import { type BackupRequest, detectBackupKind, obtainBackup } from "./obtain.ts";
 
 const never = new AbortController().signal;
@@ -27,7 +27,7 @@ const PLAIN = Buffer.from("--\n-- PostgreSQL database dump\n--\n\nSELECT 1;\n--\
 const GLOBALS = "--\n-- PostgreSQL database cluster dump\n--\nCREATE ROLE app;\n--\n-- PostgreSQL database cluster dump complete\n--\n";
 const CIPHER = Buffer.from("age-encryption.org/v1\n");
 
-function archiveAt(day: number, database = "shop"): Buffer {
+function makeArchive(day: number, database = "shop"): Buffer {
   const numbers = [0, 0, 0, 3, day, 2, 124, 0, database.length].flatMap((value) => [0, value, 0, 0, 0]);
   return Buffer.concat([Buffer.from("PGDMP"), Buffer.from([1, 14, 0, 4, 8, 1, ...numbers]), Buffer.from(database)]);
 }
@@ -50,21 +50,26 @@ async function obtain(request: Partial<BackupRequest> = {}) {
 }
 
 const verbose = (day: number): string => `--\n-- PostgreSQL database dump\n--\n\n-- Started on 2024-03-${day} 03:00:00 UTC\n`;
-function gzippedAt(day: number): Buffer {
+function makeGzipped(day: number): Buffer {
   const bytes = gzipSync(PLAIN);
   bytes.writeUInt32LE(night(day).getTime() / 1000, 4);
   return bytes;
 }
 
 test.each([
-  ["dump", "content", ["a.dump", archiveAt(11)], ["b.dump", archiveAt(20)]],
-  ["dump", "content", ["x-2024-03-25.dump", archiveAt(11)], ["x-2024-03-20.dump", archiveAt(20)]],
+  ["dump", "content", ["a.dump", makeArchive(11)], ["b.dump", makeArchive(20)]],
+  ["dump", "content", ["x-2024-03-25.dump", makeArchive(11)], ["x-2024-03-20.dump", makeArchive(20)]],
   ["dump", "content", ["1.sql", verbose(11)], ["2.sql", verbose(20)]],
-  ["dump", "content", ["1.sql.gz", gzippedAt(11)], ["2.sql.gz", gzippedAt(20)]],
-  ["dump", "name", ["x-20240311.sql.gz", gzippedAt(25)], ["x-20240320.sql", PLAIN]],
+  ["dump", "content", ["1.sql.gz", makeGzipped(11)], ["2.sql.gz", makeGzipped(20)]],
+  ["dump", "name", ["x-20240311.sql.gz", makeGzipped(25)], ["x-20240320.sql", PLAIN]],
   ["dump", "name", ["x-20240311.sql", PLAIN], ["x-20240320.txt", PLAIN]],
-  ["etcd", "content", ["1.db", snapshotAt(night(11))], ["2.db", snapshotAt(night(20))]],
-  ["etcd", "content", ["x-2024-03-25.gz", gzipSync(snapshotAt(night(11)))], ["x-2024-03-20.zip", zipOf({ a: snapshotAt(night(20)) })]],
+  ["etcd", "content", ["1.db", datedSnapshot(night(11))], ["2.db", datedSnapshot(night(20))]],
+  [
+    "etcd",
+    "content",
+    ["x-2024-03-25.gz", gzipSync(datedSnapshot(night(11)))],
+    ["x-2024-03-20.zip", zipBytes({ a: datedSnapshot(night(20)) })],
+  ],
 ] as const)("an old %s that was copied later loses, by its %s (%#)", async (kind, datedBy, [oldName, old], [name, content]) => {
   put(oldName, 25, old);
   put(name, 21, content);
@@ -84,7 +89,7 @@ test.each([
   ["shop-2024-03-20.sql.part", PLAIN, /^right unknown: .*\.part/],
   ["shop-2024-03-20.log", "done", /^right warning: .*\.log/],
   ["globals-2024-03-20.sql", GLOBALS, /^right warning: .*globals/],
-  ["etcd-2024-03-20.db", snapshotAt(night(20)), /^right warning: other series .*etcd-2024/],
+  ["etcd-2024-03-20.db", datedSnapshot(night(20)), /^right warning: other series .*etcd-2024/],
 ])("a newer %s is never skipped silently (%#)", async (name, content, note) => {
   put("shop-2024-03-01.sql", 1, PLAIN);
   put(name, 20, content);
@@ -92,9 +97,9 @@ test.each([
 });
 
 test("with two databases, one is read with its own series and the other is named", async () => {
-  for (const day of [17, 18, 19]) put(`shop/2024-03-${day}.dump`, day, archiveAt(day));
-  put("shop/latest.dump", 19, archiveAt(19));
-  put("blog/2024-03-12.dump", 12, archiveAt(12, "blog"));
+  for (const day of [17, 18, 19]) put(`shop/2024-03-${day}.dump`, day, makeArchive(day));
+  put("shop/latest.dump", 19, makeArchive(19));
+  put("blog/2024-03-12.dump", 12, makeArchive(12, "blog"));
   expect(await obtain()).toMatchObject({
     seriesAt: [19, 18, 17].map((day) => night(day).toISOString()),
     notes: ["right warning: other series of backups were not rehearsed: blog/2024-03-12.dump"],
@@ -103,20 +108,20 @@ test("with two databases, one is read with its own series and the other is named
 });
 
 test("a link to the newest file or folder is not a separate series", async () => {
-  for (const day of [18, 19]) put(`etcd-202403${day}-0259.db`, day, snapshotAt(night(day)));
+  for (const day of [18, 19]) put(`etcd-202403${day}-0259.db`, day, datedSnapshot(night(day)));
   symlinkSync("etcd-20240319-0259.db", join(place, "latest.db"));
   expect(await obtain({ kind: "etcd" })).toMatchObject({ seriesAt: { length: 2 }, notes: [] });
-  symlinkSync(dirname(put("../elsewhere/etcd.db", 20, snapshotAt(night(20)))), join(place, "2024-03-20"));
+  symlinkSync(dirname(put("../elsewhere/etcd.db", 20, datedSnapshot(night(20)))), join(place, "2024-03-20"));
   expect((await obtain({ kind: "etcd" })).name).toBe("2024-03-20/etcd.db");
 });
 
 test("a directory dump is one backup, also in a tar", async () => {
-  put("shop-1.dump", 1, archiveAt(1));
-  put("shop-2/toc.dat", 2, archiveAt(2));
+  put("shop-1.dump", 1, makeArchive(1));
+  put("shop-2/toc.dat", 2, makeArchive(2));
   put("shop-2/3001.dat.gz", 2, gzipSync("1\n"));
   expect(await obtain()).toMatchObject({ name: "shop-2", opened: { path: join(place, "shop-2"), format: "directory" }, notes: [] });
   expect((await obtain({ from: join(place, "shop-2/") })).picked).toBe("named");
-  put("shop-3.tgz", 3, gzipSync(tarOf({ "toc.dat": archiveAt(3), "3001.dat": Buffer.from("1\n"), "restore.sql": PLAIN })));
+  put("shop-3.tgz", 3, gzipSync(tarBytes({ "toc.dat": makeArchive(3), "3001.dat": Buffer.from("1\n"), "restore.sql": PLAIN })));
   const { opened, dataAt } = await obtain();
   expect([opened?.format, readdirSync(opened?.path ?? ""), dataAt]).toEqual(["directory", ["3001.dat", "toc.dat"], night(3).toISOString()]);
 });
@@ -133,8 +138,8 @@ for (const program of ["zstd", "xz"]) {
 }
 
 test("a fetch command opens the newest of a folder of encrypted files, or any address", async () => {
-  put("shop-2024-03-19.age", 25, Buffer.concat([CIPHER, gzipSync(archiveAt(19))]));
-  const newest = put("shop-2024-03-20.age", 20, Buffer.concat([CIPHER, gzipSync(archiveAt(20))]));
+  put("shop-2024-03-19.age", 25, Buffer.concat([CIPHER, gzipSync(makeArchive(19))]));
+  const newest = put("shop-2024-03-20.age", 20, Buffer.concat([CIPHER, gzipSync(makeArchive(20))]));
   const fetch = `tail -c +${CIPHER.length + 1} "$1"`;
   expect(await obtain({ fetch })).toMatchObject({ source: newest, datedBy: "content", opened: { format: "custom" } });
   expect(await detectBackupKind(place, { env: {}, fetch }, never)).toBe("dump");
@@ -155,7 +160,7 @@ test.each(["echo no key >&2; exit 4", "true", '(head -c 30 "$1"; exit 1) | cat']
 
 test.each([
   ["a.db", PLAIN, "dump"],
-  ["a.sql", snapshotAt(night(1)), "etcd"],
+  ["a.sql", datedSnapshot(night(1)), "etcd"],
   ["a.sql.gz", "", "dump"],
   ["a.sql.age", CIPHER, "dump"],
   ["a.db.age", CIPHER, "etcd"],
@@ -171,5 +176,5 @@ test.each([
   ["shop-20240320-0315.sql", "2024-03-20T03:15:00", "shop"],
   ["Full-0-208.gz", null, "Full"],
 ])("parses the time and series of %s", (name, at, series) => {
-  expect([timeInName(name, night(1)), seriesName(name)]).toEqual([at === null ? null : new Date(at), series]);
+  expect([parseNameTime(name, night(1)), seriesName(name)]).toEqual([at === null ? null : new Date(at), series]);
 });

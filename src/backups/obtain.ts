@@ -6,19 +6,19 @@ import { join, posix } from "node:path";
 import type { Env } from "../clients/s3/aws-settings.ts";
 import { type BackupFinding, finding, type Isolation } from "../core/backup/inspection.ts";
 import { volumePlace } from "../core/data/volume-access.ts";
-import { errorOf, errorWhat, FiredrillError } from "../core/errors.ts";
+import { createError, errorSummary, FiredrillError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
-import { dataTime, dateInside } from "./candidates.ts";
+import { dataTime, dateFromContent } from "./candidates.ts";
 import { type ChoiceFacts, describeChoice, skippedFiles } from "./choice-facts.ts";
-import { BACKUP_NAME, type Content, contentOf, kindOf, peekFile } from "./content.ts";
+import { BACKUP_NAME, backupKind, type Content, detectContent, peekFile } from "./content.ts";
 import { keepOneCopy } from "./copies.ts";
 import type { DumpFormat } from "./dump-header.ts";
 import { requireWholeFile, type Unpacked, unpack } from "./extract.ts";
 import { runFetchCommand } from "./fetch-command.ts";
 import { bucketPlace, fetchBackup, type Listing, listPlace } from "./find.ts";
 import type { BackupKind, FoundBackup } from "./found.ts";
-import { timeInName } from "./names.ts";
+import { parseNameTime } from "./names.ts";
 import { type Choice, chooseBackup } from "./newest.ts";
 import { fetchFromVolume, type VolumeOptions } from "./volume.ts";
 
@@ -63,7 +63,7 @@ export async function obtainBackup(request: BackupRequest, signal: AbortSignal):
     located = await locate({ ...request, folder }, signal);
   } catch (error) {
     if (!(error instanceof FiredrillError) || error.code !== "SNAPSHOT_INVALID") throw error;
-    return { ...nothing, facts: { ...describeAddress(from), findings: [finding("right", "no", errorWhat(error), error.cure ?? null)] } };
+    return { ...nothing, facts: { ...describeAddress(from), findings: [finding("right", "no", errorSummary(error), error.cure ?? null)] } };
   }
   const { choice } = located;
   const facts = choice === null ? describeAddress(from) : describeChoice(choice, located.from, kind);
@@ -78,24 +78,24 @@ export async function obtainBackup(request: BackupRequest, signal: AbortSignal):
     // The command's output is decrypted, whatever the file was called.
     const name = isFetched ? facts.source.replace(/(\.(enc|encrypted|aes|kms|crypt|gpg|pgp))+$/i, "") : facts.source;
     const unpacked = await unpack(file, { name, kind, folder }, signal);
-    const opened = { path: unpacked.path, format: formatOf(unpacked, facts.source, kind) };
+    const opened = { path: unpacked.path, format: backupFormat(unpacked, facts.source, kind) };
     return { ...about, facts: redate(facts, unpacked.content, found), opened, isolation };
   } catch (error) {
     signal.throwIfAborted();
-    return { ...about, facts: { ...facts, findings: [...facts.findings, await explainClosed(error, found)] } };
+    return { ...about, facts: { ...facts, findings: [...facts.findings, await explainUnopened(error, found)] } };
   }
 }
 
 /** The finding for a backup that is damaged or not fully readable. Rethrows any other error. */
-export async function explainClosed(error: unknown, found: FoundBackup | null): Promise<BackupFinding> {
+export async function explainUnopened(error: unknown, found: FoundBackup | null): Promise<BackupFinding> {
   if (!(error instanceof FiredrillError) || (error.code !== "SNAPSHOT_INVALID" && error.code !== "BACKUP_UNREACHABLE")) throw error;
-  if (error.code === "BACKUP_UNREACHABLE") return finding("whole", "unknown", errorWhat(error), error.cure ?? null);
+  if (error.code === "BACKUP_UNREACHABLE") return finding("whole", "unknown", errorSummary(error), error.cure ?? null);
   try {
     if (found !== null) await requireWholeFile(found);
   } catch (partial) {
-    return explainClosed(partial, null);
+    return explainUnopened(partial, null);
   }
-  return finding("whole", "no", errorWhat(error), error.cure ?? null);
+  return finding("whole", "no", errorSummary(error), error.cure ?? null);
 }
 
 interface Located {
@@ -120,7 +120,7 @@ async function locate(request: BackupRequest, signal: AbortSignal): Promise<Loca
   const choice = await chooseBackup(files, { from, kind, database, opensAnything, peek, readTime: copies.readTime }, signal);
   if (choice === undefined) {
     const what = kind === "etcd" ? say`there is no snapshot in "${request.from}"` : say`there is no dump in "${request.from}"`;
-    throw errorOf("SNAPSHOT_INVALID", what, say`check the path, and whether the backup job ran`);
+    throw createError("SNAPSHOT_INVALID", what, say`check the path, and whether the backup job ran`);
   }
   const { backup } = choice.chosen;
   return { from, choice, fetch: async () => (opensAnything && backup.sizeBytes > 0 ? backup.file : copies.fetch(backup)) };
@@ -142,7 +142,7 @@ async function listIfKnown(
 
 /** An address that ends like a file name is a specific backup; for any other, the command chooses. */
 function describeAddress(from: string): ChoiceFacts {
-  const at = timeInName(posix.basename(from), wallNow());
+  const at = parseNameTime(posix.basename(from), wallNow());
   return {
     source: from,
     picked: /\/[^/]*[^/]\/[^/]+\.\w+$/.test(from) && !/[*?]/.test(from) ? "named" : "newest",
@@ -156,20 +156,20 @@ function describeAddress(from: string): ChoiceFacts {
 /** A fetch command's output, or an archive's entry, may hold a time that the stored file's first bytes didn't show. */
 function redate(facts: ChoiceFacts, content: Content, backup: FoundBackup | null): ChoiceFacts {
   const outside = facts.dataAt !== null && facts.datedBy === "name" ? ({ at: new Date(facts.dataAt), datedBy: "name" } as const) : null;
-  const inside = dateInside(content, outside);
+  const inside = dateFromContent(content, outside);
   if (inside === null) return facts;
   return { ...facts, dataAt: dataTime({ ...inside, backup: { takenAt: backup?.takenAt ?? wallNow() } }).toISOString(), datedBy: "content" };
 }
 
 /** A valid backup of another kind is reported as unreadable, not as broken. */
-function formatOf({ content }: Unpacked, source: string, kind: BackupKind): NonNullable<ObtainedBackup["opened"]>["format"] {
-  if (content.kind === "mysql") throw errorOf("BACKUP_UNREACHABLE", say`"${source}" is a dump of MySQL`, say`name one of PostgreSQL`);
+function backupFormat({ content }: Unpacked, source: string, kind: BackupKind): NonNullable<ObtainedBackup["opened"]>["format"] {
+  if (content.kind === "mysql") throw createError("BACKUP_UNREACHABLE", say`"${source}" is a dump of MySQL`, say`name one of PostgreSQL`);
   if (content.kind === "sqlite")
-    throw errorOf("BACKUP_UNREACHABLE", say`"${source}" is a database of SQLite`, say`name a snapshot of etcd or a dump of PostgreSQL`);
+    throw createError("BACKUP_UNREACHABLE", say`"${source}" is a database of SQLite`, say`name a snapshot of etcd or a dump of PostgreSQL`);
   if (content.kind === "snapshot" && kind === "dump")
-    throw errorOf("BACKUP_UNREACHABLE", say`"${source}" is a snapshot of etcd`, say`run: firedrill rehearse-backup ${source}`);
+    throw createError("BACKUP_UNREACHABLE", say`"${source}" is a snapshot of etcd`, say`run: firedrill rehearse-backup ${source}`);
   if (content.kind === "dump" && kind === "etcd")
-    throw errorOf(
+    throw createError(
       "BACKUP_UNREACHABLE",
       say`"${source}" is a dump of PostgreSQL`,
       say`run: firedrill rehearse-backup ${`dump://${source}`}`,
@@ -194,7 +194,7 @@ export async function detectBackupKind(
     const etcd = (await chooseBackup(files, { ...search, kind: "etcd" }, signal))?.chosen;
     const dump = (await chooseBackup(files, { ...search, kind: "dump" }, signal))?.chosen;
     if (etcd?.backup.file !== dump?.backup.file) return dump !== undefined && (etcd === undefined || dump.at > etcd.at) ? "dump" : "etcd";
-    const shown = etcd === undefined ? "etcd" : etcd.content.kind === "mysql" ? "dump" : kindOf(etcd.content);
+    const shown = etcd === undefined ? "etcd" : etcd.content.kind === "mysql" ? "dump" : backupKind(etcd.content);
     if (shown !== null) return shown;
     file = etcd?.backup.file ?? address;
   }
@@ -206,7 +206,7 @@ async function detectFetched(command: string, backup: string, signal: AbortSigna
   const folder = await mkdtemp(join(tmpdir(), "firedrill-fetch-"));
   try {
     const { file } = await runFetchCommand({ command, backup, folder, maxBytes: DETECTED_BYTES }, signal);
-    return kindOf(await contentOf({ file, sizeBytes: (await stat(file)).size }, peekFile(file), signal));
+    return backupKind(await detectContent({ file, sizeBytes: (await stat(file)).size }, peekFile(file), signal));
   } catch (error) {
     // The rehearsal runs the command again, and records its failure.
     if (error instanceof FiredrillError && error.code === "BACKUP_UNREACHABLE") return null;

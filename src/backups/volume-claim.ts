@@ -4,7 +4,7 @@ import { readKubeconfig } from "../clients/kube/config.ts";
 import { mergeKubeconfigs, readKubeconfigFiles } from "../clients/kube/kubeconfig-files.ts";
 import type { Env } from "../clients/s3/aws-settings.ts";
 import type { VolumeAccess, VolumePlace } from "../core/data/volume-access.ts";
-import { errorOf, FiredrillError } from "../core/errors.ts";
+import { createError, FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import type { KubeObject, Node, Pod } from "../core/kube/objects.ts";
 import { type Message, say } from "../text/say.ts";
@@ -17,7 +17,7 @@ export interface SourceCluster {
   readonly front: string;
 }
 
-export interface ClaimLook {
+export interface ClaimInfo {
   /** Node of the pod now using the claim, where a single-node volume must be read; null if it is unused. */
   readonly node: string | null;
   readonly image: string;
@@ -44,18 +44,18 @@ export async function sourceCluster(env: Env, context: string | undefined): Prom
 }
 
 /** Throws BACKUP_UNREACHABLE with a hint if the claim can't be mounted. Changes nothing. */
-export async function lookAtClaim(
+export async function inspectClaim(
   kube: Pick<KubeClient, "get" | "list">,
   { namespace, claim }: VolumePlace,
   { image }: Pick<VolumeAccess, "image">,
   signal: AbortSignal,
-): Promise<ClaimLook> {
+): Promise<ClaimInfo> {
   const [found, pods] = await Promise.all([
     kube.get<Claim>("persistentvolumeclaims", claim, { namespace }, signal),
     kube.list<Pod>("pods", { namespace }, signal),
   ]);
   const unusable = (why: Message, cure: Message): FiredrillError =>
-    errorOf("BACKUP_UNREACHABLE", say`the claim "${claim}" in namespace "${namespace}" ${why}`, cure);
+    createError("BACKUP_UNREACHABLE", say`the claim "${claim}" in namespace "${namespace}" ${why}`, cure);
   if (found === null) throw unusable(say`does not exist`, say`see what there is: ${`kubectl get pvc -n ${namespace}`}`);
   const phase = found.status?.phase ?? "Pending";
   if (phase !== "Bound") {
@@ -69,7 +69,7 @@ export async function lookAtClaim(
     );
   }
   const node = user?.spec?.nodeName ?? null;
-  return { node, image: image ?? (await imageOn(kube, node, signal)) ?? IMAGE };
+  return { node, image: image ?? (await findNodeImage(kube, node, signal)) ?? IMAGE };
 }
 
 function isUsing({ spec, status }: Pod, claim: string): boolean {
@@ -78,7 +78,7 @@ function isUsing({ spec, status }: Pod, claim: string): boolean {
 }
 
 /** A suitable image on the given node, or on the most nodes. Null if none is known or nodes can't be listed. */
-async function imageOn(kube: Pick<KubeClient, "list">, node: string | null, signal: AbortSignal): Promise<string | null> {
+async function findNodeImage(kube: Pick<KubeClient, "list">, node: string | null, signal: AbortSignal): Promise<string | null> {
   const nodes = await kube.list<Node>("nodes", {}, signal).catch((error: unknown) => {
     signal.throwIfAborted();
     if (error instanceof FiredrillError) return { items: [] };
@@ -86,9 +86,9 @@ async function imageOn(kube: Pick<KubeClient, "list">, node: string | null, sign
   });
   const there = nodes.items.filter(({ metadata, spec }) => (node === null ? spec?.unschedulable !== true : metadata.name === node));
   const names = there.flatMap(({ status }) => status?.images?.flatMap((image) => image.names ?? []) ?? []);
-  const countOf = (name: string): number => names.filter((each) => each === name).length;
+  const countNodes = (name: string): number => names.filter((each) => each === name).length;
   for (const known of KNOWN) {
-    const [most] = [...new Set(names.filter((name) => known.test(name)))].toSorted((one, other) => countOf(other) - countOf(one));
+    const [most] = [...new Set(names.filter((name) => known.test(name)))].toSorted((one, other) => countNodes(other) - countNodes(one));
     if (most !== undefined) return most;
   }
   return null;

@@ -1,32 +1,32 @@
 // The pod that reads a volume claim. It mounts the claim read-only, only sleeps, and exits by itself if it is never deleted.
 import { readFile, rm } from "node:fs/promises";
 import { openKube } from "../clients/kube/client.ts";
-import { errorOf, FiredrillError } from "../core/errors.ts";
+import { createError, FiredrillError } from "../core/errors.ts";
 import { canaryMeta, restrictedPod } from "../core/kube/canaries.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import type { KubeEvent, KubeObject, Pod } from "../core/kube/objects.ts";
-import { kubeStatusOf } from "../core/kube/status.ts";
+import { kubeErrorStatus } from "../core/kube/status.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import { writeFileAtomic } from "../util/files/atomic-file.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import { poll } from "../util/poll.ts";
 import { randomHex } from "../util/random.ts";
-import type { ClaimLook, SourceCluster } from "./volume-claim.ts";
+import type { ClaimInfo, SourceCluster } from "./volume-claim.ts";
 
 /** Mount path of the claim in the pod. */
 export const MOUNT = "/backups";
 /** An unprivileged uid that owns no files. */
 export const NOBODY = 65_535;
 /** Long enough for 8 GiB at 2 MiB/s. */
-const LIVES_S = 3600;
+const LIFETIME_S = 3600;
 /** A disk that has to be attached first takes a minute or two, and so may an image. */
 const STARTS_WITHIN_MS = 180_000;
 const POLL_EVERY_MS = 500;
 const REMOVE_MS = 15_000;
 const RESOURCES = { requests: { cpu: "10m", memory: "16Mi" }, limits: { memory: "128Mi" } };
 
-export interface ReaderOptions extends ClaimLook {
+export interface ReaderOptions extends ClaimInfo {
   readonly cluster: SourceCluster;
   readonly namespace: string;
   readonly claim: string;
@@ -51,7 +51,7 @@ export async function openReader(
     await kube.create("pods", readerPod(name, options), { namespace }, signal).catch((error: unknown) => {
       throw refusedPod(options, error) ?? error;
     });
-    await untilRunning(kube, name, options, signal);
+    await waitUntilRunning(kube, name, options, signal);
     return opened;
   } catch (error) {
     // The step's undo retries the deletion from the same note.
@@ -87,11 +87,11 @@ function readerPod(name: string, { run, image, claim, node, user }: ReaderOption
       ...(node === null ? {} : { nodeName: node }),
       restartPolicy: "Never",
       terminationGracePeriodSeconds: 1,
-      activeDeadlineSeconds: LIVES_S,
+      activeDeadlineSeconds: LIFETIME_S,
       containers: [
         {
           ...container,
-          command: ["sleep", `${LIVES_S}`],
+          command: ["sleep", `${LIFETIME_S}`],
           // Only the mount is read-only: a read-only volume would make its driver mount it that way for other pods on the node.
           volumeMounts: [{ name: "backups", mountPath: MOUNT, readOnly: true }],
         },
@@ -103,11 +103,11 @@ function readerPod(name: string, { run, image, claim, node, user }: ReaderOption
 
 /** Null unless a cluster policy refused the pod. */
 function refusedPod({ namespace, user }: ReaderOptions, error: unknown): FiredrillError | null {
-  const status = kubeStatusOf(error);
+  const status = kubeErrorStatus(error);
   if (status === undefined || !(error instanceof FiredrillError) || error.code === "KUBE_FORBIDDEN") return null;
   if (![400, 403, 422].includes(status.code) && !/denied (the )?request/.test(status.message)) return null;
   const refused = say`the rules of namespace "${namespace}" refuse the pod that reads the claim: ${status.message}`;
-  return errorOf(
+  return createError(
     "BACKUP_UNREACHABLE",
     refused,
     user === 0
@@ -117,13 +117,17 @@ function refusedPod({ namespace, user }: ReaderOptions, error: unknown): Firedri
   );
 }
 
-async function untilRunning(kube: KubeClient, name: string, options: ReaderOptions, signal: AbortSignal): Promise<void> {
+async function waitUntilRunning(kube: KubeClient, name: string, options: ReaderOptions, signal: AbortSignal): Promise<void> {
   const { namespace, claim, image } = options;
   using limit = deadline(say`starting ${name}{@wait}`, STARTS_WITHIN_MS, signal);
   const failed = (why: Text, cure: Message): FiredrillError =>
-    errorOf("BACKUP_UNREACHABLE", say`the pod that reads the claim "${claim}" in namespace "${namespace}" does not start: ${why}`, cure);
+    createError(
+      "BACKUP_UNREACHABLE",
+      say`the pod that reads the claim "${claim}" in namespace "${namespace}" does not start: ${why}`,
+      cure,
+    );
   const seeEvents = say`see what there is: ${`kubectl get events -n ${namespace}`}`;
-  const look = async (): Promise<true | undefined> => {
+  const checkPod = async (): Promise<true | undefined> => {
     const pod = await kube.get<Pod>("pods", name, { namespace }, limit.signal);
     if (pod?.status?.phase === "Running") return true;
     const [state] = pod?.status?.containerStatuses?.map((each) => each.state) ?? [];
@@ -137,7 +141,7 @@ async function untilRunning(kube: KubeClient, name: string, options: ReaderOptio
     return undefined;
   };
   try {
-    await poll(look, { everyMs: POLL_EVERY_MS, signal: limit.signal });
+    await poll(checkPod, { everyMs: POLL_EVERY_MS, signal: limit.signal });
   } catch (error) {
     signal.throwIfAborted();
     if (!limit.expired()) throw error;

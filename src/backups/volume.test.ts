@@ -77,7 +77,7 @@ function put(name: string, content: string, day: number): void {
   utimesSync(file, new Date(2026, 10, day), new Date(2026, 10, day));
 }
 
-async function fetched(from: string, access: object = {}) {
+async function fetchFrom(from: string, access: object = {}) {
   const env = { KUBECONFIG: pki.connection([server]).kubeconfig };
   const options = { access: volumeAccess.parse(access), env, run: "fd-a-1", folder: join(dir, "here"), note: join(dir, "note.json") };
   const { choice, file } = await fetchFromVolume(from, options, never);
@@ -90,7 +90,7 @@ test("the newest snapshot is fetched completely despite a broken connection, and
   put("daily/new.db", content, 3);
   put("daily/new.db.sha256", "beside", 4);
   breaksAfter = 20_000;
-  const { found, file } = await fetched("pvc://backups/etcd/daily/");
+  const { found, file } = await fetchFrom("pvc://backups/etcd/daily/");
   expect(found).toMatchObject({ file: "pvc://backups/etcd/daily/new.db", sizeBytes: content.length });
   expect(readFileSync(file, "utf8")).toBe(content);
   expect(server.asked.filter(({ method }) => method === "DELETE")).toHaveLength(1);
@@ -100,7 +100,7 @@ test("the newest snapshot is fetched completely despite a broken connection, and
 test("the reader pod runs on the volume's node, is labelled, and meets the restricted Pod Security level", async () => {
   put("a.db", "a", 1);
   pods = [{ metadata: { name: "job" }, spec: { nodeName: "w-2", volumes: [{ name: "b", persistentVolumeClaim: { claimName: "etcd" } }] } }];
-  await fetched("pvc://backups/etcd/a.db");
+  await fetchFrom("pvc://backups/etcd/a.db");
   expect(created).toMatchObject([
     {
       metadata: { labels: { "app.kubernetes.io/managed-by": "firedrill", "firedrill.dev/run": "fd-a-1" } },
@@ -125,7 +125,7 @@ test("a snapshot that changes while it is read is refused", async () => {
   put("a.db", "first".repeat(2000), 1);
   breaksAfter = 5000;
   const until = setInterval(() => breaksAfter === null && put("a.db", "other".repeat(2000), 1), 5);
-  await expect(fetched("pvc://backups/etcd/a.db")).rejects.toMatchObject({
+  await expect(fetchFrom("pvc://backups/etcd/a.db")).rejects.toMatchObject({
     code: "BACKUP_UNREACHABLE",
     message: expect.stringMatching(/changed/) as string,
   });
@@ -138,7 +138,7 @@ test.each([
   ["a claim without a snapshot", () => chmodSync(dir, 0o755), "SNAPSHOT_INVALID", /there is no snapshot/],
 ])("%s is reported with a hint, and no pod is left", async (_what, prepare, code, message) => {
   prepare();
-  const error = await fetched("pvc://backups/etcd/").then(
+  const error = await fetchFrom("pvc://backups/etcd/").then(
     () => null,
     (thrown: unknown) => thrown,
   );

@@ -8,7 +8,7 @@ import { openKube } from "../clients/kube/client.ts";
 import { PodCommandError } from "../clients/kube/pod-exec.ts";
 import type { Env } from "../clients/s3/aws-settings.ts";
 import { type VolumeAccess, type VolumePlace, volumePlace } from "../core/data/volume-access.ts";
-import { errorOf, FiredrillError } from "../core/errors.ts";
+import { createError, FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import { requireSpace } from "../system/free-space.ts";
 import { readScript } from "../system/read-script.ts";
@@ -19,7 +19,7 @@ import { keepOneCopy } from "./copies.ts";
 import { download } from "./download.ts";
 import type { FoundBackup } from "./found.ts";
 import { type Choice, chooseBackup, type Search } from "./newest.ts";
-import { lookAtClaim, sourceCluster } from "./volume-claim.ts";
+import { inspectClaim, sourceCluster } from "./volume-claim.ts";
 import { MOUNT, NOBODY, openReader } from "./volume-pod.ts";
 
 export interface VolumeOptions {
@@ -55,11 +55,11 @@ export async function fetchFromVolume(
   options: VolumeOptions,
   signal: AbortSignal,
 ): Promise<{ readonly choice: Choice; readonly file: string }> {
-  const place = placeOf(from);
+  const place = requireVolumePlace(from);
   const { access, env, run, folder, note, opensAnything = false } = options;
   const cluster = await sourceCluster(env, access.context);
   using kube = openKube({ ...cluster, servers: [] });
-  const look = await lookAtClaim(kube, place, access, signal);
+  const look = await inspectClaim(kube, place, access, signal);
   const tried = new Set<number>();
   for (let user = access.asRoot ? 0 : NOBODY; ; ) {
     tried.add(user);
@@ -67,11 +67,11 @@ export async function fetchFromVolume(
     const reader: Reader = async (script, args, inner) =>
       kube.exec({ namespace: place.namespace, pod: pod.name, argv: ["sh", "-c", script, "sh", ...args] }, inner);
     const copies = keepOneCopy(join(folder, "volume"), (entry, into) => fetchEntry(reader, entry, into, signal), signal);
-    const choice = await newestIn(reader, place, { from, readTime: copies.readTime, opensAnything }, signal);
+    const choice = await findNewest(reader, place, { from, readTime: copies.readTime, opensAnything }, signal);
     const found = "chosen" in choice ? choice.chosen.backup : choice;
     if ("chosen" in choice && found.isReadable) return { choice, file: await copies.fetch(found) };
     // Retry as the file's owner. Only root requires explicit consent.
-    if (tried.has(found.owner) || (found.owner === 0 && !access.asRoot)) throw unreadable(found);
+    if (tried.has(found.owner) || (found.owner === 0 && !access.asRoot)) throw unreadableError(found);
     user = found.owner;
   }
 }
@@ -80,48 +80,48 @@ export async function fetchFromVolume(
 export async function findClaim(place: VolumePlace, access: VolumeAccess, env: Env, signal: AbortSignal): Promise<string> {
   const cluster = await sourceCluster(env, access.context);
   using kube = openKube({ ...cluster, servers: [] });
-  const { node, image } = await lookAtClaim(kube, place, access, signal);
+  const { node, image } = await inspectClaim(kube, place, access, signal);
   return `it has a volume${node === null ? "" : `, in use on ${node}`}; ${image} reads it`;
 }
 
 type Reader = (script: string, args: readonly string[], signal: AbortSignal) => ReturnType<KubeClient["exec"]>;
 
-function placeOf(from: string): VolumePlace {
+function requireVolumePlace(from: string): VolumePlace {
   const place = volumePlace(from);
   if (place !== null) return place;
-  throw errorOf("USAGE", say`"${from}" is not the address of a volume claim`, say`write it as pvc://NAMESPACE/CLAIM/PATH`);
+  throw createError("USAGE", say`"${from}" is not the address of a volume claim`, say`write it as pvc://NAMESPACE/CLAIM/PATH`);
 }
 
-const addressOf = ({ namespace, claim }: VolumePlace, path: string): string => `pvc://${namespace}/${claim}${path}`;
-const pathOf = ({ file }: FoundBackup): string => file.replace(/^pvc:\/\/[^/]+\/[^/]+/, MOUNT);
+const volumeAddress = ({ namespace, claim }: VolumePlace, path: string): string => `pvc://${namespace}/${claim}${path}`;
+const mountedPath = ({ file }: FoundBackup): string => file.replace(/^pvc:\/\/[^/]+\/[^/]+/, MOUNT);
 
 /** The newest backup, or the unreadable folder that prevents finding it. */
-async function newestIn(
+async function findNewest(
   reader: Reader,
   place: VolumePlace,
   { from, ...search }: Pick<Search<Entry>, "from" | "readTime" | "opensAnything">,
   signal: AbortSignal,
 ): Promise<Choice<Entry> | Entry> {
   const path = posix.join("/", place.path).replace(/\/$/, "");
-  const listed = await textOf(reader, LIST, [`${MOUNT}${path}`, `${MAX_DEPTH + 1}`], signal);
-  const entries = listed.split("\n").flatMap((line) => entryIn(line, place, path));
+  const listed = await runScript(reader, LIST, [`${MOUNT}${path}`, `${MAX_DEPTH + 1}`], signal);
+  const entries = listed.split("\n").flatMap((line) => parseEntry(line, place, path));
   const closed = entries.find(({ isFolder, isReadable }) => isFolder && !isReadable);
   const peek =
     (entry: FoundBackup): Peek =>
     async (sizeBytes) =>
-      buffer(await reader(PEEK, [pathOf(entry), `${sizeBytes}`], signal));
+      buffer(await reader(PEEK, [mountedPath(entry), `${sizeBytes}`], signal));
   const newest =
     closed ??
     (await chooseBackup(
       entries.filter(({ isFolder }) => !isFolder),
-      { ...search, from: addressOf(place, path), kind: "etcd", peek },
+      { ...search, from: volumeAddress(place, path), kind: "etcd", peek },
       signal,
     ));
   if (newest !== undefined) return newest;
-  throw errorOf("SNAPSHOT_INVALID", say`there is no snapshot in "${from}"`, say`check the path, and whether the backup job ran`);
+  throw createError("SNAPSHOT_INVALID", say`there is no snapshot in "${from}"`, say`check the path, and whether the backup job ran`);
 }
 
-function entryIn(line: string, place: VolumePlace, below: string): readonly Entry[] {
+function parseEntry(line: string, place: VolumePlace, below: string): readonly Entry[] {
   const [, kind, may, owner, size, seconds, file = ""] = /^([df]) ([r-]) (\d+) (\d+) (\d+) (.+)$/.exec(line) ?? [];
   const path = file.slice(MOUNT.length);
   if (kind === undefined || path.slice(below.length).split("/").slice(0, -1).some(isIgnoredFolder)) return [];
@@ -129,7 +129,7 @@ function entryIn(line: string, place: VolumePlace, below: string): readonly Entr
   if (isFolder && path !== below && isIgnoredFolder(posix.basename(path))) return [];
   return [
     {
-      file: addressOf(place, path),
+      file: volumeAddress(place, path),
       sizeBytes: Number(size),
       takenAt: new Date(Number(seconds) * 1000),
       isFolder,
@@ -142,28 +142,28 @@ function entryIn(line: string, place: VolumePlace, below: string): readonly Entr
 async function fetchEntry(reader: Reader, found: FoundBackup, folder: string, signal: AbortSignal): Promise<string> {
   await requireSpace(folder, 2 * found.sizeBytes);
   const file = join(folder, "fetched");
-  const path = pathOf(found);
+  const path = mountedPath(found);
   const cure = say`see whether the claim's node and pod are well, and run it again`;
   const read = async (fromByte: number, inner: AbortSignal) => reader(READ, [path, `${fromByte}`], inner);
   await download({ name: found.file, sizeBytes: found.sizeBytes, read, cure }, file, signal);
-  const [there] = (await textOf(reader, DIGEST, [path], signal)).split(" ");
-  if (there === (await digestOf(file, signal))) return file;
-  throw errorOf("BACKUP_UNREACHABLE", say`"${found.file}" changed while it was read`, say`run it again when the backup job has ended`);
+  const [there] = (await runScript(reader, DIGEST, [path], signal)).split(" ");
+  if (there === (await hashFile(file, signal))) return file;
+  throw createError("BACKUP_UNREACHABLE", say`"${found.file}" changed while it was read`, say`run it again when the backup job has ended`);
 }
 
-async function digestOf(file: string, signal: AbortSignal): Promise<string> {
+async function hashFile(file: string, signal: AbortSignal): Promise<string> {
   const hash = createHash("sha256");
   for await (const piece of createReadStream(file, { highWaterMark: 1 << 20, signal })) hash.update(piece as Buffer);
   return hash.digest("hex");
 }
 
-async function textOf(reader: Reader, script: string, args: readonly string[], signal: AbortSignal): Promise<string> {
+async function runScript(reader: Reader, script: string, args: readonly string[], signal: AbortSignal): Promise<string> {
   try {
     return (await buffer(await reader(script, args, signal))).toString("utf8");
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof PodCommandError)) throw error;
-    throw errorOf(
+    throw createError(
       "BACKUP_UNREACHABLE",
       say`the pod that reads the claim cannot do it: ${error.message}`,
       say`name an image with the tools of busybox: --image IMAGE`,
@@ -172,7 +172,7 @@ async function textOf(reader: Reader, script: string, args: readonly string[], s
   }
 }
 
-function unreadable({ file, owner }: Entry): FiredrillError {
-  if (owner === 0) return errorOf("BACKUP_UNREACHABLE", say`only root may read "${file}"`, say`read it as root: --as-root`);
-  return errorOf("BACKUP_UNREACHABLE", say`only user ${`${owner}`} may read "${file}"`, say`let others read it`);
+function unreadableError({ file, owner }: Entry): FiredrillError {
+  if (owner === 0) return createError("BACKUP_UNREACHABLE", say`only root may read "${file}"`, say`read it as root: --as-root`);
+  return createError("BACKUP_UNREACHABLE", say`only user ${`${owner}`} may read "${file}"`, say`let others read it`);
 }

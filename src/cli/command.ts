@@ -1,10 +1,10 @@
 // Each command has one help table, which drives the parser, --help, docs/generated/cli.md and shell completion.
 
 import { parseArgs } from "node:util";
-import type { Writing } from "../app/bucket/writing.ts";
+import type { WriteOptions } from "../app/bucket/writing.ts";
 import type { Io } from "../app/io.ts";
-import { errorOf, FiredrillError } from "../core/errors.ts";
-import type { Wanted } from "../store/pull.ts";
+import { createError, FiredrillError } from "../core/errors.ts";
+import type { PullFilter } from "../store/pull.ts";
 import { type Message, say } from "../text/say.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 
@@ -47,7 +47,7 @@ export interface Command {
 }
 
 export type BucketUser = (options: ParsedOptions, io: Io) => Promise<BucketUse | null> | BucketUse | null;
-export type BucketUse = { readonly reads: Wanted } | { readonly writes: Writing };
+export type BucketUse = { readonly reads: PullFilter } | { readonly writes: WriteOptions };
 
 export interface ParsedOptions {
   readonly positionals: readonly string[];
@@ -96,7 +96,7 @@ export function parseOptions(help: CommandHelp, args: readonly string[]): Parsed
 
 /** A USAGE error that points at the command's own help. */
 export function usage(help: CommandHelp, message: Message): FiredrillError {
-  return errorOf("USAGE", message, say`run \`firedrill ${help.name} --help\``);
+  return createError("USAGE", message, say`run \`firedrill ${help.name} --help\``);
 }
 
 function unknownOption(help: CommandHelp, rawName: string): FiredrillError {
@@ -105,7 +105,7 @@ function unknownOption(help: CommandHelp, rawName: string): FiredrillError {
     help.options.map((option) => option.flag),
   );
   const hint = near === undefined ? `run \`firedrill ${help.name} --help\`` : `did you mean "--${near}"?`;
-  return errorOf("USAGE", say`unknown option "${rawName}"`, hint);
+  return createError("USAGE", say`unknown option "${rawName}"`, hint);
 }
 
 /** Shared by all commands that take playbooks. */
@@ -123,6 +123,6 @@ export function optionText(option: OptionHelp): string {
 }
 
 /** Turns the given options back into arguments, for a suggested follow-up command. */
-export function wordsOf(options: ParsedOptions, flags: readonly string[]): readonly string[] {
+export function optionsToArgs(options: ParsedOptions, flags: readonly string[]): readonly string[] {
   return flags.flatMap((flag) => options.list(flag).flatMap((value) => (value === "" ? [`--${flag}`] : [`--${flag}`, value])));
 }

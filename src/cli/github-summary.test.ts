@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { failedRecord, passedRecord } from "../../test/fixtures/record.ts";
 import type { RunRecord } from "../core/records/record.ts";
-import { tellGithub } from "./github-summary.ts";
+import { reportToGithub } from "./github-summary.ts";
 
 let dir = "";
 let summary = "";
@@ -14,25 +14,29 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
-function tell(records: readonly RunRecord[], file: string | undefined, json = false): { readonly out: string; readonly err: string } {
+function captureOutput(
+  records: readonly RunRecord[],
+  file: string | undefined,
+  json = false,
+): { readonly out: string; readonly err: string } {
   let out = "";
   let err = "";
   const stdout = { write: (text: string) => void (out += text), columns: 80 };
   const stderr = { write: (text: string) => void (err += text), columns: 80 };
-  tellGithub({ env: { GITHUB_STEP_SUMMARY: file }, stdout, stderr }, records, json);
+  reportToGithub({ env: { GITHUB_STEP_SUMMARY: file }, stdout, stderr }, records, json);
   return { out, err };
 }
 
 test("the summary is appended to earlier steps' output, and annotations are printed", () => {
   writeFileSync(summary, "before\n");
-  const { out, err } = tell([failedRecord()], summary);
+  const { out, err } = captureOutput([failedRecord()], summary);
   expect(out.match(/^::error title=/gm)).toHaveLength(2);
   expect(err).toBe("");
   expect(readFileSync(summary, "utf8")).toMatch(/^before\n### ✗ .*: failed\n/);
 });
 
 test("with --json, annotations go to standard error", () => {
-  const { out, err } = tell([failedRecord()], summary, true);
+  const { out, err } = captureOutput([failedRecord()], summary, true);
   expect([out, err.match(/^::error/gm)?.length]).toEqual(["", 2]);
 });
 
@@ -42,12 +46,12 @@ test("nothing is printed outside GitHub or without a run", () => {
     [[failedRecord()], ""],
     [[], summary],
   ] as const)
-    expect(tell(records, file)).toEqual({ out: "", err: "" });
+    expect(captureOutput(records, file)).toEqual({ out: "", err: "" });
 });
 
 test("a nearly full summary is left alone, and a write error is only a warning", () => {
   writeFileSync(summary, "x".repeat(1024 * 1024 - 50_000));
-  expect(tell([passedRecord()], summary).err).toContain("no room left");
+  expect(captureOutput([passedRecord()], summary).err).toContain("no room left");
   expect(readFileSync(summary, "utf8")).not.toContain("###");
-  expect(tell([passedRecord()], join(dir, "not", "there.md")).err).toContain("could not be written");
+  expect(captureOutput([passedRecord()], join(dir, "not", "there.md")).err).toContain("could not be written");
 });

@@ -16,7 +16,7 @@ interface Summary {
 }
 
 /** If $GITHUB_STEP_SUMMARY is set, appends the runs to it and prints annotations. With JSON output, they go to standard error. */
-export function tellGithub(
+export function reportToGithub(
   io: Pick<Io, "env" | "stdout" | "stderr">,
   records: readonly RunRecord[],
   json: boolean,

@@ -8,13 +8,13 @@ import { failedRecord, hostileRecord, passedRecord, RECORDS } from "../../test/f
 import { restoredAfter, startedAs } from "../../test/support/index-entries.ts";
 import { unsafeCharacters } from "../../test/support/markup-check.ts";
 import { parseMetrics } from "../../test/support/metrics-check.ts";
-import { commandIn, keptIo, type Ran } from "../../test/support/run-cli.ts";
+import { type CliResult, captureIo, invokeCommand } from "../../test/support/run-cli.ts";
 import type { RunRecord } from "../core/records/record.ts";
 import { writeReports } from "../evidence/reports.ts";
 import { buildIndex, indexFiles, writtenAsOf } from "../evidence/reports-index.ts";
 import { readSummary } from "../evidence/run-summary.ts";
 import { sha256Sums } from "../evidence/sums.ts";
-import { summaryOf } from "../report/history/summary.ts";
+import { summarizeRecord } from "../report/history/summary.ts";
 import type { Command } from "./command.ts";
 import * as merge from "./commands/ledger/merge.ts";
 import * as verify from "./commands/ledger/verify.ts";
@@ -30,7 +30,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(cwd, { recursive: true, force: true }));
 
-const run = (command: Command, ...args: readonly string[]): Promise<Ran<number | string>> => commandIn(keptIo(cwd), command, args);
+const run = (command: Command, ...args: readonly string[]): Promise<CliResult<number | string>> =>
+  invokeCommand(captureIo(cwd), command, args);
 
 /** Creates a run folder that holds only a record. */
 function folder(record: RunRecord, id: string, startedAt = "2026-05-31T09:00:00.000Z", indent = 1): void {
@@ -58,7 +59,7 @@ const ledger = (): string => join(cwd, "reports", "ledger.jsonl");
 describe("reading summaries", () => {
   test.each(Object.entries(RECORDS))("a partial read of run.json gives the same summary as a full one: %s", (name, record) => {
     folder(record(), name);
-    const whole = summaryOf({ ...startedAs(record(), { run: name }), startedAt: "2026-05-31T09:00:00.000Z" });
+    const whole = summarizeRecord({ ...startedAs(record(), { run: name }), startedAt: "2026-05-31T09:00:00.000Z" });
     expect(readSummary(join(cwd, "reports", name)).summary).toEqual(whole);
   });
 
@@ -83,7 +84,7 @@ describe("reading summaries", () => {
   test("summaries of the sample runs match their full records", () => {
     for (const name of readdirSync(samples).filter((each) => each.startsWith("2026"))) {
       const record = JSON.parse(readFileSync(join(samples, name, "run.json"), "utf8")) as RunRecord;
-      expect(readSummary(join(samples, name)).summary).toEqual(summaryOf(record));
+      expect(readSummary(join(samples, name)).summary).toEqual(summarizeRecord(record));
     }
   });
 });

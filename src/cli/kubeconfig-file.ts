@@ -2,9 +2,9 @@
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Io } from "../app/io.ts";
-import { errorOf, errorText } from "../core/errors.ts";
+import { createError, errorText } from "../core/errors.ts";
 import type { TargetName } from "../core/target/target-type.ts";
-import { typeOf } from "../targets/index.ts";
+import { requireType } from "../targets/index.ts";
 import { say } from "../text/say.ts";
 import { makeFolder } from "../util/files/make-folder.ts";
 
@@ -13,7 +13,7 @@ export function requireOwnKubeconfig(io: Io, target: TargetName, kubeconfig: str
   const file = resolve(io.cwd, kubeconfig);
   if (!existsSync(file)) return;
   const refuse = (why: string, hint: string): never => {
-    throw errorOf("USAGE", say`"${file}" ${why}`, hint);
+    throw createError("USAGE", say`"${file}" ${why}`, hint);
   };
   if (!statSync(file).isFile()) refuse("is no file, and a kubeconfig is to be written there", "name a file");
   if (holdsOnly(target, readFileSync(file, "utf8"))) return;
@@ -30,7 +30,7 @@ export function copyKubeconfig(io: Io, target: TargetName, from: string, to: str
     writeFileSync(file, readFileSync(from), { mode: 0o600 });
     chmodSync(file, 0o600);
   } catch (error) {
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
       say`the kubeconfig "${file}" cannot be written: ${errorText(error)}`,
       say`the target is up, and its own is ${from}`,
@@ -42,7 +42,7 @@ export function copyKubeconfig(io: Io, target: TargetName, from: string, to: str
 function holdsOnly(target: TargetName, text: string): boolean {
   if (text.trim() === "") return true;
   // Cluster, user and context share one name that only Firedrill uses.
-  const own = typeOf(target).contextName(target.name);
+  const own = requireType(target).contextName(target.name);
   const names = [...text.matchAll(/^[\s-]*name:\s*(\S+)\s*$/gm)].map((match) => match[1]);
   return /^kind: Config$/m.test(text) && names.length > 0 && names.every((each) => each === own);
 }

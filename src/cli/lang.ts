@@ -17,7 +17,7 @@ export const LANG_OPTION: OptionHelp = {
 const LOCALE = ["LC_ALL", "LC_MESSAGES", "LANG"] as const;
 
 /** The requested language. An unsupported --lang throws USAGE, while an unsupported variable falls back to English. */
-export function langOf(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOptions): Lang {
+export function requestedLang(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOptions): Lang {
   const flag = options.text("lang");
   if (flag !== undefined) {
     const lang = parseLang(flag);
@@ -30,7 +30,7 @@ export function langOf(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOp
 
 /** Loads the requested language with its dictionary. */
 export async function languageFor(io: Pick<Io, "env">, help: CommandHelp, options: ParsedOptions): Promise<Language> {
-  const lang = langOf(io, help, options);
+  const lang = requestedLang(io, help, options);
   return lang === "en" ? ENGLISH : (await import("../text/languages.ts")).LANGUAGES[lang];
 }
 

@@ -5,14 +5,14 @@ import { fstatSync, writeSync } from "node:fs";
 import { createInterface } from "node:readline/promises";
 import { isatty } from "node:tty";
 import type { Io, Sink } from "../app/io.ts";
-import { errorOf, FiredrillError } from "../core/errors.ts";
+import { createError, FiredrillError } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
 import { messageText, say } from "../text/say.ts";
 import { stateFolder, withoutEmpty } from "../util/files/user-folders.ts";
 import { systemCode, writeHint } from "../util/files/write-error.ts";
 import { ownUserName } from "../util/user.ts";
 import { version } from "../util/version.ts";
-import { bucketNamed } from "./bucket/options.ts";
+import { selectedBucket } from "./bucket/options.ts";
 import { type Command, type CommandHelp, parseOptions } from "./command.ts";
 import { findCommand, groups, splitCommand } from "./commands/index.ts";
 import { commandHelp, groupHelp, overview } from "./help.ts";
@@ -30,7 +30,7 @@ export async function main(): Promise<void> {
   process.exitCode = code;
   // Exit explicitly, so an open worker or socket cannot keep a finished command alive. Wait a tick, because a stream emits its error just after the
   // callback.
-  process.stdout.write("", () => setImmediate(() => process.exit(whole(code))));
+  process.stdout.write("", () => setImmediate(() => process.exit(finalExitCode(code))));
 }
 
 /** A CI job may have deleted its shell's working directory. */
@@ -49,7 +49,7 @@ function requireWorkingFolder(): void {
 let outputError: unknown = null;
 
 /** Adjusts the exit code if standard output failed. A closed pipe (`| head`) is fine, but a full disk is not. */
-function whole(code: number): number {
+function finalExitCode(code: number): number {
   const why = systemCode(outputError);
   if (outputError === null || why === "EPIPE") return code;
   process.stderr.write(
@@ -84,7 +84,7 @@ export async function runCli(argv: readonly string[], io: Io): Promise<number> {
     asked = { help: command.help, args };
     requirePlatform(command.help.name, process.platform);
     if (command.bucket === undefined) return await command.run(args, io);
-    const url = bucketNamed(command.help, parseOptions(command.help, args), io);
+    const url = selectedBucket(command.help, parseOptions(command.help, args), io);
     return await (url === null ? command.run(args, io) : (await import("./bucket/run-on-bucket.ts")).runOnBucket(command, args, url, io));
   } catch (error) {
     if (asked === null) return renderError(error, io);
@@ -137,7 +137,7 @@ function processIo(): Io {
     isUnattended: !isatty(0),
     ask: async (question, signal) => {
       if (process.stdin.isTTY !== true)
-        throw errorOf(
+        throw createError(
           "USAGE",
           say`a manual step needs a person at a terminal, and standard input is not a terminal`,
           say`run it in a terminal, or leave the step out`,

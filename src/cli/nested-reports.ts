@@ -2,9 +2,9 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import type { Io } from "../app/io.ts";
-import { errorOf } from "../core/errors.ts";
-import { downloadedLedgers, ledgerFilesIn } from "../evidence/ledger/downloaded.ts";
-import { some } from "../text/lists.ts";
+import { createError } from "../core/errors.ts";
+import { downloadedLedgers, listLedgerFiles } from "../evidence/ledger/downloaded.ts";
+import { abbreviateList } from "../text/lists.ts";
 import { type Language, messageText, say } from "../text/say.ts";
 import { isFolder } from "../util/files/is-folder.ts";
 import { systemCode } from "../util/files/write-error.ts";
@@ -22,24 +22,28 @@ export function checkNestedReports(io: Io, reportsDir: string, language?: Langua
     if (isEmpty) refuseWrongFolder(reportsDir);
     return;
   }
-  const what = say`runs in subfolders are not read: ${some(nested)}`;
+  const what = say`runs in subfolders are not read: ${abbreviateList(nested)}`;
   const cure = say`name one of these folders, or gather them: firedrill report merge ALL ${relative(io.cwd, reportsDir) || "."}`;
-  if (isEmpty) throw errorOf("RUN_UNKNOWN", what, cure);
+  if (isEmpty) throw createError("RUN_UNKNOWN", what, cure);
   io.stderr.write(`${messageText(say`${what}; ${cure}`, language)}\n`);
 }
 
 /** Finds the folders at or below `dir` that contain a ledger or runs. */
 export function reportsFolders(dir: string, levels = MAX_LEVELS): readonly string[] {
   const below = levels === 0 ? [] : subfolders(dir).filter((folder) => !isRun(folder));
-  const isOne = holdsRuns(dir) || ledgerFilesIn(dir).length > 0;
+  const isOne = holdsRuns(dir) || listLedgerFiles(dir).length > 0;
   return [...(isOne ? [dir] : []), ...below.flatMap((folder) => reportsFolders(folder, levels - 1))];
 }
 
 function refuseWrongFolder(dir: string): void {
-  if (isRun(dir)) throw errorOf("RUN_UNKNOWN", say`"${dir}" is a single run`, say`name the folder above it`);
+  if (isRun(dir)) throw createError("RUN_UNKNOWN", say`"${dir}" is a single run`, say`name the folder above it`);
   const archives = isFolder(dir) ? readdirSync(dir).filter((name) => /\.(zip|tar|tgz|tar\.gz)$/i.test(name)) : [];
   if (archives.length > 0)
-    throw errorOf("RUN_UNKNOWN", say`runs in archives are not read: ${some(archives)}`, say`unpack each into a folder of its own`);
+    throw createError(
+      "RUN_UNKNOWN",
+      say`runs in archives are not read: ${abbreviateList(archives)}`,
+      say`unpack each into a folder of its own`,
+    );
 }
 
 function holdsRuns(dir: string): boolean {

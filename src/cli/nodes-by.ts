@@ -1,5 +1,5 @@
 // Node access options for `target add` and `rbac`.
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { NAMESPACE_NAME, NODE_POD_DEFAULTS } from "../core/kube/node-pods.ts";
 import { say } from "../text/say.ts";
 import type { CommandHelp, ParsedOptions } from "./command.ts";
@@ -17,10 +17,10 @@ export const NODES_BY_OPTIONS: CommandHelp["options"] = [
 export function nodesByFlags(options: ParsedOptions): { readonly by: "ssh" | "pod" | undefined; readonly namespace: string | undefined } {
   const [by, namespace] = [options.text("nodes-by"), options.text("node-namespace")];
   if (by !== undefined && by !== "ssh" && by !== "pod")
-    throw errorOf("USAGE", say`--nodes-by "${by}" is not a way to reach nodes`, say`use ${"ssh, pod"}`);
-  if (namespace !== undefined && by !== "pod") throw errorOf("USAGE", say`${"--node-namespace"} needs --nodes-by pod`);
+    throw createError("USAGE", say`--nodes-by "${by}" is not a way to reach nodes`, say`use ${"ssh, pod"}`);
+  if (namespace !== undefined && by !== "pod") throw createError("USAGE", say`${"--node-namespace"} needs --nodes-by pod`);
   if (namespace !== undefined && !NAMESPACE_NAME.test(namespace))
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`--node-namespace "${namespace}" is not a valid name`,
       say`use up to 63 lower-case letters, digits and dashes`,

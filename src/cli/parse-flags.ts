@@ -1,4 +1,4 @@
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
 import type { CommandHelp, ParsedOptions } from "./command.ts";
@@ -7,7 +7,7 @@ import type { CommandHelp, ParsedOptions } from "./command.ts";
 export function setFlags(options: ParsedOptions): Readonly<Record<string, string>> {
   const pairs = options.list("set").map((text): readonly [string, string] => {
     const at = text.indexOf("=");
-    if (at < 1) throw errorOf("USAGE", say`--set "${text}" is not NAME=VALUE`, say`for example: --set hold=5s`);
+    if (at < 1) throw createError("USAGE", say`--set "${text}" is not NAME=VALUE`, say`for example: --set hold=5s`);
     return [text.slice(0, at), text.slice(at + 1)];
   });
   return Object.fromEntries(pairs);
@@ -19,7 +19,7 @@ export function numberFlag(options: ParsedOptions, flag: string, min: number, ma
   if (text === undefined) return undefined;
   const value = Number(text);
   if (!/^\d+$/.test(text) || value < min || value > max) {
-    throw errorOf("USAGE", say`--${flag} "${text}" is not a whole number from ${min} to ${max}`);
+    throw createError("USAGE", say`--${flag} "${text}" is not a whole number from ${min} to ${max}`);
   }
   return value;
 }
@@ -28,7 +28,7 @@ export function numberFlag(options: ParsedOptions, flag: string, min: number, ma
 export function membersFlag(options: ParsedOptions): number | undefined {
   const members = numberFlag(options, "members", 1, 5);
   if (members !== undefined && members % 2 === 0) {
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`--members ${members}: an even number of voters adds a way to fail and tolerates no more failures`,
       say`use 1, 3 or 5`,
@@ -42,7 +42,7 @@ export function expectPositionals(help: CommandHelp, options: ParsedOptions, min
   const count = options.positionals.length;
   if (count >= min && count <= max) return;
   const what = count < min ? say`missing argument` : say`unexpected argument "${options.positionals[max] ?? ""}"`;
-  throw errorOf("USAGE", what, say`usage: firedrill ${help.name} ${help.usage}`);
+  throw createError("USAGE", what, say`usage: firedrill ${help.name} ${help.usage}`);
 }
 
 /** Parses a time, local unless it has an offset. A bare date means midnight, and a bare time means today. */
@@ -53,5 +53,5 @@ export function timeFlag(options: ParsedOptions, flag: string): Date | undefined
   if (hours !== undefined) return new Date(wallNow().setHours(Number(hours), Number(minutes), 0, 0));
   const time = new Date(text.length === 10 ? `${text}T00:00` : text);
   if (/^\d{4}-\d\d-\d\d([T ]\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)?)?$/.test(text) && !Number.isNaN(time.getTime())) return time;
-  throw errorOf("USAGE", say`--${flag} "${text}" is not a time`, say`for example: --${flag} 2026-12-23T09:00`);
+  throw createError("USAGE", say`--${flag} "${text}" is not a time`, say`for example: --${flag} 2026-12-23T09:00`);
 }

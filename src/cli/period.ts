@@ -10,7 +10,7 @@ export const PERIOD_OPTIONS: readonly OptionHelp[] = [
 ];
 
 /** Returns null if no period was given. */
-export function periodOf(help: CommandHelp, options: ParsedOptions): Period | null {
+export function periodFromFlags(help: CommandHelp, options: ParsedOptions): Period | null {
   const [quarter, from, to] = [options.text("quarter"), options.text("from"), options.text("to")];
   if (quarter !== undefined && (from ?? to) !== undefined)
     throw usage(help, say`--quarter and --from with --to name two periods; use one of them`);

@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { Io } from "../app/io.ts";
-import { errorLine, errorOf, errorText } from "../core/errors.ts";
+import { createError, errorLine, errorText } from "../core/errors.ts";
 import { webRequest } from "../system/web-request.ts";
 import { say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
@@ -17,14 +17,14 @@ const AFTER_FAILURE_MS = 30_000;
 export async function pushMetrics(gateway: string, text: string, signal: AbortSignal): Promise<void> {
   const url = URL.parse(gateway.includes("/metrics/job") ? gateway : `${gateway.replace(/\/+$/, "")}/metrics/job/firedrill`);
   if (url === null || !/^https?:$/.test(url.protocol))
-    throw errorOf("USAGE", say`--push takes a URL`, say`for example: --push http://pushgateway:9091`);
+    throw createError("USAGE", say`--push takes a URL`, say`for example: --push http://pushgateway:9091`);
   using limit = deadline(say`pushing the metrics`, PUSH_MS, signal);
   const why = await webRequest(url, { method: "PUT", headers: CONTENT_TYPE, body: text, signal: limit.signal }).then(
     ({ ok, status }) => (ok ? null : say`status ${`${status}`}`),
     errorText,
   );
   if (why !== null)
-    throw errorOf("TOOL_FAILED", say`the Pushgateway at ${url.host} didn't take the metrics: ${why}`, say`check its address`);
+    throw createError("TOOL_FAILED", say`the Pushgateway at ${url.host} didn't take the metrics: ${why}`, say`check its address`);
 }
 
 /** While `read` fails, serves the last result, whose aging timestamps trigger the alert. */
@@ -36,7 +36,7 @@ export async function serveMetrics(io: Io, port: number, read: () => Promise<str
     else response.writeHead(200, CONTENT_TYPE).end(text);
   });
   await once(server.listen(port), "listening").catch((error: unknown) => {
-    throw errorOf("PORT_TAKEN", say`cannot listen on port ${port}: ${errorText(error)}`, say`choose another with --listen`);
+    throw createError("PORT_TAKEN", say`cannot listen on port ${port}: ${errorText(error)}`, say`choose another with --listen`);
   });
   io.stderr.write(`serving metrics on port ${port} at /metrics\n`);
   while (!io.interrupted.aborted) {

@@ -1,6 +1,6 @@
 // Combines the options and file of `report review` into one change.
 
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import type { Proposal } from "../core/records/exercise-record.ts";
 import { DECISIONS, findingFields, findingId, personName, type ReviewDecision } from "../core/records/review.ts";
 import type { FindingInput, FindingMove, ReviewChange } from "../evidence/review/change.ts";
@@ -9,7 +9,7 @@ import { say } from "../text/say.ts";
 import type { ParsedOptions } from "./command.ts";
 
 /** Options that change a review. Without any, the review is only shown. */
-const CHANGING = [
+const CHANGE_FLAGS = [
   "file",
   "reviewer",
   "decision",
@@ -25,72 +25,76 @@ const CHANGING = [
   "retest-of",
 ] as const;
 
-export function asksForChange(options: ParsedOptions): boolean {
-  return CHANGING.some((flag) => options.on(flag));
+export function hasChangeFlags(options: ParsedOptions): boolean {
+  return CHANGE_FLAGS.some((flag) => options.on(flag));
 }
 
 /** Merges the file and options. Throws USAGE if they conflict or the reviewer is missing. `runId` resolves a run's name to its id. */
-export function changeOf(
+export function parseReviewChange(
   options: ParsedOptions,
   file: ReviewFile | null,
   runId: (run: string, mustHavePassed: boolean) => string,
   proposals: readonly Proposal[],
 ): ReviewChange {
   const reviewer = one("reviewer", options.text("reviewer"), file?.reviewer);
-  if (reviewer === null) throw errorOf("USAGE", say`the reviewer is missing`, say`add --reviewer NAME, or reviewer: to the file`);
+  if (reviewer === null) throw createError("USAGE", say`the reviewer is missing`, say`add --reviewer NAME, or reviewer: to the file`);
   const retestedBy = options.text("retested-by");
   const retestOf = options.text("retest-of");
   return {
     reviewer,
     decision:
-      decisionOf(one("decision", options.text("decision"), file?.decision)) ?? (options.on("adopt") ? "accepted-with-findings" : null),
+      parseDecision(one("decision", options.text("decision"), file?.decision)) ?? (options.on("adopt") ? "accepted-with-findings" : null),
     reportedTo: one("reported-to", options.text("reported-to"), file?.reportedTo),
     retestOf: retestOf === undefined ? null : runId(retestOf, false),
-    findings: [...(file?.findings ?? []), ...adopted(options, proposals)],
-    moves: movesOf(options, retestedBy === undefined ? null : runId(retestedBy, true)),
+    findings: [...(file?.findings ?? []), ...adoptProposals(options, proposals)],
+    moves: parseFindingMoves(options, retestedBy === undefined ? null : runId(retestedBy, true)),
   };
 }
 
-function adopted(options: ParsedOptions, proposals: readonly Proposal[]): readonly FindingInput[] {
+function adoptProposals(options: ParsedOptions, proposals: readonly Proposal[]): readonly FindingInput[] {
   const [named, due] = [one("owner", options.text("owner"), undefined), options.text("due")];
-  if (!options.on("adopt") && (named !== null || due !== undefined)) throw errorOf("USAGE", say`--owner and --due belong to --adopt`);
+  if (!options.on("adopt") && (named !== null || due !== undefined)) throw createError("USAGE", say`--owner and --due belong to --adopt`);
   return options.list("adopt").map((id) => {
     const proposal = proposals.find((each) => each.id === id);
     if (proposal === undefined)
-      throw errorOf("USAGE", say`there is no proposal "${id}"`, say`take an id from "What to do next" in the exercise's report`);
+      throw createError("USAGE", say`there is no proposal "${id}"`, say`take an id from "What to do next" in the exercise's report`);
     const owner = named ?? proposal.owner;
     if (owner === null || !findingFields.due.safeParse(due).success)
-      throw errorOf("USAGE", say`a proposal is adopted with an owner and a date`, say`for example: --owner platform-team --due 2027-01-31`);
+      throw createError(
+        "USAGE",
+        say`a proposal is adopted with an owner and a date`,
+        say`for example: --owner platform-team --due 2027-01-31`,
+      );
     return { id, title: proposal.title.slice(0, 2000), severity: proposal.severity, owner, due };
   });
 }
 
 function one(flag: string, given: string | undefined, inFile: string | undefined): string | null {
   if (given !== undefined && inFile !== undefined && given !== inFile)
-    throw errorOf("USAGE", say`--${flag} and the file differ`, say`give it once`);
-  if (given !== undefined && !personName.safeParse(given).success) throw errorOf("USAGE", say`--${flag} takes 1 to 2000 characters`);
+    throw createError("USAGE", say`--${flag} and the file differ`, say`give it once`);
+  if (given !== undefined && !personName.safeParse(given).success) throw createError("USAGE", say`--${flag} takes 1 to 2000 characters`);
   return given ?? inFile ?? null;
 }
 
-function decisionOf(text: string | null): ReviewDecision | null {
+function parseDecision(text: string | null): ReviewDecision | null {
   const decision = DECISIONS.find((known) => known === text);
   if (text !== null && decision === undefined)
-    throw errorOf("USAGE", say`there is no decision "${text}"`, say`use ${DECISIONS.join(", ")}`);
+    throw createError("USAGE", say`there is no decision "${text}"`, say`use ${DECISIONS.join(", ")}`);
   return decision ?? null;
 }
 
-function movesOf(options: ParsedOptions, retestedBy: string | null): readonly FindingMove[] {
+function parseFindingMoves(options: ParsedOptions, retestedBy: string | null): readonly FindingMove[] {
   const note = one("note", options.text("note"), undefined);
   const [close, accept, reopen] = [options.list("close"), options.list("accept"), options.list("reopen")];
   if (close.length + accept.length + reopen.length === 0 && (note !== null || options.on("retested-by")))
-    throw errorOf("USAGE", say`--note and --retested-by belong to --close, --accept or --reopen`);
+    throw createError("USAGE", say`--note and --retested-by belong to --close, --accept or --reopen`);
   if (close.length > 0 && note === null && retestedBy === null)
-    throw errorOf("USAGE", say`a finding is closed with a word on how that is known`, say`add --note TEXT or --retested-by RUN`);
+    throw createError("USAGE", say`a finding is closed with a word on how that is known`, say`add --note TEXT or --retested-by RUN`);
   if (accept.length + reopen.length > 0 && note === null)
-    throw errorOf("USAGE", say`a finding is accepted or reopened for a reason`, say`add --note TEXT`);
-  if (close.length === 0 && retestedBy !== null) throw errorOf("USAGE", say`--retested-by belongs to --close`);
+    throw createError("USAGE", say`a finding is accepted or reopened for a reason`, say`add --note TEXT`);
+  if (close.length === 0 && retestedBy !== null) throw createError("USAGE", say`--retested-by belongs to --close`);
   for (const id of [...close, ...accept, ...reopen])
-    if (!findingId.safeParse(id).success) throw errorOf("USAGE", say`"${id}" is not a finding's id`);
+    if (!findingId.safeParse(id).success) throw createError("USAGE", say`"${id}" is not a finding's id`);
   return [
     ...close.map((id) => ({ id, to: "fixed", note, retestedBy }) as const),
     ...accept.map((id) => ({ id, to: "accepted", note, retestedBy: null }) as const),

@@ -29,7 +29,7 @@ export const APPROVAL_OPTIONS: readonly OptionHelp[] = [
 ];
 
 /** Shared by the commands that add notes or answers to an exercise. */
-export const SPEAKER_OPTIONS: readonly OptionHelp[] = [
+export const PARTICIPANT_OPTIONS: readonly OptionHelp[] = [
   { flag: "by", value: "NAME", description: "who says so, for the report", default: "the login name" },
   { flag: "exercise", value: "ID", description: "which exercise, by its id or the end of it", default: "the only open one" },
   { flag: "json", description: "print the result as JSON" },

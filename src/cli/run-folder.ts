@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import type { Io } from "../app/io.ts";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { isExercise } from "../journal/exercise-journal.ts";
 import { say } from "../text/say.ts";
 import { isFolder } from "../util/files/is-folder.ts";
@@ -10,8 +10,8 @@ import { isFolder } from "../util/files/is-folder.ts";
 export function expectFolder(io: Pick<Io, "cwd">, dir: string): void {
   if (isFolder(dir)) return;
   const shown = relative(io.cwd, dir) || ".";
-  if (existsSync(dir)) throw errorOf("RUN_UNKNOWN", say`"${shown}" is not a folder`, say`name the folder that runs are in`);
-  throw errorOf("RUN_UNKNOWN", say`there is no folder "${shown}"`, say`the first run makes it`);
+  if (existsSync(dir)) throw createError("RUN_UNKNOWN", say`"${shown}" is not a folder`, say`name the folder that runs are in`);
+  throw createError("RUN_UNKNOWN", say`there is no folder "${shown}"`, say`the first run makes it`);
 }
 
 /** Finds a run's folder by path, id or id suffix. Throws RUN_UNKNOWN unless exactly one matches. */
@@ -21,7 +21,7 @@ export function runFolder(io: Io, run: string, reportsDir: string): string {
   const names = isFolder(reportsDir) ? readdirSync(reportsDir).filter((name) => name === run || name.endsWith(`-${run}`)) : [];
   const [name] = names;
   if (name !== undefined && names.length === 1) return join(reportsDir, name);
-  throw errorOf(
+  throw createError(
     "RUN_UNKNOWN",
     say`no run "${run}"`,
     say`name a folder with an events.jsonl, such as those in ${relative(io.cwd, reportsDir) || "."}`,

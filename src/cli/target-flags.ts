@@ -1,7 +1,7 @@
 // Flags that select a target or configure a disposable one.
 
 import { resolveTarget, type TargetChoice, type TargetRequest } from "../app/target/use-target.ts";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import type { TargetOverrides } from "../core/target/target-type.ts";
 import { say } from "../text/say.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";
@@ -67,7 +67,7 @@ export function targetOverrides(options: ParsedOptions): TargetOverrides {
 export function withKubernetesFlag(options: ParsedOptions): boolean {
   const text = options.text("with");
   if (text === undefined || text === "kubernetes") return text !== undefined;
-  throw errorOf("USAGE", say`--with "${text}" is not something to add`, say`use --with kubernetes`);
+  throw createError("USAGE", say`--with "${text}" is not something to add`, say`use --with kubernetes`);
 }
 
 export function targetChoice(options: ParsedOptions): TargetChoice {

@@ -3,7 +3,7 @@ import type { KnownKey } from "../evidence/known-keys.ts";
 import type { ParsedOptions } from "./command.ts";
 
 /** The public keys of --key, --review-key and --keys. Throws KEY_UNUSABLE. */
-export async function keysOf(io: Pick<Io, "cwd">, options: Pick<ParsedOptions, "text">): Promise<readonly KnownKey[]> {
+export async function loadVerifyKeys(io: Pick<Io, "cwd">, options: Pick<ParsedOptions, "text">): Promise<readonly KnownKey[]> {
   const { readKnownKeys, singleKey } = await import("../evidence/known-keys.ts");
   const [key, reviewKey, list] = [options.text("key"), options.text("review-key"), options.text("keys")];
   return [

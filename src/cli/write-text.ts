@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import type { Io } from "../app/io.ts";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 
 /** Writes a file, creating its parent folders. With `keep`, throws if the file exists. */
@@ -19,8 +19,8 @@ export async function writeText(
     io.interrupted.throwIfAborted();
     const code = error instanceof Error && "code" in error ? String(error.code) : "unknown";
     if (code === "EEXIST" && existing === "keep") {
-      throw errorOf("USAGE", say`"${file}" already exists`, say`nothing was changed; remove it first, or name another folder`, error);
+      throw createError("USAGE", say`"${file}" already exists`, say`nothing was changed; remove it first, or name another folder`, error);
     }
-    throw errorOf("USAGE", say`"${file}" cannot be written (${code})`, say`check the path and its permissions`, error);
+    throw createError("USAGE", say`"${file}" cannot be written (${code})`, say`check the path and its permissions`, error);
   }
 }

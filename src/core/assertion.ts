@@ -20,7 +20,7 @@ export interface CheckContext {
 }
 
 /** A watch that an assertion keeps open for the entire run. */
-export interface Following extends AsyncDisposable {
+export interface AssertionWatch extends AsyncDisposable {
   /** Observations so far. */
   readonly seen: () => Json;
 }
@@ -51,10 +51,10 @@ export interface AssertionSpec<P extends z.ZodObject> {
   readonly readsAll?: true;
   /** Its parameters in `guards.stopWhen`, which stops the run as soon as it holds. Absent if it can't be a stop condition. */
   readonly stops?: P;
-  /** Captures state at the start of the run for `check` to compare with; see `remembered`. */
+  /** Captures state at the start of the run for `check` to compare with; see `readRemembered`. */
   readonly remember?: (context: CheckContext, params: z.output<P>) => Promise<Json>;
   /** Watches for the entire run, for conditions that must always hold. `check` gets the result as `followed`. */
-  readonly follow?: (context: CheckContext, params: z.output<P>) => Promise<Following>;
+  readonly follow?: (context: CheckContext, params: z.output<P>) => Promise<AssertionWatch>;
   readonly obstacle?: FindObstacle<z.output<P>>;
   /** Checks once. A member that is down is a finding, not an error. */
   readonly check: (context: CheckContext, params: z.output<P>) => Promise<Finding>;
@@ -74,7 +74,7 @@ export interface Assertion {
   /** Absent if the assertion needs no baseline. */
   readonly remember?: (params: Readonly<Record<string, unknown>>) => (context: CheckContext) => Promise<Json>;
   /** Absent if the assertion only checks on demand. */
-  readonly follow?: (params: Readonly<Record<string, unknown>>) => (context: CheckContext) => Promise<Following>;
+  readonly follow?: (params: Readonly<Record<string, unknown>>) => (context: CheckContext) => Promise<AssertionWatch>;
 }
 
 export function defineAssertion<P extends z.ZodObject>(spec: AssertionSpec<P>): Assertion {
@@ -128,7 +128,7 @@ export async function rememberAll(
 }
 
 /** The value that `rememberAll` stored for an assertion with these parsed parameters, if any. */
-export function remembered(baseline: Json, id: string, params: Readonly<Record<string, unknown>>): Json | undefined {
+export function readRemembered(baseline: Json, id: string, params: Readonly<Record<string, unknown>>): Json | undefined {
   const kept = isObject(baseline) ? baseline["remembered"] : undefined;
   const key = rememberedKey(id, params);
   return isObject(kept) && Object.hasOwn(kept, key) ? kept[key] : undefined;
@@ -143,8 +143,8 @@ export async function followAll(
   assertions: readonly Assertion[],
   expectations: readonly { readonly assertion: string; readonly params: Readonly<Record<string, unknown>> }[],
   context: CheckContext,
-): Promise<ReadonlyMap<string, Following>> {
-  const followings = new Map<string, Following>();
+): Promise<ReadonlyMap<string, AssertionWatch>> {
+  const followings = new Map<string, AssertionWatch>();
   for (const { assertion: id, params } of expectations) {
     const assertion = assertions.find((candidate) => candidate.id === id);
     if (assertion?.follow === undefined) continue;

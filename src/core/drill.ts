@@ -71,7 +71,7 @@ export interface StepPlan {
 }
 
 /** Members, components and nodes that are down during a step's fault. */
-export function victimsOf(plan: StepPlan): readonly string[] {
+export function planVictims(plan: StepPlan): readonly string[] {
   return [...plan.membersDown, ...(plan.componentsDown ?? []), ...(plan.nodesDown ?? [])];
 }
 

@@ -79,28 +79,28 @@ export class ProgramFailedError extends FiredrillError {
 }
 
 /** Creates an expected error from the problem and, in the imperative, its fix. */
-export function errorOf(code: ErrorCode, what: Message, cure?: Text, cause?: unknown): FiredrillError {
+export function createError(code: ErrorCode, what: Message, cure?: Text, cause?: unknown): FiredrillError {
   return new FiredrillError(code, what, cure, cause);
 }
 
 /** Rewraps an error with another code and, optionally, another fix. */
-export function errorAs(code: ErrorCode, error: FiredrillError, cure = error.cure): FiredrillError {
-  return errorOf(code, error.said, cure, error);
+export function recodeError(code: ErrorCode, error: FiredrillError, cure = error.cure): FiredrillError {
+  return createError(code, error.said, cure, error);
 }
 
 /** The message of any error, without its code. */
-export function errorWhat(error: unknown): Text {
+export function errorSummary(error: unknown): Text {
   if (error instanceof FiredrillError || error instanceof DeadlineError) return error.said;
   return error instanceof Error ? error.message : String(error);
 }
 
 /** The message of any error, with the code if it is an expected one. */
 export function errorText(error: unknown): Text {
-  return error instanceof FiredrillError ? say`${error.said} (${error.code})` : errorWhat(error);
+  return error instanceof FiredrillError ? say`${error.said} (${error.code})` : errorSummary(error);
 }
 
 /** The message followed by the fix, for reports that must stand alone. */
-export function errorInFull(error: unknown, what: Text = errorText(error)): Text {
+export function errorDetails(error: unknown, what: Text = errorText(error)): Text {
   return error instanceof FiredrillError && error.cure !== undefined ? say`${what}; ${error.cure}` : what;
 }
 

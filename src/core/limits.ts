@@ -9,14 +9,14 @@ export interface Limits {
   readonly limitTexts?: readonly Text[] | undefined;
 }
 
-export function limitsOf(...texts: readonly Text[]): Limits {
+export function toLimits(...texts: readonly Text[]): Limits {
   const limits = texts.map((each) => messageText(each));
   return texts.every((each) => typeof each === "string") ? { limits } : { limits, limitTexts: texts };
 }
 
 /** Concatenates limits in order. */
 export function joinLimits(...all: readonly Partial<Limits>[]): Limits {
-  return limitsOf(...all.flatMap(({ limits = [], limitTexts = limits }) => limitTexts));
+  return toLimits(...all.flatMap(({ limits = [], limitTexts = limits }) => limitTexts));
 }
 
 /** Limits that were read from a journal. */

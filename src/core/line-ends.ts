@@ -1,6 +1,6 @@
 // git for Windows checks text files out with CRLF. That breaks every digest, and is not an edit.
 import { say } from "../text/say.ts";
-import { errorOf } from "./errors.ts";
+import { createError } from "./errors.ts";
 
 const CURE = say`add the line "* -text" to a .gitattributes in the reports folder, commit it and clone again; or clone with: git clone -c core.autocrlf=false`;
 
@@ -19,5 +19,5 @@ export function withLf(text: string): string {
 /** Throws LINE_ENDINGS_CHANGED, so that nothing is derived from such a file or chained to it. */
 export function refuseCrlf(file: string, content: string | Buffer): void {
   if (hasCrlf(content))
-    throw errorOf("LINE_ENDINGS_CHANGED", say`the line endings of "${file}" were changed to CRLF, as git does on Windows`, CURE);
+    throw createError("LINE_ENDINGS_CHANGED", say`the line endings of "${file}" were changed to CRLF, as git does on Windows`, CURE);
 }

@@ -1,6 +1,6 @@
 // Control plane drills, and the effect of etcd drills on the control plane. See also test/drills.contract.test.ts.
 import { describe, expect, test } from "vitest";
-import { bound, kill, kubernetes, names, perform, pids, plane, planOf, proofOf, start, why } from "../../test/support/drill-steps.ts";
+import { bound, kill, kubernetes, names, perform, pids, plane, planStep, proveStep, start, why } from "../../test/support/drill-steps.ts";
 import { type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
 import type { Proof } from "../core/drill.ts";
 import type { Op } from "../core/operations/index.ts";
@@ -12,7 +12,7 @@ const CONTROL_PLANE = [1, 2, 3]
 
 describe("the control plane during an etcd restore", () => {
   test("stops clients first, and restarts in reverse order once etcd has a leader and the API servers are ready", async () => {
-    const plan = await planOf(kubernetes(), "etcd-snapshot-restore", { from: "/a.db" });
+    const plan = await planStep(kubernetes(), "etcd-snapshot-restore", { from: "/a.db" });
     expect(plan.undoWithinMs, "a minute more for each of three members under a control plane").toBe(360_000);
     const stops = names(plan.breaks);
     expect(stops.slice(0, 8)).toEqual([
@@ -37,7 +37,7 @@ describe("the control plane during an etcd restore", () => {
   });
 
   test("controlPlane: leave touches no component, but the API servers still count as down", async () => {
-    const plan = await planOf(kubernetes(), "etcd-snapshot-restore", { from: "/a.db", controlPlane: "leave" });
+    const plan = await planStep(kubernetes(), "etcd-snapshot-restore", { from: "/a.db", controlPlane: "leave" });
     expect(names([...plan.breaks, ...plan.recovers]).filter((name) => name.includes("component"))).toEqual([]);
     expect(plan.componentsDown).toEqual(["apiserver-1", "apiserver-2", "apiserver-3"]);
   });
@@ -48,11 +48,11 @@ describe("the control plane during an etcd restore", () => {
     ["etcd-force-new-cluster", {}],
   ] as const)("the undo of %s %j restarts the control plane but no kubelet", async (id, params) => {
     const target = kubernetes();
-    const plan = await planOf(target, id, params);
+    const plan = await planStep(target, id, params);
     const before = pids(target);
     await perform(target, [...plan.breaks, ...plan.undo]);
-    const anew = [...pids(target)].filter(([name, pid]) => pid !== before.get(name)).map(([name]) => name);
-    expect(anew).toEqual(CONTROL_PLANE);
+    const restarted = [...pids(target)].filter(([name, pid]) => pid !== before.get(name)).map(([name]) => name);
+    expect(restarted).toEqual(CONTROL_PLANE);
     // No component may read while the data is being replaced.
     const order = names(plan.undo);
     expect(order.indexOf("component.stop apiserver-3")).toBeLessThan(order.indexOf("data.bringBack m1"));
@@ -63,7 +63,7 @@ describe("the control plane during an etcd restore", () => {
   test("the undo keeps stopped components down, refreezes frozen ones and waits only for those that were ready", async () => {
     const target = kubernetes();
     await perform(target, [kill("apiserver-1"), kill("scheduler-2"), { op: "component.pause", component: "apiserver-2" }]);
-    const plan = await planOf(target, "etcd-snapshot-restore", { from: "/a.db" });
+    const plan = await planStep(target, "etcd-snapshot-restore", { from: "/a.db" });
     await perform(target, [...plan.breaks, ...plan.undo]);
     const state = [...plane(target).components.values()].filter(({ running, paused }) => !running || paused);
     expect(state.map(({ name, paused }) => [name, paused])).toEqual([
@@ -75,7 +75,7 @@ describe("the control plane during an etcd restore", () => {
   });
 
   test("a plan without Kubernetes has no control plane operations", async () => {
-    const plan = await planOf(memoryTarget(), "etcd-snapshot-restore", { from: "/a.db" });
+    const plan = await planStep(memoryTarget(), "etcd-snapshot-restore", { from: "/a.db" });
     expect(plan.undoWithinMs).toBe(180_000);
     const ops = [...plan.breaks, ...plan.recovers, ...plan.undo].map(({ op }) => op);
     expect(ops.filter((op) => op.startsWith("component") || op === "wait.apiReady")).toEqual([]);
@@ -93,14 +93,14 @@ describe("API servers count as down with the etcd members they use", () => {
     ["etcd-partition", { isolate: "m1" }, ["apiserver-1"]],
     ["etcd-force-new-cluster", { survivor: "m1" }, ["apiserver-1", "apiserver-2", "apiserver-3"]],
   ] as const)("%s %j takes down the dependent API servers", async (id, params, servers) => {
-    expect((await planOf(kubernetes("own"), id, params)).componentsDown).toEqual(servers);
+    expect((await planStep(kubernetes("own"), id, params)).componentsDown).toEqual(servers);
     const every = id === "etcd-force-new-cluster" ? servers : [];
-    expect((await planOf(kubernetes("all"), id, params)).componentsDown).toEqual(every);
+    expect((await planStep(kubernetes("all"), id, params)).componentsDown).toEqual(every);
   });
 
   test("quorum loss takes down the API servers of its victims, but not one that uses all members", async () => {
-    expect((await planOf(kubernetes("own"), "etcd-quorum-loss")).componentsDown).toHaveLength(2);
-    expect((await planOf(kubernetes("all"), "etcd-quorum-loss")).componentsDown).toEqual([]);
+    expect((await planStep(kubernetes("own"), "etcd-quorum-loss")).componentsDown).toHaveLength(2);
+    expect((await planStep(kubernetes("all"), "etcd-quorum-loss")).componentsDown).toEqual([]);
   });
 
   test("a member that is already down is taken into account", async () => {
@@ -109,7 +109,7 @@ describe("API servers count as down with the etcd members they use", () => {
       target,
       ["m1", "m2"].map((member): Op => ({ op: "member.stop", member, how: "kill" })),
     );
-    expect((await planOf(target, "etcd-member-crash", { member: "m3" })).componentsDown).toEqual([
+    expect((await planStep(target, "etcd-member-crash", { member: "m3" })).componentsDown).toEqual([
       "apiserver-1",
       "apiserver-2",
       "apiserver-3",
@@ -121,7 +121,7 @@ describe("API servers", () => {
   test("one, minority and all select among the running servers", async () => {
     const target = kubernetes();
     const down = async (server: string, seed = 1): Promise<readonly string[]> =>
-      (await planOf(target, "apiserver-kill", { server }, seed)).componentsDown ?? [];
+      (await planStep(target, "apiserver-kill", { server }, seed)).componentsDown ?? [];
     expect(await down("minority")).toHaveLength(1);
     expect(new Set((await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map((seed) => down("one", seed)))).flat()).size).toBe(3);
     expect(await down("all")).toEqual(["apiserver-1", "apiserver-2", "apiserver-3"]);
@@ -137,15 +137,15 @@ describe("API servers", () => {
   test("the undo waits for servers that were ready, and for none if etcd has no quorum", async () => {
     const target = kubernetes();
     await perform(target, [{ op: "member.stop", member: "m1", how: "kill" }]);
-    const plan = await planOf(target, "apiserver-kill", { server: "all" });
+    const plan = await planStep(target, "apiserver-kill", { server: "all" });
     expect(plan.undo.at(-1)).toEqual({ op: "wait.apiReady", components: ["apiserver-2", "apiserver-3"] });
     await perform(target, [{ op: "member.stop", member: "m2", how: "kill" }]);
     for (const id of ["apiserver-kill", "apiserver-pause"])
-      expect(names((await planOf(target, id, { server: "all" })).undo)).not.toContain("wait.apiReady");
+      expect(names((await planStep(target, id, { server: "all" })).undo)).not.toContain("wait.apiReady");
   });
 
   test("a restarted server does not count as down", async () => {
-    const again = await proofOf(kubernetes(), "apiserver-kill", { server: "apiserver-1" }, ({ breaks }) => [
+    const again = await proveStep(kubernetes(), "apiserver-kill", { server: "apiserver-1" }, ({ breaks }) => [
       ...breaks,
       start("apiserver-1"),
     ]);
@@ -153,7 +153,7 @@ describe("API servers", () => {
   });
 
   test("a dead server does not count as frozen, and a responding one counts as neither", async () => {
-    const dead = await proofOf(kubernetes(), "apiserver-pause", { server: "apiserver-1" }, () => [kill("apiserver-1")]);
+    const dead = await proveStep(kubernetes(), "apiserver-pause", { server: "apiserver-1" }, () => [kill("apiserver-1")]);
     expect(dead).toMatchObject({ proved: false, because: "apiserver-1 is another process now (down)" });
     const seen = (process: string, paused: boolean, ready: boolean): Json => ({ "apiserver-1": { process, paused, ready } });
     const state = { servers: ["apiserver-1"], ready: ["apiserver-1"] };
@@ -170,18 +170,18 @@ describe.each(["controller-manager", "scheduler"] as const)("failover of the %s"
 
   test("stops the current lease holder", async () => {
     const target = kubernetes();
-    expect((await planOf(target, id)).componentsDown).toEqual([`${role}-1`]);
+    expect((await planStep(target, id)).componentsDown).toEqual([`${role}-1`]);
     await perform(target, [kill(`${role}-1`), start(`${role}-1`)]);
-    expect((await planOf(target, id)).componentsDown).toEqual([`${role}-2`]);
+    expect((await planStep(target, id)).componentsDown).toEqual([`${role}-2`]);
   });
 
   test("requires a standby and a known lease holder", async () => {
     const target = kubernetes();
     await perform(target, [kill(`${role}-2`)]);
     const error = { code: "NOTHING_PICKED", message: `only one ${role.replace("-", " ")} runs, so no standby could take over` };
-    await expect(planOf(target, id)).rejects.toMatchObject(error);
+    await expect(planStep(target, id)).rejects.toMatchObject(error);
     await perform(target, [start(`${role}-2`), ...["apiserver-1", "apiserver-2", "apiserver-3"].map(kill)]);
-    await expect(planOf(target, id)).rejects.toThrow("is known to hold the lease");
+    await expect(planStep(target, id)).rejects.toThrow("is known to hold the lease");
     await perform(target, ["apiserver-1", "apiserver-2", "apiserver-3"].map(start));
     const elsewhere: MemoryTarget = {
       ...target,
@@ -191,7 +191,7 @@ describe.each(["controller-manager", "scheduler"] as const)("failover of the %s"
         return { ...view, kube: { components: view.kube?.components ?? [], leases } };
       },
     };
-    await expect(planOf(elsewhere, id)).rejects.toThrow("is known to hold the lease");
+    await expect(planStep(elsewhere, id)).rejects.toThrow("is known to hold the lease");
   });
 
   test("is proved only when another process holds the lease and the transition count rose", async () => {

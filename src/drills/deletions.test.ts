@@ -1,6 +1,6 @@
 // Refusals and plan notes of the drills that delete a namespace.
 import { describe, expect, test } from "vitest";
-import { kubernetes, plane, planOf } from "../../test/support/drill-steps.ts";
+import { kubernetes, plane, planStep } from "../../test/support/drill-steps.ts";
 import type { KubeObject, KubeResource } from "../core/kube/objects.ts";
 import { walkObjects } from "../core/kube/walk.ts";
 
@@ -56,19 +56,19 @@ describe.each([
     ],
   ])("refuses %s (%s), and names it in the plan once it is accepted", async (name, why, resource, object) => {
     const target = siteWith([resource, object]);
-    await expect(planOf(target, drill, params)).rejects.toMatchObject({
+    await expect(planStep(target, drill, params)).rejects.toMatchObject({
       code: "GUARD_REFUSED",
       message: expect.stringMatching(`${name}: .*${why}`) as string,
       hint: expect.stringContaining(`accept: ["${name}"]`) as string,
     });
-    expect((await planOf(target, drill, { ...params, accept: [name] })).notes?.join()).toContain(`not undone: ${name}`);
+    expect((await planStep(target, drill, { ...params, accept: [name] })).notes?.join()).toContain(`not undone: ${name}`);
   });
 
   test("proceeds and counts the objects when the deletion stays inside the namespace", async () => {
     const release = inSite({ status: { inventory: { entries: [{ id: "site_x__Secret" }] } } }, { finalizers: ["finalizers.fluxcd.io"] });
     const volume = outside({ spec: { claimRef: { namespace: "site" }, persistentVolumeReclaimPolicy: "Retain" } });
     const target = siteWith([RELEASES, release], ["secrets", inSite({}, ofRelease)], ["persistentvolumes", volume]);
-    expect((await planOf(target, drill, params)).notes?.slice(-2)).toEqual([
+    expect((await planStep(target, drill, params)).notes?.slice(-2)).toEqual([
       "objects that are deleted: HelmRelease 1, Namespace 1, Secret 1",
       "volume x is released",
     ]);
@@ -87,8 +87,8 @@ test("a rebuild is refused if an Application has pending changes outside the nam
   const pending = (namespace: string): object => ({ kind: "Deployment", namespace, name: "web", status: "OutOfSync" });
   const application = { metadata: { name: "all", namespace: "argocd" }, status: { resources: [pending("site"), pending("bank")] } };
   const target = siteWith(["applications.argoproj.io", application]);
-  await expect(planOf(target, "gitops-rebuild", { namespaces: "site" })).rejects.toThrow(/elsewhere: Deployment bank\/web$/);
-  await planOf(target, "gitops-rebuild", { namespaces: "site", accept: ["Application argocd/all"] });
+  await expect(planStep(target, "gitops-rebuild", { namespaces: "site" })).rejects.toThrow(/elsewhere: Deployment bank\/web$/);
+  await planStep(target, "gitops-rebuild", { namespaces: "site", accept: ["Application argocd/all"] });
 });
 
 const always = { schedule: "* * * * *", duration: "1h", applications: ["si*"] };
@@ -105,6 +105,6 @@ test.each([
   [[never, always].map((window) => ({ ...window, kind: "allow" })), true],
 ])("with sync windows %j, a rebuild proceeds: %s", async (syncWindows, goes) => {
   const target = siteWith(["appprojects.argoproj.io", { metadata: { name: "web", namespace: "argocd" }, spec: { syncWindows } }]);
-  const result = await planOf(target, "gitops-rebuild", { namespaces: "site" }).then(() => "planned", String);
+  const result = await planStep(target, "gitops-rebuild", { namespaces: "site" }).then(() => "planned", String);
   expect(result).toContain(goes ? "planned" : 'a sync window of project "web" blocks Application argocd/site');
 });

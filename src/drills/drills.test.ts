@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { contextFor, type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
 import type { StepPlan } from "../core/drill.ts";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import type { Op } from "../core/operations/index.ts";
 import { say } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
@@ -228,7 +228,7 @@ test("a compressed backup is unpacked to a temporary file that is always removed
 
 test("an unusable backup fails the step before planning, but a dry run tolerates it", async () => {
   const readBackup = async (): Promise<never> => {
-    throw errorOf("SNAPSHOT_INVALID", say`it is empty`);
+    throw createError("SNAPSHOT_INVALID", say`it is empty`);
   };
   const look = contextFor({ ...memoryTarget(), readBackup });
   const drill = bound("etcd-snapshot-restore", { from: "/a.db" });

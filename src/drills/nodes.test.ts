@@ -1,6 +1,6 @@
 // Behaviour specific to node, pod and DNS drills. See also test/drills.contract.test.ts.
 import { describe, expect, test } from "vitest";
-import { bound, kill, kubernetes, names, perform, plane, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
+import { bound, kill, kubernetes, names, perform, plane, planStep, proveStep, why } from "../../test/support/drill-steps.ts";
 import { pod } from "../../test/support/fake-components.ts";
 import type { MemoryTarget } from "../../test/support/memory-target.ts";
 import { valuesIn, withValues } from "../../test/support/message-values.ts";
@@ -28,32 +28,32 @@ describe("node-drain", () => {
   test("node: one picks the ready, schedulable node with the most pods to evict", async () => {
     const target = kubernetes();
     for (const n of [1, 2, 3]) add(target, `more-${n}`, "ReplicaSet", "node-3");
-    expect((await planOf(target, "node-drain")).nodesDown).toEqual(["node-3"]);
+    expect((await planStep(target, "node-drain")).nodesDown).toEqual(["node-3"]);
     // A pod that blocks the drain makes another node preferable. The drill only gives up if there is none.
     add(target, "bare", null, "node-3");
-    expect((await planOf(target, "node-drain")).nodesDown).not.toEqual(["node-3"]);
-    expect((await planOf(target, "node-drain", { force: true })).nodesDown).toEqual(["node-3"]);
+    expect((await planStep(target, "node-drain")).nodesDown).not.toEqual(["node-3"]);
+    expect((await planStep(target, "node-drain", { force: true })).nodesDown).toEqual(["node-3"]);
     await perform(target, [kill("kubelet-3")]);
-    expect((await planOf(target, "node-drain", { force: true })).nodesDown).not.toEqual(["node-3"]);
-    await expect(planOf(target, "node-drain", { node: "node-9" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
+    expect((await planStep(target, "node-drain", { force: true })).nodesDown).not.toEqual(["node-3"]);
+    await expect(planStep(target, "node-drain", { node: "node-9" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
   });
 
   test("refuses before any change, naming the pods and the consent needed", async () => {
     const target = kubernetes();
     add(target, "bare", null, "node-1");
     add(target, "scratch", "ReplicaSet", "node-1", { spec: { nodeName: "node-1", volumes: [{ name: "tmp", emptyDir: {} }] } });
-    const refusal = await planOf(target, "node-drain", { node: "node-1", ignoreDaemonSets: false }).catch((error: unknown) => error);
+    const refusal = await planStep(target, "node-drain", { node: "node-1", ignoreDaemonSets: false }).catch((error: unknown) => error);
     expect(refusal).toMatchObject({ code: "DRAIN_REFUSED" });
     expect(String(refusal)).toMatch(/agent-node-1 belongs to DaemonSet agent.*bare has no controller.*scratch keeps data in the emptyDir/);
     expect(refusal).toMatchObject({ hint: expect.stringContaining("set ignoreDaemonSets: true, force: true, deleteEmptyDirData: true") });
     const consent = { node: "node-1", force: true, deleteEmptyDirData: true };
-    expect(await proofOf(target, "node-drain", consent)).toMatchObject({ proved: true });
+    expect(await proveStep(target, "node-drain", consent)).toMatchObject({ proved: true });
     expect(target.performed.map(({ op }) => op)).toEqual(["kube.cordon", "kube.drain"]);
   });
 
   test("the plan names pods that fit on no other node", async () => {
     const target = kubernetes();
-    const notes = async () => (await planOf(target, "node-drain", { node: "node-1" })).notes?.join();
+    const notes = async () => (await planStep(target, "node-drain", { node: "node-1" })).notes?.join();
     expect(await notes()).not.toContain("no other node");
     const { kube } = plane(target);
     for (const node of kube.all<Node>("nodes"))
@@ -64,44 +64,44 @@ describe("node-drain", () => {
   test("a pod whose DaemonSet is gone needs force", async () => {
     const target = kubernetes();
     plane(target).kube.drop("daemonsets", "demo", "agent");
-    await expect(planOf(target, "node-drain", { node: "node-1" })).rejects.toThrow("which is gone");
-    expect((await planOf(target, "node-drain", { node: "node-1", force: true })).output).toMatchObject({ skipped: [] });
+    await expect(planStep(target, "node-drain", { node: "node-1" })).rejects.toThrow("which is gone");
+    expect((await planStep(target, "node-drain", { node: "node-1", force: true })).output).toMatchObject({ skipped: [] });
   });
 
   test("an already cordoned node stays cordoned, and is refused if it has nothing to evict", async () => {
     const target = kubernetes();
     await perform(target, [{ op: "kube.cordon", node: "node-2", unschedulable: true, tag: "fd-other-1" }]);
-    const plan = await planOf(target, "node-drain", { node: "node-2" });
+    const plan = await planStep(target, "node-drain", { node: "node-2" });
     expect(names(plan.breaks)).toEqual(["kube.drain"]);
     expect(plan.undo).toEqual([]);
     await perform(target, plan.breaks);
-    await expect(planOf(target, "node-drain", { node: "node-2" })).rejects.toThrow("is cordoned and has no pod to evict");
+    await expect(planStep(target, "node-drain", { node: "node-2" })).rejects.toThrow("is cordoned and has no pod to evict");
   });
 
   test("the plan lists evicted pods, skipped pods and what the budgets allow", async () => {
     const target = kubernetes();
-    expect((await planOf(target, "node-drain", { node: "node-1" })).output).toMatchObject({
+    expect((await planStep(target, "node-drain", { node: "node-1" })).output).toMatchObject({
       node: "node-1",
       skipped: ["demo/agent-node-1 belongs to DaemonSet agent"],
       budgets: [{ budget: "demo/web", allowed: 1, says: "PodDisruptionBudget demo/web allows 1 at a time: 6 pods are healthy, 5 must be" }],
     });
     const other = { metadata: { name: "other", namespace: "demo" }, spec: { selector: { matchLabels: { app: "other" } } } };
     plane(target).kube.put("poddisruptionbudgets", other);
-    expect((await planOf(target, "node-drain", { node: "node-1" })).output).toMatchObject({ budgets: [{ budget: "demo/web" }] });
+    expect((await planStep(target, "node-drain", { node: "node-1" })).output).toMatchObject({ budgets: [{ budget: "demo/web" }] });
     allowing(target, 0);
     await target.readState(new AbortController().signal);
-    const { output } = await planOf(target, "node-drain", { node: "node-1" });
+    const { output } = await planStep(target, "node-drain", { node: "node-1" });
     expect(JSON.stringify(output)).toContain("allows no disruption now: 6 pods are healthy, 6 must be");
-    expect((await planOf(target, "node-drain", { node: "node-1" })).notes).toEqual([
+    expect((await planStep(target, "node-drain", { node: "node-1" })).notes).toEqual([
       expect.stringMatching(/^PodDisruptionBudget demo\/web allows no disruption now: .* fails when its time is up$/),
     ]);
-    const past = await planOf(target, "node-drain", { node: "node-1", disableEviction: true });
+    const past = await planStep(target, "node-drain", { node: "node-1", disableEviction: true });
     expect(JSON.stringify(past.output)).toContain("PodDisruptionBudget demo/web is not asked");
     plane(target).kube.put("poddisruptionbudgets", {
       metadata: { name: "more", namespace: "demo" },
       spec: { selector: {} },
     } as PodDisruptionBudget);
-    expect(JSON.stringify((await planOf(target, "node-drain", { node: "node-1" })).output)).toContain(
+    expect(JSON.stringify((await planStep(target, "node-drain", { node: "node-1" })).output)).toContain(
       "the API evicts no pod with two budgets",
     );
   });
@@ -111,21 +111,21 @@ describe("node-drain", () => {
     const before = webOn(target, "node-1");
     expect(before).toBeGreaterThan(0);
     allowing(target, 0);
-    const proof = await proofOf(target, "node-drain", { node: "node-1", timeout: "90s" });
+    const proof = await proveStep(target, "node-drain", { node: "node-1", timeout: "90s" });
     expect(proof).toMatchObject({ proved: false, failed: true });
     expect(proof.because).toMatch(
       /^the drain of node-1 was not done within 90 s: demo\/web-\d+: PodDisruptionBudget demo\/web allows no disruption/,
     );
     expect(webOn(target, "node-1")).toBe(before);
-    expect(await proofOf(target, "node-drain", { node: "node-1", disableEviction: true })).toMatchObject({ proved: true });
+    expect(await proveStep(target, "node-drain", { node: "node-1", disableEviction: true })).toMatchObject({ proved: true });
     expect(webOn(target, "node-1")).toBe(0);
   });
 
   test("is not proved if pods remain or the node is schedulable again", async () => {
     const cordon: Op = { op: "kube.cordon", node: "node-1", unschedulable: true, tag: "fd-ab12-1" };
-    const left = await proofOf(kubernetes(), "node-drain", { node: "node-1" }, () => [cordon]);
+    const left = await proveStep(kubernetes(), "node-drain", { node: "node-1" }, () => [cordon]);
     expect(why(left)).toMatch(/^still on node-1: demo\/web/);
-    const open = await proofOf(kubernetes(), "node-drain", { node: "node-1" }, ({ breaks, undo }) => [...breaks, ...undo]);
+    const open = await proveStep(kubernetes(), "node-drain", { node: "node-1" }, ({ breaks, undo }) => [...breaks, ...undo]);
     expect(withValues(open)).toMatchObject({ proved: false, values: ["node-1"], because: expect.stringContaining("takes pods") });
     const empty: Json = { exists: true, unschedulable: true, left: [] };
     expect(why(bound("node-drain").prove(empty, empty, { node: "node-1", pods: [] }, []))).toContain("so nothing changed");
@@ -141,18 +141,18 @@ describe("node-drain", () => {
 describe("node-offline", () => {
   test("picks only a ready node with its own running kubelet", async () => {
     const target = kubernetes();
-    const refusal = await planOf(target, "node-offline", { node: "node-4" }).catch((error) => error);
+    const refusal = await planStep(target, "node-offline", { node: "node-4" }).catch((error) => error);
     expect(refusal).toMatchObject({ code: "NOTHING_PICKED", message: expect.stringContaining("no kubelet") });
     expect([valuesIn(refusal.said), valuesIn(refusal.cure)]).toEqual([["node-4"], ["node-1, node-2, node-3"]]);
     await perform(target, [kill("kubelet-1"), { op: "component.pause", component: "kubelet-2" }]);
-    expect(await planOf(target, "node-offline")).toMatchObject({ nodesDown: ["node-3"], componentsDown: ["kubelet-3"] });
-    await expect(planOf(target, "node-offline", { node: "node-2" })).rejects.toThrow("its kubelet-2 is already down");
+    expect(await planStep(target, "node-offline")).toMatchObject({ nodesDown: ["node-3"], componentsDown: ["kubelet-3"] });
+    await expect(planStep(target, "node-offline", { node: "node-2" })).rejects.toThrow("its kubelet-2 is already down");
     // First the kubelet is gone but the node still looks ready, then the reverse.
     const fresh = kubernetes();
     Object.assign(plane(fresh).components.get("kubelet-2") ?? {}, { running: false });
-    await expect(planOf(fresh, "node-offline", { node: "node-2" })).rejects.toThrow("its kubelet-2 is already down");
+    await expect(planStep(fresh, "node-offline", { node: "node-2" })).rejects.toThrow("its kubelet-2 is already down");
     plane(fresh).kube.put("nodes", { metadata: { name: "node-3" } });
-    await expect(planOf(fresh, "node-offline", { node: "node-3" })).rejects.toThrow("it is not ready");
+    await expect(planStep(fresh, "node-offline", { node: "node-3" })).rejects.toThrow("it is not ready");
   });
 
   test("is proved only once the cluster has noticed", () => {
@@ -213,11 +213,11 @@ describe("node-offline", () => {
     for (const [name, tolerations] of Object.entries(tolerating)) {
       plane(target).kube.put("pods", { ...pod("demo", name, {}, "ReplicaSet", "x", on), spec: { nodeName: on, tolerations } } as Pod);
     }
-    const proof = await proofOf(target, "node-offline", { node: on });
+    const proof = await proveStep(target, "node-offline", { node: on });
     expect(proof.because).toMatch(
       /; its pods tolerate unreachable: 0 s \(2 pods\), 30 s \(2 pods\), for ever \(2 pods\), 300 s \(1 pod\)$/,
     );
-    expect((await proofOf(emptied(), "node-offline", { node: on })).because).not.toContain("tolerate");
+    expect((await proveStep(emptied(), "node-offline", { node: on })).because).not.toContain("tolerate");
   });
 });
 
@@ -225,8 +225,8 @@ describe("pod-kill", () => {
   const params = { namespace: "demo", selector: "app=web" };
 
   test("fails if the selector matches no pods or too few", async () => {
-    await expect(planOf(kubernetes(), "pod-kill", { ...params, selector: "app=none" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
-    await expect(planOf(kubernetes(), "pod-kill", { ...params, pods: 7 })).rejects.toMatchObject({
+    await expect(planStep(kubernetes(), "pod-kill", { ...params, selector: "app=none" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
+    await expect(planStep(kubernetes(), "pod-kill", { ...params, pods: 7 })).rejects.toMatchObject({
       code: "NOTHING_PICKED",
       said: { with: ["app=web", 6, "demo", 7] },
     });
@@ -240,7 +240,7 @@ describe("pod-kill", () => {
       .find(({ metadata }) => metadata.labels?.["app"] === "web");
     if (first === undefined) throw new Error("no pod");
     plane(target).kube.put("pods", { ...first, metadata: { ...first.metadata, deletionTimestamp: "2026-01-01T00:00:00Z" } });
-    const [op] = (await planOf(target, "pod-kill", { ...params, pods: "all" })).breaks;
+    const [op] = (await planStep(target, "pod-kill", { ...params, pods: "all" })).breaks;
     if (op?.op !== "kube.deletePods") throw new Error("expected kube.deletePods");
     expect(op.pods).toHaveLength(5);
     expect(op.pods.map(({ uid }) => uid)).not.toContain(first.metadata.uid);
@@ -248,8 +248,8 @@ describe("pod-kill", () => {
 
   test("a new pod with the same name proves the kill, and a surviving pod does not", async () => {
     const target = kubernetes();
-    expect(await proofOf(target, "pod-kill", params, () => [])).toMatchObject({ proved: false });
-    const proof = await proofOf(target, "pod-kill", params, ({ breaks: [op] }) => {
+    expect(await proveStep(target, "pod-kill", params, () => [])).toMatchObject({ proved: false });
+    const proof = await proveStep(target, "pod-kill", params, ({ breaks: [op] }) => {
       if (op?.op !== "kube.deletePods") throw new Error("expected kube.deletePods");
       const [victim] = op.pods;
       const old = plane(target)
@@ -278,12 +278,12 @@ describe("coredns-outage", () => {
       tag,
     });
     await perform(target, [scale(3, null)]);
-    expect(await planOf(target, "coredns-outage")).toMatchObject({ breaks: [scale(0, "fd-ab12-1")], undo: [scale(3, null)] });
+    expect(await planStep(target, "coredns-outage")).toMatchObject({ breaks: [scale(0, "fd-ab12-1")], undo: [scale(3, null)] });
     await perform(target, [scale(0, "fd-other-1")]);
-    await expect(planOf(target, "coredns-outage")).rejects.toMatchObject({ code: "NOT_STEADY" });
+    await expect(planStep(target, "coredns-outage")).rejects.toMatchObject({ code: "NOT_STEADY" });
     await perform(target, [scale(0, null)]);
-    await expect(planOf(target, "coredns-outage")).rejects.toThrow("is scaled to 0 already");
-    await expect(planOf(target, "coredns-outage", { selector: "app=none" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
+    await expect(planStep(target, "coredns-outage")).rejects.toThrow("is scaled to 0 already");
+    await expect(planStep(target, "coredns-outage", { selector: "app=none" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
   });
 
   test("is proved by the Service's endpoints, or by its pods if it had none", () => {

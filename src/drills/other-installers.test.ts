@@ -1,18 +1,18 @@
 // Clusters whose member list, names or ports differ from kubeadm's defaults.
 import { expect, test } from "vitest";
-import { kubernetes, planOf } from "../../test/support/drill-steps.ts";
+import { kubernetes, planStep } from "../../test/support/drill-steps.ts";
 import type { MemoryTarget } from "../../test/support/memory-target.ts";
 import type { ClusterView } from "../core/target/view.ts";
 
 const STRAY = { name: "f4", id: "f4", peerUrl: "", clientUrl: null, learner: false, answers: false };
 
-function seenAs(change: (view: ClusterView) => Partial<ClusterView>): MemoryTarget {
+function targetWithView(change: (view: ClusterView) => Partial<ClusterView>): MemoryTarget {
   const target = kubernetes("kubeadm");
   return { ...target, readState: (signal) => target.readState(signal).then((view) => ({ ...view, ...change(view) })) };
 }
 
 const renamed = (): MemoryTarget =>
-  seenAs(({ members }) => ({
+  targetWithView(({ members }) => ({
     leader: "etcd1",
     members: members.map((member, at) => ({ ...member, name: `etcd${at + 1}`, machine: member.name, peerUrl: "https://peer:7001" })),
   }));
@@ -20,34 +20,34 @@ const renamed = (): MemoryTarget =>
 test.each(["etcd-member-replace", "etcd-force-new-cluster", "etcd-corrupt-member"])(
   "%s is refused when there is a stray learner",
   async (drill) => {
-    const target = seenAs(() => ({ strays: [{ ...STRAY, learner: true }] }));
-    await expect(planOf(target, drill, {})).rejects.toMatchObject({ code: "GUARD_REFUSED" });
+    const target = targetWithView(() => ({ strays: [{ ...STRAY, learner: true }] }));
+    await expect(planStep(target, drill, {})).rejects.toMatchObject({ code: "GUARD_REFUSED" });
   },
 );
 
 test("a voter that never started uses up the spare vote", async () => {
-  const target = seenAs(() => ({ strays: [STRAY] }));
-  expect((await planOf(target, "network-partition", { isolate: "cp-2" })).membersDown).toHaveLength(3);
-  await expect(planOf(target, "etcd-member-crash", { member: "minority" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
+  const target = targetWithView(() => ({ strays: [STRAY] }));
+  expect((await planStep(target, "network-partition", { isolate: "cp-2" })).membersDown).toHaveLength(3);
+  await expect(planStep(target, "etcd-member-crash", { member: "minority" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
 });
 
 test("a partition finds members by their machine and custom peer port", async () => {
-  const { membersDown, undo } = await planOf(renamed(), "network-partition", { ports: [7001] });
+  const { membersDown, undo } = await planStep(renamed(), "network-partition", { ports: [7001] });
   expect(membersDown).toEqual(["etcd1"]);
   expect(undo).toContainEqual({ op: "wait.answers", members: ["etcd1", "etcd2", "etcd3"], withLeader: true });
 });
 
 test("a partition resolves named ports", async () => {
-  const target = seenAs(({ kube, members }) => ({
+  const target = targetWithView(({ kube, members }) => ({
     members: members.map((member) => ({ ...member, peerUrl: "https://peer:7001" })),
     kube: { leases: [], components: (kube?.components ?? []).map((each) => ({ ...each, url: "https://server:8443" })) },
   }));
   const kube = { kubeconfig: "", context: null, servers: [], front: "https://balancer" };
   const balanced = { ...target, connection: () => ({ ...target.connection(), kube }) };
-  const { breaks } = await planOf(balanced, "network-partition", { ports: ["apiserver", "etcd-peer", "kubelet", 53] });
+  const { breaks } = await planStep(balanced, "network-partition", { ports: ["apiserver", "etcd-peer", "kubelet", 53] });
   expect(breaks).toMatchObject([{ cuts: [{ ports: [8443, 443, 7001, 10_250, 53] }] }]);
 });
 
 test("a renewal restarts the member on its node", async () => {
-  expect((await planOf(renamed(), "certificate-renewal", { node: "cp-2" })).membersDown).toEqual(["etcd2"]);
+  expect((await planStep(renamed(), "certificate-renewal", { node: "cp-2" })).membersDown).toEqual(["etcd2"]);
 });

@@ -1,7 +1,7 @@
 // Network partitions between nodes and between etcd members. See also test/drills.contract.test.ts.
 
 import { describe, expect, test } from "vitest";
-import { bound, kill, kubernetes, perform, plane, planOf, proofOf, why } from "../../test/support/drill-steps.ts";
+import { bound, kill, kubernetes, perform, plane, planStep, proveStep, why } from "../../test/support/drill-steps.ts";
 import { pod } from "../../test/support/fake-components.ts";
 import { contextFor, type MemoryTarget } from "../../test/support/memory-target.ts";
 import type { Proof } from "../core/drill.ts";
@@ -13,56 +13,56 @@ const machines = (): MemoryTarget => kubernetes("kubeadm");
 const ops = (plan: readonly Op[]): readonly string[] => plan.map((op) => ("how" in op ? `${op.op} ${op.how}` : op.op));
 
 describe("a partition between nodes", () => {
-  const cutOf = async (target: MemoryTarget, params: Readonly<Record<string, unknown>>) => {
-    const plan = await planOf(target, "network-partition", params);
+  const planCut = async (target: MemoryTarget, params: Readonly<Record<string, unknown>>) => {
+    const plan = await planStep(target, "network-partition", params);
     const [op] = plan.breaks;
     if (op?.op !== "network.cut") throw new Error("expected network.cut");
     return { plan, cuts: op.cuts };
   };
 
   test("selects nodes by role and installs rules only on the isolated side", async () => {
-    const leader = await cutOf(machines(), {});
+    const leader = await planCut(machines(), {});
     expect(leader.cuts).toEqual([{ node: "cp-1", peers: ["cp-2", "cp-3"], ports: [] }]);
     expect(leader.plan).toMatchObject({ membersDown: ["cp-1"], componentsDown: ["apiserver-cp-1"], nodesDown: [] });
-    const workers = await cutOf(machines(), { isolate: "workers" });
+    const workers = await planCut(machines(), { isolate: "workers" });
     expect(workers.cuts.map(({ node, peers }) => [node, peers])).toEqual([
       ["w-1", ["cp-1", "cp-2", "cp-3"]],
       ["w-2", ["cp-1", "cp-2", "cp-3"]],
     ]);
     expect(workers.plan).toMatchObject({ membersDown: [], nodesDown: ["w-1", "w-2"] });
-    const all = await cutOf(machines(), { isolate: "cp-3", from: "all" });
+    const all = await planCut(machines(), { isolate: "cp-3", from: "all" });
     expect(all.cuts[0]?.peers).toEqual(["cp-1", "cp-2", "w-1", "w-2"]);
-    const one = await cutOf(machines(), { isolate: "w-1", from: "w-2", ports: [10_250] });
+    const one = await planCut(machines(), { isolate: "w-1", from: "w-2", ports: [10_250] });
     expect(one.cuts).toEqual([{ node: "w-1", peers: ["w-2"], ports: [10_250] }]);
     for (const params of [{ isolate: "nobody" }, { isolate: "w-1", from: "w-1" }, { isolate: "w-1", from: "nobody" }])
-      await expect(planOf(machines(), "network-partition", params)).rejects.toMatchObject({ code: "NOTHING_PICKED" });
+      await expect(planStep(machines(), "network-partition", params)).rejects.toMatchObject({ code: "NOTHING_PICKED" });
   });
 
   test("quorum loss accounts for members already down, and requires peer traffic to be cut", async () => {
-    expect((await planOf(machines(), "network-partition", { isolate: "cp-2" })).membersDown).toEqual(["cp-2"]);
-    expect((await planOf(machines(), "network-partition", { isolate: "cp-2", from: "cp-3" })).membersDown).toEqual([]);
-    expect((await planOf(machines(), "network-partition", { isolate: "cp-2", ports: [6443] })).membersDown).toEqual([]);
+    expect((await planStep(machines(), "network-partition", { isolate: "cp-2" })).membersDown).toEqual(["cp-2"]);
+    expect((await planStep(machines(), "network-partition", { isolate: "cp-2", from: "cp-3" })).membersDown).toEqual([]);
+    expect((await planStep(machines(), "network-partition", { isolate: "cp-2", ports: [6443] })).membersDown).toEqual([]);
     const target = machines();
     await perform(target, [{ op: "member.stop", member: "cp-3", how: "kill" }]);
-    expect((await planOf(target, "network-partition", { isolate: "cp-2" })).membersDown).toEqual(["cp-1", "cp-2"]);
+    expect((await planStep(target, "network-partition", { isolate: "cp-2" })).membersDown).toEqual(["cp-1", "cp-2"]);
   });
 
   test("a cut between two control plane nodes counts the one that lost the leader, and a one-way cut leaves the other direction open", async () => {
-    const apart = await cutOf(machines(), { isolate: "etcd-leader", from: "one-control-plane" });
+    const apart = await planCut(machines(), { isolate: "etcd-leader", from: "one-control-plane" });
     const [other = ""] = apart.cuts[0]?.peers ?? [];
     expect(["cp-2", "cp-3"]).toContain(other);
     expect(apart.plan).toMatchObject({ membersDown: [other], membersApart: [["cp-1", other]], componentsDown: [`apiserver-${other}`] });
-    const followers = await planOf(machines(), "network-partition", { isolate: "cp-2", from: "cp-3" });
+    const followers = await planStep(machines(), "network-partition", { isolate: "cp-2", from: "cp-3" });
     expect(followers).toMatchObject({ membersDown: [], membersApart: [["cp-2", "cp-3"]] });
 
     const oneWay = { isolate: "w-1", ports: [10_250], direction: "incoming" };
-    expect((await planOf(machines(), "network-partition", oneWay)).nodesDown).toEqual([]);
-    const proof = await proofOf(machines(), "network-partition", oneWay);
+    expect((await planStep(machines(), "network-partition", oneWay)).nodesDown).toEqual([]);
+    const proof = await proveStep(machines(), "network-partition", oneWay);
     expect(proof).toMatchObject({
       proved: true,
       because: expect.stringMatching(/not now: cp-1>w-1:10250, cp-2>w-1:10250, cp-3>w-1:10250$/),
     });
-    const both = await proofOf(machines(), "network-partition", oneWay, ({ breaks }) =>
+    const both = await proveStep(machines(), "network-partition", oneWay, ({ breaks }) =>
       breaks.map((op) => (op.op === "network.cut" ? { ...op, opened: undefined } : op)),
     );
     expect(why(both)).toMatch(/^no longer reached, although this direction is not cut: w-1>cp-1:10250/);
@@ -70,34 +70,34 @@ describe("a partition between nodes", () => {
   });
 
   test("the undo removes the cut, then waits for what was healthy before", async () => {
-    const { plan } = await cutOf(machines(), { isolate: "cp-1" });
+    const { plan } = await planCut(machines(), { isolate: "cp-1" });
     expect(ops(plan.undo)).toEqual(["network.heal", "wait.answers", "wait.apiReady", "wait.nodesReady"]);
     const target = machines();
     await perform(target, [kill("apiserver-cp-2"), kill("kubelet-cp-3")]);
-    const undo = (await cutOf(target, { isolate: "cp-1" })).plan.undo;
+    const undo = (await planCut(target, { isolate: "cp-1" })).plan.undo;
     expect(undo.find((op) => op.op === "wait.apiReady")).toMatchObject({ components: ["apiserver-cp-1", "apiserver-cp-3"] });
     expect(undo.find((op) => op.op === "wait.nodesReady")).toMatchObject({ nodes: ["cp-1", "cp-2"] });
   });
 
   test("is proved by dropped packets and by ports unreachable in both directions", async () => {
-    const proof = await proofOf(machines(), "network-partition", { isolate: "cp-1" });
+    const proof = await proveStep(machines(), "network-partition", { isolate: "cp-1" });
     expect(proof).toMatchObject({ proved: true, because: expect.stringContaining("leader cp-1 to cp-2") });
     // Another step's rules prove nothing, nor do rules that let the relevant traffic through.
-    const other = await proofOf(machines(), "network-partition", { isolate: "w-1" }, ({ breaks }) =>
+    const other = await proveStep(machines(), "network-partition", { isolate: "w-1" }, ({ breaks }) =>
       breaks.map((op) => (op.op === "network.cut" ? { ...op, tag: "fd-other-1" } : op)),
     );
     expect(why(other)).toBe("no rule with this step's tag on w-1");
-    const beside = await proofOf(machines(), "network-partition", { isolate: "w-1" }, ({ breaks }) =>
+    const beside = await proveStep(machines(), "network-partition", { isolate: "w-1" }, ({ breaks }) =>
       breaks.map((op) => (op.op === "network.cut" ? { ...op, cuts: op.cuts.map((cut) => ({ ...cut, ports: [9] })) } : op)),
     );
     expect(why(beside)).toBe("the rules on w-1 have dropped no packet");
-    const half = await proofOf(machines(), "network-partition", { isolate: "w-1" }, ({ breaks }) =>
+    const half = await proveStep(machines(), "network-partition", { isolate: "w-1" }, ({ breaks }) =>
       breaks.map((op) => (op.op === "network.cut" ? { ...op, cuts: op.cuts.map((cut) => ({ ...cut, ports: [6443] })) } : op)),
     );
     expect(why(half)).toMatch(/^still reached: cp-1>w-1:10250/);
     const deaf = machines();
     await perform(deaf, [{ op: "component.stop", component: "kubelet-w-1", how: "kill" }]);
-    const blind = await proofOf(deaf, "network-partition", { isolate: "w-1" });
+    const blind = await proveStep(deaf, "network-partition", { isolate: "w-1" });
     expect(why(blind)).toContain("nothing was reachable both ways between w-1 and the others before");
   });
 

@@ -1,6 +1,6 @@
 // The probing pod starts after planning and may carry a workload's labels. It must not affect victim selection or block a step.
 import { expect, test } from "vitest";
-import { kubernetes, plane, planOf, proofOf } from "../../test/support/drill-steps.ts";
+import { kubernetes, plane, planStep, proveStep } from "../../test/support/drill-steps.ts";
 import { pod } from "../../test/support/fake-components.ts";
 import { trackBudgets } from "../assertions/budget/tracker.ts";
 import { RUN_LABEL } from "../core/kube/client.ts";
@@ -14,11 +14,12 @@ function probingPod(node: string, n = 0): Pod {
 
 test.each(["node-1", "node-2", "node-3"])("a probing pod on %s does not change the node or pods chosen for a drain", async (node) => {
   const target = kubernetes();
-  const picks = async () => [await planOf(target, "node-drain"), await planOf(target, "node-drain", { node })].map(({ output }) => output);
+  const picks = async () =>
+    [await planStep(target, "node-drain"), await planStep(target, "node-drain", { node })].map(({ output }) => output);
   const planned = await picks();
   for (const n of [1, 2, 3]) plane(target).kube.put("pods", probingPod(node, n));
   plane(target).kube.put("pods", pod("firedrill-r1", "canary", { [RUN_LABEL]: "r1" }, null, "", node === "node-1" ? "node-2" : "node-1"));
-  expect((await planOf(target, "node-drain")).nodesDown).toEqual([(planned[0] as { node: string }).node]);
+  expect((await planStep(target, "node-drain")).nodesDown).toEqual([(planned[0] as { node: string }).node]);
   expect((await picks())[1]).toEqual(planned[1]);
 });
 
@@ -29,7 +30,7 @@ test("a drain doesn't wait for the probing pod", () => {
 test("killing all pods with the same labels spares the probing pod", async () => {
   const target = kubernetes();
   plane(target).kube.put("pods", probingPod("node-1"));
-  expect(await proofOf(target, "pod-kill", { namespace: "demo", selector: "app=web", pods: "all" })).toMatchObject({ proved: true });
+  expect(await proveStep(target, "pod-kill", { namespace: "demo", selector: "app=web", pods: "all" })).toMatchObject({ proved: true });
   expect(JSON.stringify(target.performed)).not.toContain("firedrill-client");
 });
 

@@ -1,6 +1,6 @@
 // Behaviour specific to losing a whole zone. See also test/drills.contract.test.ts.
 import { describe, expect, test } from "vitest";
-import { kubernetes, names, perform, plane, planOf, proofOf } from "../../test/support/drill-steps.ts";
+import { kubernetes, names, perform, plane, planStep, proveStep } from "../../test/support/drill-steps.ts";
 import { pod } from "../../test/support/fake-components.ts";
 import type { MemoryTarget } from "../../test/support/memory-target.ts";
 import { valuesIn } from "../../test/support/message-values.ts";
@@ -14,7 +14,7 @@ const off = (node: string): Op => ({ op: "node.power", node, how: "stop" });
 
 /** The table's rows of one kind. A fate has no id, so tests tell fates apart by a word or two. */
 async function rows(target: MemoryTarget, kind: string) {
-  const { stands = [] } = await planOf(target, "node-offline", zone);
+  const { stands = [] } = await planStep(target, "node-offline", zone);
   return stands
     .filter(({ what }) => messageText(what).startsWith(kind))
     .map(({ name, there, fate }) => [name, valuesIn(there), messageText(fate)]);
@@ -22,24 +22,24 @@ async function rows(target: MemoryTarget, kind: string) {
 
 describe("losing a zone", () => {
   test("powers off all its nodes, and the undo waits for them together", async () => {
-    const plan = await planOf(kubernetes("kubeadm"), "node-offline", zone);
+    const plan = await planStep(kubernetes("kubeadm"), "node-offline", zone);
     expect(plan.breaks).toEqual([off("cp-1"), off("w-1")]);
     expect(names(plan.undo)).toEqual(["node.power", "node.power", "wait.answers", "wait.apiReady", "wait.nodesReady"]);
     expect(plan).toMatchObject({ nodesDown: ["cp-1", "w-1"], membersDown: ["cp-1"] });
   });
 
   test("is not proved while one of its machines runs", async () => {
-    const half = await proofOf(kubernetes("kubeadm"), "node-offline", zone, () => [off("cp-1")]);
+    const half = await proveStep(kubernetes("kubeadm"), "node-offline", zone, () => [off("cp-1")]);
     expect(half.proved).toBe(false);
     expect(valuesIn(half.message)).toEqual(["w-1", "running", "stopped"]);
   });
 
   test("is refused if no node matches, a node is already down, or a node name is also given", async () => {
     const target = kubernetes("kubeadm");
-    await expect(planOf(target, "node-offline", { selector: "zone=x" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
-    await expect(planOf(target, "node-offline", { ...zone, node: "w-2" })).rejects.toMatchObject({ code: "PLAYBOOK_INVALID" });
+    await expect(planStep(target, "node-offline", { selector: "zone=x" })).rejects.toMatchObject({ code: "NOTHING_PICKED" });
+    await expect(planStep(target, "node-offline", { ...zone, node: "w-2" })).rejects.toMatchObject({ code: "PLAYBOOK_INVALID" });
     await perform(target, [off("w-1")]);
-    await expect(planOf(target, "node-offline", zone)).rejects.toMatchObject({
+    await expect(planStep(target, "node-offline", zone)).rejects.toMatchObject({
       code: "NOTHING_PICKED",
       said: { with: ["zone=a", "w-1"] },
       message: expect.stringContaining("not ready"),

@@ -59,7 +59,7 @@ export function openBundle(text: string): OpenedBundle | Message {
   const { payload } = envelope;
   if (typeof sig !== "string" || typeof payload !== "string")
     return say`${typeof sig === "string" ? "payload" : "sig"} is missing or malformed`;
-  const keyId = hintOf(bundle["verificationMaterial"]);
+  const keyId = readKeyHint(bundle["verificationMaterial"]);
   if (keyId === null) return say`${"hint"} is missing or malformed`;
   const opened = { keyId, payload: Buffer.from(payload, "base64"), signature: Buffer.from(sig, "base64") };
   const written = renderBundle(opened.payload, opened.signature, keyId);
@@ -70,7 +70,7 @@ export function openBundle(text: string): OpenedBundle | Message {
 }
 
 /** The key ID; null if the hint is missing or not in our format. */
-function hintOf(material: unknown): string | null {
+function readKeyHint(material: unknown): string | null {
   const key: unknown = isObject(material) ? material["publicKey"] : undefined;
   const hint: unknown = isObject(key) ? key["hint"] : undefined;
   return typeof hint === "string" && /^[0-9a-f]{64}$/.test(hint) ? hint : null;

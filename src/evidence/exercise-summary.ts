@@ -3,22 +3,22 @@ import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { errorLine } from "../core/errors.ts";
 import { assumptionText, briefShape, type ExerciseBrief } from "../core/records/exercise.ts";
-import { exercisesIn } from "../journal/exercise-journal.ts";
+import { listExercises } from "../journal/exercise-journal.ts";
 import type { IndexExercise } from "../report/history/exercises.ts";
 import { atPrint, ENGLISH, type Language, type Message, messageText, say, type Text } from "../text/say.ts";
 import { exerciseReader, storedExercise } from "./exercise/files.ts";
-import { findingsOf } from "./run-findings.ts";
+import { readReviewFindings } from "./run-findings.ts";
 import { SUMS_FILE } from "./sums.ts";
 
 /** Oldest first. An unreadable exercise is reported as a problem instead of being listed. */
 export function readExercises(reportsDir: string): { readonly exercises: readonly IndexExercise[]; readonly problems: readonly Message[] } {
   const exercises: IndexExercise[] = [];
   const problems: Message[] = [];
-  for (const dir of exercisesIn(reportsDir).toReversed()) {
+  for (const dir of listExercises(reportsDir).toReversed()) {
     const name = basename(dir);
     try {
-      const summary = summaryOf(dir);
-      const { problem, ...review } = findingsOf(dir);
+      const summary = summarizeExercise(dir);
+      const { problem, ...review } = readReviewFindings(dir);
       if (summary === null) problems.push(say`exercise.json does not match SHA256SUMS (see: firedrill report verify ${name})`);
       else exercises.push({ ...summary, ...review });
       if (problem !== null) problems.push(say`${name}: ${problem}`);
@@ -29,7 +29,7 @@ export function readExercises(reportsDir: string): { readonly exercises: readonl
   return { exercises, problems };
 }
 
-function summaryOf(dir: string): IndexExercise | null {
+function summarizeExercise(dir: string): IndexExercise | null {
   // Until it is sealed, exercise.json lags behind the journal.
   const record = existsSync(join(dir, SUMS_FILE)) ? storedExercise(dir) : exerciseReader(dir)(ENGLISH).record;
   if (record === null) return null;
@@ -45,7 +45,7 @@ function summaryOf(dir: string): IndexExercise | null {
     leftBroken,
     verdict: atPrint((language) => messageText(translatedVerdict(dir, language) ?? verdict, language)),
     runs: drills.flatMap(({ run }) => run ?? []),
-    stated: statedIn(brief ?? briefShape.parse({})),
+    stated: briefStatements(brief ?? briefShape.parse({})),
   };
 }
 
@@ -58,7 +58,15 @@ function translatedVerdict(dir: string, language: Language): Text | null {
   }
 }
 
-function statedIn({ scenario, risk, participants, absent, providers, assumptions, recoveryPlan }: ExerciseBrief): IndexExercise["stated"] {
+function briefStatements({
+  scenario,
+  risk,
+  participants,
+  absent,
+  providers,
+  assumptions,
+  recoveryPlan,
+}: ExerciseBrief): IndexExercise["stated"] {
   const given = (text: string | undefined): readonly string[] => (text === undefined ? [] : [text]);
   const person = ({ name, role }: ExerciseBrief["absent"][number]): string => (role === undefined ? name : `${name} (${role})`);
   return {

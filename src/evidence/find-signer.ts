@@ -1,7 +1,7 @@
 // Loads a signing key from a file or the environment, never from the command line, which every user on the machine can read.
 import { readFileSync, statSync } from "node:fs";
 import { resolve } from "node:path";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { savedText } from "../util/files/decode-text.ts";
 import { parseSigner, type Signer } from "./keys.ts";
@@ -41,7 +41,7 @@ export function findSigner(request: SignerRequest): FoundSigner | null {
 
 function fromFile(file: string, named: string, cwd: string, passphrase: string | undefined): FoundSigner {
   if (file.includes("-----BEGIN"))
-    throw errorOf(
+    throw createError(
       "KEY_UNUSABLE",
       say`${named} takes the name of a file, and was given a key`,
       say`take that key out of use: what was on a command line or in a log is no longer secret`,
@@ -62,7 +62,7 @@ export function readKeyFile(path: string, shown: string): string {
     return savedText(readFileSync(path));
   } catch (error) {
     const why = error instanceof Error && "code" in error ? String(error.code) : error instanceof Error ? error.message : "unknown";
-    throw errorOf("KEY_UNUSABLE", say`the key "${shown}" cannot be read (${why})`, say`check the path and its permissions`);
+    throw createError("KEY_UNUSABLE", say`the key "${shown}" cannot be read (${why})`, say`check the path and its permissions`);
   }
 }
 

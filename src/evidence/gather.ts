@@ -1,19 +1,19 @@
 // Combines several reports folders into one by copying their runs and merging their ledgers.
 import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { EXERCISE_JOURNAL } from "../journal/exercise-journal.ts";
 import { ledgerFile } from "../journal/ledger.ts";
 import { say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/files/atomic-file.ts";
 import { makeFolder } from "../util/files/make-folder.ts";
-import { ledgerFilesIn } from "./ledger/downloaded.ts";
+import { listLedgerFiles } from "./ledger/downloaded.ts";
 import { mergeLedgers } from "./ledger/merge.ts";
 import { isRetirementFile } from "./retirements.ts";
 
 /** Keeps the longer of two copies of a run. Throws JOURNAL_DAMAGED if the copies conflict. */
 export function gatherReports(into: string, folders: readonly string[]): void {
-  const ledgers = [into, ...folders].flatMap(ledgerFilesIn);
+  const ledgers = [into, ...folders].flatMap(listLedgerFiles);
   const { text } = mergeLedgers(ledgers.map((name) => ({ name, text: readFileSync(name, "utf8") })));
   makeFolder(into);
   for (const folder of folders) {
@@ -32,7 +32,7 @@ function isNewer(file: string, than: string): boolean {
   const [one, other] = [readFileSync(file), readFileSync(than)];
   const common = Math.min(one.length, other.length);
   if (one.subarray(0, common).equals(other.subarray(0, common))) return one.length > other.length;
-  throw errorOf(
+  throw createError(
     "JOURNAL_DAMAGED",
     say`"${file}" differs from another copy of that run`,
     say`one of the two was changed: find out which, and merge without it`,

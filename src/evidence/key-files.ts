@@ -1,7 +1,7 @@
 // Key files are created once, never overwritten, and readable only by their owner.
 import { closeSync, existsSync, fsyncSync, openSync, rmSync, writeSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { errorOf, FiredrillError } from "../core/errors.ts";
+import { createError, FiredrillError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { makeFolder } from "../util/files/make-folder.ts";
 import { systemCode, writeHint } from "../util/files/write-error.ts";
@@ -19,9 +19,9 @@ export interface KeyFiles {
 
 /** Creates a key pair and returns its ID. Throws USAGE, leaving no new file behind, if either file exists or cannot be written. */
 export function makeKeyFiles({ file, publicFile, cwd, env }: KeyFiles): string {
-  const key = generateKey(passphraseOf(env));
+  const key = generateKey(readPassphrase(env));
   const [path, publicPath] = [resolve(cwd, file), resolve(cwd, publicFile)];
-  if (existsSync(publicPath)) throw isThere(publicFile);
+  if (existsSync(publicPath)) throw alreadyExistsError(publicFile);
   create(path, file, key.privatePem, 0o600);
   try {
     create(publicPath, publicFile, key.publicPem, 0o644);
@@ -35,12 +35,12 @@ export function makeKeyFiles({ file, publicFile, cwd, env }: KeyFiles): string {
 /** ID and public key of a private or public key file. Throws KEY_UNUSABLE. */
 export function showKey(path: string, shown: string, env: Env): { readonly keyId: string; readonly publicPem: string } {
   const pem = readKeyFile(path, shown);
-  if (/-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(pem)) return parseSigner(pem, `"${shown}"`, passphraseOf(env));
+  if (/-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(pem)) return parseSigner(pem, `"${shown}"`, readPassphrase(env));
   const { keyId, pem: publicPem } = parsePublicKey(pem, `"${shown}"`);
   return { keyId, publicPem };
 }
 
-function passphraseOf(env: Env): string | undefined {
+function readPassphrase(env: Env): string | undefined {
   const passphrase = env[PASSPHRASE_VARIABLE];
   return passphrase === "" ? undefined : passphrase;
 }
@@ -53,22 +53,22 @@ function create(path: string, shown: string, text: string, mode: number): void {
     handle = openSync(path, "wx", mode);
   } catch (error) {
     const code = error instanceof Error && "code" in error ? String(error.code) : "unknown";
-    if (code === "EEXIST") throw isThere(shown);
-    throw errorOf("USAGE", say`"${shown}" cannot be written (${code})`, writeHint(code), error);
+    if (code === "EEXIST") throw alreadyExistsError(shown);
+    throw createError("USAGE", say`"${shown}" cannot be written (${code})`, writeHint(code), error);
   }
   try {
     writeSync(handle, text);
     fsyncSync(handle);
   } catch (error) {
     rmSync(path, { force: true });
-    throw errorOf("USAGE", say`"${shown}" cannot be written`, writeHint(systemCode(error)), error);
+    throw createError("USAGE", say`"${shown}" cannot be written`, writeHint(systemCode(error)), error);
   } finally {
     closeSync(handle);
   }
 }
 
-function isThere(shown: string): FiredrillError {
-  return errorOf(
+function alreadyExistsError(shown: string): FiredrillError {
+  return createError(
     "USAGE",
     say`"${shown}" already exists`,
     say`nothing was changed; name another file, or move that key away: what it signed needs it`,

@@ -1,6 +1,6 @@
 // Keys are ECDSA P-256, which both openssl and cosign verify. Ed25519 is rejected because cosign cannot verify it with default settings.
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, sign, verify } from "node:crypto";
-import { errorOf, FiredrillError } from "../core/errors.ts";
+import { createError, FiredrillError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { pastedValue } from "../util/files/decode-text.ts";
@@ -35,8 +35,8 @@ export function generateKey(pasted: string | undefined): NewKey {
   const encryption = passphrase === undefined ? {} : { cipher: "aes-256-cbc", passphrase };
   return {
     privatePem: privateKey.export({ type: "pkcs8", format: "pem", ...encryption }) as string,
-    publicPem: pemOf(publicKey),
-    keyId: keyIdOf(publicKey),
+    publicPem: exportPem(publicKey),
+    keyId: computeKeyId(publicKey),
   };
 }
 
@@ -49,11 +49,11 @@ export function parseSigner(pem: string, where: string, passphrase: string | und
   try {
     key = openPrivateKey(pem, passphrase);
   } catch {
-    throw privateProblem(where, pem.includes("ENCRYPTED"), passphrase !== undefined);
+    throw privateKeyError(where, pem.includes("ENCRYPTED"), passphrase !== undefined);
   }
-  refuseOtherThanP256(key, where);
+  requireP256(key, where);
   const publicKey = createPublicKey(key);
-  return { keyId: keyIdOf(publicKey), publicPem: pemOf(publicKey), sign: (bytes) => sign("sha256", bytes, key) };
+  return { keyId: computeKeyId(publicKey), publicPem: exportPem(publicKey), sign: (bytes) => sign("sha256", bytes, key) };
 }
 
 /** Tries the passphrase untrimmed first, because an earlier release encrypted keys with a pasted newline included. */
@@ -69,7 +69,7 @@ function openPrivateKey(pem: string, passphrase: string | undefined): KeyObject 
 /** Reads a public key from SPKI PEM. Throws KEY_UNUSABLE, also for a private key, which a verifier should never hold. */
 export function parsePublicKey(pem: string, where: string): PublicKey {
   if (/-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(pem))
-    throw errorOf(
+    throw createError(
       "KEY_UNUSABLE",
       say`${where} is a private key, and verifying takes the public one`,
       say`get it from the private one with: firedrill keys show FILE`,
@@ -78,33 +78,34 @@ export function parsePublicKey(pem: string, where: string): PublicKey {
   try {
     key = createPublicKey({ key: pem, format: "pem" });
   } catch {
-    throw errorOf("KEY_UNUSABLE", say`${where} is not a public key in PEM`, say`it starts with -----BEGIN PUBLIC KEY-----`);
+    throw createError("KEY_UNUSABLE", say`${where} is not a public key in PEM`, say`it starts with -----BEGIN PUBLIC KEY-----`);
   }
-  refuseOtherThanP256(key, where);
-  return { keyId: keyIdOf(key), pem: pemOf(key), verify: (bytes, signature) => verify("sha256", bytes, key, signature) };
+  requireP256(key, where);
+  return { keyId: computeKeyId(key), pem: exportPem(key), verify: (bytes, signature) => verify("sha256", bytes, key, signature) };
 }
 
-function privateProblem(where: string, encrypted: boolean, withPassphrase: boolean): FiredrillError {
+function privateKeyError(where: string, encrypted: boolean, withPassphrase: boolean): FiredrillError {
   if (encrypted && !withPassphrase)
-    return errorOf("KEY_UNUSABLE", say`the key ${where} is encrypted, and there is no passphrase`, say`set FIREDRILL_KEY_PASSPHRASE`);
-  if (encrypted) return errorOf("KEY_UNUSABLE", say`the passphrase does not open the key ${where}`, say`check FIREDRILL_KEY_PASSPHRASE`);
-  return errorOf("KEY_UNUSABLE", say`the key ${where} is not a private key in PEM`, say`make one with: firedrill keys init`);
+    return createError("KEY_UNUSABLE", say`the key ${where} is encrypted, and there is no passphrase`, say`set FIREDRILL_KEY_PASSPHRASE`);
+  if (encrypted)
+    return createError("KEY_UNUSABLE", say`the passphrase does not open the key ${where}`, say`check FIREDRILL_KEY_PASSPHRASE`);
+  return createError("KEY_UNUSABLE", say`the key ${where} is not a private key in PEM`, say`make one with: firedrill keys init`);
 }
 
-function refuseOtherThanP256(key: KeyObject, where: string): void {
+function requireP256(key: KeyObject, where: string): void {
   const { asymmetricKeyType: type, asymmetricKeyDetails: details } = key;
   if (type === "ec" && details?.namedCurve === "prime256v1") return;
-  throw errorOf(
+  throw createError(
     "KEY_UNUSABLE",
     say`the key ${where} is ${details?.namedCurve ?? type ?? say`of an unknown kind`}, and only P-256 is used`,
     say`make one with: firedrill keys init`,
   );
 }
 
-function keyIdOf(key: KeyObject): string {
+function computeKeyId(key: KeyObject): string {
   return sha256(key.export({ type: "spki", format: "der" }));
 }
 
-function pemOf(key: KeyObject): string {
+function exportPem(key: KeyObject): string {
   return key.export({ type: "spki", format: "pem" }) as string;
 }

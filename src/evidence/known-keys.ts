@@ -1,7 +1,7 @@
 // Trusted keys. The verifier must get them separately from the report, because a key shipped with a report proves nothing.
 import { resolve } from "node:path";
 import { z } from "zod";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { type Message, say } from "../text/say.ts";
 import { parseJson } from "../util/json.ts";
 import { readKeyFile } from "./find-signer.ts";
@@ -59,7 +59,7 @@ export function readKnownKeys(file: string, cwd: string): readonly KnownKey[] {
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
     const at = issue === undefined || issue.path.length === 0 ? "" : ` at ${issue.path.join(".")}`;
-    throw errorOf(
+    throw createError(
       "KEY_UNUSABLE",
       say`"${file}" is not a list of keys: ${issue?.message ?? "unreadable"}${at}`,
       say`a JSON list of {"name", "publicKey", "notBefore", "notAfter", "roles"}; see docs/verify.md`,
@@ -68,12 +68,12 @@ export function readKnownKeys(file: string, cwd: string): readonly KnownKey[] {
   return parsed.data.map(({ keyId, name, publicKey: pem, notBefore, notAfter, roles }, index) => {
     const publicKey = parsePublicKey(pem, `the public key of "${name}" in "${file}"`);
     if (keyId !== undefined && keyId !== publicKey.keyId)
-      throw errorOf(
+      throw createError(
         "KEY_UNUSABLE",
         say`"${file}": entry ${index + 1} ("${name}") has the id of another key`,
         say`the id of its public key is ${publicKey.keyId}`,
       );
-    return { keyId: publicKey.keyId, name, publicKey, notBefore: startOf(notBefore), notAfter: endOf(notAfter), roles };
+    return { keyId: publicKey.keyId, name, publicKey, notBefore: parseNotBefore(notBefore), notAfter: parseNotAfter(notAfter), roles };
   });
 }
 
@@ -99,12 +99,12 @@ export function judgeKey(keys: readonly KnownKey[], keyId: string, role: KeyRole
   return { key, problem: null };
 }
 
-function startOf(text: string | null | undefined): number | null {
+function parseNotBefore(text: string | null | undefined): number | null {
   return text == null ? null : Date.parse(text);
 }
 
 /** A date without a time means the end of that day, UTC. */
-function endOf(text: string | null | undefined): number | null {
+function parseNotAfter(text: string | null | undefined): number | null {
   if (text == null) return null;
   return Date.parse(text.includes("T") ? text : `${text}T23:59:59.999Z`);
 }

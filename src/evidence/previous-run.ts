@@ -1,7 +1,7 @@
 // Finds the earlier run to compare a new one with.
 import { readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { placeOf } from "../core/records/subject.ts";
+import { targetArgument } from "../core/records/subject.ts";
 import type { RunSummary } from "../report/history/summary.ts";
 import { readSummary } from "./run-summary.ts";
 
@@ -10,11 +10,15 @@ export function withPreviousRun(dir: string): { readonly now: RunSummary; readon
   const now = judgedRun(dir);
   if (now === null || now.objectives.length === 0) return null;
   // An id is TIME-PLAYBOOK-RANDOM, so other playbooks' runs need not be opened.
-  const playbookOf = (id: string): string => id.slice(id.indexOf("-"), id.lastIndexOf("-"));
-  const earlier = readdirSync(dirname(dir)).filter((id) => id < basename(dir) && playbookOf(id) === playbookOf(now.run));
+  const playbookPart = (id: string): string => id.slice(id.indexOf("-"), id.lastIndexOf("-"));
+  const earlier = readdirSync(dirname(dir)).filter((id) => id < basename(dir) && playbookPart(id) === playbookPart(now.run));
   for (const id of earlier.toSorted().toReversed()) {
     const before = judgedRun(join(dirname(dir), id));
-    if (before?.playbook.name === now.playbook.name && before.subject === now.subject && placeOf(before.target) === placeOf(now.target))
+    if (
+      before?.playbook.name === now.playbook.name &&
+      before.subject === now.subject &&
+      targetArgument(before.target) === targetArgument(now.target)
+    )
       return { now, before };
   }
   return null;

@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { errorLine } from "../core/errors.ts";
 import type { KnownDrill } from "../report/controls/coverage.ts";
-import { sentenceAlone } from "../report/format.ts";
-import { attemptsOf, type IndexEntry } from "../report/history/attempts.ts";
+import { bareVerdict } from "../report/format.ts";
+import { type IndexEntry, pairAttempts } from "../report/history/attempts.ts";
 import type { PlannedPlaybook } from "../report/history/history.ts";
 import { indexJson } from "../report/history/json.ts";
 import { type IndexInput, indexModel } from "../report/history/model.ts";
@@ -16,9 +16,9 @@ import { isObject, parseJson } from "../util/json.ts";
 import { readExercises } from "./exercise-summary.ts";
 import { type Anchors, checkAgainstRuns } from "./ledger/anchors.ts";
 import { ledgerToRead, readLedgerFile } from "./ledger/read.ts";
-import { recordOf } from "./reports.ts";
+import { foldRunFolder } from "./reports.ts";
 import { readRetirements } from "./retirements.ts";
-import { findingsOf } from "./run-findings.ts";
+import { readReviewFindings } from "./run-findings.ts";
 import { readSummary } from "./run-summary.ts";
 
 export interface IndexOptions {
@@ -55,7 +55,7 @@ export function buildIndex(reportsDir: string, options: IndexOptions): BuiltInde
         runProblems.push(say`${dir}: ${unlisted}`);
         return [];
       }
-      const { problem, ...review } = findingsOf(join(reportsDir, dir));
+      const { problem, ...review } = readReviewFindings(join(reportsDir, dir));
       if (problem !== null) runProblems.push(say`${dir}: ${problem}`);
       return [{ dir, record, ...review }];
     } catch (error) {
@@ -68,13 +68,13 @@ export function buildIndex(reportsDir: string, options: IndexOptions): BuiltInde
   const problems = [...runProblems];
   const file = options.ledger ?? ledgerToRead(reportsDir);
   const ledger = readLedgerFile(file);
-  if (existsSync(file)) problems.push(...ledger.problems, ...checkAgainstRuns(ledger, anchorsOf(runs)).problems);
+  if (existsSync(file)) problems.push(...ledger.problems, ...checkAgainstRuns(ledger, recordAnchors(runs)).problems);
   else if (runs.length > 0) problems.push(say`there is no ledger: attempts without a folder are not known`);
   const { asOf, drills, planned } = options;
   return {
     runs,
     exercises,
-    attempts: attemptsOf(ledger.entries),
+    attempts: pairAttempts(ledger.entries),
     retirements: readRetirements(reportsDir),
     problems,
     runProblems,
@@ -85,7 +85,7 @@ export function buildIndex(reportsDir: string, options: IndexOptions): BuiltInde
 }
 
 /** Builds ledger anchors from the run records; `ledger verify` reads them from the journals instead. */
-function anchorsOf(runs: readonly IndexEntry[]): Anchors {
+function recordAnchors(runs: readonly IndexEntry[]): Anchors {
   return {
     runs: runs.map(({ dir, record: { run, ledgerHead, journalHead, complete, outcome } }) => ({
       folder: dir,
@@ -109,15 +109,15 @@ export function writeIndex(reportsDir: string, input: IndexInput, language: Lang
   for (const [name, content] of Object.entries(indexFiles(input))) writeFileAtomic(join(reportsDir, name), content, 0o644);
   if (language.lang === "en") return join(reportsDir, "index.html");
   const page = join(reportsDir, `index.${language.lang}.html`);
-  const runs = input.runs.map((entry) => ({ ...entry, sentence: () => sentenceOf(reportsDir, entry, language) }));
+  const runs = input.runs.map((entry) => ({ ...entry, sentence: () => translatedHeadline(reportsDir, entry, language) }));
   writeFileAtomic(page, indexFiles({ ...input, runs }, language)["index.html"], 0o644);
   return page;
 }
 
 /** run.json has the headline only in English, so other languages are rendered from the journal. */
-function sentenceOf(reportsDir: string, { dir, record }: IndexEntry, language: Language): string {
+function translatedHeadline(reportsDir: string, { dir, record }: IndexEntry, language: Language): string {
   try {
-    return sentenceAlone(recordOf(join(reportsDir, dir), language), language);
+    return bareVerdict(foldRunFolder(join(reportsDir, dir), language), language);
   } catch {
     // `report verify` reports a damaged journal.
     return record.text;

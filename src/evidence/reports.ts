@@ -1,7 +1,7 @@
 // Writes a run's derived files beside its journal. All of them can be rebuilt from events.jsonl and are byte-identical when they are.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf, FiredrillError } from "../core/errors.ts";
+import { createError, FiredrillError } from "../core/errors.ts";
 import { refuseCrlf } from "../core/line-ends.ts";
 import type { RunEvent } from "../core/records/event.ts";
 import type { RunRecord } from "../core/records/record.ts";
@@ -34,7 +34,7 @@ const FILES = { "run.json": "json", "report.html": "html", "report.md": "md", "j
 const TRANSLATED = ["html", "md"] as const;
 
 /** Human-readable formats. All others are always English. */
-const SPOKEN: ReadonlySet<string> = new Set(["html", "md", "github"]);
+const LOCALIZED_FORMATS: ReadonlySet<string> = new Set(["html", "md", "github"]);
 
 /** Every format of one record, by the name that `--format` takes. */
 const RENDERERS: Readonly<Record<string, (record: RunRecord, language: Language) => string>> = {
@@ -57,7 +57,7 @@ interface Events {
 }
 
 /** The events of a run's folder, of a redacted copy too. Throws RUN_UNKNOWN when there is no journal. */
-function eventsOf(dir: string): Events {
+function readRunEvents(dir: string): Events {
   const file = join(dir, "events.jsonl");
   const read = existsSync(join(dir, REDACTION_FILE)) ? redactedEvents(dir, file) : readJournal(file);
   if (read.problem !== null) refuseCrlf(file, readFileSync(file));
@@ -70,18 +70,18 @@ function redactedEvents(dir: string, file: string): Events {
 }
 
 /** Folds the journal in a run's folder into its record, in English by default. Throws RUN_UNKNOWN without a journal. */
-export function recordOf(dir: string, language: Language = ENGLISH): RunRecord {
+export function foldRunFolder(dir: string, language: Language = ENGLISH): RunRecord {
   return fromEvents(dir, (read) => printRecord(fold(read), language));
 }
 
 /** An edited line can be valid JSON and still lack required fields. */
 function fromEvents<T>(dir: string, work: (read: Events) => T): T {
-  const read = eventsOf(dir);
+  const read = readRunEvents(dir);
   try {
     return work(read);
   } catch (error) {
     if (read.problem === null || error instanceof FiredrillError) throw error;
-    throw errorOf(
+    throw createError(
       "JOURNAL_DAMAGED",
       say`the journal is damaged or incomplete: ${read.problem}`,
       say`restore it from another copy of the run`,
@@ -96,20 +96,20 @@ function fold({ events, head, problem }: Events): RunRecord<Text> {
 
 /** Renders the run in a folder in one format. Machine-readable formats are always English. Throws RUN_UNKNOWN without a journal. */
 export function renderRun(dir: string, format: string, language: Language): string {
-  const spoken = SPOKEN.has(format) ? language : ENGLISH;
+  const spoken = LOCALIZED_FORMATS.has(format) ? language : ENGLISH;
   return fromEvents(dir, (read) => renderAs(printRecord(fold(read), spoken), format, spoken));
 }
 
 /** One format of a record: html, md, github, junit, ctrf, oscal or json. The record has to be printed in the same language. */
 export function renderAs(record: RunRecord, format: string, language: Language = ENGLISH): string {
   const render = Object.hasOwn(RENDERERS, format) ? RENDERERS[format] : undefined;
-  if (render === undefined) throw errorOf("USAGE", say`there is no format "${format}"`, say`use ${FORMATS.join(", ")}`);
+  if (render === undefined) throw createError("USAGE", say`there is no format "${format}"`, say`use ${FORMATS.join(", ")}`);
   return render(record, language);
 }
 
 /** Every sample of a run as CSV, line by line. */
 export function samplesCsv(dir: string): Iterable<string> {
-  return csvLines(eventsOf(dir).events);
+  return csvLines(readRunEvents(dir).events);
 }
 
 /**
@@ -117,23 +117,23 @@ export function samplesCsv(dir: string): Iterable<string> {
  * a journal.
  */
 export function derivedFiles(dir: string): ReadonlyMap<string, string> {
-  return fromEvents(dir, (read) => filesOf(dir, read, fold(read)));
+  return fromEvents(dir, (read) => renderDerivedFiles(dir, read, fold(read)));
 }
 
-function filesOf(dir: string, read: Events, folded: RunRecord<Text>): ReadonlyMap<string, string> {
+function renderDerivedFiles(dir: string, read: Events, folded: RunRecord<Text>): ReadonlyMap<string, string> {
   const record = printRecord(folded);
   const files = Object.entries(FILES).map(([name, format]) => [name, renderAs(record, format)] as const);
-  return new Map([...files, [DIGESTS_FILE, digestsText(read.events, read.head)], ...translationsIn(dir, folded)]);
+  return new Map([...files, [DIGESTS_FILE, digestsText(read.events, read.head)], ...renderTranslations(dir, folded)]);
 }
 
 /** Expected contents of the translated reports that a folder already has. */
-function translationsIn(dir: string, folded: RunRecord<Text>): readonly (readonly [name: string, content: string])[] {
+function renderTranslations(dir: string, folded: RunRecord<Text>): readonly (readonly [name: string, content: string])[] {
   return LANGS.flatMap((lang) => {
-    const there = TRANSLATED.filter((format) => lang !== "en" && existsSync(join(dir, `report.${lang}.${format}`)));
-    if (there.length === 0) return [];
+    const existing = TRANSLATED.filter((format) => lang !== "en" && existsSync(join(dir, `report.${lang}.${format}`)));
+    if (existing.length === 0) return [];
     const language = LANGUAGES[lang];
     const record = printRecord(folded, language);
-    return there.map((format) => [`report.${lang}.${format}`, renderAs(record, format, language)] as const);
+    return existing.map((format) => [`report.${lang}.${format}`, renderAs(record, format, language)] as const);
   });
 }
 
@@ -141,7 +141,7 @@ function translationsIn(dir: string, folded: RunRecord<Text>): readonly (readonl
 export function writeReports(dir: string): RunRecord {
   const { record, files } = fromEvents(dir, (read) => {
     const folded = fold(read);
-    return { record: printRecord(folded), files: filesOf(dir, read, folded) };
+    return { record: printRecord(folded), files: renderDerivedFiles(dir, read, folded) };
   });
   for (const [name, content] of files) writeFileAtomic(join(dir, name), content, REPORT_MODE);
   return record;
@@ -150,7 +150,7 @@ export function writeReports(dir: string): RunRecord {
 /** Writes report.LANG.html and report.LANG.md and returns the record in that language. For English it writes nothing and returns null. */
 export function writeTranslated(dir: string, language: Language): RunRecord | null {
   if (language.lang === "en") return null;
-  const record = recordOf(dir, language);
+  const record = foldRunFolder(dir, language);
   for (const format of TRANSLATED)
     writeFileAtomic(join(dir, `report.${language.lang}.${format}`), renderAs(record, format, language), REPORT_MODE);
   return record;

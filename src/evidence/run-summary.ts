@@ -3,11 +3,11 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { CRLF_PROBLEM, hasCrlf } from "../core/line-ends.ts";
 import type { RunRecord } from "../core/records/record.ts";
-import { type RunSummary, SUMMARY_KEYS, type SummarySource, summaryOf } from "../report/history/summary.ts";
+import { type RunSummary, SUMMARY_KEYS, type SummarySource, summarizeRecord } from "../report/history/summary.ts";
 import { type Message, say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, parseJson } from "../util/json.ts";
-import { recordOf } from "./reports.ts";
+import { foldRunFolder } from "./reports.ts";
 import { SUMS_FILE } from "./sums.ts";
 
 const SCHEMA = "firedrill.dev/run/v1";
@@ -26,20 +26,23 @@ type ReadSummary = { readonly summary: RunSummary; readonly problem: null } | { 
  * sealing is not trusted.
  */
 export function readRecord(dir: string): ReadRecord {
-  const text = textOf(dir);
-  const problem = text === null ? null : unlisted(dir, text);
-  return { record: (problem === null ? parsed(text) : null) ?? recordOf(dir), problem };
+  const text = readRecordFile(dir);
+  const problem = text === null ? null : checksumProblem(dir, text);
+  return { record: (problem === null ? parseRecord(text) : null) ?? foldRunFolder(dir), problem };
 }
 
 /** The summary of the run in a folder, or the reason its run.json is not trusted. Throws if the folder has no run. */
 export function readSummary(dir: string): ReadSummary {
-  const text = textOf(dir);
-  const problem = text === null ? null : unlisted(dir, text);
+  const text = readRecordFile(dir);
+  const problem = text === null ? null : checksumProblem(dir, text);
   if (problem !== null) return { summary: null, problem };
-  return { summary: summaryOf((text === null ? undefined : cutOut(text)) ?? parsed(text) ?? recordOf(dir)), problem: null };
+  return {
+    summary: summarizeRecord((text === null ? undefined : extractSummary(text)) ?? parseRecord(text) ?? foldRunFolder(dir)),
+    problem: null,
+  };
 }
 
-function parsed(text: Buffer | null): RunRecord | null {
+function parseRecord(text: Buffer | null): RunRecord | null {
   const value = text === null ? undefined : parseJson(text.toString("utf8"));
   return isObject(value) && value["schema"] === SCHEMA ? (value as unknown as RunRecord) : null;
 }
@@ -48,20 +51,20 @@ function parsed(text: Buffer | null): RunRecord | null {
  * Reports a run.json that doesn't match SHA256SUMS; null if it matches or there is no list. The list's signature needs a key and is left to `report
  * verify`.
  */
-function unlisted(dir: string, text: Buffer): Message | null {
-  const sums = readIfThere(join(dir, SUMS_FILE));
+function checksumProblem(dir: string, text: Buffer): Message | null {
+  const sums = readIfExists(join(dir, SUMS_FILE));
   if (sums === null) return null;
   const listed = `\n${sums.toString("utf8")}`.includes(`\n${sha256(text)}  ${RECORD_FILE}\n`);
   if (!listed && (hasCrlf(text) || hasCrlf(sums))) return CRLF_PROBLEM;
   return listed ? null : say`run.json does not match SHA256SUMS (see: firedrill report verify ${basename(dir)})`;
 }
 
-function textOf(dir: string): Buffer | null {
-  return readIfThere(join(dir, RECORD_FILE));
+function readRecordFile(dir: string): Buffer | null {
+  return readIfExists(join(dir, RECORD_FILE));
 }
 
 /** Null if the file is missing. Checking first would cost an extra system call for each of ten thousand runs. */
-function readIfThere(file: string): Buffer | null {
+function readIfExists(file: string): Buffer | null {
   try {
     return readFileSync(file);
   } catch (error) {
@@ -77,7 +80,7 @@ const TOP_LEVEL: Buffer = Buffer.from('\n "');
  * Parses only the needed parts of a run.json, so that ten thousand runs load in seconds. Undefined for an unexpected layout; the caller then parses
  * the full text.
  */
-function cutOut(text: Buffer): SummarySource | undefined {
+function extractSummary(text: Buffer): SummarySource | undefined {
   const spans = new Map<string, readonly [from: number, to: number]>();
   for (let at = text.indexOf(TOP_LEVEL); at >= 0; ) {
     const next = text.indexOf(TOP_LEVEL, at + TOP_LEVEL.length);

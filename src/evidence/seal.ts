@@ -6,14 +6,14 @@ import { isMessage, messageText } from "../text/say.ts";
 import { writeFileAtomic } from "../util/files/atomic-file.ts";
 import { openBundle, PAYLOAD_TYPE, preAuthEncoding, signBundle } from "./bundle.ts";
 import { parsePublicKey, type Signer } from "./keys.ts";
-import { type Statement, statementOf } from "./statement.ts";
+import { runStatement, type Statement } from "./statement.ts";
 import { BUNDLE_FILE, parseSums, SUMS_FILE, SUMS_SIGNATURE_FILE, sha256Sums } from "./sums.ts";
 import { checkJournal } from "./verify/journal-check.ts";
 
 /** Other users may read these files, like the reports. */
 const MODE = 0o644;
 
-export interface Sealed {
+export interface SealResult {
   /** SHA256SUMS matches the current files. */
   readonly summed: boolean;
   /** ID of the signer's key if its signature covers the current SHA256SUMS; null without a signer. */
@@ -27,7 +27,7 @@ export interface Sealed {
  * differs from an earlier SHA256SUMS by more than an appended recovery, so an edited journal never gets fresh digests. If signed files changed and
  * there is no key, it warns and leaves the stale signature in place.
  */
-export function sealRun(dir: string, signer: Signer | null): Sealed {
+export function sealRun(dir: string, signer: Signer | null): SealResult {
   const bytes = readFileSync(join(dir, "events.jsonl"));
   const journal = checkJournal(bytes);
   if (!journal.sealed) {
@@ -44,7 +44,7 @@ export function sealRun(dir: string, signer: Signer | null): Sealed {
     };
   // We just wrote run.json from the journal, so it needs no validation.
   const record = (): RunRecord => JSON.parse(readFileSync(join(dir, "run.json"), "utf8")) as RunRecord;
-  return sealFiles(dir, signer, (digests, keyId) => statementOf(record(), digests, keyId));
+  return sealFiles(dir, signer, (digests, keyId) => runStatement(record(), digests, keyId));
 }
 
 /** Like `sealRun`, for any folder whose journal the caller has checked. */
@@ -52,36 +52,36 @@ export function sealFiles(
   dir: string,
   signer: Signer | null,
   attest: (digests: ReadonlyMap<string, string>, keyId: string) => Statement,
-): Sealed {
+): SealResult {
   const sums = sha256Sums(dir);
   const before = read(join(dir, SUMS_FILE));
-  const payloadOf = ({ keyId }: Signer): Buffer => Buffer.from(JSON.stringify(attest(parseSums(sums).digests, keyId)));
+  const buildPayload = ({ keyId }: Signer): Buffer => Buffer.from(JSON.stringify(attest(parseSums(sums).digests, keyId)));
   const signed = existsSync(join(dir, SUMS_SIGNATURE_FILE)) || existsSync(join(dir, BUNDLE_FILE));
-  if (before === sums && signed && (signer === null || holds(dir, sums, payloadOf(signer), signer)))
+  if (before === sums && signed && (signer === null || hasValidSignatures(dir, sums, buildPayload(signer), signer)))
     return { summed: true, signedBy: signer?.keyId ?? null, warnings: [] };
   if (signer === null && signed && before !== sums) {
     return {
       summed: false,
       signedBy: null,
       warnings: [
-        `${changed(before, sums)} changed after it was signed; ${SUMS_FILE} and its signature are left as they were and no longer fit: sign again with --key`,
+        `${changedFiles(before, sums)} changed after it was signed; ${SUMS_FILE} and its signature are left as they were and no longer fit: sign again with --key`,
       ],
     };
   }
-  const previous = signed ? hintOf(dir) : null;
+  const previous = signed ? claimedKeyId(dir) : null;
   // A crash between these steps leaves no signature rather than a stale one.
   for (const name of [SUMS_SIGNATURE_FILE, BUNDLE_FILE]) rmSync(join(dir, name), { force: true });
   if (before !== sums) writeFileAtomic(join(dir, SUMS_FILE), sums, MODE);
   if (signer === null) return { summed: true, signedBy: null, warnings: [] };
   writeFileAtomic(join(dir, SUMS_SIGNATURE_FILE), signer.sign(Buffer.from(sums)), MODE);
-  writeFileAtomic(join(dir, BUNDLE_FILE), signBundle(payloadOf(signer), signer), MODE);
+  writeFileAtomic(join(dir, BUNDLE_FILE), signBundle(buildPayload(signer), signer), MODE);
   const warnings =
     previous === null || previous === signer.keyId ? [] : [`signed again by key ${signer.keyId}; before it was signed by key ${previous}`];
   return { summed: true, signedBy: signer.keyId, warnings };
 }
 
 /** Whether both signatures exist, were made by this key, and cover the current contents. */
-function holds(dir: string, sums: string, payload: Buffer, signer: Signer): boolean {
+function hasValidSignatures(dir: string, sums: string, payload: Buffer, signer: Signer): boolean {
   const key = parsePublicKey(signer.publicPem, "the signing key");
   const signature = existsSync(join(dir, SUMS_SIGNATURE_FILE)) ? readFileSync(join(dir, SUMS_SIGNATURE_FILE)) : null;
   const bundle = openBundle(read(join(dir, BUNDLE_FILE)) ?? "");
@@ -95,12 +95,12 @@ function holds(dir: string, sums: string, payload: Buffer, signer: Signer): bool
 }
 
 /** The key ID that the bundle claims, unverified. */
-function hintOf(dir: string): string | null {
+function claimedKeyId(dir: string): string | null {
   const bundle = openBundle(read(join(dir, BUNDLE_FILE)) ?? "");
   return isMessage(bundle) ? null : bundle.keyId;
 }
 
-function changed(before: string | null, now: string): string {
+function changedFiles(before: string | null, now: string): string {
   const [then, after] = [parseSums(before ?? "").digests, parseSums(now).digests];
   const names = [...new Set([...then.keys(), ...after.keys()])].filter((name) => then.get(name) !== after.get(name));
   return names.length === 0 ? SUMS_FILE : names.join(", ");

@@ -23,7 +23,7 @@ export interface Statement {
 }
 
 /** Overall result of a run. */
-export function resultOf(record: Pick<RunRecord, "outcome" | "leftBroken">): "PASSED" | "FAILED" {
+export function attestedResult(record: Pick<RunRecord, "outcome" | "leftBroken">): "PASSED" | "FAILED" {
   return record.outcome === "passed" && !record.leftBroken ? "PASSED" : "FAILED";
 }
 
@@ -31,18 +31,20 @@ export function resultOf(record: Pick<RunRecord, "outcome" | "leftBroken">): "PA
  * Builds a run's statement over the files in its SHA256SUMS. It includes the key ID, so the bundle's key hint can be checked even without the key.
  * Deterministic.
  */
-export function statementOf(record: RunRecord, digests: ReadonlyMap<string, string>, keyId: string): Statement {
+export function runStatement(record: RunRecord, digests: ReadonlyMap<string, string>, keyId: string): Statement {
   const met = record.objectives.filter(({ verdict }) => verdict === "met");
   const others = record.objectives.filter(({ verdict }) => verdict !== "met");
   return {
-    ...headOf(digests),
+    ...statementHeader(digests),
     predicate: {
-      result: resultOf(record),
-      configuration: [...configurationOf(record), { name: "signing-key", digest: { sha256: keyId } }],
+      result: attestedResult(record),
+      configuration: [...runConfiguration(record), { name: "signing-key", digest: { sha256: keyId } }],
       passedTests: met.map(({ spec, promise }) => `${spec.id}: ${promise}`),
       warnedTests: [],
       failedTests: [
-        ...(resultOf(record) === "PASSED" ? [] : [`run: ${record.leftBroken ? `${record.outcome}, and left broken` : record.outcome}`]),
+        ...(attestedResult(record) === "PASSED"
+          ? []
+          : [`run: ${record.leftBroken ? `${record.outcome}, and left broken` : record.outcome}`]),
         ...others.map(({ spec, promise, verdict, because }) => `${spec.id}: ${promise} (${verdict}: ${because})`),
         ...record.assertions
           .filter(({ ok, phase }) => !ok && phase === "after")
@@ -54,24 +56,24 @@ export function statementOf(record: RunRecord, digests: ReadonlyMap<string, stri
 
 /** Builds an exercise's statement, with its drills as the tests. */
 export function exerciseStatement(record: FoldedExercise, digests: ReadonlyMap<string, string>, keyId: string): Statement {
-  const named = (isWanted: (status: string) => boolean): readonly string[] =>
+  const listDrills = (isWanted: (status: string) => boolean): readonly string[] =>
     record.drills.filter(({ status }) => isWanted(status)).map(({ drill, playbook, status }) => `${drill}. ${playbook}: ${status}`);
   return {
-    ...headOf(digests),
+    ...statementHeader(digests),
     predicate: {
-      result: resultOf(record),
+      result: attestedResult(record),
       configuration: [
         { name: "plan", digest: { sha256: record.planDigest } },
         { name: "signing-key", digest: { sha256: keyId } },
       ],
-      passedTests: named((status) => status === "passed"),
-      warnedTests: named((status) => status === "skipped"),
-      failedTests: named((status) => status !== "passed" && status !== "skipped"),
+      passedTests: listDrills((status) => status === "passed"),
+      warnedTests: listDrills((status) => status === "skipped"),
+      failedTests: listDrills((status) => status !== "passed" && status !== "skipped"),
     },
   };
 }
 
-function headOf(digests: ReadonlyMap<string, string>): Omit<Statement, "predicate"> {
+function statementHeader(digests: ReadonlyMap<string, string>): Omit<Statement, "predicate"> {
   return {
     _type: STATEMENT_TYPE,
     subject: [...digests].map(([name, sha256]) => ({ name, digest: { sha256 } })),
@@ -80,7 +82,7 @@ function headOf(digests: ReadonlyMap<string, string>): Omit<Statement, "predicat
 }
 
 /** The playbook's bytes, the resolved plan and the cluster. A ResourceDescriptor needs a uri, a digest or content. */
-function configurationOf({ run, planDigest }: RunRecord): Statement["predicate"]["configuration"] {
+function runConfiguration({ run, planDigest }: RunRecord): Statement["predicate"]["configuration"] {
   const { playbook, target } = run;
   return [
     { name: playbook.file.split("/").at(-1) ?? playbook.name, digest: { sha256: playbook.sha256 } },

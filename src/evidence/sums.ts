@@ -9,9 +9,10 @@ export const SUMS_SIGNATURE_FILE = "SHA256SUMS.sig";
 export const BUNDLE_FILE = "run.att.sigstore.json";
 
 /** Files that are not evidence: hidden files, locks, and leftovers of interrupted writes. */
-const NOT_OURS = /(^|\/)\.|\.lock$|\.part-\d+$/;
+const IGNORED_FILES = /(^|\/)\.|\.lock$|\.part-\d+$/;
 /** Files created after sealing: signatures, reviews and their pages, and manually rendered translations. */
-const LATER = /^(SHA256SUMS.*|run\.att\.sigstore\.json|review\.json.*|report\.reviewed\..*|report\.[a-z]{2}(-[A-Za-z]+)*\.(html|md))$/;
+const POST_SEAL_FILES =
+  /^(SHA256SUMS.*|run\.att\.sigstore\.json|review\.json.*|report\.reviewed\..*|report\.[a-z]{2}(-[A-Za-z]+)*\.(html|md))$/;
 
 export interface FolderFiles {
   /** Regular files that SHA256SUMS has to list; relative, with "/", in code-point order. */
@@ -25,35 +26,35 @@ export interface FolderFiles {
 }
 
 /** Classifies everything below a folder. */
-export function filesOf(dir: string): FolderFiles {
+export function classifyFiles(dir: string): FolderFiles {
   const found = { listed: [] as string[], later: [] as string[], ignored: [] as string[], odd: [] as string[] };
   walk(dir, "", (name, isFile) => {
-    const kind = NOT_OURS.test(name) ? "ignored" : !isFile ? "odd" : LATER.test(name) ? "later" : "listed";
+    const kind = IGNORED_FILES.test(name) ? "ignored" : !isFile ? "odd" : POST_SEAL_FILES.test(name) ? "later" : "listed";
     found[kind].push(name);
   });
   return {
-    listed: sorted(found.listed),
-    later: sorted(found.later),
-    ignored: sorted(found.ignored),
-    odd: sorted(found.odd),
+    listed: sortNames(found.listed),
+    later: sortNames(found.later),
+    ignored: sortNames(found.ignored),
+    odd: sortNames(found.odd),
   };
 }
 
 function walk(dir: string, prefix: string, visit: (name: string, isFile: boolean) => void): void {
   for (const entry of readdirSync(join(dir, prefix), { withFileTypes: true })) {
     const name = prefix === "" ? entry.name : `${prefix}/${entry.name}`;
-    if (entry.isDirectory() && !NOT_OURS.test(name)) walk(dir, name, visit);
+    if (entry.isDirectory() && !IGNORED_FILES.test(name)) walk(dir, name, visit);
     else visit(name, entry.isFile());
   }
 }
 
-function sorted(names: readonly string[]): readonly string[] {
+function sortNames(names: readonly string[]): readonly string[] {
   return names.toSorted((a, b) => (a < b ? -1 : a > b ? 1 : 0));
 }
 
 /** The text of SHA256SUMS over a folder as it is now. Throws when a file cannot be read. */
 export function sha256Sums(dir: string): string {
-  return renderSums(new Map(filesOf(dir).listed.map((name) => [name, digestFile(join(dir, name))])));
+  return renderSums(new Map(classifyFiles(dir).listed.map((name) => [name, digestFile(join(dir, name))])));
 }
 
 /** Formats digests as SHA256SUMS, in the map's order. Backslashes and line breaks in names are escaped as in coreutils. */

@@ -5,9 +5,9 @@ import { ENVIRONMENTS, type Environment } from "../core/target/environment.ts";
 import { clusterType } from "../targets/profile/type.ts";
 import { say, type Text } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
-import { CALL, throughOutage } from "./management.ts";
-import { type Endpoint, endpointOf, isSameCluster, isSameServer, type Secret, secretText } from "./secrets.ts";
-import { type ClusterSource, type Fleet, settingsOf } from "./settings.ts";
+import { CALL, retryDuringOutage } from "./management.ts";
+import { type Endpoint, isSameCluster, isSameServer, readEndpoint, type Secret, secretText } from "./secrets.ts";
+import { type ClusterSource, type Fleet, resolveSettings } from "./settings.ts";
 
 /** Points to the credentials but doesn't contain them. */
 export interface FleetCluster {
@@ -18,7 +18,7 @@ export interface FleetCluster {
   readonly secret: string;
 }
 
-export interface Listed {
+export interface ClusterListing {
   readonly clusters: readonly FleetCluster[];
   /** Clusters named by a Secret or the values that can't be drilled, with the reason. */
   readonly dropped: ReadonlyMap<string, Text>;
@@ -37,21 +37,21 @@ interface Found {
   readonly isNamed: boolean;
 }
 
-export async function listClusters(kube: KubeClient, fleet: Fleet, signal: AbortSignal): Promise<Listed> {
+export async function listClusters(kube: KubeClient, fleet: Fleet, signal: AbortSignal): Promise<ClusterListing> {
   const { sources, settings, retired } = fleet.clusters;
   const found: Found[] = [];
   for (const { type, namespace = fleet.namespace, selector } of sources) {
     const labelSelector = type === "kubeconfig" ? (selector ?? NAME_LABEL) : [SELECTORS[type], selector ?? []].flat().join(",");
-    const { items } = await throughOutage(() => kube.list<Secret>("secrets", { ...CALL, namespace, labelSelector }, signal), signal);
+    const { items } = await retryDuringOutage(() => kube.list<Secret>("secrets", { ...CALL, namespace, labelSelector }, signal), signal);
     for (const secret of items) {
-      const name = nameOf(type, secret);
+      const name = clusterName(type, secret);
       if (name === null || retired.includes(name) || (type === "clusterApi" && (await isUserCopy(secret, items)))) continue;
-      const cluster = { name, environment: environmentOf(fleet, name, secret), type, namespace, secret: secret.metadata.name };
-      const endpoint = await endpointOf(type, secret, settingsOf(fleet, name).context);
+      const cluster = { name, environment: resolveEnvironment(fleet, name, secret), type, namespace, secret: secret.metadata.name };
+      const endpoint = await readEndpoint(type, secret, resolveSettings(fleet, name).context);
       found.push({ cluster, endpoint, isNamed: Boolean(secret.metadata.labels?.[NAME_LABEL]) || Object.hasOwn(settings, name) });
     }
   }
-  const listed = withoutDoubles(found);
+  const listed = dedupeClusters(found);
   const known = new Set([...found.map(({ cluster }) => cluster.name), ...retired]);
   const absent = Object.keys(settings)
     .filter((name) => !known.has(name))
@@ -62,7 +62,7 @@ export async function listClusters(kube: KubeClient, fleet: Fleet, signal: Abort
 }
 
 /** A cluster that is listed twice is drilled once, with the stricter environment. */
-function withoutDoubles(found: readonly Found[]): Listed {
+function dedupeClusters(found: readonly Found[]): ClusterListing {
   const place = ({ cluster }: Found): string => `${cluster.namespace}/${cluster.secret}`;
   const dropped = new Map<string, Text>();
   for (const [name, same] of groupBy(found, ({ cluster }) => cluster.name))
@@ -75,7 +75,7 @@ function withoutDoubles(found: readonly Found[]): Listed {
   const clusters: FleetCluster[] = [];
   for (const atServer of groupBy(found, ({ endpoint, cluster }) => endpoint?.server ?? cluster.name).values()) {
     // Two routes may still lead to one cluster.
-    const environment = strictest(atServer.map(({ cluster }) => cluster.environment));
+    const environment = strictestEnvironment(atServer.map(({ cluster }) => cluster.environment));
     const kept: Found[] = [];
     for (const each of atServer.filter(({ cluster }) => !dropped.has(cluster.name))) {
       const first = kept.find(({ endpoint, cluster }) => cluster.name === each.cluster.name || isSameCluster(endpoint, each.endpoint));
@@ -105,10 +105,10 @@ async function isUserCopy(secret: Secret, all: readonly Secret[]): Promise<boole
   if (!secret.metadata.name.endsWith("-user-kubeconfig")) return false;
   const main = all.find((other) => other !== secret && userSecretName(other.metadata.name) === secret.metadata.name);
   if (main === undefined) return false;
-  return isSameCluster(await endpointOf("clusterApi", main, undefined), await endpointOf("clusterApi", secret, undefined));
+  return isSameCluster(await readEndpoint("clusterApi", main, undefined), await readEndpoint("clusterApi", secret, undefined));
 }
 
-function nameOf(type: ClusterSource["type"], secret: Secret): string | null {
+function clusterName(type: ClusterSource["type"], secret: Secret): string | null {
   const { name, labels = {} } = secret.metadata;
   // Cluster API also labels the cluster's CA and key Secrets.
   if (type === "clusterApi" && name !== `${labels[CLUSTER_API_LABEL]}-kubeconfig`) return null;
@@ -117,13 +117,13 @@ function nameOf(type: ClusterSource["type"], secret: Secret): string | null {
 }
 
 /** Defaults to production unless a label or the values override it. A misspelt label also means production. */
-export function environmentOf({ clusters }: Fleet, name: string, ...secrets: readonly Secret[]): Environment {
+export function resolveEnvironment({ clusters }: Fleet, name: string, ...secrets: readonly Secret[]): Environment {
   const labels = secrets.flatMap(({ metadata }) => metadata.labels?.[ENVIRONMENT_LABEL] ?? []);
   const labelled = labels.map((label) => ENVIRONMENTS.find((each) => each === label) ?? "production");
-  const said = [...labelled, clusters.settings[name]?.environment].filter((each) => each !== undefined);
-  return said.length > 0 ? strictest(said) : (clusters.defaults.environment ?? "production");
+  const declared = [...labelled, clusters.settings[name]?.environment].filter((each) => each !== undefined);
+  return declared.length > 0 ? strictestEnvironment(declared) : (clusters.defaults.environment ?? "production");
 }
 
-export function strictest(environments: readonly Environment[]): Environment {
+export function strictestEnvironment(environments: readonly Environment[]): Environment {
   return ENVIRONMENTS.findLast((each) => environments.includes(each)) ?? "production";
 }

@@ -1,7 +1,7 @@
 // Credentials of one cluster for a drill pod. The init container writes them, because the drill container has no access to the management API.
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import { programFolders } from "../system/exec.ts";
 import { CONFIG_VERSION } from "../targets/profile/schema.ts";
@@ -9,12 +9,12 @@ import { say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/files/atomic-file.ts";
 import { makeFolder } from "../util/files/make-folder.ts";
 import { pastedText } from "../util/pasted.ts";
-import { environmentOf, type FleetCluster, strictest, userSecretName } from "./clusters.ts";
-import { CALL, throughOutage } from "./management.ts";
-import { endpointOf, isSameCluster, kubeconfigIn, type Secret, secretText } from "./secrets.ts";
-import { type Fleet, settingsOf } from "./settings.ts";
+import { type FleetCluster, resolveEnvironment, strictestEnvironment, userSecretName } from "./clusters.ts";
+import { CALL, retryDuringOutage } from "./management.ts";
+import { extractKubeconfig, isSameCluster, readEndpoint, type Secret, secretText } from "./secrets.ts";
+import { type Fleet, resolveSettings } from "./settings.ts";
 
-export interface Places {
+export interface PodPaths {
   /** Parent folder of the chart's volumes. */
   readonly mounts: string;
   readonly playbooks: string;
@@ -29,33 +29,33 @@ export async function fetchCredentials(
   kube: KubeClient,
   fleet: Fleet,
   listed: FleetCluster,
-  { mounts, playbooks, credentials }: Places,
+  { mounts, playbooks, credentials }: PodPaths,
   signal: AbortSignal,
 ): Promise<FleetCluster> {
   const find = (namespace: string, name: string): Promise<Secret | null> =>
-    throughOutage(() => kube.get<Secret>("secrets", name, { ...CALL, namespace }, signal), signal);
+    retryDuringOutage(() => kube.get<Secret>("secrets", name, { ...CALL, namespace }, signal), signal);
   const read = async (namespace: string, name: string): Promise<Secret> => {
     const found = await find(namespace, name);
     if (found !== null) return found;
-    throw errorOf(
+    throw createError(
       "KUBECONFIG_INVALID",
       say`the Secret "${`${namespace}/${name}`}" is gone`,
       say`create it again, or list the cluster under retired`,
     );
   };
   const secret = await read(listed.namespace, listed.secret);
-  const { sshSecret, context } = settingsOf(fleet, listed.name);
+  const { sshSecret, context } = resolveSettings(fleet, listed.name);
   const beside = listed.type === "clusterApi" ? await find(listed.namespace, userSecretName(listed.secret)) : null;
-  const user = await userCopyOf(secret, beside, context);
-  const environment = environmentOf(fleet, listed.name, secret, ...(user === null ? [] : [user.secret]));
-  const cluster = { ...listed, environment: strictest([listed.environment, environment]) };
+  const user = await checkUserCopy(secret, beside, context);
+  const environment = resolveEnvironment(fleet, listed.name, secret, ...(user === null ? [] : [user.secret]));
+  const cluster = { ...listed, environment: strictestEnvironment([listed.environment, environment]) };
   makeFolder(credentials, 0o700);
   if (sshSecret !== undefined) {
     const ssh = await read(fleet.namespace, sshSecret);
     // OpenSSH rejects a key with a carriage return or without a final newline.
     for (const key of Object.keys(ssh.data ?? {})) writeFileAtomic(join(credentials, key), `${secretText(ssh, key)}\n`);
   }
-  writeFileAtomic(join(credentials, "kubeconfig"), kubeconfigIn(cluster.type, user?.isUsable === true ? user.secret : secret));
+  writeFileAtomic(join(credentials, "kubeconfig"), extractKubeconfig(cluster.type, user?.isUsable === true ? user.secret : secret));
   if (cluster.environment !== "production") return cluster;
   const approvals = fleet.approvals.folder === undefined ? join(mounts, "approvals") : join(playbooks, fleet.approvals.folder);
   for (const [from, name] of [
@@ -70,21 +70,21 @@ export async function fetchCredentials(
 }
 
 /** Cluster API's NAME-user-kubeconfig, which renews its token if the image has its plugin. Null if it is missing or belongs to another cluster. */
-async function userCopyOf(
+async function checkUserCopy(
   main: Secret,
   secret: Secret | null,
   context: string | undefined,
 ): Promise<{ readonly secret: Secret; readonly isUsable: boolean } | null> {
   if (secret === null) return null;
-  const endpoint = await endpointOf("clusterApi", secret, context);
-  if (endpoint === null || !isSameCluster(endpoint, await endpointOf("clusterApi", main, undefined))) return null;
+  const endpoint = await readEndpoint("clusterApi", secret, context);
+  if (endpoint === null || !isSameCluster(endpoint, await readEndpoint("clusterApi", main, undefined))) return null;
   const { plugin } = endpoint;
   return { secret, isUsable: plugin === "" || programFolders().some((folder) => existsSync(resolve(folder, plugin))) };
 }
 
 /** A pod's firedrill.config.yaml, with its single cluster. Paths in it are relative to the playbooks folder. */
-export function profileText(fleet: Fleet, { name, environment }: FleetCluster, { mounts, credentials }: Places): string {
-  const { context, nodes, autoUndo, sshSecret, ssh, etcd, power, notify } = settingsOf(fleet, name);
+export function profileText(fleet: Fleet, { name, environment }: FleetCluster, { mounts, credentials }: PodPaths): string {
+  const { context, nodes, autoUndo, sshSecret, ssh, etcd, power, notify } = resolveSettings(fleet, name);
   const sshFiles = { config: ["-F", ""], "ssh-privatekey": ["-i", ""], known_hosts: ["-o", "UserKnownHostsFile="] };
   const options = Object.entries(sshFiles)
     .filter(([file]) => existsSync(join(credentials, file)))

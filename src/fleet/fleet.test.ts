@@ -5,12 +5,12 @@ import { afterAll, expect, test } from "vitest";
 import { attempt } from "../../test/support/attempts.ts";
 import { fakeKube } from "../../test/support/fake-kube.ts";
 import { readKubeconfig } from "../clients/kube/config.ts";
-import { kubeconfigOf } from "../clients/kube/kubeconfig-text.ts";
+import { buildKubeconfig } from "../clients/kube/kubeconfig-text.ts";
 import { type FleetCluster, listClusters } from "./clusters.ts";
 import { fetchCredentials } from "./credentials.ts";
-import { readFleet, settingsOf } from "./settings.ts";
+import { readFleet, resolveSettings } from "./settings.ts";
 import { hasPassedAll, needsTry, roundExit } from "./tries.ts";
-import { inWaves } from "./waves.ts";
+import { assignWaves } from "./waves.ts";
 
 const { signal } = new AbortController();
 const dir = mkdtempSync(join(tmpdir(), "fd-fleet-"));
@@ -36,11 +36,11 @@ function secret(name: string, labels: Record<string, string>, data: Record<strin
   const encoded = Object.fromEntries(Object.entries(data).map(([key, value]) => [key, Buffer.from(value).toString("base64")]));
   return { metadata: { name, namespace: "drills", labels }, data: encoded };
 }
-const at = (host: string, token = "t"): string => kubeconfigOf({ server: `https://${host}:6443` }, { token });
+const at = (host: string, token = "t"): string => buildKubeconfig({ server: `https://${host}:6443` }, { token });
 const STAGING = { "firedrill.dev/environment": "staging" };
 const ALL_SOURCES = { sources: [{ type: "kubeconfig" }, { type: "clusterApi" }, { type: "argocd" }] };
 
-async function listed(secrets: readonly ReturnType<typeof secret>[], clusters: object = {}) {
+async function listFromSecrets(secrets: readonly ReturnType<typeof secret>[], clusters: object = {}) {
   const kube = fakeKube();
   for (const each of secrets) kube.put("secrets", each);
   const fleet = fleetWith({ ...ALL_SOURCES, ...clusters });
@@ -56,7 +56,7 @@ test("all invalid values are reported at once", () => {
 
 test("all three Secret types yield clusters, which default to production", async () => {
   const capi = { "cluster.x-k8s.io/cluster-name": "edge" };
-  const { names } = await listed(
+  const { names } = await listFromSecrets(
     [
       secret("plain", { "firedrill.dev/cluster": "", ...STAGING }, { kubeconfig: at("a") }),
       secret("edge-kubeconfig", capi, { value: at("b") }),
@@ -71,7 +71,7 @@ test("all three Secret types yield clusters, which default to production", async
 });
 
 test("a duplicate cluster is drilled once with the stricter environment; a name shared by two clusters is dropped", async () => {
-  const { names, notes, dropped } = await listed([
+  const { names, notes, dropped } = await listFromSecrets([
     secret("a", { "firedrill.dev/cluster": "", ...STAGING }, { kubeconfig: at("same") }),
     secret("b", { "firedrill.dev/cluster": "" }, { kubeconfig: at("same") }),
     secret("c", { "firedrill.dev/cluster": "twin" }, { kubeconfig: at("one") }),
@@ -87,7 +87,7 @@ test("a pod reads the current Secret when its turn comes", async () => {
       { "argocd.argoproj.io/secret-type": "cluster", ...labels },
       { server: "https://c", config: JSON.stringify({ bearerToken: token }) },
     );
-  const { kube, fleet, clusters } = await listed([argo("expired", STAGING)]);
+  const { kube, fleet, clusters } = await listFromSecrets([argo("expired", STAGING)]);
   const places = { mounts: dir, playbooks: dir, credentials: join(dir, "credentials") };
   const fetch = () => fetchCredentials(kube, fleet, clusters[0] as FleetCluster, places, signal);
   kube.put("secrets", argo("renewed", {}));
@@ -109,19 +109,19 @@ test("one kubeconfig serves two clusters through contexts; without contexts, the
     clusters: hosts.map((name) => ({ name, cluster: { server: `https://${name}` } })),
   });
   const secrets = hosts.map((name) => secret(name, named(name), { kubeconfig }));
-  const apart = await listed(secrets, { settings: { west: { context: "west" } } });
+  const apart = await listFromSecrets(secrets, { settings: { west: { context: "west" } } });
   expect([apart.names.length, apart.dropped.size]).toEqual([2, 0]);
-  const together = await listed(secrets, { settings: { north: {}, south: {} }, retired: ["south"] });
+  const together = await listFromSecrets(secrets, { settings: { north: {}, south: {} }, retired: ["south"] });
   expect([together.names, [...together.dropped.keys()]]).toEqual([["east production"], ["west", "north"]]);
 });
 
 test.each(["certificate-authority-data", "proxy-url", "tls-server-name"])("clusters at one address are told apart by %s", async (key) => {
-  const behind = (value: string) => secret(value, named(""), { kubeconfig: kubeconfigOf({ server: "https://gate", [key]: value }, {}) });
-  expect((await listed([behind("aaaa"), behind("bbbb")])).names).toHaveLength(2);
+  const behind = (value: string) => secret(value, named(""), { kubeconfig: buildKubeconfig({ server: "https://gate", [key]: value }, {}) });
+  expect((await listFromSecrets([behind("aaaa"), behind("bbbb")])).names).toHaveLength(2);
 });
 
-async function fetched(secrets: Parameters<typeof listed>[0], clusters: object = {}) {
-  const { kube, fleet, clusters: found, names } = await listed(secrets, clusters);
+async function fetchFromSecrets(secrets: Parameters<typeof listFromSecrets>[0], clusters: object = {}) {
+  const { kube, fleet, clusters: found, names } = await listFromSecrets(secrets, clusters);
   const credentials = mkdtempSync(join(dir, "pod-"));
   await fetchCredentials(kube, fleet, found[0] as FleetCluster, { mounts: dir, playbooks: dir, credentials }, signal);
   return { names, read: (file: string) => readFileSync(join(credentials, file), "utf8") };
@@ -133,20 +133,20 @@ test("Cluster API's user kubeconfig is preferred if its plugin is installed, and
     secret(
       "eks-user-kubeconfig",
       { "cluster.x-k8s.io/cluster-name": "eks-user" },
-      { value: kubeconfigOf({ server: `https://${host}:6443` }, { exec: { command } }) },
+      { value: buildKubeconfig({ server: `https://${host}:6443` }, { exec: { command } }) },
     ),
   ];
-  const { names, read } = await fetched(pair("sh"));
+  const { names, read } = await fetchFromSecrets(pair("sh"));
   expect([names, read("kubeconfig").includes("exec")]).toEqual([["eks staging"], true]);
-  expect((await fetched(pair("not-installed"))).read("kubeconfig")).toContain("short");
-  const other = await fetched(pair("sh", "other"));
+  expect((await fetchFromSecrets(pair("not-installed"))).read("kubeconfig")).toContain("short");
+  const other = await fetchFromSecrets(pair("sh", "other"));
   expect([other.names.length, other.read("kubeconfig").includes("short")]).toEqual([2, true]);
-  expect((await listed(pair("sh"), { retired: ["eks"] })).names).toEqual([]);
+  expect((await listFromSecrets(pair("sh"), { retired: ["eks"] })).names).toEqual([]);
 });
 
 test("Secrets that were saved on Windows work, and Argo CD's AWS profile is passed on", async () => {
   const config = Buffer.from(`\uFEFF${JSON.stringify({ awsAuthConfig: { clusterName: "c", profile: "ops" } })}\r\n`, "utf16le");
-  const { names, read } = await fetched(
+  const { names, read } = await fetchFromSecrets(
     [
       secret("c", { "argocd.argoproj.io/secret-type": "cluster" }, { name: "shop\n", server: "\uFEFFhttps://c\r\n", config }),
       secret("ssh", {}, { "ssh-privatekey": "\uFEFFbegin\r\nend" }),
@@ -160,13 +160,13 @@ test("Secrets that were saved on Windows work, and Argo CD's AWS profile is pass
 test("an in-cluster backup adds a playbook with its own values; a bucket backup is restored by the pod", () => {
   const settings = { a: { backup: { from: "velero://schedule/nightly", maxAge: "2d" } }, b: { backup: "s3://b/etcd/" } };
   const fleet = fleetWith({ ...ALL_SOURCES, settings }, { playbooks: { run: ["pod-kill"], set: { "pod-kill": { namespace: "shop" } } } });
-  expect(settingsOf(fleet, "a")).toMatchObject({
+  expect(resolveSettings(fleet, "a")).toMatchObject({
     playbooks: ["pod-kill", "firedrill/playbooks/data/velero-restore"],
     set: { "pod-kill.namespace": "shop", "velero-restore.backup": "velero://schedule/nightly", "velero-restore.maxAge": "2d" },
     hasBackup: true,
     snapshot: null,
   });
-  expect(settingsOf(fleet, "b")).toMatchObject({ playbooks: ["pod-kill"], snapshot: { from: "s3://b/etcd/" } });
+  expect(resolveSettings(fleet, "b")).toMatchObject({ playbooks: ["pod-kill"], snapshot: { from: "s3://b/etcd/" } });
   expect(() => fleetWith({ ...ALL_SOURCES, settings: { a: { backup: "dump:///x" } } })).toThrow("velero://");
 });
 
@@ -178,7 +178,7 @@ test("a round passes only on its own runs, and never without any", () => {
 
 test("a cluster joins the first wave that names it", () => {
   const clusters = ["canary", "prod", "staging-1", "staging-2"].map((name) => ({ name }) as FleetCluster);
-  const waves = inWaves(clusters, [["staging-2", "can"], ["staging-*"], ["none"]]);
+  const waves = assignWaves(clusters, [["staging-2", "can"], ["staging-*"], ["none"]]);
   expect(waves.map((wave) => wave.map(({ name }) => name))).toEqual([["staging-2"], ["staging-1"], [], ["canary", "prod"]]);
 });
 

@@ -3,8 +3,8 @@
 import { writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { errorOf, errorText, FiredrillError } from "../core/errors.ts";
-import { objectsAt, textAt, valueAt } from "../core/kube/api-signs.ts";
+import { createError, errorText, FiredrillError } from "../core/errors.ts";
+import { getObjects, getPath, getString } from "../core/kube/api-signs.ts";
 import { tarPieces } from "../system/tar.ts";
 import { webRequest } from "../system/web-request.ts";
 import { type Message, say } from "../text/say.ts";
@@ -32,14 +32,14 @@ export async function pullArtifact(artifact: Artifact, into: string, signal: Abo
   const base = `${artifact.plainHttp ? "http" : "https"}://${host === "docker.io" ? "registry-1.docker.io" : host}/v2/${name}`;
   const get = registryReader(base, loginFor(artifact.dockerConfig, host), limit.signal);
   try {
-    const layers = objectsAt(parseJson((await get("manifests", version)).toString("utf8")), "layers");
+    const layers = getObjects(parseJson((await get("manifests", version)).toString("utf8")), "layers");
     if (layers.length === 0) throw refusal(say`it has no files`);
     if (layers.reduce((sum, { size }) => sum + Number(size), 0) > MAX_BYTES) throw refusal(say`it is larger than ${formatSize(MAX_BYTES)}`);
-    for (const layer of layers) await unpack(layer, await get("blobs", textAt(layer, "digest")), into);
+    for (const layer of layers) await unpack(layer, await get("blobs", getString(layer, "digest")), into);
   } catch (error) {
     signal.throwIfAborted();
     const why = error instanceof FiredrillError ? error.said : errorText(error);
-    throw errorOf(
+    throw createError(
       "DOWNLOAD_FAILED",
       say`"${artifact.reference}" cannot be fetched: ${why}`,
       say`check playbooks.oci and its secret`,
@@ -49,7 +49,7 @@ export async function pullArtifact(artifact: Artifact, into: string, signal: Abo
 }
 
 function refusal(why: Message): FiredrillError {
-  return errorOf("DOWNLOAD_FAILED", why);
+  return createError("DOWNLOAD_FAILED", why);
 }
 
 function registryReader(base: string, login: string | null, signal: AbortSignal): (kind: string, version: string) => Promise<Buffer> {
@@ -81,15 +81,15 @@ async function answerChallenge(challenge: string, login: string | null, signal: 
   const url = new URL(realm);
   for (const [key, value] of Object.entries(query)) url.searchParams.set(key, value);
   const answer = parseJson(await (await webRequest(url, { signal, headers: login === null ? {} : { authorization: login } })).text());
-  return `Bearer ${textAt(answer, "token") || textAt(answer, "access_token")}`;
+  return `Bearer ${getString(answer, "token") || getString(answer, "access_token")}`;
 }
 
 function loginFor(dockerConfig: string | null, host: string): string | null {
-  const auths = valueAt(parseJson(dockerConfig ?? ""), "auths");
-  const isOurs = (key: string): boolean => key.replace(/^https?:\/\/(index\.)?/, "").split("/")[0] === host;
-  const [, entry] = Object.entries(isObject(auths) ? auths : {}).find(([key]) => isOurs(key)) ?? [];
+  const auths = getPath(parseJson(dockerConfig ?? ""), "auths");
+  const matchesHost = (key: string): boolean => key.replace(/^https?:\/\/(index\.)?/, "").split("/")[0] === host;
+  const [, entry] = Object.entries(isObject(auths) ? auths : {}).find(([key]) => matchesHost(key)) ?? [];
   if (entry === undefined) return null;
-  return `Basic ${textAt(entry, "auth") || Buffer.from(`${textAt(entry, "username")}:${textAt(entry, "password")}`).toString("base64")}`;
+  return `Basic ${getString(entry, "auth") || Buffer.from(`${getString(entry, "username")}:${getString(entry, "password")}`).toString("base64")}`;
 }
 
 /** Detects the format from the content, because oras also labels a plain file as a tar layer. */
@@ -100,7 +100,7 @@ async function unpack(layer: Readonly<Record<string, unknown>>, body: Buffer, in
     makeFolder(dirname(file));
     writeFileSync(file, bytes, { flag });
   };
-  const title = textAt(layer, "annotations", "org.opencontainers.image.title");
+  const title = getString(layer, "annotations", "org.opencontainers.image.title");
   const isZipped = body[0] === 0x1f && body[1] === 0x8b;
   if (!isZipped && title !== "") return write(title, body, "w");
   for await (const { name, bytes, isFirst } of tarPieces([isZipped ? gunzipSync(body, { maxOutputLength: MAX_BYTES }) : body]))

@@ -1,7 +1,7 @@
 // Fetches a fleet's playbooks into a folder from a ConfigMap, a git repository or an OCI artifact.
 import { copyFileSync, existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { runTool } from "../system/exec.ts";
 import { say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/files/atomic-file.ts";
@@ -33,7 +33,7 @@ export async function fetchPlaybooks(fleet: Fleet, mounts: string, into: string,
       copyFileSync(join(mounts, "playbooks", name), join(into, name));
   }
   if (!isFolder(playbooksFolder(fleet, into)))
-    throw errorOf("USAGE", say`there is no folder "${git?.path ?? oci?.path ?? ""}"`, say`correct the chart's values`);
+    throw createError("USAGE", say`there is no folder "${git?.path ?? oci?.path ?? ""}"`, say`correct the chart's values`);
 }
 
 /** Passes credentials through the environment and private files, which are removed afterwards. */

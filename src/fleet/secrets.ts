@@ -1,9 +1,9 @@
 // Reads a cluster's Secret in any supported format.
 
 import { mergeKubeconfigs } from "../clients/kube/kubeconfig-files.ts";
-import { kubeconfigOf } from "../clients/kube/kubeconfig-text.ts";
-import { errorOf } from "../core/errors.ts";
-import { textAt, valueAt } from "../core/kube/api-signs.ts";
+import { buildKubeconfig } from "../clients/kube/kubeconfig-text.ts";
+import { createError } from "../core/errors.ts";
+import { getPath, getString } from "../core/kube/api-signs.ts";
 import type { KubeObject } from "../core/kube/objects.ts";
 import { say } from "../text/say.ts";
 import { isObject, parseJson } from "../util/json.ts";
@@ -25,18 +25,18 @@ export interface Endpoint {
 }
 
 /** Null if the Secret is malformed; its pod reports the details. */
-export async function endpointOf(type: ClusterSource["type"], secret: Secret, context: string | undefined): Promise<Endpoint | null> {
+export async function readEndpoint(type: ClusterSource["type"], secret: Secret, context: string | undefined): Promise<Endpoint | null> {
   try {
-    const files = [{ file: secret.metadata.name, text: kubeconfigIn(type, secret) }];
+    const files = [{ file: secret.metadata.name, text: extractKubeconfig(type, secret) }];
     const { currentContext, contexts, clusters, users } = await mergeKubeconfigs(files);
     const chosen = contexts.get(context ?? currentContext)?.value;
-    const cluster = clusters.get(textAt(chosen, "cluster"))?.value;
-    const { origin, pathname } = new URL(textAt(cluster, "server"));
+    const cluster = clusters.get(getString(chosen, "cluster"))?.value;
+    const { origin, pathname } = new URL(getString(cluster, "server"));
     return {
       server: origin + pathname.replace(/\/$/, ""),
-      route: [textAt(cluster, "proxy-url"), textAt(cluster, "tls-server-name")].join(" "),
-      authority: Buffer.from(textAt(cluster, "certificate-authority-data"), "base64").toString("latin1").replace(/\s/g, ""),
-      plugin: textAt(users.get(textAt(chosen, "user"))?.value, "exec", "command"),
+      route: [getString(cluster, "proxy-url"), getString(cluster, "tls-server-name")].join(" "),
+      authority: Buffer.from(getString(cluster, "certificate-authority-data"), "base64").toString("latin1").replace(/\s/g, ""),
+      plugin: getString(users.get(getString(chosen, "user"))?.value, "exec", "command"),
     };
   } catch {
     return null;
@@ -58,13 +58,13 @@ export function secretText({ data }: Secret, key: string): string {
 }
 
 /** Throws KUBECONFIG_INVALID. */
-export function kubeconfigIn(type: ClusterSource["type"], secret: Secret): string {
+export function extractKubeconfig(type: ClusterSource["type"], secret: Secret): string {
   const keys = Object.keys(secret.data ?? {});
   const key =
     ["kubeconfig", "value", "value.yaml", "config"].find((each) => keys.includes(each)) ?? (keys.length === 1 ? keys[0] : undefined);
   const text = type === "argocd" ? argoKubeconfig(secret) : key === undefined ? null : secretText(secret, key);
   if (text !== null) return text;
-  throw errorOf(
+  throw createError(
     "KUBECONFIG_INVALID",
     say`the Secret "${secret.metadata.name}" holds no credentials for a cluster`,
     say`put a kubeconfig under the key "kubeconfig"`,
@@ -75,15 +75,15 @@ export function kubeconfigIn(type: ClusterSource["type"], secret: Secret): strin
 function argoKubeconfig(secret: Secret): string | null {
   const config = parseJson(secretText(secret, "config"));
   if (!isObject(config)) return null;
-  const given = (...path: readonly string[]): string | undefined => textAt(config, ...path) || undefined;
+  const given = (...path: readonly string[]): string | undefined => getString(config, ...path) || undefined;
   const cluster = {
     server: secretText(secret, "server"),
     "certificate-authority-data": given("tlsClientConfig", "caData"),
     "tls-server-name": given("tlsClientConfig", "serverName"),
-    "insecure-skip-tls-verify": valueAt(config, "tlsClientConfig", "insecure"),
+    "insecure-skip-tls-verify": getPath(config, "tlsClientConfig", "insecure"),
     "proxy-url": given("proxyUrl"),
   };
-  return kubeconfigOf(cluster, {
+  return buildKubeconfig(cluster, {
     token: given("bearerToken"),
     username: given("username"),
     password: given("password"),
@@ -95,7 +95,7 @@ function argoKubeconfig(secret: Secret): string | null {
 
 function argoPlugin(config: Readonly<Record<string, unknown>>): object | undefined {
   const awsFlag = (flag: string, key: string): readonly string[] => {
-    const value = textAt(config, "awsAuthConfig", key);
+    const value = getString(config, "awsAuthConfig", key);
     return value === "" ? [] : [flag, value];
   };
   const eks = awsFlag("--cluster-name", "clusterName");

@@ -1,7 +1,7 @@
 // Schema of the fleet file. The chart renders the file from its values, whose schema is generated from these definitions.
 import { readFileSync } from "node:fs";
 import { z } from "zod";
-import { errorOf, errorText } from "../core/errors.ts";
+import { createError, errorText } from "../core/errors.ts";
 import { duration } from "../core/fields.ts";
 import { NAMESPACE_NAME } from "../core/kube/node-pods.ts";
 import { ENVIRONMENTS } from "../core/target/environment.ts";
@@ -22,7 +22,7 @@ const backupUrl = z.string().regex(/^(s3|velero|cnpg):\/\/[^/]+/, {
   error: "write it as s3://BUCKET/PREFIX/, velero://schedule/NAME or cnpg://NAMESPACE/CLUSTER",
 });
 const backup = z.union([backupUrl, z.strictObject({ from: backupUrl, maxAge: duration().in.optional() })]);
-const inside = z.string().regex(/^(\.?[^./][^/]*(\/|$))*$/, { error: "name a folder inside the source, such as drills/weekly" });
+const sourceSubfolder = z.string().regex(/^(\.?[^./][^/]*(\/|$))*$/, { error: "name a folder inside the source, such as drills/weekly" });
 
 const clusterSettings = z.strictObject({
   environment: z.enum(ENVIRONMENTS).optional(),
@@ -73,7 +73,7 @@ export const FLEET_VALUES = {
       .strictObject({
         url: z.string().regex(/^[^-]/),
         ref: z.string().regex(/^[^-]/).default("HEAD"),
-        path: inside.default(""),
+        path: sourceSubfolder.default(""),
         secret: text().optional(),
       })
       .optional(),
@@ -81,7 +81,7 @@ export const FLEET_VALUES = {
       .strictObject({
         reference: z.string().regex(/^[^/]+\/[^:@]+(:[\w.-]+|@sha256:[0-9a-f]{64})$/, { error: "write it as REGISTRY/NAME:TAG" }),
         plainHttp: z.boolean().default(false),
-        path: inside.default(""),
+        path: sourceSubfolder.default(""),
         secret: text().optional(),
       })
       .optional(),
@@ -97,7 +97,7 @@ export const FLEET_VALUES = {
       allowedSigners: text().optional(),
       operatorKeySecret: text().optional(),
       secret: text().optional(),
-      folder: inside.optional(),
+      folder: sourceSubfolder.optional(),
     })
     .default({}),
   overdueAfter: z.strictObject({ drill: duration(), backup: duration() }),
@@ -116,7 +116,7 @@ export function readFleet(file: string): Fleet {
   try {
     content = savedText(readFileSync(file));
   } catch (error) {
-    throw errorOf("USAGE", say`"${file}" cannot be read: ${errorText(error)}`, say`install the chart, which writes it: docs/fleet.md`);
+    throw createError("USAGE", say`"${file}" cannot be read: ${errorText(error)}`, say`install the chart, which writes it: docs/fleet.md`);
   }
   const parsed = parseDocument(content, file, {
     schema: fleetShape,
@@ -127,14 +127,14 @@ export function readFleet(file: string): Fleet {
   });
   if ("value" in parsed) return parsed.value.spec;
   const problems = renderProblems(parsed.problems, new Map([[file, content]]), false).trimEnd();
-  throw errorOf(
+  throw createError(
     "USAGE",
     say`"${file}" has ${oneOrMany(parsed.problems.length, "a problem", "# problems")}\n${problems}`,
     say`correct the chart's values`,
   );
 }
 
-export interface SettingsOf extends Omit<ClusterSettings, "playbooks" | "set" | "backup"> {
+export interface ResolvedSettings extends Omit<ClusterSettings, "playbooks" | "set" | "backup"> {
   /** Includes the restore playbook of an in-cluster backup. */
   readonly playbooks: readonly string[];
   /** In `--set` format. */
@@ -144,7 +144,7 @@ export interface SettingsOf extends Omit<ClusterSettings, "playbooks" | "set" | 
   readonly hasBackup: boolean;
 }
 
-export function settingsOf({ clusters, playbooks }: Fleet, name: string): SettingsOf {
+export function resolveSettings({ clusters, playbooks }: Fleet, name: string): ResolvedSettings {
   const { backup: given, ...own } = (Object.hasOwn(clusters.settings, name) ? clusters.settings[name] : undefined) ?? {};
   const ownList = own.playbooks ?? clusters.defaults.playbooks;
   const list = ownList ?? playbooks.run;

@@ -2,7 +2,7 @@
 
 import { EXIT } from "../core/outcome.ts";
 import type { Attempt } from "../core/records/bucket-records.ts";
-import { type Fleet, settingsOf } from "./settings.ts";
+import { type Fleet, resolveSettings } from "./settings.ts";
 
 /** The playbook that restores a cluster's snapshot from a bucket. */
 export const SNAPSHOT_PLAYBOOK = "backup-rehearsal";
@@ -13,10 +13,10 @@ const FINAL: ReadonlySet<number | null> = new Set([EXIT.passed, EXIT.failed, EXI
 
 /** The playbooks, plus the snapshot rehearsal if the cluster has one. */
 export function withSnapshot(fleet: Fleet, cluster: string, playbooks: readonly string[]): readonly string[] {
-  return settingsOf(fleet, cluster).snapshot === null ? playbooks : [...playbooks, SNAPSHOT_PLAYBOOK];
+  return resolveSettings(fleet, cluster).snapshot === null ? playbooks : [...playbooks, SNAPSHOT_PLAYBOOK];
 }
 
-export function triesOf(attempts: readonly Attempt[], round: string, playbook: string): readonly Attempt[] {
+export function findTries(attempts: readonly Attempt[], round: string, playbook: string): readonly Attempt[] {
   return attempts.filter((each) => each.round === round && each.playbook === playbook && each.exercise === undefined);
 }
 
@@ -36,6 +36,6 @@ export function roundExit(tries: readonly (readonly Attempt[])[], mayRepeat: boo
 
 /** Only runs that passed in this round count. */
 export function hasPassedAll(attempts: readonly Attempt[], round: string, playbooks: readonly string[]): boolean {
-  const tries = playbooks.map((playbook) => triesOf(attempts, round, playbook));
+  const tries = playbooks.map((playbook) => findTries(attempts, round, playbook));
   return roundExit(tries, false) === EXIT.passed;
 }

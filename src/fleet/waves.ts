@@ -1,14 +1,14 @@
 // Runs a round on Kubernetes, with one Indexed Job per wave and one index per cluster.
-import { objectsAt, textAt, valueAt } from "../core/kube/api-signs.ts";
+import { getObjects, getPath, getString } from "../core/kube/api-signs.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import type { KubeObject, OwnerReference, Pod } from "../core/kube/objects.ts";
-import { kubeStatusOf } from "../core/kube/status.ts";
+import { kubeErrorStatus } from "../core/kube/status.ts";
 import { say, type Text } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { groupBy } from "../util/group-by.ts";
 import { parseJson } from "../util/json.ts";
 import type { FleetCluster } from "./clusters.ts";
-import { CALL, throughOutage } from "./management.ts";
+import { CALL, retryDuringOutage } from "./management.ts";
 
 export const CLUSTERS_ANNOTATION = "firedrill.dev/clusters";
 export const ROUND_ANNOTATION = "firedrill.dev/round";
@@ -18,7 +18,10 @@ const MAX_IN_JOB = 1000;
 const POLL_EVERY_MS = 3_000;
 
 /** Assigns each cluster to the first wave that names it; the rest come last. A named wave may be empty. */
-export function inWaves(clusters: readonly FleetCluster[], waves: readonly (readonly string[])[]): readonly (readonly FleetCluster[])[] {
+export function assignWaves(
+  clusters: readonly FleetCluster[],
+  waves: readonly (readonly string[])[],
+): readonly (readonly FleetCluster[])[] {
   const patterns = waves.map((names) => new RegExp(`^(${names.map((name) => name.replace(/\*+/g, ".*")).join("|")})$`));
   const groups = groupBy(clusters, ({ name }) => patterns.findIndex((pattern) => pattern.test(name)));
   const rest = groupBy(groups.get(-1) ?? [], (_cluster, index) => Math.floor(index / MAX_IN_JOB));
@@ -34,19 +37,19 @@ export interface Wave {
   readonly leftSeconds: number;
 }
 
-export function roundOf({ name, uid }: OwnerReference): string {
+export function roundName({ name, uid }: OwnerReference): string {
   return `${name.slice(0, 45).replace(/-$/, "")}-${uid.slice(0, 5)}`;
 }
 
 /** The name is derived from the round's, so a pod that takes over a round finds the existing Job. */
 export function waveJob(template: KubeObject, { number, clusters, owner, namespace, leftSeconds }: Wave): KubeObject {
-  const annotations = { [ROUND_ANNOTATION]: roundOf(owner), [CLUSTERS_ANNOTATION]: JSON.stringify(clusters) };
-  const metadata = { ...template.metadata, name: `${roundOf(owner)}-w${number}`, namespace, annotations, ownerReferences: [owner] };
-  const spec = { ...(valueAt(template, "spec") as object), completions: clusters.length, activeDeadlineSeconds: Math.max(1, leftSeconds) };
+  const annotations = { [ROUND_ANNOTATION]: roundName(owner), [CLUSTERS_ANNOTATION]: JSON.stringify(clusters) };
+  const metadata = { ...template.metadata, name: `${roundName(owner)}-w${number}`, namespace, annotations, ownerReferences: [owner] };
+  const spec = { ...(getPath(template, "spec") as object), completions: clusters.length, activeDeadlineSeconds: Math.max(1, leftSeconds) };
   return { ...template, metadata, spec } as KubeObject;
 }
 
-export function clustersOf(job: KubeObject): readonly FleetCluster[] {
+export function jobClusters(job: KubeObject): readonly FleetCluster[] {
   return (parseJson(job.metadata.annotations?.[CLUSTERS_ANNOTATION] ?? "") ?? []) as readonly FleetCluster[];
 }
 
@@ -64,27 +67,27 @@ export interface WaveEnd {
 export async function runWave(kube: KubeClient, wanted: KubeObject, signal: AbortSignal): Promise<WaveEnd> {
   const { name, namespace = "" } = wanted.metadata;
   const where = { ...CALL, namespace };
-  await throughOutage(() => kube.create("jobs", wanted, where, signal), signal).catch((error: unknown) => {
-    if (kubeStatusOf(error)?.code !== 409) throw error;
+  await retryDuringOutage(() => kube.create("jobs", wanted, where, signal), signal).catch((error: unknown) => {
+    if (kubeErrorStatus(error)?.code !== 409) throw error;
   });
   const stuck = new Map<string, string>();
-  for (let clusters = clustersOf(wanted); ; await sleep(POLL_EVERY_MS, signal)) {
-    const job = await throughOutage(() => kube.get<KubeObject>("jobs", name, where, signal), signal);
+  for (let clusters = jobClusters(wanted); ; await sleep(POLL_EVERY_MS, signal)) {
+    const job = await retryDuringOutage(() => kube.get<KubeObject>("jobs", name, where, signal), signal);
     if (job === null) return { state: "stopped", why: say`somebody deleted the Job ${name}`, clusters, stuck };
-    clusters = clustersOf(job);
-    const ended = endOf(job);
+    clusters = jobClusters(job);
+    const ended = jobOutcome(job);
     if (ended !== null) return { ...ended, clusters, stuck };
     const pending = { ...where, labelSelector: `batch.kubernetes.io/job-name=${name}`, fieldSelector: "status.phase=Pending" };
     for (const pod of (await kube.list<Pod>("pods", pending, signal).catch(() => null))?.items ?? []) {
-      const [cluster, why] = [clusters[Number(pod.metadata.annotations?.[INDEX_ANNOTATION])], whyPending(pod)];
+      const [cluster, why] = [clusters[Number(pod.metadata.annotations?.[INDEX_ANNOTATION])], pendingReason(pod)];
       if (cluster !== undefined && why !== null) stuck.set(cluster.name, why);
     }
   }
 }
 
-function endOf(job: KubeObject): Pick<WaveEnd, "state" | "why"> | null {
+function jobOutcome(job: KubeObject): Pick<WaveEnd, "state" | "why"> | null {
   const { name } = job.metadata;
-  const ended = objectsAt(job, "status", "conditions").find(
+  const ended = getObjects(job, "status", "conditions").find(
     ({ type, status }) => status === "True" && (type === "Complete" || type === "Failed"),
   );
   if (ended === undefined) return null;
@@ -94,8 +97,8 @@ function endOf(job: KubeObject): Pick<WaveEnd, "state" | "why"> | null {
   return { state: "not passed", why: say`the Job ${name} did not pass` };
 }
 
-function whyPending(pod: Pod): string | null {
-  const waiting = objectsAt(pod, "status", "initContainerStatuses").map((each) => textAt(each, "state", "waiting", "message"));
-  const unscheduled = objectsAt(pod, "status", "conditions").filter(({ reason }) => reason === "Unschedulable");
-  return [...waiting, ...unscheduled.map((each) => textAt(each, "message"))].find((message) => message !== "") ?? null;
+function pendingReason(pod: Pod): string | null {
+  const waiting = getObjects(pod, "status", "initContainerStatuses").map((each) => getString(each, "state", "waiting", "message"));
+  const unscheduled = getObjects(pod, "status", "conditions").filter(({ reason }) => reason === "Unschedulable");
+  return [...waiting, ...unscheduled.map((each) => getString(each, "message"))].find((message) => message !== "") ?? null;
 }

@@ -1,7 +1,7 @@
 // exercise.jsonl, chained like a run's journal. The runner, `note` and `answer` all write it, so each line is added under a lock.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { refuseCrlf } from "../core/line-ends.ts";
 import type { ExerciseEvent, ExerciseEventBody, ExerciseEvents, ExerciseStarted } from "../core/records/exercise.ts";
 import { say } from "../text/say.ts";
@@ -19,7 +19,7 @@ export function isExercise(dir: string): boolean {
 }
 
 /** Folders of exercises, newest first. */
-export function exercisesIn(reportsDir: string): readonly string[] {
+export function listExercises(reportsDir: string): readonly string[] {
   const names = isFolder(reportsDir) ? readdirSync(reportsDir) : [];
   return names
     .toSorted()
@@ -35,7 +35,7 @@ export function readExercise(dir: string): { readonly events: ExerciseEvents; re
   const [first, ...rest] = events;
   if (problem === null && first?.type === "exercise.started") return { events: [first, ...rest], head };
   refuseCrlf(file, readFileSync(file));
-  throw errorOf(
+  throw createError(
     "RUN_UNKNOWN",
     say`"${file}" is damaged: ${problem ?? say`line 1 does not start an exercise`}`,
     say`restore it from a copy, or start again with --restart`,
@@ -43,7 +43,7 @@ export function readExercise(dir: string): { readonly events: ExerciseEvents; re
 }
 
 export function startExercise(dir: string, data: ExerciseStarted["data"]): void {
-  writeFileAtomic(join(dir, EXERCISE_JOURNAL), lineOf({ type: "exercise.started", data }, 0, CHAIN_START));
+  writeFileAtomic(join(dir, EXERCISE_JOURNAL), renderLine({ type: "exercise.started", data }, 0, CHAIN_START));
 }
 
 /** Adds a line durably. `check` sees the journal under the lock, and throws to refuse. */
@@ -53,10 +53,10 @@ export function appendExercise(dir: string, body: ExerciseEventBody, check?: (ev
     const { events, head } = readExercise(dir);
     check?.(events);
     // The file is small, and replacing it atomically keeps readers from seeing a partial line.
-    writeFileAtomic(file, readFileSync(file, "utf8") + lineOf(body, events.length, head));
+    writeFileAtomic(file, readFileSync(file, "utf8") + renderLine(body, events.length, head));
   });
 }
 
-function lineOf(body: ExerciseEventBody, seq: number, prev: string): string {
+function renderLine(body: ExerciseEventBody, seq: number, prev: string): string {
   return `${JSON.stringify({ seq, ts: wallNow().toISOString(), prev, ...redactDeep(body) })}\n`;
 }

@@ -1,5 +1,5 @@
 import { closeSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { blockBriefly, takeLock } from "../util/files/kernel-lock.ts";
 import { processStartTime } from "../util/process-identity.ts";
@@ -9,7 +9,7 @@ const ATTEMPTS = 200;
 /** Runs a short synchronous piece of work while holding `file`; a lock left by a dead process is taken over. */
 export function withFileLock<T>(file: string, work: () => T): T {
   using held = takeLock(`${file}.kernel.lock`, ATTEMPTS);
-  if (held === null) throw heldByAnother(file);
+  if (held === null) throw lockedError(file);
   // Also take the pid file, which is the lock that 0.1 and 0.2 use.
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     let handle: number;
@@ -29,11 +29,11 @@ export function withFileLock<T>(file: string, work: () => T): T {
       rmSync(file, { force: true });
     }
   }
-  throw heldByAnother(file);
+  throw lockedError(file);
 }
 
-function heldByAnother(file: string): Error {
-  return errorOf("LOCKED", say`"${file}" is held by another process`, say`remove it if no firedrill runs`);
+function lockedError(file: string): Error {
+  return createError("LOCKED", say`"${file}" is held by another process`, say`remove it if no firedrill runs`);
 }
 
 function isStale(file: string, hasWaited: boolean): boolean {

@@ -15,7 +15,7 @@ afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
 const note = (text: string): EventBody => ({ type: "note", data: { kind: "evidence", text } });
 
-function written(): string {
+function writeJournal(): string {
   const file = join(dir, "events.jsonl");
   const journal = createJournal(file, monoMs(), () => undefined);
   journal.append(note("one"));
@@ -26,7 +26,7 @@ function written(): string {
 }
 
 test("a journal reads back complete, sealed and in order, with its chain starting at zero", () => {
-  const read = readJournal(written());
+  const read = readJournal(writeJournal());
   expect(read.problem).toBeNull();
   expect(read.sealed).toBe(true);
   expect(read.events.map(({ seq, type }) => [seq, type])).toEqual([
@@ -38,7 +38,7 @@ test("a journal reads back complete, sealed and in order, with its chain startin
 });
 
 test("an edited line is detected at the next line", () => {
-  const file = written();
+  const file = writeJournal();
   writeFileSync(file, readFileSync(file, "utf8").replace("one", "eno"));
   const read = readJournal(file);
   expect(read.problem).toEqual(say`line ${2} does not follow from the line before it`);
@@ -47,7 +47,7 @@ test("an edited line is detected at the next line", () => {
 });
 
 test("each line has its own salt, so its digest reveals nothing about its content", () => {
-  const file = written();
+  const file = writeJournal();
   const salts = readFileSync(file, "utf8")
     .trim()
     .split("\n")
@@ -57,14 +57,14 @@ test("each line has its own salt, so its digest reveals nothing about its conten
 });
 
 test("a removed line breaks the chain", () => {
-  const file = written();
+  const file = writeJournal();
   const lines = readFileSync(file, "utf8").split("\n");
   writeFileSync(file, [lines[0], ...lines.slice(2)].join("\n"));
   expect(readJournal(file).problem).toEqual(say`line ${2} does not follow from the line before it`);
 });
 
 test("a half-written last line is reported, and continuing truncates it and keeps the chain intact", () => {
-  const file = written();
+  const file = writeJournal();
   truncateSync(file, statSync(file).size - 5);
   const read = readJournal(file);
   expect(read.problem).toEqual(say`line ${3} is half-written`);
@@ -73,12 +73,12 @@ test("a half-written last line is reported, and continuing truncates it and keep
   again.append(note("three"));
   again.append({ type: "run.sealed", data: { events: 3 } });
   again.close();
-  const whole = readJournal(file);
-  expect([whole.problem, whole.sealed, whole.events.length]).toEqual([null, true, 4]);
+  const continued = readJournal(file);
+  expect([continued.problem, continued.sealed, continued.events.length]).toEqual([null, true, 4]);
 });
 
 test("an unchained line after the seal is detected", () => {
-  const file = written();
+  const file = writeJournal();
   appendFileSync(file, `${JSON.stringify({ seq: 3, type: "note", prev: "0", data: {} })}\n`);
   expect(readJournal(file).problem).toEqual(say`line ${4} does not follow from the line before it`);
 });

@@ -14,7 +14,7 @@ import {
   writeSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { errorOf, FiredrillError } from "../core/errors.ts";
+import { createError, FiredrillError } from "../core/errors.ts";
 import type { EventBody, RunEvent } from "../core/records/event.ts";
 import { type Message, say } from "../text/say.ts";
 import { monoMs, wallNow } from "../util/clock.ts";
@@ -76,10 +76,10 @@ interface JournalState {
 export function createJournal(file: string, anchorMs: number, onEvent: (event: RunEvent) => void): Journal {
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
   try {
-    writeFileSync(reserveOf(file), Buffer.alloc(RESERVE_BYTES, 0x2e), { mode: 0o600 });
+    writeFileSync(reserveFile(file), Buffer.alloc(RESERVE_BYTES, 0x2e), { mode: 0o600 });
   } catch (error) {
-    rmSync(reserveOf(file), { force: true });
-    throw unwritable(file, error);
+    rmSync(reserveFile(file), { force: true });
+    throw unwritableError(file, error);
   }
   return open({ file, anchorMs, seq: 0, head: CHAIN_START, size: 0 }, "ax", onEvent);
 }
@@ -106,7 +106,7 @@ function restoreIfDeleted(handle: number, file: string): number {
   }
 }
 
-function reserveOf(file: string): string {
+function reserveFile(file: string): string {
   return join(dirname(file), ".reserve");
 }
 
@@ -117,7 +117,7 @@ function open(start: JournalState, flags: "ax" | "r+", onEvent: (event: RunEvent
     ftruncateSync(handle, start.size);
     fsyncFolder(dirname(start.file));
   } catch (error) {
-    throw unwritable(start.file, error);
+    throw unwritableError(start.file, error);
   }
   let { seq, head, size } = start;
   let full = false;
@@ -144,15 +144,15 @@ function open(start: JournalState, flags: "ax" | "r+", onEvent: (event: RunEvent
       } catch (error) {
         // A half-written line would break the chain for everything after it.
         ftruncateSync(handle, size);
-        if (full || !existsSync(reserveOf(start.file))) throw unwritable(start.file, error);
+        if (full || !existsSync(reserveFile(start.file))) throw unwritableError(start.file, error);
         full = true;
-        rmSync(reserveOf(start.file), { force: true });
+        rmSync(reserveFile(start.file), { force: true });
         try {
           write(line);
           fsyncSync(handle);
         } catch (again) {
           ftruncateSync(handle, size);
-          throw unwritable(start.file, again);
+          throw unwritableError(start.file, again);
         }
       }
       seq += 1;
@@ -164,14 +164,14 @@ function open(start: JournalState, flags: "ax" | "r+", onEvent: (event: RunEvent
     close: () => {
       fsyncSync(handle);
       closeSync(handle);
-      rmSync(reserveOf(start.file), { force: true });
+      rmSync(reserveFile(start.file), { force: true });
     },
   };
 }
 
-function unwritable(file: string, cause: unknown): FiredrillError {
+function unwritableError(file: string, cause: unknown): FiredrillError {
   const why = cause instanceof Error ? cause.message : String(cause);
-  return errorOf(
+  return createError(
     "JOURNAL_UNWRITABLE",
     say`the journal "${file}" cannot be written: ${why}`,
     say`free some space or choose another folder with --reports; nothing is broken without a journal`,
@@ -201,7 +201,7 @@ export function readJournal<Event = RunEvent>(file: string): JournalRead<Event> 
   try {
     bytes = readFileSync(file);
   } catch (error) {
-    throw errorOf("RUN_UNKNOWN", say`no journal at "${file}"`, say`name a run's folder under reports/`, error);
+    throw createError("RUN_UNKNOWN", say`no journal at "${file}"`, say`name a run's folder under reports/`, error);
   }
   const events: RunEvent[] = [];
   let head = CHAIN_START;

@@ -1,7 +1,7 @@
 // Reads a ledger and reports damage: a changed line, a gap, a torn tail, or an attempt closed but never opened. Every complete line is returned, so
 // that one changed line doesn't hide the rest.
 import type { Outcome } from "../core/outcome.ts";
-import { isMarked, markOf } from "../core/records/redaction-mark.ts";
+import { isMarked, readRedactionMark } from "../core/records/redaction-mark.ts";
 import { type Message, say } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, parseJson } from "../util/json.ts";
@@ -48,7 +48,7 @@ export interface Chain {
 }
 
 /** A parsed line of any chained file: its number, its `prev` and its value. */
-export interface Linked<T> {
+export interface ChainLink<T> {
   readonly seq: number;
   readonly prev: string;
   readonly value: T;
@@ -67,13 +67,13 @@ export function lineMark(line: Readonly<Record<string, unknown>>, redacted: bool
   if (!isMarked(line)) return { stated: null, problem: null };
   if (!redacted)
     return { stated: null, problem: (line) => say`line ${line} is marked as redacted, but this ledger is not a redacted copy` };
-  const stated = markOf(line)?.line ?? "";
+  const stated = readRedactionMark(line)?.line ?? "";
   return /^[0-9a-f]{64}$/.test(stated)
     ? { stated, problem: null }
     : { stated: null, problem: (line) => say`line ${line} has an invalid redaction mark` };
 }
 
-export interface Followed<T> {
+export interface FollowedChain<T> {
   readonly lines: readonly { readonly value: T; readonly digest: string }[];
   readonly head: string;
   readonly nextSeq: number;
@@ -88,7 +88,7 @@ export function isMerged(text: string): boolean {
 }
 
 /** Verifies a chain line by line. Line numbers in problems start at 1, as in editors. */
-export function followChain<T>(texts: readonly string[], parse: (text: string) => Linked<T> | undefined): Followed<T> {
+export function followChain<T>(texts: readonly string[], parse: (text: string) => ChainLink<T> | undefined): FollowedChain<T> {
   const lines: { value: T; digest: string }[] = [];
   const problems: Message[] = [];
   let head = CHAIN_START;
@@ -103,7 +103,7 @@ export function followChain<T>(texts: readonly string[], parse: (text: string) =
       problems.push(say`line ${line} is not a ledger entry`);
       unreadable = true;
     } else {
-      const broken = breakAt(line, linked, { seq, head, first: index === 0, unreadable });
+      const broken = findChainBreak(line, linked, { seq, head, first: index === 0, unreadable });
       if (linked.mark.problem !== null) problems.push(linked.mark.problem(line));
       if (broken !== null) problems.push(broken);
       if (linked.mark.stated !== null) redactedLines += 1;
@@ -124,7 +124,7 @@ interface Expected {
   readonly unreadable: boolean;
 }
 
-function breakAt(line: number, { seq, prev }: Linked<unknown>, expected: Expected): Message | null {
+function findChainBreak(line: number, { seq, prev }: ChainLink<unknown>, expected: Expected): Message | null {
   if (seq === expected.seq + 1) return say`entry ${expected.seq} is missing before line ${line}`;
   if (seq > expected.seq) return say`entries ${expected.seq} to ${seq - 1} are missing before line ${line}`;
   if (seq < expected.seq) return say`line ${line} holds entry ${seq} instead of ${expected.seq}: it was moved or inserted`;

@@ -3,7 +3,7 @@
 
 import { closeSync, existsSync, fsyncSync, ftruncateSync, mkdirSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { refuseCrlf } from "../core/line-ends.ts";
 import { say } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
@@ -29,7 +29,7 @@ export function appendLedger(reportsDir: string, entry: LedgerInput): string {
     const before = existsSync(file) ? readFileSync(file, "utf8") : "";
     refuseCrlf(file, before);
     if (isMerged(before)) {
-      throw errorOf(
+      throw createError(
         "JOURNAL_UNWRITABLE",
         say`the ledger "${file}" is one merged from several: no run writes to it`,
         say`choose another folder with --reports, and merge afterwards`,
@@ -37,12 +37,12 @@ export function appendLedger(reportsDir: string, entry: LedgerInput): string {
     }
     const { head, nextSeq, torn } = readChain(before);
     const text = JSON.stringify({ seq: nextSeq, ts: wallNow().toISOString(), ...entry, prev: head } satisfies LedgerEntry);
-    const whole = before === "" ? 0 : statSync(file).size - Buffer.byteLength(torn);
+    const completeBytes = before === "" ? 0 : statSync(file).size - Buffer.byteLength(torn);
     try {
-      writeLine(file, whole, `${text}\n`);
+      writeLine(file, completeBytes, `${text}\n`);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
-      throw errorOf(
+      throw createError(
         "JOURNAL_UNWRITABLE",
         say`the ledger "${file}" cannot be written: ${why}`,
         say`free some space or choose another folder with --reports`,

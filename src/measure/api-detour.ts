@@ -1,6 +1,6 @@
 // Probes routed through the API server: their failures during an API outage don't reflect on the application.
 import { SAMPLE } from "../core/probe.ts";
-import { layerOf } from "./layers.ts";
+import { classifyProbe } from "./layers.ts";
 import type { FaultWindow } from "./recovery.ts";
 import { type Series, SPARED } from "./series.ts";
 import { mergeSpans, overlapMs, type Span } from "./spans.ts";
@@ -8,7 +8,7 @@ import type { Timeline } from "./timeline.ts";
 
 /** Spans in which the API probes failed. Without an API probe, the full window of each fault on an API server. */
 export function findApiOutages(timelines: readonly Timeline[], windows: readonly FaultWindow[]): readonly Span[] {
-  const api = timelines.filter(({ series }) => layerOf(series.type) === "api");
+  const api = timelines.filter(({ series }) => classifyProbe(series.type) === "api");
   if (api.length > 0)
     return mergeSpans(
       api.flatMap(({ outages }) => outages.map(({ fromMs, toMs }) => ({ fromMs, toMs: toMs ?? Number.POSITIVE_INFINITY }))),

@@ -1,4 +1,4 @@
-import { requestsAt, type Series, samplesBetween } from "./series.ts";
+import { type Series, sampleRequests, samplesBetween } from "./series.ts";
 import type { Timeline } from "./timeline.ts";
 
 export interface AvailabilityFinding {
@@ -31,7 +31,7 @@ export function tallyRequests(series: Series, fromMs: number, untilMs: number, w
   const sum = { ok: 0, failed: 0, untimed: 0, notSampled: 0, lostMs: 0 };
   const [first, end] = samplesBetween(series, fromMs, untilMs);
   for (let n = first; n < end; n++) {
-    const [ok, failed, notSampled] = requestsAt(series, n);
+    const [ok, failed, notSampled] = sampleRequests(series, n);
     const isSlow = (answeredInMs[n] ?? 0) > withinMs;
     const slow = isSlow && ok > 0 && failed === 0 ? 1 : 0;
     sum[isSlow ? "untimed" : "ok"] += ok - slow;
@@ -81,7 +81,7 @@ export function requestsNeeded(atLeast: number): number {
 }
 
 /** Nearest-rank latency percentile of all sampled requests; null if that rank falls on a failed request. */
-export function latencyAt(series: Series, fromMs: number, untilMs: number, share: number): number | null {
+export function latencyPercentile(series: Series, fromMs: number, untilMs: number, share: number): number | null {
   const { answeredInMs = series.latenciesMs } = series;
   const { ok, failed } = tallyRequests(series, fromMs, untilMs);
   const [first, end] = samplesBetween(series, fromMs, untilMs);
@@ -90,7 +90,7 @@ export function latencyAt(series: Series, fromMs: number, untilMs: number, share
   );
   let left = Math.max(1, Math.ceil(Number((share * (ok + failed)).toPrecision(12))));
   for (const n of fastestFirst) {
-    left -= requestsAt(series, n)[0];
+    left -= sampleRequests(series, n)[0];
     if (left <= 0) return answeredInMs[n] ?? 0;
   }
   return null;

@@ -6,7 +6,7 @@ import {
   crashRun,
   down,
   FAILED,
-  held,
+  heldRequests,
   intent,
   RPO_0,
   RTO_5S,
@@ -46,7 +46,7 @@ function twoFaults(breaks: readonly Op[], firstLimitMs: number): CrashOptions {
   const loss: ObjectiveSpec = { ...RPO_0, promise: { kind: "rpo-time", limitMs: 30_000 } };
   return {
     started: { objectives: [rto(firstLimitMs), { ...rto(60_000), id: "restored", step: "Second" }, loss] },
-    behave: (dueMs) => (dueMs < 20_000 ? held(10_000, 12_000) : held(28_000, 31_000))(dueMs),
+    behave: (dueMs) => (dueMs < 20_000 ? heldRequests(10_000, 12_000) : heldRequests(28_000, 31_000))(dueMs),
     data: { ...SENTINEL_OK, lost: 47, lostMs: 1890 },
     more: [
       [2, { type: "plan.resolved", data: { plan, digest: "" } }],
@@ -90,7 +90,12 @@ test.each([
 });
 
 test("requests that were held through an outage are not drawn as served", () => {
-  expect(fold({ behave: held(10_000, 12_000, 1000) }).probes[0]?.strip.map(({ state }) => state)).toEqual(["ok", "failed", "late", "ok"]);
+  expect(fold({ behave: heldRequests(10_000, 12_000, 1000) }).probes[0]?.strip.map(({ state }) => state)).toEqual([
+    "ok",
+    "failed",
+    "late",
+    "ok",
+  ]);
   expect(fold({ behave: () => 100 }).probes[0]?.strip.map(({ state }) => state)).toEqual(["ok"]);
 });
 

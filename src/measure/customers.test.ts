@@ -4,8 +4,8 @@ import { type Behaviour, type CrashOptions, crashRun, down, NOT_SAMPLED, RTO_5S,
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Sample } from "../core/records/event.ts";
 import type { RunRecord } from "../core/records/record.ts";
-import { coverageOf } from "../report/controls/coverage.ts";
-import { summaryOf } from "../report/history/summary.ts";
+import { computeCoverage } from "../report/controls/coverage.ts";
+import { summarizeRecord } from "../report/history/summary.ts";
 import { renderHtml } from "../report/run/html/page.ts";
 import { renderMarkdown } from "../report/run/markdown.ts";
 import { renderSummary } from "../report/run/terminal-summary.ts";
@@ -218,6 +218,6 @@ test("the Markdown table gives the reasons of every probe's failures", () => {
 });
 
 test("coverage doesn't take pod status for a measured service", () => {
-  const { objectives } = coverageOf([summaryOf(run([REPLICAS], [goal(RTO, "workloads")], []))], []);
+  const { objectives } = computeCoverage([summarizeRecord(run([REPLICAS], [goal(RTO, "workloads")], []))], []);
   expect(objectives.filter(({ runs }) => runs > 0).map(({ id }) => id)).toEqual(["replicas"]);
 });

@@ -10,13 +10,13 @@ import { tallyRequests } from "./availability.ts";
 import { countFailures, listReasons } from "./failure-reasons.ts";
 import { faultText } from "./fold/fault-text.ts";
 import { shareText } from "./fold/words.ts";
-import { applicationTimelines, timelinesOf } from "./layers.ts";
+import { applicationTimelines, layerTimelines } from "./layers.ts";
 import { chanceMs } from "./partial-outage.ts";
 import { type Evidence, type FaultWindow, findRecovery } from "./recovery.ts";
 import { codesBetween, type Series, samplesBetween } from "./series.ts";
 import type { Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
-import { type Timeline, tidy } from "./timeline.ts";
+import { roundMs, type Timeline } from "./timeline.ts";
 
 const MAX_BUCKETS = 120;
 /** With fewer samples, a bucket's failure rate jumps between 0 and 100 %. */
@@ -36,22 +36,22 @@ export function viewCustomers(evidence: Evidence): readonly CustomerView<Text>[]
       probe: series.probe,
       ...(placed && { subject: placed.subject, request: placed.request, connection: placed.connection }),
       bucketMs,
-      buckets: bucketsOf(timeline, bucketMs),
+      buckets: bucketRequests(timeline, bucketMs),
       // Failed requests count even if the fault was not confirmed.
       outages: evidence.windows.filter(({ isFault }) => isFault).flatMap((window) => findOutage(timeline, window, evidence, placed) ?? []),
     };
   });
 }
 
-export interface CustomerNews {
+export interface CustomerSummary {
   /** Worst first; empty if nothing was sampled after a confirmed fault. */
   readonly sentences: readonly Text[];
   readonly hasFailures: boolean;
 }
 
-export function summarizeCustomers(views: readonly CustomerView<Text>[], evidence: Evidence): CustomerNews {
-  const [worst, ...others] = views.flatMap(({ outages }) => outages).toSorted((a, b) => harm(b) - harm(a));
-  if (worst === undefined) return { sentences: describeCalm(evidence), hasFailures: false };
+export function summarizeCustomers(views: readonly CustomerView<Text>[], evidence: Evidence): CustomerSummary {
+  const [worst, ...others] = views.flatMap(({ outages }) => outages).toSorted((a, b) => outageImpact(b) - outageImpact(a));
+  if (worst === undefined) return { sentences: describeNoFailures(evidence), hasFailures: false };
   const further = others.slice(0, MAX_SENTENCES - 1).map(({ summary }) => summary);
   const noticed = worst.noticedAfterMs === undefined ? [] : [sentence(noticedText(worst.noticedAfterMs))];
   return { sentences: [worst.summary, ...noticed, ...further], hasFailures: true };
@@ -64,7 +64,7 @@ export function noticedText(afterMs: number | null): Text {
 }
 
 /** Duration of a full outage that would fail as many requests, which makes probes with different rates comparable. */
-export function harm({ failed, sampled, fromMs, toMs }: CustomerOutage<unknown>): number {
+export function outageImpact({ failed, sampled, fromMs, toMs }: CustomerOutage<unknown>): number {
   return (failed / sampled) * (toMs - fromMs);
 }
 
@@ -72,13 +72,13 @@ function confirmedFaults({ windows }: Evidence): readonly FaultWindow[] {
   return windows.filter(({ isFault, effectProved }) => isFault && effectProved);
 }
 
-function bucketsOf({ series, untilMs }: Timeline, bucketMs: number): readonly RequestBucket[] {
+function bucketRequests({ series, untilMs }: Timeline, bucketMs: number): readonly RequestBucket[] {
   return Array.from({ length: Math.ceil((untilMs - series.t0Ms) / bucketMs) }, (_, index) => {
     // Edges lie between two samples, so that rounding moves none into the next bucket.
     const fromMs = series.t0Ms + index * bucketMs;
     const edges = [fromMs - series.everyMs / 2, fromMs + bucketMs - series.everyMs / 2] as const;
     const { ok, notSampled } = tallyRequests(series, ...edges);
-    return { fromMs: tidy(fromMs), ok, notSampled, failuresBy: countFailures(series, ...edges) };
+    return { fromMs: roundMs(fromMs), ok, notSampled, failuresBy: countFailures(series, ...edges) };
   });
 }
 
@@ -133,8 +133,8 @@ function findOutage(timeline: Timeline, window: FaultWindow, evidence: Evidence,
   const noticedAfterMs = findNotice(stretch, window, evidence);
   return {
     step: window.stepId,
-    fromMs: tidy(stretch.fromMs),
-    toMs: tidy(stretch.toMs),
+    fromMs: roundMs(stretch.fromMs),
+    toMs: roundMs(stretch.toMs),
     failed,
     sampled: ok + failed,
     failuresBy,
@@ -152,21 +152,21 @@ function nameSubject(probe: string, { placed }: Evidence): Text {
 
 /** See `noticedAfterMs`. Pod status that could not be read counts as neither ready nor missing. */
 function findNotice(stretch: Span, window: FaultWindow, evidence: Evidence): number | null | undefined {
-  const watched = timelinesOf(evidence, "replicas").map(({ series }) => series);
+  const watched = layerTimelines(evidence, "replicas").map(({ series }) => series);
   const untilMs = Math.min(window.untilMs, stretch.toMs + Math.max(evidence.recoveredForMs, stretch.toMs - stretch.fromMs));
   const firsts = watched.flatMap((series) => {
     const at = codesBetween(series, window.faultAtMs, untilMs).indexOf(SAMPLE.other);
     return at < 0 ? [] : series.t0Ms + (samplesBetween(series, window.faultAtMs, untilMs)[0] + at) * series.everyMs;
   });
   if (firsts.length > 0) {
-    const afterMs = tidy(Math.min(...firsts) - stretch.fromMs);
+    const afterMs = roundMs(Math.min(...firsts) - stretch.fromMs);
     return afterMs > Math.max(...watched.map(({ everyMs }) => outageThresholdMs(everyMs))) ? afterMs : undefined;
   }
   const during = watched.map((series) => codesBetween(series, stretch.fromMs, stretch.toMs));
   return during.length > 0 && during.every((codes) => codes.length > 1 && codes.every((code) => code === SAMPLE.ok)) ? null : undefined;
 }
 
-function describeCalm(evidence: Evidence): readonly Text[] {
+function describeNoFailures(evidence: Evidence): readonly Text[] {
   const [window] = confirmedFaults(evidence);
   if (window === undefined) return [];
   const counts = applicationTimelines(evidence).map(({ series }) => ({

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
-import { crashRun, held, RTO_5S } from "../../test/support/synthetic-run.ts";
+import { crashRun, heldRequests, RTO_5S } from "../../test/support/synthetic-run.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { AlarmSeen } from "../core/records/alarm.ts";
 import type { EventBody } from "../core/records/event.ts";
@@ -10,82 +10,82 @@ import { CHINESE } from "../text/languages.ts";
 const WHOLE = { head: "h".repeat(64), problem: null };
 type Promised = Extract<ObjectiveSpec["promise"], { kind: "detection" }>;
 /** Seconds since the run started; the fault is injected at 10 s and its undo begins at 25 s. */
-type Sight = readonly [second: number, stage: AlarmSeen["stage"], more?: Partial<AlarmSeen>];
+type Observation = readonly [second: number, stage: AlarmSeen["stage"], more?: Partial<AlarmSeen>];
 
-function told(limitMs: number, of: Promised["of"] = "received"): ObjectiveSpec {
+function detectionObjective(limitMs: number, of: Promised["of"] = "received"): ObjectiveSpec {
   return { id: "told", promise: { kind: "detection", limitMs, of, alert: "EtcdDown" }, probes: [], step: null, source: null };
 }
 
-function fold(objective: ObjectiveSpec, sights: readonly Sight[], proved = true): RunRecord {
+function fold(objective: ObjectiveSpec, sights: readonly Observation[], proved = true): RunRecord {
   const more = sights.map(([second, stage, over]): readonly [number, EventBody] => {
     const atMs = second * 1000;
     return [atMs, { type: "alarm.seen", data: { alert: "EtcdDown", stage, atMs, resolutionMs: 0, ...over } }];
   });
-  return printedRun(crashRun({ started: { objectives: [RTO_5S, objective] }, behave: held(10_000, 11_240), proved, more }), WHOLE);
+  return printedRun(crashRun({ started: { objectives: [RTO_5S, objective] }, behave: heldRequests(10_000, 11_240), proved, more }), WHOLE);
 }
 
-const QUIET: Sight = [5, "quiet"];
+const QUIET: Observation = [5, "quiet"];
 
-test.each<{ name: string; objective: ObjectiveSpec; sights: readonly Sight[]; verdict: string; says: string }>([
+test.each<{ name: string; objective: ObjectiveSpec; sights: readonly Observation[]; verdict: string; says: string }>([
   {
     name: "delivered in time",
-    objective: told(10_000),
+    objective: detectionObjective(10_000),
     sights: [QUIET, [13, "pending"], [15, "firing"], [18, "received"], [40, "quiet"]],
     verdict: "met",
     says: 'Alarm "EtcdDown" was delivered 8 s after etcd member m2 was killed (limit 10 s).',
   },
   {
     name: "a message about an alarm that was over, and none about this one",
-    objective: told(10_000),
+    objective: detectionObjective(10_000),
     sights: [QUIET, [12, "received"], [13, "quiet"], [14, "firing"], [40, "firing"]],
     verdict: "missed",
     says: "it was firing after 4 s",
   },
   {
     name: "could not be seen while the fault was in",
-    objective: told(10_000, "firing"),
+    objective: detectionObjective(10_000, "firing"),
     sights: [QUIET, [13, "unread", { why: "no such label" }], [40, "quiet"]],
     verdict: "inconclusive",
     says: "no such label",
   },
   {
     name: "delivered too late",
-    objective: told(5000),
+    objective: detectionObjective(5000),
     sights: [QUIET, [17, "firing"], [18, "received"], [40, "quiet"]],
     verdict: "missed",
     says: "was delivered 8 s after etcd member m2 was killed (limit 5 s)",
   },
   {
     name: "seen only by looking, and the limit lies between two looks",
-    objective: told(5000, "firing"),
+    objective: detectionObjective(5000, "firing"),
     sights: [QUIET, [16, "firing", { resolutionMs: 2000 }], [40, "quiet"]],
     verdict: "inconclusive",
     says: "the true value lies between 4 s and 6 s",
   },
   {
     name: "a later stage stands for an earlier one that no look saw",
-    objective: told(10_000, "pending"),
+    objective: detectionObjective(10_000, "pending"),
     sights: [QUIET, [14, "firing"], [40, "quiet"]],
     verdict: "met",
     says: "was pending 4 s after",
   },
   {
     name: "acknowledged by a person",
-    objective: told(20_000, "acknowledged"),
+    objective: detectionObjective(20_000, "acknowledged"),
     sights: [QUIET, [17, "firing"], [18, "received"], [28, "acknowledged", { by: "ann" }], [40, "quiet"]],
     verdict: "met",
     says: 'Alarm "EtcdDown" was acknowledged by ann 18 s after',
   },
   {
     name: "told, and nobody answered, also after the undo",
-    objective: told(20_000, "acknowledged"),
+    objective: detectionObjective(20_000, "acknowledged"),
     sights: [QUIET, [18, "received"], [40, "received"]],
     verdict: "missed",
     says: 'Alarm "EtcdDown" was not acknowledged within 20 s after etcd member m2 was killed; it was delivered after 8 s.',
   },
   {
     name: "a rule that is not there",
-    objective: told(60_000),
+    objective: detectionObjective(60_000),
     sights: [
       [5, "noRule"],
       [40, "noRule"],
@@ -95,21 +95,21 @@ test.each<{ name: string; objective: ObjectiveSpec; sights: readonly Sight[]; ve
   },
   {
     name: "fired, and went nowhere",
-    objective: told(12_000),
+    objective: detectionObjective(12_000),
     sights: [QUIET, [14, "firing"], [40, "firing"]],
     verdict: "missed",
     says: "was not delivered within 12 s after etcd member m2 was killed; it was firing after 4 s",
   },
   {
     name: "a fault that was undone before the limit",
-    objective: told(20_000),
+    objective: detectionObjective(20_000),
     sights: [QUIET, [40, "quiet"]],
     verdict: "inconclusive",
     says: "was not delivered, but the fault was in for only 15 s: hold it for at least 20 s",
   },
   {
     name: "raised before the fault",
-    objective: told(20_000),
+    objective: detectionObjective(20_000),
     sights: [
       [5, "firing"],
       [12, "received"],
@@ -120,26 +120,26 @@ test.each<{ name: string; objective: ObjectiveSpec; sights: readonly Sight[]; ve
   },
   {
     name: "looked for too short a time",
-    objective: told(12_000),
+    objective: detectionObjective(12_000),
     sights: [QUIET, [15, "quiet"]],
     verdict: "inconclusive",
     says: "in the 5 s that were watched",
   },
   {
     name: "Prometheus did not answer",
-    objective: told(12_000, "firing"),
+    objective: detectionObjective(12_000, "firing"),
     sights: [QUIET, [40, "unread", { why: "HTTP 503" }]],
     verdict: "inconclusive",
     says: "HTTP 503",
   },
   {
     name: "Prometheus did not answer, and nothing was delivered either",
-    objective: told(12_000),
+    objective: detectionObjective(12_000),
     sights: [QUIET, [40, "unread", { why: "HTTP 503" }]],
     verdict: "missed",
     says: "was not delivered within 12 s",
   },
-  { name: "nobody looked", objective: told(12_000), sights: [], verdict: "inconclusive", says: "Nothing followed alarm" },
+  { name: "nobody looked", objective: detectionObjective(12_000), sights: [], verdict: "inconclusive", says: "Nothing followed alarm" },
 ])("$name", ({ objective, sights, verdict, says }) => {
   const record = fold(objective, sights);
   const judged = record.objectives.find(({ spec }) => spec.id === "told");
@@ -148,7 +148,7 @@ test.each<{ name: string; objective: ObjectiveSpec; sights: readonly Sight[]; ve
 });
 
 test("an undelivered alarm fails a drill that recovered in time", () => {
-  const record = fold(told(60_000), [
+  const record = fold(detectionObjective(60_000), [
     [5, "noRule"],
     [40, "noRule"],
   ]);
@@ -159,7 +159,7 @@ test("an undelivered alarm fails a drill that recovered in time", () => {
 
 test("the alarm objective is inconclusive if the fault was not confirmed", () => {
   const record = fold(
-    told(60_000),
+    detectionObjective(60_000),
     [
       [5, "noRule"],
       [40, "noRule"],
@@ -171,7 +171,7 @@ test("the alarm objective is inconclusive if the fault was not confirmed", () =>
 
 test("the detection verdict is translated into Chinese", () => {
   const events = crashRun({
-    started: { objectives: [told(10_000)] },
+    started: { objectives: [detectionObjective(10_000)] },
     more: [[18_000, { type: "alarm.seen", data: { alert: "EtcdDown", stage: "received", atMs: 18_000, resolutionMs: 0 } }]],
   });
   const [judged] = printedRun(events, { ...WHOLE, language: CHINESE }).objectives;

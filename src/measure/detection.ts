@@ -8,7 +8,7 @@ import { formatDuration } from "../util/duration.ts";
 import { faultText } from "./fold/fault-text.ts";
 import type { Judged } from "./judged.ts";
 import type { Evidence, FaultWindow } from "./recovery.ts";
-import { tidy } from "./timeline.ts";
+import { roundMs } from "./timeline.ts";
 
 const STAGE_TEXT = {
   pending: say`pending`,
@@ -39,9 +39,9 @@ function rank(stage: AlarmSight): number {
 }
 
 /** Drops late Alertmanager notifications for a resolved alarm: Prometheus showed it firing neither before nor after. */
-function withoutOld(seen: readonly AlarmSeen[]): readonly AlarmSeen[] {
+function dropStaleNotifications(seen: readonly AlarmSeen[]): readonly AlarmSeen[] {
   const isRule = ({ stage }: AlarmSeen): boolean => rank(stage) < rank("received");
-  const isUp = (look: AlarmSeen | undefined): boolean => look === undefined || look.stage === "firing" || look.stage === "unread";
+  const isUp = (poll: AlarmSeen | undefined): boolean => poll === undefined || poll.stage === "firing" || poll.stage === "unread";
   return seen.filter(
     (one, index) => isRule(one) || isUp(seen.slice(0, index).findLast(isRule)) || isUp(seen.slice(index + 1).find(isRule)),
   );
@@ -58,7 +58,7 @@ export function judgeDetection({ limitMs, of, alert }: Promised, window: FaultWi
   });
   const unread = ({ why }: AlarmSeen): Judged =>
     open(say`Prometheus did not say how alarm ${alarm} was doing: ${why ?? say`no reason given`}`);
-  const seen = withoutOld(evidence.alarms.filter((one) => one.alert === alert).toSorted((a, b) => a.atMs - b.atMs));
+  const seen = dropStaleNotifications(evidence.alarms.filter((one) => one.alert === alert).toSorted((a, b) => a.atMs - b.atMs));
   const last = seen.at(-1);
   if (last === undefined || last.atMs < window.faultAtMs) return open(say`nothing followed alarm ${alarm} after the fault`);
   const before = seen.findLast(({ atMs }) => atMs <= window.faultAtMs);
@@ -74,7 +74,7 @@ export function judgeDetection({ limitMs, of, alert }: Promised, window: FaultWi
   const isUnseen = reached === undefined || (rank(reached.stage) >= rank("received") && reached.atMs > window.faultAtMs + limitMs);
   if (atLimit?.stage === "unread" && rank(of) < rank("received") && isUnseen) return unread(atLimit);
   if (reached !== undefined)
-    return timed(reached, window.faultAtMs, limitMs, (time) => {
+    return judgeDelay(reached, window.faultAtMs, limitMs, (time) => {
       const what =
         reached.stage === "acknowledged" && reached.by !== undefined
           ? say`alarm ${alarm} was acknowledged by ${reached.by}`
@@ -90,41 +90,41 @@ export function judgeDetection({ limitMs, of, alert }: Promised, window: FaultWi
       because: sentence(say`no alarm was raised: Prometheus has no alerting rule ${alarm}`),
     };
   }
-  const furthest = furthestOf(after);
+  const furthest = furthestStage(after);
   const missing = MISSING_TEXT[of](alarm);
   const watchedMs = Math.min(last.atMs, window.untilMs) - window.faultAtMs;
   if (watchedMs < limitMs)
     return open(say`${missing} in the ${formatDuration(watchedMs)} that were watched after ${fault} (${say`limit ${limit}`})`);
   // A delivered alarm must be acknowledged even if the fault has already been undone.
-  const wasTold = furthest !== undefined && rank(furthest.stage) >= rank("received");
+  const wasDelivered = furthest !== undefined && rank(furthest.stage) >= rank("received");
   const heldMs = (window.repairsAtMs[0] ?? Number.POSITIVE_INFINITY) - window.faultAtMs;
-  if (!wasTold && heldMs < limitMs)
+  if (!wasDelivered && heldMs < limitMs)
     return open(say`${missing}, but the fault was in for only ${formatDuration(heldMs)}: hold it for at least ${limit}`);
   if (last.stage === "unread" && rank(of) < rank("received")) return unread(last);
   const fact = say`${missing} within ${limit} after ${fault}`;
-  const told =
+  const reason =
     furthest === undefined
       ? fact
       : say`${fact}; it was ${STAGE_TEXT[furthest.stage]} after ${formatDuration(furthest.atMs - window.faultAtMs)}`;
-  return { verdict: "missed", measured: say`more than ${limit}`, measuredValue: null, because: sentence(told) };
+  return { verdict: "missed", measured: say`more than ${limit}`, measuredValue: null, because: sentence(reason) };
 }
 
-function timed({ atMs, resolutionMs }: AlarmSeen, faultAtMs: number, limitMs: number, tell: (time: string) => Text): Judged {
-  const highMs = tidy(atMs - faultAtMs);
-  const lowMs = tidy(Math.max(0, highMs - resolutionMs));
+function judgeDelay({ atMs, resolutionMs }: AlarmSeen, faultAtMs: number, limitMs: number, describe: (time: string) => Text): Judged {
+  const highMs = roundMs(atMs - faultAtMs);
+  const lowMs = roundMs(Math.max(0, highMs - resolutionMs));
   const time = formatDuration(highMs);
-  const judged = { measured: time, measuredValue: highMs, resolution: tidy(highMs - lowMs) };
-  if (highMs <= limitMs) return { ...judged, verdict: "met", because: sentence(tell(time)) };
-  if (lowMs > limitMs) return { ...judged, verdict: "missed", because: sentence(tell(time)) };
+  const judged = { measured: time, measuredValue: highMs, resolution: roundMs(highMs - lowMs) };
+  if (highMs <= limitMs) return { ...judged, verdict: "met", because: sentence(describe(time)) };
+  if (lowMs > limitMs) return { ...judged, verdict: "missed", because: sentence(describe(time)) };
   return {
     ...judged,
     verdict: "inconclusive",
-    because: sentence(say`${tell(time)}; the true value lies between ${formatDuration(lowMs)} and ${time}`),
+    because: sentence(say`${describe(time)}; the true value lies between ${formatDuration(lowMs)} and ${time}`),
   };
 }
 
 /** First observation of the furthest stage reached. */
-function furthestOf(seen: readonly AlarmSeen[]): (AlarmSeen & { readonly stage: AlarmStage }) | undefined {
+function furthestStage(seen: readonly AlarmSeen[]): (AlarmSeen & { readonly stage: AlarmStage }) | undefined {
   const stages = seen.filter((one): one is AlarmSeen & { readonly stage: AlarmStage } => rank(one.stage) >= 0);
   const most = Math.max(...stages.map(({ stage }) => rank(stage)));
   return stages.find(({ stage }) => rank(stage) === most);

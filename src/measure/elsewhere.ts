@@ -1,7 +1,7 @@
 // Samples taken by a pod or an external program: decides which count, and reports missing ones.
 
 import { SAMPLE } from "../core/probe.ts";
-import { SERVICE_PROBE, samplesElsewhere } from "../core/records/customers.ts";
+import { isSampledElsewhere, SERVICE_PROBE } from "../core/records/customers.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import type { Collected } from "./fold/collect.ts";
@@ -15,9 +15,9 @@ const MAX_UNREPORTED_SAMPLES = 2;
 /** Adds the clock error to a row and marks samples that don't reflect the application as "not sampled". */
 export function trustedSeries(series: Series, { placed, clocks }: Collected, windows: readonly FaultWindow[]): Series {
   const clockErrorMs = clocks.reduce((most, { probe, errorMs }) => (probe === series.probe && errorMs > most ? errorMs : most), 0);
-  const whole = samplesElsewhere(series.type) ? beginBy(series, windows[0]?.faultAtMs ?? series.t0Ms) : series;
+  const padded = isSampledElsewhere(series.type) ? padSeriesStart(series, windows[0]?.faultAtMs ?? series.t0Ms) : series;
   const hit = faultOnNode(placed.find(({ probe }) => probe === series.probe)?.node, windows);
-  return { ...(hit === undefined ? whole : discardFrom(whole, hit.faultAtMs - clockErrorMs)), ...(clockErrorMs > 0 && { clockErrorMs }) };
+  return { ...(hit === undefined ? padded : discardFrom(padded, hit.faultAtMs - clockErrorMs)), ...(clockErrorMs > 0 && { clockErrorMs }) };
 }
 
 function faultOnNode(node: string | undefined, windows: readonly FaultWindow[]): FaultWindow | undefined {
@@ -25,7 +25,7 @@ function faultOnNode(node: string | undefined, windows: readonly FaultWindow[]):
 }
 
 /** Pads the row back to `atMs`; lost first samples would otherwise hide the start of the fault. */
-function beginBy(series: Series, atMs: number): Series {
+function padSeriesStart(series: Series, atMs: number): Series {
   const missing = Math.ceil((series.t0Ms - atMs) / series.everyMs);
   if (missing <= 0) return series;
   const count = series.count + missing;
@@ -45,8 +45,8 @@ function discardFrom(series: Series, atMs: number): Series {
 }
 
 /** Rows whose gaps are caused by the runner. */
-export function sampledHere(timelines: readonly Timeline[]): readonly Timeline[] {
-  return timelines.filter(({ series }) => !samplesElsewhere(series.type) && series.lostToApi === undefined);
+export function runnerTimelines(timelines: readonly Timeline[]): readonly Timeline[] {
+  return timelines.filter(({ series }) => !isSampledElsewhere(series.type) && series.lostToApi === undefined);
 }
 
 /** A sentence for each pod or program whose samples are missing after the first fault. */
@@ -56,7 +56,7 @@ export function undeliveredSamples({ timelines, windows, placed }: Evidence): re
     const node = placed.find((each) => each.probe === probe)?.node;
     if (node !== undefined && faultOnNode(node, windows) !== undefined)
       return say`Probe "${probe}" ran on ${node}, which a fault hit, so its samples don't count from then on.`;
-    if (!samplesElsewhere(type) || windows[0] === undefined) return [];
+    if (!isSampledElsewhere(type) || windows[0] === undefined) return [];
     const lostMs = lostTime([timeline], windows[0].faultAtMs, timeline.untilMs);
     if (lostMs <= MAX_UNREPORTED_SAMPLES * everyMs) return [];
     return type === SERVICE_PROBE

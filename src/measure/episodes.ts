@@ -24,7 +24,7 @@ export interface Episode extends Outage {
   readonly lostAtMs: number;
 }
 
-export interface EpisodeQuestion {
+export interface EpisodeQuery {
   /** One per probe; all must be up. */
   readonly timelines: readonly Timeline[];
   readonly faultAtMs: number;
@@ -49,7 +49,7 @@ export interface Course {
 }
 
 /** Traces service after a fault, under one interpretation of unsampled time. */
-export function courseOf(question: EpisodeQuestion, reading: Reading): Course {
+export function traceCourse(question: EpisodeQuery, reading: Reading): Course {
   const { timelines, faultAtMs, endMs, holdMs } = question;
   const episodes = toEpisodes(joinOutages(timelines.flatMap((timeline) => outagesWithin(timeline, question, reading))), question);
   if (episodes.at(-1)?.toMs === null) return { episodes, ending: "open" };
@@ -62,7 +62,7 @@ export function courseOf(question: EpisodeQuestion, reading: Reading): Course {
 }
 
 /** A probe's outages that belong to this fault: they follow it and aren't just in-flight requests hit by the next fault. */
-function outagesWithin(timeline: Timeline, question: EpisodeQuestion, reading: Reading): readonly Outage[] {
+function outagesWithin(timeline: Timeline, question: EpisodeQuery, reading: Reading): readonly Outage[] {
   const { faultAtMs, endMs, untilMs: nextFaultMs, holdMs } = question;
   const { unsampled, series, failedDueMs } = timeline;
   const limitMs = outageThresholdMs(series.everyMs);
@@ -102,12 +102,12 @@ function joinOutages(outages: readonly Outage[]): readonly Outage[] {
   for (const outage of outages.toSorted((a, b) => a.fromMs - b.fromMs)) {
     const last = joined.at(-1);
     if (last === undefined || (last.toMs !== null && outage.fromMs > last.toMs)) joined.push(outage);
-    else joined[joined.length - 1] = { ...later(last, outage), fromMs: last.fromMs };
+    else joined[joined.length - 1] = { ...laterOutage(last, outage), fromMs: last.fromMs };
   }
   return joined;
 }
 
-function toEpisodes(outages: readonly Outage[], { faultAtMs, holdMs, joinMs = 0 }: EpisodeQuestion): readonly Episode[] {
+function toEpisodes(outages: readonly Outage[], { faultAtMs, holdMs, joinMs = 0 }: EpisodeQuery): readonly Episode[] {
   const episodes: Episode[] = [];
   for (const outage of outages) {
     const last = episodes.at(-1);
@@ -115,12 +115,12 @@ function toEpisodes(outages: readonly Outage[], { faultAtMs, holdMs, joinMs = 0 
       // Counted from the fault, or from the outage's start if service first held for a full window.
       episodes.push({ ...outage, lostAtMs: outage.fromMs <= faultAtMs + holdMs ? faultAtMs : outage.fromMs });
     } else if (last.toMs === null || outage.fromMs < last.toMs + Math.max(holdMs, joinMs)) {
-      episodes[episodes.length - 1] = { ...later(last, outage), fromMs: last.fromMs, lostAtMs: last.lostAtMs };
+      episodes[episodes.length - 1] = { ...laterOutage(last, outage), fromMs: last.fromMs, lostAtMs: last.lostAtMs };
     } else episodes.push({ ...outage, lostAtMs: outage.fromMs });
   }
   return episodes;
 }
 
-function later(a: Outage, b: Outage): Outage {
+function laterOutage(a: Outage, b: Outage): Outage {
   return a.toMs === null || (b.toMs !== null && a.toMs >= b.toMs) ? a : b;
 }

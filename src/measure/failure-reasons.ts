@@ -4,10 +4,10 @@ import { SAMPLE } from "../core/probe.ts";
 import { REPLICAS_PROBE } from "../core/records/customers.ts";
 import type { ProbeSummary } from "../core/records/record.ts";
 import { formatCount } from "../text/count.ts";
-import { wordOf } from "../text/layout.ts";
+import { lookUpWord } from "../text/layout.ts";
 import { listNames } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
-import { requestsAt, type Series, samplesBetween } from "./series.ts";
+import { type Series, sampleRequests, samplesBetween } from "./series.ts";
 
 const CODE_NAMES: ReadonlyMap<number, string> = new Map(Object.entries(SAMPLE).map(([name, code]) => [code, name]));
 
@@ -36,7 +36,7 @@ export function countFailures(series: Series, fromMs: number, toMs: number): Fai
   const byCode = new Map<number, number>();
   const [first, end] = samplesBetween(series, fromMs, toMs);
   for (let n = first; n < end; n++) {
-    const [, failed] = requestsAt(series, n);
+    const [, failed] = sampleRequests(series, n);
     const own = series.codes[n] ?? SAMPLE.other;
     const code = own === SAMPLE.ok || own === SAMPLE.notSampled ? SAMPLE.other : own;
     if (failed > 0) byCode.set(code, (byCode.get(code) ?? 0) + failed);
@@ -45,7 +45,7 @@ export function countFailures(series: Series, fromMs: number, toMs: number): Fai
 }
 
 export function reasonText(reason: string): Text {
-  return wordOf(REASON_TEXT, reason);
+  return lookUpWord(REASON_TEXT, reason);
 }
 
 /** "timed out ×140, HTTP 503 ×12", the most frequent first. */

@@ -1,6 +1,6 @@
 import { array, assert, constantFrom, property } from "fast-check";
 import { expect, test } from "vitest";
-import { all, type Behaviour, down, held, NOT_SAMPLED, row, samplesOf } from "../../test/support/synthetic-run.ts";
+import { all, type Behaviour, buildSamples, down, heldRequests, NOT_SAMPLED, row } from "../../test/support/synthetic-run.ts";
 import { SAMPLE } from "../core/probe.ts";
 import type { ProbeSummary } from "../core/records/record.ts";
 import { summarizeProbe } from "./gaps.ts";
@@ -11,14 +11,14 @@ import { makeTimeline } from "./timeline.ts";
 function summary(behave: Behaviour, untilMs = 10_000, stalls: readonly Span[] = [], everyMs = 20): ProbeSummary {
   const own = row({ everyMs });
   const collector = collectSeries([own]);
-  collector.add(0, samplesOf(own, untilMs, behave));
+  collector.add(0, buildSamples(own, untilMs, behave));
   const series = collector.build()[0];
   if (series === undefined) throw new Error("no series");
   return summarizeProbe(makeTimeline(series, stalls));
 }
 
 test("requests held through an election and answered late show as a gap between acknowledgements", () => {
-  const seen = summary(held(5000, 6240));
+  const seen = summary(heldRequests(5000, 6240));
   expect(seen).toMatchObject({ failed: 0, availability: 1, firstFailureMs: null });
   expect(seen.longestGap).toEqual({
     valueMs: 1260,
@@ -48,13 +48,13 @@ test("failures are timed by their scheduled start, and the next success by its r
 
 test("a single failed request is a gap, a slow fsync is not", () => {
   expect(summary(down(5000, 5020)).gaps).toHaveLength(1);
-  expect(summary(held(5000, 5450)).gaps).toEqual([]);
-  expect(summary(held(5000, 5700)).gaps).toHaveLength(1);
+  expect(summary(heldRequests(5000, 5450)).gaps).toEqual([]);
+  expect(summary(heldRequests(5000, 5700)).gaps).toHaveLength(1);
 });
 
 test("at a slow rate a pause counts only beyond five periods", () => {
-  expect(summary(held(5000, 5700), 10_000, [], 200).gaps).toEqual([]);
-  expect(summary(held(5000, 5900), 10_000, [], 200).gaps).toHaveLength(1);
+  expect(summary(heldRequests(5000, 5700), 10_000, [], 200).gaps).toEqual([]);
+  expect(summary(heldRequests(5000, 5900), 10_000, [], 200).gaps).toHaveLength(1);
 });
 
 test("an outage that lasts to the end of sampling is open", () => {
@@ -80,7 +80,7 @@ test("one slow response among fast ones is not a gap", () => {
 });
 
 test("responses delayed by a runner stall are not an outage", () => {
-  expect(summary(held(5000, 6000), 10_000, [{ fromMs: 5000, toMs: 6000 }]).gaps).toEqual([]);
+  expect(summary(heldRequests(5000, 6000), 10_000, [{ fromMs: 5000, toMs: 6000 }]).gaps).toEqual([]);
 });
 
 test("a stall inside an outage widens its lower bound and nothing else", () => {
@@ -94,7 +94,7 @@ test("a stall inside an outage widens its lower bound and nothing else", () => {
 });
 
 test("a slow first connection is not an outage, but failures at the start are", () => {
-  expect(summary(held(0, 700)).gaps).toEqual([]);
+  expect(summary(heldRequests(0, 700)).gaps).toEqual([]);
   expect(summary(down(0, 400)).gaps).toEqual([{ fromMs: 0, toMs: 402, durationMs: 402, notSampledMs: 0, failedShots: 20 }]);
 });
 
@@ -117,10 +117,10 @@ test("percentiles are latencies of actual requests", () => {
 test('the "any" row stays up while one endpoint is paused', () => {
   const rows = [row({ endpoint: "m1" }), row({ row: 1, endpoint: "m2" })];
   const collector = collectSeries(rows);
-  collector.add(0, samplesOf(row(), 10_000, down(5000, 8000)));
+  collector.add(0, buildSamples(row(), 10_000, down(5000, 8000)));
   collector.add(
     1,
-    samplesOf(row(), 10_000, () => 4),
+    buildSamples(row(), 10_000, () => 4),
   );
   const any = anySeries(collector.build());
   if (any === null) throw new Error("no rows");

@@ -4,15 +4,15 @@ import { tallyRequests } from "./availability.ts";
 import { countFailures } from "./failure-reasons.ts";
 import { sparedAfterMs } from "./series.ts";
 import { makeStrip } from "./strip.ts";
-import { type Timeline, tidy } from "./timeline.ts";
+import { roundMs, type Timeline } from "./timeline.ts";
 
 const MAX_GAPS = 100;
 
 /** Summarizes one row: counts, the longest gap without a success, outages, latency and the strip to draw. */
 export function summarizeProbe(timeline: Timeline): ProbeSummary {
   const { series, outages, failedDueMs } = timeline;
-  const whole = [Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY] as const;
-  const { ok, failed, notSampled } = tallyRequests(series, ...whole);
+  const allTime = [Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY] as const;
+  const { ok, failed, notSampled } = tallyRequests(series, ...allTime);
   const sampled = ok + failed;
   return {
     probe: series.probe,
@@ -23,14 +23,14 @@ export function summarizeProbe(timeline: Timeline): ProbeSummary {
     shots: sampled + notSampled,
     ok,
     failed,
-    failuresBy: countFailures(series, ...whole),
+    failuresBy: countFailures(series, ...allTime),
     notSampled,
     firstFailureMs: tidyOrNull(failedDueMs[0]),
     lastFailureMs: tidyOrNull(failedDueMs.at(-1)),
     firstSuccessAfterMs: firstSuccessAfterFailures(timeline),
     longestGap: longestGap(timeline),
     gaps: outages.toSorted((a, b) => b.durationMs - a.durationMs || a.fromMs - b.fromMs).slice(0, MAX_GAPS),
-    failedMs: tidy(outages.reduce((sum, gap) => (gap.failedShots > 0 ? sum + Math.max(0, gap.durationMs - gap.notSampledMs) : sum), 0)),
+    failedMs: roundMs(outages.reduce((sum, gap) => (gap.failedShots > 0 ? sum + Math.max(0, gap.durationMs - gap.notSampledMs) : sum), 0)),
     availability: sampled === 0 ? null : ok / sampled,
     latencyMs: latency(timeline),
     strip: makeStrip(timeline),
@@ -40,9 +40,9 @@ export function summarizeProbe(timeline: Timeline): ProbeSummary {
 /** A duration between two samples. The true value is at most one interval longer, or shorter by up to one interval plus the unsampled time. */
 export function measuredGap(valueMs: number, everyMs: number, notSampledMs: number): Measured {
   return {
-    valueMs: tidy(valueMs),
-    lowMs: tidy(Math.max(0, valueMs - everyMs - notSampledMs)),
-    highMs: tidy(valueMs + everyMs),
+    valueMs: roundMs(valueMs),
+    lowMs: roundMs(Math.max(0, valueMs - everyMs - notSampledMs)),
+    highMs: roundMs(valueMs + everyMs),
     resolutionMs: everyMs,
   };
 }
@@ -63,7 +63,7 @@ function firstSuccessAfterFailures({ series, failedDueMs }: Timeline): number | 
     if (dueMs <= lastFailedMs) break;
     if (series.codes[n] === SAMPLE.ok) first = Math.min(first, dueMs + (series.latenciesMs[n] ?? 0));
   }
-  return Number.isFinite(first) ? tidy(first) : null;
+  return Number.isFinite(first) ? roundMs(first) : null;
 }
 
 function latency({ series, acksMs }: Timeline): ProbeSummary["latencyMs"] {
@@ -74,10 +74,10 @@ function latency({ series, acksMs }: Timeline): ProbeSummary["latencyMs"] {
   for (let n = 0; n < series.count; n++) if (series.codes[n] === SAMPLE.ok) sorted[filled++] = answeredInMs[n] ?? 0;
   sorted.sort();
   // Nearest rank, so the result is the latency of an actual request.
-  const rank = (share: number): number => tidy(sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? 0);
+  const rank = (share: number): number => roundMs(sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? 0);
   return { p50: rank(0.5), p99: rank(0.99), max: rank(1) };
 }
 
 function tidyOrNull(ms: number | undefined): number | null {
-  return ms === undefined ? null : tidy(ms);
+  return ms === undefined ? null : roundMs(ms);
 }

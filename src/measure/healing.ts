@@ -1,11 +1,11 @@
 // Judges steps with `healsWithin`: whether something else ended the fault in time.
 import type { Verdict } from "../core/outcome.ts";
 import { recordedText } from "../core/records/recorded.ts";
-import { known } from "../text/layout.ts";
+import { storedEnglish } from "../text/layout.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import type { Collected, StepFacts } from "./fold/collect.ts";
-import { injectedAt } from "./fold/steps.ts";
+import { injectionTime } from "./fold/steps.ts";
 
 /** The runner polls once a second, and each poll takes time. */
 const RESOLUTION_MS = 1500;
@@ -18,9 +18,9 @@ export function healingReasons({ steps }: Collected, wanted: Verdict): readonly 
 function judgeHealing(step: StepFacts): { readonly verdict: Verdict; readonly because: Text } | null {
   const { intent, effect, finished, endedEarly } = step;
   if (intent?.healsWithinMs === undefined || effect?.proved !== true || finished?.ok !== true) return null;
-  const [name, limit] = [known(intent.name), formatDuration(intent.healsWithinMs)];
+  const [name, limit] = [storedEnglish(intent.name), formatDuration(intent.healsWithinMs)];
   if (endedEarly === undefined) return { verdict: "missed", because: say`The fault of "${name}" did not heal within ${limit}.` };
-  const tookMs = endedEarly.atMs - (injectedAt(step) ?? 0);
+  const tookMs = endedEarly.atMs - (injectionTime(step) ?? 0);
   const lateMs = tookMs - intent.healsWithinMs;
   if (lateMs > 0 && lateMs <= RESOLUTION_MS)
     return { verdict: "inconclusive", because: say`The fault of "${name}" healed too close to its limit of ${limit} to judge.` };

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { inEnglish } from "../../test/support/printed-run.ts";
-import { all, type Behaviour, down, FAILED, held, NOT_SAMPLED, row, samplesOf } from "../../test/support/synthetic-run.ts";
+import { all, type Behaviour, buildSamples, down, FAILED, heldRequests, NOT_SAMPLED, row } from "../../test/support/synthetic-run.ts";
 import type { ProbeRow } from "../core/records/event.ts";
-import { type HoldAnswer, judgeHold } from "./hold.ts";
+import { type HoldResult, judgeHold } from "./hold.ts";
 import { collectSeries } from "./series.ts";
 import type { Span } from "./spans.ts";
 import { makeTimeline, type Timeline } from "./timeline.ts";
@@ -17,14 +17,14 @@ interface Given {
 function timeline({ behave, row: over, stalls = [], untilMs = 40_000 }: Given): Timeline {
   const own = row(over);
   const collector = collectSeries([own]);
-  collector.add(0, samplesOf(own, untilMs, behave));
+  collector.add(0, buildSamples(own, untilMs, behave));
   const series = collector.build()[0];
   if (series === undefined) throw new Error("no series");
   return makeTimeline(series, stalls);
 }
 
 /** Fault at 10 s, hold window 5 s. */
-function answer(given: Given | readonly Given[], nextFaultMs = Number.POSITIVE_INFINITY): HoldAnswer {
+function answer(given: Given | readonly Given[], nextFaultMs = Number.POSITIVE_INFINITY): HoldResult {
   const timelines = "behave" in given ? [timeline(given)] : given.map(timeline);
   return inEnglish(judgeHold({ timelines, faultAtMs: 10_000, untilMs: nextFaultMs, holdMs: 5000 }));
 }
@@ -34,7 +34,7 @@ function stall(fromMs: number, toMs: number): Pick<Given, "stalls"> & { readonly
 }
 
 test("with requests held through an election, recovery is the first response, not the first successful request's start", () => {
-  expect(answer({ behave: held(10_000, 11_240) })).toMatchObject({
+  expect(answer({ behave: heldRequests(10_000, 11_240) })).toMatchObject({
     kind: "restored",
     measured: { valueMs: 1242, lowMs: 1222, highMs: 1262, resolutionMs: 20 },
     longest: { fromMs: 10_000, isOnly: true },
@@ -43,7 +43,7 @@ test("with requests held through an election, recovery is the first response, no
 });
 
 test("some requests fail at their deadline, later ones are answered late: the first answer counts", () => {
-  expect(answer({ behave: held(10_000, 12_000, 1000) })).toMatchObject({ kind: "restored", measured: { valueMs: 2002 } });
+  expect(answer({ behave: heldRequests(10_000, 12_000, 1000) })).toMatchObject({ kind: "restored", measured: { valueMs: 2002 } });
 });
 
 test("the lower bound is when the first good request was sent, unless the outage held that request", () => {
@@ -51,13 +51,16 @@ test("the lower bound is when the first good request was sent, unless the outage
     judgeHold({ timelines: [timeline({ behave })], faultAtMs: 10_000, untilMs: Number.POSITIVE_INFINITY, holdMs: 5000, ...rule });
   const slow: Behaviour = (dueMs) => (dueMs >= 10_000 && dueMs < 12_000 ? FAILED : 70);
   expect(judged(slow, { requestTime: true })).toMatchObject({ measured: { valueMs: 2070, lowMs: 1980 } });
-  expect(judged(held(10_000, 12_000, 1000), { requestTime: true })).toMatchObject({ measured: { valueMs: 2002, lowMs: 1982 } });
+  expect(judged(heldRequests(10_000, 12_000, 1000), { requestTime: true })).toMatchObject({ measured: { valueMs: 2002, lowMs: 1982 } });
   // Stored runs keep their bounds.
   expect(judged(slow, {})).toMatchObject({ measured: { valueMs: 2070, lowMs: 2050 } });
 });
 
 test("pauses below the noise threshold count as never lost, bounded by the longest pause", () => {
-  expect(answer({ behave: held(10_000, 10_120) })).toMatchObject({ kind: "neverLost", measured: { valueMs: 140, lowMs: 0, highMs: 160 } });
+  expect(answer({ behave: heldRequests(10_000, 10_120) })).toMatchObject({
+    kind: "neverLost",
+    measured: { valueMs: 140, lowMs: 0, highMs: 160 },
+  });
 });
 
 test("an outage before the fault is not attributed to it", () => {
@@ -74,7 +77,7 @@ test("a blip inside the hold window restarts the window", () => {
     measured: { valueMs: 5022 },
     atMs: 15_022,
   });
-  expect(answer({ behave: all(down(10_000, 11_000), held(15_000, 15_600)) })).toMatchObject({
+  expect(answer({ behave: all(down(10_000, 11_000), heldRequests(15_000, 15_600)) })).toMatchObject({
     kind: "restored",
     measured: { valueMs: 5602 },
   });
@@ -158,7 +161,7 @@ test("probes that fail less than a hold window apart are one outage", () => {
 
 test("a runner stall inside the outage widens the lower bound, but not below the last failed request", () => {
   const { behave, stalls = [] } = stall(10_500, 11_000);
-  expect(answer({ behave: all(behave, held(10_000, 12_000)), stalls })).toMatchObject({
+  expect(answer({ behave: all(behave, heldRequests(10_000, 12_000)), stalls })).toMatchObject({
     measured: { valueMs: 2002, lowMs: 1482, highMs: 2022 },
   });
   expect(answer({ behave: all(behave, down(10_000, 12_000)), stalls })).toMatchObject({ measured: { valueMs: 2002, lowMs: 1980 } });
@@ -177,7 +180,7 @@ test("a stall alone is not an outage, but bounds what could have been missed", (
 
 test("a long stall may hide another interruption, which needs a hold window of its own", () => {
   const { behave, stalls = [] } = stall(34_000, 36_000);
-  const untilMs = (end: number): HoldAnswer => answer({ behave: all(behave, down(10_000, 31_500)), stalls, untilMs: end });
+  const untilMs = (end: number): HoldResult => answer({ behave: all(behave, down(10_000, 31_500)), stalls, untilMs: end });
   expect(untilMs(40_000)).toMatchObject({ kind: "notRestored", backAtEnd: true, atLeastMs: 21_482, lostMs: 2000 });
   expect(untilMs(41_100)).toMatchObject({ kind: "restored", measured: { valueMs: 21_502, highMs: 26_022 } });
 });
@@ -185,7 +188,10 @@ test("a long stall may hide another interruption, which needs a hold window of i
 test("a stretch that is too short to hide an interruption changes nothing", () => {
   const often: Behaviour = (dueMs) => (dueMs % 500 < 400 ? NOT_SAMPLED : 2);
   // Too little of this outage was sampled to be sure of it, so its length is only a bound.
-  expect(answer({ behave: all(often, held(10_000, 11_240)) })).toMatchObject({ kind: "unclear", measured: { lowMs: 0, highMs: 1280 } });
+  expect(answer({ behave: all(often, heldRequests(10_000, 11_240)) })).toMatchObject({
+    kind: "unclear",
+    measured: { lowMs: 0, highMs: 1280 },
+  });
   expect(answer({ behave: often })).toMatchObject({ kind: "neverLost", measured: { highMs: 440 } });
 });
 

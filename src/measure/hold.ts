@@ -5,20 +5,20 @@ import type { Measured } from "../core/records/record.ts";
 import { listNames } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import { type Course, courseOf, type Episode, type EpisodeQuestion } from "./episodes.ts";
+import { type Course, type Episode, type EpisodeQuery, traceCourse } from "./episodes.ts";
 import { quotedList } from "./fold/words.ts";
 import { codesBetween, sparedAfterMs } from "./series.ts";
 import { firstIndex, mergeSpans, overlapMs, type Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
-import { lostTime, type Timeline, tidy } from "./timeline.ts";
+import { lostTime, roundMs, type Timeline } from "./timeline.ts";
 
 /** Maximum number of interruptions listed individually. */
 const MAX_LISTED = 4;
 
-export type HoldQuestion = Omit<EpisodeQuestion, "endMs">;
+export type HoldQuery = Omit<EpisodeQuery, "endMs">;
 
 /** `lostMs` is the unsampled time after the fault if that limits the result, otherwise 0. */
-export type HoldAnswer = { readonly lostMs: number } & HoldFinding;
+export type HoldResult = { readonly lostMs: number } & HoldFinding;
 
 type HoldFinding =
   | {
@@ -52,8 +52,8 @@ export interface Interruption {
   readonly isOnly: boolean;
 }
 
-interface Found {
-  readonly question: EpisodeQuestion;
+interface HoldContext {
+  readonly question: EpisodeQuery;
   /** Lower bound of the downtime. */
   readonly leastMs: number;
   readonly unsampled: readonly Span[];
@@ -64,19 +64,19 @@ interface Found {
  * Finds when all probes had recovered for good after a fault, and the longest interruption until then. Unsampled time counts as down in `highMs`; if
  * that leaves no upper bound, service is not known to be restored.
  */
-export function judgeHold(asked: HoldQuestion): HoldAnswer {
+export function judgeHold(asked: HoldQuery): HoldResult {
   const { timelines, faultAtMs, holdMs, untilMs } = asked;
   const unmeasured = whyNotMeasured(asked);
   if (unmeasured !== null) return { kind: "notMeasured", ...unmeasured };
   const endMs = Math.min(untilMs, ...timelines.map((timeline) => Math.max(timeline.untilMs, timeline.acksMs.at(-1) ?? 0)));
-  const question: EpisodeQuestion = { ...asked, endMs };
+  const question: EpisodeQuery = { ...asked, endMs };
   const names = quotedList(timelines.map(({ series }) => series.probe));
-  const leastMs = leastLoss(question);
+  const leastMs = minDowntime(question);
   const cut = Number.isFinite(untilMs) && endMs === untilMs ? say`the next fault came` : say`sampling ended`;
-  const seen = courseOf(question, "seen");
+  const seen = traceCourse(question, "seen");
   const [first, last] = [seen.episodes[0], seen.episodes.at(-1)];
   if (last?.toMs === null) {
-    const why = say`${names} failed from ${after(last.fromMs, faultAtMs)} and had not come back when ${cut} ${formatDuration(endMs - faultAtMs)} after the fault`;
+    const why = say`${names} failed from ${describeOffset(last.fromMs, faultAtMs)} and had not come back when ${cut} ${formatDuration(endMs - faultAtMs)} after the fault`;
     return { kind: "notRestored", atLeastMs: leastMs, backAtEnd: false, lostMs: 0, why };
   }
   if (seen.ending !== "held") {
@@ -87,20 +87,20 @@ export function judgeHold(asked: HoldQuestion): HoldAnswer {
         why: say`${cut} ${formatDuration(endMs - faultAtMs)} after the fault, before the hold window of ${formatDuration(holdMs)} was over`,
       };
     }
-    const why = say`${names} succeeded again ${after(first.toMs ?? endMs, faultAtMs)}, but ${cut} before that had held for ${formatDuration(holdMs)}`;
+    const why = say`${names} succeeded again ${describeOffset(first.toMs ?? endMs, faultAtMs)}, but ${cut} before that had held for ${formatDuration(holdMs)}`;
     return { kind: "notRestored", atLeastMs: leastMs, backAtEnd: true, lostMs: 0, why };
   }
   const unsampled = mergeSpans(timelines.flatMap((timeline) => timeline.unsampled));
-  return bounded({ question, leastMs, unsampled, names }, seen, courseOf(question, "worst"));
+  return boundDowntime({ question, leastMs, unsampled, names }, seen, traceCourse(question, "worst"));
 }
 
 /** Computes the worst-case downtime of a service that held in all samples. */
-function bounded(found: Found, seen: Course, worst: Course): HoldAnswer {
+function boundDowntime(found: HoldContext, seen: Course, worst: Course): HoldResult {
   const { question, leastMs, names } = found;
   const { faultAtMs, endMs, holdMs } = question;
   const lostMs = lostTime(question.timelines, faultAtMs, endMs);
   const lost = formatDuration(lostMs);
-  const mostMs = longestAtWorst(found, worst);
+  const mostMs = maxDowntime(found, worst);
   if (seen.episodes.length === 0) {
     const { valueMs, highMs, resolutionMs } = longestPause(question);
     if (worst.ending !== "held")
@@ -109,7 +109,7 @@ function bounded(found: Found, seen: Course, worst: Course): HoldAnswer {
         lostMs,
         why: say`no interruption of ${names} was seen, but one could have lasted to the end: ${lost} were not sampled`,
       };
-    const measured: Measured = { valueMs, lowMs: 0, highMs: tidy(Math.max(highMs, mostMs)), resolutionMs };
+    const measured: Measured = { valueMs, lowMs: 0, highMs: roundMs(Math.max(highMs, mostMs)), resolutionMs };
     if (worst.episodes.length > 0)
       return {
         kind: "unclear",
@@ -124,22 +124,22 @@ function bounded(found: Found, seen: Course, worst: Course): HoldAnswer {
       why: say`no request of ${names} failed and no pause between answers was longer than ${formatDuration(valueMs)}`,
     };
   }
-  const longest = seen.episodes.toSorted((a, b) => timeAway(b, endMs) + b.everyMs - (timeAway(a, endMs) + a.everyMs))[0];
+  const longest = seen.episodes.toSorted((a, b) => downtimeMs(b, endMs) + b.everyMs - (downtimeMs(a, endMs) + a.everyMs))[0];
   if (longest === undefined) return { kind: "notMeasured", lostMs: 0, why: say`no outage` };
   const { lostAtMs, everyMs } = longest;
   const atMs = longest.toMs ?? endMs;
   if (worst.ending !== "held") {
-    const why = say`${names} succeeded again ${after(atMs, faultAtMs)}, but ${lost} were not sampled since the fault, so it is unknown whether that held for ${formatDuration(holdMs)}`;
+    const why = say`${names} succeeded again ${describeOffset(atMs, faultAtMs)}, but ${lost} were not sampled since the fault, so it is unknown whether that held for ${formatDuration(holdMs)}`;
     return { kind: "notRestored", atLeastMs: leastMs, backAtEnd: true, lostMs, why };
   }
-  const valueMs = tidy(atMs - lostAtMs);
-  const measured = { valueMs, lowMs: leastMs, highMs: tidy(Math.max(valueMs + everyMs, mostMs)), resolutionMs: everyMs };
+  const valueMs = roundMs(atMs - lostAtMs);
+  const measured = { valueMs, lowMs: leastMs, highMs: roundMs(Math.max(valueMs + everyMs, mostMs)), resolutionMs: everyMs };
   const last = seen.episodes.at(-1) ?? longest;
   const isOnly = last === longest && lostAtMs === faultAtMs;
   return {
     kind: "restored",
     measured: isOnly ? measured : lastReturn(found, last, worst),
-    atMs: tidy(last.toMs ?? endMs),
+    atMs: roundMs(last.toMs ?? endMs),
     longest: { measured, fromMs: lostAtMs, isOnly: seen.episodes.length === 1 },
     lostMs,
     why: whyRestored(found, seen.episodes),
@@ -147,7 +147,7 @@ function bounded(found: Found, seen: Course, worst: Course): HoldAnswer {
 }
 
 /** Time from the fault to the end of the last interruption, which may extend into unsampled time right after it. */
-function lastReturn({ question, unsampled }: Found, { lostAtMs, toMs, everyMs }: Episode, worst: Course): Measured {
+function lastReturn({ question, unsampled }: HoldContext, { lostAtMs, toMs, everyMs }: Episode, worst: Course): Measured {
   const { faultAtMs, endMs, timelines } = question;
   const atMs = toMs ?? endMs;
   const unseenMs = everyMs + requestMs(question, atMs, everyMs) + overlapMs(unsampled, lostAtMs, atMs);
@@ -155,33 +155,35 @@ function lastReturn({ question, unsampled }: Found, { lostAtMs, toMs, everyMs }:
   const around = worst.episodes.find((episode) => episode.lostAtMs <= atMs && (episode.toMs ?? endMs) >= atMs);
   const most = Math.max(atMs, around?.toMs ?? atMs) + everyMs;
   return {
-    valueMs: tidy(atMs - faultAtMs),
-    lowMs: tidy(Math.max(0, Math.min(least, atMs) - faultAtMs)),
-    highMs: tidy(most - faultAtMs),
+    valueMs: roundMs(atMs - faultAtMs),
+    lowMs: roundMs(Math.max(0, Math.min(least, atMs) - faultAtMs)),
+    highMs: roundMs(most - faultAtMs),
     resolutionMs: everyMs,
   };
 }
 
-function timeAway({ lostAtMs, toMs }: Episode, endMs: number): number {
+function downtimeMs({ lostAtMs, toMs }: Episode, endMs: number): number {
   return (toMs ?? endMs) - lostAtMs;
 }
 
-function longestAtWorst({ question: { timelines, endMs }, unsampled }: Found, { episodes }: Course): number {
+function maxDowntime({ question: { timelines, endMs }, unsampled }: HoldContext, { episodes }: Course): number {
   const coarsestMs = Math.max(...timelines.map(({ series }) => series.everyMs));
   const times = episodes.map((episode) => {
     // With unsampled time, it is unknown which probe recovered last.
     const isKnown = overlapMs(unsampled, episode.lostAtMs, episode.toMs ?? endMs) === 0;
-    return timeAway(episode, endMs) + (isKnown ? episode.everyMs : coarsestMs);
+    return downtimeMs(episode, endMs) + (isKnown ? episode.everyMs : coarsestMs);
   });
   return Math.max(0, ...times);
 }
 
-function whyRestored({ question: { faultAtMs, endMs, holdMs }, names }: Found, episodes: readonly Episode[]): Text {
+function whyRestored({ question: { faultAtMs, endMs, holdMs }, names }: HoldContext, episodes: readonly Episode[]): Text {
   const returnedMs = episodes.at(-1)?.toMs ?? endMs;
   const why =
     returnedMs + holdMs <= endMs ? say`${names} held for ${formatDuration(holdMs)} from then on` : say`${names} held until sampling ended`;
   if (episodes.length === 1 && episodes[0]?.lostAtMs === faultAtMs) return why;
-  const listed = episodes.map((one) => say`${formatDuration(tidy(timeAway(one, endMs)))} from ${after(one.lostAtMs, faultAtMs)}`);
+  const listed = episodes.map(
+    (one) => say`${formatDuration(roundMs(downtimeMs(one, endMs)))} from ${describeOffset(one.lostAtMs, faultAtMs)}`,
+  );
   const shown = listNames(listed.slice(0, MAX_LISTED));
   if (episodes.length === 1) return say`${why}; interrupted for ${shown}`;
   const outages = listed.length > MAX_LISTED ? say`${shown} and ${listed.length - MAX_LISTED} more{@times}` : shown;
@@ -189,9 +191,9 @@ function whyRestored({ question: { faultAtMs, endMs, holdMs }, names }: Found, e
 }
 
 /** Lower bound of the downtime. Unsampled time may have been healthy, but not before the last failed request. */
-function leastLoss(question: EpisodeQuestion): number {
+function minDowntime(question: EpisodeQuery): number {
   const unsampled = mergeSpans(question.timelines.flatMap((timeline) => timeline.unsampled));
-  const times = courseOf(question, "best").episodes.map(({ lostAtMs, toMs, everyMs }) => {
+  const times = traceCourse(question, "best").episodes.map(({ lostAtMs, toMs, everyMs }) => {
     const atMs = toMs ?? question.endMs;
     const failedMs = lastFailureMs(question.timelines, atMs) ?? lostAtMs;
     // An outage that did not start with the fault may have begun as late as the next request sent.
@@ -200,14 +202,14 @@ function leastLoss(question: EpisodeQuestion): number {
     const unseenMs = everyMs + requestMs(question, atMs, everyMs) + sparedMs + overlapMs(unsampled, lostAtMs, atMs);
     return Math.max(atMs - lostAtMs - unseenMs, failedMs - lostAtMs);
   });
-  return tidy(Math.max(0, ...times));
+  return roundMs(Math.max(0, ...times));
 }
 
 /**
  * Latency of the first good request after failures, since service may have been back when it was sent. 0 if it took so long that the outage itself
  * must have held it.
  */
-function requestMs({ timelines, requestTime }: EpisodeQuestion, answeredMs: number, everyMs: number): number {
+function requestMs({ timelines, requestTime }: EpisodeQuery, answeredMs: number, everyMs: number): number {
   const failedMs = requestTime === true ? lastFailureMs(timelines, answeredMs) : null;
   const tookMs = failedMs === null ? 0 : answeredMs - failedMs - everyMs;
   return tookMs > 0 && tookMs <= outageThresholdMs(everyMs) ? tookMs : 0;
@@ -221,21 +223,21 @@ function lastFailureMs(timelines: readonly Timeline[], beforeMs: number): number
   return last.length === 0 ? null : Math.max(...last);
 }
 
-function whyNotMeasured({ timelines, faultAtMs, untilMs }: HoldQuestion): { readonly lostMs: number; readonly why: Text } | null {
+function whyNotMeasured({ timelines, faultAtMs, untilMs }: HoldQuery): { readonly lostMs: number; readonly why: Text } | null {
   if (timelines.length === 0) return { lostMs: 0, why: say`no probe measured it` };
   for (const timeline of timelines) {
     const { probe } = timeline.series;
     const endMs = Math.min(untilMs, timeline.untilMs);
     if (endMs <= faultAtMs) return { lostMs: 0, why: say`probe "${probe}" has no samples after the fault` };
     if (codesBetween(timeline.series, faultAtMs, endMs).every((code) => code === SAMPLE.notSampled))
-      return { lostMs: tidy(endMs - faultAtMs), why: say`probe "${probe}" was not sampled after the fault` };
+      return { lostMs: roundMs(endMs - faultAtMs), why: say`probe "${probe}" was not sampled after the fault` };
     if (timeline.acksMs.length === 0) return { lostMs: 0, why: say`probe "${probe}" never succeeded, not even before the fault` };
   }
   return null;
 }
 
 /** Longest time between two responses after the fault, without and with unsampled time. */
-function longestPause({ timelines, faultAtMs, endMs }: EpisodeQuestion): Omit<Measured, "lowMs"> {
+function longestPause({ timelines, faultAtMs, endMs }: EpisodeQuery): Omit<Measured, "lowMs"> {
   let value = 0;
   let high = 0;
   let resolutionMs = 0;
@@ -253,10 +255,10 @@ function longestPause({ timelines, faultAtMs, endMs }: EpisodeQuestion): Omit<Me
     }
     resolutionMs = Math.max(resolutionMs, series.everyMs);
   }
-  return { valueMs: tidy(value), highMs: tidy(high + resolutionMs), resolutionMs };
+  return { valueMs: roundMs(value), highMs: roundMs(high + resolutionMs), resolutionMs };
 }
 
-function after(ms: number, faultAtMs: number): Text {
-  const sinceMs = tidy(ms - faultAtMs);
+function describeOffset(ms: number, faultAtMs: number): Text {
+  const sinceMs = roundMs(ms - faultAtMs);
   return sinceMs <= 0 ? say`the fault on` : say`${formatDuration(sinceMs)} after the fault`;
 }

@@ -1,7 +1,7 @@
 // Names the layer that a probe measures. Pod status is "replicas"; "service" is reserved for the application wherever that was probed.
 
 import { isLedgerProbe } from "../core/data/data-ledger.ts";
-import { asksApplication, REPLICAS_PROBE } from "../core/records/customers.ts";
+import { isApplicationProbe, REPLICAS_PROBE } from "../core/records/customers.ts";
 import type { MeasuredSubject } from "../core/records/record.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { type Evidence, type FaultWindow, findRecovery, pickTimelines } from "./recovery.ts";
@@ -17,19 +17,19 @@ const FORWARDED_TYPES: ReadonlySet<string> = new Set(["postgres-ledger", "mysql-
 export const LAYERS = ["application", "replicas", "api", "other"] as const;
 export type Layer = (typeof LAYERS)[number];
 
-export function layerOf(type: string): Layer {
-  if (asksApplication(type)) return "application";
+export function classifyProbe(type: string): Layer {
+  if (isApplicationProbe(type)) return "application";
   if (type === REPLICAS_PROBE) return "replicas";
   return API_TYPES.has(type) ? "api" : "other";
 }
 
-export function timelinesOf({ timelines }: Evidence, layer: Layer): readonly Timeline[] {
-  return [...timelines.values()].filter(({ series }) => layerOf(series.type) === layer);
+export function layerTimelines({ timelines }: Evidence, layer: Layer): readonly Timeline[] {
+  return [...timelines.values()].filter(({ series }) => classifyProbe(series.type) === layer);
 }
 
 /** Application timelines, except those that never succeeded and so measured nothing. */
 export function applicationTimelines(evidence: Evidence): readonly Timeline[] {
-  return timelinesOf(evidence, "application").filter(({ acksMs, failedDueMs }) => acksMs.length > 0 || failedDueMs.length === 0);
+  return layerTimelines(evidence, "application").filter(({ acksMs, failedDueMs }) => acksMs.length > 0 || failedDueMs.length === 0);
 }
 
 export interface Measurer {
@@ -45,11 +45,11 @@ export function findMeasurer(window: FaultWindow, probes: readonly string[], evi
   const interrupted = timelines.filter(isInterrupted);
   const deciding = interrupted.length > 0 ? interrupted : timelines;
   const named = { probes: deciding.map(({ series }) => series.probe) };
-  const layers = new Set(deciding.map(({ series }) => layerOf(series.type)));
+  const layers = new Set(deciding.map(({ series }) => classifyProbe(series.type)));
   const isOnly = (layer: Layer): boolean => layers.size === 1 && layers.has(layer);
   const application = applicationTimelines(evidence);
   if (isOnly("replicas")) return { ...named, subject: "replicas" };
-  if (application.length > 0 || timelinesOf(evidence, "replicas").length > 0) {
+  if (application.length > 0 || layerTimelines(evidence, "replicas").length > 0) {
     if (isOnly("api")) return { ...named, subject: "api" };
     const isService =
       application.length === 0
@@ -77,12 +77,14 @@ export function apiDetours(evidence: Evidence): readonly Text[] {
 function failuresWithApi({ series: { type, deadlineMs }, failedDueMs }: Timeline, evidence: Evidence): number {
   if (type !== PROXIED_TYPE && !FORWARDED_TYPES.has(type)) return 0;
   const down = mergeSpans(
-    timelinesOf(evidence, "api").flatMap(({ outages, untilMs }) => outages.map(({ fromMs, toMs }) => ({ fromMs, toMs: toMs ?? untilMs }))),
+    layerTimelines(evidence, "api").flatMap(({ outages, untilMs }) =>
+      outages.map(({ fromMs, toMs }) => ({ fromMs, toMs: toMs ?? untilMs })),
+    ),
   );
   return failedDueMs.filter((dueMs) => overlapMs(down, dueMs, dueMs + deadlineMs) > 0).length;
 }
 
 /** Whether any probe sent requests to the user's workloads, by any route. */
 export function reachedApplication({ timelines }: Evidence): boolean {
-  return [...timelines.values()].some(({ series: { type } }) => asksApplication(type) || type === PROXIED_TYPE || isLedgerProbe(type));
+  return [...timelines.values()].some(({ series: { type } }) => isApplicationProbe(type) || type === PROXIED_TYPE || isLedgerProbe(type));
 }

@@ -1,6 +1,6 @@
 // Spans of etcd leadership and lease ownership, built from the observed changes.
 
-import { factsOf } from "../core/operations/index.ts";
+import { opFacts } from "../core/operations/index.ts";
 import type { Act, RunEvent } from "../core/records/event.ts";
 import type { LeaderLine, LeaderSpan } from "../core/records/record.ts";
 import { groupBy } from "../util/group-by.ts";
@@ -16,18 +16,18 @@ export interface Downed {
 
 /** One line for etcd and each lease. The last sighting of a killed run covers only its own instant. */
 export function leaderLines(sightings: readonly Sighting[], downed: readonly Downed[]): readonly LeaderLine[] {
-  return [...groupBy(sightings, ({ of }) => of)].map(([of, seen]) => ({ of, spans: spansOf(seen, of === "etcd" ? downed : []) }));
+  return [...groupBy(sightings, ({ of }) => of)].map(([of, seen]) => ({ of, spans: leaderSpans(seen, of === "etcd" ? downed : []) }));
 }
 
 /** Members that a run's operations took down. */
-export function downedBy(acts: readonly Act[]): readonly Downed[] {
+export function downedMembers(acts: readonly Act[]): readonly Downed[] {
   return acts.flatMap(({ op, startedAtMs, tookMs }) => {
-    const member = factsOf(op).downs?.(op) ?? null;
+    const member = opFacts(op).downs?.(op) ?? null;
     return member === null ? [] : [{ member, atMs: startedAtMs + tookMs }];
   });
 }
 
-function spansOf(seen: readonly Sighting[], downed: readonly Downed[]): readonly LeaderSpan[] {
+function leaderSpans(seen: readonly Sighting[], downed: readonly Downed[]): readonly LeaderSpan[] {
   return seen.flatMap(({ of, holder, term, atMs }, index): readonly LeaderSpan[] => {
     // No term means that the member itself did not respond, while the others still report it as leader.
     if (holder === null || (of === "etcd" && term === null)) return [];

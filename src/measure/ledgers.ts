@@ -2,7 +2,7 @@
 import { isLedgerProbe, type LedgerCheck } from "../core/data/data-ledger.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import { recordedProblem } from "../core/records/recorded.ts";
-import { continued, sentence } from "../text/layout.ts";
+import { asClause, sentence } from "../text/layout.ts";
 import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import type { Collected } from "./fold/collect.ts";
 
@@ -15,7 +15,7 @@ const REPLICATION = {
   asynchronous: say`no synchronous replica`,
 };
 
-export function ledgersOf({ rows, ledgers }: Pick<Collected, "rows" | "ledgers">): Ledgers {
+export function ledgersByProbe({ rows, ledgers }: Pick<Collected, "rows" | "ledgers">): Ledgers {
   const probes = rows.filter(({ type }) => isLedgerProbe(type));
   return new Map(probes.map(({ probe }) => [probe, ledgers.find((check) => check.probe === probe) ?? null]));
 }
@@ -30,15 +30,15 @@ export function lostRows(checks: readonly LedgerCheck[]): number {
 }
 
 /** Prefixes a sentence with the ledger's name and its database's replication mode. */
-export function inLedger({ probe, replication }: Pick<LedgerCheck, "probe" | "replication">, text: Text): Text {
+export function ledgerSentence({ probe, replication }: Pick<LedgerCheck, "probe" | "replication">, text: Text): Text {
   const where = replication === null ? say`in "${probe}"` : say`in "${probe}", with ${REPLICATION[replication]}`;
-  return sentence(say`${where}, ${continued(text)}{@scope}`);
+  return sentence(say`${where}, ${asClause(text)}{@scope}`);
 }
 
 export function ledgerFinding(check: LedgerCheck): Text {
   const { complete, acked, lost } = check;
-  if (!complete) return inLedger(check, say`the data check did not finish: ${recordedProblem(check) ?? say`no reason given`}`);
-  return inLedger(
+  if (!complete) return ledgerSentence(check, say`the data check did not finish: ${recordedProblem(check) ?? say`no reason given`}`);
+  return ledgerSentence(
     check,
     lost === 0
       ? say`none of ${counted(acked, "acknowledged write")} was lost`
@@ -47,7 +47,7 @@ export function ledgerFinding(check: LedgerCheck): Text {
 }
 
 /** The first few of "1-40, 52, …". */
-export function someNumbers(numbers: string): string {
+export function truncateRanges(numbers: string): string {
   const ranges = numbers.split(", ", 6);
   return [...ranges.slice(0, 5), ...(ranges.length > 5 ? ["…"] : [])].join(", ");
 }
@@ -55,20 +55,20 @@ export function someNumbers(numbers: string): string {
 export function ledgerFailures({ ledgers }: Collected): readonly Text[] {
   return ledgers.flatMap((check) => {
     const { doubled, reordered, numbers } = check;
-    const twice = say`${counted(doubled, "write")} came back more than once: ${someNumbers(numbers.doubled)}`;
-    const early = say`${counted(reordered, "write")} overtook an earlier one: ${someNumbers(numbers.reordered)}`;
-    return [...(doubled > 0 ? [twice] : []), ...(reordered > 0 ? [early] : [])].map((text) => inLedger(check, text));
+    const twice = say`${counted(doubled, "write")} came back more than once: ${truncateRanges(numbers.doubled)}`;
+    const early = say`${counted(reordered, "write")} overtook an earlier one: ${truncateRanges(numbers.reordered)}`;
+    return [...(doubled > 0 ? [twice] : []), ...(reordered > 0 ? [early] : [])].map((text) => ledgerSentence(check, text));
   });
 }
 
 /** Reasons to doubt a run, from ledgers that no objective judges. */
 export function ledgerDoubts(collected: Collected): readonly Text[] {
-  const all = ledgersOf(collected);
+  const all = ledgersByProbe(collected);
   const rpos = collected.objectives.filter(({ promise }) => promise.kind.startsWith("rpo"));
   return collected.ledgers
     .filter(({ probe, complete, lost }) => (!complete || lost > 0) && !rpos.some((spec) => boundLedgers(spec, all).has(probe)))
     .map((check) => {
       const lost = say`${counted(check.lost, "acknowledged write")} ${oneOrMany(check.lost, "was", "were")} lost, and no objective sets a limit`;
-      return check.complete ? inLedger(check, lost) : ledgerFinding(check);
+      return check.complete ? ledgerSentence(check, lost) : ledgerFinding(check);
     });
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
-import { type Behaviour, crashRun, down, held, row } from "../../test/support/synthetic-run.ts";
+import { type Behaviour, crashRun, down, heldRequests, row } from "../../test/support/synthetic-run.ts";
 import { lifelineType } from "../core/probe.ts";
 import type { RunRecord } from "../core/records/record.ts";
 import { CHINESE } from "../text/languages.ts";
@@ -9,7 +9,7 @@ import { CHINESE } from "../text/languages.ts";
 function fold(registry: Behaviour, text?: typeof CHINESE): RunRecord {
   const lifeline = row({ row: 1, probe: "registry", type: lifelineType("http"), everyMs: 5000, deadlineMs: 5000, t0Ms: 2000 });
   const rows = [
-    { row: row(), behave: held(10_000, 11_240) },
+    { row: row(), behave: heldRequests(10_000, 11_240) },
     { row: lifeline, behave: registry },
   ];
   return printedRun(crashRun({ rows }), { head: "", problem: null, ...(text === undefined ? {} : { language: text }) });

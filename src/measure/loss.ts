@@ -11,7 +11,7 @@ export interface LossSpan {
 }
 
 /** Time in which writes were lost only because the run was still verifying a snapshot it had already taken. */
-export function lostWhileProving({ lostFromMs, lostMs }: SentinelCheck, proofs: readonly Span[]): number {
+export function lostWhileVerifying({ lostFromMs, lostMs }: SentinelCheck, proofs: readonly Span[]): number {
   if (lostFromMs === undefined) return 0;
   return overlapMs(mergeSpans(proofs), lostFromMs, lostFromMs + lostMs);
 }

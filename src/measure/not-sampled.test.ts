@@ -1,10 +1,10 @@
 // A verdict must hold whatever happened during unsampled time.
 import { expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
-import { all, type Behaviour, crashRun, down, held, NOT_SAMPLED, RTO_5S, row } from "../../test/support/synthetic-run.ts";
+import { all, type Behaviour, crashRun, down, heldRequests, NOT_SAMPLED, RTO_5S, row } from "../../test/support/synthetic-run.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { ObjectiveResult } from "../core/records/record.ts";
-import { seeded } from "../util/random.ts";
+import { seededRandom } from "../util/random.ts";
 import type { Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
 
@@ -24,9 +24,9 @@ interface Case {
 
 /** One outage at the fault, a later one in every third case, and up to eight unsampled stretches of up to eight seconds. */
 function makeCase(seed: number): Case {
-  const random = seeded(seed);
+  const random = seededRandom(seed);
   const between = (from: number, to: number): number => Math.round(from + random() * (to - from));
-  const cut = random() < 0.5 ? held : down;
+  const cut = random() < 0.5 ? heldRequests : down;
   const known = [random() < 0.2 ? () => 2 : cut(FAULT_MS, FAULT_MS + between(100, 6000))];
   if (random() < 0.33) {
     const againMs = between(16_000, 30_000);
@@ -42,7 +42,7 @@ function makeCase(seed: number): Case {
     if (random() < 0.2) return () => 2;
     const awayMs = random() < 0.5 ? fromMs : between(fromMs, toMs);
     const backMs = random() < 0.5 ? toMs : between(awayMs, toMs);
-    return backMs - awayMs > NOISE_MS && random() < 0.5 ? down(awayMs, backMs) : held(awayMs, backMs, 1000);
+    return backMs - awayMs > NOISE_MS && random() < 0.5 ? down(awayMs, backMs) : heldRequests(awayMs, backMs, 1000);
   });
   const limitMs = between(500, 12_000);
   const promise: ObjectiveSpec["promise"] =
@@ -50,7 +50,7 @@ function makeCase(seed: number): Case {
   return { objective: { ...RTO_5S, promise }, lost, known: all(...known), truth: all(...known, ...secret) };
 }
 
-function judged({ objective }: Case, behave: Behaviour): ObjectiveResult {
+function judgeCase({ objective }: Case, behave: Behaviour): ObjectiveResult {
   const { objectives } = printedRun(
     crashRun({ started: { objectives: [objective] }, rows: [{ row: row({ everyMs: EVERY_MS }), behave }], untilMs: UNTIL_MS }),
     {
@@ -68,11 +68,11 @@ test("met and missed verdicts hold whatever the unsampled time hides", () => {
   for (let seed = 1; seed <= CASES; seed++) {
     const made = makeCase(seed);
     const isLost = (dueMs: number): boolean => made.lost.some(({ fromMs, toMs }) => dueMs >= fromMs && dueMs < toMs);
-    const { verdict, because } = judged(made, (dueMs) => (isLost(dueMs) ? NOT_SAMPLED : made.known(dueMs)));
+    const { verdict, because } = judgeCase(made, (dueMs) => (isLost(dueMs) ? NOT_SAMPLED : made.known(dueMs)));
     given[verdict] += 1;
     if (verdict === "inconclusive") continue;
-    const whole = judged(made, (dueMs) => (isLost(dueMs) ? made.truth(dueMs) : made.known(dueMs)));
-    expect(whole.verdict, `seed ${seed}: ${because} In truth: ${whole.because}`).toBe(verdict);
+    const actual = judgeCase(made, (dueMs) => (isLost(dueMs) ? made.truth(dueMs) : made.known(dueMs)));
+    expect(actual.verdict, `seed ${seed}: ${because} In truth: ${actual.because}`).toBe(verdict);
   }
   // Each verdict must occur often enough for the test to be meaningful.
   expect(Math.min(...Object.values(given)), JSON.stringify(given)).toBeGreaterThan(CASES / 20);

@@ -3,18 +3,18 @@
 import { countsRequests, type ObjectiveSpec } from "../core/objective.ts";
 import type { Verdict } from "../core/outcome.ts";
 import type { ObjectiveResult } from "../core/records/record.ts";
-import { known, sentence } from "../text/layout.ts";
+import { sentence, storedEnglish } from "../text/layout.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { judgeDetection } from "./detection.ts";
-import { sampledHere } from "./elsewhere.ts";
+import { runnerTimelines } from "./elsewhere.ts";
 import { destroysAllData, faultText } from "./fold/fault-text.ts";
-import { isWidened, measuredText, promiseText, quotedList, subjectOf } from "./fold/words.ts";
+import { isWidened, measuredText, promiseText, quotedList, recoverySubject } from "./fold/words.ts";
 import { type Judged, unmeasured } from "./judged.ts";
 import { applicationTimelines, findMeasurer, type Measurer } from "./layers.ts";
 import type { Ledgers } from "./ledgers.ts";
 import { type Evidence, type FaultWindow, findRecovery, pickTimelines } from "./recovery.ts";
-import { faultsFrom, findShortfall, judgeRequests, type Shortfall } from "./requests.ts";
+import { describeCountedFaults, findShortfall, judgeRequests, type Shortfall } from "./requests.ts";
 import { judgeRpo, type SentinelEvidence } from "./rpo.ts";
 import { lostTime } from "./timeline.ts";
 
@@ -29,7 +29,7 @@ const RECOVERED_TEXT = {
   normal: say`normal operation was back`,
 };
 
-const AWAY_TEXT = {
+const OUTAGE_TEXT = {
   writes: say`writes failed`,
   reads: say`reads failed`,
   service: say`service was down`,
@@ -76,7 +76,7 @@ function wordsFor(
     };
   }
   const key = measurer?.subject === "replicas" || measurer?.subject === "api" ? measurer.subject : subject;
-  return { recovered: RECOVERED_TEXT[key], away: AWAY_TEXT[key], kept: KEPT_TEXT[key], notRecovered: NOT_RECOVERED_TEXT[key] };
+  return { recovered: RECOVERED_TEXT[key], away: OUTAGE_TEXT[key], kept: KEPT_TEXT[key], notRecovered: NOT_RECOVERED_TEXT[key] };
 }
 
 export function judgeObjective(
@@ -97,10 +97,10 @@ export function judgeObjective(
 /** The fault that an objective measured; null if the run has only one. */
 function measuredFault(spec: ObjectiveSpec, windows: readonly FaultWindow[], lost: number): Text | null {
   const faults = windows.filter(({ isFault }) => isFault);
-  const window = windowOf(spec, windows);
+  const window = objectiveWindow(spec, windows);
   if (faults.length < 2 || window === undefined) return null;
   if (spec.promise.kind.startsWith("rpo")) return lossScope(windows, lost);
-  return say`after ${countsRequests(spec.promise) ? faultsFrom(spec, window, windows) : faultText(window)}{@fault}`;
+  return say`after ${countsRequests(spec.promise) ? describeCountedFaults(spec, window, windows) : faultText(window)}{@fault}`;
 }
 
 /** Lost writes are counted over the whole run, so they belong to one of several faults only if that one destroyed all data. Null with one fault. */
@@ -116,23 +116,23 @@ export function lossScope(windows: readonly FaultWindow[], lost: number): Text |
 /** Null unless an objective that counts requests has too few of them. */
 export function tooFewRequests(spec: ObjectiveSpec, evidence: Evidence): Shortfall | null {
   const { promise } = spec;
-  const window = windowOf(spec, evidence.windows);
+  const window = objectiveWindow(spec, evidence.windows);
   return countsRequests(promise) && window !== undefined ? findShortfall({ spec, promise, window, evidence }) : null;
 }
 
 /** The fault an objective binds to: the named step's, else the first that took members down, else the run's first. */
-export function windowOf(spec: ObjectiveSpec, windows: readonly FaultWindow[]): FaultWindow | undefined {
+export function objectiveWindow(spec: ObjectiveSpec, windows: readonly FaultWindow[]): FaultWindow | undefined {
   if (spec.step !== null) return windows.find(({ stepName, stepId }) => stepName === spec.step || stepId === spec.step);
   return windows.find(({ isFault, victims }) => isFault && victims.length > 0) ?? windows.find(({ isFault }) => isFault) ?? windows[0];
 }
 
 function judgePromise(spec: ObjectiveSpec, evidence: Evidence, sentinel: SentinelEvidence, ledgers: Ledgers): Judged {
-  const window = windowOf(spec, evidence.windows);
+  const window = objectiveWindow(spec, evidence.windows);
   if (window === undefined) {
     return unmeasured(
       spec.step === null
         ? say`Nothing was broken, so nothing was measured.`
-        : say`The step "${known(spec.step)}" broke nothing, so nothing was measured.`,
+        : say`The step "${storedEnglish(spec.step)}" broke nothing, so nothing was measured.`,
     );
   }
   switch (spec.promise.kind) {
@@ -153,7 +153,7 @@ function judgePromise(spec: ObjectiveSpec, evidence: Evidence, sentinel: Sentine
     case "detection": {
       const judged = judgeDetection(spec.promise, window, evidence);
       // An alert may have stayed silent only because the fault was too short.
-      return window.endedEarly === true ? cutShort(judged) : onlyIfProved(judged, window, "missed");
+      return window.endedEarly === true ? voidEndedEarly(judged) : onlyIfProved(judged, window, "missed");
     }
   }
 }
@@ -168,7 +168,7 @@ function judgeRto(
   const { limitMs, of } = promise;
   const { recovery, bounds, longest, unseen, status, atLeastMs, lostMs } = findRecovery(of, window, spec.probes, evidence);
   const { timelines } = pickTimelines(evidence, spec.probes);
-  const subject = subjectOf(
+  const subject = recoverySubject(
     of,
     timelines.map(({ series }) => series.type),
   );
@@ -228,7 +228,7 @@ function judgeRto(
 /** Keeps `lostMs` only if the runner lost it; samples missing from a pod or program don't indicate a busy runner. */
 function withRunnerLoss(judged: Judged, spec: ObjectiveSpec, window: FaultWindow, evidence: Evidence): Judged {
   const { timelines } = pickTimelines(evidence, spec.probes);
-  const here = sampledHere(timelines);
+  const here = runnerTimelines(timelines);
   const { lostMs, ...rest } = judged;
   if (lostMs === undefined || here.length === timelines.length) return judged;
   const hereMs = Math.min(lostMs, lostTime(here, window.faultAtMs, evidence.endMs));
@@ -238,7 +238,7 @@ function withRunnerLoss(judged: Judged, spec: ObjectiveSpec, window: FaultWindow
 
 /** Without a confirmed effect, neither survival nor downtime can be attributed to the fault. */
 function onlyIfProved(judged: Judged, window: FaultWindow, ...alsoVoid: readonly Verdict[]): Judged {
-  if (window.endedEarly === true && judged.verdict === "met") return cutShort(judged);
+  if (window.endedEarly === true && judged.verdict === "met") return voidEndedEarly(judged);
   if (window.effectProved || (judged.verdict !== "met" && !alsoVoid.includes(judged.verdict))) return judged;
   return {
     ...judged,
@@ -250,6 +250,6 @@ function onlyIfProved(judged: Judged, window: FaultWindow, ...alsoVoid: readonly
   };
 }
 
-function cutShort(judged: Judged): Judged {
+function voidEndedEarly(judged: Judged): Judged {
   return { ...judged, verdict: "inconclusive", because: say`The fault ended early, so this was not judged.` };
 }

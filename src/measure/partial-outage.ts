@@ -1,5 +1,5 @@
 // When a tenth of requests fail, seconds of success occur by chance. They must not split one long outage into short ones that meet an RTO.
-import { asksApplication } from "../core/records/customers.ts";
+import { isApplicationProbe } from "../core/records/customers.ts";
 import type { Span } from "./spans.ts";
 import type { Timeline } from "./timeline.ts";
 
@@ -13,7 +13,7 @@ const MEDIANS = 10;
 /** The longest that requests to the application may have succeeded by chance in this span; 0 without a partial outage. */
 export function chanceMs(timelines: readonly Timeline[], { fromMs, toMs }: Span): number {
   const times = timelines
-    .filter(({ series }) => asksApplication(series.type))
+    .filter(({ series }) => isApplicationProbe(series.type))
     .map(({ series: { everyMs }, failedDueMs }) => {
       const failed = failedDueMs.filter((ms) => ms >= fromMs && ms < toMs);
       const runsMs = failed

@@ -18,13 +18,13 @@ function act(phase: Act["phase"], op: Op, startedAtMs: number, over: Partial<Act
   return { step: "s1", phase, index: 0, op, exact: "", startedAtMs, tookMs: 1, ok: true, evidence: {}, ...over };
 }
 
-const said = (acts: readonly Act[], text = ENGLISH): readonly string[] =>
+const reportedSentences = (acts: readonly Act[], text = ENGLISH): readonly string[] =>
   podsReached({ steps: [{ id: "s1", acts }] } as unknown as Collected, [fault]).map((each) => messageText(each, text));
 
 test("pod unreachability is timed from the fault, not from the first check", () => {
   const acts = [act("break", drop, 1_000), act("recover", wait, 1_500, { evidence: { reachedAfterMs: 3_700 } })];
-  expect(said(acts)).toEqual(["Pods on w-1 were reached again 4.2 s after w-1 lost its routes to pods (limit 2 min)."]);
-  expect(said(acts, CHINESE)).toEqual(["w-1 丢失 Pod 路由后 4.2 s 重新连通 w-1 上的 Pod（上限 2 min）。"]);
+  expect(reportedSentences(acts)).toEqual(["Pods on w-1 were reached again 4.2 s after w-1 lost its routes to pods (limit 2 min)."]);
+  expect(reportedSentences(acts, CHINESE)).toEqual(["w-1 丢失 Pod 路由后 4.2 s 重新连通 w-1 上的 Pod（上限 2 min）。"]);
 });
 
 test("pod reachability is the headline if clients noticed nothing", () => {
@@ -52,5 +52,7 @@ test("pod reachability is the headline if clients noticed nothing", () => {
 
 test("pods that only the undo brought back are not reported", () => {
   const late = { evidence: { reachedAfterMs: 3_700 } };
-  expect(said([act("break", drop, 1_000), act("recover", wait, 1_500, { ok: false }), act("undo", wait, 9_000, late)])).toEqual([]);
+  expect(
+    reportedSentences([act("break", drop, 1_000), act("recover", wait, 1_500, { ok: false }), act("undo", wait, 9_000, late)]),
+  ).toEqual([]);
 });

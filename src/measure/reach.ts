@@ -3,12 +3,12 @@
 import { REPLICAS_PROBE, SERVICE_PROBE } from "../core/records/customers.ts";
 import { describeLost, type LostWorkload, type Reach } from "../core/records/reach.ts";
 import type { ObjectiveResult, RunRecord } from "../core/records/record.ts";
-import { known } from "../text/layout.ts";
+import { storedEnglish } from "../text/layout.ts";
 import { listNames } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
 import type { Collected } from "./fold/collect.ts";
 import { unmeasured } from "./judged.ts";
-import { windowOf } from "./objectives.ts";
+import { objectiveWindow } from "./objectives.ts";
 import { type Evidence, type FaultWindow, pickTimelines } from "./recovery.ts";
 
 const MAX_NAMES = 15;
@@ -32,7 +32,7 @@ export function requireWatchedPods(result: ObjectiveResult<Text>, collected: Col
   const recovery = spec.promise.kind === "rto" ? spec.promise.of : null;
   const isCalmRedundancy = recovery === "redundancyRestored" && result.unseen === true;
   const isSampled = isShare || recovery === "serviceRestored" || isCalmRedundancy;
-  const window = windowOf(spec, evidence.windows);
+  const window = objectiveWindow(spec, evidence.windows);
   if (collected.run.rules.watchedPodsHit !== true || verdict !== "met" || !isSampled || window === undefined) return result;
   const probes = pickTimelines(evidence, spec.probes).timelines.map(({ series }) => series);
   const isCalm = isCalmRedundancy || (result.unseen === true && probes.every(({ type }) => type === SERVICE_PROBE));
@@ -45,7 +45,7 @@ export function requireWatchedPods(result: ObjectiveResult<Text>, collected: Col
   const later = isShare && spec.step === null ? evidence.windows.filter((each) => each.isFault && each.faultAtMs > window.faultAtMs) : [];
   if (probes.length === 0 || ![window, ...later].every(isMiss)) return result;
   const nodes = findReach(collected, window)?.watchedNodes ?? [];
-  const why = say`"${known(window.stepName)}" hit no pod of the watched workloads, so "${spec.id}" was not tested.`;
+  const why = say`"${storedEnglish(window.stepName)}" hit no pod of the watched workloads, so "${spec.id}" was not tested.`;
   const cure =
     nodes.length === 0
       ? say`Watch a workload that runs on those nodes.`
@@ -62,7 +62,7 @@ export function reachCaveats(collected: Collected, evidence: Evidence, objective
     const dns = lost.filter(({ isDns }) => isDns === true);
     return [
       ...(dns.length === 0 ? [] : [describeLoss(window.stepName, dns)]),
-      ...(isMiss ? [say`"${known(window.stepName)}" hit no pod of the watched workloads.`] : []),
+      ...(isMiss ? [say`"${storedEnglish(window.stepName)}" hit no pod of the watched workloads.`] : []),
     ];
   });
 }
@@ -72,7 +72,7 @@ export function reachRemarks(collected: Collected, { windows }: Evidence): reado
   return windows.flatMap((window) => {
     const { lost = [], moreLost, isUnread } = findReach(collected, window) ?? {};
     if (isUnread === true)
-      return [say`Firedrill could not list pods before "${known(window.stepName)}", so the workloads that it hit are unknown.`];
+      return [say`Firedrill could not list pods before "${storedEnglish(window.stepName)}", so the workloads that it hit are unknown.`];
     const others = lost.filter(({ isDns }) => isDns !== true);
     return others.length === 0 ? [] : [describeLoss(window.stepName, others, moreLost)];
   });
@@ -94,5 +94,5 @@ export function proposeSpreading({ steps }: RunRecord): readonly (readonly ["hig
 function describeLoss(step: string, lost: readonly LostWorkload[], unlisted = 0): Text {
   const shown = listNames(lost.slice(0, MAX_NAMES).map(describeLost));
   const more = Math.max(0, lost.length - MAX_NAMES) + unlisted;
-  return say`"${known(step)}" took all ready pods of ${more > 0 ? say`${shown} and ${more} more{@names}` : shown}.`;
+  return say`"${storedEnglish(step)}" took all ready pods of ${more > 0 ? say`${shown} and ${more} more{@names}` : shown}.`;
 }

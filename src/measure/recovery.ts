@@ -11,18 +11,18 @@ import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import type { Fault } from "./fold/fault-text.ts";
 import { quotedList } from "./fold/words.ts";
-import { type HoldAnswer, judgeHold } from "./hold.ts";
+import { type HoldResult, judgeHold } from "./hold.ts";
 import { chanceMs } from "./partial-outage.ts";
-import { type Timeline, tidy } from "./timeline.ts";
+import { roundMs, type Timeline } from "./timeline.ts";
 
 export type Observed = Extract<EventBody, { type: "observed" }>["data"];
 
 /** Probe types that watch the cluster's internals instead of acting as clients. */
-const INWARD_TYPES: ReadonlySet<string> = new Set(["etcd-status", "etcd-redundancy", "kube-redundancy"]);
+const INTERNAL_TYPES: ReadonlySet<string> = new Set(["etcd-status", "etcd-redundancy", "kube-redundancy"]);
 
 /** Whether probes of this type send the same requests as clients. */
-export function standsForClients(type: string): boolean {
-  return !INWARD_TYPES.has(type) && !isLifeline(type);
+export function isClientProbe(type: string): boolean {
+  return !INTERNAL_TYPES.has(type) && !isLifeline(type);
 }
 
 const KUBE_REDUNDANCY = "kube-redundancy";
@@ -90,7 +90,7 @@ export function pickTimelines(
   probes: readonly string[],
 ): { readonly timelines: readonly Timeline[]; readonly absent: readonly string[] } {
   if (probes.length === 0) {
-    return { timelines: [...evidence.timelines.values()].filter(({ series }) => standsForClients(series.type)), absent: [] };
+    return { timelines: [...evidence.timelines.values()].filter(({ series }) => isClientProbe(series.type)), absent: [] };
   }
   const all = [...evidence.timelines.values()];
   const found = probes.map((id) => all.filter(({ series }) => series.probe === id || declaredProbe(series.probe) === id));
@@ -101,27 +101,27 @@ export function pickTimelines(
 export function findRecovery(kind: RecoveryKind, window: FaultWindow, probes: readonly string[], evidence: Evidence): RecoveryFinding {
   if (kind === "serviceRestored") {
     const { timelines, absent } = pickTimelines(evidence, probes);
-    if (absent.length > 0) return notMeasured(kind, noSamplesOf(absent));
+    if (absent.length > 0) return notMeasured(kind, describeMissingSamples(absent));
     return fromProbes(kind, window, timelines, evidence);
   }
   if (kind === "redundancyRestored") {
     const finer = [...evidence.timelines.values()].filter(({ series }) => REDUNDANCY_TYPES.has(series.type));
     const finding = fromProbes(kind, window, finer, evidence);
-    const looked = fromObserved(kind, window, evidence);
-    if (finer.some(({ series }) => series.type === KUBE_REDUNDANCY) && laterThan(looked, finding)) return withLastReturn(looked, finding);
+    const polled = fromObserved(kind, window, evidence);
+    if (finer.some(({ series }) => series.type === KUBE_REDUNDANCY) && isLaterThan(polled, finding)) return withLastReturn(polled, finding);
     if (finding.status === "measured" || finding.status === "notRestored") return finding;
-    return looked.status === "measured" || finding.status === "notMeasured" ? looked : finding;
+    return polled.status === "measured" || finding.status === "notMeasured" ? polled : finding;
   }
-  const looked = fromObserved(kind, window, evidence);
-  return kind === "dataVerified" && looked.status !== "measured" ? fromLastCheck(looked, window, evidence) : looked;
+  const polled = fromObserved(kind, window, evidence);
+  return kind === "dataVerified" && polled.status !== "measured" ? fromLastCheck(polled, window, evidence) : polled;
 }
 
 /** A run that ended early may have checked its data only at the end, which gives an upper bound. */
-function fromLastCheck(looked: RecoveryFinding, window: FaultWindow, { wholeAtEnd }: Evidence): RecoveryFinding {
-  if (wholeAtEnd === null || wholeAtEnd.atMs < window.faultAtMs) return looked;
+function fromLastCheck(polled: RecoveryFinding, window: FaultWindow, { wholeAtEnd }: Evidence): RecoveryFinding {
+  if (wholeAtEnd === null || wholeAtEnd.atMs < window.faultAtMs) return polled;
   const { atMs, acked, lost, isAll } = wholeAtEnd;
   if (!isAll) return notMeasured("dataVerified", say`etcd's data was checked at the end of the run, the API servers' caches were not`);
-  const valueMs = tidy(atMs - window.faultAtMs);
+  const valueMs = roundMs(atMs - window.faultAtMs);
   const value: Measured = { valueMs, lowMs: 0, highMs: valueMs, resolutionMs: 0 };
   return measured(
     "dataVerified",
@@ -135,21 +135,21 @@ function fromLastCheck(looked: RecoveryFinding, window: FaultWindow, { wholeAtEn
  * Whether the runner saw recovery later than the probes did. Its view then wins, because it checks processes and sees a stopped standby that API
  * clients can't.
  */
-function laterThan(looked: RecoveryFinding, probed: RecoveryFinding): boolean {
-  if (looked.status === "notRestored") return probed.status === "measured";
-  const [seen, sampled] = [looked.bounds, probed.recovery.measured === null ? null : probed.bounds];
-  return looked.status === "measured" && probed.status === "measured" && seen !== null && sampled !== null && seen.lowMs > sampled.highMs;
+function isLaterThan(polled: RecoveryFinding, probed: RecoveryFinding): boolean {
+  if (polled.status === "notRestored") return probed.status === "measured";
+  const [seen, sampled] = [polled.bounds, probed.recovery.measured === null ? null : probed.bounds];
+  return polled.status === "measured" && probed.status === "measured" && seen !== null && sampled !== null && seen.lowMs > sampled.highMs;
 }
 
 /** The recovery that the runner observed, extended to the probes' recovery if that came later. */
-function withLastReturn(looked: RecoveryFinding, { recovery }: RecoveryFinding): RecoveryFinding {
-  const [seen, sampled] = [looked.recovery.measured, recovery.measured];
-  if (seen === null || sampled === null || sampled.lowMs <= seen.highMs) return looked;
+function withLastReturn(polled: RecoveryFinding, { recovery }: RecoveryFinding): RecoveryFinding {
+  const [seen, sampled] = [polled.recovery.measured, recovery.measured];
+  if (seen === null || sampled === null || sampled.lowMs <= seen.highMs) return polled;
   return measured(recovery.kind, sampled, recovery.why, { neverLost: false, sinceRepairMs: recovery.sinceRepairMs });
 }
 
 /** The reason given for probes that have no samples. */
-export function noSamplesOf(probes: readonly string[]): Text {
+export function describeMissingSamples(probes: readonly string[]): Text {
   return say`there are no samples of probe ${quotedList(probes)}`;
 }
 
@@ -159,7 +159,7 @@ function fromProbes(kind: RecoveryKind, window: FaultWindow, timelines: readonly
   const joinMs = evidence.partialOutages === true ? chanceMs(timelines, { fromMs: faultAtMs, toMs: untilMs }) : 0;
   const answer = judgeHold({ timelines, faultAtMs, untilMs, holdMs, joinMs, requestTime });
   const errorMs = Math.max(0, ...timelines.map(({ series }) => series.clockErrorMs ?? 0));
-  return { ...withClockError(findingOf(kind, window, answer), errorMs), lostMs: answer.lostMs };
+  return { ...withClockError(toFinding(kind, window, answer), errorMs), lostMs: answer.lostMs };
 }
 
 /**
@@ -170,9 +170,9 @@ function withClockError(finding: RecoveryFinding, errorMs: number): RecoveryFind
   if (errorMs === 0 || finding.unseen) return finding;
   const widen = ({ valueMs, lowMs, highMs, resolutionMs }: Measured): Measured => ({
     valueMs,
-    lowMs: tidy(Math.max(0, lowMs - errorMs)),
-    highMs: tidy(highMs + errorMs),
-    resolutionMs: tidy(resolutionMs + errorMs),
+    lowMs: roundMs(Math.max(0, lowMs - errorMs)),
+    highMs: roundMs(highMs + errorMs),
+    resolutionMs: roundMs(resolutionMs + errorMs),
   });
   const { recovery, bounds, atLeastMs } = finding;
   return {
@@ -183,11 +183,11 @@ function withClockError(finding: RecoveryFinding, errorMs: number): RecoveryFind
       ...(recovery.longest && { longest: widen(recovery.longest) }),
     },
     bounds: bounds && widen(bounds),
-    atLeastMs: tidy(Math.max(0, atLeastMs - errorMs)),
+    atLeastMs: roundMs(Math.max(0, atLeastMs - errorMs)),
   };
 }
 
-function findingOf(kind: RecoveryKind, window: FaultWindow, answer: HoldAnswer): RecoveryFinding {
+function toFinding(kind: RecoveryKind, window: FaultWindow, answer: HoldResult): RecoveryFinding {
   switch (answer.kind) {
     case "restored": {
       const { measured: value, longest, atMs, why } = answer;
@@ -197,7 +197,7 @@ function findingOf(kind: RecoveryKind, window: FaultWindow, answer: HoldAnswer):
         ...found,
         recovery: { ...found.recovery, longest: longest.measured },
         bounds: longest.measured,
-        longest: { afterFaultMs: tidy(longest.fromMs - window.faultAtMs), isOnly: longest.isOnly },
+        longest: { afterFaultMs: roundMs(longest.fromMs - window.faultAtMs), isOnly: longest.isOnly },
       };
     }
     case "neverLost":
@@ -213,33 +213,33 @@ function findingOf(kind: RecoveryKind, window: FaultWindow, answer: HoldAnswer):
 
 /** Derives a recovery from the runner's polls, which are coarser than a probe, as the resolution shows. */
 function fromObserved(kind: Exclude<RecoveryKind, "serviceRestored">, window: FaultWindow, evidence: Evidence): RecoveryFinding {
-  const isLoss = (look: Observed): boolean => look.what === "redundancyLost" || (look.what === kind && !look.ok);
+  const isLoss = (poll: Observed): boolean => poll.what === "redundancyLost" || (poll.what === kind && !poll.ok);
   const relevant = evidence.observed
     .filter(({ what, atMs }) => atMs >= window.faultAtMs && (what === kind || (kind === "redundancyRestored" && what === "redundancyLost")))
     .toSorted((a, b) => a.atMs - b.atMs);
   const own = relevant.filter(({ atMs }) => atMs < window.untilMs);
   // If recovery was not seen before the next fault, a later observation still gives an upper bound.
   const ownLast = own.at(-1);
-  const looks = ownLast !== undefined && !isLoss(ownLast) ? own : relevant;
-  if (looks.length === 0) return notMeasured(kind, say`it was not sampled after the fault`);
-  const lastLoss = looks.findLastIndex(isLoss);
-  const seen = looks.slice(lastLoss + 1).find((look) => !isLoss(look));
+  const polls = ownLast !== undefined && !isLoss(ownLast) ? own : relevant;
+  if (polls.length === 0) return notMeasured(kind, say`it was not sampled after the fault`);
+  const lastLoss = polls.findLastIndex(isLoss);
+  const seen = polls.slice(lastLoss + 1).find((poll) => !isLoss(poll));
   if (seen === undefined) {
-    const loss = looks[lastLoss];
+    const loss = polls[lastLoss];
     const time = formatDuration(evidence.endMs - window.faultAtMs);
     const why =
       loss === undefined
         ? say`not seen in the ${time} after the fault`
         : say`not seen in the ${time} after the fault: ${recordedText(loss.detail, loss.message)}`;
-    return { ...notMeasured(kind, why), status: "notRestored", atLeastMs: tidy(Math.max(0, evidence.endMs - window.faultAtMs)) };
+    return { ...notMeasured(kind, why), status: "notRestored", atLeastMs: roundMs(Math.max(0, evidence.endMs - window.faultAtMs)) };
   }
-  const valueMs = tidy(seen.atMs - window.faultAtMs);
+  const valueMs = roundMs(seen.atMs - window.faultAtMs);
   // Redundancy seen at every poll may still have been lost between polls; data and steady state are always checked afterwards.
   const neverLost = kind === "redundancyRestored" && lastLoss < 0;
   const value: Measured = {
     valueMs,
-    lowMs: neverLost ? 0 : tidy(Math.max(0, valueMs - seen.resolutionMs)),
-    highMs: tidy(valueMs + seen.resolutionMs),
+    lowMs: neverLost ? 0 : roundMs(Math.max(0, valueMs - seen.resolutionMs)),
+    highMs: roundMs(valueMs + seen.resolutionMs),
     resolutionMs: seen.resolutionMs,
   };
   const why =
@@ -251,7 +251,7 @@ function fromObserved(kind: Exclude<RecoveryKind, "serviceRestored">, window: Fa
 
 function sinceRepair(window: FaultWindow, atMs: number): number | null {
   const startedAtMs = window.repairsAtMs.findLast((repairAtMs) => repairAtMs <= atMs);
-  return startedAtMs === undefined ? null : tidy(atMs - startedAtMs);
+  return startedAtMs === undefined ? null : roundMs(atMs - startedAtMs);
 }
 
 function measured(

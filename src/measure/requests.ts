@@ -1,18 +1,18 @@
 // Objectives that count requests: availability, failed requests, latency.
 
 import type { ObjectiveSpec, RequestPromise } from "../core/objective.ts";
-import { asksApplication, REPLICAS_PROBE } from "../core/records/customers.ts";
+import { isApplicationProbe, REPLICAS_PROBE } from "../core/records/customers.ts";
 import { sentence } from "../text/layout.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import { type AvailabilityFinding, judgeAvailability, latencyAt, requestsNeeded } from "./availability.ts";
+import { type AvailabilityFinding, judgeAvailability, latencyPercentile, requestsNeeded } from "./availability.ts";
 import { faultText } from "./fold/fault-text.ts";
 import { promiseText, shareText } from "./fold/words.ts";
 import { type Judged, unmeasured } from "./judged.ts";
-import { type Evidence, type FaultWindow, noSamplesOf, pickTimelines } from "./recovery.ts";
-import { type Timeline, tidy } from "./timeline.ts";
+import { describeMissingSamples, type Evidence, type FaultWindow, pickTimelines } from "./recovery.ts";
+import { roundMs, type Timeline } from "./timeline.ts";
 
-export interface RequestQuestion {
+export interface RequestQuery {
   readonly spec: ObjectiveSpec;
   readonly promise: RequestPromise;
   readonly window: FaultWindow;
@@ -25,11 +25,11 @@ export interface Shortfall {
   readonly waitMs: number;
 }
 
-export function judgeRequests(question: RequestQuestion): Judged {
+export function judgeRequests(question: RequestQuery): Judged {
   const { spec, promise, evidence } = question;
   const { absent } = pickTimelines(evidence, spec.probes);
-  if (absent.length > 0) return unmeasured(sentence(noSamplesOf(absent)));
-  const findings = findingsOf(question);
+  if (absent.length > 0) return unmeasured(sentence(describeMissingSamples(absent)));
+  const findings = rankFindings(question);
   const isMissed = (each: AvailabilityFinding): boolean =>
     promise.kind === "failed-requests" ? each.minFailed > promise.limit : each.highShare < goodShare(promise);
   const found = findings.find(isMissed) ?? findings[0];
@@ -51,11 +51,11 @@ export function judgeRequests(question: RequestQuestion): Judged {
 }
 
 /** Null unless there are too few requests to judge the objective. */
-export function findShortfall(question: RequestQuestion): Shortfall | null {
+export function findShortfall(question: RequestQuery): Shortfall | null {
   const { spec, promise, window } = question;
   // A limit proves nothing unless there are enough requests to exceed it.
   const needed = promise.kind === "failed-requests" ? promise.limit + 1 : requestsNeeded(goodShare(promise));
-  const short = findingsOf(question).filter(({ sampled }) => sampled < needed);
+  const short = rankFindings(question).filter(({ sampled }) => sampled < needed);
   const [first] = short;
   if (first === undefined) return null;
   const canWait = window.effectProved && !Number.isFinite(countedUntilMs(spec, window)) && short.every(({ share }) => share === 1);
@@ -70,7 +70,7 @@ export function findShortfall(question: RequestQuestion): Shortfall | null {
 }
 
 /** The fault, and the later ones whose requests are counted with it. */
-export function faultsFrom(spec: ObjectiveSpec, window: FaultWindow, windows: readonly FaultWindow[]): Text {
+export function describeCountedFaults(spec: ObjectiveSpec, window: FaultWindow, windows: readonly FaultWindow[]): Text {
   const later = windows.filter(
     ({ isFault, faultAtMs }) => isFault && faultAtMs > window.faultAtMs && faultAtMs < countedUntilMs(spec, window),
   ).length;
@@ -88,7 +88,7 @@ function goodShare(promise: Exclude<RequestPromise, { kind: "failed-requests" }>
 }
 
 /** Worst first. */
-function findingsOf(question: RequestQuestion): readonly AvailabilityFinding[] {
+function rankFindings(question: RequestQuery): readonly AvailabilityFinding[] {
   const { spec, promise, window } = question;
   const withinMs = promise.kind === "latency" ? promise.limitMs : undefined;
   const findings = judgeAvailability(countedTimelines(question), window.faultAtMs, countedUntilMs(spec, window), withinMs);
@@ -96,21 +96,21 @@ function findingsOf(question: RequestQuestion): readonly AvailabilityFinding[] {
 }
 
 /** Pod status samples are not requests. Only availability counts them, for backward compatibility. */
-function countedTimelines({ spec, promise, evidence }: RequestQuestion): readonly Timeline[] {
+function countedTimelines({ spec, promise, evidence }: RequestQuery): readonly Timeline[] {
   const { timelines } = pickTimelines(evidence, spec.probes);
   if (promise.kind === "availability") return timelines;
-  const application = timelines.filter(({ series }) => asksApplication(series.type));
+  const application = timelines.filter(({ series }) => isApplicationProbe(series.type));
   if (spec.probes.length === 0 && (application.length > 0 || evidence.skipped.length > 0)) return application;
   return timelines.filter(({ series }) => series.type !== REPLICAS_PROBE);
 }
 
 function describeFinding(
-  { spec, promise, window, evidence }: RequestQuestion,
+  { spec, promise, window, evidence }: RequestQuery,
   { series, sampled, failed, minFailed, maxFailed, lowShare, highShare }: AvailabilityFinding,
   share: number,
 ): Pick<Judged, "measured" | "measuredValue" | "bounds" | "subject"> & { readonly fact: Text } {
   const { probe } = series;
-  const faults = faultsFrom(spec, window, evidence.windows);
+  const faults = describeCountedFaults(spec, window, evidence.windows);
   switch (promise.kind) {
     case "availability": {
       const limit = say`objective ${shareText(promise.atLeast)}`;
@@ -139,7 +139,7 @@ function describeFinding(
       };
     }
     case "latency": {
-      const tookMs = latencyAt(series, window.faultAtMs, countedUntilMs(spec, window), goodShare(promise));
+      const tookMs = latencyPercentile(series, window.faultAtMs, countedUntilMs(spec, window), goodShare(promise));
       const [name, limit] = [`p${promise.percentile}`, say`limit ${formatDuration(promise.limitMs)}`];
       if (tookMs === null) {
         const fact = say`the ${name} latency of "${probe}" has no value: too many requests failed after ${faults} (${limit})`;
@@ -147,7 +147,7 @@ function describeFinding(
       }
       const measured = formatDuration(tookMs);
       const fact = say`the ${name} latency of "${probe}" was ${measured} over ${counted(sampled, "request")} after ${faults} (${limit})`;
-      return { measured, measuredValue: tidy(tookMs), fact };
+      return { measured, measuredValue: roundMs(tookMs), fact };
     }
   }
 }

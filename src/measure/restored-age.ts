@@ -1,5 +1,5 @@
 // Age of the data that a run's restores put into etcd.
-import { factsOf } from "../core/operations/index.ts";
+import { opFacts } from "../core/operations/index.ts";
 import { isObject } from "../util/json.ts";
 import type { Collected, StepFacts } from "./fold/collect.ts";
 
@@ -20,7 +20,7 @@ const OPAQUE_DRILLS: ReadonlySet<string | undefined> = new Set(["command", "manu
 export function restoredAge(collected: Collected): RestoredAge {
   const ages = collected.steps.flatMap((step) => {
     if (OPAQUE_DRILLS.has(step.intent?.drill)) return [UNKNOWN_AGE];
-    const isRestore = step.recoverStartedAtMs !== null && (step.intent?.recovers ?? []).some((op) => factsOf(op).snapshot === "restored");
+    const isRestore = step.recoverStartedAtMs !== null && (step.intent?.recovers ?? []).some((op) => opFacts(op).snapshot === "restored");
     return isRestore ? [ageAtFault(step, collected)] : [];
   });
   if (ages.length === 0) return UNKNOWN_AGE;
@@ -29,7 +29,7 @@ export function restoredAge(collected: Collected): RestoredAge {
 
 function ageAtFault({ intent, acts }: StepFacts, { steps, startedAt, data }: Collected): RestoredAge {
   const source = isObject(intent?.state) ? intent.state["source"] : undefined;
-  const stops = acts.filter(({ phase, op }) => phase === "break" && (factsOf(op).downs?.(op) ?? null) !== null);
+  const stops = acts.filter(({ phase, op }) => phase === "break" && (opFacts(op).downs?.(op) ?? null) !== null);
   if (!isObject(source) || stops.length === 0) return UNKNOWN_AGE;
   const fromMs = Math.min(...stops.map(({ startedAtMs }) => startedAtMs));
   const toMs = Math.max(...stops.map(({ startedAtMs, tookMs }) => startedAtMs + tookMs));
@@ -39,7 +39,7 @@ function ageAtFault({ intent, acts }: StepFacts, { steps, startedAt, data }: Col
   });
   const saved = steps
     .flatMap((step) => step.acts)
-    .find(({ op, ok }) => ok && factsOf(op).snapshot === "taken" && "file" in op && op.file === source["file"]);
+    .find(({ op, ok }) => ok && opFacts(op).snapshot === "taken" && "file" in op && op.file === source["file"]);
   if (saved !== undefined) return between(saved.startedAtMs, saved.startedAtMs + saved.tookMs);
   const { at, by } = isObject(source["dated"]) ? source["dated"] : {};
   const atMs = Date.parse(typeof at === "string" ? at : "") - Date.parse(startedAt);

@@ -9,7 +9,7 @@ import type { RunRecord } from "../core/records/record.ts";
 import type { BackupDate } from "../core/target/target.ts";
 
 const STARTED_MS = Date.parse("2026-01-01T00:00:00Z");
-const WHOLE = { head: "h".repeat(64), problem: null };
+const INTACT = { head: "h".repeat(64), problem: null };
 const MINUTE = { kind: "rpo-time", limitMs: 60_000 } as const;
 const ALL_LOST = { ...SENTINEL_OK, lost: 200, lostMs: 10_000, lostFromMs: 50, lostExamples: [1, 2, 3] };
 const RESTORE: Op = {
@@ -23,7 +23,7 @@ const RESTORE: Op = {
 };
 const RULES = { ...runStarted().rules, lossBounds: true } as const;
 
-function dated(by: BackupDate["by"], beforeRunMs: number): { readonly dated: BackupDate } {
+function backupDate(by: BackupDate["by"], beforeRunMs: number): { readonly dated: BackupDate } {
   return { dated: { by, at: new Date(STARTED_MS - beforeRunMs).toISOString() } };
 }
 
@@ -38,18 +38,18 @@ function restore(promise: ObjectiveSpec["promise"], date: { readonly dated?: Bac
       [12_000, { type: "step.recovered", data: { step: "s1", startedAtMs: 11_000 } }],
     ],
   });
-  return printedRun(events, WHOLE);
+  return printedRun(events, INTACT);
 }
 
 test.each([
-  ["old by its leases", MINUTE, dated("content", 230_000), "missed", "4 min of writes were lost, by the age of the restored data"],
-  ["recent by its leases", MINUTE, dated("content", 20_000), "met", "30 s of writes were lost, by the age of the restored data"],
-  ["within a lease's lag of the limit", MINUTE, dated("content", 55_000), "inconclusive", "the true value lies between 54 s and"],
-  ["dated after a write that it lacks", MINUTE, dated("content", -5000), "inconclusive", "the full loss is unknown"],
-  ["an old file", MINUTE, dated("file", 230_000), "missed", "At least 4 min of writes were lost"],
-  ["a new file, which may be a copy", MINUTE, dated("file", 1000), "inconclusive", "the full loss is unknown"],
+  ["old by its leases", MINUTE, backupDate("content", 230_000), "missed", "4 min of writes were lost, by the age of the restored data"],
+  ["recent by its leases", MINUTE, backupDate("content", 20_000), "met", "30 s of writes were lost, by the age of the restored data"],
+  ["within a lease's lag of the limit", MINUTE, backupDate("content", 55_000), "inconclusive", "the true value lies between 54 s and"],
+  ["dated after a write that it lacks", MINUTE, backupDate("content", -5000), "inconclusive", "the full loss is unknown"],
+  ["an old file", MINUTE, backupDate("file", 230_000), "missed", "At least 4 min of writes were lost"],
+  ["a new file, which may be a copy", MINUTE, backupDate("file", 1000), "inconclusive", "the full loss is unknown"],
   ["undated, with a lower bound that misses", { ...MINUTE, limitMs: 5000 }, {}, "missed", "At least 9.95 s"],
-  ["counted, within the limit", { kind: "rpo-writes", limit: 200 }, dated("content", 1000), "inconclusive", "At least 200 writes"],
+  ["counted, within the limit", { kind: "rpo-writes", limit: 200 }, backupDate("content", 1000), "inconclusive", "At least 200 writes"],
   ["counted, over the limit", { kind: "rpo-writes", limit: 199 }, {}, "missed", "At least 200 writes"],
 ] as const)("RPO verdict for a backup that is %s", (_name, promise, date, verdict, because) => {
   expect(restore(promise, date).objectives).toMatchObject([{ verdict, because: expect.stringContaining(because) as string }]);
@@ -78,7 +78,7 @@ function withLedger(lost: string, rules: ReturnType<typeof runStarted>["rules"])
     rows: [{ row: row({ probe: "rows", type: "command-ledger" }), behave: () => 2 }],
     more: [[40_400, { type: "ledger.checked", data }]],
   });
-  return printedRun(events, WHOLE);
+  return printedRun(events, INTACT);
 }
 
 test("a ledger that lost its first row can't meet a limit", () => {
@@ -86,7 +86,7 @@ test("a ledger that lost its first row can't meet a limit", () => {
 });
 
 test("stored runs keep their outcome, with a caveat", () => {
-  const sentinel = printedRun(crashRun({ started: { objectives: [{ ...RPO_0, promise: MINUTE }] }, data: ALL_LOST }), WHOLE);
+  const sentinel = printedRun(crashRun({ started: { objectives: [{ ...RPO_0, promise: MINUTE }] }, data: ALL_LOST }), INTACT);
   for (const record of [sentinel, withLedger("2-11", runStarted().rules)])
     expect(record).toMatchObject({ outcome: "passed", verdict: expect.stringContaining("The first test write was lost too") as string });
   expect(withLedger("21-30", runStarted().rules).verdict).not.toContain("first test write");

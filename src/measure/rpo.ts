@@ -8,10 +8,10 @@ import { sentence } from "../text/layout.ts";
 import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import type { Collected } from "./fold/collect.ts";
-import { wentBackwards } from "./fold/words.ts";
+import { describeRevisionRegression } from "./fold/words.ts";
 import { type Judged, unmeasured } from "./judged.ts";
-import { boundLedgers, inLedger, type Ledgers, ledgersOf } from "./ledgers.ts";
-import { type LossSpan, lossSpan, lostFirstWrite, lostWhileProving } from "./loss.ts";
+import { boundLedgers, type Ledgers, ledgerSentence, ledgersByProbe } from "./ledgers.ts";
+import { type LossSpan, lossSpan, lostFirstWrite, lostWhileVerifying } from "./loss.ts";
 import { type RestoredAge, UNKNOWN_AGE } from "./restored-age.ts";
 import type { Span } from "./spans.ts";
 
@@ -29,17 +29,17 @@ export interface SentinelEvidence {
   readonly restored?: RestoredAge;
 }
 
-const GRAVITY = { met: 0, inconclusive: 1, missed: 2 };
+const SEVERITY = { met: 0, inconclusive: 1, missed: 2 };
 
 export function judgeRpo(spec: ObjectiveSpec, promise: Rpo, sentinel: SentinelEvidence, ledgers: Ledgers): Judged {
   const { check, everyMs, proofs, restored } = sentinel;
   const inEtcd = judgeLoss(promise, check, everyMs, proofs, restored);
   const inRows = [...boundLedgers(spec, ledgers)].map(([probe, rows]) => {
     const judged = judgeLoss(promise, rows, rows?.everyMs ?? null, [], restored && UNKNOWN_AGE);
-    return { ...judged, because: inLedger(rows ?? { probe, replication: null }, judged.because) };
+    return { ...judged, because: ledgerSentence(rows ?? { probe, replication: null }, judged.because) };
   });
   const all = everyMs !== null && spec.probes.length === 0 ? [...inRows, inEtcd] : inRows;
-  return all.toSorted((a, b) => GRAVITY[b.verdict] - GRAVITY[a.verdict] || (b.measuredValue ?? 0) - (a.measuredValue ?? 0))[0] ?? inEtcd;
+  return all.toSorted((a, b) => SEVERITY[b.verdict] - SEVERITY[a.verdict] || (b.measuredValue ?? 0) - (a.measuredValue ?? 0))[0] ?? inEtcd;
 }
 
 /** Caveat for stored runs that met an RPO on a lower bound alone. */
@@ -47,7 +47,7 @@ export function lossCaveats(collected: Collected, objectives: readonly Objective
   if (collected.run.rules.lossBounds === true) return [];
   const isUnderstated = objectives.some(({ spec, verdict }) => {
     if (verdict !== "met" || !spec.promise.kind.startsWith("rpo")) return false;
-    const ledgers = [...boundLedgers(spec, ledgersOf(collected)).values()];
+    const ledgers = [...boundLedgers(spec, ledgersByProbe(collected)).values()];
     const checks = spec.probes.length === 0 || ledgers.length === 0 ? [...ledgers, collected.data] : ledgers;
     return checks.some((check) => check !== null && lostFirstWrite(check));
   });
@@ -64,14 +64,14 @@ function judgeLoss(
   if (data === null) return unmeasured(say`The data was not checked after the drill.`);
   const inTime = promise.kind === "rpo-time";
   const span = lossSpan(data.lostMs, data.lost, everyMs);
-  const isClear = span.highMs <= limitOf(promise) || span.lowMs > limitOf(promise);
+  const isClear = span.highMs <= rpoLimit(promise) || span.lowMs > rpoLimit(promise);
   const lostTime = formatDuration(data.lostMs);
   const time = isClear || span.resolutionMs === 0 ? lostTime : `${lostTime} ± ${formatDuration(span.resolutionMs)}`;
   const judged = inTime
     ? { measured: time, measuredValue: data.lostMs, resolution: span.resolutionMs }
     : { measured: say`${counted(data.lost, "write")}`, measuredValue: data.lost };
   if ("hashes" in data && data.wentBackwards) {
-    return { ...judged, verdict: "missed", because: sentence(wentBackwards(data)) };
+    return { ...judged, verdict: "missed", because: sentence(describeRevisionRegression(data)) };
   }
   if ("hashes" in data && data.mismatched > 0) {
     return {
@@ -82,10 +82,10 @@ function judgeLoss(
   }
   if (!data.complete) return unmeasured(sentence(say`the data check did not finish: ${recordedProblem(data) ?? say`no reason given`}`));
   if (data.acked === 0) return unmeasured(say`No write was acknowledged, so none could be lost.`);
-  const provingMs = inTime && "hashes" in data ? lostWhileProving(data, proofs) : 0;
+  const provingMs = inTime && "hashes" in data ? lostWhileVerifying(data, proofs) : 0;
   if (restored !== undefined && lostFirstWrite(data))
     return inTime ? judgeAge(promise.limitMs, span, restored, provingMs) : judgeCount(promise.limit, data.lost);
-  const most = limitOf(promise);
+  const most = rpoLimit(promise);
   const allowed = inTime ? formatDuration(most) : say`${counted(most, "write")}`;
   const limit = say`limit ${allowed}`;
   const loss = inTime
@@ -141,6 +141,6 @@ function judgeLowerBound(loss: Text, isMissed: boolean): Pick<Judged, "verdict" 
   return { verdict: "inconclusive", because: sentence(say`${loss}; the first test write is gone too, so the full loss is unknown`) };
 }
 
-function limitOf(promise: Rpo): number {
+function rpoLimit(promise: Rpo): number {
   return promise.kind === "rpo-time" ? promise.limitMs : promise.limit;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { down, NOT_SAMPLED, row, samplesOf } from "../../test/support/synthetic-run.ts";
+import { buildSamples, down, NOT_SAMPLED, row } from "../../test/support/synthetic-run.ts";
 import { SAMPLE } from "../core/probe.ts";
 import type { ProbeRow, Sample } from "../core/records/event.ts";
 import { anySeries, collectSeries, type Series } from "./series.ts";
@@ -11,9 +11,9 @@ const CODE_OF = new Map<string, number>([
 ]);
 
 /** Builds a row from a picture: "." ok, "x" deadline, "r" refused, "?" not sampled, " " never reported. */
-function drawn(picture: string, over: Partial<ProbeRow> = {}, latencyMs = 2): Series {
+function fromPicture(toPicture: string, over: Partial<ProbeRow> = {}, latencyMs = 2): Series {
   const collector = collectSeries([row(over)]);
-  const samples: Sample[] = picture
+  const samples: Sample[] = toPicture
     .split("")
     .flatMap((mark, n) => (mark === " " ? [] : [[n, CODE_OF.get(mark) ?? SAMPLE.notSampled, latencyMs] as const]));
   collector.add(over.row ?? 0, samples);
@@ -22,7 +22,7 @@ function drawn(picture: string, over: Partial<ProbeRow> = {}, latencyMs = 2): Se
   return series;
 }
 
-function picture(series: Series | null): string {
+function toPicture(series: Series | null): string {
   return [...(series?.codes ?? [])].map((code) => [...CODE_OF].find(([, known]) => known === code)?.[0] ?? "?").join("");
 }
 
@@ -34,25 +34,25 @@ test("samples may arrive in any order and in batches, and an unreported one coun
   ]);
   collector.add(0, [[1, SAMPLE.refused, 5]]);
   collector.add(7, [[0, SAMPLE.ok, 1]]);
-  expect(picture(collector.build()[0] ?? null)).toBe(".r?.");
+  expect(toPicture(collector.build()[0] ?? null)).toBe(".r?.");
 });
 
 test("a row begins with its first reported sample", () => {
-  const series = drawn("  ..", { t0Ms: 100 });
-  expect([series.t0Ms, picture(series)]).toEqual([140, ".."]);
+  const series = fromPicture("  ..", { t0Ms: 100 });
+  expect([series.t0Ms, toPicture(series)]).toEqual([140, ".."]);
 });
 
 test("a row that stopped reporting long before the others is padded as not sampled", () => {
   const collector = collectSeries([row(), row({ row: 1, endpoint: "m2" })]);
   collector.add(
     0,
-    samplesOf(row(), 200, () => 2),
+    buildSamples(row(), 200, () => 2),
   );
   collector.add(
     1,
-    samplesOf(row(), 100, () => 2),
+    buildSamples(row(), 100, () => 2),
   );
-  expect(collector.build().map(picture)).toEqual([".".repeat(10), `${".".repeat(5)}${"?".repeat(5)}`]);
+  expect(collector.build().map(toPicture)).toEqual([".".repeat(10), `${".".repeat(5)}${"?".repeat(5)}`]);
 });
 
 test("invalid sample numbers and latencies are ignored, and unknown codes count as failures", () => {
@@ -74,24 +74,24 @@ test.each([
   { name: "not sampled when none was", rows: ["?.", "?."], any: "?." },
   { name: "never counted as up when not sampled", rows: ["?", "?"], any: "?" },
 ])("any: $name", ({ rows, any }) => {
-  expect(picture(anySeries(rows.map((text, index) => drawn(text, { row: index, endpoint: `m${index + 1}` }))))).toBe(any);
+  expect(toPicture(anySeries(rows.map((text, index) => fromPicture(text, { row: index, endpoint: `m${index + 1}` }))))).toBe(any);
 });
 
 test("any: the earliest answer counts, measured from the earliest intended start", () => {
-  const slow = drawn(".", {}, 50);
-  const fast = drawn(".", { row: 1, t0Ms: 5 }, 10);
-  const slowest = drawn(".", { row: 2 }, 90);
+  const slow = fromPicture(".", {}, 50);
+  const fast = fromPicture(".", { row: 1, t0Ms: 5 }, 10);
+  const slowest = fromPicture(".", { row: 2 }, 90);
   expect([...(anySeries([slow, fast, slowest])?.latenciesMs ?? [])]).toEqual([15]);
 });
 
 test("any: rows that started later are aligned by due time", () => {
-  const early = drawn("xxxx", {});
-  const late = drawn("..", { row: 1, t0Ms: 40 });
-  expect(picture(anySeries([early, late]))).toBe("??..");
+  const early = fromPicture("xxxx", {});
+  const late = fromPicture("..", { row: 1, t0Ms: 40 });
+  expect(toPicture(anySeries([early, late]))).toBe("??..");
 });
 
 test("any: a failure's latency is that of the last endpoint to fail", () => {
-  const any = anySeries([drawn("x", {}, 1000), drawn("r", { row: 1 }, 3)]);
+  const any = anySeries([fromPicture("x", {}, 1000), fromPicture("r", { row: 1 }, 3)]);
   expect([any?.codes[0], any?.latenciesMs[0]]).toEqual([SAMPLE.deadline, 1000]);
 });
 
@@ -99,7 +99,7 @@ test("a sample from a stalled process counts as not sampled, whatever its latenc
   const collector = collectSeries([row()]);
   collector.add(
     0,
-    samplesOf(row(), 100, (dueMs) => (dueMs === 40 ? NOT_SAMPLED : down(60, 80)(dueMs))),
+    buildSamples(row(), 100, (dueMs) => (dueMs === 40 ? NOT_SAMPLED : down(60, 80)(dueMs))),
   );
-  expect(picture(collector.build()[0] ?? null)).toBe("..?x.");
+  expect(toPicture(collector.build()[0] ?? null)).toBe("..?x.");
 });

@@ -213,7 +213,7 @@ const ONE: Readonly<Record<"ok" | "failed" | "notSampled", RequestCounts>> = { o
 const NONE: RequestCounts = [0, 0, 0];
 
 /** The requests that one sample represents. */
-export function requestsAt({ codes, requests }: Series, n: number): RequestCounts {
+export function sampleRequests({ codes, requests }: Series, n: number): RequestCounts {
   const code = codes[n];
   const counts = requests?.get(n);
   if (counts !== undefined) return counts;

@@ -2,7 +2,7 @@ import { SAMPLE } from "../core/probe.ts";
 import type { StripSegment, StripState } from "../core/records/record.ts";
 import { SPARED } from "./series.ts";
 import { firstIndex } from "./spans.ts";
-import { type Timeline, tidy } from "./timeline.ts";
+import { roundMs, type Timeline } from "./timeline.ts";
 
 const MAX_SEGMENTS = 2000;
 /** When segments are merged the worse state wins, so that the chart never drops a failure. */
@@ -11,28 +11,29 @@ export const SEVERITY: Readonly<Record<StripState, number>> = { ok: 0, late: 1, 
 /** Splits a row into at most 2000 segments of equal state, by intended start. The shortest good ones are merged away first. */
 export function makeStrip(timeline: Timeline): readonly StripSegment[] {
   const { series } = timeline;
-  let segments = runs(timeline);
-  for (let toleranceMs = series.everyMs; segments.length > MAX_SEGMENTS; toleranceMs *= 2) segments = swallow(segments, toleranceMs);
+  let segments = buildSegments(timeline);
+  for (let toleranceMs = series.everyMs; segments.length > MAX_SEGMENTS; toleranceMs *= 2)
+    segments = mergeShortSegments(segments, toleranceMs);
   return segments;
 }
 
-function runs(timeline: Timeline): StripSegment[] {
+function buildSegments(timeline: Timeline): StripSegment[] {
   const { series } = timeline;
   const segments: StripSegment[] = [];
   let start = 0;
-  let state = stateOf(timeline, 0);
+  let state = sampleState(timeline, 0);
   for (let n = 1; n <= series.count; n++) {
     // A skipped sample continues the previous state, unless that is "late".
-    if (n < series.count && ((series.codes[n] === SPARED && state !== "late") || stateOf(timeline, n) === state)) continue;
-    segments.push({ fromMs: tidy(series.t0Ms + start * series.everyMs), toMs: tidy(series.t0Ms + n * series.everyMs), state });
+    if (n < series.count && ((series.codes[n] === SPARED && state !== "late") || sampleState(timeline, n) === state)) continue;
+    segments.push({ fromMs: roundMs(series.t0Ms + start * series.everyMs), toMs: roundMs(series.t0Ms + n * series.everyMs), state });
     start = n;
-    state = stateOf(timeline, n);
+    state = sampleState(timeline, n);
   }
   return segments;
 }
 
 /** Gives each segment up to `toleranceMs` long its worse neighbour's state, then joins equal segments. */
-function swallow(segments: readonly StripSegment[], toleranceMs: number): StripSegment[] {
+function mergeShortSegments(segments: readonly StripSegment[], toleranceMs: number): StripSegment[] {
   const joined: { fromMs: number; toMs: number; state: StripState }[] = [];
   for (const [index, segment] of segments.entries()) {
     let { state } = segment;
@@ -55,7 +56,7 @@ function wasHeld({ series, outages }: Timeline, n: number): boolean {
   return outage !== undefined && outage.fromMs <= dueMs;
 }
 
-function stateOf(timeline: Timeline, n: number): StripState {
+function sampleState(timeline: Timeline, n: number): StripState {
   const code = timeline.series.codes[n];
   if (code === SAMPLE.ok && wasHeld(timeline, n)) return "late";
   if (code === SAMPLE.ok || code === SPARED) return "ok";

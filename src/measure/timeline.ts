@@ -2,7 +2,7 @@
 // no client was served. Outages are therefore found between acknowledgements.
 
 import { SAMPLE } from "../core/probe.ts";
-import { samplesElsewhere } from "../core/records/customers.ts";
+import { isSampledElsewhere } from "../core/records/customers.ts";
 import type { Gap } from "../core/records/record.ts";
 import { countSamples, type Series, SPARED } from "./series.ts";
 import { mergeSpans, overlapMs, type Span } from "./spans.ts";
@@ -28,8 +28,8 @@ export interface Timeline {
 
 /** Orders one row by acknowledgement and finds its gaps. `stalls` are times when the runner was stalled. */
 export function makeTimeline(series: Series, stalls: readonly Span[]): Timeline {
-  const { acksMs, failedDueMs } = split(series);
-  const unsampled = mergeSpans([...unsampledSamples(series), ...(samplesElsewhere(series.type) ? [] : stalls)]);
+  const { acksMs, failedDueMs } = splitByResult(series);
+  const unsampled = mergeSpans([...unsampledSamples(series), ...(isSampledElsewhere(series.type) ? [] : stalls)]);
   const untilMs = series.t0Ms + series.count * series.everyMs;
   const limitMs = outageThresholdMs(series.everyMs);
   const outages: Gap[] = [];
@@ -49,10 +49,10 @@ export function makeTimeline(series: Series, stalls: readonly Span[]): Timeline 
     if (durationMs <= 0 || (failedSamples === 0 && durationMs <= Math.min(limitMs, longestSampledMs))) continue;
     const notSampledMs = overlapMs(unsampled, fromMs, endMs);
     const gap: Gap = {
-      fromMs: tidy(fromMs),
-      toMs: toMs === null ? null : tidy(toMs),
-      durationMs: tidy(durationMs),
-      notSampledMs: tidy(notSampledMs),
+      fromMs: roundMs(fromMs),
+      toMs: toMs === null ? null : roundMs(toMs),
+      durationMs: roundMs(durationMs),
+      notSampledMs: roundMs(notSampledMs),
       failedShots: failedSamples,
     };
     // Connecting takes time, so before the first success only failures and unsampled time count.
@@ -69,15 +69,15 @@ export function makeTimeline(series: Series, stalls: readonly Span[]): Timeline 
 
 /** Time in [fromMs, toMs) whose samples were not sent or were discarded, for the probe that lost most. */
 export function lostTime(timelines: readonly Timeline[], fromMs: number, toMs: number): number {
-  return tidy(Math.max(0, ...timelines.map(({ series }) => countSamples(series, SAMPLE.notSampled, fromMs, toMs) * series.everyMs)));
+  return roundMs(Math.max(0, ...timelines.map(({ series }) => countSamples(series, SAMPLE.notSampled, fromMs, toMs) * series.everyMs)));
 }
 
 /** Rounds to a tenth of a millisecond, the precision of samples. */
-export function tidy(ms: number): number {
+export function roundMs(ms: number): number {
   return Math.round(ms * 10) / 10;
 }
 
-function split(series: Series): { readonly acksMs: Float64Array; readonly failedDueMs: Float64Array } {
+function splitByResult(series: Series): { readonly acksMs: Float64Array; readonly failedDueMs: Float64Array } {
   const acksMs = new Float64Array(series.count);
   const failedDueMs = new Float64Array(series.count);
   let acks = 0;

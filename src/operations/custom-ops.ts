@@ -1,6 +1,6 @@
 // Custom operations, the same on every target: a program on the runner's machine, or a manual step.
 import { basename } from "node:path";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { customOperations } from "../core/operations/custom.ts";
 import type { Op, OpOf } from "../core/operations/index.ts";
 import { type CommandAccess, commandPlace } from "../system/command-surroundings.ts";
@@ -9,7 +9,7 @@ import { say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import type { NeedCheck } from "./need-checks.ts";
-import { type OpTable, wholeFamily } from "./op-table.ts";
+import { familyEntries, type OpTable } from "./op-table.ts";
 import { needsCommand } from "./runner-needs.ts";
 
 export type CustomOp = OpOf<"command.run" | "manual.prompt">;
@@ -21,7 +21,7 @@ export interface CustomContext extends CommandAccess {
 
 /** These operations as part of a target's table. */
 export function customOps(context: CustomContext): Pick<OpTable, CustomOp["op"]> {
-  return wholeFamily(customOperations, {
+  return familyEntries(customOperations, {
     perform: (op, signal) => performCustomOp(op, context, signal),
     describe: describeCustomOp,
     needs: customNeeds,
@@ -38,7 +38,7 @@ export async function performCustomOp(op: CustomOp, context: CustomContext, sign
   }
   const { prompt } = context;
   if (prompt === null) {
-    throw errorOf("TARGET_LACKS_CAPABILITY", say`there is no member to ask: "${op.text}"`, say`run this playbook from a terminal`);
+    throw createError("TARGET_LACKS_CAPABILITY", say`there is no member to ask: "${op.text}"`, say`run this playbook from a terminal`);
   }
   using budget = deadline(say`the operator's answer`, op.timeoutMs, signal);
   return { text: op.text, answer: await prompt(op.text, budget.signal) };

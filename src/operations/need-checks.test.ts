@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { findNeeds, type NeedCheck } from "./need-checks.ts";
 
@@ -18,7 +18,7 @@ test("a need shared by several operations is checked once per node, and everythi
   let asked = 0;
   const missing = async () => {
     asked++;
-    throw errorOf("TOOL_MISSING", say`none is there`, say`install it`);
+    throw createError("TOOL_MISSING", say`none is there`, say`install it`);
   };
   const needs = await findNeeds([tool("cp-1", missing), tool("cp-1", missing), tool("cp-2", missing)], signal);
   expect(asked).toBe(2);
@@ -44,7 +44,7 @@ test("space on one file system is added up", async () => {
 });
 
 test("an unreachable node does not block a drill that may restore it, but an internal error is thrown", async () => {
-  const away = async () => Promise.reject(errorOf("TARGET_UNREACHABLE", say`it is off`));
+  const away = async () => Promise.reject(createError("TARGET_UNREACHABLE", say`it is off`));
   expect(await findNeeds([tool("cp-1", away)], signal)).toMatchObject([
     { ok: true, found: expect.stringContaining("not checked") as string },
   ]);

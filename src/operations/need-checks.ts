@@ -1,7 +1,7 @@
 // Checks the prerequisites of all operations before the first one runs. Each operation declares its own (OpEntry.needs).
 
-import { errorWhat, FiredrillError } from "../core/errors.ts";
-import { type Need, type NeedTexts, needOf } from "../core/target/need.ts";
+import { errorSummary, FiredrillError } from "../core/errors.ts";
+import { createNeed, type Need, type NeedTexts } from "../core/target/need.ts";
 import { messageText, say, type Text } from "../text/say.ts";
 import { formatSize } from "../util/size.ts";
 
@@ -33,21 +33,23 @@ export async function findNeeds(checks: readonly NeedCheck[], signal: AbortSigna
   const spaces: SpaceCheck[] = [];
   for (const check of checks) {
     if ("measure" in check) spaces.push(check);
-    else if (!tools.has(keyOf(check))) tools.set(keyOf(check), check);
+    else if (!tools.has(checkKey(check))) tools.set(checkKey(check), check);
   }
   const [found, measured] = await Promise.all([
-    Promise.all([...tools.values()].map(async ({ find, ...what }) => needOf({ ...what, ...(await answerOf(() => find(signal), signal)) }))),
+    Promise.all(
+      [...tools.values()].map(async ({ find, ...what }) => createNeed({ ...what, ...(await runCheck(() => find(signal), signal)) })),
+    ),
     Promise.all(spaces.map((check) => measure(check, signal))),
   ]);
-  return [...found, ...addedUp(measured.flat())];
+  return [...found, ...sumSpaceNeeds(measured.flat())];
 }
 
-function keyOf({ on, what }: Pick<ToolCheck, "on" | "what">): string {
+function checkKey({ on, what }: Pick<ToolCheck, "on" | "what">): string {
   return `${on}: ${messageText(what)}`;
 }
 
 /** An unreachable node is assumed to match the others, since the drill may be meant to bring it back. */
-async function answerOf(find: () => Promise<Found>, signal: AbortSignal): Promise<Found> {
+async function runCheck(find: () => Promise<Found>, signal: AbortSignal): Promise<Found> {
   try {
     return await find();
   } catch (error) {
@@ -55,7 +57,7 @@ async function answerOf(find: () => Promise<Found>, signal: AbortSignal): Promis
     if (!(error instanceof FiredrillError)) throw error;
     if (error.code === "TARGET_UNREACHABLE") return { ok: true, found: "not checked: the node does not answer" };
     const cure = error.cure;
-    return { ok: false, found: errorWhat(error), ...(cure === undefined ? {} : { cure }) };
+    return { ok: false, found: errorSummary(error), ...(cure === undefined ? {} : { cure }) };
   }
 }
 
@@ -71,19 +73,19 @@ async function measure({ on, purpose, measure: ask }: SpaceCheck, signal: AbortS
   }
 }
 
-function placeOf({ on, fileSystem }: Measured): string {
+function fileSystemKey({ on, fileSystem }: Measured): string {
   return `${on}: ${fileSystem}`;
 }
 
 /** "tar and cmp" */
-export function allOf([first = "", ...others]: readonly Text[]): Text {
+export function joinWithAnd([first = "", ...others]: readonly Text[]): Text {
   return others.reduce<Text>((one, other) => say`${one} and ${other}`, first);
 }
 
-function addedUp(measured: readonly Measured[]): readonly Need[] {
-  const places = new Set(measured.map(placeOf));
+function sumSpaceNeeds(measured: readonly Measured[]): readonly Need[] {
+  const places = new Set(measured.map(fileSystemKey));
   return [...places].flatMap((place) => {
-    const all = measured.filter((each) => placeOf(each) === place);
+    const all = measured.filter((each) => fileSystemKey(each) === place);
     const [first] = all;
     const neededBytes = all.reduce((sum, each) => sum + each.neededBytes, 0);
     if (first === undefined || neededBytes === 0) return [];
@@ -91,7 +93,7 @@ function addedUp(measured: readonly Measured[]): readonly Need[] {
     const ok = freeBytes >= neededBytes;
     const purposes = new Map(all.map(({ purpose }) => [messageText(purpose), purpose]));
     return [
-      needOf({
+      createNeed({
         on,
         what: say`${formatSize(neededBytes)} in ${folder}`,
         purpose: [...purposes.values()].reduce((one, other) => say`${one} and ${other}{@purposes}`),

@@ -24,7 +24,7 @@ export function needsNothing(): readonly NeedCheck[] {
 export type OpTable = { readonly [K in Op["op"]]: OpEntry<OpOf<K>> };
 
 /** The same entry for every operation of a family. */
-export function wholeFamily<Name extends Op["op"]>(
+export function familyEntries<Name extends Op["op"]>(
   family: readonly { readonly name: Name }[],
   entry: OpEntry<OpOf<NoInfer<Name>>>,
 ): Pick<OpTable, Name> {
@@ -52,7 +52,7 @@ export function entryFor(table: OpTable, op: Op): OpEntry<Op> {
 }
 
 /** Checks the prerequisites of all these operations concurrently. */
-export async function needsOf(table: OpTable, ops: readonly Op[], signal: AbortSignal): Promise<readonly Need[]> {
+export async function checkOpNeeds(table: OpTable, ops: readonly Op[], signal: AbortSignal): Promise<readonly Need[]> {
   return findNeeds(
     ops.flatMap((op, index) => entryFor(table, op).needs(op, ops.slice(0, index))),
     signal,

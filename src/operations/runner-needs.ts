@@ -57,14 +57,14 @@ export function needsSpace(folder: string, purpose: Message, neededBytes: (signa
     on: THIS_MACHINE,
     purpose,
     measure: async (signal) => {
-      const place = await nearest(folder);
+      const place = await nearestExisting(folder);
       const [{ bavail, bsize }, { dev }, needed] = await Promise.all([statfs(place), stat(place), neededBytes(signal)]);
       return { folder, fileSystem: `${dev}`, freeBytes: bavail * bsize, neededBytes: needed };
     },
   };
 }
 
-async function nearest(folder: string): Promise<string> {
-  const there = await stat(folder).catch(() => null);
-  return there === null && dirname(folder) !== folder ? nearest(dirname(folder)) : folder;
+async function nearestExisting(folder: string): Promise<string> {
+  const info = await stat(folder).catch(() => null);
+  return info === null && dirname(folder) !== folder ? nearestExisting(dirname(folder)) : folder;
 }

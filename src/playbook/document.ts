@@ -3,7 +3,7 @@ import type { z } from "zod";
 import type { Problem } from "../core/playbook.ts";
 import { isObject } from "../util/json.ts";
 import { checkSchema } from "./judge.ts";
-import { problemAt, spanOfFinding } from "./place.ts";
+import { locateFinding, makeProblem } from "./place.ts";
 import { type Finding, sortProblems } from "./problem.ts";
 import { readTree, type Tree } from "./tree.ts";
 
@@ -28,11 +28,12 @@ export function parseDocument<T>(
   const { tree, lines, problems: textProblems } = readTree(body);
   if (tree === null || textProblems.length > 0) {
     const found = textProblems.map((problem) => (problem.code === "empty" ? { ...problem, message: "the file is empty", hint } : problem));
-    return { problems: sortProblems(found.map((problem) => problemAt(problem.span, problem, file, body, lines))) };
+    return { problems: sortProblems(found.map((problem) => makeProblem(problem.span, problem, file, body, lines))) };
   }
   const problems: Problem[] = [];
-  const report = (finding: Finding): void => void problems.push(problemAt(spanOfFinding(tree, finding, body), finding, file, body, lines));
-  const value = plain(tree);
+  const report = (finding: Finding): void =>
+    void problems.push(makeProblem(locateFinding(tree, finding, body), finding, file, body, lines));
+  const value = toPlainValue(tree);
   if (isObject(value) && value["kind"] !== kind && value[content] === undefined) {
     report({ code: "bad-value", message: otherwise, hint, path: [] });
     return { problems };
@@ -41,8 +42,8 @@ export function parseDocument<T>(
   return parsed === undefined || problems.length > 0 ? { problems: sortProblems(problems) } : { value: parsed };
 }
 
-function plain(tree: Tree): unknown {
+function toPlainValue(tree: Tree): unknown {
   if (tree.kind === "scalar") return tree.value;
-  if (tree.kind === "list") return tree.items.map(plain);
-  return Object.fromEntries([...tree.entries].map(([key, { value }]) => [key, plain(value)]));
+  if (tree.kind === "list") return tree.items.map(toPlainValue);
+  return Object.fromEntries([...tree.entries].map(([key, { value }]) => [key, toPlainValue(value)]));
 }

@@ -26,7 +26,7 @@ export function substitute(text: string, values: ParameterValues): Substitution 
   if (!text.includes("${{")) return { kind: "value", value: text };
   const problems: Pick<Finding, "code" | "message" | "hint" | "part">[] = [];
   let unknown = false;
-  let whole: ParameterValue | undefined;
+  let typedValue: ParameterValue | undefined;
   const replaced = text.replaceAll(ANY, (expression: string, inner: string | undefined) => {
     const name = inner === undefined ? undefined : REFERENCE.exec(inner)?.[1];
     if (name === undefined) {
@@ -40,11 +40,11 @@ export function substitute(text: string, values: ParameterValues): Substitution 
     }
     const value = values.get(name);
     if (value === undefined) unknown = true;
-    else if (expression === text.trim()) whole = value;
+    else if (expression === text.trim()) typedValue = value;
     return String(value);
   });
   if (problems.length > 0) return { kind: "problems", problems };
-  return unknown ? { kind: "unknown" } : { kind: "value", value: whole ?? replaced };
+  return unknown ? { kind: "unknown" } : { kind: "value", value: typedValue ?? replaced };
 }
 
 /** Hint for an undeclared parameter. */

@@ -1,7 +1,7 @@
 // Fields of the playbook's own format, by dotted path, from the same JSON Schema that editors get.
 import type { Registry } from "../core/playbook.ts";
 import { isObject } from "../util/json.ts";
-import { type FieldRow, rowsOf } from "./reference/describe.ts";
+import { type FieldRow, propertyRows } from "./reference/describe.ts";
 import { type JsonSchema, playbookJsonSchema } from "./schema/json-schema.ts";
 
 export interface FieldExplanation {
@@ -13,7 +13,7 @@ export interface FieldExplanation {
 }
 
 /** The field at `spec.guards`, `spec.method`, `metadata.name` …; also without the leading `spec.`. */
-export function fieldAt(path: string, registry: Registry): FieldExplanation | undefined {
+export function findField(path: string, registry: Registry): FieldExplanation | undefined {
   const root = playbookJsonSchema(registry);
   const parts = path.split(".").filter((part) => part !== "");
   if (parts.length === 0) return undefined;
@@ -52,7 +52,7 @@ export function allFields(registry: Registry): readonly FieldExplanation[] {
     "spec.method",
     "spec.after",
   ];
-  return [...names, ...more].map((name) => fieldAt(name, registry)).filter((field) => field !== undefined);
+  return [...names, ...more].map((name) => findField(name, registry)).filter((field) => field !== undefined);
 }
 
 function walk(
@@ -62,7 +62,7 @@ function walk(
 ): { readonly schema: JsonSchema; readonly name: string } | undefined {
   let schema: JsonSchema = from;
   for (const part of parts) {
-    const inside = entryOf(schema, root);
+    const inside = entrySchema(schema, root);
     const next = isObject(inside["properties"]) && Object.hasOwn(inside["properties"], part) ? inside["properties"][part] : undefined;
     if (!isObject(next)) return undefined;
     schema = next;
@@ -71,19 +71,19 @@ function walk(
 }
 
 /** Schema of one entry of a list or map. */
-function entryOf(schema: JsonSchema, root: JsonSchema): JsonSchema {
+function entrySchema(schema: JsonSchema, root: JsonSchema): JsonSchema {
   const inner = schema["items"] ?? (isObject(schema["additionalProperties"]) ? schema["additionalProperties"] : undefined);
-  return follow(isObject(inner) ? inner : schema, root);
+  return resolveRef(isObject(inner) ? inner : schema, root);
 }
 
-function follow(schema: JsonSchema, root: JsonSchema): JsonSchema {
+function resolveRef(schema: JsonSchema, root: JsonSchema): JsonSchema {
   // A reference with its own description is wrapped, because draft-07 ignores siblings of $ref.
   const wrapped = Array.isArray(schema["allOf"]) ? (schema["allOf"][0] as unknown) : undefined;
   const reference = (isObject(wrapped) ? wrapped : schema)["$ref"];
   if (typeof reference !== "string") return schema;
   const definitions = isObject(root["definitions"]) ? root["definitions"] : {};
   const target = definitions[reference.replace("#/definitions/", "")];
-  return isObject(target) ? follow(target, root) : schema;
+  return isObject(target) ? resolveRef(target, root) : schema;
 }
 
 /** Common descriptions for keys whose schema differs by kind. */
@@ -95,10 +95,10 @@ const SHARED: Readonly<Record<string, Pick<FieldRow, "type" | "description">>> =
 
 // A union (objectives, steps) gets one row per key, taken from the first kind that has it.
 function rowsBelow(schema: JsonSchema, root: JsonSchema): readonly FieldRow[] {
-  const entry = entryOf(schema, root);
+  const entry = entrySchema(schema, root);
   const union = Array.isArray(entry["anyOf"]) ? entry["anyOf"].filter(isObject) : [entry];
   const rows = new Map<string, { readonly row: FieldRow; readonly count: number }>();
-  const kinds = union.map((kind) => rowsOf(follow(kind, root))).filter((kind) => kind.length > 0);
+  const kinds = union.map((kind) => propertyRows(resolveRef(kind, root))).filter((kind) => kind.length > 0);
   for (const row of kinds.flat()) {
     const seen = rows.get(row.name);
     const shared = kinds.length > 1 ? SHARED[row.name] : undefined;

@@ -4,7 +4,7 @@ import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "nod
 import type { Problem } from "../core/playbook.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { SHIPPED_PREFIX } from "../util/files/package-files.ts";
-import { unreadable } from "./problem.ts";
+import { unreadableProblem } from "./problem.ts";
 import { shippedNames } from "./shipped.ts";
 
 export interface PlaybookFile {
@@ -42,24 +42,25 @@ export async function findPlaybooks(name: string, base: Base, signal: AbortSigna
   const stats = await stat(path).catch(() => undefined);
   signal.throwIfAborted();
   if (stats?.isDirectory() === true) {
-    const inside = await globIn("**/*.{yaml,yml}", path, signal);
-    if (inside.length > 0) return listing(inside.map((each) => labelled({ file: join(file, each), path: join(path, each) }, base)));
-  } else if (stats !== undefined) return found([labelled({ file, path }, base)]);
+    const inside = await globFiles("**/*.{yaml,yml}", path, signal);
+    if (inside.length > 0) return toListing(inside.map((each) => relabelShipped({ file: join(file, each), path: join(path, each) }, base)));
+  } else if (stats !== undefined) return found([relabelShipped({ file, path }, base)]);
   const named = await findByName(name, base);
   if (named !== null) return named;
-  if (stats !== undefined) return unreadable(file, "the folder holds no *.yaml or *.yml", "name another folder, or run `firedrill init`");
+  if (stats !== undefined)
+    return unreadableProblem(file, "the folder holds no *.yaml or *.yml", "name another folder, or run `firedrill init`");
   if (/[*?[{]/.test(name)) {
-    const matches = await globIn(name, base.folder, signal);
+    const matches = await globFiles(name, base.folder, signal);
     return matches.length > 0
-      ? listing(
+      ? toListing(
           matches.map((each) => ({
             file: isAbsolute(each) || base.label === "" ? each : join(base.label, each),
             path: resolve(base.folder, each),
           })),
         )
-      : unreadable(file, "the pattern matches no file", "check the pattern; quote it so that the shell leaves it alone");
+      : unreadableProblem(file, "the pattern matches no file", "check the pattern; quote it so that the shell leaves it alone");
   }
-  return unreadable(file, "no such file or folder", await hintFor(name, file, path, base));
+  return unreadableProblem(file, "no such file or folder", await hintFor(name, file, path, base));
 }
 
 async function findByName(name: string, base: Base): Promise<Found | null> {
@@ -86,7 +87,7 @@ function found(files: readonly PlaybookFile[]): Found {
   return { files, note: null };
 }
 
-function listing(files: readonly PlaybookFile[]): Found {
+function toListing(files: readonly PlaybookFile[]): Found {
   return { ...found(files), isListing: true };
 }
 
@@ -95,7 +96,7 @@ function shippedFile(name: string, folder: string): PlaybookFile {
 }
 
 /** Labels a path into the installation by its shipped name, since the install location means nothing on another machine. */
-function labelled({ file, path }: PlaybookFile, { shipped }: Base): PlaybookFile {
+function relabelShipped({ file, path }: PlaybookFile, { shipped }: Base): PlaybookFile {
   const within = shipped === null ? ".." : relative(shipped, path);
   if (within.startsWith("..") || isAbsolute(within)) return { file, path };
   return isAbsolute(file) || file.split(sep).includes("node_modules") ? { file: `${SHIPPED_PREFIX}${within}`, path } : { file, path };
@@ -112,7 +113,7 @@ async function hintFor(name: string, file: string, path: string, { shipped }: Ba
   return known === undefined ? "check the path, or see: firedrill list" : `did you mean "${known}", which comes with Firedrill?`;
 }
 
-async function globIn(pattern: string, cwd: string, signal: AbortSignal): Promise<string[]> {
+async function globFiles(pattern: string, cwd: string, signal: AbortSignal): Promise<string[]> {
   const { glob } = await import("tinyglobby");
   const matches = await glob([pattern], {
     cwd,

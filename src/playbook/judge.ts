@@ -25,18 +25,18 @@ export function checkSchema<T>(schema: z.ZodType<T>, value: unknown, path: Path,
       const key = JSON.stringify(issue.path ?? []);
       if (issue.inst instanceof z.ZodObject) notes.keys.set(key, Object.keys(issue.inst.shape));
       if (issue.inst instanceof z.ZodType && issue.inst.description !== undefined) notes.descriptions.set(key, issue.inst.description);
-      return OWN_WORDS;
+      return ZOD_MESSAGE;
     },
   });
   if (result.success) return result.data;
-  const spoken = new Set<string>();
+  const reported = new Set<string>();
   for (const issue of result.error.issues) {
     for (const finding of translate(issue, value, notes, path)) {
       const place = [...path, ...finding.path];
       // One finding per path: a value of the wrong type need not also be too short.
       const key = JSON.stringify(place);
-      if (spoken.has(key) || isSkipped(place, judge.skip)) continue;
-      spoken.add(key);
+      if (reported.has(key) || isSkipped(place, judge.skip)) continue;
+      reported.add(key);
       const known = finding.code === "missing-key" || finding.code === "unknown-key";
       judge.report({ ...finding, path: place, code: code !== undefined && !known ? code : finding.code });
     }
@@ -45,7 +45,7 @@ export function checkSchema<T>(schema: z.ZodType<T>, value: unknown, path: Path,
 }
 
 /** Marks a message as zod's and not the schema's own. */
-const OWN_WORDS = "\0";
+const ZOD_MESSAGE = "\0";
 
 /** Whether the path, or one of its ancestors, depends on an invalid parameter. */
 function isSkipped(path: Path, skip: ReadonlySet<string>): boolean {
@@ -55,9 +55,9 @@ function isSkipped(path: Path, skip: ReadonlySet<string>): boolean {
 
 function translate(issue: z.core.$ZodIssue, root: unknown, notes: Notes, base: Path): readonly Finding[] {
   const path = issue.path.filter((part) => typeof part !== "symbol");
-  const value = valueAt(root, path);
-  const own = issue.message === OWN_WORDS ? undefined : issue.message;
-  const key = nameOf([...base, ...path]);
+  const value = getByPath(root, path);
+  const own = issue.message === ZOD_MESSAGE ? undefined : issue.message;
+  const key = keyName([...base, ...path]);
   if (issue.code === "unrecognized_keys")
     return issue.keys.map((name) => unknownKey(name, path, notes.keys.get(JSON.stringify(path)) ?? []));
   if (value === undefined && path.length > 0) {
@@ -91,7 +91,7 @@ function translate(issue: z.core.$ZodIssue, root: unknown, notes: Notes, base: P
         return bad("bad-value", `${describe(value)} is no URL that "${key}" takes`, "for example http://127.0.0.1:8080/");
       return bad("bad-value", `${describe(value)} does not have the form "${key}" takes`, typeHint("string", value, own));
     case "invalid_key": {
-      const why = issue.issues.map(({ message }) => message).find((message) => message !== OWN_WORDS);
+      const why = issue.issues.map(({ message }) => message).find((message) => message !== ZOD_MESSAGE);
       return [{ code: "bad-value", message: `"${key}" cannot be a key${why === undefined ? "" : `: ${why}`}`, path, at: "key" }];
     }
     case "invalid_element":
@@ -102,7 +102,7 @@ function translate(issue: z.core.$ZodIssue, root: unknown, notes: Notes, base: P
 }
 
 // A value's name in messages; a list entry takes the list's name.
-function nameOf(path: Path): string {
+function keyName(path: Path): string {
   return path.findLast((part) => typeof part === "string") ?? "the playbook";
 }
 
@@ -127,12 +127,12 @@ function unionFindings(
   );
   const best = deeper.toSorted((a, b) => a.length - b.length)[0];
   if (best !== undefined) return best.flatMap((inner) => translated(inner));
-  const wanted = issue.errors.flatMap((branch) => branch.slice(0, 1)).map((inner) => wantedBy(inner));
+  const wanted = issue.errors.flatMap((branch) => branch.slice(0, 1)).map((inner) => describeExpected(inner));
   return [{ code: "bad-value", message: `"${key}" takes ${[...new Set(wanted)].join(" or ")}, not ${describe(value)}`, path }];
 }
 
-function wantedBy(issue: z.core.$ZodIssue): string {
-  if (issue.message !== OWN_WORDS) return issue.message;
+function describeExpected(issue: z.core.$ZodIssue): string {
+  if (issue.message !== ZOD_MESSAGE) return issue.message;
   if (issue.code === "invalid_value") return issue.values.map((value) => JSON.stringify(value)).join(", ");
   if (issue.code === "invalid_type") return TYPE_WORDS[issue.expected] ?? issue.expected;
   return "another value";
@@ -195,7 +195,7 @@ export function describe(value: unknown): string {
   return Array.isArray(value) ? "a list" : "a map";
 }
 
-function valueAt(root: unknown, path: Path): unknown {
+function getByPath(root: unknown, path: Path): unknown {
   let here = root;
   for (const part of path) {
     if (Array.isArray(here) && typeof part === "number") here = here[part] as unknown;

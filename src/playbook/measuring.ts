@@ -11,7 +11,7 @@ import { acceptedMs, lifelineKinds, lifelineShape, objectiveShapes, PERCENT, pro
 const OBJECTIVE_KEYS = ["rto", "rpo", "availability", "detection", "failedRequests", "latency"] as const;
 
 /** A playbook section that holds probes, and the kinds it allows. */
-interface ProbePlace {
+interface ProbeSection {
   readonly key: "probes" | "lifelines";
   readonly kinds: Registry["probes"];
   readonly shape: typeof probeShape | typeof lifelineShape;
@@ -32,11 +32,11 @@ export function readLifelines(raw: unknown, probes: unknown, registry: Registry,
   return readEach(raw, { key: "lifelines", kinds: lifelineKinds(registry.probes), shape: lifelineShape, judge });
 }
 
-function readEach(raw: unknown, place: ProbePlace): readonly (ProbeSpec | undefined)[] {
+function readEach(raw: unknown, place: ProbeSection): readonly (ProbeSpec | undefined)[] {
   return isObject(raw) ? Object.entries(raw).map(([id, probe]) => readProbe(id, probe, place)) : [];
 }
 
-function readProbe(id: string, raw: unknown, { key, kinds: known, shape, judge }: ProbePlace): ProbeSpec | undefined {
+function readProbe(id: string, raw: unknown, { key, kinds: known, shape, judge }: ProbeSection): ProbeSpec | undefined {
   const path: Path = ["spec", key, id];
   if (!/^[a-z0-9][a-z0-9-]*$/.test(id)) {
     judge.report({

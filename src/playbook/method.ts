@@ -54,8 +54,8 @@ function readStep(raw: unknown, path: Path, registry: Registry, judge: Judge): M
     }
     case undefined: {
       const unknown = Object.keys(raw).filter((key) => !STEP_KEYS.includes(key));
-      const slip = unknown.find((key) => didYouMean(key, KINDS) !== undefined);
-      if (slip === undefined)
+      const typo = unknown.find((key) => didYouMean(key, KINDS) !== undefined);
+      if (typo === undefined)
         judge.report({ code: "step-kind", message: "a step that does nothing", hint: `give it one of ${KINDS.join(", ")}`, path });
       for (const key of unknown) judge.report(unknownKey(key, path, STEP_KEYS));
       return undefined;

@@ -85,7 +85,7 @@ export function readParameters(raw: unknown, set: Readonly<Record<string, string
     if (checkSchema(type.value, shape.default, [...path, "default"], judge, "bad-parameter") === undefined) continue;
     const byDefault = shape.default as ParameterValue;
     const override = Object.hasOwn(set, name) ? set[name] : undefined;
-    const value = override === undefined ? byDefault : overridden(name, override, shape.type, reportSet);
+    const value = override === undefined ? byDefault : parseOverride(name, override, shape.type, reportSet);
     values.set(name, value);
     if (shape.find !== undefined && shape.type !== typeOfFindable(shape.find))
       judge.report({
@@ -106,7 +106,7 @@ export function readParameters(raw: unknown, set: Readonly<Record<string, string
   return { declared, values, lookups };
 }
 
-function overridden(name: string, text: string, typeName: ParameterTypeName, reportSet: Report): ParameterValue | undefined {
+function parseOverride(name: string, text: string, typeName: ParameterTypeName, reportSet: Report): ParameterValue | undefined {
   const type: ParameterType = PARAMETER_TYPES[typeName];
   const value = type.fromText(text);
   if (value !== undefined && type.value.safeParse(value).success) return value;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { smallRegistry } from "../../test/support/small-registry.ts";
-import { PLAIN_CANARIES } from "../core/kube/canaries.ts";
+import { DEFAULT_CANARIES } from "../core/kube/canaries.ts";
 import { sha256 } from "../util/digest.ts";
 import { parsePlaybook } from "./parse.ts";
 
@@ -76,14 +76,14 @@ spec:
   after: { recoveredFor: 3s, recoverWithin: 1m, soak: 0s, expect: [{ etcd-members: { healthy: 3 } }] }
 `;
 
-function parsed(text: string, set: Readonly<Record<string, string>> = {}) {
+function parseValid(text: string, set: Readonly<Record<string, string>> = {}) {
   const result = parsePlaybook(text, "p.yaml", smallRegistry, { set });
   if ("problems" in result) throw new Error(result.problems.map(({ line, column, message }) => `${line}:${column} ${message}`).join("\n"));
   return result.playbook;
 }
 
 test("fills in every default of the smallest playbook", () => {
-  expect(parsed(MINIMAL)).toEqual({
+  expect(parseValid(MINIMAL)).toEqual({
     file: "p.yaml",
     sha256: sha256(MINIMAL),
     name: "least",
@@ -111,7 +111,7 @@ test("fills in every default of the smallest playbook", () => {
       stopWhen: [],
       stopWhenTrue: [],
     },
-    canaries: PLAIN_CANARIES,
+    canaries: DEFAULT_CANARIES,
     alerting: null,
     baselineMs: 3000,
     method: [{ kind: "drill", name: "Kill", drill: "crash", with: {}, holdMs: 0, deadlineMs: null }],
@@ -120,7 +120,7 @@ test("fills in every default of the smallest playbook", () => {
 });
 
 test("reads every key", () => {
-  expect(parsed(FULL, { hold: "5s", n: "4" })).toEqual({
+  expect(parseValid(FULL, { hold: "5s", n: "4" })).toEqual({
     file: "p.yaml",
     sha256: sha256(FULL),
     name: "most",
@@ -237,16 +237,16 @@ test("reads every key", () => {
 
 test("after.expect defaults to the steady state, and an empty list checks nothing", () => {
   const steady = `${MINIMAL}  steadyState: [etcd-healthy]\n`;
-  expect(parsed(steady).after.expect).toEqual([{ assertion: "etcd-healthy", params: {}, withinMs: 0 }]);
-  expect(parsed(`${steady}  after: { expect: [] }\n`).after.expect).toEqual([]);
+  expect(parseValid(steady).after.expect).toEqual([{ assertion: "etcd-healthy", params: {}, withinMs: 0 }]);
+  expect(parseValid(`${steady}  after: { expect: [] }\n`).after.expect).toEqual([]);
 });
 
 test("sentinel: false turns the sentinel off", () => {
-  expect(parsed(`${MINIMAL}  sentinel: false\n`).sentinel).toBeNull();
+  expect(parseValid(`${MINIMAL}  sentinel: false\n`).sentinel).toBeNull();
 });
 
 test("drill parameters stay as written, for the drill to parse", () => {
-  const playbook = parsed(MINIMAL.replace("drill: crash", "drill: fill, with: { upTo: 8MiB }"));
+  const playbook = parseValid(MINIMAL.replace("drill: crash", "drill: fill, with: { upTo: 8MiB }"));
   expect(playbook.method[0]).toMatchObject({ with: { upTo: "8MiB" } });
 });
 
@@ -255,12 +255,12 @@ test("aliases resolve to their anchor's value", () => {
     "drill: crash }",
     "drill: crash, with: &with { member: one } }\n    - { name: Again, drill: crash, with: *with }",
   );
-  expect(parsed(text).method).toMatchObject([{ with: { member: "one" } }, { with: { member: "one" } }]);
+  expect(parseValid(text).method).toMatchObject([{ with: { member: "one" } }, { with: { member: "one" } }]);
 });
 
 test("a byte order mark and Windows line ends change nothing but the digest", () => {
-  const { sha256: plain, ...rest } = parsed(FULL);
-  const { sha256: other, ...same } = parsed(`\ufeff${FULL.replaceAll("\n", "\r\n")}`);
+  const { sha256: plain, ...rest } = parseValid(FULL);
+  const { sha256: other, ...same } = parseValid(`\ufeff${FULL.replaceAll("\n", "\r\n")}`);
   expect(same).toEqual(rest);
   expect(other).not.toBe(plain);
 });
@@ -275,7 +275,7 @@ test("an invalid override is reported without follow-on problems", () => {
   ]);
 });
 
-function problemsOf(text: string): readonly string[] {
+function listProblems(text: string): readonly string[] {
   const result = parsePlaybook(text, "p.yaml", smallRegistry, { set: {} });
   return "problems" in result
     ? result.problems.map(({ line, column, endColumn, message }) => `${line}:${column}-${endColumn} ${message}`)
@@ -284,24 +284,24 @@ function problemsOf(text: string): readonly string[] {
 
 test("an unknown key is reported even if the drill's schema would allow it", () => {
   const text = MINIMAL.replace("drill: crash", "drill: fill, with: { upTo: 1MiB, uptO: 2MiB }");
-  expect(problemsOf(text)).toEqual(['6:54-58 unknown key "uptO"']);
+  expect(listProblems(text)).toEqual(['6:54-58 unknown key "uptO"']);
 });
 
 test("a problem in an aliased value is reported once, at its anchor", () => {
   const text = MINIMAL.replace("drill: crash }", "drill: crash, with: &w { membr: one } }\n    - { name: Again, drill: crash, with: *w }");
-  expect(problemsOf(text)).toEqual(['6:46-51 unknown key "membr"']);
+  expect(listProblems(text)).toEqual(['6:46-51 unknown key "membr"']);
 });
 
 test("a problem's range ends before a Windows line ending", () => {
   const text =
     "apiVersion: firedrill.dev/v1\r\nkind: Playbook\r\nmetadata: { name: n, title: t }\r\nspec:\r\n  method:\r\n    - name: Kill\r\n";
-  expect(problemsOf(text)).toEqual(["6:7-17 a step that does nothing"]);
+  expect(listProblems(text)).toEqual(["6:7-17 a step that does nothing"]);
 });
 
 test("a kind target has its own keys, and keys of a local target are reported", () => {
   const withTarget = (target: string): string => MINIMAL.replace("spec:\n", `spec:\n  target: ${target}\n`);
-  expect(parsed(withTarget("{ type: kind }")).target).toEqual({ type: "kind", config: "ha", image: null, name: null });
-  expect(parsed(withTarget("{ type: kind, config: single, image: kindest/node:v1.34.0, name: lab }")).target).toEqual({
+  expect(parseValid(withTarget("{ type: kind }")).target).toEqual({ type: "kind", config: "ha", image: null, name: null });
+  expect(parseValid(withTarget("{ type: kind, config: single, image: kindest/node:v1.34.0, name: lab }")).target).toEqual({
     type: "kind",
     config: "single",
     image: "kindest/node:v1.34.0",
@@ -327,6 +327,6 @@ test.each([
   ["resources: { limits: { memory: 64 MB } }", "an amount is written"],
   ["label: {}", 'unknown key "label"'],
 ])("canary settings that Kubernetes would refuse are reported with their position: %s", (canaries, message) => {
-  const problems = problemsOf(MINIMAL.replace("spec:\n", `spec:\n  canaries: { ${canaries} }\n`));
+  const problems = listProblems(MINIMAL.replace("spec:\n", `spec:\n  canaries: { ${canaries} }\n`));
   expect(problems).toEqual([expect.stringMatching(new RegExp(`^5:.*${message}`))]);
 });

@@ -9,10 +9,10 @@ import { checkSchema, describe, type Judge } from "./judge.ts";
 import { readLifelines, readObjectives, readProbes, readSentinel } from "./measuring.ts";
 import { readMethod } from "./method.ts";
 import { readParameters } from "./parameters.ts";
-import { problemAt, spanOfFinding } from "./place.ts";
-import { type Finding, sortProblems, unreadable } from "./problem.ts";
-import { alertingOf } from "./schema/alerting.ts";
-import { canariesOf } from "./schema/canaries.ts";
+import { locateFinding, makeProblem } from "./place.ts";
+import { type Finding, sortProblems, unreadableProblem } from "./problem.ts";
+import { toAlerting } from "./schema/alerting.ts";
+import { toCanarySpec } from "./schema/canaries.ts";
 import { API_VERSION, COUNT_RULE, type PlaybookShape, playbookShape } from "./schema/schema.ts";
 import { checkReferences } from "./semantics.ts";
 import { checkSources, type NamedFile } from "./sources.ts";
@@ -53,7 +53,7 @@ export function parsePlaybook(text: string, file: string, registry: Registry, op
   if (size > MAX_PLAYBOOK_BYTES) {
     return {
       problems: [
-        unreadable(
+        unreadableProblem(
           file,
           `the file has ${formatSize(size)}; a playbook has at most ${formatSize(MAX_PLAYBOOK_BYTES)}`,
           "check that it is a playbook",
@@ -62,18 +62,18 @@ export function parsePlaybook(text: string, file: string, registry: Registry, op
     };
   }
   // Only NUL marks a file as binary; YAML itself rejects other control characters.
-  if (text.includes("\0")) return { problems: [unreadable(file, "the file is binary", "check that it is a playbook")] };
+  if (text.includes("\0")) return { problems: [unreadableProblem(file, "the file is binary", "check that it is a playbook")] };
   // The byte order mark counts only toward the file's digest.
   const body = text.startsWith("\ufeff") ? text.slice(1) : text;
   const { tree, lines, problems: textProblems } = readTree(body);
-  const problems: Problem[] = textProblems.map((found) => problemAt(found.span, found, file, body, lines));
+  const problems: Problem[] = textProblems.map((found) => makeProblem(found.span, found, file, body, lines));
   if (tree === null) return { problems: sortProblems(problems) };
   const report = (finding: Finding): void => {
-    const span = spanOfFinding(tree, finding, body);
+    const span = locateFinding(tree, finding, body);
     // An unreadable value was already reported, so skip the type or value error that follows from it.
     const isConsequence = finding.code === "wrong-type" || finding.code === "bad-value";
     if (isConsequence && textProblems.some((found) => found.span.start >= span.start && found.span.start < span.end)) return;
-    problems.push(problemAt(span, finding, file, body, lines));
+    problems.push(makeProblem(span, finding, file, body, lines));
   };
   const set = overridesFor(tree, options.set);
   const reportSet = (finding: Finding): void => {
@@ -93,7 +93,7 @@ export function parsePlaybook(text: string, file: string, registry: Registry, op
   const problem =
     ({ path }: NamedFile): PlaybookFile["problem"] =>
     (found) =>
-      problemAt(spanOfFinding(tree, { ...found, path }, body), found, file, body, lines);
+      makeProblem(locateFinding(tree, { ...found, path }, body), found, file, body, lines);
   return { playbook: { file, sha256: sha256(text), ...parts }, files: files.map((named) => ({ ...named, problem: problem(named) })) };
 }
 
@@ -123,9 +123,9 @@ function readDocument(
   const skip = new Set<string>();
   const judge: Judge = { report, skip };
   const bare = plainValue(tree, null, report, skip);
-  const stranger = notOurs(bare);
-  if (stranger !== null) {
-    report(stranger);
+  const foreign = detectForeignYaml(bare);
+  if (foreign !== null) {
+    report(foreign);
     return null;
   }
   const parameters = readParameters(field(field(bare, "spec"), "parameters"), { ...options.preset?.set, ...options.set }, judge, reportSet);
@@ -147,12 +147,12 @@ function readDocument(
   const files = checkSources({ method, expect }, registry, report);
   // Undefined parts were already reported, and the caller checks problems before it uses the result.
   if (shape === undefined || sentinel === undefined) return null;
-  const measured = { probes: present(probes), lifelines: present(lifelines), objectives: present(objectives) };
-  const whole = { steadyState: present(steadyState), method: present(method), ...measured };
-  const end = shape.spec.after.expect === undefined ? whole.steadyState : present(expect);
+  const measured = { probes: dropUndefined(probes), lifelines: dropUndefined(lifelines), objectives: dropUndefined(objectives) };
+  const resolved = { steadyState: dropUndefined(steadyState), method: dropUndefined(method), ...measured };
+  const end = shape.spec.after.expect === undefined ? resolved.steadyState : dropUndefined(expect);
   return {
     ...plainParts(shape, stops),
-    ...whole,
+    ...resolved,
     files,
     sentinel,
     parameters: parameters.declared,
@@ -200,7 +200,7 @@ function plainParts({ metadata, spec }: PlaybookShape, stops: Stops): PlainParts
     },
     environments: spec.environments,
     gentle: spec.gentle,
-    target: target === undefined ? null : targetOf(target),
+    target: target === undefined ? null : toTargetSpec(target),
     guards: {
       maxUnavailableMembers: guards.maxUnavailableMembers ?? null,
       allowQuorumLoss: guards.allowQuorumLoss,
@@ -209,24 +209,24 @@ function plainParts({ metadata, spec }: PlaybookShape, stops: Stops): PlainParts
       maxDurationMs: guards.maxDuration,
       ...stops,
     },
-    canaries: canariesOf(spec.canaries),
-    alerting: alertingOf(spec.alerting),
+    canaries: toCanarySpec(spec.canaries),
+    alerting: toAlerting(spec.alerting),
     baselineMs: spec.baseline,
   };
 }
 
-function targetOf(raw: NonNullable<PlaybookShape["spec"]["target"]>): TargetSpec {
+function toTargetSpec(raw: NonNullable<PlaybookShape["spec"]["target"]>): TargetSpec {
   if (raw.type === "kind") return { type: "kind", config: raw.config ?? "ha", image: raw.image ?? null, name: raw.name ?? null };
   return {
     type: "local",
     members: raw.members ?? 3,
     quotaBytes: raw.etcd?.quota ?? null,
     etcdArgs: raw.etcd?.args ?? [],
-    kubernetes: kubernetesOf(raw.kubernetes),
+    kubernetes: toKubernetesSpec(raw.kubernetes),
   };
 }
 
-function kubernetesOf(raw: NonNullable<PlaybookShape["spec"]["target"]>["kubernetes"]): LocalKubernetesSpec | null {
+function toKubernetesSpec(raw: NonNullable<PlaybookShape["spec"]["target"]>["kubernetes"]): LocalKubernetesSpec | null {
   if (raw === undefined) return null;
   const { nodes, etcd, sample, apiServer, controllerManager, scheduler } = raw;
   return {
@@ -246,7 +246,7 @@ function countRule(rule: string | number | undefined): Playbook["requires"]["mem
 }
 
 // Another program's YAML gets one problem, not one for each mismatched key.
-function notOurs(root: unknown): Finding | null {
+function detectForeignYaml(root: unknown): Finding | null {
   if (!isObject(root)) {
     const hint = "run `firedrill init` for a playbook to start from";
     return { code: "wrong-type", message: `a playbook is a map, not ${describe(root)}`, hint, path: [] };
@@ -254,9 +254,9 @@ function notOurs(root: unknown): Finding | null {
   const version = root["apiVersion"];
   const kind = root["kind"];
   if (version === undefined && kind === undefined && root["metadata"] === undefined && root["spec"] === undefined) {
-    const slip = Object.keys(root).some((key) => didYouMean(key, ["apiVersion", "kind", "metadata", "spec"]) !== undefined);
+    const hasTypo = Object.keys(root).some((key) => didYouMean(key, ["apiVersion", "kind", "metadata", "spec"]) !== undefined);
     const hint = `a playbook begins with apiVersion: ${API_VERSION}`;
-    return slip ? null : { code: "not-a-playbook", message: "the file is YAML, but no playbook", hint, path: [] };
+    return hasTypo ? null : { code: "not-a-playbook", message: "the file is YAML, but no playbook", hint, path: [] };
   }
   if (typeof version === "string" && !version.toLowerCase().startsWith("firedrill")) {
     const message = `the file is no playbook: its apiVersion is ${describe(version)}`;
@@ -269,6 +269,6 @@ function field(value: unknown, key: string): unknown {
   return isObject(value) && Object.hasOwn(value, key) ? value[key] : undefined;
 }
 
-function present<T>(items: readonly (T | undefined)[]): readonly T[] {
+function dropUndefined<T>(items: readonly (T | undefined)[]): readonly T[] {
   return items.filter((item) => item !== undefined);
 }

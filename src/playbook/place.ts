@@ -1,22 +1,22 @@
 import type { LineCounter } from "yaml";
 import type { Problem } from "../core/playbook.ts";
 import type { Finding, Path } from "./problem.ts";
-import { type Tree, treeAt } from "./tree.ts";
+import { findSubtree, type Tree } from "./tree.ts";
 import type { Span } from "./yaml-problem.ts";
 
 /** Span of a finding in the text: its value, its key or, for something missing, the enclosing entry. */
-export function spanOfFinding(tree: Tree, finding: Finding, text: string): Span {
+export function locateFinding(tree: Tree, finding: Finding, text: string): Span {
   const path = finding.path;
-  if (finding.at === "key") return keySpan(tree, path) ?? nearest(tree, path);
+  if (finding.at === "key") return keySpan(tree, path) ?? nearestSpan(tree, path);
   if (finding.at === "entry") return entrySpan(tree, path.slice(0, -1));
-  const span = nearest(tree, path);
+  const span = nearestSpan(tree, path);
   if (finding.part === undefined) return span;
   const at = text.slice(span.start, span.end).indexOf(finding.part);
   return at < 0 ? span : { start: span.start + at, end: span.start + at + finding.part.length };
 }
 
 /** Builds a single-line problem; a multi-line span is cut at the end of its first line. */
-export function problemAt(
+export function makeProblem(
   span: Span,
   found: Pick<Finding, "code" | "message" | "hint">,
   file: string,
@@ -33,9 +33,9 @@ export function problemAt(
   return { file, line, column, endColumn, code: found.code, message: found.message, hint: found.hint ?? null };
 }
 
-function nearest(tree: Tree, path: Path): Span {
+function nearestSpan(tree: Tree, path: Path): Span {
   for (let length = path.length; length > 0; length--) {
-    const found = treeAt(tree, path.slice(0, length));
+    const found = findSubtree(tree, path.slice(0, length));
     // A value that is not written (`with:` and nothing after it) is shown at its key.
     if (found !== undefined) return found.span.end > found.span.start ? found.span : (keySpan(tree, path.slice(0, length)) ?? found.span);
   }
@@ -43,10 +43,10 @@ function nearest(tree: Tree, path: Path): Span {
 }
 
 function keySpan(tree: Tree, path: Path): Span | undefined {
-  const parent = treeAt(tree, path.slice(0, -1));
+  const parent = findSubtree(tree, path.slice(0, -1));
   return parent?.kind === "map" ? parent.entries.get(String(path.at(-1)))?.key : undefined;
 }
 
 function entrySpan(tree: Tree, path: Path): Span {
-  return keySpan(tree, path) ?? nearest(tree, path);
+  return keySpan(tree, path) ?? nearestSpan(tree, path);
 }

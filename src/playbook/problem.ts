@@ -68,6 +68,6 @@ function compare(a: string, b: string): number {
 }
 
 /** A problem for a file that can't be read at all, located at its start. */
-export function unreadable(file: string, message: string, hint: string): Problem {
+export function unreadableProblem(file: string, message: string, hint: string): Problem {
   return { file, line: 1, column: 1, endColumn: 1, code: "unreadable" satisfies ProblemCode, message, hint };
 }

@@ -9,7 +9,7 @@ import { formatSize } from "../util/size.ts";
 import { type Base, findPlaybooks, type PlaybookFile } from "./find.ts";
 import { isOtherYaml, startsAsOtherYaml } from "./other-yaml.ts";
 import { MAX_PLAYBOOK_BYTES, type Preset } from "./parse.ts";
-import { unreadable } from "./problem.ts";
+import { unreadableProblem } from "./problem.ts";
 import { readSuite, type Suite } from "./suite.ts";
 import { describeCutTexts } from "./tree.ts";
 
@@ -103,9 +103,13 @@ export async function readPlaybooks(names: readonly string[], places: ReadPlaces
     const kinds: FileKind[] = [];
     for (const one of found.files) kinds.push(await readFile(one, found.isListing === true, entry));
     if (found.isListing !== true && kinds.includes("open-suite"))
-      return unreadable(name, "this makes the suite include itself", "remove the entry, or rename the suite's file if a playbook is meant");
+      return unreadableProblem(
+        name,
+        "this makes the suite include itself",
+        "remove the entry, or rename the suite's file if a playbook is meant",
+      );
     if (!kinds.includes("read"))
-      return unreadable(name, "none of its YAML files is a playbook", "name another folder, or run `firedrill init`");
+      return unreadableProblem(name, "none of its YAML files is a playbook", "name another folder, or run `firedrill init`");
     const skipped = found.files.filter((_, index) => kinds[index] === "other-yaml").map(({ file }) => file);
     if (skipped.length > 0) notes.add(`skipped, not a playbook: ${skipped.join(", ")}`);
     return null;
@@ -127,7 +131,9 @@ export async function readPlaybooks(names: readonly string[], places: ReadPlaces
   }
   // Suites that include each other through folders can resolve to no playbook, and an empty run would pass.
   if (names.length > 0 && files.size === 0 && problems.length === 0)
-    problems.push(unreadable(names.join(", "), "its suites name only one another, and no playbook", "add a playbook to one of them"));
+    problems.push(
+      unreadableProblem(names.join(", "), "its suites name only one another, and no playbook", "add a playbook to one of them"),
+    );
   return { files: [...files.values()], problems, suites, sources, notes: [...notes] };
 }
 
@@ -139,15 +145,15 @@ async function readOne({ file, path }: PlaybookFile, signal: AbortSignal): Promi
   } catch (error) {
     signal.throwIfAborted();
     const code = error instanceof Error && "code" in error ? String(error.code) : "unknown";
-    return unreadable(file, `the file cannot be read (${code})`, "check its permissions");
+    return unreadableProblem(file, `the file cannot be read (${code})`, "check its permissions");
   }
   return decode(Buffer.concat(chunks), file);
 }
 
 function decode(bytes: Uint8Array, file: string): PlaybookText | Problem {
   if (bytes.byteLength > MAX_PLAYBOOK_BYTES) {
-    return unreadable(file, `the file is larger than ${formatSize(MAX_PLAYBOOK_BYTES)}`, "check that it is a playbook");
+    return unreadableProblem(file, `the file is larger than ${formatSize(MAX_PLAYBOOK_BYTES)}`, "check that it is a playbook");
   }
   const decoded = decodeText(bytes);
-  return "text" in decoded ? { file, text: decoded.text, sha256: sha256(bytes) } : unreadable(file, decoded.problem, decoded.hint);
+  return "text" in decoded ? { file, text: decoded.text, sha256: sha256(bytes) } : unreadableProblem(file, decoded.problem, decoded.hint);
 }

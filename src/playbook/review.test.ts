@@ -5,7 +5,7 @@ import { renderProblems } from "./render-problem.ts";
 import { parseReviewFile } from "./review.ts";
 
 /** Problems as lines without their frames. */
-function problemsOf(text: string): readonly string[] {
+function listProblems(text: string): readonly string[] {
   const parsed = parseReviewFile(text, "r.yaml");
   if ("review" in parsed) return [];
   return renderProblems(parsed.problems, new Map([["r.yaml", text]]), false)
@@ -38,7 +38,7 @@ findings:
   - { id: A, title: x, severity: low }
   - { id: A, title: y, severity: low }
 `;
-  expect(problemsOf(text)).toEqual([
+  expect(listProblems(text)).toEqual([
     'r.yaml:1:11: "reviewer" must not be empty [bad-value]',
     'r.yaml:2:11: "acepted" is not one of "accepted", "accepted-with-findings", "rejected" [bad-value]',
     "r.yaml:4:9: an id is letters, digits, dots, dashes and underscores, 64 at most [bad-value]",
@@ -48,14 +48,14 @@ findings:
     'r.yaml:8:5: "severity" is missing [missing-key]',
     'r.yaml:9:5: unknown key "ower" [unknown-key]',
   ]);
-  expect(problemsOf("findings:\n  - { id: A, title: x, severity: low }\n  - { id: A, title: y, severity: low }\n")).toEqual([
+  expect(listProblems("findings:\n  - { id: A, title: x, severity: low }\n  - { id: A, title: y, severity: low }\n")).toEqual([
     'r.yaml:3:11: two findings are called "A" [duplicate-name]',
   ]);
 });
 
 test("errors for invalid, unrelated or empty files refer to reviews, not playbooks", () => {
-  expect(problemsOf("")).toEqual(["r.yaml:1:1: the file holds no review [empty]"]);
-  expect(problemsOf("a: !!js/function x")).toHaveLength(1);
+  expect(listProblems("")).toEqual(["r.yaml:1:1: the file holds no review [empty]"]);
+  expect(listProblems("a: !!js/function x")).toHaveLength(1);
   const binary = parseReviewFile("a\0b", "r.yaml");
   expect(binary).toMatchObject({ problems: [{ code: "unreadable" }] });
   for (const text of ["", "a: !x y", `a: ${"[".repeat(400)}`, "---\na: 1\n---\nb: 2\n"]) {
@@ -65,6 +65,8 @@ test("errors for invalid, unrelated or empty files refer to reviews, not playboo
 
 test("a text that a # would cut short is refused before it is signed", () => {
   const review = (title: string): string => `findings:\n  - title: ${title}\n    severity: high #agreed\n`;
-  expect(problemsOf(review("Like incident #12, but worse"))).toEqual([expect.stringContaining('r.yaml:2:26: "#12, but worse" is read as')]);
-  expect(problemsOf(review('"Like incident #12" # see the wiki'))).toEqual([]);
+  expect(listProblems(review("Like incident #12, but worse"))).toEqual([
+    expect.stringContaining('r.yaml:2:26: "#12, but worse" is read as'),
+  ]);
+  expect(listProblems(review('"Like incident #12" # see the wiki'))).toEqual([]);
 });

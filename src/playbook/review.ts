@@ -4,8 +4,8 @@ import type { Problem } from "../core/playbook.ts";
 import { DECISIONS, findingFields, findingId, MAX_COUNT, personName } from "../core/records/review.ts";
 import { plainValue } from "./expression.ts";
 import { checkSchema } from "./judge.ts";
-import { problemAt, spanOfFinding } from "./place.ts";
-import { type Finding, sortProblems, unreadable } from "./problem.ts";
+import { locateFinding, makeProblem } from "./place.ts";
+import { type Finding, sortProblems, unreadableProblem } from "./problem.ts";
 import { readTree } from "./tree.ts";
 
 const shape = z.strictObject({
@@ -36,22 +36,23 @@ export type ReviewFile = Readonly<z.infer<typeof shape>>;
 
 /** Parses a review, or returns all problems. No side effects. */
 export function parseReviewFile(source: string, file: string): { readonly review: ReviewFile } | { readonly problems: readonly Problem[] } {
-  if (source.includes("\0")) return { problems: [unreadable(file, "the file is binary", "check that it is a review")] };
+  if (source.includes("\0")) return { problems: [unreadableProblem(file, "the file is binary", "check that it is a review")] };
   const body = source.startsWith("\ufeff") ? source.slice(1) : source;
   const { tree, lines, problems: textProblems, cutTexts = [] } = readTree(body);
-  const problems = textProblems.map((found) => problemAt(found.span, inReviewWords(found), file, body, lines));
+  const problems = textProblems.map((found) => makeProblem(found.span, rewordForReview(found), file, body, lines));
   if (tree === null) return { problems: sortProblems(problems) };
   // A review is signed, so truncated text can't be corrected afterwards.
   for (const cut of cutTexts)
-    if (!FIXED_FORM.has(cut.key ?? "")) problems.push(problemAt(cut.span, { ...cut, code: "yaml-syntax" }, file, body, lines));
-  const report = (finding: Finding): void => void problems.push(problemAt(spanOfFinding(tree, finding, body), finding, file, body, lines));
+    if (!FIXED_FORM.has(cut.key ?? "")) problems.push(makeProblem(cut.span, { ...cut, code: "yaml-syntax" }, file, body, lines));
+  const report = (finding: Finding): void =>
+    void problems.push(makeProblem(locateFinding(tree, finding, body), finding, file, body, lines));
   const skip = new Set<string>();
   const review = checkSchema(shape, plainValue(tree, null, report, skip), [], { report, skip });
-  if (review !== undefined) reportTwins(review, report);
+  if (review !== undefined) reportDuplicateIds(review, report);
   return review === undefined || problems.length > 0 ? { problems: sortProblems(problems) } : { review };
 }
 
-function reportTwins({ findings }: ReviewFile, report: (finding: Finding) => void): void {
+function reportDuplicateIds({ findings }: ReviewFile, report: (finding: Finding) => void): void {
   const seen = new Set<string>();
   for (const [index, { id }] of findings.entries()) {
     if (id === undefined) continue;
@@ -64,8 +65,8 @@ function reportTwins({ findings }: ReviewFile, report: (finding: Finding) => voi
 }
 
 // The YAML reader's messages refer to playbooks, so reword them for reviews.
-function inReviewWords(found: Pick<Finding, "code" | "message" | "hint">): Pick<Finding, "code" | "message" | "hint"> {
+function rewordForReview(found: Pick<Finding, "code" | "message" | "hint">): Pick<Finding, "code" | "message" | "hint"> {
   if (found.code === "empty") return { code: "empty", message: "the file holds no review", hint: "write at least reviewer: and decision:" };
-  const ours = (text: string): string => text.replaceAll("a playbook", "a review").replaceAll("playbook", "review");
-  return { code: found.code, message: ours(found.message), hint: found.hint === undefined ? undefined : ours(found.hint) };
+  const reword = (text: string): string => text.replaceAll("a playbook", "a review").replaceAll("playbook", "review");
+  return { code: found.code, message: reword(found.message), hint: found.hint === undefined ? undefined : reword(found.hint) };
 }

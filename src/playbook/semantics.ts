@@ -15,15 +15,15 @@ interface RawStep {
 /** Reports dangling references and duplicate names in a playbook. */
 export function checkReferences(root: unknown, report: Report): void {
   const spec = field(root, "spec");
-  const steps = listOf(field(spec, "method")).map((raw, index): RawStep => {
+  const steps = asList(field(spec, "method")).map((raw, index): RawStep => {
     const step = isObject(raw) ? raw : {};
-    return { path: ["spec", "method", index], name: textOf(step["name"]), kind: stepKind(step), undo: textOf(step["undo"]) };
+    return { path: ["spec", "method", index], name: asText(step["name"]), kind: stepKind(step), undo: asText(step["undo"]) };
   });
   checkUnique(steps, "step", report);
   checkUndos(steps, report);
   checkObjectives(spec, steps, report);
-  listOf(field(field(spec, "guards"), "stopWhen")).forEach((raw, index) => {
-    checkProbe(textOf(field(raw, "probe")), ["spec", "guards", "stopWhen", index, "probe"], spec, report);
+  asList(field(field(spec, "guards"), "stopWhen")).forEach((raw, index) => {
+    checkProbe(asText(field(raw, "probe")), ["spec", "guards", "stopWhen", index, "probe"], spec, report);
   });
 }
 
@@ -57,18 +57,18 @@ function checkUndos(steps: readonly RawStep[], report: Report): void {
 }
 
 function checkObjectives(spec: unknown, steps: readonly RawStep[], report: Report): void {
-  const objectives = listOf(field(spec, "objectives"));
+  const objectives = asList(field(spec, "objectives"));
   const hasProbes = isObject(field(spec, "probes")) && Object.keys(field(spec, "probes") ?? {}).length > 0;
-  const hasLedger = Object.values(field(spec, "probes") ?? {}).some((probe) => isLedgerProbe(textOf(field(probe, "type")) ?? ""));
+  const hasLedger = Object.values(field(spec, "probes") ?? {}).some((probe) => isLedgerProbe(asText(field(probe, "type")) ?? ""));
   checkUnique(
-    objectives.map((raw, index) => ({ path: ["spec", "objectives", index], name: textOf(field(raw, "id")) })),
+    objectives.map((raw, index) => ({ path: ["spec", "objectives", index], name: asText(field(raw, "id")) })),
     "objective",
     report,
   );
   objectives.forEach((raw, index) => {
     const path: Path = ["spec", "objectives", index];
-    listOf(field(raw, "probes")).forEach((probe, at) => checkProbe(textOf(probe), [...path, "probes", at], spec, report));
-    const bound = textOf(field(raw, "step"));
+    asList(field(raw, "probes")).forEach((probe, at) => checkProbe(asText(probe), [...path, "probes", at], spec, report));
+    const bound = asText(field(raw, "step"));
     const step = steps.find((candidate) => candidate.name === bound);
     if (bound !== undefined && step?.kind !== "drill") {
       const message = step === undefined ? `no step called "${bound}"` : `"${bound}" is no drill, so nothing recovers from it`;
@@ -130,10 +130,10 @@ function field(value: unknown, key: string): unknown {
   return isObject(value) && Object.hasOwn(value, key) ? value[key] : undefined;
 }
 
-function listOf(value: unknown): readonly unknown[] {
+function asList(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
-function textOf(value: unknown): string | undefined {
+function asText(value: unknown): string | undefined {
   return typeof value === "string" && value !== "" ? value : undefined;
 }

@@ -28,42 +28,43 @@ interface Steps {
 /** Reports invalid snapshot sources and returns the files named. */
 export function checkSources({ method, expect }: Steps, registry: Registry, report: Report): readonly NamedFile[] {
   const files: NamedFile[] = [];
-  const drillOf = (step: MethodStep | undefined) =>
+  const findDrill = (step: MethodStep | undefined) =>
     step?.kind === "drill" ? registry.drills.find(({ id }) => id === step.drill) : undefined;
   const checkAll = (expectations: readonly (Expectation | undefined)[], before: number, path: Path): void => {
     for (const [index, expectation] of expectations.entries()) {
       const assertion = registry.assertions.find(({ id }) => id === expectation?.assertion);
       if (expectation === undefined || assertion === undefined) continue;
-      for (const { parameter, name } of sourcesIn(assertion.params, expectation.params))
+      for (const { parameter, name } of listSources(assertion.params, expectation.params))
         check(name, before, [...path, index, assertion.id, parameter], false);
     }
   };
-  const takersBefore = (index: number): readonly string[] =>
-    method.slice(0, index).flatMap((step) => (step !== undefined && drillOf(step)?.takesSnapshot === true ? [step.name] : []));
+  const snapshotStepsBefore = (index: number): readonly string[] =>
+    method.slice(0, index).flatMap((step) => (step !== undefined && findDrill(step)?.takesSnapshot === true ? [step.name] : []));
   /** Returns true if the name matches no step and so may be a file. */
   const check = (name: string, before: number, path: Path, takesFiles: boolean): boolean => {
     const earlier = method.slice(0, before);
-    const takers = takersBefore(before);
+    const takers = snapshotStepsBefore(before);
     if (takers.includes(name)) return false;
     const wrong = (message: string, hint: string): void => report({ code: "unknown-step", message, hint, path });
     const take = "take one in a step before this one, with drill: etcd-snapshot";
-    if (earlier.some((step) => step?.name === name)) wrong(`step "${name}" takes no snapshot`, takers.length === 0 ? take : known(takers));
+    if (earlier.some((step) => step?.name === name))
+      wrong(`step "${name}" takes no snapshot`, takers.length === 0 ? take : listSnapshotSteps(takers));
     else if (method.some((step) => step?.name === name)) wrong(`step "${name}" comes later, so it has taken no snapshot yet`, "move it up");
     else if (takesFiles) return true;
     // The name may refer to a step that could not be parsed.
-    else if (!earlier.includes(undefined)) wrong(`no step called "${name}"`, slipHint(name, takers) ?? take);
+    else if (!earlier.includes(undefined)) wrong(`no step called "${name}"`, typoHint(name, takers) ?? take);
     return false;
   };
   for (const [index, step] of method.entries()) {
     const path: Path = ["spec", "method", index];
     if (step?.kind === "check") checkAll(step.expect, index, [...path, "check"]);
-    const drill = drillOf(step);
+    const drill = findDrill(step);
     if (step?.kind !== "drill" || drill === undefined) continue;
     const maybeLater = method
       .slice(0, index)
-      .some((each) => drillOf(each)?.needs.some((need) => need === "command" || need === "operator"));
-    const steps = takersBefore(index);
-    for (const { parameter, name, takesFiles } of sourcesIn(drill.params, step.with)) {
+      .some((each) => findDrill(each)?.needs.some((need) => need === "command" || need === "operator"));
+    const steps = snapshotStepsBefore(index);
+    for (const { parameter, name, takesFiles } of listSources(drill.params, step.with)) {
       const place = [...path, "with", parameter];
       if (check(name, index, place, takesFiles)) files.push({ name, step: index, parameter, maybeLater, steps, path: place });
     }
@@ -73,22 +74,22 @@ export function checkSources({ method, expect }: Steps, registry: Registry, repo
 }
 
 /** The problem for a name that is neither a step nor a file. */
-export function neither({ name, steps }: NamedFile): Pick<Finding, "code" | "message" | "hint"> {
+export function unknownSourceProblem({ name, steps }: NamedFile): Pick<Finding, "code" | "message" | "hint"> {
   const hint =
-    slipHint(name, steps) ?? "name an earlier step with drill: etcd-snapshot, or a file; a relative path starts at the playbook's folder";
+    typoHint(name, steps) ?? "name an earlier step with drill: etcd-snapshot, or a file; a relative path starts at the playbook's folder";
   return { code: "unknown-step", message: `"${name}" is neither an earlier step that takes a snapshot nor a file`, hint };
 }
 
-function slipHint(name: string, steps: readonly string[]): string | undefined {
+function typoHint(name: string, steps: readonly string[]): string | undefined {
   const near = didYouMean(name, steps);
-  return near === undefined ? (steps.length === 0 ? undefined : known(steps)) : `did you mean "${near}"?`;
+  return near === undefined ? (steps.length === 0 ? undefined : listSnapshotSteps(steps)) : `did you mean "${near}"?`;
 }
 
-function known(steps: readonly string[]): string {
+function listSnapshotSteps(steps: readonly string[]): string {
   return `snapshots are taken by ${steps.map((step) => `"${step}"`).join(", ")}`;
 }
 
-function sourcesIn(
+function listSources(
   params: z.ZodObject,
   given: Readonly<Record<string, unknown>>,
 ): readonly { readonly parameter: string; readonly name: string; readonly takesFiles: boolean }[] {

@@ -5,7 +5,7 @@ import { didYouMean } from "../util/did-you-mean.ts";
 import { isObject } from "../util/json.ts";
 import { checkSchema, describe, type Judge } from "./judge.ts";
 import type { Path } from "./problem.ts";
-import { span, strictly, text } from "./schema/fields.ts";
+import { makeStrict, span, text } from "./schema/fields.ts";
 
 export const probeStop = z.strictObject({
   probe: text().meta({ description: "Id of a probe of this playbook." }),
@@ -19,7 +19,7 @@ export function readStops(raw: unknown, registry: Registry, judge: Judge): Stops
   const stops = { stopWhen: [] as Stops["stopWhen"][number][], stopWhenTrue: [] as Stops["stopWhenTrue"][number][] };
   // The enclosing schema has already reported a value that is not a list.
   if (!Array.isArray(raw)) return stops;
-  const known = registry.assertions.flatMap(({ id, stops: schema }) => (schema === null ? [] : [{ id, schema: strictly(schema) }]));
+  const known = registry.assertions.flatMap(({ id, stops: schema }) => (schema === null ? [] : [{ id, schema: makeStrict(schema) }]));
   raw.forEach((entry: unknown, index) => {
     const path: Path = ["spec", "guards", "stopWhen", index];
     if (!isObject(entry)) {

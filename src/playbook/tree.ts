@@ -47,7 +47,7 @@ export function readTree(text: string): TreeReading {
     return { tree: null, lines, problems: [{ code: "empty", message: "the file holds no playbook", hint, span: { start: 0, end: 0 } }] };
   }
   const cutTexts: CutText[] = [];
-  const tree = growTree(doc.contents, text, problems, cutTexts);
+  const tree = buildTree(doc.contents, text, problems, cutTexts);
   if (tree !== null && tree.weight > MAX_VALUES) {
     const message = `the playbook has more than ${MAX_VALUES} values once aliases are expanded`;
     const hint = "write it without nested aliases, as several playbooks";
@@ -56,12 +56,12 @@ export function readTree(text: string): TreeReading {
   return { tree, lines, problems, cutTexts };
 }
 
-function growTree(root: ParsedNode, text: string, problems: TextProblem[], cutTexts: CutText[]): Tree | null {
+function buildTree(root: ParsedNode, text: string, problems: TextProblem[], cutTexts: CutText[]): Tree | null {
   const anchors = new Map<string, Tree | "open">();
   const nothing = (span: Span): Tree => ({ kind: "scalar", value: null, span, weight: 1 });
-  const grow = (node: ParsedNode | null, depth: number, fallback: Span, key: string | null = null): Tree => {
+  const buildNode = (node: ParsedNode | null, depth: number, fallback: Span, key: string | null = null): Tree => {
     if (node === null) return nothing(fallback);
-    const span = spanOf(node);
+    const span = nodeSpan(node);
     if (depth > MAX_DEPTH) {
       const message = `nested deeper than ${MAX_DEPTH} levels`;
       problems.push({ code: "too-large", message, hint: "no playbook needs this depth; check the indentation", span });
@@ -84,24 +84,24 @@ function growTree(root: ParsedNode, text: string, problems: TextProblem[], cutTe
     if (cut !== null) cutTexts.push(cut);
     if (node.anchor !== undefined) anchors.set(node.anchor, "open");
     const tree = isMap<ParsedNode, ParsedNode | null>(node)
-      ? growMap(node.items, span, depth)
+      ? buildMap(node.items, span, depth)
       : isSeq<ParsedNode>(node)
         ? list(
-            node.items.map((item) => grow(item, depth + 1, span)),
+            node.items.map((item) => buildNode(item, depth + 1, span)),
             span,
           )
         : { kind: "scalar" as const, value: scalarValue(node.value), span, weight: 1 };
     if (node.anchor !== undefined) anchors.set(node.anchor, tree);
     return tree;
   };
-  const growMap = (pairs: readonly { readonly key: ParsedNode; readonly value: ParsedNode | null }[], span: Span, depth: number): Tree => {
+  const buildMap = (pairs: readonly { readonly key: ParsedNode; readonly value: ParsedNode | null }[], span: Span, depth: number): Tree => {
     const entries = new Map<string, { readonly key: Span; readonly value: Tree }>();
     const merged: Tree[] = [];
     let weight = 1;
     for (const pair of pairs) {
-      const key = spanOf(pair.key);
+      const key = nodeSpan(pair.key);
       const name = isScalar(pair.key) ? keyText(pair.key.value, pair.key.source) : null;
-      const value = grow(pair.value, depth + 1, key, name);
+      const value = buildNode(pair.value, depth + 1, key, name);
       weight += value.weight;
       if (name === null) {
         const braces = text.startsWith("{", key.start);
@@ -127,14 +127,14 @@ function growTree(root: ParsedNode, text: string, problems: TextProblem[], cutTe
       if (source.kind === "map") for (const [name, entry] of source.entries) if (!entries.has(name)) entries.set(name, entry);
     return { kind: "map", entries, span, weight };
   };
-  return grow(root, 0, { start: 0, end: 0 });
+  return buildNode(root, 0, { start: 0, end: 0 });
 }
 
 function list(items: readonly Tree[], span: Span): Tree {
   return { kind: "list", items, span, weight: items.reduce((sum, item) => sum + item.weight, 1) };
 }
 
-function spanOf(node: ParsedNode): Span {
+function nodeSpan(node: ParsedNode): Span {
   return { start: node.range[0], end: node.range[1] };
 }
 
@@ -170,7 +170,7 @@ export function describeCutTexts(text: string, file: string): readonly string[] 
 }
 
 /** The subtree at a path, or undefined. */
-export function treeAt(tree: Tree, path: Path): Tree | undefined {
+export function findSubtree(tree: Tree, path: Path): Tree | undefined {
   let here: Tree | undefined = tree;
   for (const part of path) {
     if (here?.kind === "map") here = here.entries.get(String(part))?.value;

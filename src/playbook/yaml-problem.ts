@@ -19,11 +19,11 @@ const DERAILED: ReadonlySet<string> = new Set(["TAB_AS_INDENT", "UNEXPECTED_TOKE
 
 /** The yaml library's errors and warnings, reworded. */
 export function syntaxProblems(doc: Document.Parsed, text: string, lines: LineCounter): readonly TextProblem[] {
-  return worthSaying([...doc.errors, ...doc.warnings], lines).map((error) => syntaxProblem(error, text, doc));
+  return primaryErrors([...doc.errors, ...doc.warnings], lines).map((error) => syntaxProblem(error, text, doc));
 }
 
 // One mistake causes several yaml errors, so keep the first of each line, up to the one that derailed the parser.
-function worthSaying(errors: readonly SyntaxError_[], lines: LineCounter): readonly SyntaxError_[] {
+function primaryErrors(errors: readonly SyntaxError_[], lines: LineCounter): readonly SyntaxError_[] {
   const byLine = new Map<number, SyntaxError_>();
   for (const error of errors.toSorted((a, b) => a.pos[0] - b.pos[0])) {
     const { line } = lines.linePos(error.pos[0]);
@@ -37,7 +37,7 @@ function syntaxProblem(error: SyntaxError_, text: string, doc: Document.Parsed):
   const start = pastIndent(text, error.pos[0]);
   const span = { start, end: Math.max(error.pos[1], start + 1) };
   const message = `${error.message.charAt(0).toLowerCase()}${error.message.slice(1)}`;
-  const foreign = foreignText(text, span);
+  const foreign = findPasteArtifact(text, span);
   if (foreign !== null) return { code: "yaml-syntax", ...foreign, span };
   // An open set: yaml may add codes, which the default case handles.
   const code: string = error.code;
@@ -83,7 +83,7 @@ function syntaxProblem(error: SyntaxError_, text: string, doc: Document.Parsed):
 }
 
 // Detects artifacts of text pasted from a web page or chat.
-function foreignText(text: string, span: Span): Pick<TextProblem, "message" | "hint"> | null {
+function findPasteArtifact(text: string, span: Span): Pick<TextProblem, "message" | "hint"> | null {
   const line = text.slice(text.lastIndexOf("\n", span.start - 1) + 1).split("\n", 1)[0] ?? "";
   if (/^\s*```/.test(line)) return { message: "``` is Markdown and not YAML", hint: "remove the lines that begin with ```" };
   if (!/[\u00a0\u2007\u202f\u3000]/.test(line)) return null;

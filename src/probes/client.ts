@@ -1,6 +1,6 @@
 // The runner's interface to the probe worker.
 import type { LedgerCheck } from "../core/data/data-ledger.ts";
-import { errorOf, errorText, FiredrillError } from "../core/errors.ts";
+import { createError, errorText, FiredrillError } from "../core/errors.ts";
 import type { ProbeRow, Sample, SentinelWrite } from "../core/records/event.ts";
 import { say, type Text } from "../text/say.ts";
 import { deferred } from "../util/deferred.ts";
@@ -131,5 +131,5 @@ export async function startProbes(options: ProbeSetup, events: ProbeEvents, sign
 }
 
 function startFailure(why: Text, cure: Text = say`see whether the target is up; nothing was broken yet`): FiredrillError {
-  return errorOf("TARGET_UNREACHABLE", say`the probes could not start: ${why}`, cure);
+  return createError("TARGET_UNREACHABLE", say`the probes could not start: ${why}`, cure);
 }

@@ -17,14 +17,14 @@ const EXAMPLES = 20;
 
 /** Compares the writer's acknowledgements with the keys actually stored. Pure. */
 export function compareSentinel(found: SentinelFound): SentinelComparison {
-  const there = new Map(found.kvs.map((kv) => [kv.key, kv]));
+  const stored = new Map(found.kvs.map((kv) => [kv.key, kv]));
   const count = { acked: 0, failed: 0, indeterminate: 0, mismatched: 0, landed: 0 };
   const lost: SentinelWrite[] = [];
   let highestAckedRevision = 0;
   let firstAcked = Number.POSITIVE_INFINITY;
   for (const write of found.writes) {
     const [seq, code, revision, sentMs] = write;
-    const kv = there.get(sentinelKey(found.prefix, seq));
+    const kv = stored.get(sentinelKey(found.prefix, seq));
     if (code === WRITE.acked) {
       count.acked += 1;
       firstAcked = Math.min(firstAcked, seq);
@@ -45,8 +45,8 @@ export function compareSentinel(found: SentinelFound): SentinelComparison {
     present: found.kvs.length,
     lost: lost.length,
     lostExamples: lost.slice(0, EXAMPLES).map((write) => write[0]),
-    lostMs: lost.length === 0 ? 0 : maxOf(lostAckedMs) - minOf(lostAckedMs) + found.everyMs,
-    ...(lost.length === 0 ? {} : { lostFromMs: minOf(lostAckedMs) }),
+    lostMs: lost.length === 0 ? 0 : largest(lostAckedMs) - smallest(lostAckedMs) + found.everyMs,
+    ...(lost.length === 0 ? {} : { lostFromMs: smallest(lostAckedMs) }),
     ...(lost.some(([seq]) => seq === firstAcked) && { firstLost: true }),
     highestAckedRevision,
     revisionNow: found.revisionNow,
@@ -95,10 +95,10 @@ function revisionsFell(writes: readonly SentinelWrite[]): boolean {
   return false;
 }
 
-function maxOf(values: readonly number[]): number {
+function largest(values: readonly number[]): number {
   return values.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY);
 }
 
-function minOf(values: readonly number[]): number {
+function smallest(values: readonly number[]): number {
   return values.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
 }

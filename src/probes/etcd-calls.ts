@@ -20,7 +20,7 @@ export interface EtcdCalls extends Disposable {
 export function openEtcdCalls({ members, tls }: Connection, member: string): EtcdCalls {
   const url = members.find(({ name }) => name === member)?.clientUrl;
   if (url === undefined) throw new Error(`no etcd member is named "${member}"`);
-  const link = openLink(url, tls === null ? {} : secretsOf(url, tls));
+  const link = openLink(url, tls === null ? {} : tlsOptions(url, tls));
 
   const call = async (method: string, message: Buffer, deadlineMs: number): Promise<Buffer> => {
     const fail = (code: number, details: string): EtcdCallError => new EtcdCallError(method, member, code, details);
@@ -84,6 +84,6 @@ function plainMessage(text: string): string {
 }
 
 /** Built once, because it takes 10 ms and a stopped member is redialled every 20 ms. */
-function secretsOf(url: string, tls: NonNullable<Connection["tls"]>): SecureClientSessionOptions {
+function tlsOptions(url: string, tls: NonNullable<Connection["tls"]>): SecureClientSessionOptions {
   return { secureContext: createSecureContext(readTlsFiles(tls)), ...serverIdentity(url) };
 }

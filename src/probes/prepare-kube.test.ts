@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { fakeKube } from "../../test/support/fake-kube.ts";
-import { opens, RUN_NAMESPACE, sampleContext } from "../../test/support/kube-shots.ts";
+import { fakeOpener, RUN_NAMESPACE, sampleContext } from "../../test/support/kube-shots.ts";
 import { KubeError } from "../core/kube/status.ts";
 import type { Connection } from "../core/target/target.ts";
 import { say } from "../text/say.ts";
@@ -16,7 +16,7 @@ import { type PlannedRow, planRows } from "./rows.ts";
 const signal = new AbortController().signal;
 const { connection, runId } = sampleContext();
 
-function rowsOf(...types: readonly string[]): readonly PlannedRow[] {
+function plannedRows(...types: readonly string[]): readonly PlannedRow[] {
   const specs = types.map((type) => ({ id: type, type, everyMs: 100, deadlineMs: 100, params: { through: "front" } }));
   return planRows(specs, probes, connection, 0);
 }
@@ -24,11 +24,15 @@ function rowsOf(...types: readonly string[]): readonly PlannedRow[] {
 describe("prepareKube", () => {
   it("creates the labelled namespace once, before anything is created in it", async () => {
     const fake = fakeKube();
-    await prepareKube(rowsOf("api-write", "watch-delivery", "controller-reconcile"), { connection, runId, open: opens(fake) }, signal);
+    await prepareKube(
+      plannedRows("api-write", "watch-delivery", "controller-reconcile"),
+      { connection, runId, open: fakeOpener(fake) },
+      signal,
+    );
     expect(fake.all("namespaces")).toMatchObject([
       { metadata: { name: RUN_NAMESPACE, labels: { "firedrill.dev/run": runId, "app.kubernetes.io/managed-by": "firedrill" } } },
     ]);
-    await prepareKube(rowsOf("api-write"), { connection, runId, open: opens(fake) }, signal);
+    await prepareKube(plannedRows("api-write"), { connection, runId, open: fakeOpener(fake) }, signal);
     expect(fake.all("namespaces")).toHaveLength(1);
   });
 
@@ -38,12 +42,16 @@ describe("prepareKube", () => {
       if (resource !== "namespaces" || type !== "ADDED") return;
       setTimeout(() => void fake.put("serviceaccounts", { metadata: { name: "default", namespace: RUN_NAMESPACE } }), 30);
     };
-    await prepareKube(rowsOf("pod-schedulable"), { connection, runId, open: opens(fake) }, signal);
+    await prepareKube(plannedRows("pod-schedulable"), { connection, runId, open: fakeOpener(fake) }, signal);
     expect(fake.all("serviceaccounts")).toHaveLength(1);
   });
 
   it("reports what is missing when the service account does not appear in time", async () => {
-    const preparing = prepareKube(rowsOf("pod-schedulable"), { connection, runId, open: opens(fakeKube()), withinMs: 50 }, signal);
+    const preparing = prepareKube(
+      plannedRows("pod-schedulable"),
+      { connection, runId, open: fakeOpener(fakeKube()), withinMs: 50 },
+      signal,
+    );
     await expect(preparing).rejects.toMatchObject({ code: "TIMED_OUT", hint: expect.stringContaining("controller manager") });
   });
 
@@ -61,7 +69,7 @@ describe("prepareKube", () => {
         throw new KubeError("KUBE_CALL_FAILED", say`${message}`, { code, reason: "", message, retryAfterS: null, causes: [] });
       },
     };
-    await expect(prepareKube(rowsOf(type), { connection, runId, open: opens(refusing) }, signal)).rejects.toMatchObject({
+    await expect(prepareKube(plannedRows(type), { connection, runId, open: fakeOpener(refusing) }, signal)).rejects.toMatchObject({
       code: "CANARY_REFUSED",
       message: expect.stringMatching(/(denied|quota).*spec\.canaries/) as string,
     });
@@ -69,24 +77,24 @@ describe("prepareKube", () => {
 
   it("leaves no trial object behind", async () => {
     const fake = fakeKube();
-    await prepareKube(rowsOf("api-write", "controller-reconcile"), { connection, runId, open: opens(fake) }, signal);
+    await prepareKube(plannedRows("api-write", "controller-reconcile"), { connection, runId, open: fakeOpener(fake) }, signal);
     expect(fake.calls.filter((call) => call.startsWith("create "))).toHaveLength(3);
     expect([...fake.all("configmaps"), ...fake.all("deployments")]).toEqual([]);
   });
 
   it("creates nothing for read-only probes, and makes no calls for etcd probes", async () => {
     const fake = fakeKube();
-    await prepareKube(rowsOf("etcd-write", "tcp"), { connection, runId, open: opens(fake) }, signal);
+    await prepareKube(plannedRows("etcd-write", "tcp"), { connection, runId, open: fakeOpener(fake) }, signal);
     expect(fake.calls).toEqual([]);
-    await prepareKube(rowsOf("api-read", "kube-redundancy"), { connection, runId, open: opens(fake) }, signal);
+    await prepareKube(plannedRows("api-read", "kube-redundancy"), { connection, runId, open: fakeOpener(fake) }, signal);
     expect(fake.calls).toEqual(["raw /version"]);
   });
 
   it("leaves an API outage for the samples to show", async () => {
     const fake = fakeKube();
     fake.servers.forEach((name) => fake.down.add(name));
-    await prepareKube(rowsOf("api-read"), { connection, runId, open: opens(fake) }, signal);
-    await expect(prepareKube(rowsOf("api-write"), { connection, runId, open: opens(fake) }, signal)).rejects.toMatchObject({
+    await prepareKube(plannedRows("api-read"), { connection, runId, open: fakeOpener(fake) }, signal);
+    await expect(prepareKube(plannedRows("api-write"), { connection, runId, open: fakeOpener(fake) }, signal)).rejects.toMatchObject({
       code: "KUBE_UNREACHABLE",
     });
   });

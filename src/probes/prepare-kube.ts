@@ -1,11 +1,11 @@
 // Setup needed before the first sample of a Kubernetes API.
 
 import { openKube } from "../clients/kube/client.ts";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { canaryNamespace } from "../core/kube/canaries.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import { KUBE_RESOURCES } from "../core/kube/objects.ts";
-import { ensureNamespace, namespaceForPods, refusedByRules } from "../core/kube/run-namespace.ts";
+import { ensureNamespace, namespaceForPods, policyRejection } from "../core/kube/run-namespace.ts";
 import type { Connection } from "../core/target/target.ts";
 import { type Message, say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
@@ -31,14 +31,14 @@ export interface PrepareOptions {
 /** Creates the run's namespace if a probe creates objects. Does nothing for rows that don't use Kubernetes. */
 export async function prepareKube(rows: readonly PlannedRow[], options: PrepareOptions, signal: AbortSignal): Promise<void> {
   const { connection, runId, open = openKube, withinMs = NAMESPACE_WITHIN_MS } = options;
-  const asking = rows.filter((row) => probes.some((kind) => kind.id === row.type && kind.needs.includes("kube")));
-  if (connection.kube === null || asking.length === 0) return;
+  const kubeRows = rows.filter((row) => probes.some((kind) => kind.id === row.type && kind.needs.includes("kube")));
+  if (connection.kube === null || kubeRows.length === 0) return;
   using kube = open(connection.kube);
   // Runs before the canary trials, because it may take minutes.
-  for (const { type, params } of asking) await probers[type]?.setUp?.(kube, { runId, params }, signal);
+  for (const { type, params } of kubeRows) await probers[type]?.setUp?.(kube, { runId, params }, signal);
   const owner = { runId, name: `trial-${randomHex(4)}` };
   const trials = new Map(
-    asking.flatMap((row) => {
+    kubeRows.flatMap((row) => {
       const trial = probers[row.type]?.canary?.(kube, owner);
       return trial === undefined ? [] : [[trial.resource, trial]];
     }),
@@ -53,11 +53,11 @@ export async function prepareKube(rows: readonly PlannedRow[], options: PrepareO
   try {
     if (trials.has("pods")) await namespaceForPods(kube, runId, limit.signal);
     else await ensureNamespace(kube, runId, limit.signal);
-    await Promise.all([...trials.values()].map(async (trial) => tryOut(kube, name, trial, limit.signal)));
+    await Promise.all([...trials.values()].map(async (trial) => tryCanary(kube, name, trial, limit.signal)));
   } catch (error) {
     if (!limit.expired()) throw error;
     const missing: Message = say`namespace "${name}" was not there with its service account within ${`${withinMs / 1000} s`}`;
-    throw errorOf("TIMED_OUT", missing, say`see whether a controller manager runs and holds its lease`, error);
+    throw createError("TIMED_OUT", missing, say`see whether a controller manager runs and holds its lease`, error);
   }
 }
 
@@ -65,14 +65,14 @@ export async function prepareKube(rows: readonly PlannedRow[], options: PrepareO
  * Creates and removes a canary, because an admission rejection would make every sample look like an outage. Other failures are left for the samples
  * to show.
  */
-async function tryOut(kube: KubeClient, namespace: string, { resource, object }: Trial, signal: AbortSignal): Promise<void> {
+async function tryCanary(kube: KubeClient, namespace: string, { resource, object }: Trial, signal: AbortSignal): Promise<void> {
   const { name } = object.metadata;
   try {
     await kube.create(resource, object, { namespace }, signal);
     await kube.remove(resource, name, { namespace, gracePeriodSeconds: 0 }, signal);
   } catch (error) {
     signal.throwIfAborted();
-    const refused = refusedByRules(KUBE_RESOURCES[resource].kind, error);
+    const refused = policyRejection(KUBE_RESOURCES[resource].kind, error);
     if (refused !== null) throw refused;
   }
 }

@@ -30,11 +30,11 @@ export function planRows(
   const rows: PlannedRow[] = [];
   for (const [index, probe] of probes.entries()) {
     const kind = kinds.find((each) => each.id === probe.type);
-    const endpoints = endpointsOf(kind?.rows ?? "single", probe, connection);
+    const endpoints = probeEndpoints(kind?.rows ?? "single", probe, connection);
     // Stagger the probes, so that those with equal rates don't all send in the same millisecond.
     const probeT0Ms = firstT0Ms + ((index * STAGGER_MS) % probe.everyMs);
-    const inTurn = restOf(probe, endpoints.length);
-    const pace = inTurn === 1 || INWARD.has(probe.type) ? 1 : paceOf(probe, sentinelMs);
+    const inTurn = rotationLength(probe, endpoints.length);
+    const pace = inTurn === 1 || REDUNDANCY_PROBES.has(probe.type) ? 1 : idlePace(probe, sentinelMs);
     const oneIn = probe.type === "command" ? MIN_EMPTY_INTERVALS : inTurn * pace;
     for (const [turn, endpoint] of endpoints.entries()) {
       rows.push({
@@ -46,7 +46,7 @@ export function planRows(
         deadlineMs: probe.deadlineMs,
         t0Ms: tenths(probeT0Ms + (turn * probe.everyMs) / endpoints.length),
         ...(oneIn > 1 ? { oneIn } : {}),
-        ...(passesApi(probe) && { throughApi: true }),
+        ...(isThroughApi(probe) && { throughApi: true }),
         ...(pace > 1 ? { pace } : {}),
         params: probe.params,
       });
@@ -56,33 +56,33 @@ export function planRows(
 }
 
 /** Whether the probe uses the API's proxy or port forwarding. */
-function passesApi({ type, params }: ProbeSpec): boolean {
+function isThroughApi({ type, params }: ProbeSpec): boolean {
   return type === "pod-network" || (isLedgerProbe(type) && params["service"] !== undefined);
 }
 
 const STAGGER_MS = 3;
 /** Sampling interval that suffices while healthy, ms. Verdicts concern faults, and around those every sample is sent. */
-const CALM_MS = 40;
+const HEALTHY_INTERVAL_MS = 40;
 /** Limits on skipping. A row skips fewer samples than make an interruption, and pauses no longer than the shortest interruption (ms). */
 const MAX_SAMPLES = 3;
 const MAX_MS = 500;
 /** Probes of the cluster's internal state, where any change shows in another probe first. */
-const INWARD: ReadonlySet<string> = new Set(["etcd-redundancy", "kube-redundancy"]);
+const REDUNDANCY_PROBES: ReadonlySet<string> = new Set(["etcd-redundancy", "kube-redundancy"]);
 
 /** While healthy, a probe's endpoints take turns, and each sends one in this many samples. */
-function restOf({ type, everyMs }: ProbeSpec, endpoints: number): number {
-  return Math.max(1, Math.min(INWARD.has(type) ? MAX_SAMPLES : endpoints, MAX_SAMPLES, Math.floor(MAX_MS / everyMs)));
+function rotationLength({ type, everyMs }: ProbeSpec, endpoints: number): number {
+  return Math.max(1, Math.min(REDUNDANCY_PROBES.has(type) ? MAX_SAMPLES : endpoints, MAX_SAMPLES, Math.floor(MAX_MS / everyMs)));
 }
 
-function paceOf({ type, everyMs }: ProbeSpec, sentinelMs: number): number {
-  const most = Math.max(1, Math.floor(CALM_MS / everyMs));
+function idlePace({ type, everyMs }: ProbeSpec, sentinelMs: number): number {
+  const maxPace = Math.max(1, Math.floor(HEALTHY_INTERVAL_MS / everyMs));
   // Sentinel writes piggyback on these samples and must keep their configured rate.
   const stride = type === "etcd-write" ? Math.floor(sentinelMs / everyMs) : 0;
-  for (let pace = most; pace > 1; pace--) if (stride % pace === 0) return pace;
+  for (let pace = maxPace; pace > 1; pace--) if (stride % pace === 0) return pace;
   return 1;
 }
 
-function endpointsOf(rows: ProbeKind["rows"], probe: ProbeSpec, connection: Connection): readonly string[] {
+function probeEndpoints(rows: ProbeKind["rows"], probe: ProbeSpec, connection: Connection): readonly string[] {
   switch (rows) {
     case "per-member":
       return connection.members.map((member) => member.name);

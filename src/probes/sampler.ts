@@ -39,7 +39,7 @@ export interface Sampler {
 /** Maximum time between ticks, short enough to measure stalls accurately. */
 export const TICK_MS = 10;
 /** Tick interval while rows are skipping samples. A wake-up costs as much as a sample, and there are no failures for a stall to explain. */
-const RESTING_TICK_MS = 20;
+const IDLE_TICK_MS = 20;
 /** Lateness below this is the ordinary jitter of timers and garbage collection, and only adds to a latency. */
 const TOLERANCE_MS = 20;
 /** Largest share of a sample's duration that we may stall and still trust its failure. */
@@ -48,10 +48,10 @@ const MAX_STALL_SHARE = 0.25;
 const KEPT_STALLS = 1000;
 
 /** Whether a row's next sample will be skipped, so that the loop need not wake for it. */
-type Rests = (row: number, n: number, nowMs: number) => boolean;
+type IsSkipped = (row: number, n: number, nowMs: number) => boolean;
 
 /** An open loop over rows with individual rates. Samples due before `nowMs` are not made up. */
-export function openLoop(schedules: readonly Schedule[], nowMs: number, rests: Rests = () => false, maxTickMs = TICK_MS): Sampler {
+export function openLoop(schedules: readonly Schedule[], nowMs: number, rests: IsSkipped = () => false, maxTickMs = TICK_MS): Sampler {
   const rows = schedules.map(({ t0Ms, everyMs }) => ({
     t0Ms,
     everyMs,
@@ -64,7 +64,7 @@ export function openLoop(schedules: readonly Schedule[], nowMs: number, rests: R
   const plan = (): number => {
     let [tickMs, nextMs] = [maxTickMs, Number.POSITIVE_INFINITY];
     for (const [index, row] of rows.entries()) {
-      if (rests(index, row.next, lastMs)) tickMs = RESTING_TICK_MS;
+      if (rests(index, row.next, lastMs)) tickMs = IDLE_TICK_MS;
       else nextMs = Math.min(nextMs, row.t0Ms + row.next * row.everyMs);
     }
     return Math.min(lastMs + tickMs, nextMs);
@@ -99,9 +99,9 @@ export function openLoop(schedules: readonly Schedule[], nowMs: number, rests: R
     blames: (row, dueMs, doneMs) => {
       const toleranceMs = rows[row]?.toleranceMs ?? TOLERANCE_MS;
       const during = stalls.filter((stall) => stall.lateMs > toleranceMs && stall.fromMs < doneMs && stall.toMs > dueMs);
-      const stoodMs = during.reduce((sum, stall) => sum + Math.min(stall.toMs, doneMs) - Math.max(stall.fromMs, dueMs), 0);
+      const stalledMs = during.reduce((sum, stall) => sum + Math.min(stall.toMs, doneMs) - Math.max(stall.fromMs, dueMs), 0);
       // After a stall at the end, the deadline may have fired before we saw a reply that had already arrived.
-      return during.some((stall) => stall.toMs >= doneMs - TICK_MS) || stoodMs > (doneMs - dueMs) * MAX_STALL_SHARE;
+      return during.some((stall) => stall.toMs >= doneMs - TICK_MS) || stalledMs > (doneMs - dueMs) * MAX_STALL_SHARE;
     },
   };
 }

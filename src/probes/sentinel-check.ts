@@ -1,6 +1,6 @@
 import { errorText } from "../core/errors.ts";
 import type { SentinelCheck, SentinelWrite } from "../core/records/event.ts";
-import { type FromMessage, recorded } from "../core/records/recorded.ts";
+import { type FromMessage, recordField } from "../core/records/recorded.ts";
 import type { EtcdReader } from "../core/target/target.ts";
 import { say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
@@ -47,12 +47,12 @@ export async function checkSentinel(
     const { firstLost: _firstLost, ...comparison } = compareSentinel({ ...options, kvs: [], revisionNow: 0 });
     // Nothing was read, so nothing counts as lost.
     const unknown = { lost: 0, lostExamples: [], lostMs: 0, mismatched: 0, landed: 0, wentBackwards: false };
-    return { ...comparison, ...unknown, complete: false, ...recorded("problem", errorText(error)), hashes: {}, hashesAgree: false };
+    return { ...comparison, ...unknown, complete: false, ...recordField("problem", errorText(error)), hashes: {}, hashesAgree: false };
   }
 }
 
 async function hashMembers(etcd: EtcdReader, members: readonly string[], signal: AbortSignal): Promise<Hashes> {
-  let last: Hashes = { hashes: {}, agree: false, ...recorded("problem", say`no member was hashed`) };
+  let last: Hashes = { hashes: {}, agree: false, ...recordField("problem", say`no member was hashed`) };
   for (let attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
     if (attempt > 0) await sleep(HASH_PAUSE_MS, signal);
     try {
@@ -70,11 +70,11 @@ async function hashMembers(etcd: EtcdReader, members: readonly string[], signal:
       last = {
         hashes,
         agree: false,
-        ...recorded("problem", say`the members are compacted to different revisions, so that their hashes cannot be compared`),
+        ...recordField("problem", say`the members are compacted to different revisions, so that their hashes cannot be compared`),
       };
     } catch (error) {
       signal.throwIfAborted();
-      last = { hashes: {}, agree: false, ...recorded("problem", errorText(error)) };
+      last = { hashes: {}, agree: false, ...recordField("problem", errorText(error)) };
     }
   }
   return last;

@@ -40,7 +40,7 @@ export async function runSession(
   const explain = (row: number, why: Text): void => {
     if (isBaseline) send({ type: "failure", probe: draft[row]?.probe ?? "", why });
   };
-  const onTerm = newTerms(changed);
+  const onTerm = onTermIncrease(changed);
   using opened = openProbers(draft, setup, (row) => ({ onTerm, onHandover: changed, onFailure: (why) => explain(row, why) }));
   const createProber = opened.probers;
   await using _ending = { [Symbol.asyncDispose]: () => endProbers(draft, createProber, send) };
@@ -101,7 +101,7 @@ export async function runSession(
   const fire = async (due: Due): Promise<void> => {
     turns.fired(due.row, due.n, nowMs());
     const put = turns.hasTurn(due.row, due.n) && sentinel?.rides(rows[due.row], due.n) === true ? createProber[due.row]?.put : undefined;
-    const code = put === undefined ? await takeSample(due.row, due.n) : codeOf(await sentinel?.writer.write(put));
+    const code = put === undefined ? await takeSample(due.row, due.n) : sampleCode(await sentinel?.writer.write(put));
     // A stall that ended just now must be known before this completion is judged.
     loop.observe();
     const doneMs = nowMs();
@@ -151,12 +151,12 @@ async function endProbers(
   await Promise.all(ending);
 }
 
-function codeOf(failed: { readonly error: unknown } | null | undefined): SampleCode {
+function sampleCode(failed: { readonly error: unknown } | null | undefined): SampleCode {
   return failed == null ? SAMPLE.ok : classifyEtcdError(failed.error).sample;
 }
 
 /** Calls `onNew` when a reply has a higher raft term than any before, which means an election. */
-function newTerms(onNew: () => void): (term: number) => void {
+function onTermIncrease(onNew: () => void): (term: number) => void {
   let highest = 0;
   return (term) => {
     if (term <= highest) return;
@@ -170,11 +170,11 @@ type Listeners = Pick<SampleContext, "onTerm" | "onHandover" | "onFailure">;
 function openProbers(
   rows: readonly PlannedRow[],
   setup: ProbeSetup,
-  listenersOf: (row: number) => Listeners,
+  createListeners: (row: number) => Listeners,
 ): Disposable & { readonly probers: readonly (Prober | undefined)[]; readonly feeds: ReadonlyMap<number, Feed> } {
   const fed = new Map<number, Feed>();
   const opened = rows.map((row) => {
-    const context = sampleContext(row, setup, listenersOf(row.row));
+    const context = sampleContext(row, setup, createListeners(row.row));
     const feed = feeds[row.type]?.(context);
     if (feed !== undefined) fed.set(row.row, feed);
     else if (probers[row.type] === undefined) throw new Error(`no shots for a probe of type "${row.type}"`);

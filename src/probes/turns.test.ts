@@ -5,7 +5,7 @@ import { takeTurns } from "./turns.ts";
 
 const EVERY_MS = 20;
 
-function rowsOf(count: number, pace = 1, oneIn = Math.min(count, 3) * pace): readonly PlannedRow[] {
+function plannedRows(count: number, pace = 1, oneIn = Math.min(count, 3) * pace): readonly PlannedRow[] {
   return Array.from({ length: count }, (_, row) => ({
     row,
     probe: "w",
@@ -24,7 +24,7 @@ function rowsOf(count: number, pace = 1, oneIn = Math.min(count, 3) * pace): rea
 function drive(count: number, until: number, isDown: (row: number, n: number) => boolean, faultAt = -1, pace = 1) {
   const changes: number[] = [];
   let n = 0;
-  const turns = takeTurns(rowsOf(count, pace), () => changes.push(n));
+  const turns = takeTurns(plannedRows(count, pace), () => changes.push(n));
   const fired: number[][] = [];
   for (; n < until; n++) {
     const now: number[] = [];
@@ -71,7 +71,7 @@ describe("takeTurns", () => {
   });
 
   test("a slow sample triggers full-rate sampling of its member in every probe, before it fails", () => {
-    const plans = [...rowsOf(3), ...rowsOf(3).map((row) => ({ ...row, row: row.row + 3, probe: "r" }))];
+    const plans = [...plannedRows(3), ...plannedRows(3).map((row) => ({ ...row, row: row.row + 3, probe: "r" }))];
     const turns = takeTurns(plans, () => undefined);
     turns.fired(1, 0, 0);
     expect([0, 1, 2, 3].map((n) => turns.rests(4, n, 200 + n)).includes(true)).toBe(true);

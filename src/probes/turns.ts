@@ -3,7 +3,7 @@
 import type { PlannedRow } from "./rows.ts";
 
 /** Duration of full-rate sampling after an event, ms. An election takes one to two seconds. */
-const CLOSE_MS = 3000;
+const FULL_RATE_MS = 3000;
 /** Half the shortest pause that counts as an interruption, ms. A slower sample may be the start of one. */
 const SLOW_MS = 250;
 const KEPT_TURNS = 4;
@@ -48,11 +48,11 @@ export function takeTurns(plans: readonly PlannedRow[], onChange: () => void): T
     return row;
   });
   /** End of full-rate sampling per endpoint, shared because one probe's failure there concerns the others too. */
-  const closeUntilMs = new Map<string, number>();
+  const fullRateUntilMs = new Map<string, number>();
   let allUntilMs = 0;
 
   const note = (row: Row, failed: boolean, nowMs: number): void => {
-    if (failed) closeUntilMs.set(row.plan.endpoint, nowMs + CLOSE_MS);
+    if (failed) fullRateUntilMs.set(row.plan.endpoint, nowMs + FULL_RATE_MS);
     if (failed === row.failed) return;
     row.failed = failed;
     onChange();
@@ -61,17 +61,17 @@ export function takeTurns(plans: readonly PlannedRow[], onChange: () => void): T
     const [oldestMs = nowMs] = open.values();
     return nowMs - oldestMs > SLOW_MS;
   };
-  const isWell = (row: Row, nowMs: number): boolean => {
+  const isHealthy = (row: Row, nowMs: number): boolean => {
     if (isSilent(row, nowMs)) note(row, true, nowMs);
-    return nowMs >= (closeUntilMs.get(row.plan.endpoint) ?? 0);
+    return nowMs >= (fullRateUntilMs.get(row.plan.endpoint) ?? 0);
   };
   /** The rows that waited longest go first. Healthy rows share the turns of one that is down. */
-  const turnOf = ({ rows: all, turns }: Group, n: number, nowMs: number): readonly Row[] => {
+  const assignTurn = ({ rows: all, turns }: Group, n: number, nowMs: number): readonly Row[] => {
     const known = turns.get(n);
     if (known !== undefined) return known;
-    const well = all.filter((row) => isWell(row, nowMs));
+    const healthy = all.filter((row) => isHealthy(row, nowMs));
     const answering = all.filter(({ failed }) => !failed);
-    const able = [well, answering, all].find(({ length }) => length > 0) ?? all;
+    const able = [healthy, answering, all].find(({ length }) => length > 0) ?? all;
     const { oneIn = 1, pace = 1 } = all[0]?.plan ?? {};
     const isDue = able.length < all.length || n % pace === 0;
     const turn = isDue ? able.toSorted((a, b) => a.lastTurn - b.lastTurn).slice(0, Math.ceil((able.length * pace) / oneIn)) : [];
@@ -86,8 +86,8 @@ export function takeTurns(plans: readonly PlannedRow[], onChange: () => void): T
       const oneIn = row?.plan.oneIn;
       if (row === undefined || oneIn === undefined || nowMs < allUntilMs) return false;
       const { group, lastFired } = row;
-      const isTurn = group.rows.length > 1 && turnOf(group, n, nowMs).includes(row);
-      return !isTurn && n - lastFired < oneIn && isWell(row, nowMs);
+      const isTurn = group.rows.length > 1 && assignTurn(group, n, nowMs).includes(row);
+      return !isTurn && n - lastFired < oneIn && isHealthy(row, nowMs);
     },
     fired: (index, n, nowMs) => {
       const row = rows[index];
@@ -97,7 +97,7 @@ export function takeTurns(plans: readonly PlannedRow[], onChange: () => void): T
     },
     hasTurn: (index, n) => {
       const row = rows[index];
-      return row !== undefined && turnOf(row.group, n, row.open.get(n) ?? 0)[0] === row;
+      return row !== undefined && assignTurn(row.group, n, row.open.get(n) ?? 0)[0] === row;
     },
     settled: (index, n, ok, nowMs) => {
       const row = rows[index];
@@ -106,7 +106,7 @@ export function takeTurns(plans: readonly PlannedRow[], onChange: () => void): T
       note(row, !ok || isSilent(row, nowMs), nowMs);
     },
     attend: (nowMs) => {
-      allUntilMs = nowMs + CLOSE_MS;
+      allUntilMs = nowMs + FULL_RATE_MS;
     },
   };
 }

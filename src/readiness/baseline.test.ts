@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { checkReady, readyCluster } from "../../test/support/ready-cluster.ts";
 import type { Acceptance } from "../core/records/readiness.ts";
-import { baselineOf, parseBaseline } from "./baseline.ts";
+import { parseBaseline, renderBaseline } from "./baseline.ts";
 
 function broken() {
   const cluster = readyCluster();
@@ -33,10 +33,10 @@ test("a trailing star matches a prefix, and unmatched entries are reported", asy
 
 test("a generated baseline parses and accepts every finding", async () => {
   const report = await checkReady(broken());
-  const parsed = parseBaseline(baselineOf(report, 'o\'hara: "ops"\n'), "accepted.yaml");
+  const parsed = parseBaseline(renderBaseline(report, 'o\'hara: "ops"\n'), "accepted.yaml");
   if (!("accepted" in parsed)) throw new Error(JSON.stringify(parsed.problems));
   expect((await checkReady(broken(), { accepted: parsed.accepted })).findings).toEqual([]);
-  expect(parseBaseline(baselineOf({ ...report, findings: [] }, "ops"), "accepted.yaml")).toEqual({ accepted: [] });
+  expect(parseBaseline(renderBaseline({ ...report, findings: [] }, "ops"), "accepted.yaml")).toEqual({ accepted: [] });
 });
 
 test("every baseline problem has a line number", () => {

@@ -6,9 +6,9 @@ import { parseDocument } from "../playbook/document.ts";
 
 const BASELINE_VERSION = "firedrill.dev/v1";
 
-const LONGEST = 500;
+const MAX_TEXT_LENGTH = 500;
 
-const text = (description: string): z.ZodString => z.string().min(1).max(LONGEST).meta({ description });
+const text = (description: string): z.ZodString => z.string().min(1).max(MAX_TEXT_LENGTH).meta({ description });
 
 const acceptance = z.strictObject({
   finding: text("Id of the finding, as check prints it. A star at its end stands for anything: single-replica/legacy/*."),
@@ -43,7 +43,7 @@ const DAY_MS = 86_400_000;
  * Renders a baseline that accepts all findings of a check. Strings are JSON-quoted, which is valid YAML and keeps names from being read as YAML
  * syntax.
  */
-export function baselineOf({ checkedAt, findings }: ReadinessReport, by: string): string {
+export function renderBaseline({ checkedAt, findings }: ReadinessReport, by: string): string {
   const until = new Date(Date.parse(checkedAt) + ACCEPTED_DAYS * DAY_MS).toISOString().slice(0, 10);
   const items = findings.map(
     ({ id, what }) =>

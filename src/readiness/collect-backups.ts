@@ -3,15 +3,15 @@
 import type { KubeClient } from "../core/kube/client.ts";
 import { say } from "../text/say.ts";
 import { etcdOwner, type Surroundings } from "./etcd-owner.ts";
-import { at, objectsAt, textAt } from "./keep.ts";
+import { getObjects, getPath, getString } from "./keep.ts";
 import { type AnyObject, readList } from "./read-list.ts";
-import type { Datastore, Read, SeenBackup } from "./seen.ts";
+import type { BackupSummary, Datastore, Read } from "./seen.ts";
 
 interface Cluster extends Surroundings {
   readonly datastore: Datastore;
 }
 
-interface FoundBackup extends SeenBackup {
+interface FoundBackup extends BackupSummary {
   /** The backup may be of an application's etcd. */
   readonly isDoubtful?: true;
 }
@@ -33,7 +33,7 @@ export async function backupsInCluster(
   kube: KubeClient | null,
   cluster: Cluster,
   signal: AbortSignal,
-): Promise<Read<readonly SeenBackup[]>> {
+): Promise<Read<readonly BackupSummary[]>> {
   const read = await Promise.all(SOURCES.map(({ path, backupOf }) => readList(kube, path, (object) => backupOf(object, cluster), signal)));
   const found = read.flatMap((each) => ("value" in each ? each.value : [])).filter((backup) => backup !== null);
   const refused = read.find((each) => "missing" in each);
@@ -50,11 +50,11 @@ const OTHER_WORK = /clean|prune|purge|rotat|retention|defrag|verif|restor|rehear
 function cronJob(object: AnyObject, cluster: Cluster): FoundBackup | null {
   // If the provider runs the datastore, any etcd job belongs to an application.
   if (cluster.datastore === "provider") return null;
-  const [namespace, name] = [textAt(object, "metadata", "namespace"), textAt(object, "metadata", "name")];
-  const spec = at(object, "spec", "jobTemplate", "spec", "template", "spec");
-  const containers = ["initContainers", "containers"].flatMap((key) => objectsAt(spec, key));
+  const [namespace, name] = [getString(object, "metadata", "namespace"), getString(object, "metadata", "name")];
+  const spec = getPath(object, "spec", "jobTemplate", "spec", "template", "spec");
+  const containers = ["initContainers", "containers"].flatMap((key) => getObjects(spec, key));
   const words = containers
-    .flatMap((container) => [at(container, "command"), at(container, "args"), at(container, "image")].flat())
+    .flatMap((container) => [getPath(container, "command"), getPath(container, "args"), getPath(container, "image")].flat())
     .map(String);
   const text = [name, ...words].join(" ");
   const saves = SAVES.test(text) && /etcd|cluster-backup|k0s/i.test(text);
@@ -70,34 +70,34 @@ function cronJob(object: AnyObject, cluster: Cluster): FoundBackup | null {
       isDoubtful: true,
       unverified: say`${where} may back up an application's etcd; name the cluster's snapshots with --backups PATH`,
     }),
-    newestAt: textAt(object, "status", "lastSuccessfulTime") || null,
+    newestAt: getString(object, "status", "lastSuccessfulTime") || null,
     offCluster: null,
   };
 }
 
 /** k3s and RKE2 snapshots; see pkg/apis/k3s.cattle.io/v1/types.go. */
-function k3sSnapshot(object: AnyObject): SeenBackup | null {
-  if (at(object, "status", "readyToUse") !== true) return null;
-  const location = textAt(object, "spec", "location");
+function k3sSnapshot(object: AnyObject): BackupSummary | null {
+  if (getPath(object, "status", "readyToUse") !== true) return null;
+  const location = getString(object, "spec", "location");
   return {
-    where: location === "" ? textAt(object, "metadata", "name") : location,
-    newestAt: textAt(object, "status", "creationTime") || null,
+    where: location === "" ? getString(object, "metadata", "name") : location,
+    newestAt: getString(object, "status", "creationTime") || null,
     offCluster: location.startsWith("s3://"),
   };
 }
 
 /** Velero copies objects through the API, so it only counts if the user has no etcd to snapshot and it includes everything. */
-function veleroBackup(object: AnyObject, { datastore }: Cluster): SeenBackup | null {
+function veleroBackup(object: AnyObject, { datastore }: Cluster): BackupSummary | null {
   const takesAll = ["includedNamespaces", "includedResources", "includedNamespaceScopedResources"].every((key) => {
-    const included = at(object, "spec", key);
+    const included = getPath(object, "spec", key);
     return !Array.isArray(included) || included.length === 0 || included.includes("*");
   });
-  const selects = ["labelSelector", "orLabelSelectors"].some((key) => Object.keys(at(object, "spec", key) ?? {}).length > 0);
+  const selects = ["labelSelector", "orLabelSelectors"].some((key) => Object.keys(getPath(object, "spec", key) ?? {}).length > 0);
   if (datastore === "etcd" || !takesAll || selects) return null;
-  if (textAt(object, "status", "phase") !== "Completed") return null;
+  if (getString(object, "status", "phase") !== "Completed") return null;
   return {
-    where: `Velero ${textAt(object, "metadata", "namespace")}/${textAt(object, "metadata", "name")}`,
-    newestAt: textAt(object, "status", "completionTimestamp") || null,
+    where: `Velero ${getString(object, "metadata", "namespace")}/${getString(object, "metadata", "name")}`,
+    newestAt: getString(object, "status", "completionTimestamp") || null,
     offCluster: null,
   };
 }

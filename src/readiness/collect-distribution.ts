@@ -1,22 +1,22 @@
 // Detects a cluster's distribution conventions, and who runs its datastore and where.
-import { type Conventions, conventionsOf, recognise } from "../core/kube/distributions.ts";
+import { type Conventions, detectDistribution, distributionConventions } from "../core/kube/distributions.ts";
 import type { Node } from "../core/kube/objects.ts";
 import type { ClusterView } from "../core/target/view.ts";
 import { isControlPlane } from "./collect-machines.ts";
-import { objectsAt, textAt } from "./keep.ts";
+import { getObjects, getString } from "./keep.ts";
 import { type RawKube, readOne } from "./read-list.ts";
-import type { Datastore, SeenPod } from "./seen.ts";
+import type { Datastore, PodSummary } from "./seen.ts";
 
 /** Detects conventions from whatever is readable, falling back to kubeadm's. */
-export async function conventionsIn(kube: RawKube | null, nodes: readonly Node[], signal: AbortSignal): Promise<Conventions> {
+export async function detectConventions(kube: RawKube | null, nodes: readonly Node[], signal: AbortSignal): Promise<Conventions> {
   const [version, apis] = await Promise.all([readOne(kube, "/version", signal), readOne(kube, "/apis", signal)]);
-  const groups = new Map(objectsAt(apis, "value", "groups").map((group) => [textAt(group, "name"), ""]));
-  return conventionsOf(
-    recognise({ gitVersion: textAt(version, "value", "gitVersion"), groups, nodes: nodes.map((node) => ({ ...node })) }),
+  const groups = new Map(getObjects(apis, "value", "groups").map((group) => [getString(group, "name"), ""]));
+  return distributionConventions(
+    detectDistribution({ gitVersion: getString(version, "value", "gitVersion"), groups, nodes: nodes.map((node) => ({ ...node })) }),
   );
 }
 
-export function datastoreOf({ datastore }: Conventions, { members }: ClusterView, nodes: readonly Node[]): Datastore {
+export function detectDatastore({ datastore }: Conventions, { members }: ClusterView, nodes: readonly Node[]): Datastore {
   if (datastore === "etcd" || members.length > 0 || nodes.some(hasEtcdRole)) return "etcd";
   // EKS Anywhere and Google Distributed Cloud run a provider's build on the user's machines.
   if (datastore === "provider") return nodes.some(isControlPlane) ? "etcd" : "provider";
@@ -24,10 +24,10 @@ export function datastoreOf({ datastore }: Conventions, { members }: ClusterView
 }
 
 /** Whether no control plane node runs etcd, judging by members' machines, else node roles, else the API servers' flags. */
-export function isEtcdApart({ members }: ClusterView, nodes: readonly Node[], pods: readonly SeenPod[]): boolean {
+export function isEtcdExternal({ members }: ClusterView, nodes: readonly Node[], pods: readonly PodSummary[]): boolean {
   const planes = nodes.filter(isControlPlane);
   const own = new Set(
-    planes.flatMap((node) => [node.metadata.name, ...objectsAt(node, "status", "addresses").map((each) => textAt(each, "address"))]),
+    planes.flatMap((node) => [node.metadata.name, ...getObjects(node, "status", "addresses").map((each) => getString(each, "address"))]),
   );
   const machines = members.flatMap(({ machine }) => machine ?? []);
   if (machines.length > 0) return !machines.some((machine) => own.has(machine));

@@ -3,9 +3,9 @@ import type { KubeClient } from "../core/kube/client.ts";
 import type { Node } from "../core/kube/objects.ts";
 import type { Target } from "../core/target/target.ts";
 import type { ClusterView } from "../core/target/view.ts";
-import { at } from "./keep.ts";
+import { getPath } from "./keep.ts";
 import { attempt, missing, readOne } from "./read-list.ts";
-import type { Etcd, HeldCertificate, KubeletSettings, Planes, Read, SeenPod } from "./seen.ts";
+import type { CertificateOnNode, Etcd, KubeletSettings, Planes, PodSummary, Read } from "./seen.ts";
 
 const ZONE = "topology.kubernetes.io/zone";
 /** Kubelets of a role share their configuration, so a sample is enough. */
@@ -17,7 +17,11 @@ export function isControlPlane({ metadata: { labels = {} } }: Node): boolean {
 }
 
 /** The control plane nodes. A local target has none, so its API servers stand in. */
-export function planesOf({ kube, machines, members }: ClusterView, nodes: Read<readonly Node[]>, datastoreApart: boolean): Read<Planes> {
+export function collectPlanes(
+  { kube, machines, members }: ClusterView,
+  nodes: Read<readonly Node[]>,
+  datastoreApart: boolean,
+): Read<Planes> {
   if (machines === undefined) {
     const servers = (kube?.components ?? []).filter(({ role }) => role === "apiserver");
     const all = (servers.length > 0 ? servers : members).map(({ name }) => ({ name, zone: null }));
@@ -29,7 +33,12 @@ export function planesOf({ kube, machines, members }: ClusterView, nodes: Read<r
 }
 
 /** Reads etcd's state from its members, or from its pods if it is unreachable. */
-export async function etcdOf(target: Target, view: ClusterView, pods: Read<readonly SeenPod[]>, signal: AbortSignal): Promise<Read<Etcd>> {
+export async function collectEtcd(
+  target: Target,
+  view: ClusterView,
+  pods: Read<readonly PodSummary[]>,
+  signal: AbortSignal,
+): Promise<Read<Etcd>> {
   if (view.members.length > 0) {
     const members = view.members.map(async (said) => {
       const quota = said.answers
@@ -47,11 +56,11 @@ export async function etcdOf(target: Target, view: ClusterView, pods: Read<reado
 }
 
 /** Certificates of every control plane node that can be reached. */
-export async function certificatesOf(
+export async function collectCertificates(
   { machines, capabilities }: Target,
   view: ClusterView,
   signal: AbortSignal,
-): Promise<Read<readonly HeldCertificate[]>> {
+): Promise<Read<readonly CertificateOnNode[]>> {
   if (view.machines === undefined) return missing("oneMachine");
   const nodes = view.machines.filter(({ controlPlane, power }) => controlPlane && power === "running");
   if (machines === null || !capabilities.has("certificates") || nodes.length === 0) return missing("noNodes");
@@ -64,12 +73,12 @@ export async function certificatesOf(
 }
 
 /** The nodes whose kubelets are queried, control plane first. */
-export function askedNodes(nodes: readonly Node[]): readonly Node[] {
+export function sampleNodes(nodes: readonly Node[]): readonly Node[] {
   return nodes.toSorted((a, b) => Number(isControlPlane(b)) - Number(isControlPlane(a))).slice(0, MAX_KUBELETS);
 }
 
 /** The running configuration of these nodes' kubelets. */
-export async function kubeletsOf(
+export async function collectKubelets(
   kube: KubeClient | null,
   asked: readonly Node[],
   signal: AbortSignal,
@@ -81,8 +90,8 @@ export async function kubeletsOf(
     }),
   );
   const settings = read.flatMap(({ name, answer }) => {
-    const found = "value" in answer ? at(answer.value, "kubeletconfig") : undefined;
-    return found === undefined ? [] : [{ node: name, rotatesCertificates: at(found, "rotateCertificates") === true }];
+    const found = "value" in answer ? getPath(answer.value, "kubeletconfig") : undefined;
+    return found === undefined ? [] : [{ node: name, rotatesCertificates: getPath(found, "rotateCertificates") === true }];
   });
   if (settings.length > 0) return { value: settings };
   const refused = read.find(({ answer }) => "missing" in answer)?.answer;

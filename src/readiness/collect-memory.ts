@@ -1,8 +1,8 @@
 // Reads node memory usage from the metrics API, or from kubelets if there is none.
 import type { KubeClient } from "../core/kube/client.ts";
 import type { Node } from "../core/kube/objects.ts";
-import { parseMetrics, valueOf } from "../util/metrics/text.ts";
-import { textAt } from "./keep.ts";
+import { metricValue, parseMetrics } from "../util/metrics/text.ts";
+import { getString } from "./keep.ts";
 import { attempt, missing, readList } from "./read-list.ts";
 import type { NodeMemory, Read } from "./seen.ts";
 
@@ -20,13 +20,13 @@ const FACTORS: Readonly<Record<string, number>> = {
 const WORKING_SET = "node_memory_working_set_bytes";
 
 /** `asked` are the nodes whose kubelets are queried if there is no metrics API. */
-export async function memoryOf(
+export async function collectMemory(
   kube: KubeClient | null,
   nodes: readonly Node[],
   asked: readonly Node[],
   signal: AbortSignal,
 ): Promise<Read<readonly NodeMemory[]>> {
-  const capacities = new Map(nodes.map(({ metadata: { name }, status }) => [name, bytesOf(status?.capacity?.memory ?? "")]));
+  const capacities = new Map(nodes.map(({ metadata: { name }, status }) => [name, parseQuantity(status?.capacity?.memory ?? "")]));
   const use = (node: string, usedBytes: number | null): readonly NodeMemory[] => {
     const capacityBytes = capacities.get(node) ?? null;
     return capacityBytes === null || usedBytes === null ? [] : [{ node, usedBytes, capacityBytes }];
@@ -34,7 +34,7 @@ export async function memoryOf(
   const metrics = await readList(
     kube,
     "/apis/metrics.k8s.io/v1beta1/nodes",
-    (object) => ({ node: textAt(object, "metadata", "name"), usedBytes: bytesOf(textAt(object, "usage", "memory")) }),
+    (object) => ({ node: getString(object, "metadata", "name"), usedBytes: parseQuantity(getString(object, "usage", "memory")) }),
     signal,
   );
   const found = "value" in metrics ? metrics.value.flatMap(({ node, usedBytes }) => use(node, usedBytes)) : [];
@@ -45,7 +45,7 @@ export async function memoryOf(
         const { status, body } = await kube.raw(`/api/v1/nodes/${encodeURIComponent(name)}/proxy/metrics/resource`, {}, signal);
         if (status === 401 || status === 403) return missing("forbidden", "nodes/proxy");
         return status === 200
-          ? { value: use(name, valueOf(parseMetrics(body), WORKING_SET) ?? null) }
+          ? { value: use(name, metricValue(parseMetrics(body), WORKING_SET) ?? null) }
           : missing("notServed", "nodes/proxy");
       }, signal),
     ),
@@ -55,7 +55,7 @@ export async function memoryOf(
 }
 
 /** Parses a Kubernetes quantity such as "16393244Ki". */
-function bytesOf(text: string): number | null {
+function parseQuantity(text: string): number | null {
   const match = /^(\d+(?:\.\d+)?)(|[kMGT]|[KMGT]i)$/.exec(text);
   return match === null ? null : Number(match[1]) * (FACTORS[match[2] ?? ""] ?? 1);
 }

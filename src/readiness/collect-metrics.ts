@@ -8,7 +8,7 @@ import type { MetricComponent, MetricsPage } from "../core/target/metrics.ts";
 import type { Target } from "../core/target/target.ts";
 import { monoMs, sleep, wallNow } from "../util/clock.ts";
 import { otherNames } from "../util/metrics/names.ts";
-import { MetricsTextError, PROCESS_START, parseMetrics, type Scrape, valueOf } from "../util/metrics/text.ts";
+import { MetricsTextError, metricValue, PROCESS_START, parseMetrics, type Scrape } from "../util/metrics/text.ts";
 import type { Component } from "./counted.ts";
 import { missing } from "./read-list.ts";
 import type { Read } from "./seen.ts";
@@ -40,8 +40,8 @@ export interface Sampling {
 /** `kubelets` limits the nodes to scrape, since all of a large cluster would take minutes. A `sampleMs` of 0 skips sampling. */
 export async function startSampling(target: Target, kubelets: readonly Node[], sampleMs: number, signal: AbortSignal): Promise<Sampling> {
   const startedMs = monoMs();
-  const look = async (within: AbortSignal): Promise<Readonly<Record<MetricComponent, Pages>>> => {
-    const read = async (component: MetricComponent): Promise<Pages> => pagesOf(await target.metrics(component, null, within));
+  const scrapeAll = async (within: AbortSignal): Promise<Readonly<Record<MetricComponent, Pages>>> => {
+    const read = async (component: MetricComponent): Promise<Pages> => parsePages(await target.metrics(component, null, within));
     const [etcd, apiserver, manager, scheduler, kubelet] = await Promise.all([
       read("etcd"),
       read("apiserver"),
@@ -54,41 +54,45 @@ export async function startSampling(target: Target, kubelets: readonly Node[], s
   const none = { etcd: skipped, apiserver: skipped, "controller-manager": skipped, scheduler: skipped, kubelet: skipped };
   if (sampleMs === 0) return { finish: async () => none };
   const readAt = wallNow().getTime() / 1000;
-  const before = await look(signal);
+  const before = await scrapeAll(signal);
   return {
     finish: async (within) => {
       await sleep(Math.max(0, startedMs + sampleMs - monoMs()), within);
-      const after = await look(within);
-      const held = (component: MetricComponent): Read<Component> => together(before[component], after[component]);
+      const after = await scrapeAll(within);
+      const pair = (component: MetricComponent): Read<Component> => pairScrapes(before[component], after[component]);
       return {
-        etcd: held("etcd"),
-        apiserver: await apiServersTogether(target, { before: before.apiserver, after: after.apiserver, readAt }, within),
-        "controller-manager": held("controller-manager"),
-        scheduler: held("scheduler"),
-        kubelet: held("kubelet"),
+        etcd: pair("etcd"),
+        apiserver: await pairApiServerScrapes(target, { before: before.apiserver, after: after.apiserver, readAt }, within),
+        "controller-manager": pair("controller-manager"),
+        scheduler: pair("scheduler"),
+        kubelet: pair("kubelet"),
       };
     },
   };
 }
 
-async function apiServersTogether(
+async function pairApiServerScrapes(
   target: Target,
   { before, after, readAt }: { readonly before: Pages; readonly after: Pages; readonly readAt: number },
   signal: AbortSignal,
 ): Promise<Read<Component>> {
   const first = before.get(BALANCED_SERVER);
-  if (typeof first !== "object" || typeof after.get(BALANCED_SERVER) !== "object") return together(before, after);
-  const fits = (pages: Pages): boolean => {
+  if (typeof first !== "object" || typeof after.get(BALANCED_SERVER) !== "object") return pairScrapes(before, after);
+  const isSameServer = (pages: Pages): boolean => {
     const page = pages.get(BALANCED_SERVER);
-    return typeof page === "object" && isComparable({ startedAt: valueOf(first, PROCESS_START), readAt }, valueOf(page, PROCESS_START));
+    return (
+      typeof page === "object" && isComparable({ startedAt: metricValue(first, PROCESS_START), readAt }, metricValue(page, PROCESS_START))
+    );
   };
-  const same = fits(after) ? after : (await readSeveral(async () => pagesOf(await target.metrics("apiserver", null, signal)))).find(fits);
-  return same === undefined ? missing("otherServer") : together(before, same);
+  const same = isSameServer(after)
+    ? after
+    : (await readSeveral(async () => parsePages(await target.metrics("apiserver", null, signal)))).find(isSameServer);
+  return same === undefined ? missing("otherServer") : pairScrapes(before, same);
 }
 
 const skipped = missing("notSampled");
 
-function pagesOf(pages: readonly MetricsPage[]): Pages {
+function parsePages(pages: readonly MetricsPage[]): Pages {
   return new Map(
     pages.map((page): readonly [string, Scrape | string] => {
       if (page.text === null) return [page.process, page.why];
@@ -114,10 +118,10 @@ async function kubeletPages(kube: KubeClient | null, nodes: readonly Node[], sig
       return { process: name, text: null, why: errorLine(error) };
     }
   });
-  return pagesOf(await Promise.all(pages));
+  return parsePages(await Promise.all(pages));
 }
 
-function together(before: Pages, after: Pages): Read<Component> {
+function pairScrapes(before: Pages, after: Pages): Read<Component> {
   const processes = [...after].flatMap(([process, now]) => {
     const was = before.get(process);
     return typeof now === "string" || was === undefined || typeof was === "string" ? [] : [{ process, before: was, after: now }];

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { checkReady, pod, readyCluster } from "../../test/support/ready-cluster.ts";
-import { groupOf, resourceOf } from "../core/kube/permission.ts";
+import { subjectGroup, subjectResource } from "../core/kube/permission.ts";
 import { CHECK_PERMISSIONS } from "./permissions.ts";
 
 test("with only a kubeconfig, API-based rules run and the rest are listed with a reason", async () => {
@@ -61,6 +61,8 @@ test("the check role grants exactly the lists that are read", async () => {
     const [, group = "", resource = ""] = /^\/apis?\/(?:([a-z0-9.]+)\/)?v[^/]+\/(?:namespaces\/[^/]+\/)?([a-z]+)(?:\?|$)/.exec(path) ?? [];
     return resource === "" ? [] : [`${resource}.${group}`];
   });
-  const listed = CHECK_PERMISSIONS.filter(({ verbs }) => verbs.includes("list")).map(({ on }) => `${resourceOf(on)}.${groupOf(on)}`);
+  const listed = CHECK_PERMISSIONS.filter(({ verbs }) => verbs.includes("list")).map(
+    ({ on }) => `${subjectResource(on)}.${subjectGroup(on)}`,
+  );
   expect(new Set(listed)).toEqual(new Set(read));
 });

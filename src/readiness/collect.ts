@@ -6,18 +6,18 @@ import type { Target } from "../core/target/target.ts";
 import type { ClusterView } from "../core/target/view.ts";
 import { messageText } from "../text/say.ts";
 import { backupsInCluster } from "./collect-backups.ts";
-import { conventionsIn, datastoreOf, isEtcdApart } from "./collect-distribution.ts";
-import { askedNodes, certificatesOf, etcdOf, kubeletsOf, planesOf } from "./collect-machines.ts";
-import { memoryOf } from "./collect-memory.ts";
+import { detectConventions, detectDatastore, isEtcdExternal } from "./collect-distribution.ts";
+import { collectCertificates, collectEtcd, collectKubelets, collectPlanes, sampleNodes } from "./collect-machines.ts";
+import { collectMemory } from "./collect-memory.ts";
 import { startSampling } from "./collect-metrics.ts";
-import { at, keepAggregated, keepNode, keepPod, keepWebhooks, keepWhole, keepWorkload, textAt } from "./keep.ts";
+import { getPath, getString, keepAggregated, keepNode, keepObject, keepPod, keepWebhooks, keepWorkload } from "./keep.ts";
 import { attempt, missing, readList, readOne } from "./read-list.ts";
-import type { Look, Read, RestoreResult, SeenBackup } from "./seen.ts";
+import type { BackupSummary, ClusterSnapshot, Read, RestoreResult } from "./seen.ts";
 
 /** Data that only the caller has, from files on this machine. */
 export interface OutsideCluster {
   /** Backups in a folder that the user named. */
-  readonly backups: readonly SeenBackup[];
+  readonly backups: readonly BackupSummary[];
   readonly restores: readonly RestoreResult[];
 }
 
@@ -30,24 +30,24 @@ export interface CollectOptions {
   readonly sampleMs: number;
 }
 
-export async function collect({ target, view, outside, sampleMs }: CollectOptions, signal: AbortSignal): Promise<Look> {
+export async function collect({ target, view, outside, sampleMs }: CollectOptions, signal: AbortSignal): Promise<ClusterSnapshot> {
   const { kube } = target;
   const list = <T>(path: string, keep: (object: Readonly<Record<string, unknown>>) => T): Promise<Read<readonly T[]>> =>
     readList(kube, path, keep, signal);
   const nodes = await list("/api/v1/nodes", keepNode);
-  const all = valuesOf(nodes);
-  const asked = askedNodes(all);
+  const all = itemsOrEmpty(nodes);
+  const asked = sampleNodes(all);
   const sampling = await startSampling(target, asked, sampleMs, signal);
-  const conventions = await conventionsIn(kube, all, signal);
-  const datastore = datastoreOf(conventions, view, all);
-  const [objects, pods] = await Promise.all([objectsOf(kube, list, conventions, signal), list("/api/v1/pods", keepPod)]);
+  const conventions = await detectConventions(kube, all, signal);
+  const datastore = detectDatastore(conventions, view, all);
+  const [objects, pods] = await Promise.all([collectObjects(kube, list, conventions, signal), list("/api/v1/pods", keepPod)]);
   const [etcd, certificates, kubelets, memory, circumstances, backups] = await Promise.all([
-    etcdOf(target, view, pods, signal),
-    certificatesOf(target, view, signal),
-    then(nodes, () => kubeletsOf(kube, asked, signal)),
-    then(nodes, () => memoryOf(kube, all, asked, signal)),
-    circumstancesOf(target, signal),
-    backupsInCluster(kube, { datastore, pods: valuesOf(pods), services: valuesOf(objects.services) }, signal),
+    collectEtcd(target, view, pods, signal),
+    collectCertificates(target, view, signal),
+    mapRead(nodes, () => collectKubelets(kube, asked, signal)),
+    mapRead(nodes, () => collectMemory(kube, all, asked, signal)),
+    collectCircumstances(target, signal),
+    backupsInCluster(kube, { datastore, pods: itemsOrEmpty(pods), services: itemsOrEmpty(objects.services) }, signal),
   ]);
   const counts = await sampling.finish(signal);
   // Several k3s servers without etcd share an external database.
@@ -56,17 +56,17 @@ export async function collect({ target, view, outside, sampleMs }: CollectOption
     ...objects,
     conventions: { value: conventions },
     datastore: { value: datastore },
-    planes: planesOf(view, nodes, isExternal || isEtcdApart(view, all, valuesOf(pods))),
+    planes: collectPlanes(view, nodes, isExternal || isEtcdExternal(view, all, itemsOrEmpty(pods))),
     etcd,
     nodes,
     pods,
     certificates,
     kubelets,
     memory,
-    clocks: await then(circumstances, ({ clocks }) =>
+    clocks: await mapRead(circumstances, ({ clocks }) =>
       clocks.length === 0 ? missing(target.precautions === undefined ? "oneMachine" : "noNodes") : { value: clocks },
     ),
-    healers: await then(circumstances, ({ healers, unread }) =>
+    healers: await mapRead(circumstances, ({ healers, unread }) =>
       healers.length === 0 && unread?.healers !== undefined ? missing("failed", messageText(unread.healers.why)) : { value: healers },
     ),
     backups: orDisposable(target, outside.backups.length > 0 ? { value: outside.backups } : backups),
@@ -80,59 +80,59 @@ export async function collect({ target, view, outside, sampleMs }: CollectOption
 }
 
 type Lister = <T>(path: string, keep: (object: Readonly<Record<string, unknown>>) => T) => Promise<Read<readonly T[]>>;
-type Objects = Pick<Look, "version" | "workloads" | "budgets" | "services" | "webhooks" | "aggregated" | "leases">;
+type Objects = Pick<ClusterSnapshot, "version" | "workloads" | "budgets" | "services" | "webhooks" | "aggregated" | "leases">;
 
-async function objectsOf(kube: Target["kube"], list: Lister, conventions: Conventions, signal: AbortSignal): Promise<Objects> {
+async function collectObjects(kube: Target["kube"], list: Lister, conventions: Conventions, signal: AbortSignal): Promise<Objects> {
   const admission = "/apis/admissionregistration.k8s.io/v1";
   const [version, deployments, sets, budgets, services, validating, mutating, aggregated, leases] = await Promise.all([
     readOne(kube, "/version", signal),
     list("/apis/apps/v1/deployments", keepWorkload("Deployment")),
     list("/apis/apps/v1/statefulsets", keepWorkload("StatefulSet")),
-    list("/apis/policy/v1/poddisruptionbudgets", (object) => keepWhole("PodDisruptionBudget", object)),
-    list("/api/v1/services", (object) => keepWhole("Service", object)),
+    list("/apis/policy/v1/poddisruptionbudgets", (object) => keepObject("PodDisruptionBudget", object)),
+    list("/api/v1/services", (object) => keepObject("Service", object)),
     list(`${admission}/validatingwebhookconfigurations`, keepWebhooks),
     list(`${admission}/mutatingwebhookconfigurations`, keepWebhooks),
     list("/apis/apiregistration.k8s.io/v1/apiservices", keepAggregated),
-    leasesOf(list, conventions),
+    collectLeases(list, conventions),
   ]);
   return {
-    version: await then(version, (found) =>
-      at(found, "gitVersion") === undefined ? missing("notServed", "/version") : { value: textAt(found, "gitVersion") },
+    version: await mapRead(version, (found) =>
+      getPath(found, "gitVersion") === undefined ? missing("notServed", "/version") : { value: getString(found, "gitVersion") },
     ),
-    workloads: await both(deployments, sets),
+    workloads: await concatReads(deployments, sets),
     budgets,
     services,
-    webhooks: await then(await both(validating, mutating), (found) => ({ value: found.flat() })),
+    webhooks: await mapRead(await concatReads(validating, mutating), (found) => ({ value: found.flat() })),
     aggregated,
     leases,
   };
 }
 
 /** The leader leases, each from the namespace where this distribution keeps it. */
-async function leasesOf(list: Lister, { leases }: Conventions): Promise<Read<readonly Lease[]>> {
+async function collectLeases(list: Lister, { leases }: Conventions): Promise<Read<readonly Lease[]>> {
   const read = async ({ namespace, name }: Conventions["leases"]["scheduler"]): Promise<Read<readonly Lease[]>> =>
-    then(await list(`/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases`, (object) => keepWhole("Lease", object)), (all) => ({
+    mapRead(await list(`/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases`, (object) => keepObject("Lease", object)), (all) => ({
       value: all.filter(({ metadata }) => metadata.name === name),
     }));
-  return both(await read(leases["controller-manager"]), await read(leases.scheduler));
+  return concatReads(await read(leases["controller-manager"]), await read(leases.scheduler));
 }
 
 /** Finds automated healers and clock offsets. A target that only this runner operates has none. */
-async function circumstancesOf({ precautions }: Target, signal: AbortSignal): Promise<Read<Circumstances>> {
+async function collectCircumstances({ precautions }: Target, signal: AbortSignal): Promise<Read<Circumstances>> {
   if (precautions === undefined) return { value: { clocks: [], underWay: [], healers: [], notAsked: [] } };
   return attempt(async () => ({ value: await precautions.findings(signal) }), signal);
 }
 
-function valuesOf<T>(read: Read<readonly T[]>): readonly T[] {
+function itemsOrEmpty<T>(read: Read<readonly T[]>): readonly T[] {
   return "value" in read ? read.value : [];
 }
 
-async function then<T, U>(read: Read<T>, next: (value: T) => Read<U> | Promise<Read<U>>): Promise<Read<U>> {
+async function mapRead<T, U>(read: Read<T>, next: (value: T) => Read<U> | Promise<Read<U>>): Promise<Read<U>> {
   return "missing" in read ? read : next(read.value);
 }
 
-async function both<T>(first: Read<readonly T[]>, second: Read<readonly T[]>): Promise<Read<readonly T[]>> {
-  return then(first, (a) => then(second, (b) => ({ value: [...a, ...b] })));
+async function concatReads<T>(first: Read<readonly T[]>, second: Read<readonly T[]>): Promise<Read<readonly T[]>> {
+  return mapRead(first, (a) => mapRead(second, (b) => ({ value: [...a, ...b] })));
 }
 
 /** A disposable cluster needs no backups, but any that exist are checked. */

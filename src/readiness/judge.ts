@@ -1,10 +1,10 @@
 // Builds the report from a snapshot. Runs every rule once, separates accepted findings, and lists what could not be checked and why.
 import { OTHER_SERVER } from "../core/kube/balanced-metrics.ts";
 import { type Acceptance, type ReadinessFinding, type ReadinessReport, SEVERITIES } from "../core/records/readiness.ts";
-import { distinct } from "../text/lists.ts";
+import { distinctTexts } from "../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../text/say.ts";
-import type { Found, Rule, Unchecked } from "./rule.ts";
-import type { Look, Seen } from "./seen.ts";
+import type { Rule, RuleFinding, Unchecked } from "./rule.ts";
+import type { ClusterFacts, ClusterSnapshot } from "./seen.ts";
 
 const MISSING_TEXT = {
   noKube: () => say`there is no Kubernetes here`,
@@ -21,7 +21,7 @@ const MISSING_TEXT = {
 };
 
 export interface JudgeInput {
-  readonly cluster: Look;
+  readonly cluster: ClusterSnapshot;
   readonly rules: readonly Rule[];
   readonly accepted: readonly Acceptance[];
   readonly target: ReadinessReport["target"];
@@ -29,15 +29,15 @@ export interface JudgeInput {
 }
 
 /** Pure: the same snapshot gives the same report, in any language. */
-export function judge({ cluster: look, rules, accepted, target, at }: JudgeInput, language: Language): ReadinessReport {
+export function judge({ cluster: snapshot, rules, accepted, target, at }: JudgeInput, language: Language): ReadinessReport {
   const print = (text: Text): string => messageText(text, language);
-  const judged = rules.map((rule) => ({ rule, said: judgeOne(rule, look, at.getTime()) }));
+  const judged = rules.map((rule) => ({ rule, said: judgeOne(rule, snapshot, at.getTime()) }));
   const found = judged
-    .flatMap(({ rule, said }) => said.filter((each): each is Found => "what" in each).map((each) => findingOf(rule, each, print)))
+    .flatMap(({ rule, said }) => said.filter((each): each is RuleFinding => "what" in each).map((each) => toFinding(rule, each, print)))
     .toSorted((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
   const today = at.toISOString().slice(0, 10);
   const sorted = found.map((finding) => {
-    const entries = accepted.filter((entry) => isMeant(entry, finding.id));
+    const entries = accepted.filter((entry) => matchesAcceptance(entry, finding.id));
     const acceptance = entries.find(({ until }) => until >= today);
     return { finding, acceptance, expired: acceptance === undefined ? entries[0] : undefined };
   });
@@ -54,21 +54,21 @@ export function judge({ cluster: look, rules, accepted, target, at }: JudgeInput
       said.flatMap((each) => ("unchecked" in each ? [{ rule: rule.id, why: print(each.unchecked) }] : [])),
     ),
     passed: judged.flatMap(({ rule, said }) => (said.length === 0 ? [rule.id] : [])),
-    unmatched: accepted.filter((entry) => !found.some(({ id }) => isMeant(entry, id))),
+    unmatched: accepted.filter((entry) => !found.some(({ id }) => matchesAcceptance(entry, id))),
   };
 }
 
-function judgeOne(rule: Rule, look: Look, nowMs: number): readonly (Found | Unchecked)[] {
+function judgeOne(rule: Rule, snapshot: ClusterSnapshot, nowMs: number): readonly (RuleFinding | Unchecked)[] {
   const reasons = rule.needs.flatMap((item) => {
-    const read = look[item];
+    const read = snapshot[item];
     return "missing" in read ? [MISSING_TEXT[read.missing.kind](read.missing.detail)] : [];
   });
-  if (reasons.length > 0) return distinct(reasons).map((unchecked) => ({ unchecked }));
-  const seen = Object.fromEntries(rule.needs.map((item) => [item, (look[item] as { readonly value: unknown }).value]));
-  return rule.judge(seen as unknown as Seen, nowMs);
+  if (reasons.length > 0) return distinctTexts(reasons).map((unchecked) => ({ unchecked }));
+  const seen = Object.fromEntries(rule.needs.map((item) => [item, (snapshot[item] as { readonly value: unknown }).value]));
+  return rule.judge(seen as unknown as ClusterFacts, nowMs);
 }
 
-function findingOf({ id, severity }: Rule, found: Found, print: (text: Text) => string): ReadinessFinding {
+function toFinding({ id, severity }: Rule, found: RuleFinding, print: (text: Text) => string): ReadinessFinding {
   const { subject, what, evidence = [], fix } = found;
   return {
     id: subject === "" ? id : `${id}/${subject}`,
@@ -82,6 +82,6 @@ function findingOf({ id, severity }: Rule, found: Found, print: (text: Text) => 
 }
 
 /** A trailing star matches any suffix. */
-function isMeant({ finding }: Acceptance, id: string): boolean {
+function matchesAcceptance({ finding }: Acceptance, id: string): boolean {
   return finding.endsWith("*") ? id.startsWith(finding.slice(0, -1)) : id === finding;
 }

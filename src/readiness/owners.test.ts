@@ -1,6 +1,6 @@
 // Rules identify a workload by the owner of its pods.
 import { describe, expect, test } from "vitest";
-import { ago, checkReady, foundIn, pod, type ReadyCluster, readyCluster } from "../../test/support/ready-cluster.ts";
+import { ago, checkReady, findingIds, pod, type ReadyCluster, readyCluster } from "../../test/support/ready-cluster.ts";
 
 const PODS = "/api/v1/pods";
 type Labels = Readonly<Record<string, string>>;
@@ -53,7 +53,7 @@ describe("replicas", () => {
     const cluster = readyCluster();
     addInstances(cluster, "Cluster", nodes);
     addService(cluster, "data", "db-rw", { role: "primary" });
-    expect(await foundIn(cluster)).toEqual(found);
+    expect(await findingIds(cluster)).toEqual(found);
   });
 
   test.each<[string, object, boolean, number]>([
@@ -67,7 +67,7 @@ describe("replicas", () => {
       cluster.api[PODS].push(pod("data", `${name}-0`, `w-${index + 1}`, { app: "db", name }, "StatefulSet", name));
       addService(cluster, "data", name, isShared ? { app: "db" } : { name });
     }
-    expect(await foundIn(cluster)).toHaveLength(count);
+    expect(await findingIds(cluster)).toHaveLength(count);
   });
 });
 
@@ -81,7 +81,7 @@ test.each<[string, string, object, readonly string[]]>([
   const waiting = pod("data", "x-0", undefined, {}, kind, "x-29971234");
   const status = { phase: "Pending", conditions: [{ type: "PodScheduled", status: "False", reason: "Unschedulable" }] };
   cluster.api[PODS].push({ ...waiting, spec: { ...waiting["spec"], ...spec }, status });
-  expect(await foundIn(cluster)).toEqual(found);
+  expect(await findingIds(cluster)).toEqual(found);
 });
 
 describe("a fresh snapshot of an application's etcd", () => {
@@ -109,13 +109,13 @@ describe("a fresh snapshot of an application's etcd", () => {
     ["by the pods beside it", job("gateway", 5, "/snapshot.sh")],
     ["with a hosted control plane's paths", job("t", 5, "etcdctl --cacert=/etc/kubernetes/ca --endpoints=e-0.etcd.t.svc snapshot save a")],
   ])("recognized %s, does not count as a cluster backup", async (_what, fresh) => {
-    expect(await foundIn(withJobs(fresh, stopped))).toEqual(["high backup-age"]);
-    expect(await foundIn(withJobs(fresh))).toEqual(["high backup-age"]);
+    expect(await findingIds(withJobs(fresh, stopped))).toEqual(["high backup-age"]);
+    expect(await findingIds(withJobs(fresh))).toEqual(["high backup-age"]);
   });
 
   test("a job of unknown ownership does not hide a stale backup, and alone leaves the rule unchecked", async () => {
     const fresh = job("other", 5, "etcdctl --endpoints=https://10.0.1.1:2379 snapshot save a.db");
-    expect(await foundIn(withJobs(fresh, stopped))).toEqual(["high backup-age"]);
+    expect(await findingIds(withJobs(fresh, stopped))).toEqual(["high backup-age"]);
     const { findings, notChecked } = await checkReady(withJobs(fresh));
     expect([findings, notChecked.map(({ rule }) => rule)]).toEqual([[], ["backup-age"]]);
   });
@@ -128,7 +128,7 @@ test("restoring one backup does not vouch for another", async () => {
     { run: "B", playbook: "p", backup: "/b", at: ago(5) },
     { run: "C", playbook: "p", backup: "/c", at: ago(60 * 24 * 200) },
   ];
-  expect(await foundIn({ ...cluster, outside: { ...cluster.outside, restores } })).toEqual([
+  expect(await findingIds({ ...cluster, outside: { ...cluster.outside, restores } })).toEqual([
     "medium restore-drill//a",
     "medium restore-drill//c",
   ]);

@@ -23,15 +23,15 @@ export async function readList<T>(
   if (kube === null) return missing("noKube");
   return attempt(async () => {
     let kept: T[] = [];
-    let isAgain = false;
+    let isRetry = false;
     for (let from = ""; ; ) {
       const query = `limit=${PAGE}${from === "" ? "" : `&continue=${encodeURIComponent(from)}`}`;
       const { status, body } = await kube.raw(`${path}?${query}`, { deadlineMs: PAGE_MS }, signal);
       if (status === 404) return { value: [] };
       if (status === 401 || status === 403) return missing("forbidden", path.split("/").at(-1));
       // The first page's resource version was compacted meanwhile, so start over, once.
-      if (status === GONE && from !== "" && !isAgain) {
-        [kept, from, isAgain] = [[], "", true];
+      if (status === GONE && from !== "" && !isRetry) {
+        [kept, from, isRetry] = [[], "", true];
         continue;
       }
       const page = status === 200 ? parseJson(body) : undefined;

@@ -1,23 +1,23 @@
 // Groups pods into replicas by their owner. Operators either own pods directly or create one workload per instance.
 import { groupBy } from "../util/group-by.ts";
-import type { SeenPod, SeenWorkload } from "./seen.ts";
-import { controllerOf, isPlaceholder, ownerKey, staysOnNode, workloadKey } from "./workloads.ts";
+import type { PodSummary, WorkloadSummary } from "./seen.ts";
+import { findController, isPlaceholder, ownerKey, staysOnNode, workloadKey } from "./workloads.ts";
 
 export interface Replicas {
   /** "shop/deployment/cart", "shop/cluster/db". */
   readonly key: string;
   readonly wanted: number;
-  readonly pods: readonly SeenPod[];
+  readonly pods: readonly PodSummary[];
 }
 
 /** Excludes bare, run-to-completion, placeholder and node-bound pods. */
-export function findReplicas(workloads: readonly SeenWorkload[], pods: readonly SeenPod[]): readonly Replicas[] {
+export function findReplicas(workloads: readonly WorkloadSummary[], pods: readonly PodSummary[]): readonly Replicas[] {
   const byKey = new Map(workloads.map((workload) => [workloadKey(workload), workload]));
   const lasting = pods.filter((pod) => pod.owner !== null && !pod.runsToEnd && !staysOnNode(pod) && !isPlaceholder(pod));
   const owned = [...groupBy(lasting, ownerKey)].map(([key, own]) => {
     const workload = byKey.get(key);
     const wanted = workload === undefined ? own.filter(({ leaving }) => !leaving).length : (workload.spec?.replicas ?? 1);
-    const operator = workload !== undefined && wanted === 1 ? controllerOf(workload.metadata) : null;
+    const operator = workload !== undefined && wanted === 1 ? findController(workload.metadata) : null;
     const namespace = workload?.metadata.namespace ?? "";
     const parent = operator === null ? null : `${namespace}/${operator.kind.toLowerCase()}/${operator.name}`;
     // An operator may also create workloads with different roles; their first containers tell them apart.

@@ -1,10 +1,10 @@
 // A rule is data: its inputs, its severity, the source of its limits, and a pure function over the inputs.
 import type { Severity } from "../core/records/readiness.ts";
 import type { Message, Text } from "../text/say.ts";
-import type { Item, Seen } from "./seen.ts";
+import type { ClusterFacts, Item } from "./seen.ts";
 
 /** One finding of a rule. */
-export interface Found {
+export interface RuleFinding {
   /** Stable for as long as the problem lasts; empty for the cluster as a whole. */
   readonly subject: string;
   readonly what: Text;
@@ -30,7 +30,7 @@ export interface Rule<Needs extends Item = Item> {
   /** URL of the source of the rule's limits. */
   readonly source: string;
   /** Called only if everything in `needs` was read. */
-  readonly judge: (seen: Pick<Seen, Needs>, nowMs: number) => readonly (Found | Unchecked)[];
+  readonly judge: (seen: Pick<ClusterFacts, Needs>, nowMs: number) => readonly (RuleFinding | Unchecked)[];
 }
 
 /** Restricts `judge` to the inputs that the rule declares. */

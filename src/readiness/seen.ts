@@ -40,7 +40,7 @@ export interface Etcd {
 }
 
 /** Only the pod fields that rules use, since a large cluster has a hundred thousand pods. */
-export interface SeenPod {
+export interface PodSummary {
   readonly namespace: string;
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -71,7 +71,7 @@ export interface SeenPod {
   readonly args: readonly string[];
 }
 
-export interface SeenWorkload extends Workload {
+export interface WorkloadSummary extends Workload {
   readonly kind: "Deployment" | "StatefulSet";
 }
 
@@ -90,7 +90,7 @@ export interface AggregatedApi {
   readonly why: string;
 }
 
-export interface HeldCertificate extends NodeCertificate {
+export interface CertificateOnNode extends NodeCertificate {
   readonly node: string;
 }
 
@@ -101,7 +101,7 @@ export interface KubeletSettings {
 }
 
 /** Something that takes or holds backups of etcd. */
-export interface SeenBackup {
+export interface BackupSummary {
   /** "CronJob kube-system/etcd-backup", "/mnt/backups/etcd-2026-12-20.db". */
   readonly where: string;
   /** RFC 3339; null if it never succeeded. */
@@ -140,7 +140,7 @@ export interface NodeMemory {
 /** "other": SQLite, dqlite or an external database. */
 export type Datastore = "etcd" | "provider" | "other";
 
-export interface Seen {
+export interface ClusterFacts {
   readonly conventions: Conventions;
   readonly datastore: Datastore;
   /** gitVersion of the API server that answered. */
@@ -148,18 +148,18 @@ export interface Seen {
   readonly planes: Planes;
   readonly etcd: Etcd;
   readonly nodes: readonly Node[];
-  readonly pods: readonly SeenPod[];
-  readonly workloads: readonly SeenWorkload[];
+  readonly pods: readonly PodSummary[];
+  readonly workloads: readonly WorkloadSummary[];
   readonly budgets: readonly PodDisruptionBudget[];
   readonly services: readonly Service[];
   readonly webhooks: readonly Webhook[];
   readonly aggregated: readonly AggregatedApi[];
   readonly leases: readonly Lease[];
-  readonly certificates: readonly HeldCertificate[];
+  readonly certificates: readonly CertificateOnNode[];
   readonly kubelets: readonly KubeletSettings[];
   readonly clocks: readonly ClockOffset[];
   readonly healers: readonly Healer[];
-  readonly backups: readonly SeenBackup[];
+  readonly backups: readonly BackupSummary[];
   readonly restores: readonly RestoreResult[];
   readonly memory: readonly NodeMemory[];
   readonly etcdCounts: Component;
@@ -168,7 +168,7 @@ export interface Seen {
   readonly schedulerCounts: Component;
   readonly kubeletCounts: Component;
 }
-export type Item = keyof Seen;
+export type Item = keyof ClusterFacts;
 
 /** The reason an item is missing. */
 export interface Missing {
@@ -190,4 +190,4 @@ export interface Missing {
 
 export type Read<T> = { readonly value: T } | { readonly missing: Missing };
 
-export type Look = { readonly [K in Item]: Read<Seen[K]> };
+export type ClusterSnapshot = { readonly [K in Item]: Read<ClusterFacts[K]> };

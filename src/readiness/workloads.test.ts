@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { LabelSelector } from "../core/kube/objects.ts";
-import { selecting } from "./workloads.ts";
+import { indexBySelector } from "./workloads.ts";
 
 test("a pod is only tested against selectors that name one of its labels or no label", () => {
   const budget = (name: string, selector: LabelSelector, namespace = "shop") => ({ metadata: { namespace, name }, selector });
@@ -14,7 +14,7 @@ test("a pod is only tested against selectors that name one of its labels or no l
     ...others,
   ];
   let asked = 0;
-  const covering = selecting(budgets, ({ selector }) => {
+  const covering = indexBySelector(budgets, ({ selector }) => {
     asked += 1;
     return selector;
   });

@@ -5,13 +5,13 @@ import {
   type LabelSelector,
   type OwnerReference,
   type Service,
-  selectorFits,
+  selectorMatches,
 } from "../core/kube/objects.ts";
 import { groupBy } from "../util/group-by.ts";
-import type { SeenPod, SeenWorkload } from "./seen.ts";
+import type { PodSummary, WorkloadSummary } from "./seen.ts";
 
 /** A key that is the same for all pods of a workload, e.g. "shop/deployment/cart". */
-export function workloadKey({ kind, metadata }: SeenWorkload): string {
+export function workloadKey({ kind, metadata }: WorkloadSummary): string {
   return `${metadata.namespace ?? ""}/${kind.toLowerCase()}/${metadata.name}`;
 }
 
@@ -22,7 +22,7 @@ const HASH_LABELS = [
 ] as const;
 
 /** The workload key of a pod's owner. A bare pod is its own owner. */
-export function ownerKey({ namespace, name, owner, labels }: SeenPod): string {
+export function ownerKey({ namespace, name, owner, labels }: PodSummary): string {
   if (owner === null) return `${namespace}/pod/${name}`;
   for (const [label, kind] of owner.kind === "ReplicaSet" ? HASH_LABELS : []) {
     const hash = labels[label];
@@ -33,43 +33,46 @@ export function ownerKey({ namespace, name, owner, labels }: SeenPod): string {
   return cronJob === undefined ? `${namespace}/${owner.kind.toLowerCase()}/${owner.name}` : `${namespace}/cronjob/${cronJob}`;
 }
 
-export function controllerOf({ ownerReferences }: KubeMeta): OwnerReference | null {
+export function findController({ ownerReferences }: KubeMeta): OwnerReference | null {
   return ownerReferences?.find(({ controller }) => controller === true) ?? null;
 }
 
 /** Whether a drain leaves the pod in place. */
-export function staysOnNode({ isStatic, owner }: SeenPod): boolean {
+export function staysOnNode({ isStatic, owner }: PodSummary): boolean {
   return isStatic || owner?.kind === "DaemonSet";
 }
 
 /** Whether the pod only reserves spare capacity, and is expected to be pending when there is none. */
-export function isPlaceholder({ priority, priorityClass }: SeenPod): boolean {
+export function isPlaceholder({ priority, priorityClass }: PodSummary): boolean {
   return priority < 0 || /over-?provision|placeholder|balloon|headroom/.test(priorityClass);
 }
 
-type Selecting<T> = (pod: Pick<SeenPod, "namespace" | "labels">) => readonly T[];
+type SelectorLookup<T> = (pod: Pick<PodSummary, "namespace" | "labels">) => readonly T[];
 
 /** Returns a lookup of the objects that select a pod, sorted by name. They are indexed by one label, so a pod isn't tested against every selector. */
-export function selecting<T extends KubeObject>(objects: readonly T[], selectorOf: (object: T) => LabelSelector | undefined): Selecting<T> {
+export function indexBySelector<T extends KubeObject>(
+  objects: readonly T[],
+  getSelector: (object: T) => LabelSelector | undefined,
+): SelectorLookup<T> {
   const filed = groupBy(objects, (object) => {
-    const [label = []] = Object.entries(selectorOf(object)?.matchLabels ?? {});
+    const [label = []] = Object.entries(getSelector(object)?.matchLabels ?? {});
     return `${object.metadata.namespace ?? ""} ${label.join("=")}`;
   });
   return ({ namespace, labels }) =>
     [[], ...Object.entries(labels)]
       .flatMap((label) => filed.get(`${namespace} ${label.join("=")}`) ?? [])
-      .filter((object) => selectorFits(selectorOf(object), labels))
+      .filter((object) => selectorMatches(getSelector(object), labels))
       .toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
 }
 
 /** Returns a lookup of the Services that select a pod. An empty selector selects none. */
-export function servicesOf(services: readonly Service[]): Selecting<Service> {
-  return selecting(services, ({ spec: { selector = {} } = {} }) =>
+export function indexServices(services: readonly Service[]): SelectorLookup<Service> {
+  return indexBySelector(services, ({ spec: { selector = {} } = {} }) =>
     Object.keys(selector).length === 0 ? undefined : { matchLabels: selector },
   );
 }
 
 /** Whether the pod currently receives traffic. */
-export function isServing({ ready, leaving }: SeenPod): boolean {
+export function isServing({ ready, leaving }: PodSummary): boolean {
   return ready && !leaving;
 }

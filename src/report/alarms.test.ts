@@ -1,8 +1,8 @@
 // Alarms in reports: the objective, the timeline, and lifelines that were unavailable for the repair.
 import { expect, test } from "vitest";
-import { parseMarkup, textOf } from "../../test/support/markup-check.ts";
+import { parseMarkup, textContent } from "../../test/support/markup-check.ts";
 import { printedRun } from "../../test/support/printed-run.ts";
-import { crashRun, down, held, RTO_5S, row } from "../../test/support/synthetic-run.ts";
+import { crashRun, down, heldRequests, RTO_5S, row } from "../../test/support/synthetic-run.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import { lifelineType } from "../core/probe.ts";
 import type { AlarmSeen } from "../core/records/alarm.ts";
@@ -14,7 +14,7 @@ import { renderHtml } from "./run/html/page.ts";
 import { renderJunit } from "./run/junit.ts";
 import { renderSummary } from "./run/terminal-summary.ts";
 
-const told: ObjectiveSpec = {
+const alarmObjective: ObjectiveSpec = {
   id: "told",
   promise: { kind: "detection", limitMs: 12_000, of: "received", alert: "EtcdDown" },
   probes: [],
@@ -27,12 +27,12 @@ const seen = (second: number, stage: AlarmSeen["stage"]): readonly [number, Even
 ];
 
 /** The alarm fires but is not delivered, and the registry goes down with the cluster. */
-function undelivered(text: Language): RunRecord {
+function undeliveredAlarmRecord(text: Language): RunRecord {
   const registry = row({ row: 1, probe: "registry", type: lifelineType("http"), everyMs: 5000, deadlineMs: 5000 });
   const events = crashRun({
-    started: { objectives: [RTO_5S, told] },
+    started: { objectives: [RTO_5S, alarmObjective] },
     rows: [
-      { row: row(), behave: held(10_000, 11_240) },
+      { row: row(), behave: heldRequests(10_000, 11_240) },
       { row: registry, behave: down(10_000, 25_000) },
     ],
     more: [seen(5, "quiet"), seen(14, "firing"), seen(40, "firing")],
@@ -44,20 +44,23 @@ const MISSED = 'larm "EtcdDown" was not delivered within 12 s after etcd member 
 const LIFELINE = 'Lifeline "registry" was down while the fault was in';
 
 test("the page leads with the undelivered alarm and the lifeline, and charts the alarm", () => {
-  const html = renderHtml(undelivered(ENGLISH), {});
-  const text = textOf(parseMarkup(html, true)).replaceAll("\u00a0", " ");
+  const html = renderHtml(undeliveredAlarmRecord(ENGLISH), {});
+  const text = textContent(parseMarkup(html, true)).replaceAll("\u00a0", " ");
   const head = text.slice(0, text.indexOf("Objectives"));
   expect(head).toContain(MISSED);
   expect(text.slice(0, text.indexOf("What happened"))).toContain(LIFELINE);
   expect(text).toContain("Alarm delivered");
   expect(text).toContain('+14.00 s Alarm "EtcdDown" fired');
-  const chinese = textOf(parseMarkup(renderHtml(undelivered(CHINESE), { language: CHINESE }), true)).replaceAll("\u00a0", " ");
+  const chinese = textContent(parseMarkup(renderHtml(undeliveredAlarmRecord(CHINESE), { language: CHINESE }), true)).replaceAll(
+    "\u00a0",
+    " ",
+  );
   for (const part of ["告警“EtcdDown”没有送达", "告警送达 ≤ 12 s", "告警“EtcdDown”触发", "故障期间应急通道“registry”不可用"])
     expect(chinese).toContain(part);
 });
 
 test("JUnit fails the detection objective, and the terminal shows alarm and lifeline", () => {
-  const record = undelivered(ENGLISH);
+  const record = undeliveredAlarmRecord(ENGLISH);
   expect(renderJunit(record)).toMatch(/<failure type="objective.detection" message="[^"]*was not delivered within 12 s/);
   const summary = renderSummary(record, { color: false, width: 300 });
   for (const part of ["FAILED", MISSED, LIFELINE]) expect(summary).toContain(part);

@@ -38,12 +38,12 @@ export function cutColumns(text: string, width: number): string {
   return `${out}…`;
 }
 
-const LONGEST_COMMAND = 110;
+const MAX_COMMAND_WIDTH = 110;
 
 /** Shortens a command: programs lose their folder, files keep only the last one, and the rest is truncated. The report has the exact command. */
 export function shortCommand(exact: string): string {
   const named = exact.replace(/(^|; |&& )\/(?:[\w.@-]+\/)+(?=[\w.@-])/g, "$1");
-  return cutColumns(named.replace(/(?<=[\s=])\/(?:[\w.@-]+\/)*(?=[\w.@-]+\/[\w.@-]+)/g, ""), LONGEST_COMMAND);
+  return cutColumns(named.replace(/(?<=[\s=])\/(?:[\w.@-]+\/)*(?=[\w.@-]+\/[\w.@-]+)/g, ""), MAX_COMMAND_WIDTH);
 }
 
 interface Piece {
@@ -56,7 +56,7 @@ interface Piece {
 export function wrapColumns(text: string, width: number): readonly string[] {
   const lines: string[] = [];
   let line = "";
-  for (const piece of text.split(BREAK).flatMap(piecesOf)) {
+  for (const piece of text.split(BREAK).flatMap(splitWord)) {
     if (line !== "" && displayWidth(line) + piece.before.length + displayWidth(piece.text) > width) {
       lines.push(line);
       line = piece.text;
@@ -66,7 +66,7 @@ export function wrapColumns(text: string, width: number): readonly string[] {
 }
 
 /** Splits a word between wide characters, keeping punctuation attached. Other words stay in one piece. */
-function piecesOf(word: string): readonly Piece[] {
+function splitWord(word: string): readonly Piece[] {
   if (!WIDE.test(word)) return [{ text: word, before: " " }];
   const pieces: Piece[] = [];
   for (const character of word) {
@@ -84,14 +84,14 @@ function breaksBetween(before: string, after: string): boolean {
 }
 
 /** A narrower terminal gets lines of this width. */
-const NARROWEST = 40;
+const MIN_WIDTH = 40;
 
 export type Wrap = (text: Text, indent: string, bullet?: string) => readonly string[];
 
 /** Prints texts as indented lines that fit a terminal. */
 export function wrapper(width: number, language: Language): Wrap {
   return (text, indent, bullet = "") =>
-    wrapColumns(clip(oneLine(messageText(text, language)), 1000), Math.max(NARROWEST, width) - indent.length - bullet.length).map(
+    wrapColumns(clip(oneLine(messageText(text, language)), 1000), Math.max(MIN_WIDTH, width) - indent.length - bullet.length).map(
       (line, index) => `${indent}${index === 0 ? bullet : " ".repeat(bullet.length)}${line}`,
     );
 }

@@ -4,7 +4,7 @@ import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Outcome, Verdict } from "../core/outcome.ts";
 import type { ProbeSummary, Recovery, RunRecord, StepResult } from "../core/records/record.ts";
 import { measuredText, shareText } from "../measure/fold/words.ts";
-import { known, reword, sentence, wordOf } from "../text/layout.ts";
+import { lookUpWord, reword, sentence, storedEnglish } from "../text/layout.ts";
 import { joinNames } from "../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
@@ -78,7 +78,7 @@ export function formatInstant(iso: string | null): string {
 /** A playbook's cadence. Known words are translated; anything else ("90d") is shown as written. */
 export function cadenceText(cadence: string): Text {
   const word = cadence.trim().toLowerCase();
-  return Object.hasOwn(CADENCE_TEXT, word) ? wordOf(CADENCE_TEXT, word) : cadence;
+  return Object.hasOwn(CADENCE_TEXT, word) ? lookUpWord(CADENCE_TEXT, word) : cadence;
 }
 
 /** Any JSON value on one line; strings without quotes. */
@@ -134,7 +134,7 @@ export function promiseLimit(promise: ObjectiveSpec["promise"]): number {
 }
 
 /** The verdict without its outcome prefix, for use next to the outcome: "Failed: writes …" becomes "Writes …". */
-export function sentenceAlone(record: Pick<RunRecord, "verdict" | "outcome">, language: Language): string {
+export function bareVerdict(record: Pick<RunRecord, "verdict" | "outcome">, language: Language): string {
   const starts = [say`${OUTCOME_TEXT[record.outcome]}: ${""}`, say`Still broken: ${""}`].map((each) =>
     messageText(each, language).toLowerCase(),
   );
@@ -146,15 +146,15 @@ export function sentenceAlone(record: Pick<RunRecord, "verdict" | "outcome">, la
 /** Reasons that the verdict doesn't already give. */
 export function furtherReasons(record: Pick<RunRecord, "verdict" | "outcome" | "reasons">, language: Language): readonly string[] {
   // Every report already flags an incomplete record.
-  const said = [
+  const shown = [
     record.verdict,
-    sentenceAlone(record, language),
+    bareVerdict(record, language),
     messageText(say`The run did not finish: its journal stops in the middle.`, language),
-  ].map(bare);
-  return record.reasons.filter((reason) => !said.some((each) => each.includes(bare(reason))));
+  ].map(normalize);
+  return record.reasons.filter((reason) => !shown.some((each) => each.includes(normalize(reason))));
 }
 
-function bare(words: string): string {
+function normalize(words: string): string {
   return words
     .trim()
     .replace(/[.。]$/, "")
@@ -162,7 +162,7 @@ function bare(words: string): string {
 }
 
 /** Joins a number to its unit and sign with non-breaking spaces. "1.24 s" and "± 20 ms" can still wrap between them. */
-export function unbroken(value: Text): Text {
+export function nonBreaking(value: Text): Text {
   return reword(value, (words) => words.replace(/(?<=\d) (?=\p{L}|%)|(?<=[±≤≥]) /gu, "\u00a0"));
 }
 
@@ -175,5 +175,5 @@ export function effectWord({ effect, faultAtMs }: StepResult): Text {
 
 /** Journals keep the name that this guard was released with. */
 export function guardName(guard: string): Text {
-  return guard === "approved plan" ? say`saved plan` : known(guard);
+  return guard === "approved plan" ? say`saved plan` : storedEnglish(guard);
 }

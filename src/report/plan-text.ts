@@ -23,7 +23,7 @@ export function renderPlan(
   const versions = Object.entries(facts.versions).map(([name, version]) => `${name} ${version}`);
   return plainText(
     [
-      `Playbook ${plan.playbook.name} on a ${plan.target.type} target${plan.target.throwAway ? " (disposable: roles are resolved again when it runs)" : ""}${membersOf(plan)}`,
+      `Playbook ${plan.playbook.name} on a ${plan.target.type} target${plan.target.throwAway ? " (disposable: roles are resolved again when it runs)" : ""}${describeMembers(plan)}`,
       ...(versions.length === 0 ? [] : [`Versions: ${versions.join(", ")}`]),
       ...Object.entries(plan.parameters).map(([name, value]) => redact(`Parameter ${name} = ${JSON.stringify(value)}`)),
       "",
@@ -41,7 +41,7 @@ export function renderPlan(
   );
 }
 
-function membersOf({ target: { members } }: Plan): string {
+function describeMembers({ target: { members } }: Plan): string {
   return members.length === 0 ? "" : ` with members ${members.map(({ name }) => name).join(", ")}`;
 }
 
@@ -50,7 +50,7 @@ export function renderApprovable(plan: Plan, digest: string, origin: PlanOrigin 
   const { playbook, target, parameters } = plan;
   return plainText(
     [
-      `Playbook ${playbook.name} on ${oneLine(origin?.target ?? "an unnamed cluster")}${membersOf(plan)}`,
+      `Playbook ${playbook.name} on ${oneLine(origin?.target ?? "an unnamed cluster")}${describeMembers(plan)}`,
       `Cluster fingerprint ${target.fingerprint.slice(0, 12)}`,
       origin === null
         ? "This file doesn't say which cluster that is, or who planned it. Ask for a new plan to see both."
@@ -130,7 +130,7 @@ export function renderStep(step: PlannedStep, index: number, shorten: (command: 
 function renderAutoUndo({ undo, autoUndo, undoesEarly }: PlannedStep): readonly string[] {
   if (undo.length === 0) return ["   no undo"];
   if (autoUndo === undefined) return [];
-  const lines = [...whoUndoes(autoUndo), ...(undoesEarly === true ? [describeEarlyUndo(autoUndo)] : [])];
+  const lines = [...describeAutoUndo(autoUndo), ...(undoesEarly === true ? [describeEarlyUndo(autoUndo)] : [])];
   return ["   if the runner is gone (no part of the digest):", ...lines.map((line) => `     ${line}`)];
 }
 
@@ -140,7 +140,7 @@ function describeEarlyUndo(autoUndo: NonNullable<PlannedStep["autoUndo"]>): stri
     : `or sooner: ${formatDuration(MAX_SILENCE_MS)} after the runner's last heartbeat`;
 }
 
-function whoUndoes(autoUndo: NonNullable<PlannedStep["autoUndo"]>): readonly string[] {
+function describeAutoUndo(autoUndo: NonNullable<PlannedStep["autoUndo"]>): readonly string[] {
   if (autoUndo === "person") return ["NO AUTO-UNDO: a person has to undo it"];
   if (autoUndo === "supervisor") return ["the target's supervisor on this machine undoes it at the deadline"];
   const { nodes, podIn, guardian, lacks } = autoUndo;

@@ -5,7 +5,7 @@ import { cutColumns, displayWidth, padColumns } from "./columns.ts";
 import { oneLine } from "./html/escape.ts";
 
 /** A cell is cut after this many columns, so that no name can push the others away. */
-const WIDEST = 60;
+const MAX_CELL_WIDTH = 60;
 
 /** Rows with aligned columns, each ending in a newline; an indent at the start of the first cell is kept. "" without rows. */
 export function textTable(rows: readonly (readonly Text[])[]): Text {
@@ -14,7 +14,7 @@ export function textTable(rows: readonly (readonly Text[])[]): Text {
 
 function layOut(rows: readonly (readonly string[])[]): string {
   const cells = rows.map((row) =>
-    row.map((cell, index) => (index === 0 ? (/^ */.exec(cell)?.[0] ?? "") : "") + cutColumns(oneLine(cell), WIDEST)),
+    row.map((cell, index) => (index === 0 ? (/^ */.exec(cell)?.[0] ?? "") : "") + cutColumns(oneLine(cell), MAX_CELL_WIDTH)),
   );
   const widths = (cells[0] ?? []).map((_cell, column) => Math.max(...cells.map((row) => displayWidth(row[column] ?? ""))));
   const padded = (text: string, column: number): string => padColumns(text, widths[column] ?? 0);

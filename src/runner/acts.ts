@@ -1,14 +1,14 @@
-import { errorInFull, errorText, FiredrillError } from "../core/errors.ts";
-import { factsOf, type Op } from "../core/operations/index.ts";
+import { errorDetails, errorText, FiredrillError } from "../core/errors.ts";
+import { type Op, opFacts } from "../core/operations/index.ts";
 import type { ActPhase, EventBody } from "../core/records/event.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import type { Target } from "../core/target/target.ts";
 import type { Journal } from "../journal/journal.ts";
 import { say, type Text } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { withProgress } from "../util/op-progress.ts";
-import { type Numbered, sideBySide } from "./side-by-side.ts";
+import { batchOps, type Numbered } from "./side-by-side.ts";
 import type { StopHeartbeat } from "./undo/heartbeat.ts";
 
 /** Pause between two tries of an undo operation, ms. */
@@ -45,7 +45,7 @@ export async function performOps(
   signal: AbortSignal,
 ): Promise<readonly Json[]> {
   const evidence: Json[] = [];
-  for (const batch of sideBySide(ops)) {
+  for (const batch of batchOps(ops)) {
     signal.throwIfAborted();
     const done = await Promise.allSettled(
       batch.map(async (numbered) => {
@@ -69,7 +69,7 @@ export async function performOps(
 }
 
 /** Performs undo or cleanup operations with retries. One failure doesn't stop the others. */
-export async function performOpsStubbornly(
+export async function performOpsWithRetries(
   context: ActContext,
   step: string,
   phase: "undo" | "cleanup",
@@ -77,23 +77,17 @@ export async function performOpsStubbornly(
   signal: AbortSignal,
 ): Promise<readonly Text[]> {
   const failures: Text[] = [];
-  for (const batch of sideBySide(ops)) {
+  for (const batch of batchOps(ops)) {
     // After a failure, waiting for what could not be started would only spend two minutes confirming it.
-    if (batch.some(({ op }) => factsOf(op).role === "wait") && failures.length > 0) continue;
-    const failed = await Promise.all(batch.map((numbered) => stubbornly(context, step, phase, numbered, signal)));
+    if (batch.some(({ op }) => opFacts(op).role === "wait") && failures.length > 0) continue;
+    const failed = await Promise.all(batch.map((numbered) => retryOp(context, step, phase, numbered, signal)));
     failures.push(...failed.filter((each) => each !== null));
   }
   return failures;
 }
 
 /** Retries an operation. Returns the error if all attempts failed, otherwise null. */
-async function stubbornly(
-  context: ActContext,
-  step: string,
-  phase: ActPhase,
-  numbered: Numbered,
-  signal: AbortSignal,
-): Promise<Text | null> {
+async function retryOp(context: ActContext, step: string, phase: ActPhase, numbered: Numbered, signal: AbortSignal): Promise<Text | null> {
   for (let tries = 1; ; tries++) {
     const tried = await attempt(context, numbered.op, signal);
     appendIfPossible(context.journal, actLine(context, step, phase, numbered, tried));
@@ -101,7 +95,7 @@ async function stubbornly(
     // The fault disappeared with the replaced machine.
     if (tried.error instanceof FiredrillError && tried.error.code === "NODE_REPLACED") return null;
     if (tries === UNDO_TRIES || signal.aborted)
-      return errorInFull(tried.error, say`${errorText(tried.error)} (${context.target.describe(numbered.op)})`);
+      return errorDetails(tried.error, say`${errorText(tried.error)} (${context.target.describe(numbered.op)})`);
     await sleep(RETRY_AFTER_MS * tries, signal).catch(() => undefined);
   }
 }
@@ -114,7 +108,7 @@ async function attempt({ journal, target, onAct }: ActContext, op: Op, signal: A
   const took = (): number => journal.nowMs() - startedAtMs;
   try {
     const seen = await withProgress(
-      (line) => appendIfPossible(journal, { type: "note", data: { kind: "evidence", ...recorded("text", line) } }),
+      (line) => appendIfPossible(journal, { type: "note", data: { kind: "evidence", ...recordField("text", line) } }),
       async () => target.perform(op, signal),
     );
     return { startedAtMs, tookMs: took(), seen };
@@ -125,6 +119,6 @@ async function attempt({ journal, target, onAct }: ActContext, op: Op, signal: A
 
 function actLine({ target }: ActContext, step: string, phase: ActPhase, { index, op }: Numbered, tried: Attempt): EventBody {
   const { startedAtMs, tookMs } = tried;
-  const seen = "error" in tried ? { ok: false, ...recorded("evidence", errorText(tried.error)) } : { ok: true, evidence: tried.seen };
+  const seen = "error" in tried ? { ok: false, ...recordField("evidence", errorText(tried.error)) } : { ok: true, evidence: tried.seen };
   return { type: "act", data: { step, phase, index, op, exact: target.describe(op), startedAtMs, tookMs, ...seen } };
 }

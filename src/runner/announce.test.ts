@@ -2,12 +2,12 @@
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { keptIo } from "../../test/support/run-cli.ts";
+import { captureIo } from "../../test/support/run-cli.ts";
 import { webhooksFor } from "../app/run/webhooks.ts";
 import type { EventBody, RunEvent } from "../core/records/event.ts";
 import type { WebhookFormat } from "../core/records/notice.ts";
 import { ENGLISH, messageText } from "../text/say.ts";
-import { type Announcer, announcer } from "./announce.ts";
+import { type Announcer, createAnnouncer } from "./announce.ts";
 
 let server: Server;
 let url: string;
@@ -56,12 +56,12 @@ function hooks(format: WebhookFormat = "json", env: Record<string, string> = { H
   return webhooksFor({ cwd: "/", env }, { webhooks: [{ url: { variable: "HOOK" }, format }] }, ENGLISH);
 }
 
-async function toldBy(announce: Announcer): Promise<readonly string[]> {
-  return (await announce.finish(PASSED)).map((told) => messageText(told));
+async function finishProblems(announce: Announcer): Promise<readonly string[]> {
+  return (await announce.finish(PASSED)).map((expected) => messageText(expected));
 }
 
 test("a webhook is notified of the start, each step and the end, without secrets", async () => {
-  const announce = announcer(hooks());
+  const announce = createAnnouncer(hooks());
   for (const each of [STARTED, BEGUN, STEP]) announce.event(each);
   await expect.poll(() => bodies.length).toBe(2);
   expect(await announce.finish(PASSED)).toEqual([]);
@@ -73,7 +73,7 @@ test("a webhook is notified of the start, each step and the end, without secrets
 });
 
 test("Slack and Teams messages escape mentions", async () => {
-  for (const format of ["slack", "teams"] as const) await announcer(hooks(format), [STARTED, BEGUN]).finish(PASSED);
+  for (const format of ["slack", "teams"] as const) await createAnnouncer(hooks(format), [STARTED, BEGUN]).finish(PASSED);
   expect(bodies[0]).toEqual({
     text: 'Drill on cluster:prod: "&lt;!channel&gt; Leader &amp; co" is over: passed. Writes recovered in 1.2 s.',
   });
@@ -81,7 +81,7 @@ test("Slack and Teams messages escape mentions", async () => {
 });
 
 test("a run that was refused is not announced", async () => {
-  const announce = announcer(hooks());
+  const announce = createAnnouncer(hooks());
   announce.event(STARTED);
   expect(await announce.finish({ ...PASSED, outcome: "refused" })).toEqual([]);
   expect(bodies).toEqual([]);
@@ -89,9 +89,9 @@ test("a run that was refused is not announced", async () => {
 
 test("an unresponsive webhook blocks nothing: queued messages are dropped and the final one is still sent", async () => {
   status = null;
-  const announce = announcer(hooks(), [], 50);
+  const announce = createAnnouncer(hooks(), [], 50);
   for (const each of [STARTED, BEGUN, STEP, STEP, STEP]) announce.event(each);
-  expect(await toldBy(announce)).toEqual([expect.stringMatching(/^webhook 1 \(json\): 5 of 5 messages not delivered: /)]);
+  expect(await finishProblems(announce)).toEqual([expect.stringMatching(/^webhook 1 \(json\): 5 of 5 messages not delivered: /)]);
   expect(bodies.at(-1)).toMatchObject({ event: "run.finished" });
 });
 
@@ -100,19 +100,21 @@ test.each<readonly [string, () => Record<string, string>, number, string]>([
   ["sends elsewhere", () => ({ HOOK: url }), 302, "it answered 302"],
   ["has no URL", () => ({}), 200, "HOOK is not set"],
   ["has another text than a URL", () => ({ HOOK: "s3cr3t" }), 200, "HOOK has no URL that begins with https://"],
-])("a webhook that %s is reported without its URL", async (_what, env, answer, told) => {
+])("a webhook that %s is reported without its URL", async (_what, env, answer, expected) => {
   status = answer;
-  expect(await toldBy(announcer(hooks("json", env()), [STARTED, BEGUN]))).toEqual([
-    `webhook 1 (json): 1 of 1 message not delivered: ${told}`,
+  expect(await finishProblems(createAnnouncer(hooks("json", env()), [STARTED, BEGUN]))).toEqual([
+    `webhook 1 (json): 1 of 1 message not delivered: ${expected}`,
   ]);
   expect(bodies.length).toBeLessThan(2);
 });
 
 test("environment variables configure a webhook for every target", async () => {
-  const { io } = keptIo("/", { env: { FIREDRILL_WEBHOOK_URL: url, FIREDRILL_WEBHOOK_FORMAT: "slack" } });
+  const { io } = captureIo("/", { env: { FIREDRILL_WEBHOOK_URL: url, FIREDRILL_WEBHOOK_FORMAT: "slack" } });
   expect(webhooksFor(io, {}, ENGLISH).map(({ name }) => name)).toEqual(["webhook 1 (slack)"]);
   const misnamed = webhooksFor({ ...io, env: { ...io.env, FIREDRILL_WEBHOOK_FORMAT: "pager" } }, {}, ENGLISH);
-  expect((await toldBy(announcer(misnamed, [STARTED, BEGUN]))).join()).toContain('"pager" is not a format; use json, slack, teams');
+  expect((await finishProblems(createAnnouncer(misnamed, [STARTED, BEGUN]))).join()).toContain(
+    '"pager" is not a format; use json, slack, teams',
+  );
 });
 
 test.each<readonly [string, typeof refusals, number, boolean]>([
@@ -130,14 +132,14 @@ test.each<readonly [string, typeof refusals, number, boolean]>([
   ["asks for an hour is not waited for", [[429, "3600"]], 1, false],
 ])("retries for a webhook that %s", async (_what, answers, tries, isDelivered) => {
   refusals = answers;
-  const problems = await toldBy(announcer(hooks(), [STARTED, BEGUN], undefined, 1));
+  const problems = await finishProblems(createAnnouncer(hooks(), [STARTED, BEGUN], undefined, 1));
   expect([bodies.length, problems.length === 0]).toEqual([tries, isDelivered]);
 });
 
 test("the final message doesn't wait for an older message's backoff", async () => {
   refusals = [[429, "59"]];
-  const announce = announcer(hooks());
+  const announce = createAnnouncer(hooks());
   for (const each of [STARTED, BEGUN]) announce.event(each);
   await expect.poll(() => bodies.length).toBe(1);
-  expect(await toldBy(announce)).toEqual([expect.stringContaining("1 of 2 messages not delivered: it answered 429")]);
+  expect(await finishProblems(announce)).toEqual([expect.stringContaining("1 of 2 messages not delivered: it answered 429")]);
 });

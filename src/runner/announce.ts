@@ -2,7 +2,7 @@
 
 import type { Outcome } from "../core/outcome.ts";
 import type { RunEvent, RunStarted } from "../core/records/event.ts";
-import { type Notice, Undelivered, type Webhook } from "../core/records/notice.ts";
+import { DeliveryError, type Notice, type Webhook } from "../core/records/notice.ts";
 import { counted, type Message, say, type Text } from "../text/say.ts";
 import { deadline, sleep, wallNow } from "../util/clock.ts";
 import { redactDeep } from "../util/redact.ts";
@@ -25,22 +25,22 @@ export interface Announcer {
   readonly finish: (ending: Ending) => Promise<readonly Message[]>;
 }
 
-type Said<Event extends Notice["event"]> = Omit<Extract<Notice, { event: Event }>, keyof ReturnType<typeof aboutRun>>;
+type NoticeFields<Event extends Notice["event"]> = Omit<Extract<Notice, { event: Event }>, keyof ReturnType<typeof runFields>>;
 
 /** `before` holds the earlier events of a run that another process continues. */
-export function announcer(
+export function createAnnouncer(
   webhooks: readonly Webhook[],
   before: readonly RunEvent[] = [],
   withinMs: number = SEND_WITHIN_MS,
   firstPauseMs: number = FIRST_PAUSE_MS,
 ): Announcer {
-  const lines = webhooks.map((webhook) => openLine(webhook, withinMs, firstPauseMs));
+  const lines = webhooks.map((webhook) => openQueue(webhook, withinMs, firstPauseMs));
   let run = before[0]?.type === "run.started" ? before[0].data : null;
   // A run that is refused has nothing to announce.
   let begun = before.some(({ type }) => type === "probes.started");
-  const say = (said: Said<"run.started"> | Said<"step.started"> | Said<"run.finished">): void => {
+  const say = (fields: NoticeFields<"run.started"> | NoticeFields<"step.started"> | NoticeFields<"run.finished">): void => {
     if (run === null || !begun) return;
-    const notice = redactDeep({ ...aboutRun(run), ...said });
+    const notice = redactDeep({ ...runFields(run), ...fields });
     for (const line of lines) line.send(notice);
   };
   return {
@@ -65,7 +65,7 @@ export function announcer(
   };
 }
 
-function aboutRun({ run, playbook, target, operator, host }: RunStarted) {
+function runFields({ run, playbook, target, operator, host }: RunStarted) {
   return {
     run,
     playbook: playbook.name,
@@ -79,7 +79,7 @@ function aboutRun({ run, playbook, target, operator, host }: RunStarted) {
 }
 
 /** Queue that sends one webhook's notices in order, one at a time. */
-function openLine(webhook: Webhook, withinMs: number, firstPauseMs: number) {
+function openQueue(webhook: Webhook, withinMs: number, firstPauseMs: number) {
   let sending: Promise<void> = Promise.resolve();
   let sent = 0;
   let skipBefore = 0;
@@ -93,7 +93,7 @@ function openLine(webhook: Webhook, withinMs: number, firstPauseMs: number) {
     } catch (error) {
       // A message without an answer may have arrived, so it isn't sent twice.
       if (budget.expired()) return { why: say`it did not answer in time`, retryAfterMs: null };
-      return error instanceof Undelivered
+      return error instanceof DeliveryError
         ? { why: error.said, retryAfterMs: error.retryAfterMs }
         : { why: String(error), retryAfterMs: null };
     }

@@ -16,7 +16,7 @@ const good: Finding = { ok: true, observed: "all answer" };
 
 /** Checks an assertion that yields these findings in turn, without a `within`. Also returns the number of polls. */
 async function check(...findings: readonly (Finding | Error)[]): Promise<readonly [AssertionChecked["ok"], string, number]> {
-  let looks = 0;
+  let polls = 0;
   const assertion = defineAssertion({
     id: "seen",
     title: "Seen",
@@ -24,7 +24,7 @@ async function check(...findings: readonly (Finding | Error)[]): Promise<readonl
     needs: [],
     params: z.strictObject({}),
     check: async () => {
-      const finding = findings[looks++] ?? bad;
+      const finding = findings[polls++] ?? bad;
       if (finding instanceof Error) throw finding;
       return finding;
     },
@@ -33,7 +33,7 @@ async function check(...findings: readonly (Finding | Error)[]): Promise<readonl
   const expectation = { assertion: "seen", params: {}, withinMs: 0 };
   const registry = { ...smallRegistry, assertions: [assertion] };
   const checked = await checkExpectation(registry, expectation, context, "after", null, new AbortController().signal);
-  return [checked.ok, checked.observed, looks];
+  return [checked.ok, checked.observed, polls];
 }
 
 test("a passing check is polled once, and a failing one is retried once", async () => {

@@ -1,18 +1,18 @@
 import type { Assertion, CheckContext, Finding } from "../core/assertion.ts";
-import { errorOf, errorText, FiredrillError } from "../core/errors.ts";
+import { createError, errorText, FiredrillError } from "../core/errors.ts";
 import type { Expectation, Registry } from "../core/playbook.ts";
 import type { AssertionChecked } from "../core/records/event.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import { databaseBytes } from "../core/target/view.ts";
 import { messageText, say } from "../text/say.ts";
 import { deadline, monoMs, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { slowestPassMs } from "../util/size.ts";
-import { AGAIN_AFTER_MS } from "./recheck.ts";
+import { RECHECK_AFTER_MS } from "./recheck.ts";
 
 const POLL_EVERY_MS = 200;
 /** Minimum time allowed for one poll. */
-const ONE_LOOK_MS = 15_000;
+const POLL_TIMEOUT_MS = 15_000;
 
 /**
  * Polls an expectation until it holds or times out, at least twice before it fails. An assertion that throws counts as not holding, never as a
@@ -26,30 +26,30 @@ export async function checkExpectation(
   step: string | null,
   signal: AbortSignal,
 ): Promise<AssertionChecked> {
-  const assertion = assertionOf(registry, expectation.assertion);
+  const assertion = findAssertion(registry, expectation.assertion);
   const check = assertion.bind(expectation.params);
   const startedMs = monoMs();
   let finding: Finding = { ok: false, observed: "" };
   let tookMs: number | null = null;
-  const lookMs = ONE_LOOK_MS + (assertion.readsAll ? await passMs(context, signal) : 0);
-  for (let looks = 1; ; looks += 1) {
-    const lookStartedMs = monoMs();
-    using budget = deadline(say`assertion ${assertion.id}`, Math.max(startedMs + expectation.withinMs - lookStartedMs, lookMs), signal);
+  const pollMs = POLL_TIMEOUT_MS + (assertion.readsAll ? await passMs(context, signal) : 0);
+  for (let polls = 1; ; polls += 1) {
+    const pollStartedMs = monoMs();
+    using budget = deadline(say`assertion ${assertion.id}`, Math.max(startedMs + expectation.withinMs - pollStartedMs, pollMs), signal);
     try {
       finding = await check({ ...context, signal: budget.signal });
     } catch (error) {
       signal.throwIfAborted();
       // Before the drill, a refused canary is not a finding about the cluster, and retrying won't help.
       if (phase === "before" && error instanceof FiredrillError && error.code === "CANARY_REFUSED") throw error;
-      finding = { ok: false, ...recorded("observed", errorText(error)) };
+      finding = { ok: false, ...recordField("observed", errorText(error)) };
     }
     if (finding.ok) {
       tookMs = Math.max(1, Math.round(monoMs() - startedMs));
       break;
     }
     const isLast = monoMs() - startedMs + POLL_EVERY_MS > expectation.withinMs;
-    if (isLast && (looks > 1 || finding.certain === true)) break;
-    await sleep(isLast ? AGAIN_AFTER_MS : POLL_EVERY_MS, signal);
+    if (isLast && (polls > 1 || finding.certain === true)) break;
+    await sleep(isLast ? RECHECK_AFTER_MS : POLL_EVERY_MS, signal);
   }
   return {
     phase,
@@ -75,8 +75,9 @@ async function passMs({ target }: Omit<CheckContext, "signal">, signal: AbortSig
   return view === null ? 0 : slowestPassMs(databaseBytes(view));
 }
 
-function assertionOf(registry: Registry, id: string): Assertion {
+function findAssertion(registry: Registry, id: string): Assertion {
   const assertion = registry.assertions.find((candidate) => candidate.id === id);
-  if (assertion === undefined) throw errorOf("PLAYBOOK_INVALID", say`there is no assertion "${id}"`, say`see: firedrill list assertions`);
+  if (assertion === undefined)
+    throw createError("PLAYBOOK_INVALID", say`there is no assertion "${id}"`, say`see: firedrill list assertions`);
   return assertion;
 }

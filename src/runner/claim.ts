@@ -2,13 +2,13 @@
 
 import { errorAndCure, FiredrillError } from "../core/errors.ts";
 import type { Plan } from "../core/plan.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import type { Claim, Claimant } from "../core/target/precautions.ts";
 import type { Target } from "../core/target/target.ts";
 import type { ClusterView } from "../core/target/view.ts";
 import { say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
-import type { Opened } from "../util/opened.ts";
+import type { ResourceStack } from "../util/opened.ts";
 import type { GuardFinding } from "./guards/finding.ts";
 import { checkCircumstances } from "./guards/precaution-guards.ts";
 
@@ -16,10 +16,10 @@ import { checkCircumstances } from "./guards/precaution-guards.ts";
 const TAKE_OVER_MS = 60_000;
 
 /** Claims the cluster until `held` is disposed. Returns no findings for a target that no other runner can use. */
-export async function claimFor(
+export async function claimCluster(
   { precautions }: Pick<Target, "precautions">,
   who: Omit<Claimant, "takeOver">,
-  held: Opened,
+  held: ResourceStack,
   signal: AbortSignal,
 ): Promise<readonly GuardFinding[]> {
   if (precautions === undefined) return [];
@@ -28,7 +28,7 @@ export async function claimFor(
     return [{ guard: "claim", ok: true, detail: claim.detail, ...(claim.message === undefined ? {} : { message: claim.message }) }];
   } catch (error) {
     if (!(error instanceof FiredrillError)) throw error;
-    return [{ guard: "claim", ok: false, ...recorded("detail", errorAndCure(error)) }];
+    return [{ guard: "claim", ok: false, ...recordField("detail", errorAndCure(error)) }];
   }
 }
 

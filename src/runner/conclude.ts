@@ -5,7 +5,7 @@ import { recoverBetween, type SettleOptions } from "./settle.ts";
 import type { StepContext } from "./step.ts";
 
 /** Creates a run's `concludeRecovery` for the step context. */
-export function concluding(
+export function makeConcludeRecovery(
   run: Pick<SettleOptions, "playbook" | "watch" | "journal"> & Pick<StepContext, "target">,
   measure: Measuring,
 ): StepContext["concludeRecovery"] {

@@ -1,7 +1,7 @@
 // Classifies why a run ended before its method was done.
 
-import { errorAndCure, errorInFull, errorWhat, FiredrillError } from "../core/errors.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { errorAndCure, errorDetails, errorSummary, FiredrillError } from "../core/errors.ts";
+import { recordField } from "../core/records/recorded.ts";
 import type { Journal } from "../journal/journal.ts";
 import { say } from "../text/say.ts";
 import { RunAborted } from "./abort.ts";
@@ -29,16 +29,16 @@ export function isFinding(error: unknown): error is FiredrillError {
 export function noteEarlyEnd(journal: Journal, error: unknown): boolean {
   if (error instanceof RunAborted) {
     // An abort that voids the result was already journaled when it happened.
-    if (!error.voidsResult) appendIfPossible(journal, { type: "aborted", data: { by: error.by, ...recorded("reason", error.said) } });
+    if (!error.voidsResult) appendIfPossible(journal, { type: "aborted", data: { by: error.by, ...recordField("reason", error.said) } });
     return true;
   }
   if (isFinding(error)) {
-    const ended = recorded("text", say`the method ended here, and what was begun is put back: ${errorWhat(error)}`);
+    const ended = recordField("text", say`the method ended here, and what was begun is put back: ${errorSummary(error)}`);
     appendIfPossible(journal, { type: "note", data: { kind: "deviation", ...ended } });
     return false;
   }
   const refused = error instanceof FiredrillError && REFUSALS.has(error.code);
-  const said = refused ? errorAndCure(error) : errorInFull(error);
-  appendIfPossible(journal, { type: "aborted", data: { by: refused ? "guard" : "error", ...recorded("reason", said) } });
+  const reason = refused ? errorAndCure(error) : errorDetails(error);
+  appendIfPossible(journal, { type: "aborted", data: { by: refused ? "guard" : "error", ...recordField("reason", reason) } });
   return true;
 }

@@ -5,19 +5,19 @@ import { join } from "node:path";
 import { errorText, FiredrillError } from "../core/errors.ts";
 import { exitCode, type Outcome } from "../core/outcome.ts";
 import type { StepIntent } from "../core/records/event.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import { subjectField } from "../core/records/subject.ts";
 import { createJournal, type Journal, readJournal } from "../journal/journal.ts";
 import { appendLedger } from "../journal/ledger.ts";
 import { judge } from "../measure/fold/fold.ts";
 import { messageText, say, type Text } from "../text/say.ts";
 import { monoMs, sleep, wallNow } from "../util/clock.ts";
-import { opened } from "../util/opened.ts";
+import { resourceStack } from "../util/opened.ts";
 import { randomHex } from "../util/random.ts";
 import { RunAborted } from "./abort.ts";
 import { appendIfPossible } from "./acts.ts";
-import { type Announcer, announcer } from "./announce.ts";
-import { concluding } from "./conclude.ts";
+import { type Announcer, createAnnouncer } from "./announce.ts";
+import { makeConcludeRecovery } from "./conclude.ts";
 import { noteEarlyEnd } from "./end-early.ts";
 import { checkAfter, cleanUp, lastDataCheck } from "./finish.ts";
 import { awaitEnoughRequests } from "./guards/enough-requests.ts";
@@ -25,15 +25,15 @@ import { type Measuring, startMeasuring } from "./measuring/measuring.ts";
 import { followRunAlarms } from "./measuring/run-alarms.ts";
 import { placeServiceProbes } from "./measuring/service-probes.ts";
 import { runMethod } from "./method.ts";
-import { gentleLooks, gentlePace, stopLookMs } from "./plan/pace.ts";
+import { gentlePace, stopPollMs, throttleReads } from "./plan/pace.ts";
 import { prepareRun, spendApproval } from "./prepare.ts";
 import type { RunOptions } from "./run-options.ts";
 import { runStarted } from "./run-started.ts";
 import { holdBetween, settleDown } from "./settle.ts";
 import { closeActive, lockCluster, openActive, thisProcess } from "./state.ts";
 import type { StepContext } from "./step.ts";
-import { surroundCommands, surroundingsOf } from "./surroundings.ts";
-import { type LostTarget, lostTarget } from "./undo/lost-target.ts";
+import { resolveSurroundings, surroundCommands } from "./surroundings.ts";
+import { detectLostTarget, type LostTarget } from "./undo/lost-target.ts";
 import { undoStep } from "./undo/undo.ts";
 import { watchFaults } from "./watch/faults.ts";
 import { stopConditions } from "./watch/stop-conditions.ts";
@@ -67,7 +67,7 @@ export function newRunId(playbook: string): string {
  */
 export async function runPlaybook(request: RunOptions, userSignal: AbortSignal): Promise<RunResult> {
   const runId = newRunId(request.playbook.name);
-  const options = surroundCommands({ ...request, target: gentleLooks(request.target) }, surroundingsOf(request, runId));
+  const options = surroundCommands({ ...request, target: throttleReads(request.target) }, resolveSurroundings(request, runId));
   const ledger = {
     run: runId,
     playbook: options.playbook.name,
@@ -101,7 +101,7 @@ export async function runPlaybook(request: RunOptions, userSignal: AbortSignal):
     using _lock = lockCluster(options.home, options.target.fingerprint, holder);
     mkdirSync(dir, { recursive: true, mode: 0o700 });
     const anchorMs = monoMs();
-    const announce = announcer(options.webhooks ?? []);
+    const announce = createAnnouncer(options.webhooks ?? []);
     journal = createJournal(join(dir, "events.jsonl"), anchorMs, (event) => {
       options.onEvent(event);
       announce.event(event);
@@ -158,14 +158,14 @@ async function runJournaled(
   startTime: string,
   userSignal: AbortSignal,
 ): Promise<Ended> {
-  const { playbook: paced, told } = gentlePace(request.playbook, request.registry, request.target);
+  const { playbook: paced, told: notice } = gentlePace(request.playbook, request.registry, request.target);
   const options = { ...request, playbook: paced };
   const { registry } = options;
   journal.append({ type: "run.started", data: runStarted(options, runId, journal, ledgerHead, startTime) });
-  if (told !== null) journal.append({ type: "note", data: { kind: "evidence", ...recorded("text", told) } });
+  if (notice !== null) journal.append({ type: "note", data: { kind: "evidence", ...recordField("text", notice) } });
   if (options.retryOf !== undefined) {
     const text = say`this is a second try: run ${options.retryOf} ended without a result`;
-    journal.append({ type: "note", data: { kind: "deviation", ...recorded("text", text) } });
+    journal.append({ type: "note", data: { kind: "deviation", ...recordField("text", text) } });
   }
   using stop = stopConditions(
     { home: options.home, runId, maxDurationMs: paced.guards.maxDurationMs, stopWhen: paced.guards.stopWhen, journal },
@@ -179,11 +179,11 @@ async function runJournaled(
   const attention = new EventTarget();
   const changed = (): void => void attention.dispatchEvent(new Event("changed"));
   // The run holds its claim on the cluster until everything else has ended.
-  await using held = opened();
+  await using held = resourceStack();
   try {
     await using alarms = await followRunAlarms({ playbook: paced, journal }, signal);
     const { plan, target } = await prepareRun(options, runId, journal, held, stop);
-    const shell = { surroundings: surroundingsOf(options, runId).own, env: { ...options.shell?.env } };
+    const shell = { surroundings: resolveSurroundings(options, runId).own, env: { ...options.shell?.env } };
     const playbook = await placeServiceProbes({ playbook: paced, registry, target, plan, runId, journal, shell }, signal);
     await using measure = await startMeasuring(
       { playbook, registry, target, journal, runId, shell, onLive: stop.live, onChange: changed },
@@ -191,7 +191,7 @@ async function runJournaled(
     );
     measuring = measure;
     await using stops = await watchStops(
-      { playbook, registry, target, runId, journal, everyMs: stopLookMs(target), stop: stop.end },
+      { playbook, registry, target, runId, journal, everyMs: stopPollMs(target), stop: stop.end },
       signal,
     );
     await using watch = watchCluster({
@@ -234,7 +234,7 @@ async function runJournaled(
       open: [],
       settled: [],
       holdEarlier: (steps, within) => holdBetween({ playbook, watch, live: measure.live, journal, aborted: false }, steps, within),
-      concludeRecovery: concluding({ playbook, watch, journal, target }, measure),
+      concludeRecovery: makeConcludeRecovery({ playbook, watch, journal, target }, measure),
       checkContext: (expectation) => measure.checkContext(expectation, outputs),
     };
     await measure.baseline(signal);
@@ -249,10 +249,10 @@ async function runJournaled(
     stops.end();
     // The undo must ignore `signal`, which may be what ended the method.
     const broken = await undoAll(context);
-    lost = broken ? await lostTarget(target) : null;
+    lost = broken ? await detectLostTarget(target) : null;
     // A lost target that prevents the undo is an error, not a finding about the cluster.
     if (lost !== null && !endedEarly)
-      appendIfPossible(journal, { type: "aborted", data: { by: "error", ...recorded("reason", lost.why) } });
+      appendIfPossible(journal, { type: "aborted", data: { by: "error", ...recordField("reason", lost.why) } });
     if (lost?.gone !== true) {
       const settledByMs = journal.nowMs() + playbook.after.recoverWithinMs + playbook.after.soakMs;
       await settleDown({ playbook, watch, live: measure.live, journal, aborted: endedEarly || broken });
@@ -276,8 +276,8 @@ async function runJournaled(
 /** Judges the run from its journal on disk, and seals it. */
 async function seal(journal: Journal, announce: Announcer): Promise<Ended> {
   const verdict = judge(readJournal(journal.file).events);
-  for (const told of await announce.finish(verdict))
-    appendIfPossible(journal, { type: "note", data: { kind: "warning", ...recorded("text", told) } });
+  for (const notice of await announce.finish(verdict))
+    appendIfPossible(journal, { type: "note", data: { kind: "warning", ...recordField("text", notice) } });
   appendIfPossible(journal, {
     type: "run.finished",
     data: { outcome: verdict.outcome, leftBroken: verdict.leftBroken, reasons: verdict.reasons, verdicts: verdict.verdicts },

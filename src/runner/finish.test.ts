@@ -45,7 +45,7 @@ test("the playbook's expectations decide whether the cluster is back to normal",
 });
 
 test("etcd keys are cleaned up only if the target has etcd access", () => {
-  const opsOn = (target: ReturnType<typeof memoryTarget>) => ownLeftovers(target, "r", null).map(({ op }) => op);
-  expect(opsOn(memoryTarget({ kubernetes: "own" }))).toEqual(["etcd.deletePrefix", "kube.deleteNamespace"]);
-  expect(opsOn(memoryTarget({ kubernetes: "own", lacks: ["etcd"] }))).toEqual(["kube.deleteNamespace"]);
+  const cleanupOps = (target: ReturnType<typeof memoryTarget>) => ownLeftovers(target, "r", null).map(({ op }) => op);
+  expect(cleanupOps(memoryTarget({ kubernetes: "own" }))).toEqual(["etcd.deletePrefix", "kube.deleteNamespace"]);
+  expect(cleanupOps(memoryTarget({ kubernetes: "own", lacks: ["etcd"] }))).toEqual(["kube.deleteNamespace"]);
 });

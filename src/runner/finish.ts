@@ -7,17 +7,17 @@ import { deleteRunCanaries, deleteRunKeys } from "../core/operations/builders.ts
 import type { Op } from "../core/operations/index.ts";
 import { SERVICE_PROBE } from "../core/records/customers.ts";
 import type { AssertionChecked, SentinelCheck } from "../core/records/event.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import type { Target } from "../core/target/target.ts";
 import type { Journal } from "../journal/journal.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
-import { appendIfPossible, performOpsStubbornly } from "./acts.ts";
+import { appendIfPossible, performOpsWithRetries } from "./acts.ts";
 import { checkExpectation } from "./check.ts";
 import type { Measuring } from "./measuring/measuring.ts";
 import { runsRealPods } from "./measuring/service-probes.ts";
-import { findResidue, lookAtCluster } from "./recheck.ts";
+import { findResidue, readCluster } from "./recheck.ts";
 import type { RunOptions } from "./run-options.ts";
 import type { StepContext } from "./step.ts";
 import { checkData } from "./watch/watch.ts";
@@ -54,7 +54,7 @@ export async function checkAfter(
         title: expectation.assertion,
         params: expectation.params as Json,
         ok: false,
-        ...recorded("observed", errorText(error)),
+        ...recordField("observed", errorText(error)),
         tookMs: null,
         withinMs: expectation.withinMs,
       }),
@@ -71,7 +71,7 @@ export async function checkAfter(
     : unasked
       ? say`what was broken could not all be put back`
       : say`not as before: ${failed.join(", ")}`;
-  const data = { what: "normalRestored", ok, ...recorded("detail", seen), resolutionMs: 200, atMs: startedMs } as const;
+  const data = { what: "normalRestored", ok, ...recordField("detail", seen), resolutionMs: 200, atMs: startedMs } as const;
   appendIfPossible(journal, { type: "observed", data });
 }
 
@@ -90,14 +90,14 @@ export async function lastDataCheck(
   for (let attempt = 1; attempt <= DATA_CHECKS && last?.complete !== true && !budget.signal.aborted; attempt++) {
     try {
       if (attempt > 1) await sleep(DATA_CHECK_PAUSE_MS, budget.signal);
-      last = await checkData(options, await lookAtCluster(context.target, budget.signal), budget.signal);
+      last = await checkData(options, await readCluster(context.target, budget.signal), budget.signal);
     } catch (error) {
       problem = errorText(error);
     }
   }
   if (last !== null) appendIfPossible(context.journal, { type: "data.checked", data: last });
   else {
-    const failed = recorded("text", say`the last data check failed: ${problem}`);
+    const failed = recordField("text", say`the last data check failed: ${problem}`);
     appendIfPossible(context.journal, { type: "note", data: { kind: "warning", ...failed } });
   }
   return last;
@@ -128,7 +128,7 @@ async function removeEarlyCanaries(
 ): Promise<void> {
   const found = await target.kube?.get("namespaces", namespace ?? runNamespace(runId), {}, signal).catch(() => null);
   if (found == null) return;
-  await performOpsStubbornly({ target, journal }, "-", "cleanup", [deleteRunCanaries(runId, namespace)], signal);
+  await performOpsWithRetries({ target, journal }, "-", "cleanup", [deleteRunCanaries(runId, namespace)], signal);
 }
 
 /** Removes what procedures kept on purpose and what measuring wrote, then scans for other residue. */
@@ -144,22 +144,28 @@ export async function cleanUp(
   if (context !== null) {
     for (const intent of context.settled.toReversed()) {
       if (intent.cleanup.length === 0) continue;
-      const failures = await performOpsStubbornly(context, intent.step, "cleanup", intent.cleanup, budget.signal);
+      const failures = await performOpsWithRetries(context, intent.step, "cleanup", intent.cleanup, budget.signal);
       if (failures.length === 0) appendIfPossible(journal, { type: "step.cleaned", data: { step: intent.step } });
     }
     if (measuring !== null) {
-      await performOpsStubbornly(context, "-", "cleanup", ownLeftovers(context.target, context.runId, namespace), budget.signal);
+      await performOpsWithRetries(context, "-", "cleanup", ownLeftovers(context.target, context.runId, namespace), budget.signal);
     }
   } else await removeEarlyCanaries(options.target, runId, namespace, journal, budget.signal);
   const { target, playbook } = options;
   if (runsRealPods(target) && playbook.probes.some(({ type }) => type === SERVICE_PROBE))
-    await performOpsStubbornly({ target, journal }, "-", "cleanup", await probingPodLeftovers(target, runId, budget.signal), budget.signal);
+    await performOpsWithRetries(
+      { target, journal },
+      "-",
+      "cleanup",
+      await probingPodLeftovers(target, runId, budget.signal),
+      budget.signal,
+    );
   if (measuring === null) return;
-  using looking = deadline(say`looking for leftovers`, RESIDUE_BUDGET_MS);
+  using scanBudget = deadline(say`looking for leftovers`, RESIDUE_BUDGET_MS);
   try {
-    appendIfPossible(journal, { type: "residue.scanned", data: { found: await findResidue(options.target, looking.signal) } });
+    appendIfPossible(journal, { type: "residue.scanned", data: { found: await findResidue(options.target, scanBudget.signal) } });
   } catch (error) {
-    const unseen = recorded("text", say`could not look for leftovers: ${errorText(error)}`);
+    const unseen = recordField("text", say`could not look for leftovers: ${errorText(error)}`);
     appendIfPossible(journal, { type: "note", data: { kind: "warning", ...unseen } });
   }
 }

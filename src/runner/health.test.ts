@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { messageText } from "../text/say.ts";
-import { provedHealthy } from "./health.ts";
+import { waitUntilHealthy } from "./health.ts";
 
 const never = new AbortController().signal;
 
 test("a healthy target is reported with what was checked", async () => {
-  const health = await provedHealthy(memoryTarget({ kubernetes: "own" }), never);
+  const health = await waitUntilHealthy(memoryTarget({ kubernetes: "own" }), never);
   expect(health.healthy).toBe(true);
   expect(messageText(health.because)).toMatch(/^3 members, \d+ components, \d+ nodes well, nothing left behind$/);
 });
@@ -15,7 +15,7 @@ test("a member that is down, a component that is down and a leftover are each na
   const target = memoryTarget({ kubernetes: "own" });
   await target.perform({ op: "member.stop", member: "m2", how: "kill" }, never);
   await target.perform({ op: "component.stop", component: "scheduler-1", how: "kill" }, never);
-  const health = await provedHealthy(target, never, 10);
+  const health = await waitUntilHealthy(target, never, 10);
   expect(health.healthy).toBe(false);
   expect(messageText(health.because)).toContain("etcd member m2 does not answer");
   expect(messageText(health.because)).toContain("scheduler-1 is not up");
@@ -24,7 +24,7 @@ test("a member that is down, a component that is down and a leftover are each na
 test("an interruption ends the wait", async () => {
   const target = memoryTarget();
   await target.perform({ op: "member.stop", member: "m2", how: "kill" }, never);
-  await expect(provedHealthy(target, AbortSignal.timeout(20), 60_000)).rejects.toThrow();
+  await expect(waitUntilHealthy(target, AbortSignal.timeout(20), 60_000)).rejects.toThrow();
 });
 
 test("late keys from a finished run are removed, and other residue makes the target unhealthy", async () => {
@@ -32,8 +32,8 @@ test("late keys from a finished run are removed, and other residue makes the tar
   const late = { kind: "filler-keys", what: "2 keys", fix: [{ op: "etcd.deletePrefix", prefix: "/firedrill/old/" } as const] };
   const aside = { kind: "data-aside", what: "data of m1 set aside", fix: [] };
   const removed = (): boolean => memory.performed.some((op) => op.op === "etcd.deletePrefix" && op.prefix === "/firedrill/old/");
-  expect((await provedHealthy({ ...memory, residue: async () => (removed() ? [] : [late]) }, never, 2_000)).healthy).toBe(true);
-  expect(await provedHealthy({ ...memory, residue: async () => [aside] }, never, 10)).toMatchObject({
+  expect((await waitUntilHealthy({ ...memory, residue: async () => (removed() ? [] : [late]) }, never, 2_000)).healthy).toBe(true);
+  expect(await waitUntilHealthy({ ...memory, residue: async () => [aside] }, never, 10)).toMatchObject({
     healthy: false,
     because: aside.what,
   });

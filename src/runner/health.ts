@@ -3,7 +3,7 @@
 import { errorText } from "../core/errors.ts";
 import { isComponentUp } from "../core/kube/client.ts";
 import { isNodeReady, type Node } from "../core/kube/objects.ts";
-import { damageIn, type Target } from "../core/target/target.ts";
+import { harmfulResidue, type Target } from "../core/target/target.ts";
 import { POWER_TEXT } from "../core/target/view.ts";
 import { joinTexts } from "../text/lists.ts";
 import { counted, say, type Text } from "../text/say.ts";
@@ -26,7 +26,7 @@ export interface Health {
 }
 
 /** Waits until all members vote and respond, all components, machines and nodes are up, and no residue is left. */
-export async function provedHealthy(target: Target, signal: AbortSignal, withinMs: number = HEALTHY_WITHIN_MS): Promise<Health> {
+export async function waitUntilHealthy(target: Target, signal: AbortSignal, withinMs: number = HEALTHY_WITHIN_MS): Promise<Health> {
   const startMs = monoMs();
   let wrong: readonly Text[] = [];
   let down: readonly string[] = [];
@@ -34,7 +34,7 @@ export async function provedHealthy(target: Target, signal: AbortSignal, withinM
   try {
     const because = await poll(
       async () => {
-        const found = await look(target, budget.signal);
+        const found = await readHealth(target, budget.signal);
         ({ wrong, down } = found);
         return wrong.length === 0 ? found.well : undefined;
       },
@@ -47,11 +47,11 @@ export async function provedHealthy(target: Target, signal: AbortSignal, withinM
   }
 }
 
-async function look(
+async function readHealth(
   target: Target,
   signal: AbortSignal,
 ): Promise<{ readonly wrong: readonly Text[]; readonly down: readonly string[]; readonly well: Text }> {
-  const [view, found, nodes] = await Promise.all([target.readState(signal), target.residue([], signal), nodesOf(target, signal)]);
+  const [view, found, nodes] = await Promise.all([target.readState(signal), target.residue([], signal), listNodes(target, signal)]);
   // Deleting keys needs a quorum.
   const residue = view.leader === null ? found : await removeLateKeys(target, found, () => undefined, signal);
   const components = view.kube?.components ?? [];
@@ -71,7 +71,7 @@ async function look(
       .map(({ name, power }) => say`the machine of ${name} is ${POWER_TEXT[power]}`),
     ...(nodes ?? []).filter((node) => !isNodeReady(node)).map(({ metadata }) => say`node ${metadata.name} is not ready`),
     ...(nodes === null ? [say`the API does not list the nodes`] : []),
-    ...damageIn(residue).map(({ message, what }) => message ?? what),
+    ...harmfulResidue(residue).map(({ message, what }) => message ?? what),
   ];
   const counts = [
     say`${counted(view.members.length, "member")}`,
@@ -87,7 +87,7 @@ async function look(
 }
 
 /** Null if the API does not respond; empty if the target has none. */
-async function nodesOf(target: Target, signal: AbortSignal): Promise<readonly Node[] | null> {
+async function listNodes(target: Target, signal: AbortSignal): Promise<readonly Node[] | null> {
   if (target.kube === null) return [];
   try {
     return (await target.kube.list<Node>("nodes", { deadlineMs: LIST_WITHIN_MS }, signal)).items;

@@ -2,9 +2,9 @@
 // from this.
 
 import { SAMPLE } from "../core/probe.ts";
-import { declaredProbe, samplesElsewhere } from "../core/records/customers.ts";
+import { declaredProbe, isSampledElsewhere } from "../core/records/customers.ts";
 import type { ProbeRow, Sample } from "../core/records/event.ts";
-import { standsForClients } from "../measure/recovery.ts";
+import { isClientProbe } from "../measure/recovery.ts";
 import { outageThresholdMs } from "../measure/threshold.ts";
 
 export interface LiveProbe {
@@ -56,12 +56,12 @@ export function liveProbes(): Live {
   let rows: readonly ProbeRow[] = [];
   const states = new Map<string, State>();
   let stalledMs = 0;
-  const up = (state: State, nowMs: number): boolean =>
+  const isUp = (state: State, nowMs: number): boolean =>
     nowMs - (state.lastOkMs ?? state.startedMs) <= outageThresholdMs(state.everyMs) + REPORTING_DELAY_MS;
   // At a gentle pace, an entire outage can be shorter than the pause threshold.
   const noteFailure = (state: State, { probe, type, t0Ms, everyMs }: ProbeRow, n: number): void => {
     if (state.lastFailureMs !== null) state.lastFailureMs = Math.max(state.lastFailureMs, t0Ms + n * everyMs);
-    if (!standsForClients(type)) return;
+    if (!isClientProbe(type)) return;
     const failed = (state.failing.get(n) ?? 0) + 1;
     state.failing.set(n, failed);
     if (failed < rows.filter((row) => row.probe === probe).length) return;
@@ -82,7 +82,7 @@ export function liveProbes(): Live {
             answeredSinceMs: nowMs,
             provedGoodMs: 0,
             failedDueMs: null,
-            lastFailureMs: samplesElsewhere(row.type) ? nowMs : null,
+            lastFailureMs: isSampledElsewhere(row.type) ? nowMs : null,
             failing: new Map(),
           });
       }
@@ -115,7 +115,7 @@ export function liveProbes(): Live {
       stalledMs += toMs - fromMs;
       for (const state of states.values()) {
         // A probe that was down stays down, so that a stall can't shorten an outage.
-        if (state.lastOkMs !== null && up(state, fromMs)) state.lastOkMs = Math.max(state.lastOkMs, toMs);
+        if (state.lastOkMs !== null && isUp(state, fromMs)) state.lastOkMs = Math.max(state.lastOkMs, toMs);
       }
     },
     probes: () => [...states].map(([probe, { everyMs, lastOkMs, lastOutageEndMs }]) => ({ probe, everyMs, lastOkMs, lastOutageEndMs })),
@@ -126,7 +126,7 @@ export function liveProbes(): Live {
     goodSinceMs: (probe, nowMs) => {
       const state = states.get(probe);
       if (state === undefined) return 0;
-      if (!up(state, nowMs) || state.lastOkMs === null) return null;
+      if (!isUp(state, nowMs) || state.lastOkMs === null) return null;
       const sinceMs = state.lastOutageEndMs ?? state.startedMs;
       if (state.failedDueMs === null) return sinceMs;
       return state.lastAnswerMs <= state.failedDueMs ? null : Math.max(sinceMs, state.failedDueMs + state.everyMs);

@@ -2,7 +2,7 @@
 import { assert, constantFrom, integer, property } from "fast-check";
 import { describe, expect, test } from "vitest";
 import { printedRun } from "../../test/support/printed-run.ts";
-import { type Behaviour, crashRun, down, held, row } from "../../test/support/synthetic-run.ts";
+import { type Behaviour, crashRun, down, heldRequests, row } from "../../test/support/synthetic-run.ts";
 import { SAMPLE } from "../core/probe.ts";
 import type { ProbeRow, RunEvent, Sample } from "../core/records/event.ts";
 import type { ProbeSummary, RunRecord } from "../core/records/record.ts";
@@ -15,10 +15,10 @@ const EVERY_MS = 20;
 const UNTIL_MS = 40_000;
 const FAULT_MS = 10_000;
 /** The undo timer is armed between notifying the probes and injecting the fault. */
-const TOLD_BEFORE_MS = 60;
+const NOTICE_MS = 60;
 
 /** Samples three scripted members, at full rate or in turn, and folds the result. */
-function measured(members: readonly Behaviour[], inTurn: boolean, pace = 1): RunRecord {
+function measureMembers(members: readonly Behaviour[], inTurn: boolean, pace = 1): RunRecord {
   const rows = members.map((_, index) =>
     row({
       row: index,
@@ -38,7 +38,7 @@ function measured(members: readonly Behaviour[], inTurn: boolean, pace = 1): Run
       const dueMs = t0Ms + n * EVERY_MS;
       for (const ended of open.filter(({ atMs }) => atMs <= dueMs)) turns.settled(ended.row, ended.n, ended.ok, ended.atMs);
       open = open.filter(({ atMs }) => atMs > dueMs);
-      if (n === (FAULT_MS - TOLD_BEFORE_MS) / EVERY_MS && index === 0) turns.attend(dueMs);
+      if (n === (FAULT_MS - NOTICE_MS) / EVERY_MS && index === 0) turns.attend(dueMs);
       if (turns.rests(index, n, dueMs)) continue;
       turns.fired(index, n, dueMs);
       const end = members[index]?.(dueMs) ?? 2;
@@ -56,7 +56,7 @@ function withSamples(rows: readonly ProbeRow[], samples: readonly (readonly Samp
   );
 }
 
-function rowOf(record: RunRecord, endpoint: string): ProbeSummary {
+function findRow(record: RunRecord, endpoint: string): ProbeSummary {
   const found = record.probes.find((each) => each.endpoint === endpoint);
   if (found === undefined) throw new Error(`no row of ${endpoint}`);
   return found;
@@ -67,15 +67,15 @@ const restored = ({ steps }: RunRecord) => steps[0]?.recoveries.find(({ kind }) 
 describe("sampled in turn", () => {
   test.each([1, 2, 4])("a leader crash has the same recovery and bounds with a fraction of the samples (pace %i)", (pace) => {
     // The dead leader refuses until it is restarted; the others hold requests until one of them leads.
-    const members = [down(FAULT_MS, 25_000), held(FAULT_MS, 11_240, 1000), held(FAULT_MS, 11_240, 1000)];
-    const [every, inTurn] = [measured(members, false), measured(members, true, pace)];
+    const members = [down(FAULT_MS, 25_000), heldRequests(FAULT_MS, 11_240, 1000), heldRequests(FAULT_MS, 11_240, 1000)];
+    const [every, inTurn] = [measureMembers(members, false), measureMembers(members, true, pace)];
     expect(restored(inTurn)).toEqual(restored(every));
     expect(restored(inTurn)?.valueMs).toBeGreaterThan(1200);
     expect(inTurn.verdict).toEqual(every.verdict);
-    expect(rowOf(inTurn, "m1").longestGap).toEqual(rowOf(every, "m1").longestGap);
-    expect(rowOf(inTurn, "any").notSampled).toBe(0);
-    expect(rowOf(inTurn, "m2").notSampled).toBe(0);
-    expect(rowOf(inTurn, "m2").shots).toBeLessThan(rowOf(every, "m2").shots * 0.6);
+    expect(findRow(inTurn, "m1").longestGap).toEqual(findRow(every, "m1").longestGap);
+    expect(findRow(inTurn, "any").notSampled).toBe(0);
+    expect(findRow(inTurn, "m2").notSampled).toBe(0);
+    expect(findRow(inTurn, "m2").shots).toBeLessThan(findRow(every, "m2").shots * 0.6);
   });
 
   test("an unannounced outage of one or all members is detected, and its bounds contain the true length", () => {
@@ -86,16 +86,16 @@ describe("sampled in turn", () => {
         integer({ min: 0, max: 2 }),
         constantFrom(1, 2, 3),
         (fromMs, lengthMs, which, pace) => {
-          const one = measured(
+          const one = measureMembers(
             [0, 1, 2].map((index) => (index === which ? refusing(fromMs, fromMs + lengthMs) : () => 2)),
             true,
             pace,
           );
           // An outage shorter than a member's turn may fall between two samples.
-          if (lengthMs >= 3 * pace * EVERY_MS) expect(rowOf(one, `m${which + 1}`).gaps).toHaveLength(1);
-          expect(rowOf(one, "any").gaps).toEqual([]);
-          const whole = rowOf(
-            measured(
+          if (lengthMs >= 3 * pace * EVERY_MS) expect(findRow(one, `m${which + 1}`).gaps).toHaveLength(1);
+          expect(findRow(one, "any").gaps).toEqual([]);
+          const combined = findRow(
+            measureMembers(
               [0, 1, 2].map(() => refusing(fromMs, fromMs + lengthMs)),
               true,
               pace,
@@ -103,9 +103,9 @@ describe("sampled in turn", () => {
             "any",
           );
           if (lengthMs < 2 * pace * EVERY_MS) return;
-          expect(whole.gaps).toHaveLength(1);
-          expect(whole.longestGap?.lowMs).toBeLessThanOrEqual(lengthMs);
-          expect(whole.longestGap?.highMs).toBeGreaterThanOrEqual(lengthMs);
+          expect(combined.gaps).toHaveLength(1);
+          expect(combined.longestGap?.lowMs).toBeLessThanOrEqual(lengthMs);
+          expect(combined.longestGap?.highMs).toBeGreaterThanOrEqual(lengthMs);
         },
       ),
       { seed: 3, numRuns: 80 },

@@ -1,10 +1,10 @@
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { rewindsEtcd } from "../core/operations/index.ts";
 import type { MethodStep } from "../core/playbook.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
-import { seeded } from "../util/random.ts";
+import { seededRandom } from "../util/random.ts";
 import { checkExpectation } from "./check.ts";
 import { stepIds } from "./plan/plan.ts";
 import { runDrillStep, type StepContext } from "./step.ts";
@@ -15,7 +15,7 @@ const PHASE_JITTER_MS = 500;
 
 /** Runs a playbook's steps in order. Throws at the first that fails; the caller must undo open faults. */
 export async function runMethod(context: StepContext, signal: AbortSignal): Promise<void> {
-  await sleep(seeded(context.seed)() * PHASE_JITTER_MS, signal);
+  await sleep(seededRandom(context.seed)() * PHASE_JITTER_MS, signal);
   for (const [index, step] of context.playbook.method.entries()) {
     signal.throwIfAborted();
     if (step.kind === "drill") {
@@ -80,15 +80,15 @@ async function runPlainStep(
     if (undone === null) {
       // A node that was cordoned before stays so.
       const why = kept ?? say`there was nothing to undo of "${step.of}"`;
-      journal.append({ type: "note", data: { kind: "deviation", ...recorded("text", why) } });
+      journal.append({ type: "note", data: { kind: "deviation", ...recordField("text", why) } });
       journal.append({ type: "step.finished", data: { step: id, ok: true, problem: null } });
       return;
     }
     if (!undone.verified) {
       const why = undone.message ?? undone.because;
-      journal.append({ type: "step.finished", data: { step: id, ok: false, ...recorded("problem", why) } });
-      const said = say`"${step.of}" could not be undone: ${why}`;
-      throw errorOf("LEFT_BROKEN", said, say`repair it by hand, or try: firedrill recover`);
+      journal.append({ type: "step.finished", data: { step: id, ok: false, ...recordField("problem", why) } });
+      const message = say`"${step.of}" could not be undone: ${why}`;
+      throw createError("LEFT_BROKEN", message, say`repair it by hand, or try: firedrill recover`);
     }
   } else {
     const checkAll = async (): Promise<void> => {

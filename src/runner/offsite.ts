@@ -1,6 +1,6 @@
 // A copy of the journal on another machine, from which another operator can finish the undo.
 import type { RunEvent } from "../core/records/event.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import type { Journal } from "../journal/journal.ts";
 import { say, type Text } from "../text/say.ts";
 
@@ -25,5 +25,5 @@ export async function secureUndo(
   signal.throwIfAborted();
   if (why === null) return;
   const text = say`the undo is recorded on this machine, but not yet in the bucket: ${why}`;
-  journal.append({ type: "note", data: { kind: "warning", ...recorded("text", text) } });
+  journal.append({ type: "note", data: { kind: "warning", ...recordField("text", text) } });
 }

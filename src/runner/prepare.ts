@@ -1,19 +1,19 @@
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { snapshotSources } from "../core/fields.ts";
 import { withoutRestoreAdvice } from "../core/limits.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
-import { inOne, recorded } from "../core/records/recorded.ts";
-import { needsOf, relevantFacts } from "../core/target/playbook-needs.ts";
-import { damageIn, type Target } from "../core/target/target.ts";
+import { joinClauses, recordField } from "../core/records/recorded.ts";
+import { relevantFacts, requiredCapabilities } from "../core/target/playbook-needs.ts";
+import { harmfulResidue, type Target } from "../core/target/target.ts";
 import type { Journal } from "../journal/journal.ts";
 import { joinTexts } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
-import type { Opened } from "../util/opened.ts";
+import type { ResourceStack } from "../util/opened.ts";
 import { RunAborted } from "./abort.ts";
 import { checkExpectation } from "./check.ts";
-import { checkPrecautions, claimFor } from "./claim.ts";
+import { checkPrecautions, claimCluster } from "./claim.ts";
 import { checkRule, exerciseDigest } from "./exercise/rule.ts";
 import { checkApproval, usedApproval } from "./guards/approval-guards.ts";
 import { checkCredentials } from "./guards/credential-guards.ts";
@@ -25,8 +25,8 @@ import { checkPermissions } from "./guards/permissions.ts";
 import { checkApproved, checkConsent, checkTarget } from "./guards/target-guards.ts";
 import { approvalUsedBy, useApproval } from "./guards/used-approvals.ts";
 import { withCanaries } from "./measuring/with-canaries.ts";
-import { drillOf, makeRunPlan, planDigest } from "./plan/plan.ts";
-import { findResidue, lookAtCluster } from "./recheck.ts";
+import { makeRunPlan, planDigest, requireDrill } from "./plan/plan.ts";
+import { findResidue, readCluster } from "./recheck.ts";
 import type { RunOptions } from "./run-options.ts";
 import { withCommands } from "./surroundings.ts";
 import { removeLateKeys } from "./undo/late-keys.ts";
@@ -53,7 +53,7 @@ export async function prepareRun(
   options: RunOptions,
   runId: string,
   journal: Journal,
-  held: Opened,
+  held: ResourceStack,
   { signal, end }: Pick<StopConditions, "signal" | "end">,
 ): Promise<Prepared> {
   const { playbook, registry, exercise } = options;
@@ -63,38 +63,38 @@ export async function prepareRun(
   };
   const facts = await options.target.facts(signal);
   const target = withCanaries(options.target, playbook.canaries, facts);
-  const mayRestore = needsOf(playbook, registry).some(({ needs }) =>
+  const mayRestore = requiredCapabilities(playbook, registry).some(({ needs }) =>
     (["etcdData", "etcdRestore", "backup"] as const).some((each) => needs.includes(each)),
   );
-  const told = mayRestore ? facts : { ...facts, ...withoutRestoreAdvice(facts) };
-  journal.append({ type: "target.facts", data: relevantFacts(told, playbook, registry) });
+  const reportedFacts = mayRestore ? facts : { ...facts, ...withoutRestoreAdvice(facts) };
+  journal.append({ type: "target.facts", data: relevantFacts(reportedFacts, playbook, registry) });
   guard([checkCapabilities(playbook, registry, target), ...checkAttended(playbook, registry, options.shell?.isUnattended)]);
   guard(await checkPermissions(playbook, registry, target, signal));
   guard([...checkTarget(playbook, target), checkConsent(target, options.approvedPlan, options.isRehearsalCommand)]);
   const onStop = (why: Text): void => (exercise?.onStop ?? end)(new RunAborted("stop", why));
   const mayLoseLease = mayRestoreOlderData(playbook, registry);
-  guard(await claimFor(target, { run: runId, operator: options.operator, drill: playbook.title, onStop, mayLoseLease }, held, signal));
-  const view = await lookAtCluster(target, signal);
+  guard(await claimCluster(target, { run: runId, operator: options.operator, drill: playbook.title, onStop, mayLoseLease }, held, signal));
+  const view = await readCluster(target, signal);
   const residue = await removeLateKeys(
     target,
     await findResidue(target, signal),
     (what) =>
       journal.append({
         type: "note",
-        data: { kind: "warning", ...recorded("text", say`${what} came after that run had ended; removed before this one`) },
+        data: { kind: "warning", ...recordField("text", say`${what} came after that run had ended; removed before this one`) },
       }),
     signal,
   );
-  const damage = damageIn(residue);
+  const damage = harmfulResidue(residue);
   guard([
     {
       guard: "clean target",
       ok: damage.length === 0,
-      ...recorded(
+      ...recordField(
         "detail",
         damage.length === 0
-          ? inOne(say`nothing is left from earlier runs`, ...residue.map(({ message, what }) => say`except that ${message ?? what}`))
-          : inOne(
+          ? joinClauses(say`nothing is left from earlier runs`, ...residue.map(({ message, what }) => say`except that ${message ?? what}`))
+          : joinClauses(
               say`left from before: ${joinTexts(
                 damage.map(({ message, what }) => message ?? what),
                 ";",
@@ -142,8 +142,8 @@ export async function prepareRun(
     );
     journal.append({ type: "assertion.checked", data: checked });
     if (!checked.ok) {
-      const said = say`the cluster is not in its steady state before the drill: ${checked.assertion}: ${checked.message ?? checked.observed}`;
-      throw errorOf("NOT_STEADY", said, say`nothing was touched; repair the cluster first`);
+      const reason = say`the cluster is not in its steady state before the drill: ${checked.assertion}: ${checked.message ?? checked.observed}`;
+      throw createError("NOT_STEADY", reason, say`nothing was touched; repair the cluster first`);
     }
   }
   // After the steady state, which may wait for workloads to appear.
@@ -155,7 +155,7 @@ export async function prepareRun(
 function mayRestoreOlderData({ method }: Playbook, registry: Registry): boolean {
   return method.some((step) => {
     if (step.kind !== "drill") return false;
-    const { addsObjects, params } = drillOf(registry, step.drill);
+    const { addsObjects, params } = requireDrill(registry, step.drill);
     const sources = Object.entries(params.shape).flatMap(([name, schema]) => (snapshotSources.has(schema) ? [step.with[name]] : []));
     return addsObjects && !sources.some((source) => method.some(({ name }) => name === source));
   });

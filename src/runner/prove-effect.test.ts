@@ -9,7 +9,7 @@ const hang = async (signal: AbortSignal): Promise<Json> => {
   await sleep(60_000, signal);
   return null;
 };
-const looks = (...each: readonly ((signal: AbortSignal) => Promise<Json>)[]) => {
+const scriptedPolls = (...each: readonly ((signal: AbortSignal) => Promise<Json>)[]) => {
   let n = 0;
   return { fingerprint: (signal: AbortSignal) => (each[n++] ?? hang)(signal), withinMs: 400 };
 };
@@ -17,25 +17,28 @@ const unproved = (after: Json) => ({ proved: false, because: `it is still ${JSON
 
 describe("an effect that does not show in time", () => {
   test("is unproved for the last observed reason, not because the last poll was cut short", async () => {
-    const { proof, after } = await proveEffect({ ...looks(async () => 7), prove: unproved }, never);
+    const { proof, after } = await proveEffect({ ...scriptedPolls(async () => 7), prove: unproved }, never);
     expect(proof).toEqual({ proved: false, because: "it is still 7" });
     expect(after).toBe(7);
   });
 
   test("reports the last error if all earlier polls failed", async () => {
-    const { proof, after } = await proveEffect({ ...looks(() => Promise.reject(new Error("nobody answers"))), prove: unproved }, never);
+    const { proof, after } = await proveEffect(
+      { ...scriptedPolls(() => Promise.reject(new Error("nobody answers"))), prove: unproved },
+      never,
+    );
     expect(proof.because).toBe("nobody answers");
     expect(after).toBeNull();
   });
 
   test("reports the timeout if no poll completed", async () => {
-    const { proof } = await proveEffect({ ...looks(), prove: unproved }, never);
+    const { proof } = await proveEffect({ ...scriptedPolls(), prove: unproved }, never);
     expect(proof.because).toMatch(/^no change was seen within /);
   });
 });
 
 test("is proved by a later poll after read errors", async () => {
-  const broken = looks(
+  const broken = scriptedPolls(
     () => Promise.reject(new Error("nobody answers")),
     async () => 8,
   );
@@ -45,7 +48,7 @@ test("is proved by a later poll after read errors", async () => {
 
 test("throws instead of giving a verdict if the run is aborted", async () => {
   const stop = new AbortController();
-  const proving = proveEffect({ ...looks(), withinMs: 5_000, prove: unproved }, stop.signal);
+  const proving = proveEffect({ ...scriptedPolls(), withinMs: 5_000, prove: unproved }, stop.signal);
   stop.abort(new Error("stopped"));
   await expect(proving).rejects.toThrow("stopped");
 });

@@ -1,7 +1,7 @@
 // Polls until a fault's effect shows or its time is up.
 import type { Proof } from "../core/drill.ts";
-import { errorWhat } from "../core/errors.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { errorSummary } from "../core/errors.ts";
+import { recordField } from "../core/records/recorded.ts";
 import { say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
@@ -31,9 +31,9 @@ export async function proveEffect(effect: Effect, signal: AbortSignal): Promise<
       if (proof === null || !budget.signal.aborted)
         proof = {
           proved: false,
-          ...recorded(
+          ...recordField(
             "because",
-            error === budget.signal.reason ? say`no change was seen within ${formatDuration(effect.withinMs)}` : errorWhat(error),
+            error === budget.signal.reason ? say`no change was seen within ${formatDuration(effect.withinMs)}` : errorSummary(error),
           ),
         };
     }

@@ -1,11 +1,11 @@
 import { expect, test, vi } from "vitest";
 import { memoryTarget } from "../../test/support/memory-target.ts";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { pickMembers } from "../core/kube/selector.ts";
 import type { Residue, Target } from "../core/target/target.ts";
 import type { ClusterView } from "../core/target/view.ts";
 import { say } from "../text/say.ts";
-import { findResidue, lookAtCluster, lookUntilPicked } from "./recheck.ts";
+import { findResidue, readCluster, retryUntilPicked } from "./recheck.ts";
 
 // These tests count reads, not seconds.
 vi.mock("../util/clock.ts", async (original) => {
@@ -24,7 +24,7 @@ vi.mock("../util/clock.ts", async (original) => {
 const never = new AbortController().signal;
 
 /** A target whose first reads are altered by `bad`. */
-function blinking(times: number, bad: (view: ClusterView) => ClusterView): { readonly target: Target; readonly looks: () => number } {
+function flakyTarget(times: number, bad: (view: ClusterView) => ClusterView): { readonly target: Target; readonly looks: () => number } {
   const memory = memoryTarget({ kubernetes: "own" });
   let looks = 0;
   const look = async (signal: AbortSignal): Promise<ClusterView> => {
@@ -56,17 +56,17 @@ test.each([
     })),
   ],
 ] as const)("a read in which %s is repeated, and the second one counts", async (_what, bad) => {
-  const { target, looks } = blinking(1, bad);
-  expect(await lookAtCluster(target, never)).toEqual(await target.readState(never));
+  const { target, looks } = flakyTarget(1, bad);
+  expect(await readCluster(target, never)).toEqual(await target.readState(never));
   expect(looks()).toBe(3);
 });
 
 test("a member known to be down needs no second read, and one that stays silent is reported", async () => {
-  const { target, looks } = blinking(0, silent);
+  const { target, looks } = flakyTarget(0, silent);
   await target.perform({ op: "member.stop", member: "m2", how: "kill" }, never);
-  await lookAtCluster(target, never);
+  await readCluster(target, never);
   expect(looks()).toBe(1);
-  expect((await lookAtCluster(blinking(9, silent).target, never)).leader).toBeNull();
+  expect((await readCluster(flakyTarget(9, silent).target, never)).leader).toBeNull();
 });
 
 test("residue that is gone on the second scan is ignored", async () => {
@@ -78,14 +78,14 @@ test("residue that is gone on the second scan is ignored", async () => {
 });
 
 test("picking by role is retried until silent members respond", async () => {
-  const { target } = blinking(5, silent);
-  const picked = await lookUntilPicked(target, async (patient) => pickMembers(await patient.readState(never), "leader", () => 0), never);
+  const { target } = flakyTarget(5, silent);
+  const picked = await retryUntilPicked(target, async (patient) => pickMembers(await patient.readState(never), "leader", () => 0), never);
   expect(picked.map(({ name }) => name)).toEqual(["m1"]);
 });
 
 test("a failed pick names the members that don't respond", async () => {
-  const { target } = blinking(Number.POSITIVE_INFINITY, silent);
-  const picked = lookUntilPicked(target, async (patient) => pickMembers(await patient.readState(never), "leader", () => 0), never);
+  const { target } = flakyTarget(Number.POSITIVE_INFINITY, silent);
+  const picked = retryUntilPicked(target, async (patient) => pickMembers(await patient.readState(never), "leader", () => 0), never);
   await expect(picked).rejects.toMatchObject({
     code: "NOTHING_PICKED",
     message: '"leader" fits no member now: m1, m2, m3 do not answer',
@@ -98,10 +98,10 @@ test("on a responsive cluster a failed pick is reported after two tries, and a r
   const pick = (code: "NOTHING_PICKED" | "GUARD_REFUSED") => async (patient: Target) => {
     tries += 1;
     await patient.readState(never);
-    throw errorOf(code, say`no`);
+    throw createError(code, say`no`);
   };
-  await expect(lookUntilPicked(memoryTarget(), pick("NOTHING_PICKED"), never)).rejects.toThrow("no");
+  await expect(retryUntilPicked(memoryTarget(), pick("NOTHING_PICKED"), never)).rejects.toThrow("no");
   expect(tries).toBe(2);
-  await expect(lookUntilPicked(memoryTarget(), pick("GUARD_REFUSED"), never)).rejects.toThrow("no");
+  await expect(retryUntilPicked(memoryTarget(), pick("GUARD_REFUSED"), never)).rejects.toThrow("no");
   expect(tries).toBe(3);
 });

@@ -1,20 +1,20 @@
 // One bad read is not a finding: on a busy machine a response may arrive just after the timeout. A problem must be seen twice, some time apart,
 // before it counts against a cluster.
 
-import { type ErrorCode, errorOf, FiredrillError } from "../core/errors.ts";
-import { allAnswer } from "../core/records/answers.ts";
-import { damageIn, type Residue, type Target } from "../core/target/target.ts";
+import { createError, type ErrorCode, FiredrillError } from "../core/errors.ts";
+import { hasAllResponses } from "../core/records/answers.ts";
+import { harmfulResidue, type Residue, type Target } from "../core/target/target.ts";
 import type { ClusterView } from "../core/target/view.ts";
 import { type Message, say } from "../text/say.ts";
 import { monoMs, sleep } from "../util/clock.ts";
 
 /** Pause before confirming a bad read; longer than the timeout for any single response. */
-export const AGAIN_AFTER_MS = 1000;
+export const RECHECK_AFTER_MS = 1000;
 /** Time to keep trying to pick victims while a member is silent, since an election on a busy machine takes several seconds. */
 const PICK_WITHIN_MS = 10_000;
 
 /** Errors that may be transient. */
-const PASSING: ReadonlySet<ErrorCode> = new Set([
+const TRANSIENT_CODES: ReadonlySet<ErrorCode> = new Set([
   "NOTHING_PICKED",
   "TARGET_UNREACHABLE",
   "ETCD_CALL_FAILED",
@@ -23,69 +23,70 @@ const PASSING: ReadonlySet<ErrorCode> = new Set([
 ]);
 
 /** Reads once, and again a second later if the result is bad or a transient error. */
-export async function lookAgain<T>(look: () => Promise<T>, isGood: (seen: T) => boolean, signal: AbortSignal): Promise<T> {
+export async function readWithRecheck<T>(read: () => Promise<T>, isGood: (seen: T) => boolean, signal: AbortSignal): Promise<T> {
   try {
-    const seen = await look();
+    const seen = await read();
     if (isGood(seen)) return seen;
   } catch (error) {
-    if (!mayPass(error)) throw error;
+    if (!isTransient(error)) throw error;
   }
-  await sleep(AGAIN_AFTER_MS, signal);
-  return await look();
+  await sleep(RECHECK_AFTER_MS, signal);
+  return await read();
 }
 
 /** Reads the cluster's state, rechecking if a member is silent. */
-export async function lookAtCluster(target: Pick<Target, "readState">, signal: AbortSignal): Promise<ClusterView> {
-  return await lookAgain(() => target.readState(signal), allAnswer, signal);
+export async function readCluster(target: Pick<Target, "readState">, signal: AbortSignal): Promise<ClusterView> {
+  return await readWithRecheck(() => target.readState(signal), hasAllResponses, signal);
 }
 
 /** Scans the target for residue from drills, rechecking any damage. */
 export async function findResidue(target: Pick<Target, "residue">, signal: AbortSignal): Promise<readonly Residue[]> {
-  return await lookAgain(
+  return await readWithRecheck(
     () => target.residue([], signal),
-    (found) => damageIn(found).length === 0,
+    (found) => harmfulResidue(found).length === 0,
     signal,
   );
 }
 
 /** Retries a drill's read until it finds what it needs: for ten seconds while a member is silent, otherwise twice. */
-export async function lookUntilPicked<T>(target: Target, look: (target: Target) => Promise<T>, signal: AbortSignal): Promise<T> {
+export async function retryUntilPicked<T>(target: Target, read: (target: Target) => Promise<T>, signal: AbortSignal): Promise<T> {
   const startedMs = monoMs();
-  let whole = true;
+  let isResponsive = true;
   let silent: readonly string[] = [];
   const patient: Target = {
     ...target,
     readState: async (within) => {
-      const view = await lookAtCluster(target, within);
-      whole = allAnswer(view);
+      const view = await readCluster(target, within);
+      isResponsive = hasAllResponses(view);
       silent = view.members.filter(({ running, answers }) => running && !answers).map(({ name }) => name);
       return view;
     },
   };
   for (let tries = 1; ; tries += 1) {
     try {
-      return await look(patient);
+      return await read(patient);
     } catch (error) {
-      if (!mayPass(error)) throw error;
-      if (tries > 1 && (whole || monoMs() - startedMs > PICK_WITHIN_MS)) throw silent.length === 0 ? error : withSilent(error, silent);
+      if (!isTransient(error)) throw error;
+      if (tries > 1 && (isResponsive || monoMs() - startedMs > PICK_WITHIN_MS))
+        throw silent.length === 0 ? error : addSilentMembers(error, silent);
     }
-    await sleep(AGAIN_AFTER_MS, signal);
+    await sleep(RECHECK_AFTER_MS, signal);
   }
 }
 
 /** Adds the silent members to an error. A dead member can't be told from an overloaded one. */
-function withSilent(error: FiredrillError, silent: readonly string[]): FiredrillError {
+function addSilentMembers(error: FiredrillError, silent: readonly string[]): FiredrillError {
   const what = error.said;
   const names = silent.join(", ");
-  const said: Message = silent.length === 1 ? say`${names} does not answer` : say`${names} do not answer`;
-  return errorOf(
+  const detail: Message = silent.length === 1 ? say`${names} does not answer` : say`${names} do not answer`;
+  return createError(
     error.code,
-    say`${what}: ${said}`,
+    say`${what}: ${detail}`,
     say`see whether etcd runs there. On a machine that is too busy, answers come too late: close other programs and run it again`,
     error,
   );
 }
 
-function mayPass(error: unknown): error is FiredrillError {
-  return error instanceof FiredrillError && PASSING.has(error.code);
+function isTransient(error: unknown): error is FiredrillError {
+  return error instanceof FiredrillError && TRANSIENT_CODES.has(error.code);
 }

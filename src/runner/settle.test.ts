@@ -81,11 +81,11 @@ async function settle(cluster: Cluster, options: Options = {}) {
   const all = { playbook, watch, live, journal, aborted: options.aborted === true };
   if (options.earlier === undefined) await settleDown(all);
   else await holdBetween(all, options.earlier, new AbortController().signal);
-  told = inChinese;
+  chineseNotes = inChinese;
   return { journaled, endedMs: clock.nowMs };
 }
 /** The notes of the last run, as a Chinese report has them. */
-let told: readonly string[] = [];
+let chineseNotes: readonly string[] = [];
 const soakedFrom = (atMs: number) => ({ journaled: [[atMs, "soak"]], endedMs: atMs + SOAK_MS });
 
 test("recovery must hold for the full window plus a probe's deadline, when a failure would be known", async () => {
@@ -122,7 +122,7 @@ test("settling gives up after recoverWithin, reports what is missing and skips t
     [60_000, "redundancyLost: member m2 does not answer"],
     [60_000, "not recovered within 60 s: redundancy: member m2 does not answer"],
   ]);
-  expect(told).toEqual(["60 s 内没有恢复：冗余：成员 m2 没有应答"]);
+  expect(chineseNotes).toEqual(["60 s 内没有恢复：冗余：成员 m2 没有应答"]);
 });
 
 test("the next fault waits until recoveries bound to earlier steps have held", async () => {

@@ -1,6 +1,6 @@
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Playbook } from "../core/playbook.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import type { Journal } from "../journal/journal.ts";
 import { outageThresholdMs } from "../measure/threshold.ts";
 import { type Message, say } from "../text/say.ts";
@@ -35,14 +35,14 @@ export interface SettleOptions {
  * `recoverWithin` and reports what is missing.
  */
 export async function settleDown(options: SettleOptions): Promise<void> {
-  if (!(await isRecovered(options)) || options.aborted) return;
+  if (!(await waitForRecovery(options)) || options.aborted) return;
   const soakedFromMs = options.journal.nowMs();
   await soak(options);
   const interrupted = interruptedSince(options, soakedFromMs);
-  if (interrupted !== null && !(await isRecovered(options, undefined, interrupted))) return;
+  if (interrupted !== null && !(await waitForRecovery(options, undefined, interrupted))) return;
   await proveHold(options);
   // An outage may also begin while the hold is being confirmed.
-  if (findDownProbe(options, "all") !== undefined) await isRecovered(options);
+  if (findDownProbe(options, "all") !== undefined) await waitForRecovery(options);
 }
 
 /** Finds a failing probe that a verdict needs. Sampling continues while there is one, however busy this machine is. */
@@ -50,12 +50,12 @@ function findDownProbe({ playbook, live, journal }: SettleOptions, what: "servic
   const needed = neededProbes(playbook);
   const isPromised = playbook.objectives.some(({ promise }) => promise.kind === "rto" && promise.of === "redundancyRestored");
   const etcdId = playbook.probes.find(({ type }) => type === ETCD_REDUNDANCY)?.id ?? ETCD_REDUNDANCY;
-  const isInward = (each: LiveProbe): boolean =>
-    seesRedundancy(playbook, each) || (isPromised && each.probe === etcdId && each.lastOkMs !== null);
+  const isInternal = (each: LiveProbe): boolean =>
+    isRedundancyProbe(playbook, each) || (isPromised && each.probe === etcdId && each.lastOkMs !== null);
   return live
     .probes()
     .find(
-      (each) => (needed.has(each.probe) || (what === "all" && isInward(each))) && live.goodSinceMs(each.probe, journal.nowMs()) === null,
+      (each) => (needed.has(each.probe) || (what === "all" && isInternal(each))) && live.goodSinceMs(each.probe, journal.nowMs()) === null,
     );
 }
 
@@ -63,18 +63,18 @@ function findDownProbe({ playbook, live, journal }: SettleOptions, what: "servic
 function interruptedSince({ playbook, live, journal }: SettleOptions, fromMs: number): "service" | "all" | null {
   const needed = neededProbes(playbook);
   const interrupted = live.probes().filter(({ probe }) => (live.goodSinceMs(probe, journal.nowMs()) ?? Number.POSITIVE_INFINITY) > fromMs);
-  if (interrupted.some((each) => seesRedundancy(playbook, each))) return "all";
+  if (interrupted.some((each) => isRedundancyProbe(playbook, each))) return "all";
   return interrupted.some(({ probe }) => needed.has(probe)) ? "service" : null;
 }
 
 /** Whether this is the Kubernetes redundancy probe. It is not waited for if it never succeeded, even before the fault. */
-function seesRedundancy({ probes }: Playbook, { probe, lastOkMs }: LiveProbe): boolean {
+function isRedundancyProbe({ probes }: Playbook, { probe, lastOkMs }: LiveProbe): boolean {
   return probe === (probes.find(({ type }) => type === KUBE_REDUNDANCY)?.id ?? KUBE_REDUNDANCY) && lastOkMs !== null;
 }
 
 /** Like `settleDown` without the soak, for use mid-run before an unrelated outage. */
 export async function recoverBetween(options: SettleOptions, signal: AbortSignal): Promise<void> {
-  if (await isRecovered(options, signal)) await proveHold(options);
+  if (await waitForRecovery(options, signal)) await proveHold(options);
   signal.throwIfAborted();
 }
 
@@ -93,15 +93,15 @@ export async function holdBetween(options: SettleOptions, earlier: readonly stri
     return since === null ? null : Math.max(since, overMs(probe));
   };
   const live = { ...options.live, goodSinceMs };
-  await isRecovered({ ...options, live, playbook: { ...playbook, objectives } }, signal, isService ? "service" : "all");
+  await waitForRecovery({ ...options, live, playbook: { ...playbook, objectives } }, signal, isService ? "service" : "all");
   signal.throwIfAborted();
 }
 
-async function isRecovered(options: SettleOptions, signal?: AbortSignal, what: "service" | "all" = "all"): Promise<boolean> {
+async function waitForRecovery(options: SettleOptions, signal?: AbortSignal, what: "service" | "all" = "all"): Promise<boolean> {
   const { playbook, watch, journal, aborted } = options;
   const waitMs = aborted ? Math.min(ABORTED_WAIT_MS, playbook.after.recoverWithinMs) : playbook.after.recoverWithinMs;
   using budget = deadline(say`recovery`, waitMs, signal);
-  const awaited = (live: LiveProbe): boolean => seesRedundancy(playbook, live);
+  const awaited = (live: LiveProbe): boolean => isRedundancyProbe(playbook, live);
   const [startedMs, stalledBeforeMs] = [journal.nowMs(), options.live.stalledMs()];
   const tooBusy = (): boolean => {
     const waitedMs = journal.nowMs() - startedMs;
@@ -122,7 +122,7 @@ async function isRecovered(options: SettleOptions, signal?: AbortSignal, what: "
     for (const { probe } of options.live.probes().filter((live) => needed.has(live.probe) || (what === "all" && awaited(live)))) {
       const since = options.live.goodSinceMs(probe, nowMs) ?? nowMs;
       // A failure is known only when its deadline has passed: hold that much longer.
-      if (nowMs - since < playbook.after.recoveredForMs + deadlineOf(playbook, probe))
+      if (nowMs - since < playbook.after.recoveredForMs + probeDeadline(playbook, probe))
         return say`probe "${probe}" has not held for ${formatDuration(playbook.after.recoveredForMs)} yet`;
     }
     return null;
@@ -136,13 +136,13 @@ async function isRecovered(options: SettleOptions, signal?: AbortSignal, what: "
       if (what === "all" && !watch.redundant())
         appendIfPossible(journal, {
           type: "observed",
-          data: { what: "redundancyLost", ok: false, ...recorded("detail", watch.missing()), atMs: journal.nowMs(), resolutionMs: 200 },
+          data: { what: "redundancyLost", ok: false, ...recordField("detail", watch.missing()), atMs: journal.nowMs(), resolutionMs: 200 },
         });
       appendIfPossible(journal, {
         type: "note",
         data: {
           kind: "deviation",
-          ...recorded("text", say`not recovered within ${formatDuration(waitMs)}: ${waitingFor}`),
+          ...recordField("text", say`not recovered within ${formatDuration(waitMs)}: ${waitingFor}`),
         },
       });
       return false;
@@ -171,6 +171,6 @@ function neededProbes(playbook: Playbook): ReadonlySet<string> {
   return new Set(named.length > 0 ? named : playbook.probes.map((probe) => probe.id));
 }
 
-function deadlineOf(playbook: Playbook, probe: string): number {
+function probeDeadline(playbook: Playbook, probe: string): number {
   return playbook.probes.find(({ id }) => id === probe)?.deadlineMs ?? 1000;
 }

@@ -1,6 +1,6 @@
 // Batches operations that can run concurrently: the same action on independent processes or folders. A static pod takes seconds to start, and an
 // operator restarting three members would not wait for each in turn.
-import { factsOf, type Op, subjectOf } from "../core/operations/index.ts";
+import { type Op, opFacts, opSubject } from "../core/operations/index.ts";
 
 export interface Numbered {
   /** Position in the plan. */
@@ -9,13 +9,13 @@ export interface Numbered {
 }
 
 /** Groups operations, in order, into batches that may run concurrently. */
-export function sideBySide(ops: readonly Op[]): readonly (readonly Numbered[])[] {
+export function batchOps(ops: readonly Op[]): readonly (readonly Numbered[])[] {
   const batches: Numbered[][] = [];
   let last: string | null = null;
   for (const [index, op] of ops.entries()) {
-    const kind = kindOf(op);
+    const kind = batchKey(op);
     const batch = batches.at(-1);
-    if (batch !== undefined && kind !== null && kind === last && !batch.some((other) => subjectOf(other.op) === subjectOf(op)))
+    if (batch !== undefined && kind !== null && kind === last && !batch.some((other) => opSubject(other.op) === opSubject(op)))
       batch.push({ index, op });
     else batches.push([{ index, op }]);
     last = kind;
@@ -24,7 +24,7 @@ export function sideBySide(ops: readonly Op[]): readonly (readonly Numbered[])[]
 }
 
 /** Operations with the same key may run concurrently; null means that this one runs alone. */
-function kindOf(op: Op): string | null {
-  const batch = factsOf(op).batch?.(op) ?? null;
+function batchKey(op: Op): string | null {
+  const batch = opFacts(op).batch?.(op) ?? null;
   return batch === null ? null : `${op.op} ${batch}`;
 }

@@ -11,12 +11,12 @@ import { bootId, processStartTime } from "../util/process-identity.ts";
 import {
   type ActiveRun,
   closeActive,
+  isRunnerAlive,
   listActive,
   lockCluster,
   lockHolder,
   openActive,
   requestStop,
-  runnerLives,
   stopRequested,
 } from "./state.ts";
 
@@ -54,17 +54,17 @@ test("a runner in another pid namespace counts as alive until it is killed", nee
   ]);
   await once(runner.stdout, "data");
   expect(() => lockCluster(home, fingerprint, me)).toThrow('run "run-1" (pid 1) is using');
-  expect(runnerLives(home, runOf(unseen))).toBe(true);
+  expect(isRunnerAlive(home, runOf(unseen))).toBe(true);
   runner.kill("SIGKILL");
   await once(runner, "exit");
-  expect(runnerLives(home, runOf(unseen))).toBe(false);
+  expect(isRunnerAlive(home, runOf(unseen))).toBe(false);
   using _recovering = lockCluster(home, fingerprint, me);
-  expect(runnerLives(home, runOf(unseen))).toBe(false);
+  expect(isRunnerAlive(home, runOf(unseen))).toBe(false);
 });
 
 test("a 0.2 runner counts as alive without a kernel lock", () => {
   lockAsReleased(me);
-  expect(runnerLives(home, runOf(me))).toBe(true);
+  expect(isRunnerAlive(home, runOf(me))).toBe(true);
   expect(() => lockCluster(home, fingerprint, { ...me, run: "run-2" })).toThrow('run "run-1"');
 });
 

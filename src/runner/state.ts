@@ -2,7 +2,7 @@
 
 import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, unlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { errorOf, type FiredrillError } from "../core/errors.ts";
+import { createError, type FiredrillError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/files/atomic-file.ts";
 import { isLocked, takeLock } from "../util/files/kernel-lock.ts";
@@ -32,7 +32,7 @@ export function thisProcess(run: string): Holder {
 }
 
 /** Whether the runner is alive, in any container. A `recover` that holds the lock in the run's name doesn't count. */
-export function runnerLives(home: string, run: ActiveRun): boolean {
+export function isRunnerAlive(home: string, run: ActiveRun): boolean {
   if (isVisible(run)) return true;
   const holder = lockHolder(home, run.target.fingerprint);
   return (holder?.run === run.run || run.isExercise === true) && holder?.pid === run.pid && holder.startTime === run.startTime;
@@ -93,7 +93,7 @@ export function lockCluster(home: string, fingerprint: string, holder: Holder): 
   const { file, kernel } = lockFiles(home, fingerprint);
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
   const held = takeLock(kernel);
-  if (held === null) throw inUse(readHolder(file));
+  if (held === null) throw inUseError(readHolder(file));
   try {
     writeHolder(file, holder);
   } catch (error) {
@@ -115,10 +115,10 @@ function lockFiles(home: string, fingerprint: string): { readonly file: string; 
   return { file: `${base}.lock`, kernel: `${base}.kernel.lock` };
 }
 
-function inUse(holder: Holder | null): FiredrillError {
-  if (holder === null) return errorOf("LOCKED", say`another run is starting on this cluster`, say`see: firedrill status`);
+function inUseError(holder: Holder | null): FiredrillError {
+  if (holder === null) return createError("LOCKED", say`another run is starting on this cluster`, say`see: firedrill status`);
   const { run, pid } = holder;
-  return errorOf(
+  return createError(
     "LOCKED",
     say`run "${run}" (pid ${String(pid)}) is using this cluster`,
     say`wait for it, or end it with: firedrill stop ${run}`,
@@ -137,7 +137,7 @@ function writeHolder(file: string, holder: Holder): void {
       } catch (error) {
         if (!isErrno(error, "EEXIST") || attempt > 3) throw error;
         const other = readHolder(file);
-        if (other !== null && isVisible(other)) throw inUse(other);
+        if (other !== null && isVisible(other)) throw inUseError(other);
         rmSync(file, { force: true });
       }
     }

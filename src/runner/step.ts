@@ -2,13 +2,13 @@
 // on the target, and only then act; afterwards verify the effect.
 
 import type { CheckContext } from "../core/assertion.ts";
-import { type ReadContext, victimsOf } from "../core/drill.ts";
+import { planVictims, type ReadContext } from "../core/drill.ts";
 import { errorAndCure, errorText, type FiredrillError } from "../core/errors.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Expectation, MethodStep, Playbook, Registry } from "../core/playbook.ts";
 import type { StepIntent } from "../core/records/event.ts";
 import { watchingProbes } from "../core/records/reach.ts";
-import { recorded } from "../core/records/recorded.ts";
+import { recordField } from "../core/records/recorded.ts";
 import { onlyRestoresCopies } from "../core/target/playbook-needs.ts";
 import type { Target } from "../core/target/target.ts";
 import { say, type Text } from "../text/say.ts";
@@ -19,10 +19,10 @@ import { type ActContext, performOps } from "./acts.ts";
 import { isFinding } from "./end-early.ts";
 import { type OffsiteCopy, secureUndo } from "./offsite.ts";
 import { backupHistory } from "./plan/backup-history.ts";
-import { bindStep, deadlineOf, drillOf, EFFECT_WITHIN_MS, readContext, stepIds } from "./plan/plan.ts";
+import { bindStep, EFFECT_WITHIN_MS, readContext, requireDrill, stepDeadline, stepIds } from "./plan/plan.ts";
 import { readReach } from "./plan/reach.ts";
 import { proveEffect } from "./prove-effect.ts";
-import { lookUntilPicked } from "./recheck.ts";
+import { retryUntilPicked } from "./recheck.ts";
 import { isSafeAnyTime } from "./undo/early-undo.ts";
 import { keepExactUndo } from "./undo/exact-undo.ts";
 import { startHeartbeat } from "./undo/heartbeat.ts";
@@ -68,7 +68,7 @@ export async function runDrillStep(
 ): Promise<void> {
   const { journal, target } = context;
   const { id, tag } = stepIds(context.runId, index);
-  const drill = drillOf(context.registry, step.drill);
+  const drill = requireDrill(context.registry, step.drill);
   const bound = bindStep(context.registry, step);
   journal.append({ type: "step.started", data: { step: id, name: step.name, kind: "drill", drill: step.drill } });
 
@@ -79,15 +79,15 @@ export async function runDrillStep(
     watched,
   });
   const look = contextFor(target);
-  const state = await lookUntilPicked(target, (patient) => bound.prepare(contextFor(patient)), signal);
+  const state = await retryUntilPicked(target, (patient) => bound.prepare(contextFor(patient)), signal);
   const planned = bound.plan(state);
-  const victims = victimsOf(planned);
+  const victims = planVictims(planned);
   noteOtherVictims(context, index, step.name, victims);
   const reach = await readReach(target, context.playbook.probes, planned, signal);
-  const before = await lookUntilPicked(target, (patient) => bound.fingerprint(contextFor(patient), state), signal);
+  const before = await retryUntilPicked(target, (patient) => bound.fingerprint(contextFor(patient), state), signal);
 
   // 2. Record the intent and its undo, which must be on disk before any action.
-  const deadlineMs = deadlineOf(context.playbook, index, drill, planned);
+  const deadlineMs = stepDeadline(context.playbook, index, drill, planned);
   const intent: StepIntent = {
     step: id,
     name: step.name,
@@ -129,7 +129,7 @@ export async function runDrillStep(
   if (!onlyRestoresCopies(context.playbook, context.registry)) context.watch.injected();
   // Only after injection: a timer that fired earlier would leave the fault unprotected.
   if (context.plan.steps[index]?.undoesEarly === true && isSafeAnyTime(planned)) await tieTimerToRunner(context, intent, signal);
-  context.outputs.set(step.name, outputOf(planned.output, broke));
+  context.outputs.set(step.name, stepOutput(planned.output, broke));
 
   // 5. Prove the effect.
   const fingerprint = (within: AbortSignal): Promise<Json> => bound.fingerprint({ ...look, signal: within }, state);
@@ -150,7 +150,7 @@ export async function runDrillStep(
     // 6. Hold and check that the fault lasts, or wait for it to heal.
     if (step.heals === true) {
       const waiting = say`waiting up to ${formatDuration(step.holdMs)} for something else to end the fault`;
-      journal.append({ type: "note", data: { kind: "evidence", ...recorded("text", waiting) } });
+      journal.append({ type: "note", data: { kind: "evidence", ...recordField("text", waiting) } });
       while (!context.faults.isOver(id) && journal.nowMs() < faultAtMs + step.holdMs) await sleep(50, budget.signal);
     } else if (step.holdMs > 0) {
       journal.append({ type: "hold", data: { step: id, plannedMs: step.holdMs } });
@@ -192,7 +192,7 @@ async function tieTimerToRunner(
   } catch (error) {
     signal.throwIfAborted();
     const text = say`the auto-undo timer of "${name}" can't watch the runner, and will only fire at its deadline: ${errorText(error)}`;
-    journal.append({ type: "note", data: { kind: "warning", ...recorded("text", text) } });
+    journal.append({ type: "note", data: { kind: "warning", ...recordField("text", text) } });
   }
 }
 
@@ -208,17 +208,17 @@ async function noteFinding(
   const why = errorAndCure(error);
   context.journal.append({
     type: "effect.checked",
-    data: { step, proved: false, failed: true, ...recorded("because", why), before, after },
+    data: { step, proved: false, failed: true, ...recordField("because", why), before, after },
   });
-  context.journal.append({ type: "step.finished", data: { step, ok: false, ...recorded("problem", why) } });
+  context.journal.append({ type: "step.finished", data: { step, ok: false, ...recordField("problem", why) } });
 }
 
 /** A step's output for later steps: the planned output plus the operations' evidence. */
-function outputOf(planned: Json | undefined, evidence: readonly Json[]): Json {
+function stepOutput(planned: Json | undefined, evidence: readonly Json[]): Json {
   return isObject(planned) ? { ...planned, evidence } : { evidence };
 }
 
-function namesOf(victims: readonly string[]): Text {
+function listVictims(victims: readonly string[]): Text {
   return victims.length === 0 ? say`none` : victims.join(", ");
 }
 
@@ -229,9 +229,9 @@ function noteOtherVictims(context: StepContext, index: number, name: string, vic
     type: "note",
     data: {
       kind: "deviation",
-      ...recorded(
+      ...recordField(
         "text",
-        say`step "${name}" was planned for ${namesOf(planned)} and hits ${namesOf(victims)}: roles had moved when it came to it`,
+        say`step "${name}" was planned for ${listVictims(planned)} and hits ${listVictims(victims)}: roles had moved when it came to it`,
       ),
     },
   });

@@ -10,7 +10,7 @@ import { drills } from "../drills/index.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { checkExpectation } from "./check.ts";
 import { bindStep, makePlan, planDigest, readContext } from "./plan/plan.ts";
-import { type Drilled, type Shell, surroundCommands, surroundingsOf, withCommands } from "./surroundings.ts";
+import { type PlaybookContext, resolveSurroundings, type Shell, surroundCommands, withCommands } from "./surroundings.ts";
 
 const signal = new AbortController().signal;
 const registry: Registry = { drills, assertions, probes: [] };
@@ -34,7 +34,7 @@ spec:
   return parsed.playbook;
 }
 
-const drilled = (parameters: string, env: Shell["env"] = {}): Drilled => ({
+const playbookContext = (parameters: string, env: Shell["env"] = {}): PlaybookContext => ({
   playbook: playbook(parameters),
   registry,
   target: memoryTarget(),
@@ -43,9 +43,9 @@ const drilled = (parameters: string, env: Shell["env"] = {}): Drilled => ({
 
 test("a step's recorded commands and a check's commands carry the command environment", async () => {
   const performed: Op[] = [];
-  const plain = drilled("argv: [set, x], undo: [unset, x]", { PATH: "/usr/bin" });
+  const plain = playbookContext("argv: [set, x], undo: [unset, x]", { PATH: "/usr/bin" });
   const target = { ...plain.target, perform: async (op: Op) => (performed.push(op), null) };
-  const run = surroundCommands({ ...plain, target }, surroundingsOf(plain, "run-1"));
+  const run = surroundCommands({ ...plain, target }, resolveSurroundings(plain, "run-1"));
   const [step] = run.playbook.method;
   if (step?.kind !== "drill") throw new Error("no drill");
   const bound = bindStep(run.registry, step);
@@ -67,7 +67,8 @@ test("a step's recorded commands and a check's commands carry the command enviro
 
 test("an inherited kubeconfig is recorded by absolute paths", () => {
   writeFileSync(join(cwd, "prod"), "");
-  const request = (env: Shell["env"]) => surroundingsOf(drilled("argv: [x], inheritKubeconfig: true", env), "run").shellKubeconfig;
+  const request = (env: Shell["env"]) =>
+    resolveSurroundings(playbookContext("argv: [x], inheritKubeconfig: true", env), "run").shellKubeconfig;
   expect(request({ KUBECONFIG: "prod:/other" })).toBe(`${join(cwd, "prod")}:/other`);
   expect(request({ KUBECONFIG: "", HOME: cwd })).toBe("");
   mkdirSync(join(cwd, ".kube"));
@@ -76,7 +77,7 @@ test("an inherited kubeconfig is recorded by absolute paths", () => {
 });
 
 test("commands run in the playbook's folder, or where Firedrill was started when they name files that are only there", () => {
-  const folder = () => surroundingsOf(drilled("argv: [sh, scripts/break.sh]"), "run").own.folder;
+  const folder = () => resolveSurroundings(playbookContext("argv: [sh, scripts/break.sh]"), "run").own.folder;
   expect(folder()).toBe(join(cwd, "drills"));
   mkdirSync(join(cwd, "scripts"));
   writeFileSync(join(cwd, "scripts", "break.sh"), "");
@@ -87,13 +88,13 @@ test("commands run in the playbook's folder, or where Firedrill was started when
 });
 
 test("commands of a shipped playbook run where Firedrill was started", () => {
-  const request = drilled("argv: [x]");
+  const request = playbookContext("argv: [x]");
   const shipped = { ...request, playbook: { ...request.playbook, file: "firedrill/playbooks/command.yaml" } };
-  expect(surroundingsOf(shipped, "run").own.folder).toBe(cwd);
+  expect(resolveSurroundings(shipped, "run").own.folder).toBe(cwd);
 });
 
 test("a plan shows the command environment without changing its digest", async () => {
-  const request = drilled("argv: [set, x]");
+  const request = playbookContext("argv: [set, x]");
   const plan = await makePlan(request.playbook, registry, request.target, 1, signal);
   const shown = withCommands(plan, request);
   expect(shown.commands?.folder).toBe(join(cwd, "drills"));
@@ -101,7 +102,7 @@ test("a plan shows the command environment without changing its digest", async (
 });
 
 test("a plan shows a command probe's program without changing its digest", async () => {
-  const plain = drilled("argv: [set, x], undo: [unset, x]");
+  const plain = playbookContext("argv: [set, x], undo: [unset, x]");
   const probes = [{ id: "load", type: "command", everyMs: 100, deadlineMs: 1000, params: { argv: ["k6", "run"] } }];
   const plan = await makePlan(plain.playbook, registry, plain.target, 1, signal);
   const shown = withCommands(plan, { ...plain, playbook: { ...plain.playbook, probes } });

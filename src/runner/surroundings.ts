@@ -4,7 +4,7 @@ import { homedir } from "node:os";
 import { delimiter, dirname, isAbsolute, resolve } from "node:path";
 import type { StepPlan } from "../core/drill.ts";
 import { etcdctlTls } from "../core/etcd/etcdctl.ts";
-import { factsOf, type Op } from "../core/operations/index.ts";
+import { type Op, opFacts } from "../core/operations/index.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Playbook, Registry } from "../core/playbook.ts";
 import type { RunSurroundings } from "../core/target/surroundings.ts";
@@ -21,14 +21,17 @@ export interface Shell {
 }
 
 /** A playbook and the context it runs in. */
-export interface Drilled {
+export interface PlaybookContext {
   readonly playbook: Playbook;
   readonly registry: Registry;
   readonly target: Target;
   readonly shell?: Shell;
 }
 
-export function surroundingsOf({ playbook, target, shell = { cwd: process.cwd(), env: {} } }: Drilled, runId: string): RunSurroundings {
+export function resolveSurroundings(
+  { playbook, target, shell = { cwd: process.cwd(), env: {} } }: PlaybookContext,
+  runId: string,
+): RunSurroundings {
   return {
     own: {
       folder: commandFolder(playbook, shell.cwd),
@@ -41,11 +44,11 @@ export function surroundingsOf({ playbook, target, shell = { cwd: process.cwd(),
 }
 
 /** The same target and drills, with surroundings on every operation that runs a command. */
-export function surroundCommands<D extends Drilled>(drilled: D, surroundings: RunSurroundings): D {
+export function surroundCommands<D extends PlaybookContext>(drilled: D, surroundings: RunSurroundings): D {
   const { target, registry } = drilled;
   const surround = (op: Op): Op => {
     if ("surroundings" in op && op.surroundings !== undefined) return op;
-    const wanted = factsOf(op).surroundings?.(op, surroundings) ?? null;
+    const wanted = opFacts(op).surroundings?.(op, surroundings) ?? null;
     return wanted === null ? op : ({ ...op, surroundings: wanted } as Op);
   };
   const surroundPlan = (plan: StepPlan): StepPlan => ({
@@ -68,7 +71,7 @@ export function surroundCommands<D extends Drilled>(drilled: D, surroundings: Ru
 }
 
 /** Adds the command environment to a plan, if the playbook runs any command. */
-export function withCommands(plan: Plan, drilled: Drilled): Plan {
+export function withCommands(plan: Plan, drilled: PlaybookContext): Plan {
   const { playbook, registry, target } = drilled;
   const needsCommand = (all: readonly { readonly id: string; readonly needs: readonly string[] }[], id: string): boolean =>
     all.find((each) => each.id === id)?.needs.includes("command") === true;
@@ -84,7 +87,7 @@ export function withCommands(plan: Plan, drilled: Drilled): Plan {
     // Other drills take commands in parameters whose names end in "Command".
     steps.some((step) => needsCommand(registry.drills, step.drill) || Object.keys(step.with).some((name) => name.endsWith("Command")));
   if (!runsAny) return plan;
-  const { own, shellKubeconfig } = surroundingsOf(drilled, "(id of the run)");
+  const { own, shellKubeconfig } = resolveSurroundings(drilled, "(id of the run)");
   const inherits = [...checks.map(({ params }) => params), ...steps.map((step) => step.with)].some(
     (each) => each["inheritKubeconfig"] === true,
   );

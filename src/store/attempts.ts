@@ -2,12 +2,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { EXIT } from "../core/outcome.ts";
-import { type Attempt, filedUnder, subjectFields } from "../core/records/bucket-records.ts";
+import { type Attempt, historyName, subjectFields } from "../core/records/bucket-records.ts";
 import type { RunEvent } from "../core/records/event.ts";
 import { lastingTarget } from "../core/records/subject.ts";
 import { readSummary } from "../evidence/run-summary.ts";
 import { SUMS_FILE } from "../evidence/sums.ts";
-import { exercisesIn, readExercise } from "../journal/exercise-journal.ts";
+import { listExercises, readExercise } from "../journal/exercise-journal.ts";
 import { type LedgerEntry, readChain } from "../journal/ledger-chain.ts";
 import { groupBy } from "../util/group-by.ts";
 import { parseJson } from "../util/json.ts";
@@ -28,21 +28,21 @@ export interface FiledAttempt {
 const MAX_TEXT_LENGTH = 600;
 
 /** Until `isOver`, a run without reports counts as open, so that the next process to find it writes them. Times use this machine's clock. */
-export function attemptsIn(reportsDir: string, ledger: string, filing: Filing, isOver: boolean): readonly FiledAttempt[] {
+export function listAttempts(reportsDir: string, ledger: string, filing: Filing, isOver: boolean): readonly FiledAttempt[] {
   const common = { writer: filing.writer, ...(filing.round !== null && { round: filing.round }) };
   const entries = readChain(ledger).lines.map(({ entry }) => entry);
   const runs = [...groupBy(entries, ({ run }) => run).values()].flatMap((lines) => {
     const [first] = lines;
     if (first === undefined) return [];
     const attempt = { ...common, ...runAttempt(join(reportsDir, first.run), first, lines, isOver) };
-    return [{ cluster: filing.cluster ?? filedUnder(first.target), attempt }];
+    return [{ cluster: filing.cluster ?? historyName(first.target), attempt }];
   });
-  const exercises = exercisesIn(reportsDir).map((dir) => {
+  const exercises = listExercises(reportsDir).map((dir) => {
     const { events } = readExercise(dir);
     const { plan, digest } = events[0].data;
     const attempt = {
       ...common,
-      ...NOTHING_YET,
+      ...EMPTY_RESULT,
       run: basename(dir),
       playbook: plan.name,
       at: events[0].ts,
@@ -50,17 +50,17 @@ export function attemptsIn(reportsDir: string, ledger: string, filing: Filing, i
       hasFolder: true,
       exercise: digest,
     };
-    return { cluster: filing.cluster ?? filedUnder(`${plan.target.type}:${plan.target.name}`), attempt };
+    return { cluster: filing.cluster ?? historyName(`${plan.target.type}:${plan.target.name}`), attempt };
   });
   return [...runs, ...exercises];
 }
 
-const NOTHING_YET = { cadence: null, outcome: null, exitCode: null, hasResult: false, hasFolder: false, text: "" } as const;
+const EMPTY_RESULT = { cadence: null, outcome: null, exitCode: null, hasResult: false, hasFolder: false, text: "" } as const;
 
 function runAttempt(dir: string, first: LedgerEntry, lines: readonly LedgerEntry[], isOver: boolean) {
-  const [started] = eventsOf(dir, "run.started");
-  const [planned] = eventsOf(dir, "plan.resolved");
-  const [used] = eventsOf(dir, "approval.used");
+  const [started] = readEventsByType(dir, "run.started");
+  const [planned] = readEventsByType(dir, "plan.resolved");
+  const [used] = readEventsByType(dir, "approval.used");
   const isWritten = isOver || started === undefined || existsSync(join(dir, SUMS_FILE));
   const closed = isWritten ? lines.findLast(({ event }) => event === "closed") : undefined;
   const summary = closed === undefined || started === undefined ? null : readSummary(dir).summary;
@@ -100,12 +100,12 @@ function shortenMiddle(text: string): string {
 
 /** `recover --forget` closes a run without scanning for leftovers. */
 function isGivenUp(dir: string): boolean {
-  const [recovered, scanned] = [eventsOf(dir, "recover.started").at(-1), eventsOf(dir, "residue.scanned").at(-1)];
+  const [recovered, scanned] = [readEventsByType(dir, "recover.started").at(-1), readEventsByType(dir, "residue.scanned").at(-1)];
   return recovered !== undefined && recovered.seq > (scanned?.seq ?? 0);
 }
 
 /** Parses only the lines of that type, because this runs while a fault is active. */
-function eventsOf<Type extends RunEvent["type"]>(dir: string, type: Type): readonly Extract<RunEvent, { type: Type }>[] {
+function readEventsByType<Type extends RunEvent["type"]>(dir: string, type: Type): readonly Extract<RunEvent, { type: Type }>[] {
   const file = join(dir, "events.jsonl");
   const lines = existsSync(file) ? readFileSync(file, "utf8").split("\n").slice(0, -1) : [];
   return lines

@@ -7,7 +7,7 @@ import { mapAtOnce } from "../util/at-once.ts";
 import { isObject, parseJson } from "../util/json.ts";
 
 /** Kept low because several clusters are also read concurrently. */
-const AT_ONCE = 4;
+const MAX_CONCURRENT = 4;
 /** Cached because `overdue --listen` rereads the same bucket, and a run's start never changes. */
 const knownByBucket = new WeakMap<Bucket, Map<string, SubjectFields>>();
 
@@ -28,15 +28,15 @@ export async function withSubjects(bucket: Bucket, attempts: readonly Attempt[],
     unnamed.filter(({ round, hasResult }) => round !== undefined && hasResult).map((each) => [each.playbook, each]),
   );
   const wanted = [...unnamed.filter(({ round }) => round === undefined), ...newestOfFleet.values()].filter(({ run }) => !known.has(run));
-  await mapAtOnce(wanted, AT_ONCE, async ({ run }) => {
-    const record = await readBeginning(bucket, run, signal);
+  await mapAtOnce(wanted, MAX_CONCURRENT, async ({ run }) => {
+    const record = await readRunStart(bucket, run, signal);
     if (record !== null) known.set(run, subjectFields(record));
   });
   return attempts.map((attempt) => ({ ...known.get(attempt.run), ...attempt }));
 }
 
 /** A run that was killed has only its journal. */
-async function readBeginning(bucket: Bucket, run: string, signal: AbortSignal): Promise<Pick<RunRecord, "run" | "plan"> | null> {
+async function readRunStart(bucket: Bucket, run: string, signal: AbortSignal): Promise<Pick<RunRecord, "run" | "plan"> | null> {
   const read = async (name: string): Promise<string> => (await bucket.get(`${run}/${name}`, signal))?.body.toString("utf8") ?? "";
   const record = parseJson(await read("run.json"));
   const first = isObject(record) ? undefined : parseJson((await read("events.jsonl")).split("\n", 1)[0] ?? "");

@@ -15,7 +15,7 @@ import { makeFolder } from "../util/files/make-folder.ts";
 import { groupBy } from "../util/group-by.ts";
 import { parseJson } from "../util/json.ts";
 import { randomHex } from "../util/random.ts";
-import { attemptsIn, type FiledAttempt, type Filing } from "./attempts.ts";
+import { type FiledAttempt, type Filing, listAttempts } from "./attempts.ts";
 import { ledgerKey, pullFolders } from "./pull.ts";
 import { retryLostRaces } from "./races.ts";
 import { addAttempts } from "./records.ts";
@@ -86,18 +86,18 @@ export function openOutbox(home: string, bucket: Bucket, filing: Filing): Outbox
   };
   const put = async (key: string, body: Buffer, isEvidence: boolean, signal: AbortSignal): Promise<void> => {
     if (aside !== null || !key.endsWith(".jsonl")) await bucket.put(`${aside ?? ""}${key}`, body, { isEvidence }, signal);
-    else if (!(await putLonger(bucket, key, body, isEvidence, etags, signal))) throw new Diverged();
+    else if (!(await putLonger(bucket, key, body, isEvidence, etags, signal))) throw new DivergedError();
   };
   const send: Outbox["send"] = async (isOver, signal) => {
     // The ledger is read first and sent last, so everything that it and the records mention is already in the bucket.
     const ledger = readLedger();
-    const filed = attemptsIn(reportsDir, ledger.toString("utf8"), filing, isOver);
+    const filed = listAttempts(reportsDir, ledger.toString("utf8"), filing, isOver);
     try {
-      for (const { key, state, isSealed } of filesIn(reportsDir))
+      for (const { key, state, isSealed } of listReportFiles(reportsDir))
         await once(key, `${state} ${isSealed}`, () => put(key, readFileSync(join(reportsDir, key)), isSealed, signal));
       if (ledger.length > 0) await once("ledger", `${ledger.length}`, () => put(ledgerKey(writer), ledger, true, signal));
     } catch (error) {
-      if (!(error instanceof Diverged)) throw error;
+      if (!(error instanceof DivergedError)) throw error;
       aside = `conflicts/${writer}-${randomHex(3)}/`;
       sent.clear();
       return send(isOver, signal);
@@ -111,7 +111,7 @@ export function openOutbox(home: string, bucket: Bucket, filing: Filing): Outbox
   };
   return {
     reportsDir,
-    attempts: () => attemptsIn(reportsDir, readLedger().toString("utf8"), filing, true),
+    attempts: () => listAttempts(reportsDir, readLedger().toString("utf8"), filing, true),
     send,
     setAsideAt: () => (aside === null ? null : `${bucket.url}/${aside}`),
     [Symbol.dispose]: () => {
@@ -122,7 +122,7 @@ export function openOutbox(home: string, bucket: Bucket, filing: Filing): Outbox
   };
 }
 
-class Diverged extends Error {}
+class DivergedError extends Error {}
 
 /** Overwrites a journal or ledger only if the stored copy is a prefix of it. Returns false if they have diverged. */
 async function putLonger(
@@ -151,7 +151,7 @@ async function putLonger(
 }
 
 /** The files of each run and exercise, its journal first. */
-function filesIn(reportsDir: string): readonly { readonly key: string; readonly state: string; readonly isSealed: boolean }[] {
+function listReportFiles(reportsDir: string): readonly { readonly key: string; readonly state: string; readonly isSealed: boolean }[] {
   return readdirSync(reportsDir)
     .filter((name) => isFolder(join(reportsDir, name)))
     .flatMap((folder) => {

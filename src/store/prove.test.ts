@@ -22,14 +22,14 @@ afterEach(() => {
   server[Symbol.dispose]();
 });
 
-function ignoring(header: string): FakeBucket["trouble"] {
+function ignoreHeader(header: string): FakeBucket["trouble"] {
   return ({ headers }) => {
     Reflect.deleteProperty(headers, header);
     return null;
   };
 }
 
-function wantingBareEtags({ headers }: IncomingMessage): ReturnType<FakeBucket["trouble"]> {
+function requireBareEtags({ headers }: IncomingMessage): ReturnType<FakeBucket["trouble"]> {
   if (headers["if-match"]?.startsWith('"')) return [412, "PreconditionFailed"];
   if (headers["if-match"] !== undefined) headers["if-match"] = `"${headers["if-match"]}"`;
   return null;
@@ -37,9 +37,9 @@ function wantingBareEtags({ headers }: IncomingMessage): ReturnType<FakeBucket["
 
 test.each<[string, FakeBucket["trouble"], boolean]>([
   ["follows Amazon", () => null, false],
-  ["wants ETags without quotes", wantingBareEtags, false],
-  ["ignores If-Match", ignoring("if-match"), true],
-  ["ignores If-None-Match", ignoring("if-none-match"), true],
+  ["wants ETags without quotes", requireBareEtags, false],
+  ["ignores If-Match", ignoreHeader("if-match"), true],
+  ["ignores If-None-Match", ignoreHeader("if-none-match"), true],
   ["has no If-Match", ({ headers }) => ("if-match" in headers ? [501, "NotImplemented"] : null), true],
 ])("on a server that %s, a current update succeeds and an outdated one fails", async (_habit, trouble, warns) => {
   server.trouble = trouble;
@@ -52,7 +52,7 @@ test.each<[string, FakeBucket["trouble"], boolean]>([
 });
 
 test("the server's ETag format is learned even without the bucket check", async () => {
-  server.trouble = wantingBareEtags;
+  server.trouble = requireBareEtags;
   for (const day of ["2026-12-14", "2026-12-21"]) await addAttempts(bucket, "shop", [attempt(day, "passed")], signal);
   expect(await readAttempts(bucket, "shop", signal)).toHaveLength(2);
 });

@@ -1,7 +1,7 @@
 // Verifies before any fault that a bucket supports what journals and records need: create, update by ETag, read back, and list.
 
 import type { Bucket } from "../clients/s3/bucket.ts";
-import { errorOf, type FiredrillError } from "../core/errors.ts";
+import { createError, type FiredrillError } from "../core/errors.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { randomHex } from "../util/random.ts";
@@ -28,7 +28,7 @@ async function findProblem(bucket: Bucket, key: string, signal: AbortSignal): Pr
     return (await bucket.put(key, body, { replaces }, signal)) === null ? null : body;
   };
   const problem = (what: Message): FiredrillError =>
-    errorOf("BUCKET_UNREACHABLE", what, say`check that AWS_ENDPOINT_URL is the S3 server itself, not a cache or a sign-in page`);
+    createError("BUCKET_UNREACHABLE", what, say`check that AWS_ENDPOINT_URL is the S3 server itself, not a cache or a sign-in page`);
   const address = `${bucket.url}/${key}`;
   const versions = [await bucket.get(key, signal)];
   while (versions.length < 3) {

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Bucket } from "../clients/s3/bucket.ts";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import type { Attempt } from "../core/records/bucket-records.ts";
 import { mergeLedgers } from "../evidence/ledger/merge.ts";
 import { isRetirementFile, RETIREMENT_PREFIX } from "../evidence/retirements.ts";
@@ -12,10 +12,10 @@ import { say } from "../text/say.ts";
 import { mapAtOnce } from "../util/at-once.ts";
 import { sha256 } from "../util/digest.ts";
 import { makeFolder } from "../util/files/make-folder.ts";
-import { AT_ONCE, readAttempts, recordNames } from "./records.ts";
+import { MAX_CONCURRENT, readAttempts, recordNames } from "./records.ts";
 
 /** Without `clusters`, `runs` and `period`, everything is pulled. */
-export interface Wanted {
+export interface PullFilter {
   readonly clusters?: readonly string[] | undefined;
   /** Run ids, or their suffixes. */
   readonly runs?: readonly string[] | undefined;
@@ -25,7 +25,7 @@ export interface Wanted {
 }
 
 /** ETag and digest of each file when it was copied. */
-export type Pulled = ReadonlyMap<string, { readonly etag: string; readonly digest: string }>;
+export type PulledFiles = ReadonlyMap<string, { readonly etag: string; readonly digest: string }>;
 
 const SAFE_NAME = /^\w[\w.-]*$/;
 const RUN_FOLDER = /^\d{8}T\d{6}Z-[\w-]+(?=\/$)/;
@@ -36,9 +36,9 @@ export function ledgerKey(writer: string): string {
 }
 
 /** Each run is pulled with all others from its writer, and so with its exercise. The ledgers are merged. */
-export async function pullReports(bucket: Bucket, dir: string, wanted: Wanted, signal: AbortSignal): Promise<Pulled> {
+export async function pullReports(bucket: Bucket, dir: string, wanted: PullFilter, signal: AbortSignal): Promise<PulledFiles> {
   const { folders, writers } = await choose(bucket, wanted, signal);
-  const ledgers = await mapAtOnce(writers, AT_ONCE, async (writer) => ({
+  const ledgers = await mapAtOnce(writers, MAX_CONCURRENT, async (writer) => ({
     name: `${bucket.url}/${ledgerKey(writer)}`,
     text: (await bucket.get(ledgerKey(writer), signal))?.body.toString("utf8") ?? "",
   }));
@@ -54,7 +54,7 @@ export async function retirementKeys(bucket: Bucket, signal: AbortSignal): Promi
 
 async function choose(
   bucket: Bucket,
-  { clusters, runs, period }: Wanted,
+  { clusters, runs, period }: PullFilter,
   signal: AbortSignal,
 ): Promise<{ readonly folders: readonly string[]; readonly writers: readonly string[] }> {
   // A full audit doesn't rely on the records, which are only derived data.
@@ -64,23 +64,23 @@ async function choose(
     return { folders: (await bucket.list("", signal)).flatMap((name) => RUN_FOLDER.exec(name)?.[0] ?? []), writers: await allWriters() };
   const isWanted = ({ run, at }: Attempt): boolean =>
     (runs?.some((name) => run === name || run.endsWith(`-${name}`)) ?? true) &&
-    (period === undefined || isWithin(period, startOf(run, at)));
+    (period === undefined || isWithin(period, runStartDate(run, at)));
   const names = clusters ?? (await recordNames(bucket, "clusters", signal));
-  const found = await mapAtOnce(names, AT_ONCE, async (name) => {
+  const found = await mapAtOnce(names, MAX_CONCURRENT, async (name) => {
     const attempts = await readAttempts(bucket, name, signal);
     const chosen = new Set(attempts.filter(isWanted).map(({ writer }) => writer));
     const folders = attempts.filter(({ writer, hasFolder }) => hasFolder && chosen.has(writer)).map(({ run }) => run);
     return { folders, writers: runs === undefined ? attempts.map(({ writer }) => writer) : [...chosen] };
   });
-  const isWhole = clusters === undefined && runs === undefined;
+  const isUnfiltered = clusters === undefined && runs === undefined;
   return {
     folders: found.flatMap(({ folders }) => folders),
-    writers: isWhole ? await allWriters() : [...new Set(found.flatMap(({ writers }) => writers))],
+    writers: isUnfiltered ? await allWriters() : [...new Set(found.flatMap(({ writers }) => writers))],
   };
 }
 
 /** Uses the runner's clock, as packs do. */
-function startOf(run: string, otherwise: string): string {
+function runStartDate(run: string, otherwise: string): string {
   const [, year, month, day] = /^(\d{4})(\d\d)(\d\d)T/.exec(run) ?? [];
   return day === undefined ? otherwise : `${year}-${month}-${day}T12:00:00Z`;
 }
@@ -91,8 +91,8 @@ export async function pullFolders(
   folders: readonly string[],
   summariesOnly: boolean,
   signal: AbortSignal,
-): Promise<Pulled> {
-  const keys = await mapAtOnce(folders, AT_ONCE, async (folder) => {
+): Promise<PulledFiles> {
+  const keys = await mapAtOnce(folders, MAX_CONCURRENT, async (folder) => {
     const names = (await bucket.list(`${folder}/`, signal)).filter((name) => SAFE_NAME.test(name));
     const isSummed = summariesOnly && names.includes("SHA256SUMS");
     return names.filter((name) => !isSummed || SUMMARY_FILE.test(name)).map((name) => `${folder}/${name}`);
@@ -100,8 +100,8 @@ export async function pullFolders(
   return pullFiles(bucket, dir, keys.flat(), signal);
 }
 
-async function pullFiles(bucket: Bucket, dir: string, keys: readonly string[], signal: AbortSignal): Promise<Pulled> {
-  const pulled = await mapAtOnce(keys, AT_ONCE, async (key) => {
+async function pullFiles(bucket: Bucket, dir: string, keys: readonly string[], signal: AbortSignal): Promise<PulledFiles> {
+  const pulled = await mapAtOnce(keys, MAX_CONCURRENT, async (key) => {
     const stored = await bucket.get(key, signal);
     if (stored === null) return [];
     makeFolder(dirname(join(dir, key)), 0o700);
@@ -115,7 +115,7 @@ async function pullFiles(bucket: Bucket, dir: string, keys: readonly string[], s
 export async function pushChanges(
   bucket: Bucket,
   dir: string,
-  pulled: Pulled,
+  pulled: PulledFiles,
   rename: (page: string) => string,
   signal: AbortSignal,
 ): Promise<void> {
@@ -126,7 +126,7 @@ export async function pushChanges(
       if (before?.digest === sha256(body)) continue;
       if (!entry.isDirectory()) await bucket.put(rename(key), body, {}, signal);
       else if ((await bucket.put(key, body, { replaces: before?.etag ?? null, isEvidence: true }, signal)) === null)
-        throw errorOf("LOCKED", say`somebody else has just changed "${`${bucket.url}/${key}`}"`, say`run the command again`);
+        throw createError("LOCKED", say`somebody else has just changed "${`${bucket.url}/${key}`}"`, say`run the command again`);
     }
   }
 }

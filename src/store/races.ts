@@ -1,7 +1,7 @@
 // Retries a conditional write that lost to another writer.
 
 import type { Bucket } from "../clients/s3/bucket.ts";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 
@@ -16,5 +16,5 @@ export async function retryLostRaces<T>(bucket: Bucket, key: string, attempt: ()
     if (result !== null) return result;
     await sleep(MIN_PAUSE_MS + Math.random() * JITTER_MS, signal);
   }
-  throw errorOf("BUCKET_UNREACHABLE", say`others keep changing "${`${bucket.url}/${key}`}"`, say`try again later`);
+  throw createError("BUCKET_UNREACHABLE", say`others keep changing "${`${bucket.url}/${key}`}"`, say`try again later`);
 }

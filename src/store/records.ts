@@ -2,7 +2,7 @@
 import type { z } from "zod";
 import type { Bucket } from "../clients/s3/bucket.ts";
 import type { StoredObject } from "../clients/s3/conditions.ts";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import {
   type Attempt,
   clusterRecordShape,
@@ -16,7 +16,7 @@ import { isObject, parseJson } from "../util/json.ts";
 import { retryLostRaces } from "./races.ts";
 
 /** Concurrent requests; enough to hide a bucket's latency. */
-export const AT_ONCE = 32;
+export const MAX_CONCURRENT = 32;
 
 export async function recordNames(bucket: Bucket, kind: "clusters" | "fleets", signal: AbortSignal): Promise<readonly string[]> {
   return (await bucket.list(`${kind}/`, signal)).flatMap((name) => /^([a-z0-9-]+)\.json$/.exec(name)?.[1] ?? []);
@@ -68,10 +68,10 @@ function parseRecord<T>(bucket: Bucket, key: string, stored: StoredObject | null
   if (stored === null) return null;
   const [value, name] = [parseJson(stored.body.toString("utf8")), `${bucket.url}/${key}`];
   if (isObject(value) && Number(value["format"]) > RECORDS_FORMAT)
-    throw errorOf("RECORDS_TOO_NEW", say`"${name}" was written by a newer Firedrill`, say`upgrade this one, or its image`);
+    throw createError("RECORDS_TOO_NEW", say`"${name}" was written by a newer Firedrill`, say`upgrade this one, or its image`);
   const parsed = shape.safeParse(value);
   if (parsed.success) return parsed.data;
-  throw errorOf(
+  throw createError(
     "JOURNAL_DAMAGED",
     say`"${name}" is damaged`,
     say`restore an earlier version of it, or delete it to start its history over`,

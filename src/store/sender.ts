@@ -1,10 +1,10 @@
 // Keeps a bucket up to date while drills run. A failing bucket delays a fault by seconds at most, and never ends a run.
-import { errorWhat } from "../core/errors.ts";
+import { errorSummary } from "../core/errors.ts";
 import type { RunEvent } from "../core/records/event.ts";
 import type { OffsiteCopy } from "../runner/offsite.ts";
 import { say, type Text } from "../text/say.ts";
 import { deadline, every, sleep } from "../util/clock.ts";
-import { serial } from "../util/serial.ts";
+import { serialQueue } from "../util/serial.ts";
 import type { Outbox } from "./outbox.ts";
 
 export interface Sender extends OffsiteCopy, Disposable {
@@ -16,17 +16,17 @@ export interface Sender extends OffsiteCopy, Disposable {
 const DECISIVE: ReadonlySet<RunEvent["type"]> = new Set(["run.started", "step.injected", "step.settled", "step.reopened", "step.undone"]);
 /** At most this much measurement is lost if the runner dies. */
 const EVERY_MS = 30_000;
-const AGAIN_MS = 5_000;
+const RETRY_MS = 5_000;
 
 export function startSender(outbox: Outbox): Sender {
-  const inTurn = serial();
+  const inTurn = serialQueue();
   const ended = new AbortController();
   let queued: Promise<Text | null> | null = null;
   /** Callers share a send that is still queued. */
   const sendSoon = (): Promise<Text | null> =>
     (queued ??= inTurn(() => {
       queued = null;
-      return outbox.send(false, ended.signal).then(() => null, errorWhat);
+      return outbox.send(false, ended.signal).then(() => null, errorSummary);
     }));
   const ticking = every(EVERY_MS, () => void sendSoon());
   const stop = (): void => {
@@ -37,7 +37,7 @@ export function startSender(outbox: Outbox): Sender {
     saw: ({ type }) => void (DECISIVE.has(type) && sendSoon()),
     secure: async (withinMs, signal) => {
       using limit = deadline(say`an answer of the bucket`, withinMs, signal);
-      return await Promise.race([sendSoon(), sleep(2 * withinMs, limit.signal).then(() => null, errorWhat)]);
+      return await Promise.race([sendSoon(), sleep(2 * withinMs, limit.signal).then(() => null, errorSummary)]);
     },
     finish: (withinMs) => {
       stop();
@@ -56,9 +56,9 @@ async function sendRest(outbox: Outbox, withinMs: number): Promise<Text | null> 
       await outbox.send(true, limit.signal);
       return null;
     } catch (error) {
-      if (why === null || !limit.expired()) why = errorWhat(error);
+      if (why === null || !limit.expired()) why = errorSummary(error);
     }
-    await sleep(AGAIN_MS, limit.signal).catch(() => undefined);
+    await sleep(RETRY_MS, limit.signal).catch(() => undefined);
   }
   return why;
 }

@@ -14,15 +14,17 @@ import { mapAtOnce } from "../util/at-once.ts";
 import { formatDuration } from "../util/duration.ts";
 import { withSubjects } from "./earlier-subjects.ts";
 import { retirementKeys } from "./pull.ts";
-import { AT_ONCE, readAttempts, readFleetRecord, recordNames } from "./records.ts";
+import { MAX_CONCURRENT, readAttempts, readFleetRecord, recordNames } from "./records.ts";
 
 const DAY_MS = 86_400_000;
 
 export const OWN_LIMITS: Limits = { withinMs: null, backupWithinMs: null };
 
 /** Uses the bucket's clock, as its records do. `only` restricts it to one cluster. */
-export async function readStanding(bucket: Bucket, limits: Limits, signal: AbortSignal, only?: string): Promise<FleetStatus> {
-  const fleets = await mapAtOnce(await recordNames(bucket, "fleets", signal), AT_ONCE, (name) => readFleetRecord(bucket, name, signal));
+export async function readFleetStatus(bucket: Bucket, limits: Limits, signal: AbortSignal, only?: string): Promise<FleetStatus> {
+  const fleets = await mapAtOnce(await recordNames(bucket, "fleets", signal), MAX_CONCURRENT, (name) =>
+    readFleetRecord(bucket, name, signal),
+  );
   const expected = new Map<string, Expected>();
   const retired = new Set(fleets.flatMap((fleet) => fleet?.retired ?? []));
   for (const { clusters, withinMs, backupWithinMs, roundMs } of fleets.filter((fleet) => fleet !== null)) {
@@ -38,7 +40,7 @@ export async function readStanding(bucket: Bucket, limits: Limits, signal: Abort
   const nowMs = bucket.now().getTime();
   const retirements = await readRetirements(bucket, signal);
   const names = only === undefined ? [...new Set([...expected.keys(), ...recorded])].toSorted() : [only];
-  const clusters = await mapAtOnce(names, AT_ONCE, async (name) => {
+  const clusters = await mapAtOnce(names, MAX_CONCURRENT, async (name) => {
     try {
       const attempts = await withSubjects(bucket, await readAttempts(bucket, name, signal), signal);
       return clusterStatus(name, attempts, expected.get(name) ?? null, limits, nowMs, retirements);
@@ -51,13 +53,13 @@ export async function readStanding(bucket: Bucket, limits: Limits, signal: Abort
 }
 
 async function readRetirements(bucket: Bucket, signal: AbortSignal): Promise<readonly Retirement[]> {
-  const stored = await mapAtOnce(await retirementKeys(bucket, signal), AT_ONCE, (key) => bucket.get(key, signal));
+  const stored = await mapAtOnce(await retirementKeys(bucket, signal), MAX_CONCURRENT, (key) => bucket.get(key, signal));
   return stored.flatMap((each) => parseRetirement(each?.body.toString("utf8") ?? "") ?? []);
 }
 
 /** The schedule that a cluster's page needs to match the fleet's. */
 export async function readClusterSchedule(bucket: Bucket, name: string, signal: AbortSignal): Promise<ClusterSchedule> {
-  const { clusters, nowMs } = await readStanding(bucket, OWN_LIMITS, signal, name);
+  const { clusters, nowMs } = await readFleetStatus(bucket, OWN_LIMITS, signal, name);
   const schedules = (clusters[0]?.playbooks ?? []).map(({ playbook, recent, dueMs, withinMs }) => {
     const cadence = withinMs === null ? (recent.findLast((each) => each.cadence !== null)?.cadence ?? null) : describeInterval(withinMs);
     return { playbook, runs: recent.map(({ run }) => run), dueMs, cadence: dueMs === null ? null : cadence };
@@ -70,12 +72,12 @@ function describeInterval(ms: number): string {
 }
 
 /** Writes index.html and index.json, plus a translated page if needed. Returns the address of the page to read. */
-export async function writeFleetPage(bucket: Bucket, standing: FleetStatus, language: Language, signal: AbortSignal): Promise<string> {
+export async function writeFleetPage(bucket: Bucket, status: FleetStatus, language: Language, signal: AbortSignal): Promise<string> {
   const pages = new Set((await bucket.list("cluster-", signal)).map((rest) => `cluster-${rest}`));
-  const withPage = new Set(standing.clusters.map(({ name }) => name).filter((name) => pages.has(clusterPage(name))));
+  const withPage = new Set(status.clusters.map(({ name }) => name).filter((name) => pages.has(clusterPage(name))));
   const name = language.lang === "en" ? "index.html" : `index.${language.lang}.html`;
-  await bucket.put("index.json", Buffer.from(fleetJson(standing)), {}, signal);
-  await bucket.put("index.html", Buffer.from(renderFleet(standing, withPage, ENGLISH)), {}, signal);
-  if (language.lang !== "en") await bucket.put(name, Buffer.from(renderFleet(standing, withPage, language)), {}, signal);
+  await bucket.put("index.json", Buffer.from(fleetJson(status)), {}, signal);
+  await bucket.put("index.html", Buffer.from(renderFleet(status, withPage, ENGLISH)), {}, signal);
+  if (language.lang !== "en") await bucket.put(name, Buffer.from(renderFleet(status, withPage, language)), {}, signal);
   return `${bucket.url}/${name}`;
 }

@@ -3,7 +3,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { etcdctlTls } from "../core/etcd/etcdctl.ts";
 import type { Surroundings } from "../core/target/surroundings.ts";
 import type { Connection } from "../core/target/target.ts";
@@ -33,13 +33,13 @@ type Variables = Readonly<Record<string, string>>;
  * the surrounding cluster.
  */
 const OTHER_CLUSTERS: readonly string[] = [
-  ...named("KUBERNETES", ["MASTER", "SERVICE_HOST", "SERVICE_PORT"]),
-  ...named("HELM", ["KUBEAPISERVER", "KUBEASGROUPS", "KUBEASUSER", "KUBECAFILE", "KUBECONTEXT", "KUBETOKEN"]),
-  ...named("KUBE", ["CONFIG_PATH", "CONFIG_PATHS", "CTX", "CTX_AUTH_INFO", "CTX_CLUSTER", "HOST", "TOKEN", "USER", "PASSWORD"]),
-  ...named("K8S_AUTH", ["API_KEY", "CONTEXT", "HOST", "KUBECONFIG", "PASSWORD", "USERNAME"]),
+  ...withPrefix("KUBERNETES", ["MASTER", "SERVICE_HOST", "SERVICE_PORT"]),
+  ...withPrefix("HELM", ["KUBEAPISERVER", "KUBEASGROUPS", "KUBEASUSER", "KUBECAFILE", "KUBECONTEXT", "KUBETOKEN"]),
+  ...withPrefix("KUBE", ["CONFIG_PATH", "CONFIG_PATHS", "CTX", "CTX_AUTH_INFO", "CTX_CLUSTER", "HOST", "TOKEN", "USER", "PASSWORD"]),
+  ...withPrefix("K8S_AUTH", ["API_KEY", "CONTEXT", "HOST", "KUBECONFIG", "PASSWORD", "USERNAME"]),
 ];
 
-function named(prefix: string, names: readonly string[]): readonly string[] {
+function withPrefix(prefix: string, names: readonly string[]): readonly string[] {
   return names.map((name) => `${prefix}_${name}`);
 }
 
@@ -56,15 +56,15 @@ export function commandPlace(surroundings: Surroundings | undefined, argv: reado
     ...etcdVariables(argv, surroundings.folder, access.connection()),
   };
   const own = surroundings.kubeconfig === null;
-  const taken = Object.fromEntries((own ? OTHER_CLUSTERS : []).map((name) => [name, undefined]));
+  const unset = Object.fromEntries((own ? OTHER_CLUSTERS : []).map((name) => [name, undefined]));
   // If the folder is gone, use an empty one. An undo that needs no playbook file still works, and one that does can't pick up an unrelated file.
-  const there = existsSync(surroundings.folder);
-  const folder = there ? surroundings.folder : mkdtempSync(join(tmpdir(), "firedrill-command-"));
+  const exists = existsSync(surroundings.folder);
+  const folder = exists ? surroundings.folder : mkdtempSync(join(tmpdir(), "firedrill-command-"));
   return {
-    options: { cwd: folder, env: { ...etcdToolEnv(), ...taken, ...variables }, pathFirst: surroundings.path },
+    options: { cwd: folder, env: { ...etcdToolEnv(), ...unset, ...variables }, pathFirst: surroundings.path },
     shown: { folder, variables },
     [Symbol.dispose]: () => {
-      if (!there) rmSync(folder, { recursive: true, force: true });
+      if (!exists) rmSync(folder, { recursive: true, force: true });
     },
   };
 }
@@ -73,17 +73,17 @@ export function commandPlace(surroundings: Surroundings | undefined, argv: reado
 export function surroundedArgv(surroundings: Surroundings, argv: readonly string[], access: CommandAccess): readonly string[] {
   using place = commandPlace(surroundings, argv, access);
   const changes = Object.entries(place?.options.env ?? {});
-  const taken = changes.flatMap(([name, value]) => (value === undefined ? ["-u", name] : []));
+  const unset = changes.flatMap(([name, value]) => (value === undefined ? ["-u", name] : []));
   const set = changes.flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${value}`]));
   const inFolder = ["sh", "-c", 'cd "$1" && shift && exec "$@"', "sh", surroundings.folder];
-  return ["env", ...taken, `PATH=${surroundings.path}`, ...set, ...inFolder, ...argv];
+  return ["env", ...unset, `PATH=${surroundings.path}`, ...set, ...inFolder, ...argv];
 }
 
 function kubeVariables({ kubeconfig }: Surroundings, { connection, dir }: CommandAccess): Variables {
   if (kubeconfig === "") return {};
   if (kubeconfig !== null) {
     if (kubeconfig.split(delimiter).some((file) => existsSync(file))) return { KUBECONFIG: kubeconfig };
-    throw errorOf(
+    throw createError(
       "KUBECONFIG_INVALID",
       say`the kubeconfig "${kubeconfig}" of the shell that started this run is gone`,
       say`put it back, or run firedrill recover on the machine where the run was started`,

@@ -2,7 +2,7 @@
 // default, and has the same name on every target.
 import { formatDuration, parseDuration } from "../util/duration.ts";
 import { formatSize } from "../util/size.ts";
-import { flagOf } from "./flag-of.ts";
+import { flagValue } from "./flag-of.ts";
 
 /** Values with their units, by setting name. */
 export type Constants = Readonly<Record<string, string>>;
@@ -19,16 +19,16 @@ const TOLERATION_S = "300";
 
 /** The settings of a member with this version and these arguments. */
 export function etcdConstants(args: readonly string[], version: string): Constants {
-  const heartbeatMs = Number(flagOf(args, "heartbeat-interval") ?? ETCD["heartbeat-interval"]);
-  const electionMs = Number(flagOf(args, "election-timeout") ?? ETCD["election-timeout"]);
-  const quotaBytes = Number(flagOf(args, "quota-backend-bytes") ?? ETCD["quota-backend-bytes"]);
+  const heartbeatMs = Number(flagValue(args, "heartbeat-interval") ?? ETCD["heartbeat-interval"]);
+  const electionMs = Number(flagValue(args, "election-timeout") ?? ETCD["election-timeout"]);
+  const quotaBytes = Number(flagValue(args, "quota-backend-bytes") ?? ETCD["quota-backend-bytes"]);
   return {
     "etcd heartbeat interval": `${heartbeatMs} ms`,
     "etcd election timeout": `${electionMs} ms (each member waits 1 to 2 times that)`,
     // server/config: ReqTimeout is 5 s for queue, disk and network, and two elections.
     "etcd request timeout": `${5000 + 2 * electionMs} ms`,
     "etcd backend quota": quotaBytes > 0 ? formatSize(quotaBytes) : `${formatSize(DEFAULT_QUOTA_BYTES)} (default)`,
-    "etcd snapshot count": flagOf(args, "snapshot-count") ?? `${defaultSnapshotCount(version)} (default)`,
+    "etcd snapshot count": flagValue(args, "snapshot-count") ?? `${defaultSnapshotCount(version)} (default)`,
   };
 }
 
@@ -44,12 +44,12 @@ export function controlPlaneConstants(plane: {
   const { version, apiServer, controllerManager } = plane;
   return {
     "API server binding": plane.mostEtcd > 1 ? "each to every etcd member" : "each to its own etcd member",
-    ...electionOf("controller manager", controllerManager),
-    ...electionOf("scheduler", plane.scheduler),
-    "node monitor period": duration(flagOf(controllerManager, "node-monitor-period"), MONITOR_PERIOD),
-    "node monitor grace period": duration(flagOf(controllerManager, "node-monitor-grace-period"), defaultGrace(version)),
-    "default not-ready toleration": `${flagOf(apiServer, "default-not-ready-toleration-seconds") ?? TOLERATION_S} s`,
-    "default unreachable toleration": `${flagOf(apiServer, "default-unreachable-toleration-seconds") ?? TOLERATION_S} s`,
+    ...electionConstants("controller manager", controllerManager),
+    ...electionConstants("scheduler", plane.scheduler),
+    "node monitor period": duration(flagValue(controllerManager, "node-monitor-period"), MONITOR_PERIOD),
+    "node monitor grace period": duration(flagValue(controllerManager, "node-monitor-grace-period"), defaultGrace(version)),
+    "default not-ready toleration": `${flagValue(apiServer, "default-not-ready-toleration-seconds") ?? TOLERATION_S} s`,
+    "default unreachable toleration": `${flagValue(apiServer, "default-unreachable-toleration-seconds") ?? TOLERATION_S} s`,
   };
 }
 
@@ -66,11 +66,11 @@ function defaultSnapshotCount(version: string): number {
   return major > 3 || minor >= 6 ? 10_000 : 100_000;
 }
 
-function electionOf(what: string, args: readonly string[]): Constants {
+function electionConstants(what: string, args: readonly string[]): Constants {
   return Object.fromEntries(
     Object.entries(ELECTION).map(([flag, fallback]) => [
       `${what} ${flag.replace("leader-elect-", "").replaceAll("-", " ")}`,
-      duration(flagOf(args, flag), fallback),
+      duration(flagValue(args, flag), fallback),
     ]),
   );
 }

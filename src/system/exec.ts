@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { access, constants, writeFile } from "node:fs/promises";
 import { delimiter } from "node:path";
 import type { Readable, Writable } from "node:stream";
-import { errorOf, FiredrillError, ProgramFailedError } from "../core/errors.ts";
+import { createError, FiredrillError, ProgramFailedError } from "../core/errors.ts";
 import { type Message, say, type Text } from "../text/say.ts";
 import { redact, redactOutput } from "../util/redact.ts";
 import { tiedArgv } from "./tied-process.ts";
@@ -100,12 +100,12 @@ export async function runTool(file: string, args: readonly string[], options: To
   const argv = options.shownAs ?? [file, ...args];
   const stderrTail = outputTail(options.buffer === false ? lastLines.trimEnd() : text(result.stderr));
   if (result.timedOut) {
-    throw errorOf(
+    throw createError(
       "TIMED_OUT",
-      withLastLines(say`"${shown(argv)}" took longer than ${`${options.timeoutMs} ms`} and was ended`, stderrTail),
+      withLastLines(say`"${abbreviateArgv(argv)}" took longer than ${`${options.timeoutMs} ms`} and was ended`, stderrTail),
     );
   }
-  if (result.exitCode === undefined && result.signal === undefined) throw notStarted(file, options, result.code, result.cause);
+  if (result.exitCode === undefined && result.signal === undefined) throw startError(file, options, result.code, result.cause);
   const exitCode = result.exitCode ?? -1;
   const ended: ToolResult = { argv, exitCode, stdout: text(result.stdout), stderrTail, tookMs: Math.round(result.durationMs) };
   if (result.failed && options.allowFailure !== true) throw toolFailure(ended, result.signal);
@@ -117,7 +117,7 @@ export async function runTool(file: string, args: readonly string[], options: To
 
 export function toolFailure({ argv, exitCode, stderrTail }: ToolResult, killedBy?: string): FiredrillError {
   const how: Text = killedBy ?? say`exit code ${`${exitCode}`}`;
-  const failed = withLastLines(say`"${shown(argv)}" ended with ${how}`, stderrTail);
+  const failed = withLastLines(say`"${abbreviateArgv(argv)}" ended with ${how}`, stderrTail);
   return new ProgramFailedError(
     killedBy === undefined ? exitCode : null,
     failed,
@@ -126,7 +126,7 @@ export function toolFailure({ argv, exitCode, stderrTail }: ToolResult, killedBy
 }
 
 export function missingProgram(file: string, cause?: unknown): FiredrillError {
-  return errorOf("TOOL_MISSING", say`there is no program "${file}" on this machine`, say`install it, or put it on PATH`, cause);
+  return createError("TOOL_MISSING", say`there is no program "${file}" on this machine`, say`install it, or put it on PATH`, cause);
 }
 
 /** The tail of a program's output, safe for a journal. Redacts before truncating, or half a key could survive. */
@@ -143,7 +143,7 @@ export async function startTool(file: string, args: readonly string[]): Promise<
   const ended = (async () => {
     const result = await child;
     const started = result.exitCode !== undefined || result.signal !== undefined;
-    return { exitCode: result.exitCode ?? -1, error: started ? null : notStarted(file, { timeoutMs: 0 }, result.code, result.cause) };
+    return { exitCode: result.exitCode ?? -1, error: started ? null : startError(file, { timeoutMs: 0 }, result.code, result.cause) };
   })();
   return { stdin: child.stdin, stdout: child.stdout, stderr: child.stderr, ended, kill: () => child.kill("SIGKILL") };
 }
@@ -166,11 +166,11 @@ type Transform = (line: unknown) => Generator;
 
 function streams({ onLine, input, inputFile, outputFile, buffer = true, tied }: ToolOptions, keepLast: (line: string) => void) {
   const tee = (...listeners: readonly (((line: string) => void) | undefined)[]): readonly Transform[] => {
-    function* tell(line: unknown): Generator {
+    function* notify(line: unknown): Generator {
       for (const listener of listeners) listener?.(String(line));
       yield line;
     }
-    return listeners.some((listener) => listener !== undefined) ? [tell] : [];
+    return listeners.some((listener) => listener !== undefined) ? [notify] : [];
   };
   const stdin = input === undefined && inputFile === undefined ? ("ignore" as const) : ("pipe" as const);
   const stdout = outputFile === undefined ? ["pipe" as const, ...tee(onLine)] : { file: outputFile };
@@ -187,18 +187,18 @@ function text(output: unknown): string {
   return typeof output === "string" ? output : "";
 }
 
-function shown(argv: readonly string[]): string {
+function abbreviateArgv(argv: readonly string[]): string {
   const text = printArgv(argv);
   return text.length > 600 ? `${text.slice(0, 600)}…` : text;
 }
 
-function notStarted(file: string, options: ToolOptions, code: string | undefined, cause: unknown): FiredrillError {
+function startError(file: string, options: ToolOptions, code: string | undefined, cause: unknown): FiredrillError {
   if (options.cwd !== undefined && !existsSync(options.cwd)) {
-    return errorOf("DATA_DIR_UNUSABLE", say`cannot run "${file}" in "${options.cwd}": there is no such folder`, undefined, cause);
+    return createError("DATA_DIR_UNUSABLE", say`cannot run "${file}" in "${options.cwd}": there is no such folder`, undefined, cause);
   }
   if (code === "ENOENT") return missingProgram(file, cause);
   const why: Text = code === "EACCES" ? say`it is not executable` : (code ?? say`the system refused`);
-  return errorOf("TOOL_FAILED", say`"${file}" could not be started: ${why}`, say`check the file's mode and format`, cause);
+  return createError("TOOL_FAILED", say`"${file}" could not be started: ${why}`, say`check the file's mode and format`, cause);
 }
 
 function withLastLines(what: Message, stderr: string): Message {

@@ -1,5 +1,5 @@
 /** The value of `--name=value` or `--name value`, or undefined. The last one wins, as in the programs themselves. */
-export function flagOf(args: readonly string[], name: string): string | undefined {
+export function flagValue(args: readonly string[], name: string): string | undefined {
   let value: string | undefined;
   for (const [index, arg] of args.entries()) {
     const [flag, inline] = [arg.replace(/=.*$/s, ""), arg.includes("=") ? arg.slice(arg.indexOf("=") + 1) : undefined];

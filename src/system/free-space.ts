@@ -1,5 +1,5 @@
 import { statfs } from "node:fs/promises";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { formatSize } from "../util/size.ts";
 
@@ -9,5 +9,5 @@ export async function requireSpace(folder: string, neededBytes: number): Promise
   const freeBytes = fs.bavail * fs.bsize;
   if (freeBytes >= neededBytes) return;
   const noSpace = say`"${folder}" has ${formatSize(freeBytes)} free and ${formatSize(neededBytes)} are needed`;
-  throw errorOf("DATA_DIR_UNUSABLE", noSpace, say`free some space on that file system, or use a home folder on another one`);
+  throw createError("DATA_DIR_UNUSABLE", noSpace, say`free some space on that file system, or use a home folder on another one`);
 }

@@ -2,18 +2,19 @@
 
 import { Agent, type AgentOptions } from "node:https";
 import { BlockList, isIP, isIPv6 } from "node:net";
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import { type Message, say } from "../text/say.ts";
 import { proxyVariables } from "./tool-env.ts";
 
 const KINDS: ReadonlySet<string> = new Set(["http:", "https:", "socks5:", "socks5h:"]);
 
 /** `configured` is the kubeconfig's setting (see Kubeconfig.proxy). Returns null for a direct connection. */
-export function proxyFor(url: URL, said: string | null, variables: ReturnType<typeof proxyVariables> = proxyVariables()): URL | null {
-  if (said === "none") return null;
-  if (said !== null) return parseProxy(said, say`correct proxy-url in the kubeconfig: its URL begins with http://, https:// or socks5://`);
+export function proxyFor(url: URL, configured: string | null, variables: ReturnType<typeof proxyVariables> = proxyVariables()): URL | null {
+  if (configured === "none") return null;
+  if (configured !== null)
+    return parseProxy(configured, say`correct proxy-url in the kubeconfig: its URL begins with http://, https:// or socks5://`);
   const { https, except } = variables;
-  if (https === "" || isExcept(url, except)) return null;
+  if (https === "" || bypassesProxy(url, except)) return null;
   return parseProxy(
     https.includes("://") ? https : `http://${https}`,
     say`correct HTTPS_PROXY: its URL begins with http://, https:// or socks5://`,
@@ -41,7 +42,7 @@ export function proxyName({ protocol, host }: URL): string {
 function parseProxy(text: string, cure: Message): URL {
   const url = URL.parse(text);
   if (url !== null && KINDS.has(url.protocol) && url.hostname !== "") return url;
-  throw errorOf(
+  throw createError(
     "KUBECONFIG_INVALID",
     url === null
       ? say`the API is to be reached through a proxy that Firedrill cannot use`
@@ -51,7 +52,7 @@ function parseProxy(text: string, cure: Message): URL {
 }
 
 /** Matches NO_PROXY entries: names, addresses and networks, with optional ports. Loopback always matches. */
-function isExcept(url: URL, list: string): boolean {
+function bypassesProxy(url: URL, list: string): boolean {
   const host = url.hostname.replace(/^\[|\]$/g, "").toLowerCase();
   if (host === "localhost" || host.startsWith("127.") || host === "::1") return true;
   const port = url.port === "" ? "443" : url.port;

@@ -1,7 +1,7 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { pid } from "node:process";
-import { livesAnywhere, takeLock } from "../util/files/kernel-lock.ts";
+import { isAliveAnywhere, takeLock } from "../util/files/kernel-lock.ts";
 import { processStartTime } from "../util/process-identity.ts";
 import { randomHex } from "../util/random.ts";
 
@@ -31,7 +31,7 @@ export async function openScratchFolder(parent: string): Promise<ScratchFolder> 
 async function sweep(parent: string): Promise<void> {
   for (const name of await readdir(parent)) {
     const match = NAME.exec(name);
-    if (match === null || livesAnywhere({ pid: Number(match[1]), startTime: match[2] ?? "" }, join(parent, `${match[0]}.lock`))) continue;
+    if (match === null || isAliveAnywhere({ pid: Number(match[1]), startTime: match[2] ?? "" }, join(parent, `${match[0]}.lock`))) continue;
     await rm(join(parent, name), { recursive: true, force: true });
   }
 }

@@ -1,7 +1,7 @@
 // A persistent POSIX shell on another machine, so that a command takes milliseconds instead of a process start. It runs only our own script text.
 // Variable data is passed as quoted words and never interpreted.
 
-import { errorOf, FiredrillError } from "../core/errors.ts";
+import { createError, FiredrillError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../util/clock.ts";
 import { type Deferred, deferred } from "../util/deferred.ts";
@@ -187,7 +187,7 @@ class Request {
       if (open === 0) this.settled.resolve(exitCode);
     };
     const tooMuch = (): void =>
-      this.settled.reject(errorOf("TOOL_FAILED", say`a script printed more than ${`${MAX_BYTES / 1024 / 1024} MiB`} and was ended`));
+      this.settled.reject(createError("TOOL_FAILED", say`a script printed more than ${`${MAX_BYTES / 1024 / 1024} MiB`} and was ended`));
     this.out = new Answer(
       mark,
       (code) => {
@@ -204,7 +204,7 @@ class Request {
 
 /** Quotes a word for a POSIX shell. Inside single quotes, only the single quote is special. */
 export function quote(word: string): string {
-  if (word.includes("\0")) throw errorOf("USAGE", say`an argument holds a zero byte`);
+  if (word.includes("\0")) throw createError("USAGE", say`an argument holds a zero byte`);
   return `'${word.replaceAll("'", `'\\''`)}'`;
 }
 

@@ -8,7 +8,7 @@ import { type AddressInfo, createServer } from "node:net";
  * Runs a program and kills it when file descriptor 3 closes, whether we close it or die. This works in any shell, whereas `setpriv --pdeathsig`
  * needs util-linux 2.33, which RHEL 8 and BusyBox lack.
  */
-const TIED_TO_US = `
+const TIE_SCRIPT = `
 trap '' INT
 exec 4<&0
 "$@" <&4 3<&- 4<&- &
@@ -27,7 +27,7 @@ const TIE = 3;
 
 /** Start this detached, with a pipe as file descriptor 3. It kills its entire process group. */
 export function tiedArgv(argv: readonly string[]): readonly string[] {
-  return ["/bin/sh", "-c", TIED_TO_US, "sh", ...argv];
+  return ["/bin/sh", "-c", TIE_SCRIPT, "sh", ...argv];
 }
 
 export interface TiedCommand {

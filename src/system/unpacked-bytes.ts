@@ -10,6 +10,6 @@ export async function unpackedBytes(file: string, packing: Packing): Promise<num
   const { size } = await handle.stat();
   if (packing !== "gzip" || size < 4) return size * USUAL_RATIO;
   const { buffer } = await handle.read(Buffer.alloc(4), 0, 4, size - 4);
-  const told = buffer.readUInt32LE(0);
-  return told + Math.max(0, Math.ceil((size - told) / 2 ** 32)) * 2 ** 32;
+  const recorded = buffer.readUInt32LE(0);
+  return recorded + Math.max(0, Math.ceil((size - recorded) / 2 ** 32)) * 2 ** 32;
 }

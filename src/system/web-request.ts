@@ -56,13 +56,13 @@ export async function webRequest(url: URL, request: WebRequest): Promise<Respons
   const answer = await send(url, request);
   const { statusCode: status = 0, headersDistinct } = answer;
   const headers = Object.entries(headersDistinct).map(([name, values = []]): [string, string] => [name, values.join(", ")]);
-  if (!WITHOUT_BODY.has(status)) return new Response(bodyOf(answer), { status, headers });
+  if (!WITHOUT_BODY.has(status)) return new Response(toWebStream(answer), { status, headers });
   answer.resume();
   return new Response(null, { status, headers });
 }
 
 /** Readable.toWeb of Node 20 can throw an uncaught error when a body is cancelled. */
-function bodyOf(answer: IncomingMessage): ReadableStream<Uint8Array> {
+function toWebStream(answer: IncomingMessage): ReadableStream<Uint8Array> {
   const chunks: AsyncIterator<Buffer, undefined> = answer[Symbol.asyncIterator]();
   return new ReadableStream({
     pull: async (body) => {

@@ -17,10 +17,10 @@ await runGuardian(
   file,
   async (signal) => {
     // Loaded only when it fires, to keep the waiting process small.
-    const { typeOf } = await import("./index.ts");
+    const { requireType } = await import("./index.ts");
     const [type = "", name = ""] = text.split(":");
     const host = { home, cwd: home, env: process.env, mayInstall: false, onProgress: () => undefined };
-    return typeOf({ type, name }).open(host, { name, inAnyState: true }, signal);
+    return requireType({ type, name }).open(host, { name, inAnyState: true }, signal);
   },
   stop.signal,
 );

@@ -1,6 +1,6 @@
 // The only registry of target types. Callers resolve a target such as "kind:lab" here, and never refer to a type by name.
 
-import { errorOf } from "../core/errors.ts";
+import { createError } from "../core/errors.ts";
 import type { TargetName, TargetType } from "../core/target/target-type.ts";
 import { say } from "../text/say.ts";
 import { kindType } from "./kind/type.ts";
@@ -22,10 +22,10 @@ export function findType(type: string): TargetType | undefined {
 }
 
 /** The type of a target named in a stored file. Throws TARGET_UNKNOWN if this version does not know it. */
-export function typeOf({ type, name }: TargetName): TargetType {
+export function requireType({ type, name }: TargetName): TargetType {
   const found = findType(type);
   if (found !== undefined) return found;
-  throw errorOf(
+  throw createError(
     "TARGET_UNKNOWN",
     say`"${type}:${name}" is a target of a type that this version does not know`,
     say`use the version of firedrill that wrote it`,

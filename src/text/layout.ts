@@ -30,7 +30,7 @@ export function reword<T extends Text>(text: T, change: (words: string) => strin
 export type Reworded<T extends Text> = T extends string ? string : Message;
 
 /** Text that was stored in English, such as a step's name in a shipped playbook: translated if the dictionary has it. */
-export function known(english: string): Message {
+export function storedEnglish(english: string): Message {
   return atPrint((language) => translate(english, language));
 }
 
@@ -38,13 +38,13 @@ export function known(english: string): Message {
 export function sentence(text: Text): Message {
   return atPrint((language) => {
     const words = messageText(text, language);
-    const whole = /[.!?。！？]$/.test(words) ? words : messageText(say`${words}.`, language);
-    return language.lang !== "en" || whole.startsWith("etcd") ? whole : upperFirst(whole);
+    const punctuated = /[.!?。！？]$/.test(words) ? words : messageText(say`${words}.`, language);
+    return language.lang !== "en" || punctuated.startsWith("etcd") ? punctuated : upperFirst(punctuated);
   });
 }
 
 /** Lower-cases a sentence so that it can continue another: "Failed: writes …". */
-export function continued(text: Text): Message {
+export function asClause(text: Text): Message {
   return atPrint((language) => {
     const words = messageText(text, language);
     return language.lang === "en" ? words.slice(0, 1).toLowerCase() + words.slice(1) : words;
@@ -56,6 +56,6 @@ export function upperFirst(words: string): string {
 }
 
 /** Looks up the label for a word read from a file, falling back to the word itself. */
-export function wordOf(table: Readonly<Record<string, Text>>, word: string): Text {
+export function lookUpWord(table: Readonly<Record<string, Text>>, word: string): Text {
   return (Object.hasOwn(table, word) ? table[word] : undefined) ?? word;
 }

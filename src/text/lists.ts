@@ -14,7 +14,7 @@ export function joinTexts(items: readonly Text[], by: keyof typeof JOIN = ","): 
 }
 
 /** "a, b, c and 4 more" */
-export function some(items: readonly Text[], shown = 3): Text {
+export function abbreviateList(items: readonly Text[], shown = 3): Text {
   const more = items.length - shown;
   const names = joinTexts(items.slice(0, shown));
   return more > 0 ? say`${names} and ${more} more` : names;
@@ -33,7 +33,7 @@ export function joinNames(names: readonly Text[]): Text {
 }
 
 /** Removes duplicate texts. */
-export function distinct(texts: readonly Text[]): readonly Text[] {
+export function distinctTexts(texts: readonly Text[]): readonly Text[] {
   return [...new Map(texts.map((text) => [messageText(text), text])).values()];
 }
 

@@ -1,10 +1,10 @@
 /** Host of a URL, without IPv6 brackets; empty for an invalid URL. */
-export function hostOf(url: string): string {
+export function urlHost(url: string): string {
   return URL.canParse(url) ? new URL(url).hostname.replace(/^\[|\]$/g, "") : "";
 }
 
 /** The explicit port of a URL, if any. `URL` would drop 443. */
-export function portOf(url: string): number | undefined {
+export function urlPort(url: string): number | undefined {
   const port = /:(\d+)\/?$/.exec(url)?.[1];
   return port === undefined ? undefined : Number(port);
 }

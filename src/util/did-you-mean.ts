@@ -4,19 +4,19 @@ import { distance } from "fastest-levenshtein";
 export function didYouMean(typed: string, known: readonly string[]): string | undefined {
   // Longer input is not a typo, and edit distance takes quadratic time.
   if (typed === "" || typed.length > 64) return undefined;
-  const plain = normal(typed);
+  const plain = normalize(typed);
   const scored = known
-    .map((name) => ({ name, score: scoreOf(plain, normal(name)) }))
+    .map((name) => ({ name, score: matchScore(plain, normalize(name)) }))
     .filter(({ score }) => score !== undefined)
     .toSorted((a, b) => (a.score ?? 0) - (b.score ?? 0) || (a.name < b.name ? -1 : 1));
   return scored[0]?.name;
 }
 
-function normal(text: string): string {
+function normalize(text: string): string {
   return text.toLowerCase().replaceAll(/[-_. ]/g, "");
 }
 
-function scoreOf(typed: string, known: string): number | undefined {
+function matchScore(typed: string, known: string): number | undefined {
   const edits = distance(typed, known);
   // Allow two edits per five letters, so that a swap (two edits) matches in a short word.
   if (edits <= Math.max(1, Math.floor(Math.min(typed.length, known.length) / 2.5))) return edits;

@@ -33,7 +33,7 @@ export async function getPage(request: PageRequest, signal?: AbortSignal): Promi
       const sent = url.protocol === "https:" ? getHttps(url, { ...options, ...tls }, resolve) : getHttp(url, options, resolve);
       sent.on("error", reject);
     });
-    return { status: response.statusCode ?? 0, text: await textOf(response, mostBytes) };
+    return { status: response.statusCode ?? 0, text: await readBodyText(response, mostBytes) };
   } catch (error) {
     limit.signal.throwIfAborted();
     throw error;
@@ -49,7 +49,7 @@ export async function getText(request: PageRequest, signal: AbortSignal, accepte
 }
 
 /** Reads an entire body, and throws as soon as it exceeds the limit. */
-export async function textOf(body: AsyncIterable<Buffer>, mostBytes: number): Promise<string> {
+export async function readBodyText(body: AsyncIterable<Buffer>, mostBytes: number): Promise<string> {
   const parts: Buffer[] = [];
   let size = 0;
   for await (const part of body) {

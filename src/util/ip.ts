@@ -11,16 +11,16 @@ export function isNetwork(text: string): boolean {
 }
 
 /** Builds a predicate for addresses in these networks. IPv4 addresses also match in their IPv6 form. */
-export function inNetworks(networks: readonly string[]): (address: string) => boolean {
+export function networkMatcher(networks: readonly string[]): (address: string) => boolean {
   const list = new BlockList();
   for (const network of networks) {
     const [address = "", bits] = network.split("/");
-    if (bits === undefined) list.addAddress(address, familyOf(address));
-    else list.addSubnet(address, Number(bits), familyOf(address));
+    if (bits === undefined) list.addAddress(address, addressFamily(address));
+    else list.addSubnet(address, Number(bits), addressFamily(address));
   }
-  return (address) => isAddress(address) && list.check(address, familyOf(address));
+  return (address) => isAddress(address) && list.check(address, addressFamily(address));
 }
 
-function familyOf(address: string): "ipv4" | "ipv6" {
+function addressFamily(address: string): "ipv4" | "ipv6" {
   return isIP(address) === 4 ? "ipv4" : "ipv6";
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { opened } from "./opened.ts";
+import { resourceStack } from "./opened.ts";
 
 test("resources are disposed in reverse order even if one fails, and kept ones only on request", async () => {
   const gone: string[] = [];
@@ -10,7 +10,7 @@ test("resources are disposed in reverse order even if one fails, and kept ones o
     },
   });
   const use = async (fails: boolean, keeps: boolean): Promise<(() => Promise<void>) | undefined> => {
-    await using all = opened();
+    await using all = resourceStack();
     all.use(thing("shell"));
     all.use(thing("keys", fails));
     all.use({ [Symbol.dispose]: () => void gone.push("client") });

@@ -1,11 +1,11 @@
 /** A stack of resources that are disposed together in reverse order, unless kept. Node only has AsyncDisposableStack from version 24. */
-export interface Opened extends AsyncDisposable {
+export interface ResourceStack extends AsyncDisposable {
   readonly use: <T extends Disposable | AsyncDisposable>(thing: T) => T;
   /** Transfers ownership to the caller, and returns the function that disposes of everything. */
   readonly keep: () => () => Promise<void>;
 }
 
-export function opened(): Opened {
+export function resourceStack(): ResourceStack {
   let things: (Disposable | AsyncDisposable)[] = [];
   const close = async (closing: readonly (Disposable | AsyncDisposable)[]): Promise<void> => {
     const errors: unknown[] = [];

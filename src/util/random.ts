@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 
 /** A generator of numbers in [0, 1) that gives the same sequence for the same seed (mulberry32). Not for secrets. */
-export function seeded(seed: number): () => number {
+export function seededRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) >>> 0;

@@ -30,18 +30,18 @@ export function wasRedacted(value: unknown): boolean {
 }
 
 /** Whether `redactDeep` would redact anything. */
-export function holdsSecret(value: unknown): boolean {
+export function hasSecretValue(value: unknown): boolean {
   return wasRedacted(redactDeep(value));
 }
 
 const SECRET_NAME = /PASSW(OR)?D|SECRET|TOKEN|CREDENTIALS?$|(API|ACCESS|PRIVATE)_?KEY$/;
 /** Shorter values are too likely to be an ordinary word as well. */
-const SHORTEST_SECRET = 8;
+const MIN_SECRET_LENGTH = 8;
 
 /** Redacts program output, including assignments such as DB_PASSWORD=… and any occurrence of a secret value from `env`. */
 export function redactOutput(text: string, env: Readonly<Record<string, string | undefined>>): string {
   const isSecret = (name: string): boolean => SECRET_NAME.test(name) && !/_(FILE|PATH|DIR|NAME|URL)$/.test(name);
-  const values = Object.entries(env).flatMap(([name, value = ""]) => (isSecret(name) && value.length >= SHORTEST_SECRET ? [value] : []));
+  const values = Object.entries(env).flatMap(([name, value = ""]) => (isSecret(name) && value.length >= MIN_SECRET_LENGTH ? [value] : []));
   const unnamed = values.reduce((rest, value) => rest.replaceAll(value, "[redacted]"), text);
   return redact(unnamed.replace(/\b([A-Z][A-Z0-9_]{0,63})=\S+/g, (all, name: string) => (isSecret(name) ? `${name}=[redacted]` : all)));
 }

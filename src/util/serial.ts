@@ -1,5 +1,5 @@
 /** Creates a queue that runs tasks one at a time, in order. A failure doesn't block the next task. */
-export function serial(): <T>(work: () => Promise<T>) => Promise<T> {
+export function serialQueue(): <T>(work: () => Promise<T>) => Promise<T> {
   let last: Promise<unknown> = Promise.resolve();
   return (work) => {
     const next = last.then(work, work);

@@ -24,16 +24,16 @@ export function formatSize(bytes: number): string {
 }
 
 /** Below this rate, a disk or link counts as broken rather than slow. */
-const SLOWEST_BYTES_PER_SECOND = 10e6;
+const MIN_BYTES_PER_SECOND = 10e6;
 /** Fixed allowance for a busy machine or program startup. */
-const ANY_SIZE_MS = 120_000;
+const BASE_TIMEOUT_MS = 120_000;
 
 /** Timeout in ms for one pass over this many bytes. */
 export function slowestPassMs(bytes: number): number {
-  return Math.ceil((bytes / SLOWEST_BYTES_PER_SECOND) * 1000);
+  return Math.ceil((bytes / MIN_BYTES_PER_SECOND) * 1000);
 }
 
 /** `slowestPassMs` plus the time to start a program. */
 export function timeForSize(bytes: number): number {
-  return ANY_SIZE_MS + slowestPassMs(bytes);
+  return BASE_TIMEOUT_MS + slowestPassMs(bytes);
 }

@@ -1,5 +1,5 @@
 /** Combines disposables into one that disposes of them in reverse order. */
-export function together(disposables: readonly Disposable[]): Disposable {
+export function combineDisposables(disposables: readonly Disposable[]): Disposable {
   return {
     [Symbol.dispose]: () => {
       for (const disposable of disposables.toReversed()) disposable[Symbol.dispose]();

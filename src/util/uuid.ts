@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 const URL_NAMESPACE = "6ba7b8119dad11d180b400c04fd430c8";
 
 /** A version 5 UUID (RFC 9562, 5.5) for a name in Firedrill's namespace. The same name always gives the same UUID. */
-export function uuidOf(name: string): string {
+export function nameToUuid(name: string): string {
   const digest = createHash("sha1").update(Buffer.from(URL_NAMESPACE, "hex")).update(`https://firedrill.dev/ns/${name}`).digest();
   const bytes = digest.subarray(0, 16);
   bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x50;

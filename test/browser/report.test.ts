@@ -16,7 +16,7 @@ const PAGES: Readonly<Record<string, () => string>> = {
   ...Object.fromEntries(Object.entries(RECORDS).map(([name, make]) => [name, () => renderHtml(make(), {})])),
   "live target": () => renderHtml(live(), {}),
   "forty endpoints": () => renderHtml(manyEndpoints(), {}),
-  "samples that never rest": () => renderHtml(restless(), {}),
+  "samples that never rest": () => renderHtml(noisyRecord(), {}),
   "index of eight runs of one playbook": () => renderIndex(model({ runs: eightRuns() })),
   "controls of a pack": () => controlsHtml([passedRecord(), failedRecord()], "2026Q4"),
 };
@@ -41,7 +41,7 @@ function manyEndpoints(): RunRecord {
 }
 
 /** Ten endpoints that fail or stall every few samples for ten minutes, giving strips with thousands of segments. */
-function restless(): RunRecord {
+function noisyRecord(): RunRecord {
   const rows = Array.from({ length: 10 }, (_, index) => ({
     row: row({ row: index, endpoint: `m${index}` }),
     behave: (dueMs: number): ReturnType<Behaviour> => {

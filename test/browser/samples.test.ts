@@ -5,9 +5,9 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { drills } from "../../src/drills/index.ts";
 import { renderExercise } from "../../src/evidence/exercise/files.ts";
-import { recordOf, renderRun } from "../../src/evidence/reports.ts";
+import { foldRunFolder, renderRun } from "../../src/evidence/reports.ts";
 import { buildIndex, indexFiles } from "../../src/evidence/reports-index.ts";
-import { exercisesIn } from "../../src/journal/exercise-journal.ts";
+import { listExercises } from "../../src/journal/exercise-journal.ts";
 import { clausesModel } from "../../src/report/controls/clauses/model.ts";
 import { renderClauses } from "../../src/report/controls/clauses/page.ts";
 import { lastFourQuarters } from "../../src/report/history/quarter.ts";
@@ -18,7 +18,7 @@ import { checkPages, DESK, inChromium } from "./support/pages.ts";
 
 const samples = fileURLToPath(new URL("../../reports/samples/", import.meta.url));
 const suite = join(samples, "suite");
-const [exercise = ""] = exercisesIn(join(samples, "exercise"));
+const [exercise = ""] = listExercises(join(samples, "exercise"));
 const fixtures = fileURLToPath(new URL("../fixtures/runs/", import.meta.url));
 /** A wide range of runs: short, without an effect, with data loss, and on a real five-node cluster. */
 const runs = [samples, suite, fixtures].flatMap((folder) =>
@@ -29,7 +29,7 @@ const runs = [samples, suite, fixtures].flatMap((folder) =>
 const indexOptions = { asOf: "2026-11-22", drills: [], planned: [] };
 
 const PAGES: Readonly<Record<string, () => string>> = {
-  ...Object.fromEntries(runs.map((dir) => [`sample ${basename(dir)}`, () => renderHtml(recordOf(dir), {})])),
+  ...Object.fromEntries(runs.map((dir) => [`sample ${basename(dir)}`, () => renderHtml(foldRunFolder(dir), {})])),
   ...Object.fromEntries(runs.map((dir) => [`chinese ${basename(dir)}`, () => renderRun(dir, "html", CHINESE)])),
   exercise: () => renderExercise(exercise, "html", ENGLISH),
   "exercise in Chinese": () => renderExercise(exercise, "html", CHINESE),
@@ -43,14 +43,14 @@ inChromium((tab) => {
   checkPages(PAGES, tab);
 
   test.each(runs)("%s has no black blocks where its style sheet is dropped, as on Jenkins", async (dir) => {
-    await using opened = await tab.open(tab.put(renderHtml(recordOf(dir), {}).replace(/<style>.*<\/style>/s, "")), DESK);
+    await using opened = await tab.open(tab.put(renderHtml(foldRunFolder(dir), {}).replace(/<style>.*<\/style>/s, "")), DESK);
     const black =
       "[...document.querySelectorAll('rect, circle, .s-ok, .s-late, .s-failed')].filter((each) => getComputedStyle(each).fill === 'rgb(0, 0, 0)').length";
     expect(await opened.page.evaluate(black)).toBe(0);
   });
 
   test.each(runs)("%s is at most three screens long while collapsed", async (dir) => {
-    await using opened = await tab.open(tab.put(renderHtml(recordOf(dir), {})), DESK);
+    await using opened = await tab.open(tab.put(renderHtml(foldRunFolder(dir), {})), DESK);
     expect(await opened.page.evaluate("document.documentElement.scrollHeight")).toBeLessThanOrEqual(3 * DESK.height);
   });
 });

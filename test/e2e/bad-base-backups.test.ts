@@ -53,7 +53,7 @@ describe("base backups and their WAL", needs(whyNoPostgres), () => {
   afterEach(() => void vi.unstubAllEnvs());
 
   /** A stage's folder, or a copy modified by a script. */
-  function folderOf(stage: Stage, change = ""): string {
+  function stageFolder(stage: Stage, change = ""): string {
     const copy = change === "" ? stage : randomHex(4);
     if (change !== "") shell(`cp -a ${stage} ${copy}; cd ${copy}; ${change}`);
     return join(live.dir, copy);
@@ -74,27 +74,27 @@ describe("base backups and their WAL", needs(whyNoPostgres), () => {
     ["command://", byCommand, "truncate -s 8192 base/NOTES"],
   ])("%s", (_kind, rehearse, cutShort) => {
     test("a good backup passes and is dated by its last commit", async () => {
-      const { outcome, inspection } = await rehearse(folderOf("good"));
+      const { outcome, inspection } = await rehearse(stageFolder("good"));
       const rows = inspection.amounts?.map(({ name, count }) => `${name} ${count}`);
       expect([outcome, rows]).toEqual(["passes", ["public.notes 1", "public.orders 300"]]);
       expect(Date.parse(inspection.dataAt ?? "")).toBeGreaterThanOrEqual(lastCommitMs);
     });
 
     test("a stale backup fails", async () => {
-      expect((await rehearse(folderOf("good"), { maxAgeMs: 1 })).outcome).toMatch(/^recent no.*recovery reached/);
+      expect((await rehearse(stageFolder("good"), { maxAgeMs: 1 })).outcome).toMatch(/^recent no.*recovery reached/);
     });
 
     test.each([
-      ["empty", () => folderOf("empty"), /^enough no: no database has a table/],
-      ["schema only", () => folderOf("schema"), /^enough no: no table has a row/],
+      ["empty", () => stageFolder("empty"), /^enough no: no database has a table/],
+      ["schema only", () => stageFolder("schema"), /^enough no: no table has a row/],
       [
         "cut short",
-        () => folderOf("good", cutShort.replace("NOTES", notesFile)),
+        () => stageFolder("good", cutShort.replace("NOTES", notesFile)),
         /^whole no: (pgBackRest could not|it differs from its manifest)/,
       ],
-      ["damaged page", () => folderOf("damaged"), /^whole no.*"shop.public.notes" is damaged: invalid page/],
-      ["hole in the archive", () => folderOf("good", eachCopy(1, "rm")), /^whole no: recovery stopped at WAL segment/],
-      ["damaged last segment", () => folderOf("good", eachCopy(2, "truncate -s 200")), /^whole no.*WAL segment/],
+      ["damaged page", () => stageFolder("damaged"), /^whole no.*"shop.public.notes" is damaged: invalid page/],
+      ["hole in the archive", () => stageFolder("good", eachCopy(1, "rm")), /^whole no: recovery stopped at WAL segment/],
+      ["damaged last segment", () => stageFolder("good", eachCopy(2, "truncate -s 200")), /^whole no.*WAL segment/],
     ])("%s", async (_how, folder, expected) => {
       expect((await rehearse(folder())).outcome).toMatch(expected);
     });
@@ -102,7 +102,7 @@ describe("base backups and their WAL", needs(whyNoPostgres), () => {
 
   test("comparing with the live original detects missing final WAL segments", async () => {
     const against = `postgres://postgres@/shop?host=${live.dir}&port=${live.port}`;
-    expect((await byCommand(folderOf("good"), { against })).outcome).toMatch(/^whole no.*the archive goes on to/);
+    expect((await byCommand(stageFolder("good"), { against })).outcome).toMatch(/^whole no.*the archive goes on to/);
   });
 
   test("comparing with the live original detects a stray timeline, failing archiving and unlogged rows", async () => {
@@ -115,7 +115,7 @@ describe("base backups and their WAL", needs(whyNoPostgres), () => {
     live.sql("ALTER SYSTEM SET archive_command = ''");
     live.sql("SELECT pg_reload_conf(), pg_stat_reset_shared('archiver'); ANALYZE cache");
     shell(`touch -d '1 hour ago' ${waiting}`);
-    const { outcome, inspection } = await byCommand(folderOf("good", fork), { against });
+    const { outcome, inspection } = await byCommand(stageFolder("good", fork), { against });
     expect(outcome).toMatch(/^right no: .*followed timeline 2, but the live original is on timeline 1/);
     expect(JSON.stringify(inspection.findings)).toMatch(/can't archive its WAL.*unlogged tables come back empty: public.cache/);
   });
@@ -125,7 +125,7 @@ describe("base backups and their WAL", needs(whyNoPostgres), () => {
     ["is refused", () => "echo Access Denied >&2; false"],
     ["loses the archive halfway", () => `[ %f != ${segments[1]} ] || touch ../down; [ ! -e ../down ] && gunzip <WAL/%f.gz >%p`],
   ])("command://: a restore_command that %s neither passes nor fails the backup", async (_how, command) => {
-    const folder = folderOf("good");
+    const folder = stageFolder("good");
     const setting = `restore_command = '${command().replace("WAL", `${folder}/wal`)}'`;
     const script = `cd "$PGDATA"; cp -R ${folder}/base/. .; echo "${setting}" >>postgresql.auto.conf; touch recovery.signal`;
     expect((await rehearseDatabase(live, commandAddress(live, script))).outcome).toMatch(
@@ -142,25 +142,25 @@ describe("base backups and their WAL", needs(whyNoPostgres), () => {
   });
 
   test("command://: a copy that is set up as a standby reads the archive too", async () => {
-    expect((await byCommand(folderOf("good", eachCopy(1, "rm")), {}, "standby")).outcome).toMatch(/^whole no: recovery stopped/);
+    expect((await byCommand(stageFolder("good", eachCopy(1, "rm")), {}, "standby")).outcome).toMatch(/^whole no: recovery stopped/);
   });
 
   test("pgBackRest: WAL on a timeline that recovery can't follow fails", async () => {
     const last = segments[2] ?? "";
     const onOther = (name: string): string => `00000002${name.slice(8)}`;
     const fork = `cd repo/archive/shop/*-1; mkdir ${onOther(last.slice(0, 16))}; touch ${onOther(last.slice(0, 16))}/${onOther(last)}-${"0".repeat(40)}`;
-    expect((await byPgBackRest(folderOf("good", fork))).outcome).toMatch(/^whole no: recovery ended on timeline 1/);
+    expect((await byPgBackRest(stageFolder("good", fork))).outcome).toMatch(/^whole no: recovery ended on timeline 1/);
   });
 
   test("pgBackRest: with two repositories, the report names the backup that was read", async () => {
-    vi.stubEnv("PGBACKREST_REPO2_PATH", join(folderOf("good", "rm repo/backup/shop/*/bundle/* -f"), "repo"));
-    const newest = await byPgBackRest(folderOf("schema"));
+    vi.stubEnv("PGBACKREST_REPO2_PATH", join(stageFolder("good", "rm repo/backup/shop/*/bundle/* -f"), "repo"));
+    const newest = await byPgBackRest(stageFolder("schema"));
     expect([newest.inspection.source, newest.outcome]).toEqual([
       expect.stringContaining("repo2"),
       expect.stringMatching(/^whole no: pgBackRest could not/),
     ]);
     const [first] = shell("ls empty/repo/backup/shop").split("\n");
-    const named = await byPgBackRest(folderOf("good"), {}, `pgbackrest://shop?repo=1&set=${first}`);
+    const named = await byPgBackRest(stageFolder("good"), {}, `pgbackrest://shop?repo=1&set=${first}`);
     expect([named.inspection.source, named.inspection.picked, named.outcome]).toEqual([
       `pgbackrest://shop (${first}, repo1)`,
       "named",

@@ -53,13 +53,13 @@ describe("dumps", needs(whyNoPostgres), () => {
       : (readdirSync(path)
           .map((name) => join(path, name))
           .toSorted((a, b) => statSync(b).size - statSync(a).size)[0] ?? "");
-  function changed(path: string, change: (file: string) => void): string {
+  function modifyDump(path: string, change: (file: string) => void): string {
     change(largestFile(path));
     return path;
   }
-  function stale(format: Format): string {
+  function staleDump(format: Format): string {
     const path = dump(format, "shop");
-    if (format === "plain") return changed(path, (file) => utimesSync(file, 1e9, 1e9));
+    if (format === "plain") return modifyDump(path, (file) => utimesSync(file, 1e9, 1e9));
     const file = format === "custom" ? path : join(path, "toc.dat");
     const bytes = readFileSync(file);
     const yearAt = bytes.indexOf(new Date().getFullYear() - 1900, 36);
@@ -67,7 +67,8 @@ describe("dumps", needs(whyNoPostgres), () => {
     return path;
   }
   /** Truncates at the end of a line, where a text format still looks valid. */
-  const cutShort = (file: string): void => truncateSync(file, readFileSync(file).indexOf("\n", Math.floor(statSync(file).size / 2)) + 1);
+  const truncateDump = (file: string): void =>
+    truncateSync(file, readFileSync(file).indexOf("\n", Math.floor(statSync(file).size / 2)) + 1);
   function overwrite(file: string): void {
     const bytes = readFileSync(file);
     writeFileSync(file, bytes.fill("x", bytes.length >> 1, (bytes.length >> 1) + 64));
@@ -83,11 +84,11 @@ describe("dumps", needs(whyNoPostgres), () => {
     });
 
     test.each([
-      ["stale", () => stale(format), /^recent no/],
+      ["stale", () => staleDump(format), /^recent no/],
       ["empty", () => dump(format, "postgres"), /^enough no: no database has a table/],
       ["schema only", () => dump(format, "--schema-only", "shop"), /^enough no: no table has a row/],
-      ["cut short", () => changed(dump(format, "shop"), cutShort), /^whole no/],
-      ["damaged", () => changed(dump(format, "shop"), overwrite), /^whole no(?!.*xxxx)/],
+      ["cut short", () => modifyDump(dump(format, "shop"), truncateDump), /^whole no/],
+      ["damaged", () => modifyDump(dump(format, "shop"), overwrite), /^whole no(?!.*xxxx)/],
     ])("%s", async (_how, make, expected) => {
       expect((await rehearseDatabase(live, `dump://${join(make(), "..")}`)).outcome).toMatch(expected);
     });
@@ -132,7 +133,7 @@ describe("dumps", needs(whyNoPostgres), () => {
   });
 
   test("a compressed table file that was never flushed fails", async () => {
-    const path = changed(dump("directory", "-Z1", "shop"), (file) => truncateSync(file, 0));
+    const path = modifyDump(dump("directory", "-Z1", "shop"), (file) => truncateSync(file, 0));
     expect((await rehearseDatabase(live, `dump://${path}`)).outcome).toMatch(/^whole no.*cut short/);
   });
 

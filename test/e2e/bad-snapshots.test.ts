@@ -6,20 +6,20 @@ import { readInspection } from "../../src/core/backup/inspection.ts";
 import { blockingAnswers, judgeBackup } from "../../src/core/backup/verdict.ts";
 import { rehearseBackup } from "../../src/targets/local/rehearsal/backup.ts";
 import { sha256 } from "../../src/util/digest.ts";
-import { snapshotOf, zipOf } from "../support/backup-files.ts";
+import { snapshotBytes, zipBytes } from "../support/backup-files.ts";
 import { makeKit } from "../support/kit.ts";
 import { needs } from "../support/needs.ts";
 import { startOneEtcd, toolsOnPath } from "../support/one-etcd.ts";
-import { kubernetesHere } from "./support/kubernetes-here.ts";
+import { findLocalKubernetes } from "./support/kubernetes-here.ts";
 
 const signal = new AbortController().signal;
 const tools = await toolsOnPath();
-const kubernetes = await kubernetesHere(signal);
+const kubernetes = await findLocalKubernetes(signal);
 const TOKEN = "never-in-a-report";
 const DAY_MS = 86_400_000;
 
 /** API servers read JSON from etcd as well as protobuf. */
-function stored(kind: string, path: string, rest: object = {}, apiVersion = "v1"): readonly [string, string] {
+function storedObject(kind: string, path: string, rest: object = {}, apiVersion = "v1"): readonly [string, string] {
   const [name, namespace] = path.split("/").toReversed();
   const metadata = { name, namespace, uid: `uid-${name}`, creationTimestamp: "2024-01-01T00:00:00Z" };
   return [`/registry/${kind.toLowerCase()}s/${path}`, JSON.stringify({ apiVersion, kind, metadata, ...rest })];
@@ -27,12 +27,12 @@ function stored(kind: string, path: string, rest: object = {}, apiVersion = "v1"
 
 function lease(ageMs: number): readonly [string, string] {
   const renewTime = new Date(Date.now() - ageMs).toISOString().replace("Z", "000Z");
-  return stored("Lease", "kube-node-lease/node-1", { spec: { renewTime } }, "coordination.k8s.io/v1");
+  return storedObject("Lease", "kube-node-lease/node-1", { spec: { renewTime } }, "coordination.k8s.io/v1");
 }
 
 const containers = [{ name: "web", image: "web", envFrom: [{ secretRef: { name: "login" } }] }];
 const template = { metadata: { labels: { app: "web" } }, spec: { containers } };
-const WORKLOAD = stored("Deployment", "shop/web", { spec: { selector: { matchLabels: { app: "web" } }, template } }, "apps/v1");
+const WORKLOAD = storedObject("Deployment", "shop/web", { spec: { selector: { matchLabels: { app: "web" } }, template } }, "apps/v1");
 
 type Form = "good" | "stale" | "empty" | "cut short" | "damaged page" | "damaged at its source" | "missing reference";
 
@@ -59,16 +59,16 @@ describe.each(["etcd", "k3s"] as const)("a snapshot of %s", (kind) => {
     writeFileSync(join(own.dir, "token"), `K10ab::server:${TOKEN}\n`);
     writeFileSync(join(other.dir, "token"), `K10ab::server:${TOKEN}-2\n`);
     if (kind === "k3s") await put([`/bootstrap/${sha256(TOKEN).slice(0, 12)}`, "sealed"]);
-    const authority = stored("ConfigMap", "kube-system/kube-root-ca.crt", { data: { "ca.crt": own.read("ca.crt") } });
-    await put(stored("Namespace", "kube-system"), authority, lease(0));
+    const authority = storedObject("ConfigMap", "kube-system/kube-root-ca.crt", { data: { "ca.crt": own.read("ca.crt") } });
+    await put(storedObject("Namespace", "kube-system"), authority, lease(0));
     await save("empty");
-    await put(stored("Namespace", "shop"), WORKLOAD);
+    await put(storedObject("Namespace", "shop"), WORKLOAD);
     await save("missing reference");
-    await put(stored("Secret", "shop/login"));
+    await put(storedObject("Secret", "shop/login"));
     const good = await save("good");
     snapshots.set("cut short", good.subarray(0, -5000));
     snapshots.set("damaged page", Buffer.from(good.toString("latin1").replaceAll('"login"', '"lo\0in"'), "latin1"));
-    snapshots.set("damaged at its source", snapshotOf(Buffer.from(good.subarray(0, -32)).fill(0xff, 2 * 4096)));
+    snapshots.set("damaged at its source", snapshotBytes(Buffer.from(good.subarray(0, -32)).fill(0xff, 2 * 4096)));
     await put(lease(21 * DAY_MS));
     await save("stale");
   });
@@ -79,7 +79,7 @@ describe.each(["etcd", "k3s"] as const)("a snapshot of %s", (kind) => {
     mkdirSync(from);
     writeFileSync(
       join(from, kind === "k3s" ? "etcd-snapshot-server-1.zip" : "snapshot.db"),
-      kind === "k3s" ? zipOf({ snapshot: bytes }) : bytes,
+      kind === "k3s" ? zipBytes({ snapshot: bytes }) : bytes,
     );
     const op = {
       op: "backup.rehearse",

@@ -4,18 +4,18 @@ import { utimesSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect, test, vi } from "vitest";
 import type { ReadinessReport } from "../../src/core/records/readiness.ts";
-import { memberOf } from "../../src/core/target/view.ts";
+import { findMember } from "../../src/core/target/view.ts";
 import { findProgram } from "../../src/system/assets/etcd-probe.ts";
 import { signalExactly } from "../../src/util/process-identity.ts";
 import { needs } from "../support/needs.ts";
 import type { Cli } from "./support/cli.ts";
 import { startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
-import { lookAtLab } from "./support/look.ts";
+import { readLabState } from "./support/look.ts";
 
 /** Two nodes without kubelets, badly configured workloads, and leftovers of add-ons. */
 const FAULTS: readonly object[] = [
-  ghost("old", [condition("Ready", "True"), condition("MemoryPressure", "True")], "v1.28.0"),
-  ghost("dead", [condition("Ready", "False")], "v1.34.4"),
+  ghostNode("old", [condition("Ready", "True"), condition("MemoryPressure", "True")], "v1.28.0"),
+  ghostNode("dead", [condition("Ready", "False")], "v1.34.4"),
   deployment("alone", 1, {}),
   { apiVersion: "v1", kind: "Service", metadata: { name: "alone" }, spec: { selector: { app: "alone" }, ports: [{ port: 80 }] } },
   deployment("pair", 2, { "kubernetes.io/hostname": "node-1" }),
@@ -84,26 +84,26 @@ test("a check finds nothing on a healthy lab, and each of a dozen faults on a br
   const input = JSON.stringify({ apiVersion: "v1", kind: "List", items: FAULTS });
   // Retry, since a call may be interrupted on a busy machine.
   await vi.waitFor(() => execFileSync("kubectl", ["--kubeconfig", kubeconfig, "apply", "--validate=false", "-f", "-"], { input }), WAIT);
-  const view = await lookAtLab(lab.cli.home, AbortSignal.timeout(10_000));
-  const member = view === null ? undefined : memberOf(view, "m3");
+  const view = await readLabState(lab.cli.home, AbortSignal.timeout(10_000));
+  const member = view === null ? undefined : findMember(view, "m3");
   signalExactly(member?.pid ?? 0, member?.startTime ?? "", "SIGKILL");
   const backup = lab.cli.file("etcd.db", "a snapshot of last year");
   utimesSync(backup, 0, 0);
 
   const withEtcd = ["check", "--target", "local:lab", "--backups", dirname(backup)];
   await vi.waitFor(
-    async () => expect(await foundBy(lab.cli, withEtcd)).toEqual(["high backup-age", "high etcd-health/m3", ...IN_CLUSTER]),
+    async () => expect(await runForFindings(lab.cli, withEtcd)).toEqual(["high backup-age", "high etcd-health/m3", ...IN_CLUSTER]),
     WAIT,
   );
   // A kubeconfig alone shows every in-cluster finding, but does not mark the cluster as disposable.
-  const alone = await foundBy(lab.cli, ["check"], { KUBECONFIG: kubeconfig });
+  const alone = await runForFindings(lab.cli, ["check"], { KUBECONFIG: kubeconfig });
   expect(alone).toEqual(["high backup-age", ...IN_CLUSTER, "medium restore-drill"].toSorted());
 });
 
 /** Time for pods to be scheduled and for controllers to notice. */
 const WAIT = { timeout: 60_000, interval: 1000 };
 
-async function foundBy(cli: Cli, args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<readonly string[]> {
+async function runForFindings(cli: Cli, args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<readonly string[]> {
   const { code, stdout, stderr } = await cli.run([...args, "--sample", "0s", "--json"], { env });
   expect(code, stderr).toBe(1);
   const { findings } = JSON.parse(stdout) as ReadinessReport;
@@ -115,7 +115,7 @@ function condition(type: string, status: string): object {
 }
 
 /** The node is cordoned, so that no pod gets stuck on it. */
-function ghost(name: string, conditions: readonly object[], kubeletVersion: string): object {
+function ghostNode(name: string, conditions: readonly object[], kubeletVersion: string): object {
   const status = { conditions, nodeInfo: { kubeletVersion } };
   return { apiVersion: "v1", kind: "Node", metadata: { name }, spec: { unschedulable: true }, status };
 }

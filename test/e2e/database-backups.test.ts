@@ -18,10 +18,10 @@ describe("rehearse-backup of a database", needs(whyNoPostgres), () => {
   afterAll(() => live[Symbol.dispose]());
 
   /** Sets all of the live server's variables, as on its own machine. */
-  const around = (cli: Cli) => ({ cwd: cli.dir, env: { ...live.env, PGHOSTADDR: "127.0.0.1", LANGUAGE: "de", TMPDIR: scratch } });
+  const liveOptions = (cli: Cli) => ({ cwd: cli.dir, env: { ...live.env, PGHOSTADDR: "127.0.0.1", LANGUAGE: "de", TMPDIR: scratch } });
   const servers = (): readonly string[] => readdirSync(scratch).filter((name) => name.startsWith("firedrill-postgres"));
   async function rehearse(cli: Cli, ...args: readonly string[]): Promise<readonly [number | null, string]> {
-    const { code, stdout, stderr } = await cli.run(["rehearse-backup", ...args], around(cli));
+    const { code, stdout, stderr } = await cli.run(["rehearse-backup", ...args], liveOptions(cli));
     expect(servers()).toEqual([]);
     return [code, (stdout + stderr).replace(/\s+/g, " ")];
   }
@@ -44,10 +44,10 @@ describe("rehearse-backup of a database", needs(whyNoPostgres), () => {
     ["is cut short", (dump: string) => dump.slice(0, dump.indexOf("\n42\n")), 1, "cut short"],
     ["lacks a row", (dump: string) => dump.replace("\n42\n", "\n"), 1, 'answered "41", "42" expected'],
     ["needs an absent extension", (dump: string) => `CREATE EXTENSION absent;\n${dump}`, 3, 'install the extension "absent"'],
-  ])("a dump that %s doesn't pass", async (_how, damage, code, said) => {
+  ])("a dump that %s doesn't pass", async (_how, damage, code, message) => {
     await using cli = tempCli();
     cli.file("shop.sql", damage(live.run("pg_dump", "shop")));
-    expect(await rehearse(cli, ...COUNT, "dump://shop.sql")).toEqual([code, expect.stringContaining(said)]);
+    expect(await rehearse(cli, ...COUNT, "dump://shop.sql")).toEqual([code, expect.stringContaining(message)]);
   });
 
   test("pgBackRest: the backup and the WAL after it are restored, and nothing is archived", async () => {
@@ -73,7 +73,7 @@ describe("rehearse-backup of a database", needs(whyNoPostgres), () => {
   test("after kill -9, recover stops the server and deletes its data", async () => {
     await using cli = tempCli();
     cli.file("shop.sql", live.run("pg_dump", "shop"));
-    const { child, ended } = cli.start(["rehearse-backup", "--query", "SELECT pg_sleep(200)", "dump://shop.sql"], around(cli));
+    const { child, ended } = cli.start(["rehearse-backup", "--query", "SELECT pg_sleep(200)", "dump://shop.sql"], liveOptions(cli));
     const pidFile = (): string => readFileSync(join(scratch, servers()[0] ?? "", "data", "postmaster.pid"), "utf8");
     await expect.poll(pidFile, { timeout: 60_000 }).toContain("ready");
     const folder = join(scratch, servers()[0] ?? "");

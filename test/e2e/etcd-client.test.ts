@@ -7,7 +7,7 @@ import { classifyEtcdError, connectEtcd, type EtcdClients } from "../../src/clie
 import { SAMPLE, WRITE } from "../../src/core/probe.ts";
 import { say } from "../../src/text/say.ts";
 import { deadline } from "../../src/util/clock.ts";
-import { parseMetrics, valueOf } from "../../src/util/metrics/text.ts";
+import { metricValue, parseMetrics } from "../../src/util/metrics/text.ts";
 import { poll } from "../../src/util/poll.ts";
 import { type PlainEtcd, startPlainEtcd } from "./support/plain-etcd.ts";
 
@@ -77,7 +77,7 @@ describe("the etcd client against three real members", () => {
     const hashes = await Promise.all(clients.names.map((name) => clients.of(name).hashKV(revision, CALL_MS)));
     expect(new Set(hashes.map((each) => `${each.hash} ${each.compactRevision}`)).size).toBe(1);
     expect(await clients.of("m1").alarms(CALL_MS)).toEqual([]);
-    expect(valueOf(parseMetrics(await clients.of("m1").metrics(CALL_MS)), "etcd_server_has_leader")).toBe(1);
+    expect(metricValue(parseMetrics(await clients.of("m1").metrics(CALL_MS)), "etcd_server_has_leader")).toBe(1);
   });
 
   it("watches from a past revision onwards", async () => {

@@ -16,7 +16,7 @@ const exists = (path: string): Promise<boolean> =>
   );
 
 /** Implements the process and data operations that reinstating needs on plain processes, following the contracts in core/operations. */
-function contextOf(cluster: PlainEtcd, clients: EtcdClients): EtcdOpContext {
+function makeContext(cluster: PlainEtcd, clients: EtcdClients): EtcdOpContext {
   const perform = async (op: Op): Promise<Json> => {
     // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- what is not here must not be asked for
     switch (op.op) {
@@ -47,7 +47,7 @@ function contextOf(cluster: PlainEtcd, clients: EtcdClients): EtcdOpContext {
 it("etcd operations move the leader, fill to the quota and clean up", async () => {
   await using cluster = await startPlainEtcd(3, [`--quota-backend-bytes=${16 * 1024 ** 2}`]);
   using clients = connectEtcd(cluster.connection);
-  const context = contextOf(cluster, clients);
+  const context = makeContext(cluster, clients);
   const reader = etcdReader(clients);
   using limit = deadline(say`etcd operations`, 100_000);
   const run = (op: EtcdOp): Promise<Json> => performEtcdOp(op, context, limit.signal);
@@ -77,7 +77,7 @@ it("etcd operations move the leader, fill to the quota and clean up", async () =
 it("etcd operations replace a member, and reinstate it from every stage of an interrupted replacement", async () => {
   await using cluster = await startPlainEtcd(3);
   using clients = connectEtcd(cluster.connection);
-  const context = contextOf(cluster, clients);
+  const context = makeContext(cluster, clients);
   using limit = deadline(say`member replacement`, 170_000);
   const run = (op: EtcdOp): Promise<Json> => performEtcdOp(op, context, limit.signal);
   const act = (op: Op): Promise<Json> => context.perform(op, limit.signal);
@@ -89,7 +89,7 @@ it("etcd operations replace a member, and reinstate it from every stage of an in
     await act({ op: "data.setAside", member: "m3", tag });
     return oldId;
   };
-  const expectWhole = async (): Promise<void> => {
+  const expectHealthy = async (): Promise<void> => {
     await run({ op: "wait.answers", members: [...clients.names], withLeader: true });
     const { members } = await clients.of("m1").memberList(2000);
     expect(members.map((each) => `${each.name} ${each.learner}`).toSorted()).toEqual(["m1 false", "m2 false", "m3 false"]);
@@ -99,14 +99,14 @@ it("etcd operations replace a member, and reinstate it from every stage of an in
 
   let oldId = await take();
   expect(await run({ op: "etcd.reinstate", member: "m3", oldId, tag })).toMatchObject({ id: oldId, way: "old data" });
-  await expectWhole();
+  await expectHealthy();
   expect(await run({ op: "etcd.reinstate", member: "m3", oldId, tag })).toMatchObject({ way: "already running" });
 
   oldId = await take();
   await run({ op: "etcd.memberRemove", member: "m3" });
   expect(await run({ op: "etcd.memberRemove", member: "m3" })).toMatchObject({ removedId: null });
   expect(await run({ op: "etcd.reinstate", member: "m3", oldId, tag })).toMatchObject({ way: "joined anew" });
-  await expectWhole();
+  await expectHealthy();
   expect(await idOf("m3")).not.toBe(oldId);
 
   oldId = await take();
@@ -117,7 +117,7 @@ it("etcd operations replace a member, and reinstate it from every stage of an in
   await run({ op: "etcd.memberRemove", member: "m3" });
   expect(await run({ op: "etcd.memberAdd", member: "m3", learner: true })).toMatchObject({ added: true });
   expect(await run({ op: "etcd.reinstate", member: "m3", oldId, tag })).toMatchObject({ way: "joined anew" });
-  await expectWhole();
+  await expectHealthy();
 
   oldId = await take();
   await run({ op: "etcd.memberRemove", member: "m3" });
@@ -128,5 +128,5 @@ it("etcd operations replace a member, and reinstate it from every stage of an in
   await run({ op: "etcd.memberPromote", member: "m3" });
   await cluster.kill("m3");
   expect(await run({ op: "etcd.reinstate", member: "m3", oldId, tag })).toMatchObject({ way: "new id, own data" });
-  await expectWhole();
+  await expectHealthy();
 });

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { tempCli } from "./support/cli.ts";
-import { holding, killAt } from "./support/killing.ts";
+import { isHolding, killAt } from "./support/killing.ts";
 
 const book = (hold: string): string => `apiVersion: firedrill.dev/v1
 kind: Playbook
@@ -37,7 +37,7 @@ test("evidence from a normal and a recovered run is signed, verified, reviewed, 
   // The other key did not sign it.
   expect((await cli.run(["report", "verify", "--key", at("review.pub"), first])).code).toBe(1);
 
-  await killAt(cli, holding, book("120s"));
+  await killAt(cli, isHolding, book("120s"));
   expect((await cli.run(["report", "verify", "--key", at("run.pub"), cli.newestRun()])).stdout).toContain("the journal has no seal");
   await ok(["recover"], { FIREDRILL_SIGNING_KEY: readFileSync(at("run.key"), "utf8") });
   const second = cli.newestRun();
@@ -75,16 +75,16 @@ test("evidence from a normal and a recovered run is signed, verified, reviewed, 
     readdirSync(dir, { recursive: true, encoding: "utf8" }).map((file) => join(dir, file)),
   );
   for (const file of files) {
-    const text = readable(file);
+    const text = readOrEmpty(file);
     expect(text.includes(secret), `the private key is in ${file}`).toBe(false);
   }
   const host = JSON.parse(readFileSync(join(first, "run.json"), "utf8")) as { readonly run: { readonly host: { readonly name: string } } };
   for (const file of files.filter((each) => each.startsWith(at("redacted"))))
-    expect(readable(file).includes(host.run.host.name), `the host's name is in ${file}`).toBe(false);
+    expect(readOrEmpty(file).includes(host.run.host.name), `the host's name is in ${file}`).toBe(false);
   await ok(["down", "lab"]);
 });
 
-function readable(file: string): string {
+function readOrEmpty(file: string): string {
   try {
     return readFileSync(file, "utf8");
   } catch {

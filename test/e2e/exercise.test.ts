@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { ExerciseRecord } from "../../src/core/records/exercise-record.ts";
-import { exercisesIn } from "../../src/journal/exercise-journal.ts";
+import { listExercises } from "../../src/journal/exercise-journal.ts";
 import { tempCli } from "./support/cli.ts";
 
 const PLAYBOOK = `apiVersion: firedrill.dev/v1
@@ -45,7 +45,7 @@ test("rerunning the exercise undoes the fault and resumes the interrupted drill"
   await good("note", "The laptop died");
   await good("run", "--plan", plan);
   await good("status");
-  const [dir = "", ...others] = exercisesIn(cli.reports);
+  const [dir = "", ...others] = listExercises(cli.reports);
   const { drills, timeline } = JSON.parse(readFileSync(join(dir, "exercise.json"), "utf8")) as ExerciseRecord;
   expect([others, drills.map(({ status, attempts }) => `${status} ${attempts.length}`)]).toEqual([[], ["passed 0", "passed 1"]]);
   expect(timeline.map(({ text }) => text).join("\n")).toMatch(

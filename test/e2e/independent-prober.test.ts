@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { RunRecord } from "../../src/core/records/record.ts";
 import { apartMs, type Call, callAnsweredAt, callText, longestGap } from "./support/calls.ts";
-import { eventsOf, root, tempCli } from "./support/cli.ts";
+import { readRunEvents, root, tempCli } from "./support/cli.ts";
 import { type ProberTarget, startProber } from "./support/prober.ts";
 
 const INTERVAL_MS = 20;
@@ -38,7 +38,7 @@ test("serviceRestored lies within one probe interval of an independent 20 ms pro
     // An election takes at least the rest of one election timeout (1 s by default).
     expect(seen.to.answeredMs - seen.from.answeredMs).toBeGreaterThan(300);
     const ackMs = (step?.faultAtMs ?? 0) + (restored?.measured?.valueMs ?? 0);
-    const ours: Call = callAnsweredAt(eventsOf(dir), "etcd-write", ackMs, record.run.monoAnchorMs);
+    const ours: Call = callAnsweredAt(readRunEvents(dir), "etcd-write", ackMs, record.run.monoAnchorMs);
     // If the prober itself stalled, it saw the end of the outage that much later.
     const late = prober.lagAround(seen.to.answeredMs);
     return {

@@ -13,7 +13,7 @@ spec:
   after: { recoveredFor: 1s, soak: 1s }
 `;
 
-async function holding(cli: Cli): Promise<ReturnType<Cli["start"]>> {
+async function startHolding(cli: Cli): Promise<ReturnType<Cli["start"]>> {
   const started = cli.start(["run", cli.file("holding.yaml", HOLDING)]);
   await cli.untilEvent(({ type }) => type === "hold");
   return started;
@@ -21,7 +21,7 @@ async function holding(cli: Cli): Promise<ReturnType<Cli["start"]>> {
 
 test("a second Ctrl-C is acknowledged but does not skip the undo; exit 130", async () => {
   await using cli = tempCli();
-  const started = await holding(cli);
+  const started = await startHolding(cli);
   started.child.kill("SIGINT");
   await cli.untilEvent((event) => event.type === "aborted");
   started.child.kill("SIGINT");
@@ -37,7 +37,7 @@ test("a second Ctrl-C is acknowledged but does not skip the undo; exit 130", asy
 
 test("firedrill stop ends a run from another process, with its reason in the report; exit 130", async () => {
   await using cli = tempCli();
-  const started = await holding(cli);
+  const started = await startHolding(cli);
   const stop = await cli.run(["stop", "--reason", "customers call", "--wait"]);
   expect(stop.code, stop.stderr).toBe(0);
   const ended = await started.ended;

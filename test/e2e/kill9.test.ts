@@ -3,12 +3,12 @@ import { appendFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { root } from "./support/cli.ts";
-import { type EtcdLab, heldStep, killedPlaybook, type Seen, startEtcdLab } from "./support/etcd-lab.ts";
-import { expectBrokenThenRestored, holding, killAt } from "./support/killing.ts";
+import { type EtcdLab, type EtcdLabState, heldStep, killedPlaybook, startEtcdLab } from "./support/etcd-lab.ts";
+import { expectBrokenThenRestored, isHolding, killAt } from "./support/killing.ts";
 import { shareLab } from "./support/share-lab.ts";
 
 let lab: EtcdLab;
-let before: Seen;
+let before: EtcdLabState;
 shareLab(startEtcdLab, async (started) => {
   lab = started;
   before = await lab.see();
@@ -47,7 +47,7 @@ describe("recover after kill -9 during a fault", () => {
   test.each(cases)("$drill", async ({ drill, method }) => {
     const marker = join(lab.cli.dir, "command-marker");
     const commandStep = `    - { name: fault, drill: command, with: { argv: ["touch", "${marker}"], undo: ["rm", "-f", "${marker}"], effect: { argv: ["test", "-e", "${marker}"] } }, hold: 120s }\n`;
-    await killAt(lab.cli, holding, killedPlaybook(drill, drill === "command" ? commandStep : method));
+    await killAt(lab.cli, isHolding, killedPlaybook(drill, drill === "command" ? commandStep : method));
     await expectBrokenThenRestored(lab.cli);
     expect(await lab.see()).toEqual(before);
     if (drill === "command") expect(readdirSync(lab.cli.dir)).not.toContain("command-marker");
@@ -85,7 +85,7 @@ describe("recover after kill -9 at other moments", () => {
   });
 
   test("handles a half-written last journal line", async () => {
-    await killAt(lab.cli, holding, killedPlaybook("killed", heldStep("etcd-member-crash", "member: leader")));
+    await killAt(lab.cli, isHolding, killedPlaybook("killed", heldStep("etcd-member-crash", "member: leader")));
     appendFileSync(join(lab.cli.newestRun(), "events.jsonl"), '{"seq":9999,"ts":"20');
     await expectBrokenThenRestored(lab.cli);
     expect((await lab.see()).members).toEqual(before.members);
@@ -93,7 +93,7 @@ describe("recover after kill -9 at other moments", () => {
   });
 
   test("sweeps the target if the journal is gone", async () => {
-    await killAt(lab.cli, holding, killedPlaybook("killed", heldStep("etcd-partition", "isolate: leader")));
+    await killAt(lab.cli, isHolding, killedPlaybook("killed", heldStep("etcd-partition", "isolate: leader")));
     rmSync(lab.cli.newestRun(), { recursive: true, force: true });
     await expectBrokenThenRestored(lab.cli);
     const { links, members, data } = await lab.see();
@@ -101,7 +101,7 @@ describe("recover after kill -9 at other moments", () => {
   });
 
   test("sweeps the target if the journal is empty, without blocking other runs", async () => {
-    await killAt(lab.cli, holding, killedPlaybook("emptied", heldStep("etcd-member-crash", "member: leader")));
+    await killAt(lab.cli, isHolding, killedPlaybook("emptied", heldStep("etcd-member-crash", "member: leader")));
     writeFileSync(join(lab.cli.newestRun(), "events.jsonl"), "");
     await expectBrokenThenRestored(lab.cli);
     expect((await lab.see()).members).toEqual(before.members);

@@ -3,19 +3,19 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { pause } from "./support/cli.ts";
-import { type EtcdLab, heldStep, killedPlaybook, type Seen, startEtcdLab } from "./support/etcd-lab.ts";
-import { expectBrokenThenRestored, holding, killAt } from "./support/killing.ts";
+import { type EtcdLab, type EtcdLabState, heldStep, killedPlaybook, startEtcdLab } from "./support/etcd-lab.ts";
+import { expectBrokenThenRestored, isHolding, killAt } from "./support/killing.ts";
 import { shareLab } from "./support/share-lab.ts";
 
 let lab: EtcdLab;
-let before: Seen;
+let before: EtcdLabState;
 shareLab(startEtcdLab, async (started) => {
   lab = started;
   before = await lab.see();
 });
 
 test("after a kill during quorum loss, recover restores quorum once and the report records it", async () => {
-  await killAt(lab.cli, holding, killedPlaybook("killed", heldStep("etcd-quorum-loss")));
+  await killAt(lab.cli, isHolding, killedPlaybook("killed", heldStep("etcd-quorum-loss")));
   await expectBrokenThenRestored(lab.cli);
   expect(await lab.see()).toEqual(before);
   expect((await lab.cli.run(["status"])).code).toBe(0);
@@ -37,7 +37,7 @@ test("an undo with a password runs as written, although the journal omits the pa
   const write = (text: string): string => JSON.stringify(["sh", "-c", 'echo "$1" >"$2"', "sh", text, file]);
   const effect = JSON.stringify({ argv: ["grep", "-q", "off", file] });
   const step = heldStep("command", `argv: ${write("off")}, undo: ${write("PASSWORD=hunter2")}, effect: ${effect}`);
-  await killAt(lab.cli, holding, killedPlaybook("killed", step));
+  await killAt(lab.cli, isHolding, killedPlaybook("killed", step));
   await expectBrokenThenRestored(lab.cli);
   expect(readFileSync(file, "utf8")).toBe("PASSWORD=hunter2\n");
   expect(readFileSync(join(lab.cli.newestRun(), "events.jsonl"), "utf8")).not.toContain("hunter2");

@@ -1,7 +1,7 @@
 // Kubernetes assertions on real binaries: all pass on a healthy control plane, and those that are cheap to break fail when broken.
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { assertions } from "../../src/assertions/index.ts";
-import { type CheckContext, type Finding, type Following, rememberAll } from "../../src/core/assertion.ts";
+import { type AssertionWatch, type CheckContext, type Finding, rememberAll } from "../../src/core/assertion.ts";
 import type { KubeClient } from "../../src/core/kube/client.ts";
 import type { Pod } from "../../src/core/kube/objects.ts";
 import type { Op } from "../../src/core/operations/index.ts";
@@ -17,7 +17,10 @@ const SERVERS = ["apiserver-1", "apiserver-2", "apiserver-3"];
 const MEMBERS = ["m1", "m2", "m3"];
 const signal = AbortSignal.timeout(600_000);
 /** Relaxed limits, since a fresh cluster emits many events and test machines are slow. */
-const MILD: Readonly<Record<string, Readonly<Record<string, unknown>>>> = { events: { atMost: 10_000 }, "api-latency": { p99: "30s" } };
+const RELAXED_PARAMS: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
+  events: { atMost: 10_000 },
+  "api-latency": { p99: "30s" },
+};
 const missing = await whyNoKubernetes();
 let lab: KubeLab;
 let target: Target;
@@ -44,13 +47,13 @@ const assertion = (id: string) => {
   if (found === undefined) throw new Error(`no assertion ${id}`);
   return found;
 };
-const look = (
+const runCheck = (
   target: Target,
   id: string,
   params: Readonly<Record<string, unknown>> = {},
   more: Partial<CheckContext> = {},
 ): Promise<Finding> => assertion(id).bind(params)(context(target, more));
-const follow = (target: Target, id: string): Promise<Following> => {
+const follow = (target: Target, id: string): Promise<AssertionWatch> => {
   const following = assertion(id).follow?.({})(context(target));
   if (following === undefined) throw new Error(`${id} follows nothing`);
   return following;
@@ -59,7 +62,7 @@ const follow = (target: Target, id: string): Promise<Following> => {
 const eventually = (target: Target, id: string, params: Readonly<Record<string, unknown>> = {}): Promise<Finding> =>
   poll(
     async () => {
-      const finding = await look(target, id, params);
+      const finding = await runCheck(target, id, params);
       return finding.ok ? finding : undefined;
     },
     { everyMs: 300, signal },
@@ -76,7 +79,7 @@ test("all Kubernetes assertions pass on a healthy control plane", { timeout: 120
   const ofKube = assertions.filter(({ id, needs }) => needs.includes("kube") && !inPods.has(id));
   expect(ofKube.length).toBeGreaterThanOrEqual(11);
   for (const { id, follow: follows } of ofKube) {
-    const params = MILD[id] ?? {};
+    const params = RELAXED_PARAMS[id] ?? {};
     const baseline = { remembered: await rememberAll(assertions, [{ assertion: id, params }], context(target)) };
     const following = await follows?.(params)(context(target));
     // The canary is written once a second; wait for the first write.
@@ -87,7 +90,7 @@ test("all Kubernetes assertions pass on a healthy control plane", { timeout: 120
     let finding: Finding = { ok: false, observed: "not looked at" };
     for (let tries = 0; tries < 60 && !finding.ok; tries++) {
       if (tries > 0) await pause(250);
-      finding = await look(target, id, params, { baseline, ...(following === undefined ? {} : { followed: following.seen() }) });
+      finding = await runCheck(target, id, params, { baseline, ...(following === undefined ? {} : { followed: following.seen() }) });
     }
     expect(finding, id).toMatchObject({ ok: true });
     await following?.[Symbol.asyncDispose]();
@@ -103,7 +106,7 @@ test("metrics are read from every process of every component", { timeout: 60_000
   } as const;
   for (const [component, [metric, processes]] of Object.entries(counted)) {
     const params = { component, metric, quantile: 0.99, below: "1h" };
-    expect(await look(target, "metric", params), component).toMatchObject({
+    expect(await runCheck(target, "metric", params), component).toMatchObject({
       ok: true,
       observed: `p99 of ${metric} can be read (${processes.join(", ")}); judged from the start of the run`,
     });
@@ -129,7 +132,7 @@ test("deleting pods instead of evicting them breaks the budget; evicting one doe
     const { namespace = "", name = "", uid = "" } = pod?.metadata ?? {};
     expect(await kube.evict({ namespace, name, uid }, {}, signal)).toBe(true);
     await eventually(target, "workloads-available");
-    expect(await look(target, "pdb-respected", {}, { followed: following.seen() })).toMatchObject({
+    expect(await runCheck(target, "pdb-respected", {}, { followed: following.seen() })).toMatchObject({
       ok: true,
       observed: "demo/web: at least 5 of 6 healthy throughout, 5 needed",
     });
@@ -139,14 +142,14 @@ test("deleting pods instead of evicting them breaks the budget; evicting one doe
   await Promise.all(pods.map(({ metadata: { name } }) => kube.remove("pods", name, { namespace: "demo" }, signal)));
   await eventually(target, "workloads-available");
   await eventually(target, "pods-ready", { namespace: "demo" });
-  const finding = await look(target, "pdb-respected", {}, { followed: following.seen() });
+  const finding = await runCheck(target, "pdb-respected", {}, { followed: following.seen() });
   expect(finding.ok).toBe(false);
   expect(finding.observed).toMatch(
     /^demo\/web: down to 3 of 6 healthy, 5 needed; below once for .*; deleted or terminating then: demo\/web-/,
   );
   // The budget's status lags its pods slightly.
   expect(await eventually(target, "pdb-respected")).toMatchObject({ ok: true });
-  expect(await look(target, "events", replaced, { baseline })).toMatchObject({
+  expect(await runCheck(target, "events", replaced, { baseline })).toMatchObject({
     ok: false,
     observed: expect.stringMatching(/^4 SuccessfulCreate events in namespace "demo" since the run began, at most 0 allowed/) as string,
   });
@@ -155,17 +158,17 @@ test("deleting pods instead of evicting them breaks the budget; evicting one doe
 test("assertions that query every server name a paused API server", { timeout: 120_000, ...needs(missing) }, async () => {
   await perform(target, { op: "component.pause", component: "apiserver-2" });
   try {
-    const ready = await look(target, "api-ready");
+    const ready = await runCheck(target, "api-ready");
     expect(ready).toMatchObject({ ok: false });
     expect(ready.observed).toMatch(/^2 of 3 API servers are ready; apiserver-2 does not answer/);
-    expect(await look(target, "api-ready", { servers: 2 })).toMatchObject({ ok: true });
-    const latency = await look(target, "api-latency", { through: "servers", shots: 20 });
+    expect(await runCheck(target, "api-ready", { servers: 2 })).toMatchObject({ ok: true });
+    const latency = await runCheck(target, "api-latency", { through: "servers", shots: 20 });
     expect(latency).toMatchObject({ ok: false });
     expect(latency.observed).toContain("apiserver-2: p50 never");
-    const fresh = await look(target, "watch-fresh", { resources: ["nodes"] });
+    const fresh = await runCheck(target, "watch-fresh", { resources: ["nodes"] });
     expect(fresh).toMatchObject({ ok: false });
     expect(fresh.observed).toContain("apiserver-2: does not give its nodes");
-    const rate = await look(target, "api-error-rate");
+    const rate = await runCheck(target, "api-error-rate");
     expect(rate).toMatchObject({ ok: false });
     expect(rate.observed).toMatch(/^the counters cannot be read: apiserver-2/);
   } finally {
@@ -178,7 +181,7 @@ test("assertions that query every server name a paused API server", { timeout: 1
 test("without a scheduler nothing is scheduled and its lease is not renewed", { timeout: 120_000, ...needs(missing) }, async () => {
   const schedulers = ["scheduler-1", "scheduler-2"];
   await perform(target, ...schedulers.map((component): Op => ({ op: "component.stop", component, how: "kill" })));
-  const [canary, lease] = await Promise.all([look(target, "pod-schedulable"), look(target, "lease-held")]);
+  const [canary, lease] = await Promise.all([runCheck(target, "pod-schedulable"), runCheck(target, "lease-held")]);
   expect(canary).toMatchObject({ ok: false });
   expect(canary.observed).toMatch(/^a new pod got no node within /);
   expect(lease).toMatchObject({ ok: false });
@@ -221,7 +224,7 @@ test("watch-fresh detects a restore without a revision bump, even long afterward
   );
   const stale =
     /20 objects are in the cache but not stored: configmaps demo\/phantom-0, .*1 object is stored but not in the cache: configmaps demo\/kept/;
-  expect((await look(target, "watch-fresh", {}, { followed: following.seen() })).observed).toMatch(stale);
+  expect((await runCheck(target, "watch-fresh", {}, { followed: following.seen() })).observed).toMatch(stale);
   // Every server reports ready throughout.
   await eventually(target, "api-ready");
   // Once etcd has written as much as was lost, watches deliver again. The caches stay wrong.
@@ -229,7 +232,7 @@ test("watch-fresh detects a restore without a revision bump, even long afterward
     everyMs: 500,
     signal,
   });
-  const later = await look(target, "watch-fresh", {}, { followed: following.seen() });
+  const later = await runCheck(target, "watch-fresh", {}, { followed: following.seen() });
   expect(later).toMatchObject({ ok: false });
   expect(later.observed).toMatch(stale);
   await perform(

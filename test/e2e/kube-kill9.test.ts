@@ -5,9 +5,9 @@ import { describe, expect, test } from "vitest";
 import type { Capability } from "../../src/core/target/target.ts";
 import { drills } from "../../src/drills/index.ts";
 import { needs } from "../support/needs.ts";
-import { eventsOf, pause } from "./support/cli.ts";
-import { expectBrokenThenRestored, holding, KILLED_HOLD, killAt } from "./support/killing.ts";
-import { type KubeLab, type Seen, startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
+import { pause, readRunEvents } from "./support/cli.ts";
+import { expectBrokenThenRestored, isHolding, KILLED_HOLD, killAt } from "./support/killing.ts";
+import { type KubeLab, type KubeLabState, startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
 import { shareLab } from "./support/share-lab.ts";
 
 const missing = await whyNoKubernetes();
@@ -54,7 +54,7 @@ const cases: readonly (readonly [drill: string, what: string, method: string])[]
 
 describe("recover after kill -9 during a fault", needs(missing), () => {
   let lab: KubeLab;
-  let before: Seen;
+  let before: KubeLabState;
   shareLab(startKubeLab, async (started) => {
     lab = started;
     before = await lab.see();
@@ -62,7 +62,7 @@ describe("recover after kill -9 during a fault", needs(missing), () => {
 
   test.each(cases)("%s, %s", async (_drill, _what, method) => {
     await pause(1000);
-    await killAt(lab.cli, holding, header("killed") + method, { timeoutMs: 180_000 });
+    await killAt(lab.cli, isHolding, header("killed") + method, { timeoutMs: 180_000 });
     await expectBrokenThenRestored(lab.cli);
     // The recorded undo is complete, but controllers need time to reschedule pods and notice nodes.
     expect(await lab.differs(before, 120_000)).toEqual([]);
@@ -91,7 +91,7 @@ describe("recover after kill -9 during a fault", needs(missing), () => {
 
 /** The last journal lines, without samples, for failure messages. */
 function journalTail(dir: string): string {
-  const events = eventsOf(dir).filter(({ type }) => type !== "samples" && type !== "sentinel");
+  const events = readRunEvents(dir).filter(({ type }) => type !== "samples" && type !== "sentinel");
   return events
     .slice(-12)
     .map((event) => JSON.stringify(event).slice(0, 300))

@@ -6,8 +6,8 @@ import { SAMPLE } from "../../src/core/probe.ts";
 import type { Sample } from "../../src/core/records/event.ts";
 import { FRONT_CHECK } from "../../src/targets/local/kube/front.ts";
 import { needs } from "../support/needs.ts";
-import { apartMs, type Call, callAnsweredAt, callText, longestGap, rowsOf } from "./support/calls.ts";
-import { eventsOf } from "./support/cli.ts";
+import { apartMs, type Call, callAnsweredAt, callText, longestGap, probeRows } from "./support/calls.ts";
+import { readRunEvents } from "./support/cli.ts";
 import { startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
 import { expectPassed, runShipped, SHORT_LIMITS } from "./support/playbooks.ts";
 
@@ -42,7 +42,7 @@ test(
     expect(gap).toBeDefined();
     const independent = prober.longestGap();
     const anchorMs = record.run.monoAnchorMs;
-    const ours = (ackMs: number): Call => callAnsweredAt(eventsOf(lab.cli.newestRun()), "each", ackMs, anchorMs, "apiserver-2");
+    const ours = (ackMs: number): Call => callAnsweredAt(readRunEvents(lab.cli.newestRun()), "each", ackMs, anchorMs, "apiserver-2");
     expect(independent.to.answeredMs - independent.from.answeredMs).toBeGreaterThan(4000);
     // Allow one interval for each prober, plus the independent prober's own lag at that moment.
     const pairs = [
@@ -56,11 +56,11 @@ test(
         `${name}: ours ${callText(mine)}, the prober's ${callText(other)}, late by ${late.toFixed(0)}`,
       ).toBeLessThanOrEqual(EVERY_MS + 20 + late);
     }
-    const events = eventsOf(lab.cli.newestRun());
+    const events = readRunEvents(lab.cli.newestRun());
     const faultAtMs = events.find((event) => event.type === "step.injected")?.data.faultAtMs ?? Number.NaN;
     const undoAtMs = events.find((event) => event.type === "step.undone")?.data.startedAtMs ?? Number.NaN;
     const windowMs = FRONT_CHECK.everyMs * FRONT_CHECK.fall + FRONT_CHECK.timeoutMs;
-    const [front] = rowsOf(events, "front");
+    const [front] = probeRows(events, "front");
     if (front === undefined) throw new Error("no row of the front");
     const due = ([n]: Sample): number => front.row.t0Ms + n * front.row.everyMs;
     const past = front.shots.filter(

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { needs } from "../support/needs.ts";
-import { type KubeLab, type Seen, startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
+import { type KubeLab, type KubeLabState, startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
 import { expectPassed, KUBE_PLAYBOOKS, runShipped } from "./support/playbooks.ts";
 import { shareLab } from "./support/share-lab.ts";
 
@@ -11,7 +11,7 @@ const missing = await whyNoKubernetes();
 
 describe("Kubernetes playbooks", needs(missing), () => {
   let lab: KubeLab;
-  let before: Seen;
+  let before: KubeLabState;
   // api-nospace fills the quota, so use the small one that playbook asks for.
   shareLab(
     () => startKubeLab(["--quota", "32MiB"]),

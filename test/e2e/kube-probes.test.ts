@@ -1,7 +1,7 @@
 // Kubernetes probes on a real control plane: they succeed when it is healthy, and fail only where something is broken.
 
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { componentOf, isComponentUp, runNamespace } from "../../src/core/kube/client.ts";
+import { findComponent, isComponentUp, runNamespace } from "../../src/core/kube/client.ts";
 import type { Op } from "../../src/core/operations/index.ts";
 import { type ProbeSpec, SAMPLE } from "../../src/core/probe.ts";
 import type { Sample } from "../../src/core/records/event.ts";
@@ -106,7 +106,7 @@ const probe = (id: string, type: string, everyMs: number, params: ProbeSpec["par
 });
 
 /** Tolerates occasional timeouts on a busy machine, but no refusals or wrong answers. */
-function expectWell(samples: readonly { readonly code: number }[], what: string): void {
+function expectHealthy(samples: readonly { readonly code: number }[], what: string): void {
   expect([...new Set(samples.map(({ code }) => code).filter((code) => code !== SAMPLE.deadline))], what).toEqual([SAMPLE.ok]);
   expect(samples.filter(({ code }) => code === SAMPLE.ok).length, `${what}: answered of ${samples.length}`).toBeGreaterThan(
     samples.length * 0.8,
@@ -161,7 +161,7 @@ test("every probe succeeds on a healthy control plane", needs(missing), async ()
   for (const { probe: id, endpoint } of recording.run.rows) {
     const samples = recording.shots(id, endpoint);
     expect(samples.length, `${id} at ${endpoint}`).toBeGreaterThan(4);
-    expectWell(samples, `${id} at ${endpoint}`);
+    expectHealthy(samples, `${id} at ${endpoint}`);
   }
 });
 
@@ -203,9 +203,9 @@ test("a paused API server makes its own rows time out, and the front only until 
   for (const id of ["read", "watch", "redundancy"]) {
     expect(lastCodes(recording.shots(id, id === "redundancy" ? "-" : "apiserver-3")), id).toContain(SAMPLE.ok);
   }
-  for (const other of ["apiserver-1", "apiserver-2"]) expectWell(recording.shots("read", other), other);
+  for (const other of ["apiserver-1", "apiserver-2"]) expectHealthy(recording.shots("read", other), other);
   const later = recording.shots("front", "front").filter(({ dueMs }) => dueMs > pausedMs + FRONT_WINDOW_MS);
-  expectWell(later, "front");
+  expectHealthy(later, "front");
 });
 
 test("without schedulers only pod probes fail, and without controller managers only reconcile probes", needs(missing), async () => {
@@ -236,7 +236,7 @@ test("without schedulers only pod probes fail, and without controller managers o
   const noControllers = await during("controller-manager");
   await recording.run.stop(limit.signal);
   expect(recording.errors).toEqual([]);
-  const codesIn = (id: string, [fromMs, toMs]: readonly [number, number]): readonly number[] => [
+  const codesDuring = (id: string, [fromMs, toMs]: readonly [number, number]): readonly number[] => [
     ...new Set(
       recording
         .shots(id, "-")
@@ -245,11 +245,11 @@ test("without schedulers only pod probes fail, and without controller managers o
         .map(({ code }) => code),
     ),
   ];
-  expect(codesIn("pods", noScheduler)).toEqual([SAMPLE.deadline]);
-  expect(codesIn("controllers", noScheduler)).toContain(SAMPLE.ok);
-  expect(codesIn("controllers", noControllers)).toEqual([SAMPLE.deadline]);
-  expect(codesIn("pods", noControllers)).toContain(SAMPLE.ok);
+  expect(codesDuring("pods", noScheduler)).toEqual([SAMPLE.deadline]);
+  expect(codesDuring("controllers", noScheduler)).toContain(SAMPLE.ok);
+  expect(codesDuring("controllers", noControllers)).toEqual([SAMPLE.deadline]);
+  expect(codesDuring("pods", noControllers)).toContain(SAMPLE.ok);
   for (const id of ["pods", "controllers"]) expect(lastCodes(recording.shots(id, "-")), id).toContain(SAMPLE.ok);
-  expectWell(recording.shots("write", "front"), "write");
-  expect(componentOf((await target.readState(limit.signal)).kube, "scheduler-1")?.paused).toBe(false);
+  expectHealthy(recording.shots("write", "front"), "write");
+  expect(findComponent((await target.readState(limit.signal)).kube, "scheduler-1")?.paused).toBe(false);
 });

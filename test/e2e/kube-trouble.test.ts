@@ -10,8 +10,8 @@ import { openKube } from "../../src/clients/kube/client.ts";
 import { openLocal } from "../../src/targets/local/open.ts";
 import { needs } from "../support/needs.ts";
 import { pause } from "./support/cli.ts";
-import { holding, KILLED_HOLD, killAt } from "./support/killing.ts";
-import { type KubeLab, type Seen, startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
+import { isHolding, KILLED_HOLD, killAt } from "./support/killing.ts";
+import { type KubeLab, type KubeLabState, startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
 import { shareLab } from "./support/share-lab.ts";
 
 const missing = await whyNoKubernetes();
@@ -31,7 +31,7 @@ const KILLED_DRAIN = `  after: { recoveredFor: 1s, soak: 1s }
 
 describe("control plane failures", needs(missing), () => {
   let lab: KubeLab;
-  let before: Seen;
+  let before: KubeLabState;
   const signal = AbortSignal.timeout(1_500_000);
   shareLab(startKubeLab, async (started) => {
     lab = started;
@@ -124,7 +124,7 @@ describe("control plane failures", needs(missing), () => {
 
   test("for a leftover that is in no journal, recover prints a sweep command that fixes it", async () => {
     await pause(1000);
-    await killAt(lab.cli, holding, playbook(KILLED_DRAIN));
+    await killAt(lab.cli, isHolding, playbook(KILLED_DRAIN));
     {
       await using target = await openLocal({ home: lab.cli.home, name: "lab" }, signal);
       await target.perform({ op: "component.stop", component: "scheduler-1", how: "kill" }, signal);
@@ -143,7 +143,7 @@ describe("control plane failures", needs(missing), () => {
 
   test("after a kill during a drain with all API servers down, the sweep starts them before replaying the journal", async () => {
     await pause(1000);
-    await killAt(lab.cli, holding, playbook(KILLED_DRAIN));
+    await killAt(lab.cli, isHolding, playbook(KILLED_DRAIN));
     await act("component.stop");
     const swept = await lab.cli.run(["recover", "--target", "local:lab", "--sweep"]);
     expect(swept.code, swept.stdout + swept.stderr).toBe(0);

@@ -16,7 +16,7 @@ import type { Op } from "../../src/core/operations/index.ts";
 import { kubeadm } from "../../src/nodes/layouts/kubeadm/index.ts";
 import type { ClusterContext } from "../../src/targets/cluster/context.ts";
 import type { ClusterOperations } from "../../src/targets/cluster/operations/index.ts";
-import { memberAt } from "../../src/targets/cluster/places.ts";
+import { defaultMember } from "../../src/targets/cluster/places.ts";
 import { API_FUNCTIONS } from "../../src/targets/cluster/undo-timers/api-functions.ts";
 import { ETCD_FUNCTIONS, etcdClientShell } from "../../src/targets/cluster/undo-timers/etcd-functions.ts";
 import { compileOps } from "../../src/targets/cluster/undo-timers/script.ts";
@@ -226,7 +226,7 @@ describe("undo through etcd's API", () => {
     const { members, tls } = etcd.connection;
     const clientUrl = members[0]?.clientUrl ?? "";
     const tlsFiles = { ca: tls?.caFile ?? "", cert: tls?.certFile ?? "", key: tls?.keyFile ?? "" };
-    const member = { ...memberAt(node, kubeadm), name: "m1", clientUrl, tlsFiles };
+    const member = { ...defaultMember(node, kubeadm), name: "m1", clientUrl, tlsFiles };
     const client = etcdClientShell(node.name, [member], kubeadm);
     let firstRevision = 0;
     const arrange = async (): Promise<void> => {

@@ -7,8 +7,8 @@ import { parsePlaybook } from "../../src/playbook/parse.ts";
 import { runPlaybook } from "../../src/runner/execute.ts";
 import { openLocal } from "../../src/targets/local/open.ts";
 import { needs } from "../support/needs.ts";
-import { eventsOf, pause } from "./support/cli.ts";
-import { type KubeLab, type Seen, startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
+import { pause, readRunEvents } from "./support/cli.ts";
+import { type KubeLab, type KubeLabState, startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
 import { shareLab } from "./support/share-lab.ts";
 
 const missing = await whyNoKubernetes();
@@ -24,7 +24,7 @@ const GUARDS = "  guards: { allowQuorumLoss: true, allowDataLoss: true, allowApi
 
 describe("verdicts", needs(missing), () => {
   let lab: KubeLab;
-  let before: Seen;
+  let before: KubeLabState;
   const signal = AbortSignal.timeout(1_500_000);
   shareLab(startKubeLab, async (started) => {
     lab = started;
@@ -32,7 +32,7 @@ describe("verdicts", needs(missing), () => {
   });
 
   /** The drill without its operations; everything around them still runs. */
-  const idle = (drill: Drill): Drill => ({
+  const withoutOps = (drill: Drill): Drill => ({
     ...drill,
     effectWithinMs: 2_000,
     bind: (params) => {
@@ -60,7 +60,7 @@ describe("verdicts", needs(missing), () => {
       ([drill, parameters]) => `    - { name: ${drill}, drill: ${drill}, with: { ${parameters} }, hold: 0s }\n`,
     );
     const text = playbook("idle", `${GUARDS}  after: { recoveredFor: 1s, soak: 1s }\n  method:\n${steps.join("")}`);
-    const registry = { ...(await loadRegistry()), drills: drills.map((drill) => (drill.id in IDLE ? idle(drill) : drill)) };
+    const registry = { ...(await loadRegistry()), drills: drills.map((drill) => (drill.id in IDLE ? withoutOps(drill) : drill)) };
     const parsed = parsePlaybook(text, "idle.yaml", registry, { set: {} });
     if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
     await using target = await openLocal({ home: lab.cli.home, name: "lab" }, signal);
@@ -82,7 +82,7 @@ describe("verdicts", needs(missing), () => {
       signal,
     );
     expect([result.outcome, result.exitCode, result.leftBroken], result.reasons.join("\n")).toEqual(["inconclusive", 3, false]);
-    const effects = eventsOf(lab.cli.newestRun()).flatMap(({ type, data }) => (type === "effect.checked" ? [data.proved] : []));
+    const effects = readRunEvents(lab.cli.newestRun()).flatMap(({ type, data }) => (type === "effect.checked" ? [data.proved] : []));
     expect(effects).toEqual(Object.keys(IDLE).map(() => false));
   });
 

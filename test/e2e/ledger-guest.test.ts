@@ -24,10 +24,10 @@ function open(engine: Engine, port: number, more: object = {}): Promise<Store> {
 }
 
 /** Writes three rows, calls `inspect` while they exist, and returns what the ledger reads back. */
-async function use(opening: Promise<Store>, look: () => unknown = () => undefined): Promise<readonly number[]> {
+async function use(opening: Promise<Store>, inspect: () => unknown = () => undefined): Promise<readonly number[]> {
   await using store = await opening;
   for (const n of [1, 2, 3]) await store.write(n, signal);
-  look();
+  inspect();
   const found = await store.list(signal);
   await store.clean(signal);
   return found;

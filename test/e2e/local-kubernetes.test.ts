@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { FiredrillError } from "../../src/core/errors.ts";
-import { componentOf, isComponentUp, type KubeComponentView, type KubeView } from "../../src/core/kube/client.ts";
+import { findComponent, isComponentUp, type KubeComponentView, type KubeView } from "../../src/core/kube/client.ts";
 import { isNodeReady, type Node, type Workload } from "../../src/core/kube/objects.ts";
 import type { Target } from "../../src/core/target/target.ts";
 import { findEtcd } from "../../src/system/assets/etcd.ts";
@@ -68,7 +68,7 @@ afterAll(async () => {
   expect(left).toEqual([]);
 });
 
-const lookKube = async (): Promise<KubeView> => {
+const readKube = async (): Promise<KubeView> => {
   const { kube } = await target.readState(signal);
   if (kube === null) throw new Error("there is no Kubernetes in the view");
   return kube;
@@ -76,17 +76,17 @@ const lookKube = async (): Promise<KubeView> => {
 const until = (wanted: (view: KubeView) => boolean): Promise<KubeView> =>
   poll(
     async () => {
-      const view = await lookKube();
+      const view = await readKube();
       return wanted(view) ? view : undefined;
     },
     { everyMs: 100, signal },
   );
-const whole = (): Promise<KubeView> =>
+const waitUntilHealthy = (): Promise<KubeView> =>
   until(
     ({ components, leases }) => components.every(isComponentUp) && leases.length === 2 && leases.every(({ holder }) => holder !== null),
   );
 const get = (view: KubeView, name: string): KubeComponentView => {
-  const found = componentOf(view, name);
+  const found = findComponent(view, name);
   if (found === undefined) throw new Error(`no ${name}`);
   return found;
 };
@@ -96,7 +96,7 @@ const repair = async (): Promise<void> => {
 };
 
 test("a new target has ready servers and nodes, known leaders, its workloads and no leftovers", async () => {
-  const view = await whole();
+  const view = await waitUntilHealthy();
   expect(view.components.map(({ name }) => name)).toEqual([
     ...SERVERS,
     "controller-manager-1",
@@ -126,9 +126,9 @@ test("a new target has ready servers and nodes, known leaders, its workloads and
 });
 
 test("a killed API server is unready while the others and the front keep serving, and restarts as a new process", async () => {
-  const before = get(await whole(), "apiserver-1");
+  const before = get(await waitUntilHealthy(), "apiserver-1");
   await target.perform({ op: "component.stop", component: "apiserver-1", how: "kill" }, signal);
-  const without = await lookKube();
+  const without = await readKube();
   expect(get(without, "apiserver-1")).toMatchObject({ running: false, ready: false, pid: null });
   expect(get(without, "apiserver-2").ready).toBe(true);
   await expect(target.kube?.raw("/readyz", { server: "apiserver-1" }, signal)).rejects.toMatchObject({ code: "KUBE_UNREACHABLE" });
@@ -139,24 +139,24 @@ test("a killed API server is unready while the others and the front keep serving
   ]);
   await repair();
   await target.perform({ op: "wait.apiReady", components: ["apiserver-1"] }, signal);
-  const after = get(await whole(), "apiserver-1");
+  const after = get(await waitUntilHealthy(), "apiserver-1");
   expect(identity(after)).not.toBe(identity(before));
   expect(after.restarts).toBe(0);
 });
 
 test("a paused API server does not answer, and resumes as the same ready process", async () => {
-  const before = get(await whole(), "apiserver-2");
+  const before = get(await waitUntilHealthy(), "apiserver-2");
   await target.perform({ op: "component.pause", component: "apiserver-2" }, signal);
-  expect(get(await lookKube(), "apiserver-2")).toMatchObject({ running: true, paused: true, ready: false });
+  expect(get(await readKube(), "apiserver-2")).toMatchObject({ running: true, paused: true, ready: false });
   expect(await target.residue([], signal)).toMatchObject([{ kind: "component-paused" }]);
   await repair();
-  expect(identity(get(await whole(), "apiserver-2"))).toBe(identity(before));
+  expect(identity(get(await waitUntilHealthy(), "apiserver-2"))).toBe(identity(before));
 });
 
 test("killing the leading controller manager and scheduler fails over, and the new leaders are named", async () => {
-  const { leases } = await whole();
+  const { leases } = await waitUntilHealthy();
   for (const { holder } of leases) await target.perform({ op: "component.stop", component: holder ?? "", how: "kill" }, signal);
-  const vacant = await lookKube();
+  const vacant = await readKube();
   expect(vacant.leases.map(({ holder }) => holder)).toEqual([null, null]);
   const after = await until((view) => view.leases.length === 2 && view.leases.every(({ holder }) => holder !== null));
   for (const [index, { holder, transitions }] of after.leases.entries()) {
@@ -164,34 +164,34 @@ test("killing the leading controller manager and scheduler fails over, and the n
     expect(transitions).toBe((leases[index]?.transitions ?? 0) + 1);
   }
   await repair();
-  await whole();
+  await waitUntilHealthy();
 });
 
 test("an externally killed process is restarted and counted, but a stopped one is not", async () => {
-  const before = get(await whole(), "controller-manager-2");
+  const before = get(await waitUntilHealthy(), "controller-manager-2");
   signalExactly(before.pid ?? 0, before.startTime ?? "", "SIGKILL");
   const after = await until((view) => get(view, "controller-manager-2").restarts === (before.restarts ?? 0) + 1);
   expect(identity(get(after, "controller-manager-2"))).not.toBe(identity(before));
   await target.perform({ op: "component.stop", component: "kubelet-3", how: "term" }, signal);
-  expect(get(await lookKube(), "kubelet-3")).toMatchObject({ running: false, restarts: 0 });
+  expect(get(await readKube(), "kubelet-3")).toMatchObject({ running: false, restarts: 0 });
   await repair();
-  await whole();
+  await waitUntilHealthy();
 });
 
 test("with all API servers down, components can be started in any order and the cluster recovers", async () => {
-  await whole();
+  await waitUntilHealthy();
   for (const name of ["scheduler-1", "controller-manager-1", ...SERVERS])
     await target.perform({ op: "component.stop", component: name, how: "kill" }, signal);
-  expect((await lookKube()).leases).toEqual([]);
+  expect((await readKube()).leases).toEqual([]);
   // Start the API's clients first: they must start even with no server to talk to.
   for (const name of ["scheduler-1", "controller-manager-1", ...SERVERS])
     await target.perform({ op: "component.start", component: name }, signal);
   await target.perform({ op: "wait.apiReady", components: SERVERS }, signal);
-  await whole();
+  await waitUntilHealthy();
 });
 
 test("the undo timer also undoes operations that need the Kubernetes API", async () => {
-  await whole();
+  await waitUntilHealthy();
   await target.perform({ op: "kube.cordon", node: "node-2", unschedulable: true, tag: "fd-run1-break" }, signal);
   await target.perform({ op: "component.stop", component: "apiserver-3", how: "kill" }, signal);
   expect((await target.residue([], signal)).map(({ kind }) => kind).toSorted()).toEqual(["component-down", "node-cordoned"]);
@@ -216,7 +216,7 @@ test("the undo timer also undoes operations that need the Kubernetes API", async
   );
   expect(fired).toMatchObject({ state: "fired" });
   await target.disarmUndoTimer("run1/break", signal);
-  await whole();
+  await waitUntilHealthy();
   expect(await target.residue([], signal)).toEqual([]);
 });
 

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest
 import type { LinkState } from "../../src/core/operations/network.ts";
 import type { Target } from "../../src/core/target/target.ts";
 import type { ClusterView } from "../../src/core/target/view.ts";
-import { memberOf, processIdentity } from "../../src/core/target/view.ts";
+import { findMember, processIdentity } from "../../src/core/target/view.ts";
 import { findEtcd } from "../../src/system/assets/etcd.ts";
 import { createLocal } from "../../src/targets/local/create.ts";
 import type { CreateOptions } from "../../src/targets/local/describe-target.ts";
@@ -68,16 +68,16 @@ const until = (wanted: (view: ClusterView) => boolean): Promise<ClusterView> =>
     },
     { everyMs: 50, signal },
   );
-const whole = (): Promise<ClusterView> =>
+const waitUntilHealthy = (): Promise<ClusterView> =>
   until((view) => view.leader !== null && view.members.every((member) => member.answers && member.believesLeader === view.leader));
-const linksOf = (member: string, change: Partial<LinkState>): LinkState[] =>
+const memberLinks = (member: string, change: Partial<LinkState>): LinkState[] =>
   NAMES.filter((name) => name !== member).flatMap((other) => [
     { from: member, to: other, cut: false, delayMs: 0, jitterMs: 0, rateBytes: 0, ...change },
     { from: other, to: member, cut: false, delayMs: 0, jitterMs: 0, rateBytes: 0, ...change },
   ]);
 
 test("a new target is healthy, reports its facts and has no leftovers", async () => {
-  const view = await whole();
+  const view = await waitUntilHealthy();
   expect(view.members.map(({ name, learner, alarms, paused }) => ({ name, learner, alarms, paused }))).toEqual(
     NAMES.map((name) => ({ name, learner: false, alarms: [], paused: false })),
   );
@@ -94,45 +94,45 @@ test("a new target is healthy, reports its facts and has no leftovers", async ()
 });
 
 test("a killed leader is replaced, and rejoins as a new process", async () => {
-  const before = await whole();
+  const before = await waitUntilHealthy();
   const leader = before.leader ?? "";
   await target.perform({ op: "member.stop", member: leader, how: "kill" }, signal);
   const without = await until((view) => view.leader !== null && view.leader !== leader);
-  expect(memberOf(without, leader)).toMatchObject({ running: false, answers: false, pid: null });
+  expect(findMember(without, leader)).toMatchObject({ running: false, answers: false, pid: null });
   expect(await target.residue([], signal)).toMatchObject([{ kind: "member-down", fix: [{ op: "member.start", member: leader }] }]);
   await target.perform({ op: "member.start", member: leader }, signal);
-  const after = await whole();
-  expect(processIdentity(memberOf(after, leader))).not.toBe(processIdentity(memberOf(before, leader)));
-  expect(memberOf(after, leader)?.id).toBe(memberOf(before, leader)?.id);
+  const after = await waitUntilHealthy();
+  expect(processIdentity(findMember(after, leader))).not.toBe(processIdentity(findMember(before, leader)));
+  expect(findMember(after, leader)?.id).toBe(findMember(before, leader)?.id);
 });
 
 test("a cut-off leader is replaced, knows no leader, and follows once the links heal", async () => {
-  const leader = (await whole()).leader ?? "";
-  await target.perform({ op: "links.set", links: linksOf(leader, { cut: true }) }, signal);
+  const leader = (await waitUntilHealthy()).leader ?? "";
+  await target.perform({ op: "links.set", links: memberLinks(leader, { cut: true }) }, signal);
   // A cut link counts blocked traffic, and etcd may only retry it once there is a new leader.
   const apart = await until(
     (view) =>
       view.leader !== null &&
       view.leader !== leader &&
-      memberOf(view, leader)?.believesLeader === null &&
+      findMember(view, leader)?.believesLeader === null &&
       view.links.some((link) => link.cut && link.blocked > 0),
   );
   expect(apart.links.filter((link) => link.cut)).toHaveLength(4);
   expect((await target.residue([], signal)).map(({ kind }) => kind)).toEqual(["link-cut", "link-cut", "link-cut", "link-cut"]);
-  await target.perform({ op: "links.set", links: linksOf(leader, {}) }, signal);
-  await whole();
+  await target.perform({ op: "links.set", links: memberLinks(leader, {}) }, signal);
+  await waitUntilHealthy();
   expect(await target.residue([], signal)).toEqual([]);
 });
 
 test("delayed links slow writes by at least a round trip", async () => {
-  const leader = (await whole()).leader ?? "";
-  await target.perform({ op: "links.set", links: linksOf(leader, { delayMs: 30 }) }, signal);
+  const leader = (await waitUntilHealthy()).leader ?? "";
+  await target.perform({ op: "links.set", links: memberLinks(leader, { delayMs: 30 }) }, signal);
   try {
     // A canary is one write: one round trip from the leader to the nearest follower.
     expect(await target.etcd.canary(signal)).toBeGreaterThanOrEqual(59);
     expect((await target.readState(signal)).links.some((link) => (link.heldMs ?? 0) >= 29)).toBe(true);
   } finally {
-    await target.perform({ op: "links.set", links: linksOf(leader, {}) }, signal);
+    await target.perform({ op: "links.set", links: memberLinks(leader, {}) }, signal);
   }
 });
 
@@ -168,12 +168,12 @@ test("the undo timer also undoes operations that need the etcd API", async () =>
   );
   expect(fired).toMatchObject({ id: "run/step", state: "fired" });
   expect(await target.disarmUndoTimer("run/step", signal)).toBe(false);
-  await whole();
+  await waitUntilHealthy();
   expect(await target.residue([], signal)).toEqual([]);
 });
 
 test("a forced new cluster starts from one survivor and the others join one at a time", async () => {
-  await whole();
+  await waitUntilHealthy();
   for (const member of NAMES) await target.perform({ op: "member.stop", member, how: "kill" }, signal);
   await target.perform({ op: "member.start", member: "m1", extraArgs: ["--force-new-cluster"] }, signal);
   await until((view) => view.leader === "m1");
@@ -185,7 +185,7 @@ test("a forced new cluster starts from one survivor and the others join one at a
     await target.perform({ op: "member.start", member, joining: true }, signal);
     await target.perform({ op: "etcd.memberPromote", member }, signal);
   }
-  const view = await whole();
+  const view = await waitUntilHealthy();
   expect(view.members.every(({ learner, id }) => !learner && id !== null)).toBe(true);
   const left = await target.residue([], signal);
   expect(left.map(({ kind }) => kind)).toEqual(["data-aside", "data-aside"]);

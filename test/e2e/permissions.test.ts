@@ -4,19 +4,27 @@ import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { assertions } from "../../src/assertions/index.ts";
-import { accessesOf, covers, groupOf, type KubeAccess, mergeAccesses, resourceOf, sayAccess } from "../../src/core/kube/permission.ts";
+import {
+  coversAccess,
+  formatAccess,
+  type KubeAccess,
+  mergeAccesses,
+  splitPermission,
+  subjectGroup,
+  subjectResource,
+} from "../../src/core/kube/permission.ts";
 import { drills } from "../../src/drills/index.ts";
 import { parsePlaybook } from "../../src/playbook/parse.ts";
 import { probes } from "../../src/probes/index.ts";
-import { permissionsOf } from "../../src/runner/guards/permissions.ts";
+import { requiredPermissions } from "../../src/runner/guards/permissions.ts";
 import { findProgram } from "../../src/system/assets/etcd-probe.ts";
 import { PROFILE_PERMISSIONS } from "../../src/targets/profile/permissions.ts";
 import { needs } from "../support/needs.ts";
 import { type Cli, tempCli } from "./support/cli.ts";
 import { whyNoKubernetes } from "./support/kube-lab.ts";
 
-const kubectlThere = (await findProgram((process.env["PATH"] ?? "").split(":"), "kubectl")) !== null;
-const missing = (await whyNoKubernetes()) ?? (kubectlThere ? null : "kubectl is not on PATH");
+const hasKubectl = (await findProgram((process.env["PATH"] ?? "").split(":"), "kubectl")) !== null;
+const missing = (await whyNoKubernetes()) ?? (hasKubectl ? null : "kubectl is not on PATH");
 
 const BOOK = `apiVersion: firedrill.dev/v1
 kind: Playbook
@@ -83,7 +91,7 @@ describe("least privilege", needs(missing), () => {
       .split("\n")
       .flatMap((line) => (line.startsWith("{") && line.endsWith("}") ? [JSON.parse(line) as AuditEvent] : []))
       .filter(({ user }) => user.username === USER)
-      .map(accessIn);
+      .map(parseAccess);
 
   test("a run passes with the printed permissions, and uses exactly those", { timeout: 240_000 }, async () => {
     apply([{ apiVersion: "v1", kind: "Namespace", metadata: { name: "drills" } }]);
@@ -99,11 +107,11 @@ describe("least privilege", needs(missing), () => {
 
     const parsed = parsePlaybook(BOOK, "least.yaml", { drills, assertions, probes }, { set: {} });
     if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
-    const declared = [...permissionsOf(parsed.playbook, { drills, assertions, probes }, false), ...PROFILE_PERMISSIONS];
+    const declared = [...requiredPermissions(parsed.playbook, { drills, assertions, probes }, false), ...PROFILE_PERMISSIONS];
     const asked = calls().filter(({ on }) => on !== REVIEWS);
-    const say = (accesses: readonly KubeAccess[]): readonly string[] => [...new Set(accesses.map(sayAccess))];
-    expect(say(asked.filter((call) => !declared.flatMap(accessesOf).some((each) => covers(each, call))))).toEqual([]);
-    const unused = mergeAccesses(declared).filter(({ access }) => !asked.some((call) => covers(access, call)));
+    const say = (accesses: readonly KubeAccess[]): readonly string[] => [...new Set(accesses.map(formatAccess))];
+    expect(say(asked.filter((call) => !declared.flatMap(splitPermission).some((each) => coversAccess(each, call))))).toEqual([]);
+    const unused = mergeAccesses(declared).filter(({ access }) => !asked.some((call) => coversAccess(access, call)));
     // Ignore add-ons that this cluster doesn't have.
     const idle = say(unused.map(({ access }) => access).filter(({ on }) => !on.includes(".")));
     expect(idle.filter((each) => each !== RENEWAL)).toEqual([]);
@@ -133,10 +141,10 @@ describe("least privilege", needs(missing), () => {
   });
 });
 
-function accessIn({ verb, requestURI, objectRef }: AuditEvent): KubeAccess {
+function parseAccess({ verb, requestURI, objectRef }: AuditEvent): KubeAccess {
   const { resource, subresource, apiGroup = "", namespace, name } = objectRef ?? {};
   if (resource === undefined) return { verb: verb as KubeAccess["verb"], on: requestURI.replace(/\?.*/, "") as `/${string}` };
-  const known = groupOf(resource as KubeAccess["on"]) === apiGroup && resourceOf(resource as KubeAccess["on"]) === resource;
+  const known = subjectGroup(resource as KubeAccess["on"]) === apiGroup && subjectResource(resource as KubeAccess["on"]) === resource;
   const on = `${resource}${known || apiGroup === "" ? "" : `.${apiGroup}`}${subresource === undefined ? "" : `/${subresource}`}`;
   return {
     verb: verb as KubeAccess["verb"],

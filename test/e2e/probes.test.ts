@@ -55,7 +55,7 @@ const probe = (id: string, type: string, everyMs: number, params: ProbeSpec["par
 });
 
 /** Counts a row's samples by code, without skipped ones. */
-function codesOf(recording: Recording, row: number): ReadonlyMap<number, number> {
+function countCodes(recording: Recording, row: number): ReadonlyMap<number, number> {
   const codes = new Map<number, number>();
   for (const [, code] of recording.shots.get(row) ?? []) codes.set(code, (codes.get(code) ?? 0) + 1);
   codes.delete(SAMPLE.notSampled);
@@ -133,7 +133,7 @@ it("probes detect a leader crash, lose no acknowledged write and see redundancy 
     recording.run.rows.find((each) => each.probe === probeId && (each.endpoint === member || each.endpoint === "-"))?.row ?? -1;
   const follower = clients.names.find((name) => name !== leader) ?? "";
   // Reads of a member's local copy need no other member; all other probes do.
-  expect([...codesOf(recording, row("stale", follower)).keys()]).toEqual([SAMPLE.ok]);
+  expect([...countCodes(recording, row("stale", follower)).keys()]).toEqual([SAMPLE.ok]);
   for (const [probeId, member] of [
     ["write", leader],
     ["read", leader],
@@ -141,14 +141,14 @@ it("probes detect a leader crash, lose no acknowledged write and see redundancy 
     ["watch", leader],
     ["redundancy", "-"],
   ] as const) {
-    const codes = codesOf(recording, row(probeId, member));
+    const codes = countCodes(recording, row(probeId, member));
     expect([...codes.keys()].filter((code) => code !== SAMPLE.ok).length, `${probeId} at ${member} failed`).toBeGreaterThan(0);
     expect(
       recording.shots.get(row(probeId, member))?.findLast((sample) => sample[1] !== SAMPLE.notSampled)?.[1],
       `${probeId} at ${member} came back`,
     ).toBe(SAMPLE.ok);
   }
-  expect(codesOf(recording, row("write", leader)).get(SAMPLE.refused)).toBeGreaterThan(10);
+  expect(countCodes(recording, row("write", leader)).get(SAMPLE.refused)).toBeGreaterThan(10);
   // Every sample is accounted for exactly once: sent, not sampled, or skipped in rotation.
   for (const { row: index, oneIn = 1 } of recording.run.rows) {
     const samples = recording.shots.get(index) ?? [];

@@ -109,7 +109,7 @@ describe("a rehearsal beside live data", { ...needs(whyNoPostgres), timeout: 600
         const output = (await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")])).slice(0, 2).join("");
         expect([liveState(), connections], output).toEqual([before, 0]);
         await expect.poll(() => processesNaming(`${home}/firedrill-postgres`), { timeout: 30_000 }).toEqual([]);
-        return { outcome: [child.exitCode, isolationIn(folders.FIREDRILL_REPORTS)], output };
+        return { outcome: [child.exitCode, readIsolation(folders.FIREDRILL_REPORTS)], output };
       } finally {
         rmSync(home, { recursive: true, force: true, maxRetries: 5 });
       }
@@ -140,7 +140,7 @@ describe("a rehearsal beside live data", { ...needs(whyNoPostgres), timeout: 600
   });
 });
 
-function isolationIn(reports: string): string | undefined {
+function readIsolation(reports: string): string | undefined {
   const run = readdirSync(reports, { recursive: true, encoding: "utf8" }).find((name) => name.endsWith("run.json"));
   const record = run === undefined ? null : (JSON.parse(readFileSync(join(reports, run), "utf8")) as RunRecord);
   return record?.steps.flatMap(({ acts }) => acts.flatMap(({ evidence }) => readInspection(evidence)?.isolation?.by ?? []))[0];

@@ -17,7 +17,7 @@ import { messageText } from "../../src/text/say.ts";
 import { skipBecause } from "../support/needs.ts";
 import { toolsOnPath } from "../support/one-etcd.ts";
 import { processesNaming, tempCli } from "./support/cli.ts";
-import { kubernetesHere } from "./support/kubernetes-here.ts";
+import { findLocalKubernetes } from "./support/kubernetes-here.ts";
 
 const signal = AbortSignal.timeout(280_000);
 const HIDDEN = "what-nobody-may-read";
@@ -41,7 +41,7 @@ async function makeBackup(dir: string, etcd: EtcdTools, kubernetes: KubeTools, e
 }
 
 test("a Kubernetes backup is booted, decrypted, reported and deleted, and a missing key is reported", async (context) => {
-  const kubernetes = await kubernetesHere(signal);
+  const kubernetes = await findLocalKubernetes(signal);
   if (typeof kubernetes === "string") return skipBecause(context, `the Kubernetes programs are not on this machine: ${kubernetes}`);
   const tools = await toolsOnPath();
   await using cli = tempCli();

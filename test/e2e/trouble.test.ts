@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { readJournal } from "../../src/journal/journal.ts";
 import { needs } from "../support/needs.ts";
-import { eventsOf, eventsOfType, tempCli } from "./support/cli.ts";
+import { eventsOfType, readRunEvents, tempCli } from "./support/cli.ts";
 
 const notRoot = process.getuid?.() === 0 ? null : "only root can give a folder away, or mount one";
 
@@ -185,7 +185,7 @@ globalThis.Date = class extends Real {
   cli.file("jump-now", "");
   const ended = await started.ended;
   expect(ended.code, ended.stdout + ended.stderr).toBe(0);
-  const events = eventsOf(cli.newestRun());
+  const events = readRunEvents(cli.newestRun());
   const walls = events.map(({ ts }) => Date.parse(ts));
   expect(Math.min(...walls), "the clock did jump").toBeLessThan((walls[0] ?? 0) - 7_000_000);
   for (const [index, event] of events.entries()) expect(event.atMs).toBeGreaterThanOrEqual(events[index - 1]?.atMs ?? 0);

@@ -7,12 +7,12 @@ import { needs } from "../support/needs.ts";
 import {
   apply,
   clusterSecret,
+  deployDemoWorkloads,
   dnsReplicas,
   fleetLab,
-  furnishTargets,
   IMAGE,
   killRunner,
-  kubeconfigOf,
+  kindKubeconfig,
   kubectlOn,
   PATIENTLY,
   program,
@@ -23,7 +23,7 @@ import {
 
 async function argoSecret(name: string, cluster: string): Promise<object> {
   type Parts = Record<string, string>;
-  const { clusters, users } = parse(await kubeconfigOf(cluster)) as { clusters: [{ cluster: Parts }]; users: [{ user: Parts }] };
+  const { clusters, users } = parse(await kindKubeconfig(cluster)) as { clusters: [{ cluster: Parts }]; users: [{ user: Parts }] };
   const [{ server, "certificate-authority-data": caData }, { user }] = [clusters[0].cluster, users[0]];
   const config = JSON.stringify({
     tlsClientConfig: { caData, certData: user["client-certificate-data"], keyData: user["client-key-data"] },
@@ -32,10 +32,10 @@ async function argoSecret(name: string, cluster: string): Promise<object> {
 }
 
 describe("a fleet", needs(whyNoFleet), () => {
-  beforeAll(furnishTargets);
+  beforeAll(deployDemoWorkloads);
 
   test("two clusters report and restore a snapshot, and an unreachable third is flagged and raises the alarm", async () => {
-    const a = await kubeconfigOf("fleet-a");
+    const a = await kindKubeconfig("fleet-a");
     await using lab = await fleetLab(
       secret("alpha-kubeconfig", { value: a }, { "cluster.x-k8s.io/cluster-name": "alpha" }),
       await argoSecret("beta", "fleet-b"),
@@ -105,7 +105,7 @@ describe("a fleet", needs(whyNoFleet), () => {
     };
     await grant("pod-kill");
     const token = await kubectlOn("fleet-a", ["-n", lab.name, "create", "token", "runner", "--duration", "24h"]);
-    const admin = parse(await kubeconfigOf("fleet-a")) as { users: [object] };
+    const admin = parse(await kindKubeconfig("fleet-a")) as { users: [object] };
     await apply("fleet", lab.name, clusterSecret("alpha", JSON.stringify({ ...admin, users: [{ ...admin.users[0], user: { token } }] })));
     await lab.install({ playbooks: { run: ["pod-kill", "coredns-outage"], set: { "pod-kill": { namespace: "demo" } } } });
     await expect(lab.helm("test", lab.name, "--logs")).rejects.toThrow(/✗ alpha \(staging\): coredns-outage: .*deployments/);
@@ -114,7 +114,7 @@ describe("a fleet", needs(whyNoFleet), () => {
   });
 
   test("after a pod is killed mid-fault, the next one undoes it, closes its report and retries once", async () => {
-    await using lab = await fleetLab(clusterSecret("alpha", await kubeconfigOf("fleet-a")));
+    await using lab = await fleetLab(clusterSecret("alpha", await kindKubeconfig("fleet-a")));
     await lab.install({ playbooks: { run: ["coredns-outage"], set: { hold: "20s" } } });
     // A failed attempt at this test may still be undoing its fault.
     await expect.poll(() => dnsReplicas("fleet-a"), PATIENTLY).toBe("2");

@@ -2,20 +2,20 @@
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
-import { seeded } from "../../src/util/random.ts";
+import { seededRandom } from "../../src/util/random.ts";
 import { pause } from "../e2e/support/cli.ts";
-import { playbookOf } from "../support/drill-cases.ts";
+import { playbookYaml } from "../support/drill-cases.ts";
 import { needs } from "../support/needs.ts";
 import {
   apply,
   clusterSecret,
+  deployDemoWorkloads,
   dnsReplicas,
   fleetLab,
   forProduction,
-  furnishTargets,
   IMAGE,
   killRunner,
-  kubeconfigOf,
+  kindKubeconfig,
   kubectlOn,
   PATIENTLY,
   PULL_SECRET,
@@ -27,23 +27,23 @@ import {
 } from "./support/fleet.ts";
 import { GIT_LOGIN, pushArtifact, serveGit } from "./support/sources.ts";
 
-const whyNotAsked = process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "it takes 20 min: .ci/turn fleet --all";
-const OURS = "app.kubernetes.io/name=firedrill";
+const whyNotEnabled = process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "it takes 20 min: .ci/turn fleet --all";
+const FIREDRILL_LABEL = "app.kubernetes.io/name=firedrill";
 
-async function both(): Promise<readonly object[]> {
-  return [clusterSecret("alpha", await kubeconfigOf("fleet-a")), clusterSecret("beta", await kubeconfigOf("fleet-b"))];
+async function bothClusterSecrets(): Promise<readonly object[]> {
+  return [clusterSecret("alpha", await kindKubeconfig("fleet-a")), clusterSecret("beta", await kindKubeconfig("fleet-b"))];
 }
 
 const byCommand = (name: string, argv: string, undo: string): string =>
-  playbookOf(name, `    - { name: fault, drill: command, with: { argv: ${argv}, undo: ${undo}, timeout: 10m }, deadline: 20m }\n`);
+  playbookYaml(name, `    - { name: fault, drill: command, with: { argv: ${argv}, undo: ${undo}, timeout: 10m }, deadline: 20m }\n`);
 
-describe("a fleet in trouble", needs(whyNoFleet ?? whyNotAsked), () => {
-  beforeAll(furnishTargets);
+describe("a fleet in trouble", needs(whyNoFleet ?? whyNotEnabled), () => {
+  beforeAll(deployDemoWorkloads);
 
   test("when no pod comes, the node's own timer undoes the fault; the next pod closes the report", async () => {
     await apply("fleet-b", "firedrill-nodes", { apiVersion: "v1", kind: "Namespace", metadata: { name: "firedrill-nodes" } }, PULL_SECRET);
-    const stop = playbookOf("stop", "    - { name: fault, drill: kubelet-stop, hold: 20s, deadline: 100s }\n");
-    await using lab = await fleetLab(clusterSecret("beta", await kubeconfigOf("fleet-b")), playbooks({ "stop.yaml": stop }));
+    const stop = playbookYaml("stop", "    - { name: fault, drill: kubelet-stop, hold: 20s, deadline: 100s }\n");
+    await using lab = await fleetLab(clusterSecret("beta", await kindKubeconfig("fleet-b")), playbooks({ "stop.yaml": stop }));
     await lab.install({
       playbooks: { run: ["stop.yaml"], configMap: "drills" },
       clusters: { defaults: { nodes: { by: "pod", pullSecret: "registry" } } },
@@ -64,8 +64,8 @@ describe("a fleet in trouble", needs(whyNoFleet ?? whyNotAsked), () => {
   });
 
   test("a fault made through the API is undone by a pod in the cluster, with only the roles that rbac prints", async () => {
-    const dns = playbookOf("dns", "    - { name: fault, drill: coredns-outage, hold: 20s, deadline: 70s }\n");
-    await using lab = await fleetLab(clusterSecret("beta", await kubeconfigOf("fleet-b")), playbooks({ "dns.yaml": dns }));
+    const dns = playbookYaml("dns", "    - { name: fault, drill: coredns-outage, hold: 20s, deadline: 70s }\n");
+    await using lab = await fleetLab(clusterSecret("beta", await kindKubeconfig("fleet-b")), playbooks({ "dns.yaml": dns }));
     const roles = await lab.firedrill("rbac", lab.cli.file("dns.yaml", dns), "--auto-undo", "undo", "--service-account", "undo/runner");
     await kubectlOn("fleet-b", ["apply", "-f", "-"], roles.stdout);
     await kubectlOn("fleet-b", ["label", "namespace", "undo", "--overwrite", "pod-security.kubernetes.io/enforce=restricted"]);
@@ -86,15 +86,15 @@ describe("a fleet in trouble", needs(whyNoFleet ?? whyNotAsked), () => {
 
   const seed = Number(process.env["FIREDRILL_SEED"] ?? Date.now() % 100_000);
   test(`pods deleted, their node drained and the API killed at random moments leave nothing open (FIREDRILL_SEED=${seed})`, async () => {
-    await using lab = await fleetLab(...(await both()));
+    await using lab = await fleetLab(...(await bothClusterSecrets()));
     await lab.install({ playbooks: { run: ["coredns-outage", "pod-kill"], set: { hold: "15s" } }, parallelism: 2 });
     await lab.start();
-    const random = seeded(seed);
+    const random = seededRandom(seed);
     const troubles = [
-      () => lab.kubectl("delete", "pods", "-l", OURS, "--force", "--grace-period=0"),
+      () => lab.kubectl("delete", "pods", "-l", FIREDRILL_LABEL, "--force", "--grace-period=0"),
       () => program("docker", ["exec", "fleet-control-plane", "pkill", "-KILL", "-f", "^kube-apiserver "]),
       async () => {
-        await lab.kubectl("drain", "fleet-control-plane", "--pod-selector", OURS, "--delete-emptydir-data");
+        await lab.kubectl("drain", "fleet-control-plane", "--pod-selector", FIREDRILL_LABEL, "--delete-emptydir-data");
         return lab.kubectl("uncordon", "fleet-control-plane");
       },
     ];
@@ -111,7 +111,10 @@ describe("a fleet in trouble", needs(whyNoFleet ?? whyNotAsked), () => {
   });
 
   test("a hung drill ends at its deadline without blocking others, and later silence raises an alarm", async () => {
-    await using lab = await fleetLab(...(await both()), playbooks({ "hang.yaml": byCommand("hang", '[sleep, "600"]', '["true"]') }));
+    await using lab = await fleetLab(
+      ...(await bothClusterSecrets()),
+      playbooks({ "hang.yaml": byCommand("hang", '[sleep, "600"]', '["true"]') }),
+    );
     const values = {
       playbooks: { run: ["pod-kill"], configMap: "drills" },
       clusters: { settings: { alpha: { playbooks: ["hang.yaml"] } } },
@@ -135,7 +138,10 @@ describe("a fleet in trouble", needs(whyNoFleet ?? whyNotAsked), () => {
   });
 
   test("a cluster that is left broken stops the fleet", async () => {
-    await using lab = await fleetLab(...(await both()), playbooks({ "stuck.yaml": byCommand("stuck", '["true"]', '["false"]') }));
+    await using lab = await fleetLab(
+      ...(await bothClusterSecrets()),
+      playbooks({ "stuck.yaml": byCommand("stuck", '["true"]', '["false"]') }),
+    );
     await lab.install({ playbooks: { run: ["stuck.yaml"], configMap: "drills" }, waves: [["alpha"]], continueAfterFailedWave: true });
     await lab.start();
     await lab.ended();
@@ -150,9 +156,9 @@ describe("a fleet in trouble", needs(whyNoFleet ?? whyNotAsked), () => {
 
   test("production runs a plan that a second person approved in git, once; the fleet's own cluster is refused", async () => {
     await using lab = await fleetLab(
-      clusterSecret("alpha", await kubeconfigOf("fleet-a"), "production"),
-      clusterSecret("beta", await kubeconfigOf("fleet-b"), "production"),
-      clusterSecret("home", await kubeconfigOf("fleet")),
+      clusterSecret("alpha", await kindKubeconfig("fleet-a"), "production"),
+      clusterSecret("beta", await kindKubeconfig("fleet-b"), "production"),
+      clusterSecret("home", await kindKubeconfig("fleet")),
       secret("git", GIT_LOGIN),
     );
     const { dir, file } = lab.cli;
@@ -161,7 +167,7 @@ describe("a fleet in trouble", needs(whyNoFleet ?? whyNotAsked), () => {
     mkdirSync(join(dir, "git", "approvals"), { recursive: true });
     // Its plan, unlike one that names a pod, still fits in the second round.
     file("git/dns.yaml", forProduction("coredns-outage"));
-    const kubeconfig = file("alpha", await kubeconfigOf("fleet-a", "here"));
+    const kubeconfig = file("alpha", await kindKubeconfig("fleet-a", "here"));
     for (const args of [
       ["target", "add", "alpha", "--no-ssh", "--kubeconfig", kubeconfig],
       ["plan", "--target", "cluster:alpha", "--out", "git/approvals/alpha.json", "git/dns.yaml"],
@@ -186,7 +192,7 @@ describe("a fleet in trouble", needs(whyNoFleet ?? whyNotAsked), () => {
   });
 
   test("an exercise runs from a registry, and a backup is restored after it", async () => {
-    await using lab = await fleetLab(clusterSecret("alpha", await kubeconfigOf("fleet-a")));
+    await using lab = await fleetLab(clusterSecret("alpha", await kindKubeconfig("fleet-a")));
     const { dir, file } = lab.cli;
     mkdirSync(join(dir, "artifact", "weekly"), { recursive: true });
     const spec = { exercise: { scenario: "A bad release" }, playbooks: ["kill.yaml", "dns.yaml"] };

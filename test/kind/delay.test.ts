@@ -11,7 +11,7 @@ import { armOnNode, disarmOnNode, listOnNode } from "../../src/targets/cluster/u
 import { compileOps } from "../../src/targets/cluster/undo-timers/script.ts";
 import type { Json } from "../../src/util/json.ts";
 import { pause } from "../e2e/support/cli.ts";
-import { nodeScript, operationsOn, usualSetup } from "../support/cluster-places.ts";
+import { defaultNodeSetup, nodeScript, operationsOn } from "../support/cluster-places.ts";
 import { needs } from "../support/needs.ts";
 import { image, whyNoKind } from "./support/lab.ts";
 
@@ -99,12 +99,12 @@ describe("slow peer links", needs(missing), () => {
 
   test("clients, kernel and delay process all see the delay in both directions, until it is cleared", async () => {
     expect((await ping(10)).middleMs).toBeLessThan(100);
-    const told = await set({ delayMs: 50 });
+    const evidence = await set({ delayMs: 50 });
     // A busy machine can only add to the delay.
-    const { nodes } = told as { readonly nodes: readonly { readonly roundTripMs: Readonly<Record<string, number>> }[] };
+    const { nodes } = evidence as { readonly nodes: readonly { readonly roundTripMs: Readonly<Record<string, number>> }[] };
     expect(nodes[0]?.roundTripMs[from]).toBeGreaterThanOrEqual(100);
     expect((await ping(20)).middleMs).toBeGreaterThanOrEqual(100);
-    const [seen] = (await scanNode(machineOf(to), usualSetup(machineOf(to)), signal)).linkDelays;
+    const [seen] = (await scanNode(machineOf(to), defaultNodeSetup(machineOf(to)), signal)).linkDelays;
     expect(seen).toMatchObject({ from, delayMs: 50, carriedBytes: expect.any(Number) });
     expect(seen?.heldMs).toBeGreaterThanOrEqual(50);
     await set({});
@@ -131,7 +131,7 @@ describe("slow peer links", needs(missing), () => {
     await on(to, 'kill -9 "$1"', await holder());
     await traffic;
     expect((await ping(10)).middleMs).toBeLessThan(200);
-    expect((await scanNode(machineOf(to), usualSetup(machineOf(to)), signal)).linkDelays).toMatchObject([
+    expect((await scanNode(machineOf(to), defaultNodeSetup(machineOf(to)), signal)).linkDelays).toMatchObject([
       { from, delayMs: 200, heldMs: null },
     ]);
     await set({});

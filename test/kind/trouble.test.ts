@@ -5,9 +5,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { RunEvent } from "../../src/core/records/event.ts";
-import { type Ended, eventsOf, eventsOfType, pause } from "../e2e/support/cli.ts";
+import { type Ended, eventsOfType, pause, readRunEvents } from "../e2e/support/cli.ts";
 import { killAt } from "../e2e/support/killing.ts";
-import { playbookOf } from "../support/drill-cases.ts";
+import { playbookYaml } from "../support/drill-cases.ts";
 import { needs } from "../support/needs.ts";
 import { DockerProxy, daemonSocket } from "./support/docker-proxy.ts";
 import { ALL, type KindLab, startKindLab, whyNoKind } from "./support/lab.ts";
@@ -39,14 +39,14 @@ describe("trouble on kind", needs(missing), () => {
   afterAll(() => lab?.[Symbol.asyncDispose]());
 
   const book = (name: string, drill: string, more: string): string =>
-    lab.cli.file(`${name}.yaml`, playbookOf(name, `    - { name: fault, drill: ${drill}, ${more} }\n`));
+    lab.cli.file(`${name}.yaml`, playbookYaml(name, `    - { name: fault, drill: ${drill}, ${more} }\n`));
   const kubeletStop = (name: string, hold = "20s"): string => book(name, "kubelet-stop", `with: { node: ${worker} }, hold: ${hold}`);
   const run = (file: string): Promise<Ended> => lab.cli.run(["run", "--target", lab.target, file]);
   const sh = (node: string, script: string, ...args: readonly string[]): string => lab.on(node, "sh", "-c", script, "sh", ...args).trim();
   const pidOf = (node: string, process: string): string => sh(node, 'pgrep -x "$1" | head -n 1', process);
 
   /** The faults that the run injected. */
-  const broke = (): readonly unknown[] => eventsOfType(lab.cli.newestRun(), "act").filter(({ data }) => data.phase === "break");
+  const breakActs = (): readonly unknown[] => eventsOfType(lab.cli.newestRun(), "act").filter(({ data }) => data.phase === "break");
   const reasons = (): string => lab.cli.record().reasons.join("\n");
   const notes = (): string =>
     eventsOfType(lab.cli.newestRun(), "note")
@@ -59,7 +59,7 @@ describe("trouble on kind", needs(missing), () => {
   }
 
   /** Takes programs out of a node's PATH until it is disposed of. */
-  function without(node: string, ...programs: readonly string[]): Disposable {
+  function hidePrograms(node: string, ...programs: readonly string[]): Disposable {
     const hide = 'for p; do while hash -r; f=$(command -v "$p"); do mv "$f" "$f.hidden" && echo "$f" || exit 1; done; done';
     const hidden = sh(node, hide, ...programs)
       .split("\n")
@@ -78,30 +78,30 @@ describe("trouble on kind", needs(missing), () => {
 
   describe("a node without", () => {
     test("iptables and nft is not partitioned, and the refusal names both", async () => {
-      using _hidden = without(worker, "iptables", "nft");
+      using _hidden = hidePrograms(worker, "iptables", "nft");
       const ended = await run(book("no-filter", "network-partition", "with: { isolate: one-worker }, hold: 1s"));
       expect(ended.code, ended.stdout + ended.stderr).toBe(5);
       expect(reasons()).toContain(`neither iptables nor nft on ${worker}`);
       expectNoStack(ended);
-      expect(broke()).toEqual([]);
+      expect(breakActs()).toEqual([]);
     });
 
     test("crictl still has its containers found", async () => {
       // Not every node image has it.
-      using _hidden = sh(worker, "command -v crictl") === "" ? null : without(worker, "crictl");
+      using _hidden = sh(worker, "command -v crictl") === "" ? null : hidePrograms(worker, "crictl");
       const ended = await run(book("no-crictl", "container-kill", "with: { namespace: demo, selector: app=web }, hold: 1s"));
       expect(ended.code, ended.stdout + ended.stderr).toBe(0);
     });
 
     test("systemd keeps its kubelet running, and uses a sleeping process as undo timer", async () => {
-      using _hidden = without(plane, "systemctl");
+      using _hidden = hidePrograms(plane, "systemctl");
       const refused = await run(book("no-systemd", "kubelet-stop", "with: { node: one }, hold: 1s"));
       expect(refused.code, refused.stdout + refused.stderr).toBe(5);
       expect(reasons()).toContain(`no systemd on ${plane}`);
-      expect(broke()).toEqual([]);
+      expect(breakActs()).toEqual([]);
 
       const pauseServer = "    - { name: fault, drill: apiserver-pause, with: { server: one }, hold: 20s, deadline: 30s }\n";
-      await killAt(lab.cli, ({ type }) => type === "step.injected", playbookOf("sleeper", pauseServer), { target: lab.target });
+      await killAt(lab.cli, ({ type }) => type === "step.injected", playbookYaml("sleeper", pauseServer), { target: lab.target });
       const state = (): string => sh(plane, 'grep State: "/proc/$(pgrep -x kube-apiserver | head -n 1)/status"');
       expect(state()).toContain("T (stopped)");
       expect(sh(plane, "ls /etc/systemd/system | grep -c '^firedrill.*timer$'")).toBe("0");
@@ -113,9 +113,9 @@ describe("trouble on kind", needs(missing), () => {
     });
 
     test("systemd-run uses a timer unit to restart its kubelet", async () => {
-      using _hidden = without(worker, "systemd-run");
+      using _hidden = hidePrograms(worker, "systemd-run");
       const method = `    - { name: fault, drill: kubelet-stop, with: { node: ${worker} }, hold: 20s, deadline: 30s }\n`;
-      await killAt(lab.cli, ({ type }) => type === "step.injected", playbookOf("timer", method), { target: lab.target });
+      await killAt(lab.cli, ({ type }) => type === "step.injected", playbookYaml("timer", method), { target: lab.target });
       await until("the timer starts the kubelet", () => pidOf(worker, "kubelet") !== "");
       const recovered = await lab.cli.run(["recover"]);
       expect(recovered.code, recovered.stdout + recovered.stderr).toBe(0);
@@ -134,7 +134,7 @@ describe("trouble on kind", needs(missing), () => {
       expectNoStack(ended);
       expect(lab.cli.record().outcome).toBe("error");
       expect(reasons()).toMatch(new RegExp(`node "${worker}" failed because .*disk.* is full`));
-      expect(broke()).toEqual([]);
+      expect(breakActs()).toEqual([]);
       expect(pidOf(worker, "kubelet")).toBe(before);
     } finally {
       sh(worker, "umount /var/lib/firedrill && rmdir /var/lib/firedrill 2>/dev/null; true");
@@ -203,7 +203,7 @@ describe("trouble on kind", needs(missing), () => {
     const record = lab.cli.record();
     expect(record.outcome).toBe("error");
     expect(reasons()).toContain(`${lab.target} is gone: all of its machines were deleted`);
-    expect(eventsOf(lab.cli.newestRun()).at(-1)?.type).toBe("run.sealed");
+    expect(readRunEvents(lab.cli.newestRun()).at(-1)?.type).toBe("run.sealed");
     const closed = readFileSync(join(lab.cli.reports, "ledger.jsonl"), "utf8").trim().split("\n").at(-1) ?? "";
     expect(JSON.parse(closed)).toMatchObject({ event: "closed", run: record.run.run, outcome: "error", exitCode: 4 });
 

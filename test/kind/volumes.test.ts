@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { eventsOfType, root } from "../e2e/support/cli.ts";
-import { holding, killAt } from "../e2e/support/killing.ts";
+import { isHolding, killAt } from "../e2e/support/killing.ts";
 import { needs } from "../support/needs.ts";
 import { type KindLab, startKindLab, whyNoKind } from "./support/lab.ts";
 import { type MovingVolumes, movingVolumes } from "./support/moving-volumes.ts";
@@ -41,14 +41,14 @@ describe("a node that is lost with its volumes", needs(missing), () => {
   const taints = (): string =>
     lab.on(`${lab.name}-control-plane`, ...KUBECTL, "get", "nodes", "-o", "jsonpath={.items[*].spec.taints[*].key}");
   /** The latest result of the volume check. */
-  const fate = () =>
+  const lastVolumeCheck = () =>
     eventsOfType(lab.cli.newestRun(), "assertion.checked").findLast(({ data }) => data.assertion === "volume-intact")?.data;
 
   test("with fencing, a pod on another node keeps writing, nothing is lost, and the old pod stays silent", async () => {
     const ended = await run();
     expect(ended.code, ended.stdout + ended.stderr).toBe(0);
-    expect(fate()).toMatchObject({ ok: true, evidence: { lost: 0, together: 0, disordered: 0 } });
-    const { nodes = [] } = (fate()?.evidence ?? {}) as { readonly nodes?: readonly string[] };
+    expect(lastVolumeCheck()).toMatchObject({ ok: true, evidence: { lost: 0, together: 0, disordered: 0 } });
+    const { nodes = [] } = (lastVolumeCheck()?.evidence ?? {}) as { readonly nodes?: readonly string[] };
     expect(new Set(nodes).size).toBe(2);
     expect(taints()).not.toContain("out-of-service");
   });
@@ -58,14 +58,14 @@ describe("a node that is lost with its volumes", needs(missing), () => {
     expect(ended.code, ended.stdout + ended.stderr).toBe(1);
     const checks = eventsOfType(lab.cli.newestRun(), "assertion.checked").filter(({ data }) => data.assertion === "volume-intact");
     expect(checks.map(({ data }) => data.ok)).toEqual([false, true]);
-    expect(fate()).toMatchObject({ evidence: { lost: 0, together: 0 } });
+    expect(lastVolumeCheck()).toMatchObject({ evidence: { lost: 0, together: 0 } });
   });
 
   test("after the runner is killed, recover starts the node and removes the taint", async () => {
     const text = readFileSync(BOOK, "utf8")
       .replace("default: standard", `default: ${volumes.storageClass}`)
       .replace(/( +)(with: \{ node: .*\n)/, "$1$2$1hold: 2m\n");
-    await killAt(lab.cli, holding, text, { target: lab.target, timeoutMs: 300_000 });
+    await killAt(lab.cli, isHolding, text, { target: lab.target, timeoutMs: 300_000 });
     expect(taints()).toContain("out-of-service");
     const recovered = await lab.cli.run(["recover"]);
     expect(recovered.code, recovered.stdout + recovered.stderr).toBe(0);

@@ -2,22 +2,22 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
-import { playbookOf } from "../support/drill-cases.ts";
+import { playbookYaml } from "../support/drill-cases.ts";
 import { needs } from "../support/needs.ts";
 import { inPrimary, mariadb, PASSWORD, primary, psql, replicate, startMariaDb, startPatroni, whyNoDatabases } from "./support/databases.ts";
 import { admin, PATIENTLY, startPodLab } from "./support/lab.ts";
 
-const shipped = (...values: readonly string[]): readonly string[] => [
+const shippedArgs = (...values: readonly string[]): readonly string[] => [
   ...["namespace=shop", ...values].flatMap((value) => ["--set", value]),
   "databases/patroni",
 ];
 const TABLES = "SELECT table_name FROM information_schema.tables WHERE table_name LIKE 'firedrill_ledger%'";
 
 /** The fault doesn't touch the database, and lasts while the test tampers with rows. */
-function meddled(probe: string, expected = ""): string {
+function tamperPlaybook(probe: string, expected = ""): string {
   const method = "    - { name: fault, drill: pod-kill, with: { namespace: demo, selector: app=web }, hold: 8s }\n";
   const probes = `  probes: { rows: { ${probe}, secret: shop/db-app, every: 200ms, deadline: 2s } }\n  objectives: [{ id: kept, rpo: 0 writes }]\n`;
-  return playbookOf("meddled", method, `recoveredFor: 1s, soak: 1s, expect: [${expected}]`, probes);
+  return playbookYaml("meddled", method, `recoveredFor: 1s, soak: 1s, expect: [${expected}]`, probes);
 }
 
 describe("databases", needs(whyNoDatabases), () => {
@@ -27,7 +27,7 @@ describe("databases", needs(whyNoDatabases), () => {
     ["type: postgres-ledger, service: shop/db, readService: shop/db-replicas, database: postgres", (sql: string) => psql(sql)],
     ["type: mysql-ledger, service: shop/maria, database: shop", (sql: string) => mariadb(`USE shop; ${sql}`)],
   ])("an externally deleted row is counted, and a duplicated one is named: %s", async (probe, sql) => {
-    await using lab = await startPodLab((cli) => [cli.file("rows.yaml", meddled(probe))]);
+    await using lab = await startPodLab((cli) => [cli.file("rows.yaml", tamperPlaybook(probe))]);
     const { ended, child } = lab.cli.start(["run", "--target", lab.target, "rows.yaml"]);
     await lab.cli.untilEvent(({ type }) => type === "step.injected", { runner: child });
     const table = sql(TABLES);
@@ -44,7 +44,7 @@ describe("databases", needs(whyNoDatabases), () => {
 
   test("a user who may not create tables gets the fix, and no fault is injected", async () => {
     await using lab = await startPodLab((cli) => [
-      cli.file("rows.yaml", meddled("type: postgres-ledger, service: shop/db, database: template1")),
+      cli.file("rows.yaml", tamperPlaybook("type: postgres-ledger, service: shop/db, database: template1")),
     ]);
     const { code, stdout } = await lab.cli.run(["run", "--target", lab.target, "rows.yaml"]);
     expect([code, lab.cli.record().steps.flatMap(({ acts }) => acts)]).toEqual([3, []]);
@@ -58,7 +58,7 @@ describe("databases", needs(whyNoDatabases), () => {
   ] as const)("with %s replication, a primary that loses its %s: exit code %i", async (replication, how, exitCode, said) => {
     await replicate(replication);
     const was = primary();
-    const playbook = shipped(`how=${how}`, "hold=30s");
+    const playbook = shippedArgs(`how=${how}`, "hold=30s");
     await using lab = await startPodLab(playbook);
     const { code, stdout, stderr } = await lab.cli.run(["run", "--target", lab.target, ...playbook]);
     const { objectives, assertions } = lab.cli.record();
@@ -76,7 +76,7 @@ describe("databases", needs(whyNoDatabases), () => {
   test("a replica that is promoted beside the primary is a split brain", async () => {
     const check = "{ single-primary: { namespace: shop, selector: cluster-name=db } }";
     await using lab = await startPodLab((cli) => [
-      cli.file("rows.yaml", meddled("type: postgres-ledger, service: shop/db, database: postgres", check)),
+      cli.file("rows.yaml", tamperPlaybook("type: postgres-ledger, service: shop/db, database: postgres", check)),
     ]);
     await replicate("async");
     const replica = primary() === "db-0" ? "db-1" : "db-0";

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
-import { restoredIn } from "../../src/report/backup/facts.ts";
+import { restoredCopies } from "../../src/report/backup/facts.ts";
 import { needs } from "../support/needs.ts";
 import { ARGOCD, FLUX, startArgoCd, startFlux } from "./support/gitops.ts";
 import { admin, applyIn, PATIENTLY, startPodLab, whyNoCluster } from "./support/lab.ts";
@@ -50,7 +50,7 @@ for (const [tool, program, start] of [
 
       applyIn("site", { apiVersion: "v1", kind: "Secret", metadata: { name: "by-hand" }, stringData: { password: "only-here" } });
       const { code, stdout, stderr } = await lab.cli.run(run);
-      const things = restoredIn(lab.cli.record())[0]?.things.map(({ what, state, note }) => `${what} ${state} ${note}`.trim());
+      const things = restoredCopies(lab.cli.record())[0]?.things.map(({ what, state, note }) => `${what} ${state} ${note}`.trim());
       expect([code, things], stdout + stderr).toEqual([
         1,
         ["Secret site/by-hand missing it is not in git", "Namespace site back", "Deployment site/web back", "Service site/web back"],

@@ -7,9 +7,9 @@ import { offerVolume } from "../ssh/support/lab.ts";
 import { needs } from "../support/needs.ts";
 import { admin, KUBECONFIG, nodesWith, startPodLab, whyNoCluster } from "./support/lab.ts";
 
-const whyNotAsked = process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "the whole suite takes 15 min: .ci/turn pod --all managed";
+const whyNotEnabled = process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "the whole suite takes 15 min: .ci/turn pod --all managed";
 
-test("suites/managed passes as one exercise", { ...needs(whyNoCluster ?? whyNotAsked), timeout: 2_400_000 }, async () => {
+test("suites/managed passes as one exercise", { ...needs(whyNoCluster ?? whyNotEnabled), timeout: 2_400_000 }, async () => {
   const workers = nodesWith("!node-role.kubernetes.io/control-plane");
   for (const [index, node] of workers.entries()) admin("label", "node", node, `topology.kubernetes.io/zone=zone-${index}`, "--overwrite");
   // Earlier tests may have emptied the zone, and cutting off an empty zone is inconclusive.

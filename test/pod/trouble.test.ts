@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { eventsOfType, type Started } from "../e2e/support/cli.ts";
-import { playbookOf } from "../support/drill-cases.ts";
+import { playbookYaml } from "../support/drill-cases.ts";
 import { needs } from "../support/needs.ts";
 import { admin, docker, nodesWith, ourObjects, PATIENTLY, startPodLab, whyNoCluster } from "./support/lab.ts";
 
@@ -21,7 +21,7 @@ describe("trouble by pod", needs(whyNoCluster), () => {
   afterAll(() => lab?.[Symbol.asyncDispose]());
 
   const playbook = (fields: string): string =>
-    lab.cli.file("stop.yaml", playbookOf("stop", `    - { name: stop, drill: kubelet-stop, with: { node: ${node} }, ${fields} }\n`));
+    lab.cli.file("stop.yaml", playbookYaml("stop", `    - { name: stop, drill: kubelet-stop, with: { node: ${node} }, ${fields} }\n`));
   const stopKubelet = async (fields: string): Promise<Started> => {
     const after = lab.cli.newestRun();
     const run = lab.cli.start(["run", "--target", lab.target, playbook(fields)]);
@@ -48,15 +48,15 @@ describe("trouble by pod", needs(whyNoCluster), () => {
 
   test("a restricted namespace refuses the run before any fault, quoting the error", async () => {
     enforce("restricted");
-    const said = await refusal().finally(() => enforce("privileged"));
-    expect(said).toContain('violates PodSecurity "restricted:latest"');
+    const output = await refusal().finally(() => enforce("privileged"));
+    expect(output).toContain('violates PodSecurity "restricted:latest"');
   });
 
   test("an image that the node lacks refuses the run", async () => {
     const config = readFileSync(join(lab.cli.dir, "firedrill.config.yaml"), "utf8");
     lab.cli.file("firedrill.config.yaml", config.replace("busybox:1.35", "localhost:1/none:1"));
-    const said = await refusal().finally(() => lab.cli.file("firedrill.config.yaml", config));
-    expect(said).toContain(`node "${node}" cannot pull the image "localhost:1/none:1"`);
+    const output = await refusal().finally(() => lab.cli.file("firedrill.config.yaml", config));
+    expect(output).toContain(`node "${node}" cannot pull the image "localhost:1/none:1"`);
   });
 
   test("a pod that is evicted during the fault still undoes it", async () => {

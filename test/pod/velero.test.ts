@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { restoredIn } from "../../src/report/backup/facts.ts";
+import { restoredCopies } from "../../src/report/backup/facts.ts";
 import type { Cli } from "../e2e/support/cli.ts";
-import { playbookOf } from "../support/drill-cases.ts";
+import { playbookYaml } from "../support/drill-cases.ts";
 import { needs } from "../support/needs.ts";
 import { admin, applyIn, docker, nodesWith, PATIENTLY } from "./support/lab.ts";
 import {
@@ -27,7 +27,7 @@ const COPY = "firedrill-copy-store";
 const DAY_MS = 86_400_000;
 const run = `t${Date.now().toString(36)}`;
 /** Each has its own kopia repository, which the test corrupts. */
-const ROTTEN = `rotten-${run}`;
+const CORRUPTED = `rotten-${run}`;
 
 /** By default its container writes a line at each start. */
 function podSpec(claimName: string, script = "echo started >> /data/starts"): object {
@@ -37,7 +37,7 @@ function podSpec(claimName: string, script = "echo started >> /data/starts"): ob
 }
 
 /** A claim, a share that is mounted without one, a host port, and the marks of Argo CD and of a restore hook. */
-function plantStore(node: string): void {
+function deployStore(node: string): void {
   const labels = { app: "web", "app.kubernetes.io/instance": "store" };
   const container = {
     name: "web",
@@ -82,7 +82,7 @@ function liveState(): string {
 }
 
 const restore = (more: string, checks = ""): string =>
-  playbookOf(
+  playbookYaml(
     "restore",
     `    - { name: restore, drill: velero-restore, with: { image: "${IMAGE}", ${more} } }\n${checks && `    - { name: own, check: [${checks}] }\n`}`,
     "recoveredFor: 1s, soak: 0s",
@@ -111,17 +111,17 @@ function problems(cli: Cli): readonly string[] {
 describe("Velero", needs(whyNoVelero), () => {
   beforeAll(async () => {
     installShareDriver();
-    plantStore(shareNode());
+    deployStore(shareNode());
     applyIn(LONG, object("v1", "Secret", "login", { stringData: { password: "kept" } }));
     applyIn("unused");
     applyIn("emptied", claim("data"), object("v1", "Pod", "web", { spec: podSpec("data", "true") }));
-    applyIn(ROTTEN, claim("data"), object("v1", "Pod", "web", { spec: podSpec("data") }));
+    applyIn(CORRUPTED, claim("data"), object("v1", "Pod", "web", { spec: podSpec("data") }));
     // Velero's file-system backup skips a claim that no pod mounts, and still calls the backup Completed.
     const pinned = { ...podSpec("pinned"), nodeSelector: { attic: "yes" } };
     applyIn("attic", claim("unmounted"), claim("pinned"), object("v1", "Pod", "pinned", { spec: pinned }));
     admin("label", "--overwrite", "node", shareNode(), "attic=yes");
     admin("-n", "store", "rollout", "status", "deployment/web", "--timeout=240s");
-    for (const namespace of ["attic", "emptied", ROTTEN])
+    for (const namespace of ["attic", "emptied", CORRUPTED])
       admin("-n", namespace, "wait", "--for=condition=Ready", "pods", "--all", "--timeout=240s");
 
     for (const [name, includedNamespaces] of Object.entries({ good: ["store", LONG], stale: [LONG], paused: [LONG] })) {
@@ -135,7 +135,7 @@ describe("Velero", needs(whyNoVelero), () => {
       startBackup(`${run}-${name}`, { includedNamespaces }, { "velero.io/schedule-name": `${run}-${name}` });
     }
     for (const namespace of ["unused", "emptied"]) startBackup(`${run}-${namespace}`, { includedNamespaces: [namespace] });
-    startBackup(`${run}-rotten`, { includedNamespaces: [ROTTEN] });
+    startBackup(`${run}-rotten`, { includedNamespaces: [CORRUPTED] });
     const partOfStore = (name: string, ...excludedResources: readonly string[]): void =>
       startBackup(`${run}-${name}`, { includedNamespaces: ["store"], excludedResources, defaultVolumesToFsBackup: false });
     partOfStore("no-claims", "pods", "persistentvolumeclaims", "persistentvolumes");
@@ -146,7 +146,7 @@ describe("Velero", needs(whyNoVelero), () => {
 
     admin("label", "nodes", "--all", "attic-");
     patchVelero(`backups.velero.io/${run}-stale`, { status: { startTimestamp: new Date(Date.now() - 21 * DAY_MS).toISOString() } });
-    damageRepository(ROTTEN);
+    damageRepository(CORRUPTED);
     // The backup has the earlier version of this file.
     docker("exec", shareNode(), "sh", "-c", `echo "written after backup ${run}" > ${SHARE}/starts`);
     applyIn("store", object("v1", "Service", `younger-${run}`, { spec: { ports: [{ port: 80 }] } }));
@@ -170,7 +170,7 @@ describe("Velero", needs(whyNoVelero), () => {
     const { code, stdout, stderr } = await cli.run(rehearsal(`schedule/${run}-good`));
     expect(liveState()).toBe(before);
     expect([code, problems(cli)], stdout + stderr).toEqual([0, []]);
-    const things = restoredIn(cli.record())[0]?.things.map(({ what, state, note }) => `${what} ${state} ${note}`.trim());
+    const things = restoredCopies(cli.record())[0]?.things.map(({ what, state, note }) => `${what} ${state} ${note}`.trim());
     expect(things).toEqual(
       expect.arrayContaining([
         "Volume store/orders back 1 file, 8 B",

@@ -21,7 +21,7 @@ describe("a machine by ssh", needs(whyNoMachines), () => {
   const open = (name: string) =>
     sshNode({ node: host, host, user: null, options: ["-F", config], controlDir: join(dir, name), power: null });
   /** Local processes whose command line names one of our sockets. */
-  const ours = (name: string, word = ""): readonly number[] =>
+  const ownPids = (name: string, word = ""): readonly number[] =>
     readdirSync("/proc")
       .filter((pid) => /^\d+$/.test(pid))
       .filter((pid) => {
@@ -47,22 +47,22 @@ describe("a machine by ssh", needs(whyNoMachines), () => {
 
   test("50 MB survive an upload and download unchanged", async () => {
     await using node = open("b");
-    const there = `/tmp/firedrill-test-${process.pid}`;
+    const remotePath = `/tmp/firedrill-test-${process.pid}`;
     const bytes = randomBytes(50_000_000);
     writeFileSync(join(dir, "sent"), bytes);
     try {
-      await node.sendFile(join(dir, "sent"), there, signal);
-      expect((await node.exec(["sha256sum", there], {}, signal)).stdout).toContain(createHash("sha256").update(bytes).digest("hex"));
-      await node.fetchFile(there, join(dir, "fetched"), signal);
+      await node.sendFile(join(dir, "sent"), remotePath, signal);
+      expect((await node.exec(["sha256sum", remotePath], {}, signal)).stdout).toContain(createHash("sha256").update(bytes).digest("hex"));
+      await node.fetchFile(remotePath, join(dir, "fetched"), signal);
       expect(readFileSync(join(dir, "fetched")).equals(bytes)).toBe(true);
     } finally {
-      await node.exec(["rm", "-f", there], {}, signal);
+      await node.exec(["rm", "-f", remotePath], {}, signal);
     }
   });
 
   test("two callers polling fifteen times a second are both answered over one login", async () => {
     await using node = open("c");
-    const look = async (caller: string): Promise<readonly string[]> => {
+    const poll = async (caller: string): Promise<readonly string[]> => {
       const answers: Promise<string>[] = [];
       for (let n = 0; n < 45; n += 1) {
         answers.push(node.script('echo "$1"', [`${caller}${n}`], {}, signal).then(({ stdout }) => stdout.trim()));
@@ -70,7 +70,7 @@ describe("a machine by ssh", needs(whyNoMachines), () => {
       }
       return Promise.all(answers);
     };
-    const [a, b] = await Promise.all([look("a"), look("b")]);
+    const [a, b] = await Promise.all([poll("a"), poll("b")]);
     const wanted = (caller: string) => Array.from({ length: 45 }, (_, n) => `${caller}${n}`);
     expect([a, b]).toEqual([wanted("a"), wanted("b")]);
     expect(readdirSync(join(dir, "c"))).toHaveLength(1);
@@ -81,13 +81,13 @@ describe("a machine by ssh", needs(whyNoMachines), () => {
     {
       await using node = open("d");
       shells.push((await node.script('echo "$$"', [], {}, signal)).stdout.trim());
-      for (const pid of ours("d", "ControlMaster=yes")) process.kill(pid, "SIGKILL");
+      for (const pid of ownPids("d", "ControlMaster=yes")) process.kill(pid, "SIGKILL");
       const again = async () => node.script('echo "$$"', [], {}, signal).then(({ stdout }) => stdout.trim(), String);
       await expect.poll(again, { timeout: 60_000 }).toMatch(/^\d+$/);
       shells.push(await again());
       await expect(node.script("sleep 4000", [], { timeoutMs: 1000 }, signal)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
     }
-    await expect.poll(() => ours("d"), { timeout: 30_000 }).toEqual([]);
+    await expect.poll(() => ownPids("d"), { timeout: 30_000 }).toEqual([]);
     expect(existsSync(join(dir, "d")) ? readdirSync(join(dir, "d")) : []).toEqual([]);
     await using other = open("e");
     const left = async () =>

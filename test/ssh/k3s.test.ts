@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { EXIT } from "../../src/core/outcome.ts";
-import { K3S_CASES, playbookOf, tourOf } from "../support/drill-cases.ts";
+import { K3S_CASES, playbookYaml, tourYaml } from "../support/drill-cases.ts";
 import { drillControls } from "../support/drill-controls.ts";
 import { needs } from "../support/needs.ts";
 import { changes, onConsole, readState } from "./support/console.ts";
@@ -29,7 +29,7 @@ function withItsOwnSnapshots(machines: Machines): void {
     ["etcd-nospace", "quota: 24MiB", "k3s writes etcd's settings itself"],
     ["kubelet-stop", "node: one-control-plane", "use the drill server-lost"],
   ])("%s is refused, with the reason", async (drill, params, reason) => {
-    const file = lab.cli.file("refused.yaml", playbookOf("refused", `    - { name: fault, drill: ${drill}, with: { ${params} } }\n`));
+    const file = lab.cli.file("refused.yaml", playbookYaml("refused", `    - { name: fault, drill: ${drill}, with: { ${params} } }\n`));
     const { code, stdout, stderr } = await lab.cli.run(["plan", "--target", lab.target, file]);
     expect([code, (stdout + stderr).replaceAll(/\s+/g, " ")]).toEqual([EXIT.refused, expect.stringContaining(reason)]);
   });
@@ -47,7 +47,7 @@ function withItsOwnSnapshots(machines: Machines): void {
       "run",
       "--target",
       lab.target,
-      lab.cli.file("restore.yaml", tourOf("k3s", [restore])),
+      lab.cli.file("restore.yaml", tourYaml("k3s", [restore])),
     ]);
     expect(code, stdout + stderr).toBe(EXIT.passed);
     expect(kubectl(machines.kubeconfig, ["-n", "demo", "get", "configmaps", "-o", "name"])).toBe("configmap/kube-root-ca.crt\n");

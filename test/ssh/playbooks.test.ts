@@ -49,7 +49,7 @@ const names = (await shippedNames(SHIPPED_PLAYBOOKS))
   .toSorted((a, b) => Number(isRisky(a)) - Number(isRisky(b)));
 
 /** Gives the cluster zones and an application, named unlike the playbooks' defaults. */
-function furnish({ kubeconfig, planes, workers }: Machines): void {
+function prepareCluster({ kubeconfig, planes, workers }: Machines): void {
   kubectl(kubeconfig, ["delete", "namespace", "demo"]);
   for (const nodes of [planes, workers])
     for (const [index, node] of nodes.entries()) kubectl(kubeconfig, ["label", "node", node, `${ZONE}=site-${index}`, "--overwrite"]);
@@ -74,7 +74,7 @@ function sweep(machines: Machines): void {
   beforeAll(async () => {
     dependency = startDependency(machines.workers[0] ?? "");
     lab = await startSshLab(machines, "staging");
-    furnish(machines);
+    prepareCluster(machines);
   });
   afterAll(async () => {
     dependency[Symbol.dispose]();
@@ -115,10 +115,10 @@ function sweep(machines: Machines): void {
 const stacked = clusters.find(({ planes, workers, stores }) => planes.length >= 3 && workers.length > 0 && stores.length === 0);
 const whyNoCluster =
   stacked === undefined ? "FIREDRILL_MACHINES names no cluster with stacked etcd, three control planes and a worker" : null;
-const whyNotAsked =
+const whyNotEnabled =
   process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "every shipped playbook takes over an hour: npm test -- --project ssh --all playbooks";
 
-describe("shipped playbooks over ssh", needs(whyNoMachines ?? whyNotAsked ?? whyNoCluster), () => {
+describe("shipped playbooks over ssh", needs(whyNoMachines ?? whyNotEnabled ?? whyNoCluster), () => {
   if (stacked === undefined) test("every playbook", () => undefined);
   else sweep(stacked);
 });

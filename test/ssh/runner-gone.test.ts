@@ -59,10 +59,10 @@ function abandonedRuns(machines: Machines): void {
     expect(unseen, found.join("\n")).toEqual([]);
   }
 
-  async function untilAsBefore(onLook: (state: State) => unknown = () => undefined): Promise<void> {
+  async function untilAsBefore(onPoll: (state: State) => unknown = () => undefined): Promise<void> {
     for (const giveUpAt = Date.now() + GIVE_UP_MS; ; await pause(5000)) {
       const state = await readState(machines);
-      await onLook(state);
+      await onPoll(state);
       if (changes(before, state).length === 0) return;
       if (Date.now() > giveUpAt) expect(changes(before, state)).toEqual([]);
     }
@@ -79,7 +79,7 @@ function abandonedRuns(machines: Machines): void {
     await untilAsBefore();
   }
 
-  async function nodesUndo(run: AbandonedRun, onLook?: (state: State) => unknown): Promise<void> {
+  async function nodesUndo(run: AbandonedRun, onPoll?: (state: State) => unknown): Promise<void> {
     await abandon(run);
     const steps = eventsOfType(lab.cli.newestRun(), "plan.resolved")[0]?.data.plan.steps ?? [];
     expect(steps.map(({ autoUndo }) => autoUndo)).toMatchObject(steps.map(() => ({ guardian: [] })));
@@ -87,7 +87,7 @@ function abandonedRuns(machines: Machines): void {
       await using _cut = await cutJumpHost(machines);
       const firstHost = machines.stores[0] ?? machines.hosts[0] ?? "";
       if (run.lateS !== undefined) await onConsole(machines, firstHost, `sed -i '1a sleep ${run.lateS}' ${UNDO_TIMERS_DIR}/*/run.sh`);
-      await untilAsBefore(onLook);
+      await untilAsBefore(onPoll);
     }
     await recover(run);
     const notes = eventsOfType(lab.cli.newestRun(), "note").map(({ data }) => data.text);

@@ -6,10 +6,10 @@ import { clusters, kubectl, type SshLab, startSshLab, whyNoMachines } from "./su
 
 const [machines] = clusters;
 const PLAYBOOK = "kind/kubelet-stop";
-const whyNotAsked =
+const whyNotEnabled =
   process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "three runs take ten minutes: npm test -- --project ssh --all ways-in";
 
-describe("every access method gives the same verdict", needs(whyNoMachines ?? whyNotAsked), () => {
+describe("every access method gives the same verdict", needs(whyNoMachines ?? whyNotEnabled), () => {
   if (machines === undefined) return test(PLAYBOOK, () => undefined);
   let lab: SshLab;
   beforeAll(async () => {

@@ -1,6 +1,6 @@
 // The runs that test/ssh/runner-gone.test.ts abandons. Faults that don't hide each other share a run, with the slowest proof last.
 import type { Op } from "../../src/core/operations/index.ts";
-import { playbookOf } from "./drill-cases.ts";
+import { playbookYaml } from "./drill-cases.ts";
 
 interface Fault {
   readonly drill: string;
@@ -150,7 +150,7 @@ export const ABANDONED_ON_K3S: readonly AbandonedRun[] = [
 ];
 
 /** Time for the test to observe the faults before the first timer fires. */
-const LOOK_S = 15;
+const OBSERVE_S = 15;
 
 export function runTitle({ faults, after, lateS }: AbandonedRun): string {
   return `${faults.map(({ drill }) => drill).join(", ")}${after ? ` after ${after}` : ""}${lateS ? ", one timer late" : ""}`;
@@ -159,12 +159,12 @@ export function runTitle({ faults, after, lateS }: AbandonedRun): string {
 /** Steps are named after their drills, and their deadlines end at about the same time. */
 export function abandonedPlaybook({ faults, after, probes }: AbandonedRun, firstMember: string, dependency = ""): string {
   const steps = faults.map(({ drill, with: params = "" }, index) => {
-    const deadlineS = faults.slice(index).reduce((sum, { takesS }) => sum + takesS, LOOK_S);
-    const holdS = index === faults.length - 1 && after === undefined ? LOOK_S : 0;
+    const deadlineS = faults.slice(index).reduce((sum, { takesS }) => sum + takesS, OBSERVE_S);
+    const holdS = index === faults.length - 1 && after === undefined ? OBSERVE_S : 0;
     const backup = params.includes("from: backup") ? "    - { name: backup, drill: etcd-snapshot }\n" : "";
     return `${backup}    - { name: ${drill}, drill: ${drill}, with: { ${params} }, deadline: ${deadlineS}s, hold: ${holdS}s }\n`;
   });
-  return playbookOf(
+  return playbookYaml(
     "abandoned",
     steps.join("").replace("FIRST-MEMBER", firstMember).replace("DEPENDENCY", dependency),
     undefined,

@@ -12,12 +12,12 @@ export function databaseFile(pages = 8): Buffer {
 }
 
 /** What `etcdctl snapshot save` writes. */
-export function snapshotOf(database: Buffer): Buffer {
+export function snapshotBytes(database: Buffer): Buffer {
   return Buffer.concat([database, createHash("sha256").update(database).digest()]);
 }
 
 /** A zip as Go (and so k3s) writes it, with sizes after the data and in the directory instead of in the header. */
-export function zipOf(files: Readonly<Record<string, Buffer>>, { stored = false } = {}): Buffer {
+export function zipBytes(files: Readonly<Record<string, Buffer>>, { stored = false } = {}): Buffer {
   const parts: Buffer[] = [];
   const directory: Buffer[] = [];
   let at = 0;
@@ -46,7 +46,7 @@ export function zipOf(files: Readonly<Record<string, Buffer>>, { stored = false 
   return Buffer.concat([...parts, ...directory, Buffer.from("PK\x05\x06", "latin1"), end]);
 }
 
-export function tarOf(files: Readonly<Record<string, Buffer>>): Buffer {
+export function tarBytes(files: Readonly<Record<string, Buffer>>): Buffer {
   const blocks = Object.entries(files).flatMap(([path, content]) => {
     const header = Buffer.alloc(512);
     new Header({ path, size: content.length, type: "File", mode: 0o600 }).encode(header);
@@ -63,7 +63,7 @@ export function protoField(number: number, value: number | string | Buffer): Buf
 }
 
 /** A bbolt leaf with one element. */
-function leafOf(key: Buffer, value: Buffer): Buffer {
+function boltLeaf(key: Buffer, value: Buffer): Buffer {
   const head = Buffer.alloc(32);
   head.writeUInt16LE(2, 8);
   head.writeUInt16LE(1, 10);
@@ -74,7 +74,7 @@ function leafOf(key: Buffer, value: Buffer): Buffer {
 }
 
 /** A snapshot whose one record is a node's lease: enough to date it, and too little for etcd. */
-export function snapshotAt(renewedAt: Date): Buffer {
+export function datedSnapshot(renewedAt: Date): Buffer {
   const lease = protoField(2, protoField(2, protoField(4, protoField(1, Math.floor(renewedAt.getTime() / 1000)))));
   const record = Buffer.concat([
     protoField(1, "/registry/leases/kube-node-lease/a"),
@@ -84,6 +84,6 @@ export function snapshotAt(renewedAt: Date): Buffer {
   bytes.writeUInt32LE(0xed0cdaed, 16);
   bytes.writeUInt32LE(4096, 24);
   bytes.writeBigUInt64LE(2n, 32);
-  leafOf(Buffer.from("key"), Buffer.concat([Buffer.alloc(16), leafOf(Buffer.alloc(17), record)])).copy(bytes, 2 * 4096);
-  return snapshotOf(bytes);
+  boltLeaf(Buffer.from("key"), Buffer.concat([Buffer.alloc(16), boltLeaf(Buffer.alloc(17), record)])).copy(bytes, 2 * 4096);
+  return snapshotBytes(bytes);
 }

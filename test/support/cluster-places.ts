@@ -3,10 +3,10 @@
 import type { NodeMachine } from "../../src/nodes/access/node-access.ts";
 import { kubeadm } from "../../src/nodes/layouts/kubeadm/index.ts";
 import type { ClusterContext } from "../../src/targets/cluster/context.ts";
-import { type NodeSetup, setupOf } from "../../src/targets/cluster/inspect/scan.ts";
+import { type NodeSetup, nodeSetup } from "../../src/targets/cluster/inspect/scan.ts";
 import type { NodeCall } from "../../src/targets/cluster/operations/family.ts";
 import { type ClusterOperations, clusterOperations } from "../../src/targets/cluster/operations/index.ts";
-import { machineOfContext, memberAt, memberOfContext } from "../../src/targets/cluster/places.ts";
+import { defaultMember, machineLookup, memberLookup } from "../../src/targets/cluster/places.ts";
 import type { NodeScript } from "../../src/targets/cluster/undo-timers/script.ts";
 import { fakeNode } from "./fake-node.ts";
 
@@ -14,9 +14,9 @@ import { fakeNode } from "./fake-node.ts";
 export function kubeadmPlaces(
   machines: readonly NodeMachine[],
 ): Pick<ClusterContext, "layout" | "machines" | "members" | "machineOf" | "memberOf"> {
-  const members = machines.filter(({ controlPlane }) => controlPlane).map((machine) => memberAt(machine, kubeadm));
-  const machineOf = machineOfContext({ machines, type: "kind", name: "drill" });
-  return { layout: kubeadm, machines, members, machineOf, memberOf: memberOfContext({ layout: kubeadm, machines, members }) };
+  const members = machines.filter(({ controlPlane }) => controlPlane).map((machine) => defaultMember(machine, kubeadm));
+  const machineOf = machineLookup({ machines, type: "kind", name: "drill" });
+  return { layout: kubeadm, machines, members, machineOf, memberOf: memberLookup({ layout: kubeadm, machines, members }) };
 }
 
 /** The operations on these machines, with as much of a cluster as the test needs. */
@@ -24,11 +24,11 @@ export function operationsOn(machines: readonly NodeMachine[], context: Partial<
   return clusterOperations({ ...kubeadmPlaces(machines), ...context } as ClusterContext);
 }
 
-export function usualSetup(machine: NodeMachine): NodeSetup {
-  return setupOf(machine, kubeadm, []);
+export function defaultNodeSetup(machine: NodeMachine): NodeSetup {
+  return nodeSetup(machine, kubeadm, []);
 }
 
 /** The input for an undo timer that makes these calls. */
 export function nodeScript(calls: readonly NodeCall[]): NodeScript {
-  return { calls, shell: operationsOn([]).shell, setup: usualSetup(fakeNode("cp-1")) };
+  return { calls, shell: operationsOn([]).shell, setup: defaultNodeSetup(fakeNode("cp-1")) };
 }

@@ -9,7 +9,7 @@ import type { FakeShape } from "./fake-components.ts";
 const DATABASE = ["Cluster demo/db", "Backup demo/monday"];
 
 /** Parameters for drills that require some. */
-const GIVEN: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
+const REQUIRED_PARAMS: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   "backup-rehearsal": { from: "/fake/given.db" },
   command: { argv: ["set", "x"], undo: ["unset", "x"], effect: { argv: ["has", "x"] } },
   "cnpg-restore": { from: "cnpg://demo/db" },
@@ -28,7 +28,7 @@ const GIVEN: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
 };
 
 /** Drills that refuse an unhealthy cluster. */
-const WHOLE_ONLY: ReadonlySet<string> = new Set(["cold-start", "upgrade-rehearsal"]);
+const HEALTHY_ONLY: ReadonlySet<string> = new Set(["cold-start", "upgrade-rehearsal"]);
 
 /** Capabilities that need real machines. Drills that use one are tested only on a kubeadm cluster. */
 const MACHINES: ReadonlySet<Capability> = new Set(["container", "nodePower", "nodeNetwork", "certificates", "upgrade", "server"]);
@@ -96,7 +96,7 @@ export interface ContractCase {
 
 /** Every drill without a Kubernetes layer (if it needs none), with a healthy one, with an unhealthy one, and with each variant. */
 export const CONTRACT_CASES = drills.flatMap((drill): readonly (readonly [string, ContractCase])[] => {
-  const plain = { drill, params: GIVEN[drill.id] ?? {}, before: [] };
+  const plain = { drill, params: REQUIRED_PARAMS[drill.id] ?? {}, before: [] };
   const on: ContractCase = { ...plain, kubernetes: "own" };
   const machines: ContractCase = { ...plain, kubernetes: "kubeadm" };
   const variant = (base: ContractCase, variants: typeof VARIANTS): readonly (readonly [string, ContractCase])[] =>
@@ -105,7 +105,7 @@ export const CONTRACT_CASES = drills.flatMap((drill): readonly (readonly [string
       .map(([id, params]) => [`${id} ${JSON.stringify(params)}`, { ...base, params: { ...base.params, ...params } }] as const);
   const onMachines = [
     [`${drill.id} on machines`, machines] as const,
-    ...(WHOLE_ONLY.has(drill.id)
+    ...(HEALTHY_ONLY.has(drill.id)
       ? []
       : [[`${drill.id} on machines that are not whole`, { ...machines, before: BROKEN_MACHINES }] as const]),
     ...variant(machines, MACHINE_VARIANTS),

@@ -83,7 +83,7 @@ export function keepBudget(
   replacedAfterMs: number,
 ): { readonly refused: () => number; readonly lowest: () => number } {
   let [now, refused, lowest] = [allowed, 0, allowed];
-  const tell = (): void =>
+  const publish = (): void =>
     void kube.put("poddisruptionbudgets", {
       ...budget(name, { disruptionsAllowed: now, currentHealthy: 5 + now }),
       metadata: { name, namespace: "demo", generation: 1 },
@@ -91,9 +91,9 @@ export function keepBudget(
   const replace = async (): Promise<void> => {
     await sleep(replacedAfterMs, never);
     now += 1;
-    tell();
+    publish();
   };
-  tell();
+  publish();
   kube.onEvict = () => {
     if (now === 0) {
       refused += 1;
@@ -101,7 +101,7 @@ export function keepBudget(
     }
     now -= 1;
     lowest = Math.min(lowest, now);
-    tell();
+    publish();
     void replace();
   };
   return { refused: () => refused, lowest: () => lowest };

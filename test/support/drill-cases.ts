@@ -157,14 +157,14 @@ export const NOT_HERE: Readonly<Record<string, string>> = {
 };
 
 /** Its step's name in a tour. */
-export function titleOf({ drill, how }: DrillCase): string {
+export function caseTitle({ drill, how }: DrillCase): string {
   return `${drill} ${how}`.trim();
 }
 
 const GUARDS = "  guards: { allowQuorumLoss: true, allowDataLoss: true, allowApiOutage: true, maxUnavailableMembers: 3 }\n";
 
 /** A playbook without objectives around a method. */
-export function playbookOf(name: string, method: string, after = "recoveredFor: 2s, soak: 1s", more = ""): string {
+export function playbookYaml(name: string, method: string, after = "recoveredFor: 2s, soak: 1s", more = ""): string {
   return `apiVersion: firedrill.dev/v1
 kind: Playbook
 metadata: { name: ${name}, title: ${name} }
@@ -177,7 +177,7 @@ ${method}`;
 }
 
 /** One drill as a step called "fault". `fields` are extra step fields, such as "hold: 1s". */
-function faultOf(each: DrillCase, fields: string): string {
+function faultYaml(each: DrillCase, fields: string): string {
   return `${each.before ?? ""}    - { name: fault, drill: ${each.drill}, with: { ${each.with} }, ${fields} }\n`;
 }
 
@@ -185,9 +185,13 @@ function faultOf(each: DrillCase, fields: string): string {
  * A method with several simultaneous faults, each in its place; a single fault keeps its case's parameters. `fieldsOf` gives a step's extra fields
  * from the number of steps after it.
  */
-export function methodOf(cases: readonly DrillCase[], places: Readonly<Record<Mark, string>>, fieldsOf: (later: number) => string): string {
+export function methodYaml(
+  cases: readonly DrillCase[],
+  places: Readonly<Record<Mark, string>>,
+  fieldsOf: (later: number) => string,
+): string {
   const [only] = cases;
-  if (cases.length === 1 && only !== undefined) return faultOf(only, fieldsOf(0));
+  if (cases.length === 1 && only !== undefined) return faultYaml(only, fieldsOf(0));
   const marks = Object.keys(places) as readonly Mark[];
   const marked = marks.flatMap((mark) => cases.filter((each) => each.mark === mark).map((each) => ({ mark, each })));
   return marked
@@ -198,9 +202,9 @@ export function methodOf(cases: readonly DrillCase[], places: Readonly<Record<Ma
     .join("");
 }
 
-const ETCD_WHOLE = "        - etcd-healthy: {}\n          within: 60s\n";
+const ETCD_HEALTHY = "        - etcd-healthy: {}\n          within: 60s\n";
 /** Includes workloads, because a node that just returned has no ready pod for the next drill to pick. */
-const KUBERNETES_WHOLE = `        - api-ready: {}
+const KUBERNETES_HEALTHY = `        - api-ready: {}
           within: 120s
         - nodes-ready: {}
           within: 120s
@@ -209,19 +213,19 @@ const KUBERNETES_WHOLE = `        - api-ready: {}
 `;
 
 /** One playbook that runs several drills in turn, undoing each and waiting for a healthy cluster before the next. */
-export function tourOf(name: string, cases: readonly DrillCase[]): string {
+export function tourYaml(name: string, cases: readonly DrillCase[]): string {
   const steps = cases.map((each) => {
-    const title = titleOf(each);
+    const title = caseTitle(each);
     const undo = each.leavesNothing === true ? "" : `    - { name: "undo ${title}", undo: "${title}" }\n`;
     return `${each.before ?? ""}    - { name: "${title}", drill: ${each.drill}, with: { ${each.with} }, hold: 0s }\n${undo}    - name: "whole after ${title}"
       check:
-${each.tour === "workers" ? "" : ETCD_WHOLE}${each.tour === "etcd" ? "" : KUBERNETES_WHOLE}`;
+${each.tour === "workers" ? "" : ETCD_HEALTHY}${each.tour === "etcd" ? "" : KUBERNETES_HEALTHY}`;
   });
   // Checked only at the end, because waiting for a renewal takes over a second. Each drill's undo checks its own lease.
-  const leases = `    - name: all is well\n      check:\n${KUBERNETES_WHOLE}        - lease-held: {}\n          within: 60s\n`;
+  const leases = `    - name: all is well\n      check:\n${KUBERNETES_HEALTHY}        - lease-held: {}\n          within: 60s\n`;
   // Snapshot restores lose writes, which makes a run inconclusive unless it has an RPO.
   const objectives = "  objectives: [{ id: since-the-snapshot, rpo: 10m, source: test }]\n";
-  return playbookOf(
+  return playbookYaml(
     name,
     `${steps.join("")}${leases}`,
     "recoveredFor: 2s, recoverWithin: 3m, soak: 1s",

@@ -9,9 +9,9 @@ import type { Target } from "../../src/core/target/target.ts";
 import { drills } from "../../src/drills/index.ts";
 import { parsePlaybook } from "../../src/playbook/parse.ts";
 import { runPlaybook } from "../../src/runner/execute.ts";
-import { type Cli, eventsOf, pause } from "../e2e/support/cli.ts";
-import { expectBrokenThenRestored, holding, KILLED_HOLD, killAt } from "../e2e/support/killing.ts";
-import { type DrillCase, type Mark, methodOf, playbookOf, TOURS, titleOf, tourOf } from "./drill-cases.ts";
+import { type Cli, pause, readRunEvents } from "../e2e/support/cli.ts";
+import { expectBrokenThenRestored, isHolding, KILLED_HOLD, killAt } from "../e2e/support/killing.ts";
+import { caseTitle, type DrillCase, type Mark, methodYaml, playbookYaml, TOURS, tourYaml } from "./drill-cases.ts";
 
 /** A cluster that the tests of a file share. */
 export interface DrillLab extends AsyncDisposable {
@@ -51,7 +51,7 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
   const controlled = cases.filter(({ mark, leavesNothing }) => leavesNothing !== true && (all || mark !== undefined));
   /** The full run tests each case alone. The short run injects all marks at once, which also shows that they don't interfere. */
   const killedSets: readonly (readonly [title: string, cases: readonly DrillCase[]])[] = all
-    ? controlled.map((each) => [titleOf(each), [each]] as const)
+    ? controlled.map((each) => [caseTitle(each), [each]] as const)
     : [[controlled.map(({ mark }) => mark).join(", "), controlled]];
   const idled = cases.filter(({ mark }) => all || mark !== undefined);
   /** Two runs, because restoring a snapshot needs a real one. */
@@ -78,11 +78,11 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
     describe("each drill is proved, undone and verified, with no leftovers", () => {
       test.each(tours)("%s", { timeout: 1_200_000 }, async (name) => {
         const own = cases.filter(({ tour, again }) => tour === name && (all || again !== true));
-        const ended = await lab.cli.run(["run", "--target", lab.target, lab.cli.file(`${name}.yaml`, tourOf(name, own))]);
+        const ended = await lab.cli.run(["run", "--target", lab.target, lab.cli.file(`${name}.yaml`, tourYaml(name, own))]);
         expect(ended.code, ended.stdout + ended.stderr).toBe(0);
         const record = lab.cli.record();
         const steps = record.steps.filter(({ kind, drill }) => kind === "drill" && drill !== null);
-        const titles = own.map(titleOf);
+        const titles = own.map(caseTitle);
         // Ignore the preparatory steps that some drills need.
         expect(steps.map(({ name: step }) => step).filter((step) => titles.includes(step))).toEqual(titles);
         for (const step of steps)
@@ -98,10 +98,10 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
       const idles = new Set(set.map(({ drill }) => drill));
       const registry = { ...(await loadRegistry()), drills: drills.map((drill) => (idles.has(drill.id) ? idle(drill) : drill)) };
       const text = all
-        ? tourOf("idle", set)
-        : playbookOf(
+        ? tourYaml("idle", set)
+        : playbookYaml(
             "idle",
-            methodOf(set, lab.places, () => "hold: 0s"),
+            methodYaml(set, lab.places, () => "hold: 0s"),
           );
       const parsed = parsePlaybook(text, "idle.yaml", registry, { set: {} });
       if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
@@ -123,7 +123,7 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
         signal,
       );
       expect([result.outcome, result.exitCode, result.leftBroken], result.reasons.join("\n")).toEqual(["inconclusive", 3, false]);
-      const events = eventsOf(lab.cli.newestRun());
+      const events = readRunEvents(lab.cli.newestRun());
       const steps = new Set(events.flatMap(({ type, data }) => (type === "step.intent" && idles.has(data.drill) ? [data.step] : [])));
       const proofs = events.flatMap(({ type, data }) => (type === "effect.checked" && steps.has(data.step) ? [data.proved] : []));
       expect(proofs).toEqual(set.map(() => false));
@@ -132,11 +132,11 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
 
   test.each(has("killed", killedSets))("%s: the runner dies by SIGKILL, recover restores", async (_title, set) => {
     await pause(1000);
-    const method = methodOf(set, lab.places, (later) => (later === 0 ? KILLED_HOLD : "hold: 0s, deadline: 20m"));
+    const method = methodYaml(set, lab.places, (later) => (later === 0 ? KILLED_HOLD : "hold: 0s, deadline: 20m"));
     // With several faults, kill as soon as the last is injected; the tests above checked their effects.
-    const when = set.length > 1 ? lastInjected(method) : holding;
-    await killAt(lab.cli, when, playbookOf("killed", method), { target: lab.target, timeoutMs: 300_000 });
-    expect(await broken(lab, set)).not.toEqual([]);
+    const when = set.length > 1 ? lastInjected(method) : isHolding;
+    await killAt(lab.cli, when, playbookYaml("killed", method), { target: lab.target, timeoutMs: 300_000 });
+    expect(await findFaults(lab, set)).not.toEqual([]);
     await expectBrokenThenRestored(lab.cli);
     await lab.whole();
     const again = await lab.cli.run(["recover"]);
@@ -146,15 +146,15 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
   test.each(has("nobody comes", killedSets))("%s: without recover, the undo timer restores by its deadline", async (_title, set) => {
     await pause(1000);
     // Earlier faults get longer deadlines, so all are undone at about the same time and none before the last is injected.
-    const deadlineOf = (later: number): string => (set.length === 1 && set[0]?.deadline) || `${20 + 6 * later}s`;
-    const method = methodOf(set, lab.places, (later) => `deadline: ${deadlineOf(later)}, hold: ${later === 0 ? "10s" : "0s"}`);
+    const stepDeadline = (later: number): string => (set.length === 1 && set[0]?.deadline) || `${20 + 6 * later}s`;
+    const method = methodYaml(set, lab.places, (later) => `deadline: ${stepDeadline(later)}, hold: ${later === 0 ? "10s" : "0s"}`);
     // Confirming some effects takes longer than the deadline, so kill the runner as soon as the last fault is injected.
-    await killAt(lab.cli, lastInjected(method), playbookOf("nobody-comes", method), { target: lab.target, timeoutMs: 300_000 });
+    await killAt(lab.cli, lastInjected(method), playbookYaml("nobody-comes", method), { target: lab.target, timeoutMs: 300_000 });
     // Status exits with 4 as long as the run is open, so check for the fault on the nodes instead.
-    expect(await broken(lab, set), "it is broken, and nobody has come yet").not.toEqual([]);
+    expect(await findFaults(lab, set), "it is broken, and nobody has come yet").not.toEqual([]);
     await lab.aloneFor?.(60);
     for (let waited = 0; ; waited += 1000) {
-      const left = await broken(lab, set);
+      const left = await findFaults(lab, set);
       if (left.length === 0) break;
       if (waited > 240_000) throw new Error(`nobody came, and it was not put back: ${left.join("\n")}`);
       await pause(1000);
@@ -162,7 +162,7 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
     expect((await lab.cli.run(["status", lab.target])).code).toBe(4);
     const recovered = await lab.cli.run(["recover"]);
     expect(recovered.code, recovered.stdout + recovered.stderr).toBe(0);
-    const notes = eventsOf(lab.cli.newestRun()).filter((event) => event.type === "note");
+    const notes = readRunEvents(lab.cli.newestRun()).filter((event) => event.type === "note");
     const fired = notes.filter((event) => /auto-undo timer of .* fired/.test(JSON.stringify(event)));
     expect(fired, `recover reads from the target that each dead-man fired: ${JSON.stringify(notes)}`).toHaveLength(set.length);
     await lab.whole();
@@ -189,7 +189,7 @@ function lastInjected(method: string): (event: RunEvent) => boolean {
 const NO_FAULT: ReadonlySet<string | undefined> = new Set(["dead-man", "claim", "filler-keys", "namespace"]);
 
 /** The traces of a fault that a sweep finds. A snapshot leaves only a file on the runner, and the cluster stays healthy. */
-async function broken(lab: DrillLab, cases: readonly DrillCase[]): Promise<readonly string[]> {
+async function findFaults(lab: DrillLab, cases: readonly DrillCase[]): Promise<readonly string[]> {
   if (cases.every(({ drill }) => drill === "etcd-snapshot")) return existsSync(lab.snapshots) ? readdirSync(lab.snapshots) : [];
   const { stdout } = await lab.cli.run(["recover", "--dry-run", "--json", "--sweep", "--target", lab.target]);
   const found = stdout

@@ -20,7 +20,7 @@ export function bound(id: string, params: Params = {}): BoundDrill {
 }
 
 /** A drill's plan on this target. */
-export async function planOf(target: MemoryTarget, id: string, params: Params = {}, seed = 1): Promise<StepPlan> {
+export async function planStep(target: MemoryTarget, id: string, params: Params = {}, seed = 1): Promise<StepPlan> {
   const drill = bound(id, params);
   return drill.plan(await drill.prepare(contextFor(target, {}, seed)));
 }
@@ -33,19 +33,19 @@ export async function perform(target: MemoryTarget, ops: readonly Op[]): Promise
 }
 
 /** The proof after the drill's breaking operations, or after those from `instead`. */
-export async function proofOf(
+export async function proveStep(
   target: MemoryTarget,
   id: string,
   params: Params = {},
   instead?: (plan: StepPlan) => readonly Op[],
 ): Promise<Proof> {
   const drill = bound(id, params);
-  const look = contextFor(target);
-  const state = await drill.prepare(look);
+  const context = contextFor(target);
+  const state = await drill.prepare(context);
   const plan = drill.plan(state);
-  const before = await drill.fingerprint(look, state);
+  const before = await drill.fingerprint(context, state);
   const evidence = await perform(target, (instead ?? (({ breaks }) => breaks))(plan));
-  return drill.prove(before, await drill.fingerprint(look, state), state, evidence);
+  return drill.prove(before, await drill.fingerprint(context, state), state, evidence);
 }
 
 /** Asserts that the effect is not proved, and returns the reason. */

@@ -10,7 +10,7 @@ import type { KubeConnection } from "../../src/core/kube/client.ts";
 import { writeKubeconfig } from "../../src/targets/local/kube/kubeconfig.ts";
 import { createPki } from "../../src/targets/local/pki.ts";
 
-export interface Asked {
+export interface ReceivedRequest {
   readonly method: string;
   /** Path and query, decoded. */
   readonly path: string;
@@ -24,11 +24,11 @@ export interface FakeApiServer extends AsyncDisposable {
   readonly url: string;
   /** The raw server, for connection upgrades and other non-request traffic. */
   readonly server: Server;
-  readonly asked: Asked[];
+  readonly asked: ReceivedRequest[];
   /** Connections open now. */
   readonly sockets: Set<Socket>;
   /** Request handler; a test may replace it at any time. */
-  answer: (asked: Asked, response: ServerResponse) => void;
+  answer: (asked: ReceivedRequest, response: ServerResponse) => void;
   /** Drops every connection and stops listening, like a killed process. */
   readonly kill: () => Promise<void>;
   /** Listens again, at the same port. */
@@ -123,7 +123,7 @@ export async function fakeApiServer(
     socket.on("error", () => undefined);
   });
   server.on("tlsClientError", () => undefined);
-  const asked: Asked[] = [];
+  const asked: ReceivedRequest[] = [];
   server.on("request", (request, response) => {
     const pieces: Buffer[] = [];
     request.on("data", (piece: Buffer) => pieces.push(piece));

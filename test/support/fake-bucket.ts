@@ -18,7 +18,7 @@ export interface FakeBucket extends Disposable {
 }
 
 const PAGE = 1000;
-const etagOf = (body: Buffer): string => `"${createHash("md5").update(body).digest("hex")}"`;
+const computeEtag = (body: Buffer): string => `"${createHash("md5").update(body).digest("hex")}"`;
 
 function listing(objects: ReadonlyMap<string, Buffer>, query: URLSearchParams): string {
   const start = (query.get("prefix") ?? "").replace("fleet/", "");
@@ -43,7 +43,7 @@ export async function fakeBucket(): Promise<FakeBucket> {
     if (trouble !== null) return trouble;
     if (searchParams.has("list-type")) return Buffer.from(listing(bucket.objects, searchParams));
     if (request.method === "GET") return stored ?? [404, "NoSuchKey"];
-    const isStale = "if-match" in headers && headers["if-match"] !== (stored && etagOf(stored));
+    const isStale = "if-match" in headers && headers["if-match"] !== (stored && computeEtag(stored));
     if (isStale || ("if-none-match" in headers && stored !== undefined)) return [412, "PreconditionFailed"];
     bucket.objects.set(key, body);
     bucket.puts.push({ key, headers });
@@ -54,7 +54,7 @@ export async function fakeBucket(): Promise<FakeBucket> {
       (result) => {
         const date = new Date(Date.now() + bucket.aheadMs).toUTCString();
         if (Buffer.isBuffer(result))
-          return response.writeHead(200, { date, etag: etagOf(result) }).end(request.method === "GET" ? result : "");
+          return response.writeHead(200, { date, etag: computeEtag(result) }).end(request.method === "GET" ? result : "");
         return result === "hang" ? response : response.writeHead(result[0], { date }).end(`<Error><Code>${result[1]}</Code></Error>`);
       },
       () => response.destroy(),

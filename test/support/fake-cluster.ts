@@ -123,7 +123,7 @@ export function settle(cluster: FakeCluster): void {
 export function followers(cluster: FakeCluster): readonly FakeMember[] {
   const leader = cluster.leader === null ? undefined : cluster.members.get(cluster.leader);
   if (leader === undefined) return [];
-  return [...cluster.members.values()].filter((other) => connected(cluster, leader, other));
+  return [...cluster.members.values()].filter((other) => isConnected(cluster, leader, other));
 }
 
 function quorum(candidate: FakeMember): number {
@@ -134,11 +134,11 @@ function quorum(candidate: FakeMember): number {
 function reaches(cluster: FakeCluster, candidate: FakeMember): number {
   if (candidate.data?.list.get(candidate.name)?.learner !== false) return 0;
   const list = candidate.data.list;
-  return [...cluster.members.values()].filter((other) => list.get(other.name)?.learner === false && connected(cluster, candidate, other))
+  return [...cluster.members.values()].filter((other) => list.get(other.name)?.learner === false && isConnected(cluster, candidate, other))
     .length;
 }
 
-function connected(cluster: FakeCluster, a: FakeMember, b: FakeMember): boolean {
+function isConnected(cluster: FakeCluster, a: FakeMember, b: FakeMember): boolean {
   if (!a.running || a.paused || !b.running || b.paused || a.data === null || b.data === null) return false;
   if (a.data.clusterId !== b.data.clusterId || a.data.list.get(b.name)?.id !== b.data.memberId) return false;
   if (a === b) return true;
@@ -161,7 +161,7 @@ export function byKey(a: readonly [string, ...unknown[]], b: readonly [string, .
 }
 
 /** Equal for equal key spaces. */
-export function hashOf(data: FakeData): string {
+export function hashKeySpace(data: FakeData): string {
   const pairs = [...data.kv].map(([key, value]) => [key, data.flipped.get(key) ?? value] as const).toSorted(byKey);
   return createHash("sha256").update(JSON.stringify(pairs)).digest("hex").slice(0, 8);
 }
@@ -170,7 +170,7 @@ export function hashOf(data: FakeData): string {
  * The state that an undo must restore exactly. Omits values that only move forward or are arbitrary: revision, compaction, term, leader, pid. `ids`
  * includes member IDs, which change when a member is replaced.
  */
-export function essence(cluster: FakeCluster, options: { readonly ids: boolean }): unknown {
+export function restorableState(cluster: FakeCluster, options: { readonly ids: boolean }): unknown {
   const id = (value: string): string => (options.ids ? value : "id");
   const data = (one: FakeData | null): unknown =>
     one === null

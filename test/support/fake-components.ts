@@ -13,12 +13,12 @@ import {
   objectName,
   type Pod,
   type PodDisruptionBudget,
-  selectorFits,
+  selectorMatches,
   type Workload,
 } from "../../src/core/kube/objects.ts";
 import { byKey, type FakeCluster, followers } from "./fake-cluster.ts";
 import { type FakeKube, fakeKube } from "./fake-kube.ts";
-import { dropped, type FakeMachines, fakeMachines, machinesEssence, mirrorPods, podAddress } from "./fake-machines.ts";
+import { type FakeMachines, fakeMachines, isDropped, mirrorPods, podAddress, restorableMachineState } from "./fake-machines.ts";
 
 export interface FakeComponent {
   readonly name: string;
@@ -63,7 +63,7 @@ export function fakeControlPlane(cluster: FakeCluster, shape: FakeShape = "own")
     for (const member of members) add(`apiserver-${member}`, "apiserver", [member]);
     for (const role of ["controller-manager", "scheduler"] as const) for (const member of members) add(`${role}-${member}`, role);
     for (const node of nodes) add(`kubelet-${node}`, "kubelet", [], [node]);
-    cluster.separated = (a, b) => dropped(machines, a, b, 2380);
+    cluster.separated = (a, b) => isDropped(machines, a, b, 2380);
   }
   const plane: FakeControlPlane = {
     kube: fakeKube(components.filter(({ role }) => role === "apiserver").map(({ name }) => name)),
@@ -98,13 +98,13 @@ export function fakeControlPlane(cluster: FakeCluster, shape: FakeShape = "own")
     metadata: { name: "web", namespace: "demo" },
     spec: { selector: { matchLabels: { app: "web" } }, maxUnavailable: 1 },
   } as PodDisruptionBudget);
-  furnishData(plane.kube);
+  addBackupObjects(plane.kube);
   settlePlane(plane, cluster);
   return plane;
 }
 
 /** A backup of each kind, and an Application for the namespace "demo". */
-function furnishData(kube: FakeKube): void {
+function addBackupObjects(kube: FakeKube): void {
   const inDemo = (name: string, rest: object): KubeObject => ({ metadata: { name, namespace: "demo" }, ...rest });
   kube.put("backups.velero.io", { metadata: { name: "monday", namespace: "velero" }, status: { phase: "Completed" } } as KubeObject);
   kube.put("clusters.postgresql.cnpg.io", inDemo("db", {}));
@@ -150,17 +150,17 @@ export function settlePlane(plane: FakeControlPlane, cluster: FakeCluster): void
   }
   if (plane.kube.servers.every((name) => plane.kube.down.has(name))) return;
   for (const role of ["controller-manager", "scheduler"] as const) settleLease(plane, role);
-  const works = (role: "controller-manager" | "scheduler"): boolean => alive(plane.components.get(plane.leases.get(role)?.holder ?? ""));
+  const works = (role: "controller-manager" | "scheduler"): boolean => isAlive(plane.components.get(plane.leases.get(role)?.holder ?? ""));
   if (!works("controller-manager")) return;
   settleNodes(plane);
   settlePods(plane, works("scheduler"));
 }
 
 function isReady(component: FakeComponent, cluster: FakeCluster): boolean {
-  return alive(component) && followers(cluster).some((member) => component.etcd.includes(member.name));
+  return isAlive(component) && followers(cluster).some((member) => component.etcd.includes(member.name));
 }
 
-function alive(component: FakeComponent | undefined): boolean {
+function isAlive(component: FakeComponent | undefined): boolean {
   return component !== undefined && component.running && !component.paused;
 }
 
@@ -169,10 +169,10 @@ function settleLease(plane: FakeControlPlane, role: "controller-manager" | "sche
   const holder = plane.components.get(lease?.holder ?? "");
   const identity = (component: FakeComponent): string => `host_${component.pid}`;
   // A restarted process has a new identity and competes for the lease like any other.
-  if (holder !== undefined && alive(holder) && lease?.identity === identity(holder)) return;
+  if (holder !== undefined && isAlive(holder) && lease?.identity === identity(holder)) return;
   const next =
-    [...plane.components.values()].find((component) => component.role === role && alive(component) && component !== holder) ?? holder;
-  if (next === undefined || !alive(next)) return;
+    [...plane.components.values()].find((component) => component.role === role && isAlive(component) && component !== holder) ?? holder;
+  if (next === undefined || !isAlive(next)) return;
   plane.leases.set(role, { holder: next.name, identity: identity(next), transitions: (lease?.transitions ?? -1) + 1 });
 }
 
@@ -193,7 +193,7 @@ function settleNodes(plane: FakeControlPlane): void {
 function settlePods(plane: FakeControlPlane, schedules: boolean): void {
   const { kube } = plane;
   for (const { metadata, spec } of kube.all<Workload>("deployments")) {
-    const mine = kube.all<Pod>("pods").filter((one) => one.metadata.namespace === metadata.namespace && ownedBy(one, metadata.name));
+    const mine = kube.all<Pod>("pods").filter((one) => one.metadata.namespace === metadata.namespace && isOwnedBy(one, metadata.name));
     const wanted = spec?.replicas ?? 1;
     for (const extra of mine.slice(wanted)) kube.drop("pods", extra.metadata.namespace, extra.metadata.name);
     const able = kube.all<Node>("nodes").filter((one) => schedules && isNodeReady(one) && one.spec?.unschedulable !== true);
@@ -214,7 +214,7 @@ function settlePods(plane: FakeControlPlane, schedules: boolean): void {
 function settleBudget(kube: FakeKube, budget: PodDisruptionBudget): void {
   const guarded = kube
     .all<Pod>("pods")
-    .filter(({ metadata }) => metadata.namespace === budget.metadata.namespace && selectorFits(budget.spec?.selector, metadata.labels));
+    .filter(({ metadata }) => metadata.namespace === budget.metadata.namespace && selectorMatches(budget.spec?.selector, metadata.labels));
   const currentHealthy = guarded.filter(isPodHealthy).length;
   const desiredHealthy = guarded.length - Number(budget.spec?.maxUnavailable ?? 0);
   const status = {
@@ -226,7 +226,7 @@ function settleBudget(kube: FakeKube, budget: PodDisruptionBudget): void {
   kube.put("poddisruptionbudgets", { ...budget, status } as PodDisruptionBudget);
 }
 
-function ownedBy(one: Pod, name: string): boolean {
+function isOwnedBy(one: Pod, name: string): boolean {
   return one.metadata.ownerReferences?.some((owner) => owner.kind === "ReplicaSet" && owner.name === name) === true;
 }
 
@@ -264,11 +264,11 @@ export function planeView(plane: FakeControlPlane, cluster: FakeCluster): KubeVi
 }
 
 /** The state that an undo must restore exactly. Omits values that only move forward: pids, leases and pod placement. */
-export function planeEssence(plane: FakeControlPlane): unknown {
+export function restorablePlaneState(plane: FakeControlPlane): unknown {
   const { kube } = plane;
   return {
     components: [...plane.components.values()].map(({ name, running, paused }) => ({ name, running, paused })),
-    machines: plane.machines === null ? null : machinesEssence({ machines: plane.machines, plane }),
+    machines: plane.machines === null ? null : restorableMachineState({ machines: plane.machines, plane }),
     nodes: kube.all<Node>("nodes").map((one) => ({
       name: one.metadata.name,
       unschedulable: one.spec?.unschedulable === true,
@@ -282,7 +282,7 @@ export function planeEssence(plane: FakeControlPlane): unknown {
       replicas: one.spec?.replicas,
       mark: one.metadata.labels?.[STEP_LABEL] ?? null,
       note: one.metadata.annotations?.[REPLICAS_ANNOTATION] ?? null,
-      pods: kube.all<Pod>("pods").filter((each) => each.metadata.namespace === one.metadata.namespace && ownedBy(each, one.metadata.name))
+      pods: kube.all<Pod>("pods").filter((each) => each.metadata.namespace === one.metadata.namespace && isOwnedBy(each, one.metadata.name))
         .length,
     })),
     roles: kube.all("clusterroles").map(({ metadata }) => metadata.name),

@@ -50,7 +50,7 @@ export function fakeFilters(folder: string): void {
 }
 
 /** Non-empty lines of a file; none if it is missing. */
-export function linesOf(file: string): readonly string[] {
+export function readNonEmptyLines(file: string): readonly string[] {
   return existsSync(file)
     ? readFileSync(file, "utf8")
         .split("\n")

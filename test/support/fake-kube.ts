@@ -2,8 +2,8 @@
 // puts objects where it wants them, or hooks `onChange`.
 
 import type { KubeClient, KubeList, KubeQuery, KubeWatchHandlers, PodCommand } from "../../src/core/kube/client.ts";
-import { type EndpointSlice, KUBE_RESOURCES, type KubeObject, type KubeResource, selectorFits } from "../../src/core/kube/objects.ts";
-import { type KubeAccess, type KubeSubject, type KubeVerb, sayAccess } from "../../src/core/kube/permission.ts";
+import { type EndpointSlice, KUBE_RESOURCES, type KubeObject, type KubeResource, selectorMatches } from "../../src/core/kube/objects.ts";
+import { formatAccess, type KubeAccess, type KubeSubject, type KubeVerb } from "../../src/core/kube/permission.ts";
 import { KubeError } from "../../src/core/kube/status.ts";
 import { WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../src/core/kube/webhooks.ts";
 import { say } from "../../src/text/say.ts";
@@ -31,7 +31,7 @@ export interface FakeKube extends KubeClient {
   readonly deaf: Set<string>;
   /** The version that each server reports; v1.34.4 by default. */
   readonly versions: Map<string, string>;
-  /** Accesses that `allows` refuses, in the format of `sayAccess`. */
+  /** Accesses that `allows` refuses, in the format of `formatAccess`. */
   readonly forbidden: Set<string>;
   /** Every call as the API server's authorizers see it. */
   readonly accesses: KubeAccess[];
@@ -65,7 +65,7 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
     store.set(resource, found);
     return found;
   };
-  const keyOf = (namespace: string | undefined, name: string): string => `${namespace ?? ""}/${name}`;
+  const objectKey = (namespace: string | undefined, name: string): string => `${namespace ?? ""}/${name}`;
   const reach = (server: string | undefined, verb: string, what: string): void => {
     calls.push(`${verb} ${what}`);
     if (server === undefined ? servers.every((one) => down.has(one)) : down.has(server)) {
@@ -85,7 +85,7 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
     if (labels !== undefined) {
       const exact = Object.fromEntries(labels.filter((part) => part.length === 2));
       const exists = labels.filter((part) => part.length === 1).map(([key = ""]) => ({ key, operator: "Exists" as const }));
-      if (!selectorFits({ matchLabels: exact, matchExpressions: exists }, object.metadata.labels)) return false;
+      if (!selectorMatches({ matchLabels: exact, matchExpressions: exists }, object.metadata.labels)) return false;
     }
     return (fieldSelector?.split(",") ?? []).every((part) => {
       const [path = "", wanted] = part.split("=");
@@ -93,13 +93,13 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
       return value === wanted;
     });
   };
-  const tell = (type: Type, resource: KubeResource, object: KubeObject): void => {
+  const notify = (type: Type, resource: KubeResource, object: KubeObject): void => {
     for (const { resource: watched, query, handlers } of watchers) {
       if (watched === resource && fits(object, query) && !deaf.has(query.server ?? "")) handlers.onEvent?.(type, structuredClone(object));
     }
     fake.onChange(type, resource, object);
   };
-  const listOf = <T extends KubeObject>(resource: KubeResource, query: KubeQuery & { readonly cached?: boolean }): KubeList<T> => {
+  const listObjects = <T extends KubeObject>(resource: KubeResource, query: KubeQuery & { readonly cached?: boolean }): KubeList<T> => {
     const cache = query.cached === true ? stale.get(`${query.server ?? servers[0]}/${resource}`) : undefined;
     const items = (cache ?? [...of(resource).values()]).filter((object) => fits(object, query));
     return { items: structuredClone(items) as readonly KubeObject[] as readonly T[], resourceVersion: String(version) };
@@ -134,15 +134,15 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
     onChange: () => undefined,
     exec: async (command) => {
       for (const verb of ["get", "create"] as const) ask(verb, "pods/exec", command.namespace);
-      reach(undefined, "exec", `pods ${keyOf(command.namespace, command.pod)}`);
-      const said = fake.onExec(command);
+      reach(undefined, "exec", `pods ${objectKey(command.namespace, command.pod)}`);
+      const output = fake.onExec(command);
       return (async function* () {
-        yield Buffer.from(said);
+        yield Buffer.from(output);
       })();
     },
     put: (resource, object) => {
       const { namespace, name } = object.metadata;
-      const before = of(resource).get(keyOf(namespace, name));
+      const before = of(resource).get(objectKey(namespace, name));
       version += 1;
       uid += 1;
       const { apiVersion, kind } = { apiVersion: KUBE_RESOURCES[resource].version, kind: KUBE_RESOURCES[resource].kind };
@@ -153,34 +153,34 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
         resourceVersion: String(version),
       };
       const stored = { apiVersion, kind, ...object, metadata };
-      of(resource).set(keyOf(namespace, name), stored);
-      tell(before === undefined ? "ADDED" : "MODIFIED", resource, stored);
+      of(resource).set(objectKey(namespace, name), stored);
+      notify(before === undefined ? "ADDED" : "MODIFIED", resource, stored);
       return stored;
     },
     drop: (resource, namespace, name) => {
-      const object = of(resource).get(keyOf(namespace, name));
+      const object = of(resource).get(objectKey(namespace, name));
       if (object === undefined) return;
-      of(resource).delete(keyOf(namespace, name));
+      of(resource).delete(objectKey(namespace, name));
       version += 1;
-      tell("DELETED", resource, object);
+      notify("DELETED", resource, object);
     },
     // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- a test says what it put there
     all: <T extends KubeObject>(resource: KubeResource) => [...of(resource).values()] as readonly KubeObject[] as readonly T[],
     list: async (resource, query) => {
       ask("list", resource, query.namespace);
       reach(query.server, "list", resource);
-      return listOf(resource, query);
+      return listObjects(resource, query);
     },
     get: async <T extends KubeObject>(resource: KubeResource, name: string, query: KubeQuery) => {
       ask("get", resource, query.namespace, name);
-      reach(query.server, "get", `${resource} ${keyOf(query.namespace, name)}`);
-      return (structuredClone(of(resource).get(keyOf(query.namespace, name))) as T | undefined) ?? null;
+      reach(query.server, "get", `${resource} ${objectKey(query.namespace, name)}`);
+      return (structuredClone(of(resource).get(objectKey(query.namespace, name))) as T | undefined) ?? null;
     },
     create: async <T extends KubeObject>(resource: KubeResource, object: T, query: KubeQuery & { readonly dryRun?: true }) => {
       const namespace = object.metadata.namespace ?? query.namespace;
       ask("create", resource, namespace);
-      reach(query.server, "create", `${resource} ${keyOf(namespace, object.metadata.name)}`);
-      if (of(resource).has(keyOf(namespace, object.metadata.name)))
+      reach(query.server, "create", `${resource} ${objectKey(namespace, object.metadata.name)}`);
+      if (of(resource).has(objectKey(namespace, object.metadata.name)))
         throw new KubeError("KUBE_CALL_FAILED", say`exists`, status(409, "AlreadyExists", "exists"));
       if (resource === "pods") admit();
       if (query.dryRun === true) return object;
@@ -194,23 +194,23 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
       query: KubeQuery,
     ) => {
       ask("patch", resource, query.namespace, name);
-      reach(query.server, "patch", `${resource} ${keyOf(query.namespace, name)}`);
-      const object = of(resource).get(keyOf(query.namespace, name));
+      reach(query.server, "patch", `${resource} ${objectKey(query.namespace, name)}`);
+      const object = of(resource).get(objectKey(query.namespace, name));
       if (object === undefined) throw new KubeError("KUBE_CALL_FAILED", say`not found`, status(404, "NotFound", "not found"));
       return fake.put(resource, merge(object, patch) as KubeObject) as T;
     },
     remove: async (resource, name, query) => {
       ask("delete", resource, query.namespace, name);
-      reach(query.server, "delete", `${resource} ${keyOf(query.namespace, name)}`);
-      const object = of(resource).get(keyOf(query.namespace, name));
+      reach(query.server, "delete", `${resource} ${objectKey(query.namespace, name)}`);
+      const object = of(resource).get(objectKey(query.namespace, name));
       if (object === undefined || (query.uid !== undefined && object.metadata.uid !== query.uid)) return false;
       fake.drop(resource, query.namespace, name);
       return true;
     },
     evict: async (pod, query) => {
       ask("create", "pods/eviction", pod.namespace, pod.name);
-      reach(query.server, "evict", `pods ${keyOf(pod.namespace, pod.name)}`);
-      const object = of("pods").get(keyOf(pod.namespace, pod.name));
+      reach(query.server, "evict", `pods ${objectKey(pod.namespace, pod.name)}`);
+      const object = of("pods").get(objectKey(pod.namespace, pod.name));
       if (object === undefined || object.metadata.uid !== pod.uid) return false;
       fake.onEvict(pod);
       fake.drop("pods", pod.namespace, pod.name);
@@ -226,7 +226,7 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
         if (!open) return;
         watchers.add(watcher);
         handlers.onState?.("connected", "connected");
-        handlers.onSync?.(listOf<T>(resource, query));
+        handlers.onSync?.(listObjects<T>(resource, query));
       });
       return {
         [Symbol.dispose]: () => {
@@ -235,7 +235,7 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
         },
       };
     },
-    allows: async (access) => !fake.forbidden.has(sayAccess(access)),
+    allows: async (access) => !fake.forbidden.has(formatAccess(access)),
     raw: async (path, query) => {
       const listed = RESOURCES.find((each) => path.startsWith(`${groupPath(each)}/${each.replace(/\..*/, "")}?limit=`));
       if (listed !== undefined) return { status: 200, body: JSON.stringify(await fake.list(listed, {}, new AbortController().signal)) };

@@ -1,7 +1,7 @@
 // In-memory node machines: power, processes, containers, packet filter rules and kubeadm's certificates. As on a kubeadm cluster, members are named
 // after their node, and components after role and node.
 
-import { errorOf } from "../../src/core/errors.ts";
+import { createError } from "../../src/core/errors.ts";
 import { KUBE_ROLES } from "../../src/core/kube/client.ts";
 import { isNodeReady, type Node, type Pod } from "../../src/core/kube/objects.ts";
 import type { OpOf } from "../../src/core/operations/index.ts";
@@ -91,14 +91,14 @@ export function fakeMachines(controlPlanes: readonly string[], workers: readonly
 
 export function machineNamed(site: Pick<FakeSite, "machines">, name: string): FakeMachine {
   const found = site.machines.all.get(name);
-  if (found === undefined) throw errorOf("USAGE", say`the fake has no machine "${name}"`);
+  if (found === undefined) throw createError("USAGE", say`the fake has no machine "${name}"`);
   return found;
 }
 
 /** Like `machineNamed`, but throws unless the machine is running. */
 export function machineUp(site: Pick<FakeSite, "machines">, name: string): FakeMachine {
   const found = machineNamed(site, name);
-  if (found.power !== "running") throw errorOf("TARGET_UNREACHABLE", say`the machine of ${name} is ${found.power}`);
+  if (found.power !== "running") throw createError("TARGET_UNREACHABLE", say`the machine of ${name} is ${found.power}`);
   return found;
 }
 
@@ -134,12 +134,12 @@ export function processesOn(site: FakeSite, node: string): ReadonlyMap<string, F
 }
 
 /** The node whose machine a member's or a component's process is on. */
-export function nodeOf(site: Pick<FakeSite, "machines">, process: string): string | undefined {
+export function findProcessNode(site: Pick<FakeSite, "machines">, process: string): string | undefined {
   return [...site.machines.all.keys()].find((node) => process === node || KUBE_ROLES.some((role) => process === `${role}-${node}`));
 }
 
 /** Whether our rules drop one node's packets to a port on another. Counts them, as a real rule does. */
-export function dropped(machines: FakeMachines, from: string, to: string, port: number): boolean {
+export function isDropped(machines: FakeMachines, from: string, to: string, port: number): boolean {
   let hit = false;
   for (const [here, there] of [
     [from, to],
@@ -181,12 +181,12 @@ export function machineReader(site: FakeSite): MachineReader {
       machineUp(site, from.node);
       const routed = [...site.machines.all.values()].filter(({ power, routed: has }) => power === "running" && has);
       const answers = ({ address, port }: PodAddress): boolean =>
-        routed.some(({ name }) => podAddress(name) === address && !dropped(site.machines, from.node, name, port));
+        routed.some(({ name }) => podAddress(name) === address && !isDropped(site.machines, from.node, name, port));
       return pods.filter(answers).map(({ address }) => address);
     },
     reaches: async (from, to, port) => {
       machineUp(site, from);
-      if (machineNamed(site, to).power !== "running" || dropped(site.machines, from, to, port)) return false;
+      if (machineNamed(site, to).power !== "running" || isDropped(site.machines, from, to, port)) return false;
       const listener = { 2380: to, 2379: to, 6443: `apiserver-${to}`, 10250: `kubelet-${to}` }[port] ?? "";
       return processesOn(site, to).get(listener)?.running === true;
     },
@@ -248,7 +248,7 @@ export function settleMachines(site: FakeSite): void {
 }
 
 /** The state that an undo must restore exactly. Omits values that only move forward: boots, packets and container IDs. */
-export function machinesEssence({ machines: { all }, plane }: Pick<FakeSite, "machines" | "plane">): unknown {
+export function restorableMachineState({ machines: { all }, plane }: Pick<FakeSite, "machines" | "plane">): unknown {
   return [...all.values()].map(({ name, power, cuts, outages, pki, pkiAsides, served, version, upgradeAsides, routed, keptRoutes }) => ({
     name,
     power,

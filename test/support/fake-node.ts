@@ -1,7 +1,7 @@
 // A fake node machine with scripted answers, which records its calls.
 
 import { writeFileSync } from "node:fs";
-import { errorOf, FiredrillError } from "../../src/core/errors.ts";
+import { createError, FiredrillError } from "../../src/core/errors.ts";
 import type { NodeAccess, NodeMachine, NodePower, NodeResult, NodeTools, OwnConnection } from "../../src/nodes/access/node-access.ts";
 import { say } from "../../src/text/say.ts";
 
@@ -42,10 +42,10 @@ export function fakeNode(
   const tools: NodeTools = { systemd: true, packetFilter: filter, holdFilter: filter, holdLacks: [], crictl: true, ...options.tools };
   const reach = async (signal: AbortSignal): Promise<void> => {
     signal.throwIfAborted();
-    if (node.power !== "running") throw errorOf("TARGET_UNREACHABLE", say`node "${name}" is ${node.power}`);
+    if (node.power !== "running") throw createError("TARGET_UNREACHABLE", say`node "${name}" is ${node.power}`);
     if (node.silent) await new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason as Error)));
   };
-  const resultOf = (answer: string | NodeResult): NodeResult =>
+  const toResult = (answer: string | NodeResult): NodeResult =>
     typeof answer === "string" ? { exitCode: 0, stdout: answer, stderr: "", tookMs: 1 } : answer;
   /** A call to a silent machine fails at its own deadline. */
   const within = async <T>(ms: number | undefined, signal: AbortSignal, work: () => T): Promise<T> => {
@@ -54,7 +54,7 @@ export function fakeNode(
       await reach(AbortSignal.any([signal, limit]));
     } catch (error) {
       signal.throwIfAborted();
-      throw error instanceof FiredrillError ? error : errorOf("TARGET_UNREACHABLE", say`node "${name}" does not answer`);
+      throw error instanceof FiredrillError ? error : createError("TARGET_UNREACHABLE", say`node "${name}" does not answer`);
     }
     return work();
   };
@@ -64,28 +64,28 @@ export function fakeNode(
     exec: (argv, { input, timeoutMs }, signal) =>
       within(timeoutMs, signal, () => {
         calls.push(`exec ${argv.join(" ")}`);
-        return resultOf(node.onExec(argv, input));
+        return toResult(node.onExec(argv, input));
       }),
     script: (text, args, { timeoutMs }, signal) =>
       within(timeoutMs, signal, () => {
         calls.push(`script ${args.join(" ")}`.trim());
-        return resultOf(node.onScript(text, args));
+        return toResult(node.onScript(text, args));
       }),
     readFile: (path, signal) =>
       within(1000, signal, () => {
         calls.push(`read ${path}`);
         const bytes = node.files.get(path);
-        if (bytes === undefined) throw errorOf("TOOL_FAILED", say`there is no file "${path}" on "${name}"`);
+        if (bytes === undefined) throw createError("TOOL_FAILED", say`there is no file "${path}" on "${name}"`);
         return bytes;
       }),
     writeFile: (path, bytes, _mode, signal) => within(1000, signal, () => void node.files.set(path, Buffer.from(bytes))),
     fetchFile: async (path, localPath) => {
       const bytes = node.files.get(path);
-      if (!node.fetchable || bytes === undefined) throw errorOf("TARGET_UNREACHABLE", say`"${path}" cannot be fetched from "${name}"`);
+      if (!node.fetchable || bytes === undefined) throw createError("TARGET_UNREACHABLE", say`"${path}" cannot be fetched from "${name}"`);
       writeFileSync(localPath, bytes);
     },
     sendFile: async () => {
-      throw errorOf("TARGET_UNREACHABLE", say`a fake node takes no files`);
+      throw createError("TARGET_UNREACHABLE", say`a fake node takes no files`);
     },
     tools: (signal) => within(1000, signal, () => node.tools),
     ownConnections: async () => node.ownConnections,

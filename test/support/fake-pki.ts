@@ -39,12 +39,12 @@ export const CERTIFICATES: readonly {
 /** The certificates of a fresh cluster; far from expiry, whenever the tests run. */
 export function freshPki(): FakePki {
   return new Map(
-    CERTIFICATES.map(({ name, kind }) => [name, { serial: `1-${name}`, notAfter: notAfterOf(kind === "authority" ? 2109 : 2099) }]),
+    CERTIFICATES.map(({ name, kind }) => [name, { serial: `1-${name}`, notAfter: expiryDate(kind === "authority" ? 2109 : 2099) }]),
   );
 }
 
 /** An expiry date in that year. */
-export function notAfterOf(year: number): string {
+export function expiryDate(year: number): string {
   return `${year}-06-01T00:00:00Z`;
 }
 
@@ -53,8 +53,8 @@ export function certificatesOn(
   { name: node, controlPlane, pki, served }: FakeCertified,
   runs: (process: string) => boolean,
 ): readonly NodeCertificate[] {
-  const there = CERTIFICATES.filter(({ kind, name }) => controlPlane || kind === "kubelet" || name === "ca");
-  return there.flatMap(({ name, kind, server }): readonly NodeCertificate[] => {
+  const present = CERTIFICATES.filter(({ kind, name }) => controlPlane || kind === "kubelet" || name === "ca");
+  return present.flatMap(({ name, kind, server }): readonly NodeCertificate[] => {
     const held = pki.get(name);
     if (held === undefined) return [];
     const process = server?.(node) ?? "";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { loadRegistry } from "../../src/app/registry.ts";
 import { readKubeconfig } from "../../src/clients/kube/config.ts";
-import { statusOf } from "../../src/clients/kube/errors.ts";
+import { parseKubeStatus } from "../../src/clients/kube/errors.ts";
 import { FiredrillError } from "../../src/core/errors.ts";
 import { readBackup } from "../../src/operations/etcd/backup.ts";
 import { parsePlaybook } from "../../src/playbook/parse.ts";
@@ -14,10 +14,10 @@ import { eventsBetween } from "../../src/targets/profile/calendar.ts";
 import { parseConfig } from "../../src/targets/profile/parse.ts";
 import { parseJson } from "../../src/util/json.ts";
 import { MetricsTextError, parseMetrics } from "../../src/util/metrics/text.ts";
-import { seeded } from "../../src/util/random.ts";
-import { databaseFile, snapshotOf, zipOf } from "./backup-files.ts";
+import { seededRandom } from "../../src/util/random.ts";
+import { databaseFile, snapshotBytes, zipBytes } from "./backup-files.ts";
 import { checkReady, histogram, readyCluster } from "./ready-cluster.ts";
-import { cliIn } from "./run-cli.ts";
+import { invokeCli } from "./run-cli.ts";
 import { sampleRuns } from "./signed-run.ts";
 
 interface Format {
@@ -27,9 +27,9 @@ interface Format {
 }
 
 const { signal } = new AbortController();
-const shipped = (path: string): Buffer => readFileSync(new URL(`../../${path}`, import.meta.url));
+const readShipped = (path: string): Buffer => readFileSync(new URL(`../../${path}`, import.meta.url));
 const registry = await loadRegistry();
-const SNAPSHOT = snapshotOf(databaseFile());
+const SNAPSHOT = snapshotBytes(databaseFile());
 const CLEAN = (await checkReady(readyCluster())).passed.length;
 const RUN = `test/fixtures/runs/${sampleRuns[0]}`;
 const ODD = [
@@ -52,32 +52,32 @@ const ODD = [
   "99999999999999999999",
 ];
 
-function saved(dir: string, name: string, bytes: Buffer): string {
+function saveFile(dir: string, name: string, bytes: Buffer): string {
   writeFileSync(join(dir, name), bytes);
   return join(dir, name);
 }
 
-function told(parsed: object, text: string): void {
+function renderAnyProblems(parsed: object, text: string): void {
   if ("problems" in parsed) renderProblems(parsed.problems as Parameters<typeof renderProblems>[0], new Map([["file", text]]), false);
 }
 
 export const FORMATS: Readonly<Record<string, Format>> = {
   playbooks: {
     samples: ["leader-crash", "alarm-reaches-somebody", "metrics-after-crash", "databases/patroni"].map((name) =>
-      shipped(`playbooks/${name}.yaml`),
+      readShipped(`playbooks/${name}.yaml`),
     ),
-    read: (bytes) => told(parsePlaybook(String(bytes), "file", registry, { set: {} }), String(bytes)),
+    read: (bytes) => renderAnyProblems(parsePlaybook(String(bytes), "file", registry, { set: {} }), String(bytes)),
   },
   journals: {
-    samples: [shipped(`${RUN}/events.jsonl`)],
+    samples: [readShipped(`${RUN}/events.jsonl`)],
     read: async (bytes, dir) => {
       cpSync(new URL(`../../${RUN}`, import.meta.url), join(dir, sampleRuns[0] ?? ""), { recursive: true });
-      saved(dir, `${sampleRuns[0]}/events.jsonl`, bytes);
+      saveFile(dir, `${sampleRuns[0]}/events.jsonl`, bytes);
       const [verified, shown] = [
-        await cliIn(dir, "report", "verify", sampleRuns[0] ?? ""),
-        await cliIn(dir, "report", "render", sampleRuns[0] ?? ""),
+        await invokeCli(dir, "report", "verify", sampleRuns[0] ?? ""),
+        await invokeCli(dir, "report", "render", sampleRuns[0] ?? ""),
       ];
-      if (verified.code === 0 && !bytes.equals(shipped(`${RUN}/events.jsonl`))) return "a changed journal verifies";
+      if (verified.code === 0 && !bytes.equals(readShipped(`${RUN}/events.jsonl`))) return "a changed journal verifies";
       return [verified, shown].find(({ code }) => code === 70)?.err;
     },
   },
@@ -85,7 +85,7 @@ export const FORMATS: Readonly<Record<string, Format>> = {
     samples: [
       'targets:\n  shop:\n    environment: staging\n    context: shop\n    ssh:\n      hosts: { cp-1: a, cp-2: "b" }\n    freeze:\n      calendar: freeze.ics\n  eks:\n    nodes: { by: pod, image: busybox }\n',
     ],
-    read: (bytes) => told(parseConfig(String(bytes), "file"), String(bytes)),
+    read: (bytes) => renderAnyProblems(parseConfig(String(bytes), "file"), String(bytes)),
   },
   "metrics texts": {
     samples: [`# TYPE up gauge\nup{job="a\\"b",le="1"} 1 1700000000\n${histogram("fsync_seconds", 0.01)}\n`],
@@ -98,10 +98,10 @@ export const FORMATS: Readonly<Record<string, Format>> = {
     read: (bytes) => void eventsBetween(String(bytes), "file", new Date("2027-01-01"), new Date("2027-03-01")),
   },
   "snapshot files": {
-    samples: [SNAPSHOT, gzipSync(SNAPSHOT), zipOf({ "snapshot.db": SNAPSHOT })],
+    samples: [SNAPSHOT, gzipSync(SNAPSHOT), zipBytes({ "snapshot.db": SNAPSHOT })],
     read: async (bytes, dir) => {
       const pieces: Buffer[] = [];
-      await readBackup(saved(dir, "backup", bytes), signal, { keep: async (piece) => void pieces.push(Buffer.from(piece)) });
+      await readBackup(saveFile(dir, "backup", bytes), signal, { keep: async (piece) => void pieces.push(Buffer.from(piece)) });
       return Buffer.concat(pieces).equals(SNAPSHOT) ? undefined : "a changed snapshot is taken for whole";
     },
   },
@@ -109,7 +109,7 @@ export const FORMATS: Readonly<Record<string, Format>> = {
     samples: [
       "apiVersion: v1\nkind: Config\ncurrent-context: a\nclusters:\n- name: a\n  cluster: { server: 'https://127.0.0.1:1', certificate-authority-data: eA==, proxy-url: 'http://127.0.0.1:2' }\ncontexts:\n- name: a\n  context: { cluster: a, user: a }\nusers:\n- name: a\n  user: { token: t, as-groups: [g] }\n",
     ],
-    read: async (bytes, dir) => void (await readKubeconfig({ kubeconfig: saved(dir, "kubeconfig", bytes), context: null })),
+    read: async (bytes, dir) => void (await readKubeconfig({ kubeconfig: saveFile(dir, "kubeconfig", bytes), context: null })),
   },
   "API objects": {
     samples: Object.entries(readyCluster().api).flatMap(([path, served]) =>
@@ -130,12 +130,14 @@ export const FORMATS: Readonly<Record<string, Format>> = {
       '{"kind":"Status","code":429,"reason":"TooManyRequests","message":"no","details":{"retryAfterSeconds":10,"causes":[{"reason":"DisruptionBudget","message":"m"}]}}',
     ],
     read: (bytes) =>
-      statusOf({ status: 429, retryAfter: undefined, body: String(bytes) }).code > 0 ? undefined : "a refusal is taken for no answer",
+      parseKubeStatus({ status: 429, retryAfter: undefined, body: String(bytes) }).code > 0
+        ? undefined
+        : "a refusal is taken for no answer",
   },
 };
 
 /** Makes one to three changes: an odd word, a changed byte, a removed or repeated piece, or truncation. */
-function damaged(sample: string | Buffer, random: () => number): Buffer {
+function mutate(sample: string | Buffer, random: () => number): Buffer {
   const below = (limit: number): number => Math.floor(random() * limit);
   let text = Buffer.from(sample).toString("latin1");
   for (let left = below(3); left >= 0; left--) {
@@ -160,8 +162,8 @@ function damaged(sample: string | Buffer, random: () => number): Buffer {
 export async function fuzz({ samples, read }: Format, firstSeed: number, count: number): Promise<readonly string[]> {
   const [dir, found] = [mkdtempSync(join(tmpdir(), "fd-fuzz-")), new Map<string, number>()];
   for (let seed = firstSeed; seed < firstSeed + count; seed++) {
-    const random = seeded(seed);
-    const bytes = damaged(samples[seed % samples.length] ?? "", random);
+    const random = seededRandom(seed);
+    const bytes = mutate(samples[seed % samples.length] ?? "", random);
     const wrong: unknown = await (async () => read(bytes, dir))().catch((error: unknown) =>
       error instanceof FiredrillError || error instanceof MetricsTextError ? undefined : (error as Error).stack,
     );

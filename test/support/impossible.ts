@@ -5,7 +5,7 @@ import type { Recovery, RunRecord } from "../../src/core/records/record.ts";
 const RAW: ReadonlySet<string> = new Set(["plan", "run", "facts", "params", "before", "after", "evidence", "op"]);
 
 /** Every impossible value in a record; empty for a sane one. */
-export function impossibleIn(record: RunRecord): readonly string[] {
+export function findImpossible(record: RunRecord): readonly string[] {
   return [
     ...numbers(record, ""),
     ...record.steps.flatMap(({ name, recoveries }) =>
@@ -56,8 +56,8 @@ function recoveryProblems({ kind, measured, longest, neverLost, sinceRepairMs }:
 
 /** Finds "no value" for data that was intact after the fault. */
 function dataProblems({ data, steps, plan }: RunRecord): readonly string[] {
-  const isWhole = data !== null && data.complete && data.lost === 0 && data.mismatched === 0 && !data.wentBackwards && data.hashesAgree;
-  if (!isWhole || plan?.target.components !== undefined) return [];
+  const isIntact = data !== null && data.complete && data.lost === 0 && data.mismatched === 0 && !data.wentBackwards && data.hashesAgree;
+  if (!isIntact || plan?.target.components !== undefined) return [];
   return steps.flatMap(({ name, recoveries }) =>
     recoveries
       .filter(({ kind, measured }) => kind === "dataVerified" && measured === null)

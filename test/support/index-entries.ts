@@ -5,7 +5,7 @@ import type { RunStarted } from "../../src/core/records/event.ts";
 import type { RunRecord } from "../../src/core/records/record.ts";
 import { type IndexEntry } from "../../src/report/history/attempts.ts";
 import { type IndexInput, type IndexModel, indexModel } from "../../src/report/history/model.ts";
-import { summaryOf } from "../../src/report/history/summary.ts";
+import { summarizeRecord } from "../../src/report/history/summary.ts";
 
 type Started = Omit<Partial<RunStarted>, "playbook" | "target"> & {
   readonly playbook?: Partial<RunStarted["playbook"]>;
@@ -22,7 +22,7 @@ export function startedAs(record: RunRecord, started: Started): RunRecord {
 }
 
 /** A record whose objective `id` has another definition or limit. */
-export function promising(record: RunRecord, id: string, spec: Partial<ObjectiveSpec>): RunRecord {
+export function withObjective(record: RunRecord, id: string, spec: Partial<ObjectiveSpec>): RunRecord {
   return {
     ...record,
     objectives: record.objectives.map((each) => (each.spec.id === id ? { ...each, spec: { ...each.spec, ...spec } } : each)),
@@ -44,7 +44,7 @@ export function restoredAfter(record: RunRecord, valueMs: number): RunRecord {
 
 /** An entry of the index: the record under another run's id and time. */
 export function entry(record: RunRecord, run: string, startedAt: string): IndexEntry {
-  return { dir: run, record: summaryOf({ ...startedAs(record, { run }), startedAt }) };
+  return { dir: run, record: summarizeRecord({ ...startedAs(record, { run }), startedAt }) };
 }
 
 /** The index as of 2026-11-21 by default. */

@@ -35,16 +35,16 @@ export function sampleContext(options: Partial<SampleContext> = {}): SampleConte
 export const RUN_NAMESPACE = "firedrill-ab12";
 
 /** Opens the fake for every row; closing it closes nothing. */
-export function opens(fake: FakeKube): OpenKube {
+export function fakeOpener(fake: FakeKube): OpenKube {
   return () => ({ ...fake, [Symbol.dispose]: () => undefined });
 }
 
 /** Opens the fake and keeps its watch handlers, so a test can simulate a lost watch. A "mute" watch receives nothing. */
-export function opensWatched(fake: FakeKube): {
+export function watchedOpener(fake: FakeKube): {
   readonly open: OpenKube;
   readonly watches: { readonly resource: string; readonly handlers: KubeWatchHandlers<KubeObject>; disposed: boolean; mute: boolean }[];
 } {
-  const watches: ReturnType<typeof opensWatched>["watches"] = [];
+  const watches: ReturnType<typeof watchedOpener>["watches"] = [];
   const open: OpenKube = () => ({
     ...fake,
     watch: (resource, query, handlers) => {

@@ -34,7 +34,7 @@ export function parseMarkup(text: string, html: boolean): Element {
       open.pop();
       continue;
     }
-    const element = { name, attributes: attributesOf(attributes, next), children: [] as (Element | string)[] };
+    const element = { name, attributes: parseAttributes(attributes, next), children: [] as (Element | string)[] };
     top.children.push(element);
     if (closed === "/" || (html && VOID.has(name))) continue;
     if (html && name === "style") {
@@ -55,7 +55,7 @@ function checkText(text: string, at: number): void {
   if (text.includes("]]>")) throw new Error(`]]> in text at ${at}`);
 }
 
-function attributesOf(text: string, at: number): Record<string, string> {
+function parseAttributes(text: string, at: number): Record<string, string> {
   const found: Record<string, string> = {};
   for (const [, name = "", value = ""] of text.matchAll(ATTRIBUTE)) {
     if (name in found) throw new Error(`attribute ${name} twice at ${at}`);
@@ -73,8 +73,8 @@ export function all(element: Element, name: string): readonly Element[] {
 }
 
 /** Text inside, with references resolved. */
-export function textOf(element: Element): string {
-  return element.children.map((child) => (typeof child === "string" ? unescape(child) : textOf(child))).join("");
+export function textContent(element: Element): string {
+  return element.children.map((child) => (typeof child === "string" ? unescape(child) : textContent(child))).join("");
 }
 
 const NAMED: Readonly<Record<string, string>> = { lt: "<", gt: ">", quot: '"', amp: "&" };

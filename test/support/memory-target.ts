@@ -6,8 +6,18 @@ import type { Need } from "../../src/core/target/need.ts";
 import { CAPABILITIES, type Capability, type EtcdReader, type Target, type UndoTimer } from "../../src/core/target/target.ts";
 import type { ClusterView, LinkView, MemberView } from "../../src/core/target/view.ts";
 import type { Json } from "../../src/util/json.ts";
-import { seeded } from "../../src/util/random.ts";
-import { byKey, type FakeCluster, type FakeMember, fakeCluster, followers, hashOf, leaderData, member, settle } from "./fake-cluster.ts";
+import { seededRandom } from "../../src/util/random.ts";
+import {
+  byKey,
+  type FakeCluster,
+  type FakeMember,
+  fakeCluster,
+  followers,
+  hashKeySpace,
+  leaderData,
+  member,
+  settle,
+} from "./fake-cluster.ts";
 import { type FakeControlPlane, type FakeShape, fakeControlPlane, planeView, settlePlane } from "./fake-components.ts";
 import { type FakeMachines, type FakeSite, machineReader, machineViews, settleMachines } from "./fake-machines.ts";
 import { performFake } from "./fake-operations/index.ts";
@@ -67,7 +77,7 @@ export function memoryTarget(options: MemoryOptions = {}): MemoryTarget {
     readState: async () => {
       settleAll();
       const kube = plane === null ? null : planeView(plane, cluster);
-      return { ...viewOf(cluster), kube, ...(hardware === null ? {} : { machines: machineViews(hardware) }) };
+      return { ...clusterView(cluster), kube, ...(hardware === null ? {} : { machines: machineViews(hardware) }) };
     },
     etcd: reader(cluster, options.quotaBytes === undefined ? 16 * 1024 ** 2 : options.quotaBytes),
     kube: plane?.kube ?? null,
@@ -100,7 +110,7 @@ export function contextFor(target: Target, outputs: Readonly<Record<string, Json
   return {
     target,
     signal: new AbortController().signal,
-    random: seeded(seed),
+    random: seededRandom(seed),
     runId: "20261121t060000-ab12",
     tag: "fd-ab12-1",
     ahead: false,
@@ -108,7 +118,7 @@ export function contextFor(target: Target, outputs: Readonly<Record<string, Json
   };
 }
 
-function viewOf(cluster: FakeCluster): ClusterView {
+function clusterView(cluster: FakeCluster): ClusterView {
   const led = new Set(followers(cluster).map((one) => one.name));
   const members = [...cluster.members.values()].map((one) => memberView(cluster, one, led.has(one.name)));
   const up = [...cluster.members.values()].find((one) => one.running && !one.paused);
@@ -144,7 +154,7 @@ function linkView(link: FakeCluster["links"][number]): LinkView {
   return { ...link, heldMs: link.cut ? null : link.delayMs };
 }
 
-function rangeOf(cluster: FakeCluster, prefix: string) {
+function readRange(cluster: FakeCluster, prefix: string) {
   const { kv, revision } = leaderData(cluster);
   const kvs = [...kv].filter(([key]) => key.startsWith(prefix)).toSorted(byKey);
   return { revision, kvs: kvs.map(([key, value]) => ({ key, value, modRevision: 1 })) };
@@ -156,15 +166,15 @@ function reader(cluster: FakeCluster, quotaBytes: number | null): EtcdReader {
       const one = member(cluster, name);
       if (!one.running || one.paused || one.data === null) throw new Error(`${name} does not answer`);
       if (revision > one.data.revision) throw new Error("required revision is a future revision");
-      return { hash: hashOf(one.data), revision: one.data.revision, compactRevision: one.data.compactRevision };
+      return { hash: hashKeySpace(one.data), revision: one.data.revision, compactRevision: one.data.compactRevision };
     },
     get: async (key) => {
       const value = leaderData(cluster).kv.get(key);
       return value === undefined ? null : { value, modRevision: 1 };
     },
-    range: async (prefix) => rangeOf(cluster, prefix),
+    range: async (prefix) => readRange(cluster, prefix),
     pages: async function* pages(prefix) {
-      yield rangeOf(cluster, prefix);
+      yield readRange(cluster, prefix);
     },
     revision: async () => leaderData(cluster).revision,
     count: async (prefix) => [...leaderData(cluster).kv.keys()].filter((key) => key.startsWith(prefix)).length,

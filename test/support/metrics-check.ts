@@ -44,7 +44,7 @@ export function parseMetrics(text: string): readonly Sample[] {
     const match = SAMPLE.exec(line);
     if (match === null || family === null || !family.typed || match[1] !== family.name) fail("no sample of its family");
     else {
-      const labels = labelsOf(match[2] ?? "", fail);
+      const labels = parseLabels(match[2] ?? "", fail);
       const key = JSON.stringify([
         match[1],
         Object.keys(labels)
@@ -60,7 +60,7 @@ export function parseMetrics(text: string): readonly Sample[] {
   return samples;
 }
 
-function labelsOf(text: string, fail: (why: string) => never): Readonly<Record<string, string>> {
+function parseLabels(text: string, fail: (why: string) => never): Readonly<Record<string, string>> {
   const labels: Record<string, string> = {};
   const found = [...text.matchAll(LABEL)];
   for (const [at, [, name = "", value = "", comma = ""]] of found.entries()) {

@@ -138,18 +138,18 @@ export async function checkReady(
   { accepted = [], language = ENGLISH }: { readonly accepted?: readonly Acceptance[]; readonly language?: Language } = {},
 ): Promise<ReadinessReport> {
   const signal = new AbortController().signal;
-  const target = targetOf(cluster);
-  const look = await collect({ target, view: await target.readState(signal), outside: cluster.outside, sampleMs: 1 }, signal);
+  const target = readyTarget(cluster);
+  const state = await collect({ target, view: await target.readState(signal), outside: cluster.outside, sampleMs: 1 }, signal);
   const named = { type: "cluster", name: "prod", environment: "production", fingerprint: "f1", kubernetes: "v1.34.4" } as const;
-  return judge({ cluster: look, rules, accepted, target: named, at: NOW }, language);
+  return judge({ cluster: state, rules, accepted, target: named, at: NOW }, language);
 }
 
 /** Severity and ID of each finding. */
-export async function foundIn(cluster: ReadyCluster): Promise<readonly string[]> {
+export async function findingIds(cluster: ReadyCluster): Promise<readonly string[]> {
   return (await checkReady(cluster)).findings.map(({ id, severity }) => `${severity} ${id}`);
 }
 
-function targetOf(cluster: ReadyCluster): Target {
+function readyTarget(cluster: ReadyCluster): Target {
   const { members, leader, reachable, clocks, healers } = cluster;
   const machines = PLANES.map((name) => ({ name, controlPlane: true, power: "running" as const, boot: "1", address: null, cuts: [] }));
   const view: ClusterView = {
@@ -166,7 +166,7 @@ function targetOf(cluster: ReadyCluster): Target {
     ...base,
     type: "cluster",
     readState: async () => view,
-    kube: kubeOf(cluster),
+    kube: readOnlyKube(cluster),
     capabilities: new Set(reachable ? ["etcd", "certificates", "kube"] : ["kube"]),
     machines: reachable
       ? {
@@ -182,7 +182,7 @@ function targetOf(cluster: ReadyCluster): Target {
       ...base.etcd,
       quotaBytes: async () => cluster.quotaBytes,
     },
-    metrics: async (component) => metricsOf(cluster, component),
+    metrics: async (component) => scrapeMetrics(cluster, component),
     precautions: {
       claim: async () => Promise.reject(new Error("a check claims nothing")),
       findings: async () => ({ clocks: reachable ? clocks : [], healers, underWay: [], notAsked: [] }),
@@ -191,7 +191,7 @@ function targetOf(cluster: ReadyCluster): Target {
 }
 
 /** Counters are zero on a process's first scrape; gauges are set on both. */
-function metricsOf(
+function scrapeMetrics(
   { counts, looked, reachable }: ReadyCluster,
   component: MetricComponent,
   process: string = component,
@@ -205,7 +205,7 @@ function metricsOf(
 }
 
 /** Answers GETs in pages of `limit` items. Any other call is a bug in the caller. */
-export function kubeOf(cluster: ReadyCluster): KubeClient {
+export function readOnlyKube(cluster: ReadyCluster): KubeClient {
   const { api, refused, asked } = cluster;
   const refuse = (): never => {
     throw new Error("a check only reads");
@@ -225,7 +225,8 @@ export function kubeOf(cluster: ReadyCluster): KubeClient {
       asked.push(path);
       const url = new URL(path, "https://api");
       const status = refused[url.pathname];
-      if (url.pathname.endsWith("/proxy/metrics")) return { status: 200, body: metricsOf(cluster, "kubelet", url.pathname)[0]?.text ?? "" };
+      if (url.pathname.endsWith("/proxy/metrics"))
+        return { status: 200, body: scrapeMetrics(cluster, "kubelet", url.pathname)[0]?.text ?? "" };
       const found = api[url.pathname];
       if (status !== undefined || found === undefined) return { status: status ?? 404, body: "{}" };
       if (typeof found === "string") return { status: 200, body: found };

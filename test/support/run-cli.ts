@@ -5,20 +5,20 @@ import type { Command } from "../../src/cli/command.ts";
 import { runCli } from "../../src/cli/main.ts";
 import { FiredrillError } from "../../src/core/errors.ts";
 
-export interface Ran<Code = number> {
+export interface CliResult<Code = number> {
   readonly code: Code;
   readonly out: string;
   readonly err: string;
 }
 
-export interface Kept {
+export interface CapturedIo {
   readonly io: Io;
   /** The output so far, with the exit code. */
-  readonly ran: <Code>(code: Code) => Ran<Code>;
+  readonly ran: <Code>(code: Code) => CliResult<Code>;
 }
 
 /** Captured I/O with no terminal, no prompts, and a home below `cwd`. */
-export function keptIo(cwd: string, more: Partial<Pick<Io, "env" | "stdin">> = {}): Kept {
+export function captureIo(cwd: string, more: Partial<Pick<Io, "env" | "stdin">> = {}): CapturedIo {
   let out = "";
   let err = "";
   const io: Io = {
@@ -38,13 +38,17 @@ export function keptIo(cwd: string, more: Partial<Pick<Io, "env" | "stdin">> = {
   return { io, ran: (code) => ({ code, out, err }) };
 }
 
-export async function cliIn(cwd: string, ...args: readonly string[]): Promise<Ran> {
-  const { io, ran } = keptIo(cwd);
+export async function invokeCli(cwd: string, ...args: readonly string[]): Promise<CliResult> {
+  const { io, ran } = captureIo(cwd);
   return ran(await runCli(args, io));
 }
 
 /** Runs one command. A thrown error becomes its code, with message and hint as the output. */
-export async function commandIn({ io, ran }: Kept, command: Pick<Command, "run">, args: readonly string[]): Promise<Ran<number | string>> {
+export async function invokeCommand(
+  { io, ran }: CapturedIo,
+  command: Pick<Command, "run">,
+  args: readonly string[],
+): Promise<CliResult<number | string>> {
   try {
     return ran(await command.run(args, io));
   } catch (error) {

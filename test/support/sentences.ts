@@ -30,7 +30,7 @@ export function sentencesInSource(): Sentences {
         if (!isNamed(tag, "say", "sayMarkup")) return;
         for (const slot of quasi.expressions) slots.add(slot);
         const parts = quasi.quasis.map(({ value }) => value.cooked) as unknown as TemplateStringsArray;
-        const sentence = say(parts, ...quasi.expressions.map((slot) => countIn(slot) ?? "")).say;
+        const sentence = say(parts, ...quasi.expressions.map((slot) => parseCount(slot) ?? "")).say;
         said.set(sentence, file);
         const values = quasi.expressions.map(({ start, end }) =>
           source.slice(start, end).replace(/^(?:counted|oneOrMany|formatCount)\(([^,)]*).*/, "$1"),
@@ -41,7 +41,7 @@ export function sentencesInSource(): Sentences {
         );
       },
       CallExpression: (call) => {
-        if (isNamed(call.callee, "counted", "oneOrMany") && !(slots.has(call) && countIn(call))) unreadable.push(file);
+        if (isNamed(call.callee, "counted", "oneOrMany") && !(slots.has(call) && parseCount(call))) unreadable.push(file);
       },
       Literal: ({ value }) => void plain.add(String(value)),
     }).visit(parseAst(source, { lang: "ts" }));
@@ -53,7 +53,7 @@ function isNamed(node: ESTree.Node, ...names: readonly string[]): boolean {
   return node.type === "Identifier" && names.includes(node.name);
 }
 
-function countIn(node: ESTree.Node): Counted | undefined {
+function parseCount(node: ESTree.Node): Counted | undefined {
   if (node.type !== "CallExpression" || !isNamed(node.callee, "counted", "oneOrMany")) return undefined;
   const forms = node.arguments.slice(1);
   if (!forms.every((form) => form.type === "Literal")) return undefined;

@@ -15,7 +15,7 @@ export function row(over: Partial<ProbeRow> = {}): ProbeRow {
   return { row: 0, probe: "etcd-write", type: "etcd-write", endpoint: "-", everyMs: 20, deadlineMs: 1000, t0Ms: 0, ...over };
 }
 
-export function samplesOf({ t0Ms, everyMs }: ProbeRow, untilMs: number, behave: Behaviour): readonly Sample[] {
+export function buildSamples({ t0Ms, everyMs }: ProbeRow, untilMs: number, behave: Behaviour): readonly Sample[] {
   const samples: Sample[] = [];
   for (let n = 0; t0Ms + n * everyMs < untilMs; n++) {
     const end = behave(t0Ms + n * everyMs);
@@ -25,7 +25,7 @@ export function samplesOf({ t0Ms, everyMs }: ProbeRow, untilMs: number, behave: 
 }
 
 /** The server holds requests between `fromMs` and `toMs` and answers them at `toMs`. They fail if that exceeds `deadlineMs`. */
-export function held(fromMs: number, toMs: number, deadlineMs = Number.POSITIVE_INFINITY): Behaviour {
+export function heldRequests(fromMs: number, toMs: number, deadlineMs = Number.POSITIVE_INFINITY): Behaviour {
   return (dueMs) => {
     if (dueMs < fromMs || dueMs >= toMs) return 2;
     return toMs - dueMs > deadlineMs ? { code: "deadline", afterMs: deadlineMs } : toMs - dueMs + 2;
@@ -156,7 +156,7 @@ export interface CrashOptions {
 /** A leader crash at 10 s, undone at 25 s and sampled until 40 s. Most tests vary one part of it. */
 export function crashRun(options: CrashOptions = {}): readonly RunEvent[] {
   const { untilMs = 40_000, proved = true, undoVerified = true, data = SENTINEL_OK, more = [], seal = true } = options;
-  const rows = options.rows ?? [{ row: row(), behave: options.behave ?? held(10_000, 11_240) }];
+  const rows = options.rows ?? [{ row: row(), behave: options.behave ?? heldRequests(10_000, 11_240) }];
   return journal(
     [
       [0, { type: "run.started", data: runStarted(options.started) }],
@@ -168,7 +168,10 @@ export function crashRun(options: CrashOptions = {}): readonly RunEvent[] {
         },
       ],
       ...rows.map(
-        ({ row: each, behave }): Timed => [untilMs, { type: "samples", data: { row: each.row, shots: samplesOf(each, untilMs, behave) } }],
+        ({ row: each, behave }): Timed => [
+          untilMs,
+          { type: "samples", data: { row: each.row, shots: buildSamples(each, untilMs, behave) } },
+        ],
       ),
       [9990, { type: "step.started", data: { step: "s1", name: "Kill the leader", kind: "drill", drill: "etcd-member-crash" } }],
       [9995, { type: "step.intent", data: intent("s1", "Kill the leader") }],

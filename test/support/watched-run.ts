@@ -18,7 +18,7 @@ import { sleep } from "../../src/util/clock.ts";
 import { memoryTarget } from "./memory-target.ts";
 import { smallRegistry } from "./small-registry.ts";
 
-const pidOf = async (target: Target, name: string, signal: AbortSignal): Promise<number | null> =>
+const memberPid = async (target: Target, name: string, signal: AbortSignal): Promise<number | null> =>
   (await target.readState(signal)).members.find((member) => member.name === name)?.pid ?? null;
 
 /** Kills one member, and restarts it as the undo. A test can make it fail or have no effect. */
@@ -40,7 +40,7 @@ const kill = defineDrill({
     cleanup: [],
     membersDown: [member],
   }),
-  fingerprint: ({ target, signal }, { member }) => pidOf(target, member, signal),
+  fingerprint: ({ target, signal }, { member }) => memberPid(target, member, signal),
   prove: (before, after) => ({ proved: before !== after, because: before === after ? "the same process runs" : "the process is gone" }),
   proveAfter: "break",
   effectWithinMs: 200,
@@ -74,7 +74,7 @@ export async function watchedRun(
   trouble: Trouble = {},
 ): Promise<WatchedRun> {
   const home = mkdtempSync(join(tmpdir(), "fd-promise-"));
-  const parsed = parsePlaybook(playbookOf(members), "promise.yaml", registry, { set: {} });
+  const parsed = parsePlaybook(killPlaybook(members), "promise.yaml", registry, { set: {} });
   if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
   const log: string[] = [];
   const timers = new Map<string, UndoTimer>();
@@ -83,7 +83,7 @@ export async function watchedRun(
   const onDisk = (): readonly StepIntent[] =>
     [...synced]
       .filter(([file]) => file.startsWith(home) && file.endsWith("events.jsonl"))
-      .flatMap(([file, bytes]) => eventsIn(readFileSync(file).subarray(0, bytes)))
+      .flatMap(([file, bytes]) => parseEvents(readFileSync(file).subarray(0, bytes)))
       .flatMap((event) => (event.type === "step.intent" ? [event.data] : []));
   const onEvent = (event: RunEvent): void => {
     if (event.type === "effect.checked") log.push(event.data.proved ? "proved" : "not proved");
@@ -94,7 +94,7 @@ export async function watchedRun(
     ...cluster,
     perform: async (op, signal) => {
       const trick = trouble.instead?.(op);
-      if (op.op === "member.stop") log.push(`kill ${op.member}: ${wayBack(op.member, onDisk(), [...timers.values()])}`);
+      if (op.op === "member.stop") log.push(`kill ${op.member}: ${describeSafeguards(op.member, onDisk(), [...timers.values()])}`);
       if (op.op === "member.start") log.push(`start ${op.member}`);
       if (trick === "hangs") await sleep(3_600_000, signal);
       if (trick === "fails") throw new Error("it does not work");
@@ -129,14 +129,18 @@ export async function watchedRun(
     recoverFrom: async (killed, last) => {
       const journal = join(result.dir ?? "", "events.jsonl");
       const lines = readFileSync(journal, "utf8").split("\n");
-      writeFileSync(journal, `${lines.slice(0, eventsIn(readFileSync(journal)).findIndex(last) + 1).join("\n")}\n`);
+      writeFileSync(journal, `${lines.slice(0, parseEvents(readFileSync(journal)).findIndex(last) + 1).join("\n")}\n`);
       const { type, name, fingerprint, throwAway } = target;
       const holder = { run: result.runId, pid: 1, startTime: "", bootId: "" };
       const active = { ...holder, journal, playbook: "promise", target: { type, name, fingerprint, throwAway } };
       openActive(home, active);
       for (const member of killed) await cluster.perform({ op: "member.stop", member, how: "kill" }, new AbortController().signal);
       log.length = 0;
-      await recoverRun(active, { ...target, precautions: claimed(log) }, { home, operator: "test", onEvent, onProgress: () => undefined });
+      await recoverRun(
+        active,
+        { ...target, precautions: loggingPrecautions(log) },
+        { home, operator: "test", onEvent, onProgress: () => undefined },
+      );
       return log;
     },
     [Symbol.dispose]: () => rmSync(home, { recursive: true, force: true }),
@@ -144,7 +148,7 @@ export async function watchedRun(
 }
 
 /** Precautions that log how a runner claims and releases the cluster. */
-export function claimed(log: string[]): Precautions {
+export function loggingPrecautions(log: string[]): Precautions {
   return {
     claim: async ({ takeOver }) => {
       log.push(takeOver ? "taken over" : "taken");
@@ -154,7 +158,7 @@ export function claimed(log: string[]): Precautions {
   };
 }
 
-const playbookOf = (members: readonly string[]): string => `apiVersion: firedrill.dev/v1
+const killPlaybook = (members: readonly string[]): string => `apiVersion: firedrill.dev/v1
 kind: Playbook
 metadata: { name: promise, title: Promise }
 spec:
@@ -165,7 +169,7 @@ spec:
 `;
 
 /** Describes whether a member's restart is durably recorded, and armed in a timer on the target with the right deadline. */
-function wayBack(member: string, intents: readonly StepIntent[], timers: readonly UndoTimer[]): string {
+function describeSafeguards(member: string, intents: readonly StepIntent[], timers: readonly UndoTimer[]): string {
   const starts = (ops: readonly Op[]): boolean => ops.some((op) => op.op === "member.start" && op.member === member);
   const intent = intents.find(({ undo }) => starts(undo));
   const timer = timers.find(({ ops }) => starts(ops));
@@ -173,7 +177,7 @@ function wayBack(member: string, intents: readonly StepIntent[], timers: readonl
   return `${intent === undefined ? "undo not on the disk" : "undo on the disk"}, ${armed}`;
 }
 
-function eventsIn(journal: Buffer): readonly RunEvent[] {
+function parseEvents(journal: Buffer): readonly RunEvent[] {
   const lines = journal.toString().split("\n");
   return lines.slice(0, -1).map((line) => JSON.parse(line) as RunEvent);
 }

@@ -3,10 +3,10 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { type Bucket } from "../../clients/s3/bucket.ts";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import { clusterPage } from "../../core/records/bucket-records.ts";
 import { ledgerFile } from "../../journal/ledger.ts";
-import { pullReports, pushChanges, type Wanted } from "../../store/pull.ts";
+import { type PullFilter, pullReports, pushChanges } from "../../store/pull.ts";
 import { readClusterSchedule } from "../../store/standing.ts";
 import { reword } from "../../text/layout.ts";
 import { say } from "../../text/say.ts";
@@ -15,13 +15,13 @@ import type { Io, Sink } from "../io.ts";
 type FolderWork = (io: Io, dir: string) => Promise<number>;
 
 /** Runs `work` on a local copy of the bucket, then uploads its changes. */
-export async function readFromBucket(io: Io, bucket: Bucket, wanted: Wanted, work: FolderWork): Promise<number> {
+export async function readFromBucket(io: Io, bucket: Bucket, wanted: PullFilter, work: FolderWork): Promise<number> {
   const dir = mkdtempSync(join(tmpdir(), "firedrill-bucket-"));
   try {
     const pulled = await pullReports(bucket, dir, wanted, io.interrupted);
     const [cluster, other] = wanted.clusters ?? [];
     if (cluster !== undefined && other === undefined && !existsSync(ledgerFile(dir)))
-      throw errorOf(
+      throw createError(
         "RUN_UNKNOWN",
         say`"${bucket.url}" has no cluster "${cluster}"`,
         say`list its clusters: firedrill overdue --json ${bucket.url}`,
@@ -44,10 +44,10 @@ export async function readFromBucket(io: Io, bucket: Bucket, wanted: Wanted, wor
 export async function asBucket(io: Io, dir: string, url: string, work: FolderWork, index = "index."): Promise<number> {
   const shown = (text: string): string => withAddress(io, text, dir, url).replaceAll(`${url}/index.`, () => `${url}/${index}`);
   try {
-    return await work({ ...rewritten(io, shown), env: { ...io.env, FIREDRILL_REPORTS: dir } }, dir);
+    return await work({ ...rewriteOutput(io, shown), env: { ...io.env, FIREDRILL_REPORTS: dir } }, dir);
   } catch (error) {
     if (!(error instanceof FiredrillError)) throw error;
-    throw errorOf(error.code, reword(error.said, shown), error.cure && reword(error.cure, shown), error);
+    throw createError(error.code, reword(error.said, shown), error.cure && reword(error.cure, shown), error);
   }
 }
 
@@ -56,7 +56,7 @@ export function withAddress({ cwd }: Io, text: string, dir: string, url: string)
   return paths.reduce((done, path) => done.replaceAll(path, () => url), text);
 }
 
-export function rewritten(io: Io, change: (text: string) => string): Io {
+export function rewriteOutput(io: Io, change: (text: string) => string): Io {
   const sink = (real: Sink): Sink => ({
     write: (text) => real.write(change(text)),
     get columns() {

@@ -2,20 +2,20 @@
 
 import { join } from "node:path";
 import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
-import { errorInFull, FiredrillError } from "../../core/errors.ts";
+import { errorDetails, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Attempt } from "../../core/records/bucket-records.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
 import { takeOver } from "../../runner/claim.ts";
 import { closeActive, listActive, openActive } from "../../runner/state.ts";
 import { adoptWriter, openOutbox, outboxReports, waitingOutboxes } from "../../store/outbox.ts";
-import { AT_ONCE, readAttempts, recordNames } from "../../store/records.ts";
+import { MAX_CONCURRENT, readAttempts, recordNames } from "../../store/records.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { mapAtOnce } from "../../util/at-once.ts";
 import { DeadlineError, deadline } from "../../util/clock.ts";
 import type { Io } from "../io.ts";
 import { openTarget } from "../target/open-target.ts";
-import { rewritten, withAddress } from "./as-folder.ts";
+import { rewriteOutput, withAddress } from "./as-folder.ts";
 import { sendWaiting, sendWithinMs } from "./writing.ts";
 
 const FIRST_ANSWER_MS = 15_000;
@@ -44,7 +44,7 @@ export async function withOpenRuns<Result extends { readonly exitCode: number }>
   const orWarn = (error: unknown): void => {
     if (!(error instanceof FiredrillError || error instanceof DeadlineError)) throw error;
     unread = true;
-    warn(errorInFull(error));
+    warn(errorDetails(error));
   };
   const adopt = async (address: string): Promise<void> => {
     using bucket = openBucket(address, io.env);
@@ -57,7 +57,7 @@ export async function withOpenRuns<Result extends { readonly exitCode: number }>
     const outboxes = waitingOutboxes(io.home);
     const shown = (text: string): string =>
       outboxes.reduce((done, { writer, bucket }) => withAddress(io, done, outboxReports(io.home, writer), bucket), text);
-    const result = await recover(rewritten(io, shown));
+    const result = await recover(rewriteOutput(io, shown));
     return result.exitCode === EXIT.passed && unread ? { ...result, exitCode: EXIT.inconclusive } : result;
   } finally {
     // A stale copy must not be undone a second time, weeks later.
@@ -73,14 +73,14 @@ async function adoptOpenRuns(io: Io, bucket: Bucket, request: OpenRunsRequest, r
   const isWanted = ({ run, openOn }: Attempt): boolean =>
     openOn !== undefined && !own.has(run) && (request.run === undefined ? openOn.type === "cluster" : run.endsWith(request.run));
   const names = request.cluster === null ? await recordNames(bucket, "clusters", signal) : [request.cluster];
-  const found = await mapAtOnce(names, AT_ONCE, async (name) => ({
+  const found = await mapAtOnce(names, MAX_CONCURRENT, async (name) => ({
     name,
     open: (await readAttempts(bucket, name, signal)).find(isWanted),
   }));
   const alive: Text[] = [];
   for (const { name, open } of found) {
     if (open?.openOn === undefined) continue;
-    const holder = request.asksCluster ? await livingRunner(io, open.run, open.openOn) : null;
+    const holder = request.asksCluster ? await findLiveRunner(io, open.run, open.openOn) : null;
     if (holder !== null) alive.push(holder);
     // Read again: the run may have ended while we waited for a sign of life.
     const attempts = holder === null ? await readAttempts(bucket, name, signal) : [];
@@ -97,7 +97,7 @@ async function adoptOpenRuns(io: Io, bucket: Bucket, request: OpenRunsRequest, r
 }
 
 /** Describes the run's live runner, based on the cluster's lock, or returns null. A cluster that can't be opened is left for `recover` to report. */
-export async function livingRunner(io: Io, run: string, where: TargetName & { readonly fingerprint?: string }): Promise<Text | null> {
+export async function findLiveRunner(io: Io, run: string, where: TargetName & { readonly fingerprint?: string }): Promise<Text | null> {
   try {
     await using target = await openTarget(io, { ...where, inAnyState: true }, io.interrupted);
     await using _claim = await takeOver(target, run, io.user);

@@ -1,8 +1,8 @@
 // Runs drills that report to a bucket, and uploads leftover reports.
 
 import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
-import { errorOf } from "../../core/errors.ts";
-import { type Attempt, filedUnder } from "../../core/records/bucket-records.ts";
+import { createError } from "../../core/errors.ts";
+import { type Attempt, historyName } from "../../core/records/bucket-records.ts";
 import { approvalUsedBy, useApproval } from "../../runner/guards/used-approvals.ts";
 import { adoptWriter, newWriter, type Outbox, type OutboxLabel, openOutbox, waitingOutboxes } from "../../store/outbox.ts";
 import { proveBucket } from "../../store/prove.ts";
@@ -12,7 +12,7 @@ import { messageText, say, type Text } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import type { Io } from "../io.ts";
 
-export interface Writing {
+export interface WriteOptions {
   /** Name under which the attempts are filed. */
   readonly cluster: string | null;
   /** Plan digest of an exercise, which resumes where it was started. */
@@ -28,7 +28,7 @@ const EARLIER_WITHIN_MS = 20_000;
 export async function writeToBucket(
   io: Io,
   bucket: Bucket,
-  { cluster, exercise, round }: Writing,
+  { cluster, exercise, round }: WriteOptions,
   work: (io: Io, outbox: Outbox, sender: Sender) => Promise<number>,
 ): Promise<number> {
   const withinMs = sendWithinMs(io);
@@ -38,15 +38,15 @@ export async function writeToBucket(
   noteUsedApprovals(io.home, earlier);
   const begun = exercise === undefined ? undefined : earlier.findLast((each) => each.exercise === exercise);
   using outbox = openOutbox(io.home, bucket, { writer: begun?.writer ?? newWriter(), cluster, round: round ?? null });
-  if (outbox === null) throw errorOf("LOCKED", say`this exercise is already running`, say`see: firedrill status`);
+  if (outbox === null) throw createError("LOCKED", say`this exercise is already running`, say`see: firedrill status`);
   if (begun !== undefined) await adoptWriter(bucket, outbox, begun.writer, earlier, io.interrupted);
   using sender = startSender(outbox);
   const earlierRehearsals = (signal: AbortSignal): AsyncIterable<string> =>
-    passedRehearsals(bucket, cluster ?? filedUnder("local"), signal);
+    passedRehearsals(bucket, cluster ?? historyName("local"), signal);
   try {
     return await work({ ...io, bucket: { offsite: { ...sender, earlierRehearsals } } }, outbox, sender);
   } finally {
-    tellUnsent(io, outbox, await sender.finish(withinMs));
+    warnUnsent(io, outbox, await sender.finish(withinMs));
   }
 }
 
@@ -71,7 +71,7 @@ function noteUsedApprovals(home: string, attempts: readonly Attempt[]): void {
 export function sendWithinMs({ env }: Io): number {
   const text = env["FIREDRILL_SEND_WITHIN"]?.trim() || SEND_WITHIN;
   const ms = parseDuration(text);
-  if (ms === undefined || ms === 0) throw errorOf("USAGE", say`${"FIREDRILL_SEND_WITHIN"} "${text}" is not a duration such as 400d`);
+  if (ms === undefined || ms === 0) throw createError("USAGE", say`${"FIREDRILL_SEND_WITHIN"} "${text}" is not a duration such as 400d`);
   return ms;
 }
 
@@ -89,11 +89,11 @@ async function sendOne(io: Io, label: OutboxLabel, withinMs: number): Promise<bo
   if (outbox === null) return null;
   using sender = startSender(outbox);
   const why = await sender.finish(withinMs);
-  tellUnsent(io, outbox, why);
+  warnUnsent(io, outbox, why);
   return why === null;
 }
 
-function tellUnsent(io: Io, outbox: Outbox, why: Text | null): void {
+function warnUnsent(io: Io, outbox: Outbox, why: Text | null): void {
   const aside = outbox.setAsideAt();
   const warn = (text: Text): void => io.stderr.write(`warning: ${messageText(text)}\n`);
   if (aside !== null) warn(say`another machine has closed this run; this machine's record of it is kept in ${aside}`);

@@ -1,7 +1,7 @@
 // Inputs of `firedrill check` besides the cluster state: baseline, backups, past restore drills and the current context.
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import type { Acceptance } from "../../core/records/readiness.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { OutsideCluster } from "../../readiness/collect.ts";
@@ -17,7 +17,7 @@ const MAX_BYTES = 1024 * 1024;
 /** Reads a baseline. Throws USAGE, listing every problem, if it is invalid. */
 export async function readBaseline(io: Pick<Io, "cwd">, file: string): Promise<readonly Acceptance[]> {
   const path = resolve(io.cwd, file);
-  const unusable = (why: string, hint: string): FiredrillError => errorOf("USAGE", say`"${file}" ${why}`, hint);
+  const unusable = (why: string, hint: string): FiredrillError => createError("USAGE", say`"${file}" ${why}`, hint);
   const stat = statSync(path, { throwIfNoEntry: false });
   if (stat === undefined) throw unusable("is not there", `write one: firedrill check --write-baseline ${file}`);
   if (!stat.isFile()) throw unusable("is not a file", "name a baseline file");
@@ -32,11 +32,11 @@ export async function readBaseline(io: Pick<Io, "cwd">, file: string): Promise<r
   const parsed = parseBaseline(decoded.text, file);
   if ("accepted" in parsed) return parsed.accepted;
   const problems = renderProblems(parsed.problems, new Map([[file, decoded.text]]), false).trimEnd();
-  throw errorOf("USAGE", say`"${file}" cannot be used as a baseline\n${problems}`, say`correct the file, and run the check again`);
+  throw createError("USAGE", say`"${file}" cannot be used as a baseline\n${problems}`, say`correct the file, and run the check again`);
 }
 
 /** Backup location as an absolute path or a bucket URL. */
-export function backupsPlace({ cwd }: Pick<Io, "cwd">, path: string): string {
+export function resolveBackupsPath({ cwd }: Pick<Io, "cwd">, path: string): string {
   return path.startsWith("s3://") ? path : resolve(cwd, path);
 }
 
@@ -44,16 +44,16 @@ export function backupsPlace({ cwd }: Pick<Io, "cwd">, path: string): string {
  * Finds the newest backup at a location. Throws USAGE if the path doesn't exist, and BACKUP_UNREACHABLE if the bucket refuses access. An empty
  * location is a finding.
  */
-export async function backupsAt(io: Pick<Io, "cwd" | "env" | "interrupted">, path: string): Promise<OutsideCluster["backups"]> {
-  const from = backupsPlace(io, path);
+export async function findBackups(io: Pick<Io, "cwd" | "env" | "interrupted">, path: string): Promise<OutsideCluster["backups"]> {
+  const from = resolveBackupsPath(io, path);
   if (path.startsWith("pvc://"))
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`"${path}" takes a pod to read, and a check starts none`,
       say`leave --backups out, and run: firedrill rehearse-backup ${path}`,
     );
   if (!from.startsWith("s3://") && !existsSync(from))
-    throw errorOf("USAGE", say`there is no file or folder "${path}"`, say`name where backups of etcd are kept`);
+    throw createError("USAGE", say`there is no file or folder "${path}"`, say`name where backups of etcd are kept`);
   const { findBackup } = await import("../../backups/find.ts");
   try {
     const { file, dataAt, content } = await findBackup(from, io.env, io.interrupted);
@@ -70,7 +70,7 @@ export async function backupsAt(io: Pick<Io, "cwd" | "env" | "interrupted">, pat
  * Finds runs that restored, or failed to restore, a backup of this cluster, including standalone rehearsals. A backup is matched to the cluster by
  * the uid of its kube-system namespace or by its location.
  */
-export async function restoresOf(
+export async function findRestores(
   { dir: reportsDir, summariesOnly }: { readonly dir: string; readonly summariesOnly: boolean },
   { fingerprint, kube }: Pick<Target, "fingerprint" | "kube">,
   backupsPath: string | null,
@@ -88,14 +88,14 @@ export async function restoresOf(
   const restoring = new Map(drills.filter(({ restoresBackup }) => restoresBackup).map(({ id, backupOf }) => [id, backupOf]));
   const isOwn = (record: RunSummary): boolean =>
     record.target.fingerprint === fingerprint ||
-    (backupsPath !== null && isBelow(rehearsedFrom(record), backupsPath)) ||
+    (backupsPath !== null && isBelow(rehearsedPath(record), backupsPath)) ||
     (uid !== null && rehearsedClusters(reportsDir, record.run).includes(uid));
   const { runs, retirements } = buildIndex(reportsDir, { asOf: "", summariesOnly });
   return groupRuns(runs, [], retirements).flatMap(({ playbook, subject, rows, retired }) => {
     const results = rows.flatMap(({ entry }) => entry?.record ?? []).filter(({ outcome }) => outcome === "passed" || outcome === "failed");
-    const kindsOf = (record: RunSummary): readonly (string | undefined)[] =>
+    const discoverKinds = (record: RunSummary): readonly (string | undefined)[] =>
       record.drills.map(({ drill, proved }) => (proved || record.outcome === "failed" ? restoring.get(drill) : undefined));
-    const restores = results.filter((record) => kindsOf(record).some((kind) => kind !== undefined));
+    const restores = results.filter((record) => discoverKinds(record).some((kind) => kind !== undefined));
     const passed = restores.findLast((record) => record.outcome === "passed" && isOwn(record));
     const last = restores.at(-1);
     // A backup that fails to restore can't be matched to a cluster, so use the last passing run in its series.
@@ -104,7 +104,7 @@ export async function restoresOf(
       last.isRehearsal &&
       (isOwn(last) || (passed !== undefined && passed === restores.findLast(({ outcome }) => outcome === "passed")));
     return [...(passed === undefined ? [] : [passed]), ...(isFailing && retired === null ? [last] : [])].map((record) => {
-      const kinds = kindsOf(record);
+      const kinds = discoverKinds(record);
       return {
         run: record.run,
         playbook,
@@ -122,7 +122,7 @@ function isBelow(backup: string, place: string): boolean {
 }
 
 /** The file or folder passed to `firedrill rehearse-backup`; empty for any other run. */
-function rehearsedFrom({ parameters }: RunSummary): string {
+function rehearsedPath({ parameters }: RunSummary): string {
   const given = parseJson(parameters);
   return isObject(given) && typeof given["backup"] === "string" ? given["backup"] : "";
 }
@@ -136,9 +136,9 @@ export async function currentContext({ env }: Pick<Io, "env">): Promise<string> 
     .then(mergeKubeconfigs)
     .then((merged) => merged.currentContext)
     .catch((error: unknown) => {
-      if (error instanceof FiredrillError) throw errorOf("USAGE", say`there is no cluster to check: ${error.message}`, hint, error);
+      if (error instanceof FiredrillError) throw createError("USAGE", say`there is no cluster to check: ${error.message}`, hint, error);
       throw error;
     });
-  if (current === "") throw errorOf("USAGE", say`"${list}" names no current context`, hint);
+  if (current === "") throw createError("USAGE", say`"${list}" names no current context`, hint);
   return current;
 }

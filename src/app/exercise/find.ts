@@ -2,9 +2,9 @@
 
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { lastStep } from "../../core/records/exercise.ts";
-import { exercisesIn, readExercise } from "../../journal/exercise-journal.ts";
+import { listExercises, readExercise } from "../../journal/exercise-journal.ts";
 import { listActive } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";
 import type { Io } from "../io.ts";
@@ -21,14 +21,15 @@ export function currentExercise(io: Io, wanted: string | undefined, reportsDir: 
     .flatMap(({ isExercise, journal }) => (isExercise === true ? [dirname(journal)] : []))
     .filter(fits);
   if (open.length > 1)
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`${open.length} exercises are open`,
       say`name one with --exercise: ${open.map((dir) => basename(dir)).join(", ")}`,
     );
-  const dir = open[0] ?? (reportsDir === null ? undefined : exercisesIn(reportsDir).find(fits));
-  if (dir === undefined) throw errorOf("RUN_UNKNOWN", say`no exercise is running`, say`start one with: firedrill run --plan exercise.json`);
+  const dir = open[0] ?? (reportsDir === null ? undefined : listExercises(reportsDir).find(fits));
+  if (dir === undefined)
+    throw createError("RUN_UNKNOWN", say`no exercise is running`, say`start one with: firedrill run --plan exercise.json`);
   if (!canContinue(dir))
-    throw errorOf("RUN_UNKNOWN", say`exercise ${basename(dir)} is over`, say`add findings with: firedrill report review`);
+    throw createError("RUN_UNKNOWN", say`exercise ${basename(dir)} is over`, say`add findings with: firedrill report review`);
   return dir;
 }

@@ -1,13 +1,13 @@
 // Plans a suite, or several playbooks, as one exercise.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
 import type { ExercisePlan } from "../../core/records/exercise.ts";
 import type { Suite } from "../../playbook/suite.ts";
 import { oneLine } from "../../report/html/escape.ts";
 import { resolveDrill } from "../../runner/exercise/plan.ts";
-import { digestsOf, exerciseDigest } from "../../runner/exercise/rule.ts";
+import { computeDigests, exerciseDigest } from "../../runner/exercise/rule.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import type { Io } from "../io.ts";
@@ -42,20 +42,20 @@ export interface PlannedExercise {
 export async function planExercise(io: Io, options: ExerciseRequest): Promise<PlannedExercise> {
   const { playbooks, suite, registry, seed, named, target: request, out } = options;
   if (request.name === null)
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`an exercise is planned against a cluster that stays`,
       say`add --target cluster:NAME, or start one with firedrill up and add --target local:NAME`,
     );
-  if (named.includes("-")) throw errorOf("USAGE", say`an exercise reads its playbooks again when it runs`, say`name a file`);
-  if (playbooks.length > MAX_DRILLS) throw errorOf("USAGE", say`an exercise has at most ${MAX_DRILLS} playbooks`, say`split the suite`);
-  const tell = (text: Text): void => io.stderr.write(`${messageText(oneLine(text))}\n`);
-  await using target = (await useTarget(io, request, null, tell, io.interrupted)).target;
+  if (named.includes("-")) throw createError("USAGE", say`an exercise reads its playbooks again when it runs`, say`name a file`);
+  if (playbooks.length > MAX_DRILLS) throw createError("USAGE", say`an exercise has at most ${MAX_DRILLS} playbooks`, say`split the suite`);
+  const print = (text: Text): void => io.stderr.write(`${messageText(oneLine(text))}\n`);
+  await using target = (await useTarget(io, request, null, print, io.interrupted)).target;
   const facts = await target.facts(io.interrupted);
   const resolved = [];
   for (const [index, loaded] of playbooks.entries()) {
-    tell(`planning ${index + 1} of ${playbooks.length}: ${loaded.name}`);
-    const playbook = await fitToTarget(loaded, target, tell, io.interrupted);
+    print(`planning ${index + 1} of ${playbooks.length}: ${loaded.name}`);
+    const playbook = await fitToTarget(loaded, target, print, io.interrupted);
     resolved.push({ playbook, ...(await resolveDrill({ playbook, registry, target, seed, shell: io }, facts, io.interrupted)) });
   }
   const { type, name, environment, fingerprint } = target;
@@ -73,7 +73,7 @@ export async function planExercise(io: Io, options: ExerciseRequest): Promise<Pl
     ),
   };
   const notNow = [...new Map(resolved.flatMap((each) => each.notNow).map(({ guard, detail }) => [guard, `${guard}: ${detail}`])).values()];
-  const digest = exerciseDigest(digestsOf(exercise));
+  const digest = exerciseDigest(computeDigests(exercise));
   if (out !== undefined && exercise.drills.length > 0) writeExercisePlan(io, out, exercise, digest);
   const exitCode = exercise.leftOut.length + notNow.length === 0 ? EXIT.passed : EXIT.refused;
   return { exercise, digest, notNow, needsApproval: target.approvers !== undefined, exitCode };

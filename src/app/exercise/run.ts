@@ -2,7 +2,7 @@
 
 import { hostname } from "node:os";
 import { basename, join } from "node:path";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { Approval } from "../../core/records/approval.ts";
 import { drillsLeft } from "../../core/records/exercise.ts";
@@ -10,14 +10,14 @@ import type { Target } from "../../core/target/target.ts";
 import { readSigners } from "../../evidence/approval/two-people.ts";
 import { previousExercise, unsealExercise, writeExercise } from "../../evidence/exercise/files.ts";
 import type { Signer } from "../../evidence/keys.ts";
-import { appendExercise, exercisesIn, readExercise, startExercise } from "../../journal/exercise-journal.ts";
+import { appendExercise, listExercises, readExercise, startExercise } from "../../journal/exercise-journal.ts";
 import type { ShownExercise } from "../../report/exercise/summary.ts";
 import { newRunId, runPlaybook } from "../../runner/execute.ts";
 import { closeOpenDrill, conductExercise, type DrillHooks } from "../../runner/exercise/conduct.ts";
 import { windowProblem } from "../../runner/exercise/pause.ts";
-import { digestsOf } from "../../runner/exercise/rule.ts";
+import { computeDigests } from "../../runner/exercise/rule.ts";
 import { usedApproval } from "../../runner/guards/approval-guards.ts";
-import { listActive, runnerLives } from "../../runner/state.ts";
+import { isRunnerAlive, listActive } from "../../runner/state.ts";
 import { targetText } from "../../targets/index.ts";
 import { printLines } from "../../text/layout.ts";
 import { joinTexts } from "../../text/lists.ts";
@@ -29,14 +29,14 @@ import { version } from "../../util/version.ts";
 import type { Io } from "../io.ts";
 import type { SavedExercise } from "../plan/plan-file.ts";
 import type { Display } from "../progress.ts";
-import { recoverInAnyCase } from "../recover/recover-run.ts";
+import { tryRecoverRun } from "../recover/recover-run.ts";
 import { loadRegistry } from "../registry.ts";
 import { type ApprovalFiles, loadApproval } from "../run/approval.ts";
 import { noteRefused } from "../run/refused.ts";
 import { reportRun } from "../run/reports.ts";
 import { requireReportsFolder } from "../run/reports-folder.ts";
 import { webhooksFor } from "../run/webhooks.ts";
-import { signerOf } from "../signing.ts";
+import { loadSigner } from "../signing.ts";
 import { resolveTarget, type TargetChoice, useTarget } from "../target/use-target.ts";
 import { approvalProblems, clusterDrift, plannedPlaybook } from "./admit.ts";
 import { canContinue } from "./find.ts";
@@ -86,8 +86,8 @@ export async function runExercise(io: Io, saved: SavedExercise, options: Exercis
   requireReportsFolder(reportsDir);
   makeFolder(join(io.home, "locks"), 0o700);
   using lock = takeLock(join(io.home, "locks", `exercise-${digest.slice(0, 32)}.kernel.lock`));
-  if (lock === null) throw errorOf("LOCKED", say`this exercise is already running`, say`see: firedrill status`);
-  const earlier = options.restart === true ? undefined : toContinue(reportsDir, saved);
+  if (lock === null) throw createError("LOCKED", say`this exercise is already running`, say`see: firedrill status`);
+  const earlier = options.restart === true ? undefined : findResumable(reportsDir, saved);
   const dir = earlier ?? join(reportsDir, newRunId(exercise.name));
   const session: Session = {
     ...saved,
@@ -99,18 +99,18 @@ export async function runExercise(io: Io, saved: SavedExercise, options: Exercis
     isContinued: earlier !== undefined,
     operator: options.operator ?? io.user,
     registry: await loadRegistry(),
-    signer: signerOf(io, options.keyFile),
+    signer: loadSigner(io, options.keyFile),
     language,
     tell: (text) => io.stderr.write(printLines([text], language)),
   };
   await recoverCluster(session);
-  await hold(session);
+  await runSession(session);
   return { ...writeExercise(dir, session.signer, language, session.tell), dir };
 }
 
 /** Finds the newest exercise of this plan, unless it is over. A rerun requires --restart, so that repeating a command never injects faults twice. */
-function toContinue(reportsDir: string, { exercise, digest }: SavedExercise): string | undefined {
-  const dir = exercisesIn(reportsDir)
+function findResumable(reportsDir: string, { exercise, digest }: SavedExercise): string | undefined {
+  const dir = listExercises(reportsDir)
     .filter((each) => basename(each).includes(exercise.name.slice(0, 60)))
     .find((each) => {
       const { events } = readExercise(each);
@@ -119,16 +119,20 @@ function toContinue(reportsDir: string, { exercise, digest }: SavedExercise): st
     });
   if (dir === undefined || readExercise(dir).events[0].data.digest !== digest) return undefined;
   if (canContinue(dir)) return dir;
-  throw errorOf("GUARD_REFUSED", say`exercise ${basename(dir)} is over`, say`to run this plan again from its first drill, add --restart`);
+  throw createError(
+    "GUARD_REFUSED",
+    say`exercise ${basename(dir)} is over`,
+    say`to run this plan again from its first drill, add --restart`,
+  );
 }
 
 /** Undoes faults that a dead runner left on this cluster. This needs no approval, so it runs before any check that could refuse. */
 async function recoverCluster({ io, exercise, signer, tell, language }: Session): Promise<void> {
   for (const active of listActive(io.home)) {
-    if (active.target.fingerprint !== exercise.target.fingerprint || runnerLives(io.home, active)) continue;
-    const { left, unreachable } = await recoverInAnyCase(io, active, signer, tell, language);
+    if (active.target.fingerprint !== exercise.target.fingerprint || isRunnerAlive(io.home, active)) continue;
+    const { left, unreachable } = await tryRecoverRun(io, active, signer, tell, language);
     if (left.length > 0)
-      throw errorOf(
+      throw createError(
         unreachable === true ? "MACHINES_UNREACHABLE" : "LEFT_BROKEN",
         say`the exercise can't go on: ${joinTexts(left, ";")}`,
         say`see: firedrill status`,
@@ -136,7 +140,7 @@ async function recoverCluster({ io, exercise, signer, tell, language }: Session)
   }
 }
 
-async function hold(session: Session): Promise<void> {
+async function runSession(session: Session): Promise<void> {
   const { io, options, exercise, language, dir } = session;
   let screen: Screen | undefined;
   const ask: Io["ask"] = (question, signal) => (screen ?? io).ask(question, signal);
@@ -183,7 +187,7 @@ async function admit(session: Session, target: Target): Promise<Admitted> {
   }
   if (drift.length > 0) {
     const again = shellWords(["--target", targetText(exercise.target), "--out", planFile, ...exercise.named]);
-    throw errorOf(
+    throw createError(
       "PLAN_DRIFTED",
       say`the plan no longer holds: ${joinTexts(drift, ";")}`,
       say`put that back, or plan again: firedrill plan ${again}`,
@@ -199,7 +203,7 @@ async function admit(session: Session, target: Target): Promise<Admitted> {
   const until = ends.length === 0 ? null : new Date(Math.min(...ends));
   const firstMs = options.step === true ? 0 : (exercise.drills.find((_, index) => playbooks.has(index + 1))?.longestMs ?? 0);
   const [problem = windowProblem({ target, until }, firstMs)] = approvalProblems(io, target, approval, { ...session, planFile });
-  if (problem !== null) throw errorOf("GUARD_REFUSED", say`the exercise was refused: ${problem}`);
+  if (problem !== null) throw createError("GUARD_REFUSED", say`the exercise was refused: ${problem}`);
   return { playbooks, approval, until };
 }
 
@@ -235,7 +239,7 @@ async function runDrill(
       seed: planned.seed,
       approvedPlan: digest,
       approval,
-      exercise: { part: { id, drill, ...digestsOf(exercise) }, planned, onStop },
+      exercise: { part: { id, drill, ...computeDigests(exercise) }, planned, onStop },
       repeat: null,
       shell: io,
       offsite: io.bucket?.offsite,

@@ -8,10 +8,10 @@ import type { FoldedExercise } from "../../core/records/exercise-record.ts";
 import { exerciseReader } from "../../evidence/exercise/files.ts";
 import { EXERCISE_JOURNAL, readExercise } from "../../journal/exercise-journal.ts";
 import { describeAnswer } from "../../measure/exercise/timeline.ts";
-import { exerciseBoard, howToStop } from "../../report/exercise/board.ts";
+import { exerciseBoard, stopInstructions } from "../../report/exercise/board.ts";
 import { oneLine } from "../../report/html/escape.ts";
 import type { Progress } from "../../report/progress/progress.ts";
-import { known } from "../../text/layout.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { type Language, messageJson, messageText, say } from "../../text/say.ts";
 import { every, monoMs, wallNow } from "../../util/clock.ts";
 import type { Io } from "../io.ts";
@@ -33,7 +33,7 @@ export async function openScreen(io: Io, dir: string, options: Display, hasLease
 }
 
 /** Calls `onChange` when the journal has grown. Read errors are ignored so that a timer can't abort a drill; the exercise detects them itself. */
-function follower(dir: string, onChange: () => void): () => void {
+function journalPoller(dir: string, onChange: () => void): () => void {
   let size = 0;
   return () => {
     const before = size;
@@ -52,7 +52,7 @@ function boardScreen(io: Io, dir: string, language: Language, hasLease: boolean)
   const problems: string[] = [];
   let record: FoldedExercise = read(language).record;
   let isAsking = false;
-  const follow = follower(dir, () => {
+  const follow = journalPoller(dir, () => {
     record = read(language).record;
   });
   const draw = (): void => {
@@ -91,7 +91,7 @@ async function logScreen(io: Io, dir: string, options: Display, hasLease: boolea
   const { events } = readExercise(dir);
   const { drills } = events[0].data.plan;
   let shown = events.length - 1;
-  const follow = follower(dir, () => {
+  const follow = journalPoller(dir, () => {
     for (const event of readExercise(dir).events.slice(shown)) {
       shown += 1;
       const { type, data } = event;
@@ -99,11 +99,11 @@ async function logScreen(io: Io, dir: string, options: Display, hasLease: boolea
       if (type === "note") progress.line({ kind: "phase", text: oneLine(say`${data.by}: ${data.text}`) });
       if (type === "drill.answered") progress.line({ kind: "phase", text: oneLine(say`${data.by}: ${describeAnswer(data)}`) });
       if (type !== "drill.started") continue;
-      const [now = "", next = say`the report`] = drills.slice(data.drill - 1).map(({ title }) => known(title));
+      const [now = "", next = say`the report`] = drills.slice(data.drill - 1).map(({ title }) => storedEnglish(title));
       progress.line({ kind: "phase", text: oneLine(say`Drill ${data.drill} of ${drills.length}: ${now}. Next: ${next}`) });
     }
   });
-  for (const text of howToStop(hasLease)) progress.line({ kind: "phase", text });
+  for (const text of stopInstructions(hasLease)) progress.line({ kind: "phase", text });
   const following = every(REDRAW_EVERY_MS, follow);
   return {
     ...progress,
@@ -133,15 +133,15 @@ export function stepPrompt(
     asking = answer.catch(() => undefined);
     return answer;
   };
-  const answerIn = (line = ""): Answer | null => ANSWERS.find((answer) => answer === line.trim().toLowerCase()) ?? null;
+  const parseAnswer = (line = ""): Answer | null => ANSWERS.find((answer) => answer === line.trim().toLowerCase()) ?? null;
   return async ({ drill, planned }, signal) => {
     screen.line({ kind: "warn", text: say`waiting for an answer, here or with: firedrill answer ${drill} go|skip|stop` });
-    const question = messageText(oneLine(say`Drill ${drill}, "${known(planned.title)}": go, skip or stop?`), language);
+    const question = messageText(oneLine(say`Drill ${drill}, "${storedEnglish(planned.title)}": go, skip or stop?`), language);
     try {
       for (let remark = ""; ; ) {
         const askedMs = monoMs();
         const typed = await askInTurn(`${remark}${question}`, signal);
-        const answer = answerIn(typed);
+        const answer = parseAnswer(typed);
         if (answer === "stop" || (answer !== null && monoMs() - askedMs > TYPED_AHEAD_MS)) return answer;
         const why =
           answer === null
@@ -154,7 +154,7 @@ export function stepPrompt(
       if (!(error instanceof FiredrillError)) return null;
       piped ??= io.stdin().then((bytes) => new TextDecoder().decode(bytes).split("\n"));
       const lines = await piped;
-      return signal.aborted ? null : answerIn(lines.shift());
+      return signal.aborted ? null : parseAnswer(lines.shift());
     }
   };
 }

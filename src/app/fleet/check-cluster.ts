@@ -3,12 +3,12 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { listObjects } from "../../clients/s3/objects.ts";
 import { bucketPlace, openBucketServer } from "../../clients/s3/request.ts";
-import { errorAndCure, errorWhat, FiredrillError } from "../../core/errors.ts";
+import { errorAndCure, errorSummary, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { FleetCluster } from "../../fleet/clusters.ts";
 import { fetchCredentials, profileText } from "../../fleet/credentials.ts";
-import { settingsOf } from "../../fleet/settings.ts";
+import { resolveSettings } from "../../fleet/settings.ts";
 import { resolveDrill } from "../../runner/exercise/plan.ts";
 import { say, type Text } from "../../text/say.ts";
 import { DeadlineError, wallNow } from "../../util/clock.ts";
@@ -17,8 +17,8 @@ import { freshSeed } from "../../util/random.ts";
 import { fitToTarget } from "../playbooks/load-playbooks.ts";
 import { loadRegistry } from "../registry.ts";
 import { openTarget } from "../target/open-target.ts";
-import { type FleetPod, playbooksOf, podFor } from "./pod.ts";
-import { refuseUnasked } from "./run-playbooks.ts";
+import { type FleetPod, loadClusterPlaybooks, podFor } from "./pod.ts";
+import { requireOptIn } from "./run-playbooks.ts";
 
 export interface ClusterCheck {
   readonly problems: readonly Text[];
@@ -39,13 +39,13 @@ export async function checkCluster(outer: FleetPod, kube: KubeClient, listed: Fl
     const cluster = await fetchCredentials(kube, fleet, listed, places, io.interrupted);
     writeFileAtomic(configFile, profileText(fleet, cluster, places));
     await using target = await openTarget(io, { type: "cluster", name: cluster.name, configFile }, io.interrupted);
-    refuseUnasked(pod, target);
+    requireOptIn(pod, target);
     // Throws if the calendar is unreadable, which the guard would report as a freeze.
     target.freeze?.(wallNow(), wallNow());
     const { problems, notNow } = await planEach(pod, target);
     return { problems: [...problems, ...(await findSnapshotProblems(pod, cluster.name))], notNow, isDown: false };
   } catch (error) {
-    if (error instanceof DeadlineError) return { problems: [errorWhat(error)], notNow: [], isDown: true };
+    if (error instanceof DeadlineError) return { problems: [errorSummary(error)], notNow: [], isDown: true };
     if (!(error instanceof FiredrillError)) throw error;
     return { problems: [errorAndCure(error)], notNow: [], isDown: DOWN_CODES.has(error.code) };
   } finally {
@@ -57,7 +57,7 @@ async function planEach(pod: FleetPod, target: Target): Promise<Pick<ClusterChec
   const signal = pod.io.interrupted;
   const [registry, facts] = [await loadRegistry(), await target.facts(signal)];
   const [problems, notNow]: [Text[], Text[]] = [[], []];
-  for (const loaded of (await playbooksOf(pod, target.name)).playbooks) {
+  for (const loaded of (await loadClusterPlaybooks(pod, target.name)).playbooks) {
     const playbook = await fitToTarget(loaded, target, () => undefined, signal);
     const resolved = await resolveDrill({ playbook, registry, target, seed: freshSeed(), shell: pod.io }, facts, signal);
     problems.push(...resolved.reasons.map((why) => say`${playbook.name}: ${why}`));
@@ -69,7 +69,7 @@ async function planEach(pod: FleetPod, target: Target): Promise<Pick<ClusterChec
 }
 
 async function findSnapshotProblems({ fleet, io }: FleetPod, cluster: string): Promise<readonly Text[]> {
-  const from = settingsOf(fleet, cluster).snapshot?.from ?? "";
+  const from = resolveSettings(fleet, cluster).snapshot?.from ?? "";
   const place = bucketPlace(from);
   if (place === null) return [];
   using server = openBucketServer(io.env);

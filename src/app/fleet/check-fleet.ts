@@ -9,7 +9,7 @@ import { counted, ENGLISH, messageText, say, type Text } from "../../text/say.ts
 import { mapAtOnce } from "../../util/at-once.ts";
 import { proveWritable, sendWithinMs } from "../bucket/writing.ts";
 import { worstExit } from "../run/run-many.ts";
-import { signerOf } from "../signing.ts";
+import { loadSigner } from "../signing.ts";
 import { checkCluster } from "./check-cluster.ts";
 import type { FleetPod } from "./pod.ts";
 import { surveyFleet } from "./survey.ts";
@@ -29,7 +29,7 @@ export async function checkFleet(pod: FleetPod, onError: (error: unknown) => num
       return EXIT.passed;
     },
     async () => {
-      const signer = signerOf(io, undefined);
+      const signer = loadSigner(io, undefined);
       print(true, signer === null ? say`reports are not signed` : say`reports are signed with key ${signer.keyId}`);
       return EXIT.passed;
     },

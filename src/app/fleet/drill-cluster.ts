@@ -2,14 +2,14 @@
 
 import { join } from "node:path";
 import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
-import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, errorLine, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { type Attempt, mergeAttempts } from "../../core/records/bucket-records.ts";
 import { writeIndex } from "../../evidence/reports-index.ts";
 import { profileText } from "../../fleet/credentials.ts";
-import { settingsOf } from "../../fleet/settings.ts";
-import { needsTry, roundExit, SNAPSHOT_PLAYBOOK, triesOf, withSnapshot } from "../../fleet/tries.ts";
-import { exercisesIn } from "../../journal/exercise-journal.ts";
+import { resolveSettings } from "../../fleet/settings.ts";
+import { findTries, needsTry, roundExit, SNAPSHOT_PLAYBOOK, withSnapshot } from "../../fleet/tries.ts";
+import { listExercises } from "../../journal/exercise-journal.ts";
 import type { Outbox } from "../../store/outbox.ts";
 import { readAttempts, readFleetRecord } from "../../store/records.ts";
 import { CONFIG_FILE } from "../../targets/profile/profile.ts";
@@ -18,7 +18,7 @@ import { monoMs, sleep } from "../../util/clock.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { makeFolder } from "../../util/files/make-folder.ts";
 import { asBucket, readFromBucket } from "../bucket/as-folder.ts";
-import { livingRunner } from "../bucket/open-runs.ts";
+import { findLiveRunner } from "../bucket/open-runs.ts";
 import { writeToBucket } from "../bucket/writing.ts";
 import { canContinue } from "../exercise/find.ts";
 import { readHistory } from "../history.ts";
@@ -44,13 +44,15 @@ export async function drillCluster(outer: DrillPod): Promise<number> {
   const names = withSnapshot(fleet, cluster.name, expected?.playbooks ?? []);
   const recovered = assignment.problem === null ? await finishOpenRuns(pod, bucket, assignment) : EXIT.passed;
   if (expected === undefined && recovered !== EXIT.leftBroken)
-    throw errorOf("USAGE", say`the record of the fleet in "${bucket.url}" does not list "${cluster.name}"`, say`start a new round`);
+    throw createError("USAGE", say`the record of the fleet in "${bucket.url}" does not list "${cluster.name}"`, say`start a new round`);
   const earlier = await readAttempts(bucket, cluster.name, signal);
-  const tries = (attempts: readonly Attempt[]): readonly (readonly Attempt[])[] => names.map((name) => triesOf(attempts, round, name));
-  const todo = new Map(names.map((name) => [name, triesOf(earlier, round, name)] as const).filter(([, each]) => needsTry(each)));
+  const tries = (attempts: readonly Attempt[]): readonly (readonly Attempt[])[] => names.map((name) => findTries(attempts, round, name));
+  const todo = new Map(names.map((name) => [name, findTries(earlier, round, name)] as const).filter(([, each]) => needsTry(each)));
   const writing = { cluster: cluster.name, round, exercise: approvedExercise(pod) };
   const code = await writeToBucket(pod.io, bucket, writing, async (writer, outbox) => {
-    const worked = await asBucket(writer, outbox.reportsDir, bucket.url, (io) => work({ ...pod, io }, outbox, assignment, todo, recovered));
+    const worked = await asBucket(writer, outbox.reportsDir, bucket.url, (io) =>
+      runPending({ ...pod, io }, outbox, assignment, todo, recovered),
+    );
     if (worked !== EXIT.passed) return worked;
     const attempts = mergeAttempts(
       earlier,
@@ -58,7 +60,7 @@ export async function drillCluster(outer: DrillPod): Promise<number> {
     );
     // An approval is single-use, unless its exercise was interrupted.
     const isSpent = attempts.some((each) => each.round === round && each.approval !== undefined);
-    return roundExit(tries(attempts), !isSpent || exercisesIn(outbox.reportsDir).some(canContinue));
+    return roundExit(tries(attempts), !isSpent || listExercises(outbox.reportsDir).some(canContinue));
   });
   if (!signal.aborted) {
     await readFromBucket(pod.io, bucket, { clusters: [cluster.name], summariesOnly: true }, (io, dir) =>
@@ -83,7 +85,7 @@ async function finishOpenRuns({ io, language, print }: DrillPod, bucket: Bucket,
   if (held === undefined) return EXIT.passed;
   io.stdout.write(`${messageText(say`${held.run} is still open; waiting for a sign of its runner`)}\n`);
   const untilMs = monoMs() + DEAD_AFTER_MS;
-  while ((await livingRunner(io, held.run, { type: "cluster", name: cluster.name })) !== null && monoMs() < untilMs)
+  while ((await findLiveRunner(io, held.run, { type: "cluster", name: cluster.name })) !== null && monoMs() < untilMs)
     await sleep(5_000, io.interrupted);
   const asked = { bucketUrl: bucket.url, target: { type: "cluster", name: cluster.name }, language };
   const attempt = (sweep: boolean): Promise<number> =>
@@ -96,7 +98,7 @@ async function finishOpenRuns({ io, language, print }: DrillPod, bucket: Bucket,
 }
 
 /** Writes a ledger entry for each playbook in `todo`, even on failure. Returns 0 if those entries hold the outcome. */
-async function work(
+async function runPending(
   pod: DrillPod,
   outbox: Outbox,
   { cluster, problem }: Assignment,
@@ -106,7 +108,7 @@ async function work(
   const { io, language, print } = pod;
   const before = new Set(outbox.attempts().map(({ attempt }) => attempt.run));
   const where = { target: { type: "cluster", name: cluster.name }, reportsDir: outbox.reportsDir };
-  const orNote = async (names: readonly string[], step: () => Promise<unknown>): Promise<number> => {
+  const runOrRecord = async (names: readonly string[], step: () => Promise<unknown>): Promise<number> => {
     if (names.length === 0 || io.interrupted.aborted) return EXIT.passed;
     const [why, exitCode] = await step().then(
       (): readonly [Text, number] => [say`it was left out of the plan, or the exercise ended before it`, EXIT.inconclusive],
@@ -121,18 +123,18 @@ async function work(
     await noteRefused(io, rest, where, why, exitCode === EXIT.refused ? undefined : { outcome: "error", exitCode: EXIT.inconclusive });
     return exitCode === EXIT.leftBroken || exitCode === EXIT.bug ? exitCode : EXIT.passed;
   };
-  const { snapshot } = settingsOf(pod.fleet, cluster.name);
+  const { snapshot } = resolveSettings(pod.fleet, cluster.name);
   const drills = new Map([...todo].filter(([name]) => snapshot === null || name !== SNAPSHOT_PLAYBOOK));
-  const drilled = await orNote([...drills.keys()], async () => {
-    if (problem !== null) throw errorOf("TARGET_UNREACHABLE", say`the pod could not be prepared: ${problem}`);
+  const drilled = await runOrRecord([...drills.keys()], async () => {
+    if (problem !== null) throw createError("TARGET_UNREACHABLE", say`the pod could not be prepared: ${problem}`);
     if (recovered !== EXIT.passed)
-      throw errorOf("TARGET_UNREACHABLE", say`an earlier run could not be undone`, say`see: firedrill overdue`);
+      throw createError("TARGET_UNREACHABLE", say`an earlier run could not be undone`, say`see: firedrill overdue`);
     await runPlaybooks(pod, cluster, drills);
   });
   if (recovered === EXIT.leftBroken) return recovered;
   if (snapshot !== null && todo.has(SNAPSHOT_PLAYBOOK) && drilled === EXIT.passed) {
     const asked = { backup: snapshot.from, maxAge: snapshot.maxAge, etcdOnly: true, reportsDir: outbox.reportsDir, language };
-    await orNote([SNAPSHOT_PLAYBOOK], async () => print.rehearsal(io, await rehearse(io, asked)));
+    await runOrRecord([SNAPSHOT_PLAYBOOK], async () => print.rehearsal(io, await rehearse(io, asked)));
   }
   return drilled || (io.interrupted.aborted ? EXIT.interrupted : EXIT.passed);
 }

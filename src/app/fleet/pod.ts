@@ -2,11 +2,11 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { FleetCluster } from "../../fleet/clusters.ts";
-import type { Places } from "../../fleet/credentials.ts";
+import type { PodPaths } from "../../fleet/credentials.ts";
 import { playbooksFolder } from "../../fleet/playbook-source.ts";
-import { type Fleet, readFleet, settingsOf } from "../../fleet/settings.ts";
+import { type Fleet, readFleet, resolveSettings } from "../../fleet/settings.ts";
 import type { Suite } from "../../playbook/suite.ts";
 import type { IndexInput } from "../../report/history/model.ts";
 import { type Language, say } from "../../text/say.ts";
@@ -21,7 +21,7 @@ import type { Rehearsal } from "../rehearse/rehearse.ts";
 import type { ApprovalFiles } from "../run/approval.ts";
 import type { RunDone } from "../run/run-many.ts";
 
-export interface FleetPod extends Places {
+export interface FleetPod extends PodPaths {
   readonly fleet: Fleet;
   /** Folder that the full playbook source is fetched into. */
   readonly source: string;
@@ -60,7 +60,7 @@ export function openPod(io: Io, file: string): FleetPod {
 export function podVariable({ env }: Io, name: string): string {
   const value = env[name];
   if (value !== undefined) return value;
-  throw errorOf("USAGE", say`${name} is not set`, say`run this command in a pod of the chart: docs/fleet.md`);
+  throw createError("USAGE", say`${name} is not set`, say`run this command in a pod of the chart: docs/fleet.md`);
 }
 
 /** Data passed from the init container to the drill container. */
@@ -73,19 +73,19 @@ export interface Assignment {
 
 const ASSIGNMENT = "assignment.json";
 
-export function writeAssignment({ credentials }: Places, assignment: Assignment): void {
+export function writeAssignment({ credentials }: PodPaths, assignment: Assignment): void {
   writeFileAtomic(join(credentials, ASSIGNMENT), JSON.stringify(assignment));
 }
 
-export function readAssignment({ credentials }: Places): Assignment {
+export function readAssignment({ credentials }: PodPaths): Assignment {
   const file = join(credentials, ASSIGNMENT);
   if (existsSync(file)) return JSON.parse(readFileSync(file, "utf8")) as Assignment;
-  throw errorOf("USAGE", say`there is no file "${file}"`, say`run this command in a pod of the chart: docs/fleet.md`);
+  throw createError("USAGE", say`there is no file "${file}"`, say`run this command in a pod of the chart: docs/fleet.md`);
 }
 
 /** Selects the etcd tools release that the chart's values set for this cluster. */
 export function podFor<Pod extends FleetPod>(pod: Pod, cluster: string): Pod {
-  const { etcdTools } = settingsOf(pod.fleet, cluster);
+  const { etcdTools } = resolveSettings(pod.fleet, cluster);
   return etcdTools === undefined ? pod : { ...pod, io: { ...pod.io, env: { ...pod.io.env, FIREDRILL_ASSETS: `/opt/etcd/${etcdTools}` } } };
 }
 
@@ -96,15 +96,15 @@ export interface ClusterPlaybooks {
 }
 
 /** Prints all problems and throws PLAYBOOK_INVALID if there are any. */
-export async function playbooksOf({ io, fleet }: FleetPod, cluster: string): Promise<ClusterPlaybooks> {
-  const { playbooks: names, set } = settingsOf(fleet, cluster);
+export async function loadClusterPlaybooks({ io, fleet }: FleetPod, cluster: string): Promise<ClusterPlaybooks> {
+  const { playbooks: names, set } = resolveSettings(fleet, cluster);
   const read = await readNamedPlaybooks(io, names);
   const playbooks = await loadPlaybooks(io, read, await loadRegistry(), set, false);
   if (playbooks === null || playbooks.length === 0)
-    throw errorOf("PLAYBOOK_INVALID", say`the playbooks ${names.join(", ")} have problems`, say`correct what is listed above`);
+    throw createError("PLAYBOOK_INVALID", say`the playbooks ${names.join(", ")} have problems`, say`correct what is listed above`);
   const twice = playbooks.find(({ name }, index) => playbooks.findIndex((other) => other.name === name) < index);
   if (twice !== undefined)
-    throw errorOf(
+    throw createError(
       "PLAYBOOK_INVALID",
       say`two playbooks are named "${twice.name}"`,
       say`a fleet tells results apart by name: change metadata.name`,

@@ -1,10 +1,10 @@
 // The init container of a wave's pod, and the only part of it that may read Secrets.
-import { errorAndCure, errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, errorAndCure, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { fetchCredentials } from "../../fleet/credentials.ts";
-import { CALL, openManagement, throughOutage } from "../../fleet/management.ts";
+import { CALL, openManagement, retryDuringOutage } from "../../fleet/management.ts";
 import { fetchPlaybooks } from "../../fleet/playbook-source.ts";
-import { clustersOf, ROUND_ANNOTATION } from "../../fleet/waves.ts";
+import { jobClusters, ROUND_ANNOTATION } from "../../fleet/waves.ts";
 import { messageText, say } from "../../text/say.ts";
 import { type FleetPod, podVariable, writeAssignment } from "./pod.ts";
 
@@ -13,9 +13,9 @@ export async function prepareIndex(pod: FleetPod): Promise<number> {
   const signal = io.interrupted;
   const [name, index] = [podVariable(io, "FIREDRILL_JOB_NAME"), podVariable(io, "JOB_COMPLETION_INDEX")];
   using kube = await openManagement(io.env);
-  const job = await throughOutage(() => kube.get("jobs", name, { ...CALL, namespace: fleet.namespace }, signal), signal);
-  const listed = job === null ? undefined : clustersOf(job)[Number(index)];
-  if (job === null || listed === undefined) throw errorOf("INTERRUPTED", say`somebody deleted the Job ${name}`);
+  const job = await retryDuringOutage(() => kube.get("jobs", name, { ...CALL, namespace: fleet.namespace }, signal), signal);
+  const listed = job === null ? undefined : jobClusters(job)[Number(index)];
+  if (job === null || listed === undefined) throw createError("INTERRUPTED", say`somebody deleted the Job ${name}`);
   const round = job.metadata.annotations?.[ROUND_ANNOTATION] ?? name;
   try {
     await fetchPlaybooks(fleet, pod.mounts, pod.source, signal);

@@ -3,22 +3,22 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Bucket, openBucket } from "../../clients/s3/bucket.ts";
-import { errorOf } from "../../core/errors.ts";
-import { textAt } from "../../core/kube/api-signs.ts";
+import { createError } from "../../core/errors.ts";
+import { getString } from "../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject, OwnerReference } from "../../core/kube/objects.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { FleetRecord } from "../../core/records/bucket-records.ts";
-import { CALL, openManagement, throughOutage } from "../../fleet/management.ts";
-import { type Fleet, settingsOf } from "../../fleet/settings.ts";
-import { hasPassedAll, triesOf, withSnapshot } from "../../fleet/tries.ts";
-import { roundOf, runWave, type Wave, waveJob } from "../../fleet/waves.ts";
-import { allFindings, standingExit } from "../../report/fleet/standing.ts";
+import { CALL, openManagement, retryDuringOutage } from "../../fleet/management.ts";
+import { type Fleet, resolveSettings } from "../../fleet/settings.ts";
+import { findTries, hasPassedAll, withSnapshot } from "../../fleet/tries.ts";
+import { roundName, runWave, type Wave, waveJob } from "../../fleet/waves.ts";
+import { allFindings, fleetExitCode } from "../../report/fleet/standing.ts";
 import { fleetLines } from "../../report/fleet/text.ts";
-import { AT_ONCE, readAttempts, readFleetRecord, updateFleetRecord } from "../../store/records.ts";
-import { OWN_LIMITS, readStanding, writeFleetPage } from "../../store/standing.ts";
+import { MAX_CONCURRENT, readAttempts, readFleetRecord, updateFleetRecord } from "../../store/records.ts";
+import { OWN_LIMITS, readFleetStatus, writeFleetPage } from "../../store/standing.ts";
 import { printLines } from "../../text/layout.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { ENGLISH, say, type Text } from "../../text/say.ts";
 import { mapAtOnce } from "../../util/at-once.ts";
 import { wallNow } from "../../util/clock.ts";
@@ -34,7 +34,7 @@ export async function runRound(pod: FleetPod): Promise<number> {
   using kube = await openManagement(io.env);
   using bucket = openBucket(fleet.reports, io.env);
   await proveWritable(io, bucket);
-  const { owner, endsAtMs } = await ownJob(kube, pod);
+  const { owner, endsAtMs } = await readOwnJob(kube, pod);
   const survey = await surveyFleet(pod, kube);
   await updateFleetRecord(bucket, fleet.name, (old) => fleetRecord(fleet, survey, old, bucket.now()), signal);
   const template = JSON.parse(readFileSync(join(pod.mounts, "fleet", "job.json"), "utf8")) as KubeObject;
@@ -50,7 +50,7 @@ export async function runRound(pod: FleetPod): Promise<number> {
     if (stoppedBy !== null) for (const { name } of clusters) notDrilled.set(name, say`the fleet stopped before it: ${stoppedBy}`);
     if (stoppedBy !== null || clusters.length === 0) continue;
     print(
-      say`wave ${index + 1} of ${survey.waves.length}: ${some(
+      say`wave ${index + 1} of ${survey.waves.length}: ${abbreviateList(
         clusters.map(({ name }) => name),
         10,
       )}`,
@@ -66,22 +66,28 @@ export async function runRound(pod: FleetPod): Promise<number> {
     }
     if (ended.state === "stopped" || (ended.state === "not passed" && !fleet.continueAfterFailedWave)) stoppedBy = ended.why;
   }
-  await noteNotDrilled(pod, bucket, roundOf(owner), survey, notDrilled);
-  const standing = await readStanding(bucket, OWN_LIMITS, signal);
-  print("", ...fleetLines(standing), say`Report: ${await writeFleetPage(bucket, standing, ENGLISH, signal)}`);
+  await noteNotDrilled(pod, bucket, roundName(owner), survey, notDrilled);
+  const fleetStatus = await readFleetStatus(bucket, OWN_LIMITS, signal);
+  print("", ...fleetLines(fleetStatus), say`Report: ${await writeFleetPage(bucket, fleetStatus, ENGLISH, signal)}`);
   const expected = new Set((await readFleetRecord(bucket, fleet.name, signal))?.clusters.map(({ name }) => name));
-  const own = { ...standing, clusters: standing.clusters.filter(({ name }) => expected.has(name)) };
-  const passed = await mapAtOnce([...survey.playbooks], AT_ONCE, async ([name, playbooks]) =>
-    hasPassedAll(await readAttempts(bucket, name, signal).catch(() => []), roundOf(owner), withSnapshot(fleet, name, playbooks)),
+  const own = { ...fleetStatus, clusters: fleetStatus.clusters.filter(({ name }) => expected.has(name)) };
+  const passed = await mapAtOnce([...survey.playbooks], MAX_CONCURRENT, async ([name, playbooks]) =>
+    hasPassedAll(await readAttempts(bucket, name, signal).catch(() => []), roundName(owner), withSnapshot(fleet, name, playbooks)),
   );
-  return standingExit(own) || (allFindings(own).length > 0 || passed.includes(false) ? EXIT.failed : EXIT.passed);
+  return fleetExitCode(own) || (allFindings(own).length > 0 || passed.includes(false) ? EXIT.failed : EXIT.passed);
 }
 
-async function ownJob(kube: KubeClient, { fleet, io }: FleetPod): Promise<{ readonly owner: OwnerReference; readonly endsAtMs: number }> {
+async function readOwnJob(
+  kube: KubeClient,
+  { fleet, io }: FleetPod,
+): Promise<{ readonly owner: OwnerReference; readonly endsAtMs: number }> {
   const name = podVariable(io, "FIREDRILL_JOB_NAME");
-  const job = await throughOutage(() => kube.get("jobs", name, { ...CALL, namespace: fleet.namespace }, io.interrupted), io.interrupted);
-  if (job === null) throw errorOf("INTERRUPTED", say`somebody deleted the Job ${name}`);
-  const startedMs = Date.parse(textAt(job, "status", "startTime")) || wallNow().getTime();
+  const job = await retryDuringOutage(
+    () => kube.get("jobs", name, { ...CALL, namespace: fleet.namespace }, io.interrupted),
+    io.interrupted,
+  );
+  if (job === null) throw createError("INTERRUPTED", say`somebody deleted the Job ${name}`);
+  const startedMs = Date.parse(getString(job, "status", "startTime")) || wallNow().getTime();
   const owner = { apiVersion: "batch/v1", kind: "Job", name, uid: job.metadata.uid ?? "" };
   return { owner, endsAtMs: startedMs + fleet.deadlines.roundMinutes * 60_000 };
 }
@@ -100,7 +106,7 @@ export function fleetRecord(
     name,
     environment: environments.get(name) ?? "production",
     playbooks: [...names],
-    hasBackup: settingsOf(fleet, name).hasBackup,
+    hasBackup: resolveSettings(fleet, name).hasBackup,
     since: known.get(name)?.since ?? now.toISOString(),
     isMissing: false,
   }));
@@ -122,17 +128,17 @@ async function noteNotDrilled(
   survey: Survey,
   why: ReadonlyMap<string, Text>,
 ): Promise<void> {
-  const silent = await mapAtOnce([...why], AT_ONCE, async ([name, reason]) => {
+  const unrecorded = await mapAtOnce([...why], MAX_CONCURRENT, async ([name, reason]) => {
     // An unreadable record is reported as a separate finding.
     const attempts = await readAttempts(bucket, name, io.interrupted).catch(() => null);
     const playbooks = withSnapshot(fleet, name, survey.playbooks.get(name) ?? []).filter(
-      (each) => attempts !== null && triesOf(attempts, round, each).length === 0,
+      (each) => attempts !== null && findTries(attempts, round, each).length === 0,
     );
     return playbooks.length === 0 ? [] : [{ name, reason, playbooks }];
   });
-  if (silent.flat().length === 0) return;
+  if (unrecorded.flat().length === 0) return;
   await writeToBucket(io, bucket, { cluster: null, round }, async (_io, { reportsDir }) => {
-    for (const { name, reason, playbooks } of silent.flat()) {
+    for (const { name, reason, playbooks } of unrecorded.flat()) {
       const where = { target: { type: "cluster", name }, reportsDir };
       await noteRefused(
         io,

@@ -2,15 +2,15 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Attempt } from "../../core/records/bucket-records.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
 import type { FleetCluster } from "../../fleet/clusters.ts";
 import { OPERATOR_KEY, PLAN_FILE } from "../../fleet/credentials.ts";
-import { settingsOf } from "../../fleet/settings.ts";
-import { provedHealthy } from "../../runner/health.ts";
+import { resolveSettings } from "../../fleet/settings.ts";
+import { waitUntilHealthy } from "../../runner/health.ts";
 import { planDigest } from "../../runner/plan/plan.ts";
 import { previewRun } from "../../runner/plan/preview.ts";
 import { ENGLISH, say } from "../../text/say.ts";
@@ -22,13 +22,13 @@ import { fitToTarget, type LoadedPlaybook, loadPlaybooks } from "../playbooks/lo
 import { loadRegistry } from "../registry.ts";
 import { type ApprovalFiles, loadApproval } from "../run/approval.ts";
 import { runInTurn } from "../run/in-turn.ts";
-import { reportsDirOf } from "../run/reports-folder.ts";
+import { resolveReportsDir } from "../run/reports-folder.ts";
 import { type RunDone, runMany } from "../run/run-many.ts";
-import { signerOf } from "../signing.ts";
+import { loadSigner } from "../signing.ts";
 import { openTarget } from "../target/open-target.ts";
-import { type DrillPod, type FleetPod, playbooksOf } from "./pod.ts";
+import { type DrillPod, type FleetPod, loadClusterPlaybooks } from "./pod.ts";
 
-const FIRST_LOOK_MS = 15_000;
+const FIRST_CHECK_MS = 15_000;
 
 /** Digest of the exercise approved for this cluster. An unreadable plan is reported when it runs. */
 export function approvedExercise({ io, credentials }: FleetPod): string | undefined {
@@ -41,17 +41,17 @@ export function approvedExercise({ io, credentials }: FleetPod): string | undefi
 }
 
 /** Throws GUARD_REFUSED if the cluster needs an opt-in that the chart's values don't give. */
-export function refuseUnasked(
+export function requireOptIn(
   { fleet }: FleetPod,
   { name, environment, hostsRunner }: Pick<Target, "name" | "environment" | "hostsRunner">,
 ): void {
-  if (hostsRunner === true && settingsOf(fleet, name).ownCluster !== true)
-    throw errorOf(
+  if (hostsRunner === true && resolveSettings(fleet, name).ownCluster !== true)
+    throw createError(
       "GUARD_REFUSED",
       say`the fleet itself runs in this cluster; to drill it anyway, set clusters.settings.${name}.ownCluster`,
     );
   if (environment === "production" && fleet.approvals.allowedSigners === undefined)
-    throw errorOf(
+    throw createError(
       "GUARD_REFUSED",
       say`it is a production cluster, which needs two people; set approvals, or label its Secret with firedrill.dev/environment`,
     );
@@ -62,10 +62,10 @@ type Todo = ReadonlyMap<string, readonly Attempt[]>;
 
 export async function runPlaybooks(pod: DrillPod, cluster: FleetCluster, todo: Todo): Promise<void> {
   const { io, fleet, credentials, print } = pod;
-  const { playbooks, exercise: suite } = await playbooksOf(pod, cluster.name);
+  const { playbooks, exercise: suite } = await loadClusterPlaybooks(pod, cluster.name);
   const target = { type: "cluster", name: cluster.name };
   await using opened = await openTarget(io, target, io.interrupted);
-  refuseUnasked(pod, opened);
+  requireOptIn(pod, opened);
   if (cluster.environment === "production") return await runApproved(pod, target, playbooks);
   const isUntried = [...todo.values()].flat().length === 0 && todo.size === playbooks.length;
   if (suite === undefined || !isUntried)
@@ -75,8 +75,8 @@ export async function runPlaybooks(pod: DrillPod, cluster: FleetCluster, todo: T
       playbooks.filter(({ name }) => todo.has(name)),
       todo,
     );
-  const [planFile, named] = [join(credentials, PLAN_FILE), settingsOf(fleet, cluster.name).playbooks];
-  const planned = await planExercise(io, {
+  const [planFile, named] = [join(credentials, PLAN_FILE), resolveSettings(fleet, cluster.name).playbooks];
+  const makePlanDigest = await planExercise(io, {
     playbooks,
     suite,
     named,
@@ -85,22 +85,22 @@ export async function runPlaybooks(pod: DrillPod, cluster: FleetCluster, todo: T
     seed: freshSeed(),
     out: planFile,
   });
-  print.exercisePlan(io, planned, planFile);
+  print.exercisePlan(io, makePlanDigest, planFile);
   const saved = existsSync(planFile) ? readPlanFile(io, planFile) : null;
-  if (saved !== null && "exercise" in saved) await holdExercise(pod, saved, { planFile });
+  if (saved !== null && "exercise" in saved) await runSavedExercise(pod, saved, { planFile });
 }
 
 async function runApproved(pod: DrillPod, target: TargetName, playbooks: readonly LoadedPlaybook[]): Promise<void> {
   const { io, fleet, credentials, language, print } = pod;
   const files = { planFile: join(credentials, PLAN_FILE), operatorKey: join(credentials, OPERATOR_KEY) };
   if (!existsSync(files.planFile))
-    throw errorOf("GUARD_REFUSED", say`there is no approved plan ${`${target.name}.json`} for this production cluster`);
+    throw createError("GUARD_REFUSED", say`there is no approved plan ${`${target.name}.json`} for this production cluster`);
   const saved = readPlanFile(io, files.planFile);
-  if ("exercise" in saved) return holdExercise(pod, saved, files);
+  if ("exercise" in saved) return runSavedExercise(pod, saved, files);
   const single = playbooks.find(({ name }) => name === saved.plan.playbook.name);
-  if (single === undefined) throw errorOf("GUARD_REFUSED", say`the approved plan is for none of this cluster's playbooks`);
+  if (single === undefined) throw createError("GUARD_REFUSED", say`the approved plan is for none of this cluster's playbooks`);
   // The plan was made for this playbook alone, so it is loaded again without its suite's values.
-  const own = Object.entries(settingsOf(fleet, target.name).set).filter(
+  const own = Object.entries(resolveSettings(fleet, target.name).set).filter(
     ([name]) => name in single.parameters || name.startsWith(`${single.name}.`),
   );
   const registry = await loadRegistry();
@@ -111,30 +111,30 @@ async function runApproved(pod: DrillPod, target: TargetName, playbooks: readonl
     registry,
     target,
     saved,
-    reportsDir: reportsDirOf(io, undefined),
+    reportsDir: resolveReportsDir(io, undefined),
     approval: await loadApproval(io, files),
-    signer: signerOf(io, undefined),
+    signer: loadSigner(io, undefined),
     language,
   });
   await print.runs(io, done, language);
 }
 
-async function holdExercise({ io, language, print }: DrillPod, saved: SavedExercise, files: ApprovalFiles): Promise<void> {
-  print.exercise(io, await runExercise(io, saved, { ...files, reportsDir: reportsDirOf(io, undefined), language }), files);
+async function runSavedExercise({ io, language, print }: DrillPod, saved: SavedExercise, files: ApprovalFiles): Promise<void> {
+  print.exercise(io, await runExercise(io, saved, { ...files, reportsDir: resolveReportsDir(io, undefined), language }), files);
 }
 
 async function runEach(pod: DrillPod, target: Target, playbooks: readonly LoadedPlaybook[], todo: Todo): Promise<void> {
   const signal = pod.io.interrupted;
   // Problems that predate the first drill are left to each playbook's steady-state check.
-  const wasHealthy = playbooks.length > 1 && (await provedHealthy(target, signal, FIRST_LOOK_MS)).healthy;
+  const wasHealthy = playbooks.length > 1 && (await waitUntilHealthy(target, signal, FIRST_CHECK_MS)).healthy;
   const isLeftBroken = ({ exitCode }: RunDone): boolean => exitCode === EXIT.leftBroken;
   const { done, unhealthy } = await runInTurn(playbooks, {
     run: (playbook) => runOne(pod, target, playbook, todo.get(playbook.name)?.at(-1)?.run),
     isLast: (run) => isLeftBroken(run) || signal.aborted,
-    checkHealth: wasHealthy ? () => provedHealthy(target, signal) : null,
+    checkHealth: wasHealthy ? () => waitUntilHealthy(target, signal) : null,
   });
-  if (unhealthy !== null) throw errorOf("LEFT_BROKEN", say`the cluster is not healthy after the drill before: ${unhealthy}`);
-  if (done.some(isLeftBroken)) throw errorOf("LEFT_BROKEN", say`an earlier run could not be undone`);
+  if (unhealthy !== null) throw createError("LEFT_BROKEN", say`the cluster is not healthy after the drill before: ${unhealthy}`);
+  if (done.some(isLeftBroken)) throw createError("LEFT_BROKEN", say`an earlier run could not be undone`);
 }
 
 async function runOne(
@@ -144,7 +144,7 @@ async function runOne(
   retryOf: string | undefined,
 ): Promise<readonly RunDone[]> {
   const [registry, seed] = [await loadRegistry(), freshSeed()];
-  const planned = async (): Promise<string | null> => {
+  const makePlanDigest = async (): Promise<string | null> => {
     const fitted = await fitToTarget(playbook, target, () => undefined, io.interrupted);
     const preview = await previewRun(
       { playbook: fitted, registry, target, seed, shell: io },
@@ -159,9 +159,9 @@ async function runOne(
     target: { type: target.type, name: target.name },
     seed,
     retryOf,
-    reportsDir: reportsDirOf(io, undefined),
-    ownPlan: target.environment === "disposable" ? undefined : { digest: await planned().catch(() => null) },
-    signer: signerOf(io, undefined),
+    reportsDir: resolveReportsDir(io, undefined),
+    ownPlan: target.environment === "disposable" ? undefined : { digest: await makePlanDigest().catch(() => null) },
+    signer: loadSigner(io, undefined),
     language: ENGLISH,
   });
   await print.runs(io, done, ENGLISH);

@@ -1,15 +1,15 @@
 // Gathers a round's inputs before its first Job: validated playbooks, clusters and waves.
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
-import { type FleetCluster, type Listed, listClusters } from "../../fleet/clusters.ts";
+import { type ClusterListing, type FleetCluster, listClusters } from "../../fleet/clusters.ts";
 import { fetchPlaybooks } from "../../fleet/playbook-source.ts";
-import { settingsOf } from "../../fleet/settings.ts";
-import { inWaves } from "../../fleet/waves.ts";
+import { resolveSettings } from "../../fleet/settings.ts";
+import { assignWaves } from "../../fleet/waves.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
-import { type FleetPod, playbooksOf } from "./pod.ts";
+import { type FleetPod, loadClusterPlaybooks } from "./pod.ts";
 
-export interface Survey extends Listed {
+export interface Survey extends ClusterListing {
   readonly waves: readonly (readonly FleetCluster[])[];
   /** The names of each cluster's playbooks, dropped clusters included. */
   readonly playbooks: ReadonlyMap<string, readonly string[]>;
@@ -23,17 +23,17 @@ export async function surveyFleet(pod: FleetPod, kube: KubeClient): Promise<Surv
   const names = [...listed.clusters.map(({ name }) => name), ...listed.dropped.keys()];
   const [playbooks, loaded] = [new Map<string, readonly string[]>(), new Map<string, readonly string[]>()];
   for (const name of names) {
-    const { playbooks: list, set } = settingsOf(fleet, name);
+    const { playbooks: list, set } = resolveSettings(fleet, name);
     const key = JSON.stringify([list, set]);
     if (!loaded.has(key))
       loaded.set(
         key,
-        (await playbooksOf(pod, name)).playbooks.map((each) => each.name),
+        (await loadClusterPlaybooks(pod, name)).playbooks.map((each) => each.name),
       );
     playbooks.set(name, loaded.get(key) ?? []);
   }
   for (const note of listed.notes) io.stderr.write(`note: ${messageText(note)}\n`);
-  const waves = inWaves(listed.clusters, fleet.waves);
+  const waves = assignWaves(listed.clusters, fleet.waves);
   // An empty canary wave would expose the next wave to a bad playbook first.
   const problems: Text[] = [
     ...(names.length === 0 ? [say`no Secret matches clusters.sources`] : []),
@@ -42,7 +42,7 @@ export async function surveyFleet(pod: FleetPod, kube: KubeClient): Promise<Surv
     ),
   ];
   if (problems.length > 0)
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`the fleet can't start: ${joinTexts(problems, ";")}`,
       say`correct the chart's values, or the Secrets' labels`,

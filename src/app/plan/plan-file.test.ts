@@ -10,14 +10,14 @@ test.each([
   ["postgres://app@db/shop", false],
   ["postgres://app:hunter2@db/shop", true],
 ])("a plan with the parameter %s is saved as private, with a warning: %s", (dsn, isPrivate) => {
-  const [cwd, said] = [mkdtempSync(join(tmpdir(), "fd-plan-")), [] as string[]];
+  const [cwd, warnings] = [mkdtempSync(join(tmpdir(), "fd-plan-")), [] as string[]];
   onTestFinished(() => rmSync(cwd, { recursive: true }));
-  const io = { cwd, user: "ada", stderr: { write: (line: string) => said.push(line) } } as unknown as Io;
+  const io = { cwd, user: "ada", stderr: { write: (line: string) => warnings.push(line) } } as unknown as Io;
   writePlanFile(io, "plan.json", { parameters: { dsn } } as unknown as Plan, "d", {
     type: "local",
     name: "lab",
     environment: "disposable",
   });
-  expect(said).toEqual(isPrivate ? [expect.stringContaining("looks like a password")] : []);
+  expect(warnings).toEqual(isPrivate ? [expect.stringContaining("looks like a password")] : []);
   if (isPrivate) expect(statSync(join(cwd, "plan.json")).mode & 0o077).toBe(0);
 });

@@ -1,18 +1,18 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Plan } from "../../core/plan.ts";
 import { approvalTarget, type PlanOrigin } from "../../core/records/approval.ts";
 import { type ExercisePlan, isExercisePlan } from "../../core/records/exercise.ts";
 import type { Target } from "../../core/target/target.ts";
-import { digestsOf, exerciseDigest } from "../../runner/exercise/rule.ts";
+import { computeDigests, exerciseDigest } from "../../runner/exercise/rule.ts";
 import { planDigest } from "../../runner/plan/plan.ts";
 import { messageText, say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { decodeText } from "../../util/files/decode-text.ts";
 import { isObject, parseJson } from "../../util/json.ts";
-import { holdsSecret } from "../../util/redact.ts";
+import { hasSecretValue } from "../../util/redact.ts";
 import type { Io } from "../io.ts";
 
 /** Writes a plan with its digest, to be read by people and by `run --plan`. */
@@ -33,7 +33,7 @@ export function writeExercisePlan(io: Io, file: string, exercise: ExercisePlan, 
 
 /** A plan can't be redacted, because it must run exactly as approved. */
 function save(io: Io, file: string, saved: object): void {
-  const hasSecret = holdsSecret(saved);
+  const hasSecret = hasSecretValue(saved);
   writeFileAtomic(resolve(io.cwd, file), `${JSON.stringify(saved, null, 2)}\n`, hasSecret ? 0o600 : 0o644);
   if (!hasSecret) return;
   const warning = say`"${file}" holds what looks like a password, so only you can read it. Pass secrets in the environment before you share a plan`;
@@ -58,7 +58,7 @@ export function readPlanFile(io: Io, file: string): SavedPlan | SavedExercise {
     const decoded = decodeText(readFileSync(resolve(io.cwd, file)));
     text = "text" in decoded ? decoded.text.replace(/^\ufeff/, "") : "";
   } catch (error) {
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`the plan "${file}" cannot be read: ${error instanceof Error ? error.message : String(error)}`,
       say`make one with: firedrill plan --out FILE PLAYBOOK`,
@@ -66,12 +66,12 @@ export function readPlanFile(io: Io, file: string): SavedPlan | SavedExercise {
     );
   }
   const value = parseJson(text);
-  const saved = isObject(value) ? savedIn(value) : null;
+  const saved = isObject(value) ? parseSavedPlan(value) : null;
   if (!isObject(value) || saved === null || typeof value["digest"] !== "string") {
-    throw errorOf("USAGE", say`"${file}" is not a plan`, say`make one with: firedrill plan --out FILE PLAYBOOK`);
+    throw createError("USAGE", say`"${file}" is not a plan`, say`make one with: firedrill plan --out FILE PLAYBOOK`);
   }
   if (saved.digest !== value["digest"]) {
-    throw errorOf(
+    throw createError(
       "PLAN_DRIFTED",
       say`the plan "${file}" was changed after it was made: its digest no longer holds`,
       say`make one with: firedrill plan --out FILE PLAYBOOK`,
@@ -80,10 +80,10 @@ export function readPlanFile(io: Io, file: string): SavedPlan | SavedExercise {
   return saved;
 }
 
-function savedIn({ plan, origin, exercise }: Readonly<Record<string, unknown>>): SavedPlan | SavedExercise | null {
+function parseSavedPlan({ plan, origin, exercise }: Readonly<Record<string, unknown>>): SavedPlan | SavedExercise | null {
   if (isPlan(plan)) return { digest: planDigest(plan), plan, origin: isOrigin(origin) ? origin : null };
   if (!isExercisePlan(exercise) || !exercise.drills.every((drill) => isPlan(drill.plan))) return null;
-  return { digest: exerciseDigest(digestsOf(exercise)), exercise };
+  return { digest: exerciseDigest(computeDigests(exercise)), exercise };
 }
 
 function isOrigin(value: unknown): value is PlanOrigin {

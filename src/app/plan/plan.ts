@@ -5,7 +5,7 @@ import type { Registry } from "../../core/playbook.ts";
 import { relevantFacts } from "../../core/target/playbook-needs.ts";
 import type { Target, TargetFacts } from "../../core/target/target.ts";
 import type { TargetOverrides } from "../../core/target/target-type.ts";
-import { wantsApproval } from "../../runner/guards/approval-guards.ts";
+import { needsApproval } from "../../runner/guards/approval-guards.ts";
 import type { GuardFinding } from "../../runner/guards/finding.ts";
 import { refuse } from "../../runner/guards/guards.ts";
 import { planDigest } from "../../runner/plan/plan.ts";
@@ -40,11 +40,11 @@ export interface Planned {
 /** Throws the guard's refusal if the target lacks something that planning needs. */
 export async function planPlaybook(io: Io, options: PlanOptions): Promise<Planned> {
   const { registry, seed, out } = options;
-  const tell = (text: Text): void => io.stderr.write(`${messageText(text)}\n`);
+  const print = (text: Text): void => io.stderr.write(`${messageText(text)}\n`);
   const spec = specFor(options.playbook, registry, options.overrides, options.target.type);
-  const { target, release } = await useTarget(io, options.target, spec, tell, io.interrupted);
+  const { target, release } = await useTarget(io, options.target, spec, print, io.interrupted);
   try {
-    const playbook = await fitToTarget(options.playbook, target, tell, io.interrupted);
+    const playbook = await fitToTarget(options.playbook, target, print, io.interrupted);
     const facts = relevantFacts(await target.facts(io.interrupted), playbook, registry);
     const { plan, findings } = await previewRun({ playbook, registry, target, seed, shell: io }, facts, io.interrupted);
     if (plan === null) {
@@ -54,7 +54,7 @@ export async function planPlaybook(io: Io, options: PlanOptions): Promise<Planne
     const digest = planDigest(plan);
     if (out !== undefined) writePlanFile(io, out, plan, digest, target);
     const exitCode = findings.every(({ ok }) => ok) ? EXIT.passed : EXIT.refused;
-    return { plan, digest, findings, facts, target, needsApproval: wantsApproval(target), exitCode };
+    return { plan, digest, findings, facts, target, needsApproval: needsApproval(target), exitCode };
   } finally {
     await release(false);
   }

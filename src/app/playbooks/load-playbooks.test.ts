@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { keptIo } from "../../../test/support/run-cli.ts";
+import { captureIo } from "../../../test/support/run-cli.ts";
 import { subjectField } from "../../core/records/subject.ts";
 import { loadRegistry } from "../registry.ts";
 import { loadPlaybooks } from "./load-playbooks.ts";
 
 const load = async (set: Record<string, string>, ...names: readonly string[]) =>
-  (await loadPlaybooks(keptIo(import.meta.dirname).io, names, await loadRegistry(), set, false)) ?? [];
+  (await loadPlaybooks(captureIo(import.meta.dirname).io, names, await loadRegistry(), set, false)) ?? [];
 
 test.each([
   ["shop/web", { service: { value: "kube-dns" }, appService: { value: "shop/web" } }],

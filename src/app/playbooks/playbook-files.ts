@@ -7,7 +7,7 @@ import type { MethodStep, Playbook, Problem } from "../../core/playbook.ts";
 import { readBackup } from "../../operations/etcd/backup.ts";
 import type { Parsed, PlaybookFile } from "../../playbook/parse.ts";
 import { STDIN_FILE } from "../../playbook/read.ts";
-import { neither } from "../../playbook/sources.ts";
+import { unknownSourceProblem } from "../../playbook/sources.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 
 /** Returns the playbook with absolute file paths, or the problems with those files. Parse problems are passed through. */
@@ -21,8 +21,8 @@ export async function withFiles(
   const problems: Problem[] = [];
   const method: MethodStep[] = [...playbook.method];
   for (const named of files) {
-    const path = pathOf(named.name, playbook.file, cwd);
-    const problem = named.maybeLater ? null : await problemWith(named, path, signal);
+    const path = resolveFilePath(named.name, playbook.file, cwd);
+    const problem = named.maybeLater ? null : await checkFile(named, path, signal);
     if (problem !== null) problems.push(problem);
     const step = method[named.step];
     if (step?.kind === "drill") method[named.step] = { ...step, with: { ...step.with, [named.parameter]: path } };
@@ -31,15 +31,15 @@ export async function withFiles(
 }
 
 /** Resolves a path relative to the playbook. Falls back to the working directory, which was the base up to 0.1.0. */
-function pathOf(name: string, playbook: string, cwd: string): string {
+function resolveFilePath(name: string, playbook: string, cwd: string): string {
   const folder = playbook === STDIN_FILE ? cwd : dirname(resolve(cwd, playbook));
-  const [here, there] = [resolve(folder, name), resolve(cwd, name)];
-  return !existsSync(here) && existsSync(there) ? there : here;
+  const [besidePlaybook, inCwd] = [resolve(folder, name), resolve(cwd, name)];
+  return !existsSync(besidePlaybook) && existsSync(inCwd) ? inCwd : besidePlaybook;
 }
 
-async function problemWith(named: PlaybookFile, path: string, signal: AbortSignal): Promise<Problem | null> {
+async function checkFile(named: PlaybookFile, path: string, signal: AbortSignal): Promise<Problem | null> {
   if (!existsSync(path)) {
-    if (!named.name.includes("/")) return named.problem(neither(named));
+    if (!named.name.includes("/")) return named.problem(unknownSourceProblem(named));
     const near = didYouMean(basename(path), await readdir(dirname(path)).catch(() => []));
     const hint =
       near === undefined

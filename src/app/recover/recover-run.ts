@@ -14,10 +14,10 @@ import type { Io } from "../io.ts";
 import { describeReportFailure, type ReportOptions, writeRunReports } from "../run/reports.ts";
 import { webhooksFor } from "../run/webhooks.ts";
 import { destroyTarget, isOutOfReach } from "../target/open-target.ts";
-import { openTargetOf } from "./run-target.ts";
+import { openRunTarget } from "./run-target.ts";
 
 /** Returns errors as results, so that one failing run doesn't block recovery of the others. */
-export async function recoverInAnyCase(
+export async function tryRecoverRun(
   io: Io,
   active: ActiveRun,
   signer: Signer | null,
@@ -47,9 +47,9 @@ async function recoverOne(
   print: (line: Text) => void,
   language: Language,
 ): Promise<Recovered> {
-  const { pendingOf, recoverRun } = await import("../../runner/undo/recover.ts");
+  const { describePending, recoverRun } = await import("../../runner/undo/recover.ts");
   const repaired: string[] = [];
-  const target = await openTargetOf(io, active, (what) => void repaired.push(what));
+  const target = await openRunTarget(io, active, (what) => void repaired.push(what));
   const where = targetText(active.target);
   if ("gone" in target && target.gone) {
     const { undoCommands } = await import("./undo-commands.ts");
@@ -60,14 +60,14 @@ async function recoverOne(
     return { run: active.run, target: where, restored: [gone, ...restored], left, dir: null };
   }
   if ("gone" in target) {
-    const pending = pendingOf(active).map((what) => messageText(what, language));
+    const pending = describePending(active).map((what) => messageText(what, language));
     const left: Message = say`${target.why}; not done: ${joinTexts(pending, ";") || say`nothing to undo`}; if its machines are gone for good: firedrill recover --forget ${active.run}`;
     return { run: active.run, target: where, restored: [], left: [left], dir: null };
   }
   await using opened = target;
   const webhooks = webhooksFor(io, opened, language);
   const reopen = async (): Promise<Target | null> => {
-    const again = await openTargetOf(io, active, () => undefined).catch(() => null);
+    const again = await openRunTarget(io, active, () => undefined).catch(() => null);
     return again === null || "gone" in again ? null : again;
   };
   const options = { home: io.home, operator: io.user, onEvent: () => undefined, onProgress: print, webhooks, reopen };

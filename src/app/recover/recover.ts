@@ -2,12 +2,12 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf, errorText } from "../../core/errors.ts";
+import { createError, errorText } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { filedUnder } from "../../core/records/bucket-records.ts";
+import { historyName } from "../../core/records/bucket-records.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
-import { type ActiveRun, listActive, runnerLives } from "../../runner/state.ts";
+import { type ActiveRun, isRunnerAlive, listActive } from "../../runner/state.ts";
 import type { Recovered } from "../../runner/undo/sweep.ts";
 import { targetText } from "../../targets/index.ts";
 import { joinTexts } from "../../text/lists.ts";
@@ -17,7 +17,7 @@ import type { Io } from "../io.ts";
 import { signerIfUsable } from "../signing.ts";
 import { describedClusters } from "../target/described-clusters.ts";
 import { openTarget } from "../target/open-target.ts";
-import { closeLost, recoverInAnyCase } from "./recover-run.ts";
+import { closeLost, tryRecoverRun } from "./recover-run.ts";
 import { recoverAndSweep } from "./sweep.ts";
 
 export interface RecoverOptions {
@@ -68,7 +68,7 @@ export async function recover(io: Io, options: RecoverOptions, listen: (io: Io) 
   const work = (inner: Io): Promise<Recovery> => recoverOpenRuns(inner, options, listen(inner));
   if (bucketUrl === null && !existsSync(join(io.home, "outbox"))) return work(io);
   const { withOpenRuns } = await import("../bucket/open-runs.ts");
-  const cluster = target === null ? null : filedUnder(targetText(target));
+  const cluster = target === null ? null : historyName(targetText(target));
   return withOpenRuns(io, bucketUrl, { cluster, run, asksCluster: dryRun !== true && forget !== true }, work);
 }
 
@@ -78,8 +78,8 @@ async function recoverOpenRuns(io: Io, options: RecoverOptions, listener: Recove
   const isNamed = (target: string): boolean => named === null || target === targetText(named);
   const all = listActive(io.home).filter(({ run, target }) => run.endsWith(wanted ?? "") && isNamed(targetText(target)));
   if (wanted !== undefined && all.length === 0)
-    throw errorOf("RUN_UNKNOWN", say`no open run "${wanted}"`, say`nothing is recorded as left broken by it; see: firedrill status`);
-  const dead = all.filter((active) => !runnerLives(io.home, active));
+    throw createError("RUN_UNKNOWN", say`no open run "${wanted}"`, say`nothing is recorded as left broken by it; see: firedrill status`);
+  const dead = all.filter((active) => !isRunnerAlive(io.home, active));
   for (const active of all.filter((each) => !dead.includes(each)))
     print(say`${active.run} is still running (pid ${active.pid}); end it with: firedrill stop ${active.run}`);
   const sweeping = options.sweep === true ? named : null;
@@ -90,7 +90,7 @@ async function recoverOpenRuns(io: Io, options: RecoverOptions, listener: Recove
   }
   const signer = signerIfUsable(io, options.keyFile);
   if (options.forget === true) {
-    if (wanted === undefined) throw errorOf("USAGE", say`--forget needs a run`, say`see: firedrill status`);
+    if (wanted === undefined) throw createError("USAGE", say`--forget needs a run`, say`see: firedrill status`);
     for (const active of dead) {
       await closeLost(io, active, say`forgotten by ${io.user}`, signer, language);
       print(say`${active.run} is closed; nothing was put back on ${targetText(active.target)}`);
@@ -99,7 +99,7 @@ async function recoverOpenRuns(io: Io, options: RecoverOptions, listener: Recove
   }
   const recoverRuns = async (runs: readonly ActiveRun[]): Promise<readonly Recovered[]> => {
     const done: Recovered[] = [];
-    for (const active of runs) done.push(await recoverInAnyCase(io, active, signer, print, language));
+    for (const active of runs) done.push(await tryRecoverRun(io, active, signer, print, language));
     return done;
   };
   const results = sweeping === null ? await recoverRuns(dead) : await recoverAndSweep(io, sweeping, dead, recoverRuns, print);
@@ -124,9 +124,9 @@ async function listLeftovers(
   sweeping: TargetName | null,
   { onLeftover }: RecoveryListener,
 ): Promise<number> {
-  const { pendingOf } = await import("../../runner/undo/recover.ts");
+  const { describePending } = await import("../../runner/undo/recover.ts");
   for (const active of dead) {
-    const [pending, target] = [pendingOf(active), targetText(active.target)];
+    const [pending, target] = [describePending(active), targetText(active.target)];
     const todo = pending.length === 0 ? say`was not closed; nothing is left to undo` : joinTexts(pending, ";");
     onLeftover({ type: "pending", run: active.run, target, pending }, say`${active.run} on ${target}: ${todo}`);
   }
@@ -134,7 +134,7 @@ async function listLeftovers(
   await using opened = await openTarget(io, { ...sweeping, inAnyState: true, needsMachines: true }, io.interrupted).catch(
     (error: unknown) => {
       const unseen: Message = say`could not look at ${targetText(sweeping)}: ${errorText(error)}`;
-      throw errorOf("TARGET_UNREACHABLE", unseen, say`see: firedrill status`, error);
+      throw createError("TARGET_UNREACHABLE", unseen, say`see: firedrill status`, error);
     },
   );
   using budget = deadline(say`looking for leftovers`, 60_000, io.interrupted);

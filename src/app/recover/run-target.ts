@@ -1,19 +1,19 @@
 // Finds the target of an unfinished run. A missing target doesn't prove that its machines are gone: they may be on another Docker daemon or host.
 import { existsSync } from "node:fs";
-import { errorText, errorWhat, FiredrillError } from "../../core/errors.ts";
+import { errorSummary, errorText, FiredrillError } from "../../core/errors.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { TargetExistence } from "../../core/target/target-type.ts";
 import { readJournal } from "../../journal/journal.ts";
 import type { ActiveRun } from "../../runner/state.ts";
-import { targetText, typeOf } from "../../targets/index.ts";
+import { requireType, targetText } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
 import type { Io } from "../io.ts";
-import { hostOf, isOutOfReach, openTarget } from "../target/open-target.ts";
+import { createTargetHost, isOutOfReach, openTarget } from "../target/open-target.ts";
 
 /** Opens the target, or returns whether it still exists. Throws TARGET_UNKNOWN for a type unknown to this version, and MACHINES_UNREACHABLE. */
-export async function openTargetOf(io: Io, run: ActiveRun, repair: (repaired: string) => void): Promise<Target | TargetExistence> {
+export async function openRunTarget(io: Io, run: ActiveRun, repair: (repaired: string) => void): Promise<Target | TargetExistence> {
   const { type, name, fingerprint } = run.target;
-  typeOf(run.target);
+  requireType(run.target);
   const { needsMachines } = await import("../../runner/undo/recover.ts");
   try {
     const target = await openTarget(
@@ -23,23 +23,23 @@ export async function openTargetOf(io: Io, run: ActiveRun, repair: (repaired: st
     );
     if (target.fingerprint === fingerprint) return target;
     await target[Symbol.asyncDispose]();
-    const fate = await fateOf(io, run);
-    return fate.gone
-      ? fate
-      : { gone: false, why: say`${targetText(run.target)} is now another cluster than the one of this run, and ${fate.why}` };
+    const existence = await checkTargetExistence(io, run);
+    return existence.gone
+      ? existence
+      : { gone: false, why: say`${targetText(run.target)} is now another cluster than the one of this run, and ${existence.why}` };
   } catch (error) {
     io.interrupted.throwIfAborted();
     if (isOutOfReach(error)) throw error;
     if (!(error instanceof FiredrillError) || error.code !== "TARGET_UNKNOWN") return { gone: false, why: errorText(error) };
-    const fate = await fateOf(io, run);
-    return fate.gone ? fate : { gone: false, why: say`${errorWhat(error)}, and ${fate.why}` };
+    const existence = await checkTargetExistence(io, run);
+    return existence.gone ? existence : { gone: false, why: say`${errorSummary(error)}, and ${existence.why}` };
   }
 }
 
 /** Determines, where possible, whether a run's target still exists. */
-export async function fateOf(io: Io, run: ActiveRun): Promise<TargetExistence> {
+export async function checkTargetExistence(io: Io, run: ActiveRun): Promise<TargetExistence> {
   const { name, fingerprint } = run.target;
   const first = existsSync(run.journal) ? readJournal(run.journal).events[0] : undefined;
   const hostname = first?.type === "run.started" ? first.data.host.name : null;
-  return typeOf(run.target).fate(hostOf(io), { name, fingerprint, bootId: run.bootId, hostname }, io.interrupted);
+  return requireType(run.target).fate(createTargetHost(io), { name, fingerprint, bootId: run.bootId, hostname }, io.interrupted);
 }

@@ -3,9 +3,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Comparison } from "../../core/backup/evidence.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { RunRecord } from "../../core/records/record.ts";
-import { rehearsedIn } from "../../report/backup/facts.ts";
+import { rehearsedBackups } from "../../report/backup/facts.ts";
 import { targetText } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
@@ -14,18 +14,19 @@ import { openTarget } from "../target/open-target.ts";
 import { namedTarget, resolveTarget, type TargetChoice } from "../target/use-target.ts";
 
 /** Counts the objects in the `--against` cluster. Read-only. */
-export async function countsOfCluster(io: Io, choice: TargetChoice): Promise<Comparison> {
+export async function countClusterObjects(io: Io, choice: TargetChoice): Promise<Comparison> {
   const request = resolveTarget(choice);
   const name = namedTarget(request);
   if (name === null)
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`--against "${choice.target ?? ""}" names no cluster`,
       say`for example: --against cluster:prod, or --against cluster --context prod`,
     );
   await using target = await openTarget(io, { ...request, ...name }, io.interrupted);
   const what = targetText(name);
-  if (target.kube === null) throw errorOf("USAGE", say`${what} has no Kubernetes whose objects could be counted`, say`leave --against out`);
+  if (target.kube === null)
+    throw createError("USAGE", say`${what} has no Kubernetes whose objects could be counted`, say`leave --against out`);
   const { clusterUid, countObjects } = await import("../../clients/kube/inventory.ts");
   io.stderr.write(`counting the objects of ${what}\n`);
   const cluster = await clusterUid(target.kube, io.interrupted);
@@ -34,14 +35,14 @@ export async function countsOfCluster(io: Io, choice: TargetChoice): Promise<Com
 
 /** The clusters whose backups a run rehearsed, by the uid of their namespace kube-system. */
 export function rehearsedClusters(reportsDir: string, run: string): readonly string[] {
-  const record = parseJson(textOf(join(reportsDir, run, "run.json")));
+  const record = parseJson(readText(join(reportsDir, run, "run.json")));
   if (!isObject(record) || !Array.isArray(record["steps"])) return [];
-  return rehearsedIn(record as unknown as RunRecord).flatMap(({ found: { kubernetes } }) =>
+  return rehearsedBackups(record as unknown as RunRecord).flatMap(({ found: { kubernetes } }) =>
     kubernetes?.servedInMs == null ? [] : (kubernetes.cluster ?? []),
   );
 }
 
-function textOf(file: string): string {
+function readText(file: string): string {
   try {
     return readFileSync(file, "utf8");
   } catch {

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { volumePlace } from "../../core/data/volume-access.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import { say } from "../../text/say.ts";
@@ -14,9 +14,9 @@ import { loadPlaybooks } from "../playbooks/load-playbooks.ts";
 import type { Display } from "../progress.ts";
 import { loadRegistry } from "../registry.ts";
 import { type RunDone, runMany, runsExit } from "../run/run-many.ts";
-import { signerOf } from "../signing.ts";
+import { loadSigner } from "../signing.ts";
 import { resolveTarget } from "../target/use-target.ts";
-import { countsOfCluster } from "./backup-comparison.ts";
+import { countClusterObjects } from "./backup-comparison.ts";
 import { type RehearsalRequest, type RehearsalSettings, rehearsalRequest } from "./request.ts";
 
 export interface RehearseOptions extends RehearsalSettings, Display {
@@ -38,12 +38,14 @@ export interface Rehearsal {
 export async function rehearse(io: Io, options: RehearseOptions): Promise<Rehearsal> {
   const request = await rehearsalRequest(io, options.backup, options);
   const isSnapshot = request.kind === "etcd";
-  const wanted = isSnapshot ? { ...wantedOf(io, options), ...volumeOf(options, request.parameters.backup) } : {};
+  const wanted = isSnapshot ? { ...snapshotSettings(io, options), ...volumeSettings(options, request.parameters.backup) } : {};
   const registry = await loadRegistry();
   const playbooks = await loadPlaybooks(io, [`${SHIPPED_PREFIX}${request.playbook}`], registry, request.parameters, options.json === true);
   if (playbooks === null) return { request, done: [], exitCode: EXIT.usage };
   const compared =
-    isSnapshot && options.against !== undefined ? { compareWith: await countsOfCluster(io, { ...options, target: options.against }) } : {};
+    isSnapshot && options.against !== undefined
+      ? { compareWith: await countClusterObjects(io, { ...options, target: options.against }) }
+      : {};
   const done = await runMany(io, {
     ...options,
     playbooks: playbooks.map((playbook) => withParameters(playbook, { ...wanted, ...compared })),
@@ -51,19 +53,23 @@ export async function rehearse(io: Io, options: RehearseOptions): Promise<Rehear
     // For a snapshot, the context locates its volume claim or source cluster.
     target: resolveTarget(isSnapshot ? { ...options, context: undefined } : options, "standalone"),
     isRehearsalCommand: true,
-    signer: signerOf(io, options.keyFile),
+    signer: loadSigner(io, options.keyFile),
   });
   return { request, done, exitCode: runsExit(done) };
 }
 
-function wantedOf(io: Io, options: RehearsalSettings): Readonly<Record<string, unknown>> {
+function snapshotSettings(io: Io, options: RehearsalSettings): Readonly<Record<string, unknown>> {
   const { within, encryptionConfig: config, etcdOnly = false } = options;
   if (within !== undefined && parseDuration(within) === undefined)
-    throw errorOf("USAGE", say`--within "${within}" is not a time with a unit`, say`for example: --within 15m`);
+    throw createError("USAGE", say`--within "${within}" is not a time with a unit`, say`for example: --within 15m`);
   if (config !== undefined && etcdOnly)
-    throw errorOf("USAGE", say`--encryption-config is for the API server, and --etcd-only starts none`, say`leave one of them out`);
+    throw createError("USAGE", say`--encryption-config is for the API server, and --etcd-only starts none`, say`leave one of them out`);
   if (config !== undefined && !existsSync(resolve(io.cwd, config)))
-    throw errorOf("USAGE", say`there is no file "${config}"`, say`name the file that the API servers have as --encryption-provider-config`);
+    throw createError(
+      "USAGE",
+      say`there is no file "${config}"`,
+      say`name the file that the API servers have as --encryption-provider-config`,
+    );
   return {
     apiServer: !etcdOnly,
     ...(within === undefined ? {} : { within }),
@@ -72,13 +78,13 @@ function wantedOf(io: Io, options: RehearsalSettings): Readonly<Record<string, u
 }
 
 /** Settings for reading a volume claim. Rejects these flags if the backup is not in one. */
-function volumeOf(options: RehearsalSettings, backup: string): { readonly volume?: Readonly<Record<string, unknown>> } {
+function volumeSettings(options: RehearsalSettings, backup: string): { readonly volume?: Readonly<Record<string, unknown>> } {
   const { context, image, asRoot = false } = options;
   if (volumePlace(backup) !== null)
     return { volume: { ...(context === undefined ? {} : { context }), ...(image === undefined ? {} : { image }), asRoot } };
   const flag = image !== undefined ? "--image" : asRoot ? "--as-root" : null;
   if (flag === null) return {};
-  throw errorOf("USAGE", say`${flag} is for a backup in a volume claim`, say`leave it out, or name pvc://NAMESPACE/CLAIM/PATH`);
+  throw createError("USAGE", say`${flag} is for a backup in a volume claim`, say`leave it out, or name pvc://NAMESPACE/CLAIM/PATH`);
 }
 
 function withParameters(playbook: Playbook, more: Readonly<Record<string, unknown>>): Playbook {

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { volumePlace } from "../../core/data/volume-access.ts";
-import { errorAs, errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError, recodeError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import type { Io } from "../io.ts";
@@ -54,7 +54,7 @@ interface Kind {
   readonly needsCluster?: true;
 }
 
-const OF_EVERY_KIND = ["maxAge", "ignore"] as const;
+const COMMON_PARAMETERS = ["maxAge", "ignore"] as const;
 const IN_CLUSTER = { flags: ["target", "context"], needsCluster: true } as const;
 const QUERY = ["query", "prints", "within"] as const;
 const DATABASE: Kind = { playbook: "data/database-restore", parameters: [...QUERY, "against", "database", "user"], flags: ["target"] };
@@ -90,19 +90,20 @@ export interface RehearsalRequest {
 export async function rehearsalRequest(io: Io, name: string, options: RehearsalSettings): Promise<RehearsalRequest> {
   const { kind, backup } = await identify(io, name, options);
   const { playbook, parameters, flags, needsCluster }: Kind = KINDS[kind];
-  const ofOthers = new Set(Object.values<Kind>(KINDS).flatMap((each) => [...each.parameters, ...each.flags]));
-  const stray = [...ofOthers].filter((flag) => isGiven(options[flag]) && !parameters.includes(flag) && !flags.includes(flag));
+  const allKindFlags = new Set(Object.values<Kind>(KINDS).flatMap((each) => [...each.parameters, ...each.flags]));
+  const stray = [...allKindFlags].filter((flag) => isGiven(options[flag]) && !parameters.includes(flag) && !flags.includes(flag));
   if (needsCluster !== true && options.target?.startsWith("standalone") === false && !stray.includes("target")) stray.push("target");
   if (stray.length > 0)
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`${stray.map((flag) => `--${flagName(flag)}`).join(", ")} can't be used with "${name}"`,
       say`see: firedrill rehearse-backup --help`,
     );
   if (needsCluster === true && options.target === undefined)
-    throw errorOf("USAGE", say`"${name}" is restored in a cluster`, say`name the cluster that has it with --target`);
-  if (options.prints !== undefined && options.query === undefined) throw errorOf("USAGE", say`--prints has no query`, say`add --query SQL`);
-  const given = [...OF_EVERY_KIND, ...parameters].filter((flag) => isGiven(options[flag]));
+    throw createError("USAGE", say`"${name}" is restored in a cluster`, say`name the cluster that has it with --target`);
+  if (options.prints !== undefined && options.query === undefined)
+    throw createError("USAGE", say`--prints has no query`, say`add --query SQL`);
+  const given = [...COMMON_PARAMETERS, ...parameters].filter((flag) => isGiven(options[flag]));
   const values = given.map((flag) => [flag, flagValue(io, flag, options)] as const);
   const unplanned = kind === "etcd" ? SNAPSHOT_FLAGS.filter((flag) => isGiven(options[flag])).map((flag) => `--${flagName(flag)}`) : [];
   return { kind, playbook, parameters: { backup, ...Object.fromEntries(values) }, unplanned };
@@ -111,13 +112,13 @@ export async function rehearsalRequest(io: Io, name: string, options: RehearsalS
 function flagValue({ cwd }: Io, flag: Setting, options: RehearsalSettings): string {
   const text = [options[flag]].flat().join(",");
   if (flag === "maxAge" && (parseDuration(text) ?? 0) === 0)
-    throw errorOf("USAGE", say`--max-age "${text}" is not a time with a unit`, say`for example: --max-age 36h, or --max-age 2d`);
+    throw createError("USAGE", say`--max-age "${text}" is not a time with a unit`, say`for example: --max-age 36h, or --max-age 2d`);
   return flag === "kit" ? existingPath(cwd, text) : text;
 }
 
 function existingPath(cwd: string, given: string): string {
   const path = resolve(cwd, given);
-  if (!existsSync(path)) throw errorOf("USAGE", say`there is no file "${path}"`, say`correct the path`);
+  if (!existsSync(path)) throw createError("USAGE", say`there is no file "${path}"`, say`correct the path`);
   return path;
 }
 
@@ -138,7 +139,7 @@ function isAddress(name: string): boolean {
 
 function readableAddress(address: string, options: RehearsalSettings): string {
   if (address.startsWith("s3://") || volumePlace(address) !== null || options.fetch !== undefined) return address;
-  throw errorOf(
+  throw createError(
     "USAGE",
     say`"${address}" is not a backup that can be read`,
     say`name a file, a folder, s3://BUCKET/KEY or pvc://NAMESPACE/CLAIM/PATH, or add --fetch COMMAND`,
@@ -152,7 +153,7 @@ async function detectKind(io: Io, place: string, options: RehearsalSettings): Pr
     return await detectBackupKind(place, { env: io.env, fetch: options.fetch }, io.interrupted);
   } catch (error) {
     if (!(error instanceof FiredrillError)) throw error;
-    if (error.code === "SNAPSHOT_INVALID" && !isAddress(place)) throw errorAs("USAGE", error);
+    if (error.code === "SNAPSHOT_INVALID" && !isAddress(place)) throw recodeError("USAGE", error);
     return options.query !== undefined ? "dump" : "etcd";
   }
 }

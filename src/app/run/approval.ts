@@ -2,11 +2,11 @@
 
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Approval } from "../../core/records/approval.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { CountersignedPlan } from "../../evidence/approval/two-people.ts";
-import { wantsApproval } from "../../runner/guards/approval-guards.ts";
+import { needsApproval } from "../../runner/guards/approval-guards.ts";
 import { say } from "../../text/say.ts";
 import type { Io } from "../io.ts";
 
@@ -24,13 +24,13 @@ export async function loadApproval(
 ): Promise<CountersignedPlan | null> {
   if (planFile === undefined) {
     if (named === undefined) return null;
-    throw errorOf("USAGE", say`--approval goes with the plan that was approved`, say`add: --plan plan.json`);
+    throw createError("USAGE", say`--approval goes with the plan that was approved`, say`add: --plan plan.json`);
   }
-  const [{ approvalFileOf, readApproval }, { countersign }] = await Promise.all([
+  const [{ approvalFilePath, readApproval }, { countersign }] = await Promise.all([
     import("../../evidence/approval/approval-file.ts"),
     import("../../evidence/approval/two-people.ts"),
   ]);
-  const file = named ?? approvalFileOf(planFile);
+  const file = named ?? approvalFilePath(planFile);
   const path = resolve(io.cwd, file);
   if (named === undefined && !existsSync(path)) return null;
   const key = { named: operatorKey, option: "--operator-key", cwd: io.cwd, env: io.env };
@@ -39,7 +39,7 @@ export async function loadApproval(
 
 /** Identifies an approval's signers, if the cluster requires approval. */
 export async function judgeApproval(io: Io, target: Target, signed: CountersignedPlan | null): Promise<Approval | null> {
-  if (signed === null || target.approvers === undefined || !wantsApproval(target)) return null;
+  if (signed === null || target.approvers === undefined || !needsApproval(target)) return null;
   const { readSigners } = await import("../../evidence/approval/two-people.ts");
   return readSigners(signed, target.approvers, io.interrupted);
 }

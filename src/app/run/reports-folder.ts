@@ -1,6 +1,6 @@
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { systemCode, writeHint } from "../../util/files/write-error.ts";
 import { randomHex } from "../../util/random.ts";
@@ -16,7 +16,7 @@ export function requireReportsFolder(folder: string): void {
   } catch (error) {
     const code = systemCode(error);
     if (code === null) throw error;
-    throw errorOf(
+    throw createError(
       "JOURNAL_UNWRITABLE",
       say`"${folder}" cannot be written (${code})`,
       writeHint(code, say`another folder with --reports`),
@@ -28,6 +28,6 @@ export function requireReportsFolder(folder: string): void {
 }
 
 /** The reports folder: `--reports`, else FIREDRILL_REPORTS, else ./reports. */
-export function reportsDirOf(io: Io, flag: string | undefined): string {
+export function resolveReportsDir(io: Io, flag: string | undefined): string {
   return resolve(io.cwd, flag ?? io.env["FIREDRILL_REPORTS"] ?? "reports");
 }

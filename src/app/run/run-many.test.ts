@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { smallRegistry } from "../../../test/support/small-registry.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
-import { groupsOf } from "./run-many.ts";
+import { groupByTarget } from "./run-many.ts";
 
 function playbook(name: string, target: string): Playbook {
   const text = `apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: ${name}, title: t }\nspec:\n${target}  method:\n    - { name: Kill, drill: crash }\n`;
@@ -12,9 +12,12 @@ function playbook(name: string, target: string): Playbook {
 }
 const on = (config: string): string => `  target: { type: kind, config: ${config} }\n`;
 const groups = (type: "local" | "kind", name: string | null, ...playbooks: readonly Playbook[]) =>
-  groupsOf({ playbooks, target: { type, name }, registry: smallRegistry, overrides: { members: undefined, withKubernetes: false } }).map(
-    (group) => [group.spec?.type === "kind" ? group.spec.config : "local", ...group.playbooks.map((each) => each.name)],
-  );
+  groupByTarget({
+    playbooks,
+    target: { type, name },
+    registry: smallRegistry,
+    overrides: { members: undefined, withKubernetes: false },
+  }).map((group) => [group.spec?.type === "kind" ? group.spec.config : "local", ...group.playbooks.map((each) => each.name)]);
 
 test("kind playbooks share one cluster of the largest requested layout, unless they need a different kind of cluster", () => {
   const [small, large, upgrade] = [playbook("small", on("ci-small")), playbook("large", on("ha")), playbook("upgrade", on("ha-upgrade"))];

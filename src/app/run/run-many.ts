@@ -1,15 +1,15 @@
 // Runs playbooks in sequence, each on its target, and returns their outcomes.
-import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
+import { createError, errorText, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { TargetOverrides } from "../../core/target/target-type.ts";
 import type { CountersignedPlan } from "../../evidence/approval/two-people.ts";
 import type { Progress } from "../../report/progress/progress.ts";
-import { wantsApproval } from "../../runner/guards/approval-guards.ts";
+import { needsApproval } from "../../runner/guards/approval-guards.ts";
 import type { Health } from "../../runner/health.ts";
-import { targetText, typeOf } from "../../targets/index.ts";
-import { known } from "../../text/layout.ts";
+import { requireType, targetText } from "../../targets/index.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
@@ -77,9 +77,9 @@ export interface RunDone extends RunReports {
 export async function runMany(io: Io, options: RunManyOptions): Promise<readonly RunDone[]> {
   requireReportsFolder(options.reportsDir);
   const done: RunDone[] = [];
-  for (const group of groupsOf(options)) {
+  for (const group of groupByTarget(options)) {
     done.push(...(await runOnTarget(io, group, options)));
-    if (done.some(endsAll)) break;
+    if (done.some(isFatal)) break;
   }
   return done;
 }
@@ -91,13 +91,13 @@ interface Group {
 }
 
 /** Groups playbooks by shared target, in the given order. A shared target meets the requirements of all its playbooks. */
-export function groupsOf(options: Pick<RunManyOptions, "playbooks" | "target" | "registry" | "overrides">): readonly Group[] {
+export function groupByTarget(options: Pick<RunManyOptions, "playbooks" | "target" | "registry" | "overrides">): readonly Group[] {
   const { playbooks, target, registry, overrides = NO_OVERRIDES } = options;
   const wanted = playbooks.map((playbook) => ({ playbook, spec: specFor(playbook, registry, overrides, target.type) }));
   const specs = wanted.flatMap(({ spec }) => spec ?? []);
   const shared = wanted.map(({ playbook, spec }) => {
-    const whole = spec === null ? null : (typeOf({ type: spec.type, name: "" }).maker?.shared?.(spec, specs) ?? null);
-    return { playbook, spec: whole ?? spec, isShared: whole !== null };
+    const sharedSpec = spec === null ? null : (requireType({ type: spec.type, name: "" }).maker?.shared?.(spec, specs) ?? null);
+    return { playbook, spec: sharedSpec ?? spec, isShared: sharedSpec !== null };
   });
   const groups = groupBy(shared, ({ spec, isShared }, index) => {
     if (target.name !== null) return "named";
@@ -106,7 +106,7 @@ export function groupsOf(options: Pick<RunManyOptions, "playbooks" | "target" | 
   return [...groups.values()].map((group) => ({ playbooks: group.map(({ playbook }) => playbook), spec: group[0]?.spec ?? null }));
 }
 
-function endsAll({ exitCode }: RunDone): boolean {
+function isFatal({ exitCode }: RunDone): boolean {
   return exitCode === EXIT.leftBroken || exitCode === EXIT.interrupted;
 }
 
@@ -117,11 +117,11 @@ function expectedDigest({ saved, ownPlan }: RunManyOptions): string | null {
 
 async function runOnTarget(io: Io, { playbooks, spec }: Group, options: RunManyOptions): Promise<readonly RunDone[]> {
   const progress = await openProgress(io, options);
-  const tell = (text: Text): void => progress.line({ kind: "detail", text });
-  const title = ({ title, file }: Playbook): void => progress.line({ kind: "phase", text: say`${known(title)} (${file})` });
+  const print = (text: Text): void => progress.line({ kind: "detail", text });
+  const title = ({ title, file }: Playbook): void => progress.line({ kind: "phase", text: say`${storedEnglish(title)} (${file})` });
   if (playbooks.length === 1) playbooks.forEach(title);
   let keep = options.keep === true;
-  const used = await useTarget(io, options.target, spec, tell, io.interrupted).catch(async (error: unknown) => {
+  const used = await useTarget(io, options.target, spec, print, io.interrupted).catch(async (error: unknown) => {
     if (error instanceof FiredrillError && error.code === "GUARD_REFUSED") await noteRefused(io, playbooks, options, error);
     progress.line({ kind: "bad", text: errorText(error) });
     await progress.end();
@@ -130,7 +130,7 @@ async function runOnTarget(io: Io, { playbooks, spec }: Group, options: RunManyO
   try {
     if (playbooks.length > 1 && expectedDigest(options) === null && used.target.environment !== "disposable") {
       const where = targetText(used.target);
-      const refusal = errorOf(
+      const refusal = createError(
         "GUARD_REFUSED",
         say`${where} is a ${used.target.environment} cluster, which only a saved plan may break`,
         say`plan them as one exercise: firedrill plan --target ${where} --out exercise.json SUITE`,
@@ -143,7 +143,7 @@ async function runOnTarget(io: Io, { playbooks, spec }: Group, options: RunManyO
         if (playbooks.length > 1) title(playbook);
         return runRepeatedly(io, playbook, used.target, options, progress);
       },
-      isLast: endsAll,
+      isLast: isFatal,
       checkHealth: () => healthBetween(io, used.target, progress),
     });
     // A cluster that did not recover counts as left broken by the last run.
@@ -152,15 +152,15 @@ async function runOnTarget(io: Io, { playbooks, spec }: Group, options: RunManyO
     return done;
   } finally {
     if (used.target.throwAway && (keep || used.target.capabilities.has("etcd")))
-      tell(keep ? say`kept: firedrill status, firedrill down ${used.target.name}` : say`deleting the disposable cluster`);
+      print(keep ? say`kept: firedrill status, firedrill down ${used.target.name}` : say`deleting the disposable cluster`);
     await used.release(keep);
     await progress.end();
   }
 }
 
 async function healthBetween(io: Io, target: Target, progress: Progress): Promise<Health> {
-  const { provedHealthy } = await import("../../runner/health.ts");
-  const health = await provedHealthy(target, io.interrupted);
+  const { waitUntilHealthy } = await import("../../runner/health.ts");
+  const health = await waitUntilHealthy(target, io.interrupted);
   const { healthy, because, tookMs } = health;
   const took = formatDuration(Math.round(tookMs / 100) * 100);
   progress.line(
@@ -179,7 +179,7 @@ async function runRepeatedly(
   progress: Progress,
 ): Promise<readonly RunDone[]> {
   const done: RunDone[] = [];
-  for (let index = 1; index <= (options.repeat ?? 1) && !done.some(endsAll); index++)
+  for (let index = 1; index <= (options.repeat ?? 1) && !done.some(isFatal); index++)
     done.push(...(await runWithRetry(io, playbook, target, options, progress, index)));
   return done;
 }
@@ -236,7 +236,7 @@ async function runOnce(
   return {
     playbook,
     runId: result.runId,
-    needsApproval: wantsApproval(target),
+    needsApproval: needsApproval(target),
     exitCode: result.exitCode,
     dir: result.dir,
     record,

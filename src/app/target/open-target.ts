@@ -3,19 +3,19 @@
 import { FiredrillError } from "../../core/errors.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { OpenRequest, TargetHost, TargetName } from "../../core/target/target-type.ts";
-import { targetTypes, typeOf } from "../../targets/index.ts";
+import { requireType, targetTypes } from "../../targets/index.ts";
 import type { Text } from "../../text/say.ts";
 import type { Io } from "../io.ts";
 
 /** The parts of the process context that target types may use. */
-export function hostOf(io: Io, onProgress: (what: Text) => void = () => undefined): TargetHost {
+export function createTargetHost(io: Io, onProgress: (what: Text) => void = () => undefined): TargetHost {
   const { home, cwd, env } = io;
   return { home, cwd, env, mayInstall: process.getuid?.() === 0, onProgress };
 }
 
 /** Opens an existing target. Throws TARGET_UNKNOWN if it doesn't exist. */
 export async function openTarget(io: Io, { type, ...request }: OpenRequest & TargetName, signal: AbortSignal): Promise<Target> {
-  return typeOf({ type, name: request.name }).open(hostOf(io), request, signal);
+  return requireType({ type, name: request.name }).open(createTargetHost(io), request, signal);
 }
 
 /** Destroys a target and returns what was running. `force` allows a cluster that Firedrill did not create. */
@@ -24,7 +24,7 @@ export async function destroyTarget(
   { type, name, force }: TargetName & { readonly force: boolean },
   signal: AbortSignal,
 ): Promise<{ readonly stopped: readonly string[] }> {
-  return typeOf({ type, name }).destroy(hostOf(io), { name, force }, signal);
+  return requireType({ type, name }).destroy(createTargetHost(io), { name, force }, signal);
 }
 
 /** Names of the targets created from this home. */

@@ -1,29 +1,29 @@
 // Builds a disposable target's spec from the playbook, its drills' needs and the command-line overrides.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
-import { needsOf, onlyRestoresCopies } from "../../core/target/playbook-needs.ts";
+import { onlyRestoresCopies, requiredCapabilities } from "../../core/target/playbook-needs.ts";
 import type { Capability } from "../../core/target/target.ts";
 import type { TargetMaker, TargetOverrides } from "../../core/target/target-type.ts";
-import { targetTypes, typeOf } from "../../targets/index.ts";
+import { requireType, targetTypes } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
 
 /** Spec of the target to create when none is named; null if the type can't create one. `type` comes from the command line, and is null if not given. */
 export function specFor(playbook: Playbook, registry: Registry, overrides: TargetOverrides, type: string | null): TargetSpec | null {
   const chosen = type ?? playbook.target?.type ?? (needsNoCluster(playbook, registry, overrides) ? "standalone" : targetTypes[0].type);
-  const { maker } = typeOf({ type: chosen, name: "" });
-  refuseStray(overrides, chosen, maker);
+  const { maker } = requireType({ type: chosen, name: "" });
+  checkOverrides(overrides, chosen, maker);
   return maker?.specFor(playbook.target, overrides, needsKubernetes(playbook, registry)) ?? null;
 }
 
 /** Throws USAGE for an override that applies only to another target type. */
-function refuseStray(overrides: TargetOverrides, chosen: string, maker: TargetMaker | null): void {
+function checkOverrides(overrides: TargetOverrides, chosen: string, maker: TargetMaker | null): void {
   const { members, withKubernetes, config, image } = overrides;
   const given = { members: members !== undefined, with: withKubernetes, config: config !== undefined, image: image !== undefined };
   for (const [flag, isGiven] of Object.entries(given)) {
     if (!isGiven || maker?.flags.includes(flag) === true) continue;
     const other = targetTypes.find((each) => each.type !== chosen && each.maker?.flags.includes(flag) === true)?.type ?? "";
-    throw errorOf("USAGE", say`--${flag} is for a ${other} target`, maker?.instead ?? say`add --target ${other}`);
+    throw createError("USAGE", say`--${flag} is for a ${other} target`, maker?.instead ?? say`add --target ${other}`);
   }
 }
 
@@ -31,7 +31,7 @@ const WITHOUT_CLUSTER: ReadonlySet<Capability> = new Set(["backup", "command", "
 
 /** A playbook with only commands keeps its disposable cluster, because they may be aimed at it. */
 function needsNoCluster(playbook: Playbook, registry: Registry, { members, withKubernetes }: TargetOverrides): boolean {
-  const parts = needsOf(playbook, registry);
+  const parts = requiredCapabilities(playbook, registry);
   const { requires, probes, objectives } = playbook;
   if (members !== undefined || withKubernetes || Object.values(requires).some((rule) => rule !== null)) return false;
   if (parts.some(({ needs }) => needs.some((capability) => !WITHOUT_CLUSTER.has(capability)))) return false;
@@ -48,5 +48,5 @@ const KUBERNETES: ReadonlySet<Capability> = new Set(["kube", "kubeProcess", "kub
 function needsKubernetes(playbook: Playbook, registry: Registry): boolean {
   const { requires } = playbook;
   if (requires.apiServers !== null || requires.nodes !== null) return true;
-  return needsOf(playbook, registry).some(({ needs }) => needs.some((capability) => KUBERNETES.has(capability)));
+  return requiredCapabilities(playbook, registry).some(({ needs }) => needs.some((capability) => KUBERNETES.has(capability)));
 }

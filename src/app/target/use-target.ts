@@ -1,14 +1,14 @@
 // Opens the `--target`: an existing one by name, or a disposable one that is deleted when the command ends.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { TargetSpec } from "../../core/playbook.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
-import { findType, targetTypes, typeOf } from "../../targets/index.ts";
+import { findType, requireType, targetTypes } from "../../targets/index.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { Io } from "../io.ts";
-import { destroyTarget, hostOf, openTarget } from "./open-target.ts";
+import { createTargetHost, destroyTarget, openTarget } from "./open-target.ts";
 
 const DESTROY_BUDGET_MS = 180_000;
 
@@ -33,10 +33,10 @@ export function resolveTarget({ target, context, configFile }: TargetChoice, byD
   const request = parseTarget(target ?? byDefault);
   const where = { ...request, ...(configFile === undefined ? {} : { configFile }) };
   if (context === undefined) return where;
-  const nameOf = request.type === null ? null : (findType(request.type)?.nameByContext ?? null);
-  if (nameOf !== null && request.name === null) return { ...where, name: nameOf(context), context };
+  const contextToName = request.type === null ? null : (findType(request.type)?.nameByContext ?? null);
+  if (contextToName !== null && request.name === null) return { ...where, name: contextToName(context), context };
   const type = targetTypes.find(({ nameByContext }) => nameByContext !== null)?.type ?? "";
-  throw errorOf("USAGE", say`--context is for a cluster that no file describes`, say`use --target ${type} --context ${context}`);
+  throw createError("USAGE", say`--context is for a cluster that no file describes`, say`use --target ${type} --context ${context}`);
 }
 
 /** Parses "local", "local:NAME", "kind", "kind:NAME" and likewise for every other type. */
@@ -46,7 +46,7 @@ export function parseTarget(text: string | undefined): TargetRequest {
   const name = rest.join(":");
   if (findType(type) !== undefined) return { type, name: name === "" ? null : checkName(name) };
   const forms = targetTypes.flatMap((known) => known.forms.map(({ id }) => id));
-  throw errorOf(
+  throw createError(
     "TARGET_UNKNOWN",
     say`"${text}" is not a target`,
     say`use ${forms.slice(0, -1).join(", ")} or ${forms.at(-1) ?? ""} (see: firedrill list targets)`,
@@ -62,14 +62,14 @@ export function namedTarget({ type, name }: TargetRequest): TargetName | null {
 export function parseNamed(text: string): { readonly type: string | null; readonly name: string } {
   if (!text.includes(":")) return { type: null, name: text };
   const { type, name } = parseTarget(text);
-  if (name === null) throw errorOf("USAGE", say`"${text}" names no target`, say`for example: ${type ?? "local"}:lab`);
+  if (name === null) throw createError("USAGE", say`"${text}" names no target`, say`for example: ${type ?? "local"}:lab`);
   return { type, name };
 }
 
 /** Validates a target name, which is used in folder names and ids. */
 export function checkName(name: string): string {
   if (/^[a-z0-9][a-z0-9-]{0,39}$/.test(name)) return name;
-  throw errorOf("USAGE", say`"${name}" cannot name a target`, say`use up to 40 lower-case letters, digits and dashes`);
+  throw createError("USAGE", say`"${name}" cannot name a target`, say`use up to 40 lower-case letters, digits and dashes`);
 }
 
 export interface UsedTarget {
@@ -88,7 +88,7 @@ export async function useTarget(
 ): Promise<UsedTarget> {
   const onPrompt = (text: string, promptSignal: AbortSignal): Promise<string> => io.ask(text, promptSignal);
   const named = namedTarget(request);
-  const { name, goes } = named === null ? await makeOne(io, request, spec, onProgress, signal) : { name: named, goes: false };
+  const { name, goes } = named === null ? await createTarget(io, request, spec, onProgress, signal) : { name: named, goes: false };
   const target = await openTarget(io, { ...request, ...name, onPrompt }, signal);
   return {
     target,
@@ -102,20 +102,20 @@ export async function useTarget(
 }
 
 /** `goes` is true if the target is deleted when the command ends. */
-async function makeOne(
+async function createTarget(
   io: Io,
   { type }: TargetRequest,
   spec: TargetSpec | null,
   onProgress: (what: Text) => void,
   signal: AbortSignal,
 ): Promise<{ readonly name: TargetName; readonly goes: boolean }> {
-  const maker = spec === null ? null : typeOf({ type: spec.type, name: "" }).maker;
+  const maker = spec === null ? null : requireType({ type: spec.type, name: "" }).maker;
   if (spec === null || maker === null)
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`--target ${type ?? ""} needs a name or a context`,
       say`for example: --target ${type ?? ""}:prod (see: firedrill target list), or --target ${type ?? ""} --context prod`,
     );
-  const { name, stays } = await maker.forRun(hostOf(io, onProgress), spec, signal);
+  const { name, stays } = await maker.forRun(createTargetHost(io, onProgress), spec, signal);
   return { name: { type: spec.type, name }, goes: !stays };
 }

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { type CheckContext, defineAssertion, type Finding, remembered } from "../../core/assertion.ts";
+import { type CheckContext, defineAssertion, type Finding, readRemembered } from "../../core/assertion.ts";
 import { errorText, FiredrillError } from "../../core/errors.ts";
 import { BALANCED_SERVER, isComparable, OTHER_SERVER, readSeveral } from "../../core/kube/balanced-metrics.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
@@ -40,33 +40,35 @@ export const apiErrorRate = defineAssertion({
     return Object.fromEntries(counts);
   },
   check: (context, params) =>
-    withKube(context, (kube) => (params.from === "shots" ? bySamples(kube, params.atMost, context) : byMetrics(kube, params, context))),
+    withKube(context, (kube) =>
+      params.from === "shots" ? checkSamples(kube, params.atMost, context) : checkMetrics(kube, params, context),
+    ),
 });
 
-async function bySamples(kube: KubeClient, atMost: number, { signal }: CheckContext): Promise<Finding> {
+async function checkSamples(kube: KubeClient, atMost: number, { signal }: CheckContext): Promise<Finding> {
   const samples = await sendSamples(SAMPLES, EVERY_MS, () => getOne(kube, null, "read", signal), signal);
   const failed = samples.filter((ms) => ms === null).length;
   return judge({ total: samples.length, failed }, atMost, say`GETs through the front`, []);
 }
 
-async function byMetrics(
+async function checkMetrics(
   kube: KubeClient,
   params: { readonly atMost: number; readonly from: "metrics" | "shots" },
   { baseline, signal }: CheckContext,
 ): Promise<Finding> {
   const { counts, silent } = await countAll(kube, signal);
-  if (silent.length > 0) return { ok: false, ...recorded("observed", say`the counters cannot be read: ${joinTexts(silent, ";")}`) };
+  if (silent.length > 0) return { ok: false, ...recordField("observed", say`the counters cannot be read: ${joinTexts(silent, ";")}`) };
   if (baseline === null) {
     const total = [...counts.values()].reduce((sum, each) => sum + each.total, 0);
-    return { ok: true, ...recorded("observed", say`the counters can be read, ${total} calls so far; judged from the start of the run`) };
+    return { ok: true, ...recordField("observed", say`the counters can be read, ${total} calls so far; judged from the start of the run`) };
   }
-  const before = countsByServer.safeParse(remembered(baseline, ID, params));
-  if (!before.success) return { ok: false, ...recorded("observed", say`the counters were not read when the run began`) };
+  const before = countsByServer.safeParse(readRemembered(baseline, ID, params));
+  if (!before.success) return { ok: false, ...recordField("observed", say`the counters were not read when the run began`) };
   const first = before.data[BALANCED_SERVER];
   const fits = (now: RequestCounts | undefined): boolean => first !== undefined && isComparable(first, now?.startedAt);
   if (counts.has(BALANCED_SERVER) && !fits(counts.get(BALANCED_SERVER))) {
     const same = (await readSeveral(async () => (await countAll(kube, signal)).counts.get(BALANCED_SERVER))).find(fits);
-    if (same === undefined) return { ok: false, unclear: true, ...recorded("observed", say`${OTHER_SERVER}; use from: shots`) };
+    if (same === undefined) return { ok: false, unclear: true, ...recordField("observed", say`${OTHER_SERVER}; use from: shots`) };
     counts.set(BALANCED_SERVER, same);
   }
   const since = [...counts].map(([name, now]) => ({ name, ...countedSince(before.data[name], now) }));
@@ -86,12 +88,12 @@ function judge(
   calls: Message,
   details: readonly Message[],
 ): Finding {
-  if (total === 0) return { ok: false, ...recorded("observed", say`there were no ${calls}`) };
+  if (total === 0) return { ok: false, ...recordField("observed", say`there were no ${calls}`) };
   const share = (failed / total) * 100;
   const ok = share <= atMost;
   const counted: Message = say`${failed} of ${total} ${calls} failed, ${String(Number(share.toFixed(2)))} %`;
   const what: Message = ok ? counted : say`${counted}, at most ${`${atMost} %`} allowed`;
-  return { ok, ...recorded("observed", details.length === 0 ? what : say`${what} (${joinTexts(details)})`) };
+  return { ok, ...recordField("observed", details.length === 0 ? what : say`${what} (${joinTexts(details)})`) };
 }
 
 async function countAll(

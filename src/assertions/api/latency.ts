@@ -3,7 +3,7 @@ import { defineAssertion } from "../../core/assertion.ts";
 import { duration } from "../../core/fields.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { Permission } from "../../core/kube/permission.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -40,7 +40,7 @@ export const apiLatency = defineAssertion({
   check: (context, { shots: samples, through, verb, ...given }) =>
     withKube(context, async (kube) => {
       const servers = serversFor(kube, through);
-      if ("unknown" in servers) return { ok: false, ...recorded("observed", servers.unknown) };
+      if ("unknown" in servers) return { ok: false, ...recordField("observed", servers.unknown) };
       const limits = Object.values(given).some((limit) => limit !== undefined) ? given : { p99: DEFAULT_P99_MS };
       const times = await Promise.all(
         servers.map(async (server) => ({
@@ -49,11 +49,11 @@ export const apiLatency = defineAssertion({
         })),
       );
       const judged = times.map(({ name, times: taken }) => judge(name, taken, limits));
-      const told = joinTexts(
+      const summary = joinTexts(
         judged.map(({ text }) => text),
         ";",
       );
-      return { ok: judged.length > 0 && judged.every(({ ok }) => ok), ...recorded("observed", told) };
+      return { ok: judged.length > 0 && judged.every(({ ok }) => ok), ...recordField("observed", summary) };
     }),
 });
 
@@ -73,13 +73,13 @@ interface Limits {
 }
 
 function judge(name: Text, times: readonly (number | null)[], limits: Limits): { readonly ok: boolean; readonly text: Text } {
-  const is = { p50: quantile(times, 0.5), p99: quantile(times, 0.99), max: quantile(times, 1) };
+  const measured = { p50: quantile(times, 0.5), p99: quantile(times, 0.99), max: quantile(times, 1) };
   const over = (["p50", "p99", "max"] as const).filter((key) => {
     const limit = limits[key];
-    return limit !== undefined && !(is[key] <= limit);
+    return limit !== undefined && !(measured[key] <= limit);
   });
   const failed = times.filter((ms) => ms === null).length;
-  const [p50, p99, max] = [formatDuration(is.p50), formatDuration(is.p99), formatDuration(is.max)];
+  const [p50, p99, max] = [formatDuration(measured.p50), formatDuration(measured.p99), formatDuration(measured.max)];
   const parts: readonly Message[] = [
     say`${name}: p50 ${p50}, p99 ${p99}, max ${max} of ${times.length} GETs`,
     ...(failed === 0 ? [] : [say`${failed} failed`]),

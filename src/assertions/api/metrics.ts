@@ -3,8 +3,8 @@
 import { z } from "zod";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { wallNow } from "../../util/clock.ts";
-import { sumOf } from "../../util/metrics/increase.ts";
-import { PROCESS_START, parseMetrics, valueOf } from "../../util/metrics/text.ts";
+import { sumSamples } from "../../util/metrics/increase.ts";
+import { metricValue, PROCESS_START, parseMetrics } from "../../util/metrics/text.ts";
 
 /** Two counters of one API server process. */
 export const requestCounts = z.strictObject({
@@ -30,11 +30,11 @@ export async function readCounts(kube: KubeClient, server: string, signal: Abort
 /** The counters on a metrics page; null when there are none. */
 function parseCounts(text: string): RequestCounts | null {
   const page = parseMetrics(text, (name) => name === REQUESTS || name === PROCESS_START);
-  const startedAt = valueOf(page, PROCESS_START);
+  const startedAt = metricValue(page, PROCESS_START);
   const samples = page.samples.get(REQUESTS);
   if (startedAt === undefined || samples === undefined) return null;
   const failed = samples.filter(({ labels }) => /^5\d\d$/.test(labels.get("code") ?? ""));
-  return { startedAt, readAt: wallNow().getTime() / 1000, total: sumOf(samples), failed: sumOf(failed) };
+  return { startedAt, readAt: wallNow().getTime() / 1000, total: sumSamples(samples), failed: sumSamples(failed) };
 }
 
 /** The increase since `before`. A process that restarted in between counts from 0. */

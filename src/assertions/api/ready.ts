@@ -2,7 +2,7 @@ import { z } from "zod";
 import { defineAssertion } from "../../core/assertion.ts";
 import { errorText, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 import { withKube } from "../kube-read.ts";
 
@@ -36,7 +36,7 @@ export const apiReady = defineAssertion({
           : say`${ready.length} of ${asked.length} API servers are ready`;
       const isShort = ready.length < needed && servers !== "all";
       const counts: Message = isShort ? say`${seen}, ${needed} needed` : seen;
-      return { ok: ready.length >= needed, ...recorded("observed", inOne(counts, ...problems)) };
+      return { ok: ready.length >= needed, ...recordField("observed", joinClauses(counts, ...problems)) };
     }),
 });
 

@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { type CheckContext, defineAssertion, type Finding, type Following } from "../../core/assertion.ts";
+import { type AssertionWatch, type CheckContext, defineAssertion, type Finding } from "../../core/assertion.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { Pod, PodDisruptionBudget, Workload } from "../../core/kube/objects.ts";
 import { FOLLOW } from "../../core/kube/permission.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { placeText } from "../../core/target/obstacles.ts";
-import { joinTexts, some } from "../../text/lists.ts";
+import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { type Message, oneOrMany, say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -16,7 +16,7 @@ import { type BudgetSeen, type BudgetTracker, budgetSeen, trackBudgets } from ".
 /** The assertion fails if the watches were down for longer than this in total. */
 const MAX_BLIND_MS = 2000;
 
-interface Picked {
+interface BudgetFilter {
   readonly namespace?: string | undefined;
   readonly name?: string | undefined;
   readonly ifAny?: boolean | undefined;
@@ -47,15 +47,15 @@ export const pdbRespected = defineAssertion({
     if (picked.ifAny === true) return null;
     const { namespace } = picked;
     const budgets = await kube.list<PodDisruptionBudget>("poddisruptionbudgets", namespace === undefined ? {} : { namespace }, signal);
-    return budgets.items.some(picks(picked))
+    return budgets.items.some(budgetMatcher(picked))
       ? null
       : say`there is no PodDisruptionBudget ${placeText(picked)}; create one, or set ifAny: true`;
   },
-  follow: async ({ target, signal }, picked): Promise<Following> => {
+  follow: async ({ target, signal }, picked): Promise<AssertionWatch> => {
     const { kube } = target;
     if (kube === null) return { seen: () => null, [Symbol.asyncDispose]: () => Promise.resolve() };
     const startedMs = monoMs();
-    const tracker = trackBudgets(picks(picked));
+    const tracker = trackBudgets(budgetMatcher(picked));
     const feeds: FollowedFeeds = await followFeeds(kube, tracker, picked.namespace, signal);
     return {
       seen: () => {
@@ -67,15 +67,15 @@ export const pdbRespected = defineAssertion({
     };
   },
   check: (context, picked) =>
-    withKube(context, async (kube) => (context.followed === undefined ? once(kube, picked, context) : throughout(context, picked))),
+    withKube(context, async (kube) => (context.followed === undefined ? checkOnce(kube, picked, context) : checkWholeRun(context, picked))),
 });
 
-function picks({ namespace, name }: Picked): (budget: PodDisruptionBudget) => boolean {
+function budgetMatcher({ namespace, name }: BudgetFilter): (budget: PodDisruptionBudget) => boolean {
   return ({ metadata }) => (namespace === undefined || metadata.namespace === namespace) && (name === undefined || metadata.name === name);
 }
 
-async function once(kube: KubeClient, picked: Picked, { signal }: CheckContext): Promise<Finding> {
-  const tracker = trackBudgets(picks(picked));
+async function checkOnce(kube: KubeClient, picked: BudgetFilter, { signal }: CheckContext): Promise<Finding> {
+  const tracker = trackBudgets(budgetMatcher(picked));
   await listInto(kube, tracker, picked.namespace, signal);
   return judge(
     tracker.seen(monoMs()),
@@ -99,31 +99,31 @@ async function listInto(kube: KubeClient, tracker: BudgetTracker, namespace: str
   tracker.pods.sync(pods, nowMs);
 }
 
-function throughout({ followed }: CheckContext, picked: Picked): Finding {
+function checkWholeRun({ followed }: CheckContext, picked: BudgetFilter): Finding {
   const parsed = followedSeen.safeParse(followed);
-  if (!parsed.success) return { ok: false, ...recorded("observed", say`what was seen of the budgets during the run was not kept`) };
+  if (!parsed.success) return { ok: false, ...recordField("observed", say`what was seen of the budgets during the run was not kept`) };
   const { synced, blindMs, forMs, budgets } = parsed.data;
-  if (!synced) return { ok: false, ...recorded("observed", say`pods and budgets could not be listed in ${formatDuration(forMs)}`) };
-  const finding = judge(budgets, picked, kept);
+  if (!synced) return { ok: false, ...recordField("observed", say`pods and budgets could not be listed in ${formatDuration(forMs)}`) };
+  const finding = judge(budgets, picked, describeBudget);
   if (blindMs === 0) return finding;
   const seen = finding.message ?? finding.observed;
   const blind: Message = say`could not be watched for ${formatDuration(blindMs)}`;
-  if (blindMs <= MAX_BLIND_MS) return { ...finding, ...recorded("observed", joinTexts([seen, blind], ";")) };
+  if (blindMs <= MAX_BLIND_MS) return { ...finding, ...recordField("observed", joinTexts([seen, blind], ";")) };
   const so: Message = finding.ok ? say`so that it is not shown` : say`so that there may have been more`;
-  return { ok: false, ...recorded("observed", joinTexts([seen, joinTexts([blind, so])], ";")) };
+  return { ok: false, ...recordField("observed", joinTexts([seen, joinTexts([blind, so])], ";")) };
 }
 
-function judge(budgets: readonly BudgetSeen[], { ifAny = false }: Picked, sentence: (seen: BudgetSeen) => Message): Finding {
-  if (budgets.length === 0) return { ok: ifAny, ...recorded("observed", say`there is no such PodDisruptionBudget`) };
+function judge(budgets: readonly BudgetSeen[], { ifAny = false }: BudgetFilter, sentence: (seen: BudgetSeen) => Message): Finding {
+  if (budgets.length === 0) return { ok: ifAny, ...recordField("observed", say`there is no such PodDisruptionBudget`) };
   const broken = budgets.filter(({ healthy, needed }) => healthy < needed);
-  return { ok: broken.length === 0, ...recorded("observed", some((broken.length > 0 ? broken : budgets).map(sentence), 5)) };
+  return { ok: broken.length === 0, ...recordField("observed", abbreviateList((broken.length > 0 ? broken : budgets).map(sentence), 5)) };
 }
 
-function kept(seen: BudgetSeen): Message {
+function describeBudget(seen: BudgetSeen): Message {
   const { budget, healthy, expected, needed } = seen;
   if (healthy >= needed) return say`${budget}: at least ${healthy} of ${expected} healthy throughout, ${needed} needed`;
   const more = seen.goneCount - seen.gone.length;
-  const names = some([...seen.gone, ...Array.from({ length: more }, () => "")], 5);
+  const names = abbreviateList([...seen.gone, ...Array.from({ length: more }, () => "")], 5);
   const below = joinTexts([
     say`${budget}: down to ${healthy} of ${expected} healthy, ${needed} needed; below ${oneOrMany(seen.dips, "once", "# times")} for ${formatDuration(seen.belowMs)} in all`,
     ...(seen.belowAtStart ? [say`already when the run began`] : []),

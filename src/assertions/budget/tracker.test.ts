@@ -30,7 +30,7 @@ function budget(spec: NonNullable<PodDisruptionBudget["spec"]>, expectedPods = 6
   };
 }
 
-function six(spec: NonNullable<PodDisruptionBudget["spec"]> = { maxUnavailable: 1 }): BudgetTracker {
+function trackSixPods(spec: NonNullable<PodDisruptionBudget["spec"]> = { maxUnavailable: 1 }): BudgetTracker {
   const tracker = trackBudgets(() => true);
   tracker.owners().sync(
     {
@@ -54,7 +54,7 @@ test("budgets are not evaluated until both pods and budgets are listed", () => {
 });
 
 test("replacing pods one at a time, exactly at the limit, respects the budget", () => {
-  const tracker = six();
+  const tracker = trackSixPods();
   for (let n = 1; n <= 6; n += 1) {
     tracker.pods.event("MODIFIED", pod(n, { leaving: true }), n * 10);
     tracker.pods.event("ADDED", pod(n + 10, { ready: false }), n * 10 + 1);
@@ -65,7 +65,7 @@ test("replacing pods one at a time, exactly at the limit, respects the budget", 
 });
 
 test("a dip between two events is recorded with its count, duration and pods", () => {
-  const tracker = six();
+  const tracker = trackSixPods();
   tracker.pods.event("DELETED", pod(1), 10);
   tracker.pods.event("MODIFIED", pod(2, { leaving: true }), 20);
   tracker.pods.event("DELETED", pod(3), 30);
@@ -90,14 +90,14 @@ test("a dip between two events is recorded with its count, duration and pods", (
 });
 
 test("a recreated pod is unhealthy until it is ready", () => {
-  const tracker = six({ minAvailable: 6 });
+  const tracker = trackSixPods({ minAvailable: 6 });
   tracker.pods.event("DELETED", pod(1), 10);
   tracker.pods.event("ADDED", pod(7, { ready: false }), 11);
   expect(tracker.seen(20)).toMatchObject([{ healthy: 5, needed: 6, belowNow: true }]);
 });
 
 test("with all pods gone, the expected count comes from the owner's replicas", () => {
-  const tracker = six();
+  const tracker = trackSixPods();
   tracker.budgets.event("MODIFIED", budget({ maxUnavailable: 1 }, 0), 5);
   for (let n = 1; n <= 6; n += 1) tracker.pods.event("DELETED", pod(n), 10);
   expect(tracker.seen(20)).toMatchObject([{ healthy: 0, expected: 6, needed: 5 }]);
@@ -132,7 +132,7 @@ test("pods with other labels or namespaces, and unselected budgets, are ignored"
 });
 
 test("pods deleted during a watch gap are named, and a deleted budget is no longer evaluated", () => {
-  const tracker = six();
+  const tracker = trackSixPods();
   tracker.pods.sync({ items: [pod(1), pod(2), pod(3), pod(4)], resourceVersion: "9" }, 10);
   expect(tracker.seen(10)).toMatchObject([{ healthy: 4, gone: ["demo/web-5", "demo/web-6"], belowNow: true }]);
   tracker.budgets.event("DELETED", budget({ maxUnavailable: 1 }), 20);
@@ -141,7 +141,7 @@ test("pods deleted during a watch gap are named, and a deleted budget is no long
 });
 
 test("a changed selector or limit takes effect immediately", () => {
-  const tracker = six();
+  const tracker = trackSixPods();
   tracker.budgets.event("MODIFIED", { ...budget({ minAvailable: 7 }), metadata: { name: "web", namespace: "demo", generation: 1 } }, 10);
   expect(tracker.seen(15)).toMatchObject([{ healthy: 6, needed: 7, belowMs: 5 }]);
 });

@@ -9,7 +9,7 @@ import {
   objectName,
   type Pod,
   type PodDisruptionBudget,
-  selectorFits,
+  selectorMatches,
   type Workload,
 } from "../../core/kube/objects.ts";
 import { isProbingPod } from "../../core/records/customers.ts";
@@ -54,16 +54,16 @@ export interface BudgetTracker {
 /** Maximum number of pod names kept as examples. */
 const MAX_NAMES = 20;
 
-interface Seat {
+interface TrackedPod {
   readonly name: string;
   readonly healthy: boolean;
 }
 
-interface Tracked {
+interface TrackedBudget {
   budget: PodDisruptionBudget;
   /** False once the budget is deleted. Its history is kept, but it is no longer evaluated. */
   there: boolean;
-  readonly seats: Map<string, Seat>;
+  readonly seats: Map<string, TrackedPod>;
   healthy: number;
   /** UIDs of the controllers that have owned its pods. */
   readonly owners: Set<string>;
@@ -79,27 +79,27 @@ interface Tracked {
 
 /** Tracks the budgets that `wanted` selects. */
 export function trackBudgets(wanted: (budget: PodDisruptionBudget) => boolean): BudgetTracker {
-  const tracked = new Map<string, Tracked>();
+  const tracked = new Map<string, TrackedBudget>();
   const podsByNamespace = new Map<string, Map<string, Pod>>();
   const ownerFeeds: Map<string, number>[] = [];
   let podsSynced = false;
   let budgetsSynced = false;
 
-  const podsIn = (namespace: string): Map<string, Pod> => {
+  const namespacePods = (namespace: string): Map<string, Pod> => {
     const pods = podsByNamespace.get(namespace) ?? new Map<string, Pod>();
     podsByNamespace.set(namespace, pods);
     return pods;
   };
-  const take = (one: Tracked, uid: string): Seat | undefined => {
+  const removePod = (one: TrackedBudget, uid: string): TrackedPod | undefined => {
     const seat = one.seats.get(uid);
     if (seat?.healthy === true) one.healthy -= 1;
     one.seats.delete(uid);
     return seat;
   };
-  const place = (one: Tracked, pod: Pod): void => {
-    const uid = uidOf(pod);
-    take(one, uid);
-    if (isProbingPod(pod) || !selectorFits(one.budget.spec?.selector, pod.metadata.labels)) return;
+  const upsertPod = (one: TrackedBudget, pod: Pod): void => {
+    const uid = objectUid(pod);
+    removePod(one, uid);
+    if (isProbingPod(pod) || !selectorMatches(one.budget.spec?.selector, pod.metadata.labels)) return;
     const owner = pod.metadata.ownerReferences?.find(({ controller }) => controller === true)?.uid;
     const healthy = isPodHealthy(pod);
     one.seats.set(uid, { name: objectName(pod), healthy });
@@ -107,15 +107,15 @@ export function trackBudgets(wanted: (budget: PodDisruptionBudget) => boolean): 
     if (owner !== undefined) one.owners.add(owner);
     if (pod.metadata.deletionTimestamp !== undefined) one.gone.set(uid, objectName(pod));
   };
-  const expectedOf = (one: Tracked): number => {
-    const told = expectedByStatus(one.budget);
-    if (told !== null) return told;
+  const expectedPods = (one: TrackedBudget): number => {
+    const fromStatus = expectedByStatus(one.budget);
+    if (fromStatus !== null) return fromStatus;
     const replicas = [...one.owners].flatMap((uid) => ownerFeeds.flatMap((feed) => feed.get(uid) ?? []));
     return replicas.length === 0 ? one.seats.size : replicas.reduce((sum, each) => sum + each, 0);
   };
-  const judge = (one: Tracked, atMs: number): void => {
+  const judge = (one: TrackedBudget, atMs: number): void => {
     if (!podsSynced || !budgetsSynced || !one.there) return;
-    const need = budgetNeed(one.budget, expectedOf(one));
+    const need = budgetNeed(one.budget, expectedPods(one));
     const { healthy } = one;
     const below = healthy < need.needed;
     const margin = healthy - need.needed;
@@ -136,19 +136,19 @@ export function trackBudgets(wanted: (budget: PodDisruptionBudget) => boolean): 
   const judgeAll = (atMs: number): void => {
     for (const one of tracked.values()) judge(one, atMs);
   };
-  const inNamespace = (object: KubeObject): readonly Tracked[] =>
+  const inNamespace = (object: KubeObject): readonly TrackedBudget[] =>
     [...tracked.values()].filter((one) => one.there && one.budget.metadata.namespace === object.metadata.namespace);
-  const refill = (one: Tracked): void => {
+  const refill = (one: TrackedBudget): void => {
     one.seats.clear();
     one.healthy = 0;
-    for (const pod of podsIn(one.budget.metadata.namespace ?? "").values()) place(one, pod);
+    for (const pod of namespacePods(one.budget.metadata.namespace ?? "").values()) upsertPod(one, pod);
   };
-  const setBudget = (budget: PodDisruptionBudget): Tracked | null => {
+  const setBudget = (budget: PodDisruptionBudget): TrackedBudget | null => {
     if (!wanted(budget)) return null;
     const name = objectName(budget);
     const one = tracked.get(name);
     if (one === undefined) {
-      const made = newlyTracked(budget);
+      const made = createTrackedBudget(budget);
       tracked.set(name, made);
       refill(made);
       return made;
@@ -165,7 +165,7 @@ export function trackBudgets(wanted: (budget: PodDisruptionBudget) => boolean): 
     pods: {
       sync: ({ items }, atMs) => {
         podsByNamespace.clear();
-        for (const pod of items) podsIn(pod.metadata.namespace ?? "").set(uidOf(pod), slim(pod));
+        for (const pod of items) namespacePods(pod.metadata.namespace ?? "").set(objectUid(pod), trimPod(pod));
         for (const one of tracked.values()) {
           const before = new Map(one.seats);
           refill(one);
@@ -176,12 +176,12 @@ export function trackBudgets(wanted: (budget: PodDisruptionBudget) => boolean): 
         judgeAll(atMs);
       },
       event: (type, pod, atMs) => {
-        const uid = uidOf(pod);
-        if (type === "DELETED") podsIn(pod.metadata.namespace ?? "").delete(uid);
-        else podsIn(pod.metadata.namespace ?? "").set(uid, slim(pod));
+        const uid = objectUid(pod);
+        if (type === "DELETED") namespacePods(pod.metadata.namespace ?? "").delete(uid);
+        else namespacePods(pod.metadata.namespace ?? "").set(uid, trimPod(pod));
         for (const one of inNamespace(pod)) {
-          if (type !== "DELETED") place(one, pod);
-          else if (take(one, uid) !== undefined) one.gone.set(uid, objectName(pod));
+          if (type !== "DELETED") upsertPod(one, pod);
+          else if (removePod(one, uid) !== undefined) one.gone.set(uid, objectName(pod));
           judge(one, atMs);
         }
       },
@@ -189,7 +189,7 @@ export function trackBudgets(wanted: (budget: PodDisruptionBudget) => boolean): 
     budgets: {
       sync: ({ items }, atMs) => {
         const names = new Set(items.map((budget) => objectName(budget)));
-        for (const [name, one] of tracked) if (!names.has(name)) leave(one, atMs);
+        for (const [name, one] of tracked) if (!names.has(name)) markDeleted(one, atMs);
         for (const budget of items) setBudget(budget);
         budgetsSynced = true;
         judgeAll(atMs);
@@ -197,7 +197,7 @@ export function trackBudgets(wanted: (budget: PodDisruptionBudget) => boolean): 
       event: (type, budget, atMs) => {
         const one = type === "DELETED" ? tracked.get(objectName(budget)) : setBudget(budget);
         if (one === undefined || one === null) return;
-        if (type === "DELETED") leave(one, atMs);
+        if (type === "DELETED") markDeleted(one, atMs);
         else judge(one, atMs);
       },
     },
@@ -207,22 +207,22 @@ export function trackBudgets(wanted: (budget: PodDisruptionBudget) => boolean): 
       return {
         sync: ({ items }, atMs) => {
           replicas.clear();
-          for (const owner of items) replicas.set(uidOf(owner), owner.spec?.replicas ?? 1);
+          for (const owner of items) replicas.set(objectUid(owner), owner.spec?.replicas ?? 1);
           judgeAll(atMs);
         },
         event: (type, owner, atMs) => {
-          if (type === "DELETED") replicas.delete(uidOf(owner));
-          else replicas.set(uidOf(owner), owner.spec?.replicas ?? 1);
-          for (const one of tracked.values()) if (one.owners.has(uidOf(owner))) judge(one, atMs);
+          if (type === "DELETED") replicas.delete(objectUid(owner));
+          else replicas.set(objectUid(owner), owner.spec?.replicas ?? 1);
+          for (const one of tracked.values()) if (one.owners.has(objectUid(owner))) judge(one, atMs);
         },
       };
     },
     synced: () => podsSynced && budgetsSynced,
-    seen: (atMs) => [...tracked.entries()].flatMap(([name, one]) => seenOf(name, one, atMs) ?? []),
+    seen: (atMs) => [...tracked.entries()].flatMap(([name, one]) => summarizeBudget(name, one, atMs) ?? []),
   };
 }
 
-function newlyTracked(budget: PodDisruptionBudget): Tracked {
+function createTrackedBudget(budget: PodDisruptionBudget): TrackedBudget {
   return {
     budget,
     there: true,
@@ -239,13 +239,13 @@ function newlyTracked(budget: PodDisruptionBudget): Tracked {
   };
 }
 
-function leave(one: Tracked, atMs: number): void {
+function markDeleted(one: TrackedBudget, atMs: number): void {
   one.there = false;
   if (one.belowSinceMs !== null) one.belowMs += atMs - one.belowSinceMs;
   one.belowSinceMs = null;
 }
 
-function seenOf(budget: string, one: Tracked, atMs: number): BudgetSeen | null {
+function summarizeBudget(budget: string, one: TrackedBudget, atMs: number): BudgetSeen | null {
   if (one.worst === null) return null;
   const { healthy, expected, needed } = one.worst;
   return {
@@ -263,7 +263,7 @@ function seenOf(budget: string, one: Tracked, atMs: number): BudgetSeen | null {
 }
 
 /** Keeps only the fields we need, since there may be tens of thousands of pods. */
-function slim({ metadata, status }: Pod): Pod {
+function trimPod({ metadata, status }: Pod): Pod {
   const { name, namespace, uid, labels, ownerReferences, deletionTimestamp } = metadata;
   const ready = status?.conditions?.filter(({ type }) => type === "Ready") ?? [];
   return {
@@ -279,6 +279,6 @@ function slim({ metadata, status }: Pod): Pod {
   };
 }
 
-function uidOf(object: KubeObject): string {
+function objectUid(object: KubeObject): string {
   return object.metadata.uid ?? objectName(object);
 }

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { defineAssertion, type Finding } from "../../core/assertion.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import type { EtcdReader } from "../../core/target/target.ts";
 import { databaseBytes } from "../../core/target/view.ts";
 import { counted, say } from "../../text/say.ts";
@@ -12,7 +12,7 @@ import { listedVoters } from "../status.ts";
 const CATCH_UP_MS = 3000;
 const RETRY_EVERY_MS = 100;
 /** Pick a new revision after this many attempts, because the current one may have been compacted. */
-const LOOKS_AT_ONE = 10;
+const ATTEMPTS_PER_REVISION = 10;
 
 /** Asserts that all members hold the same data. */
 export const etcdConsistent = defineAssertion({
@@ -25,17 +25,17 @@ export const etcdConsistent = defineAssertion({
   check: async ({ target, signal }) => {
     const view = await target.readState(signal);
     const listed = listedVoters(view);
-    if (listed.length === 0) return { ok: false, ...recorded("observed", say`there is no voting member`) };
+    if (listed.length === 0) return { ok: false, ...recordField("observed", say`there is no voting member`) };
     const silent = listed.filter((member) => !member.answers).map((member) => member.name);
     if (silent.length > 0)
-      return { ok: false, ...recorded("observed", say`cannot be compared, because it does not answer: ${silent.join(", ")}`) };
+      return { ok: false, ...recordField("observed", say`cannot be compared, because it does not answer: ${silent.join(", ")}`) };
     const voters = listed.map((member) => member.name);
     let revision = 0;
     using limit = deadline(say`catching up`, CATCH_UP_MS + slowestPassMs(databaseBytes(view)), signal);
-    let finding: Finding = { ok: false, ...recorded("observed", say`not compared`) };
+    let finding: Finding = { ok: false, ...recordField("observed", say`not compared`) };
     try {
-      for (let look = 0; ; look += 1) {
-        if (look % LOOKS_AT_ONE === 0) revision = await target.etcd.revision(limit.signal);
+      for (let attempt = 0; ; attempt += 1) {
+        if (attempt % ATTEMPTS_PER_REVISION === 0) revision = await target.etcd.revision(limit.signal);
         const { comparable, ...seen } = await compare(target.etcd, voters, revision, limit.signal);
         finding = seen;
         // A mismatch at a given revision is permanent, so only retry for members that are behind.
@@ -63,23 +63,27 @@ async function compare(etcd: EtcdReader, members: readonly string[], revision: n
     return {
       comparable: false,
       ok: false,
-      ...recorded("observed", say`${silent.join(", ")} cannot be compared at revision ${revision}: down, or not that far yet`),
+      ...recordField("observed", say`${silent.join(", ")} cannot be compared at revision ${revision}: down, or not that far yet`),
     };
   }
   const [first, ...others] = seen.map(
     ({ member, found }) => say`${member} ${String(found?.hash)} (compacted to ${found?.compactRevision ?? 0})`,
   );
-  const told = first === undefined ? "" : inOne(first, ...others);
+  const hashSummary = first === undefined ? "" : joinClauses(first, ...others);
   const hashes = new Set(seen.map(({ found }) => found?.hash));
   const compacted = new Set(seen.map(({ found }) => found?.compactRevision));
   if (compacted.size > 1)
-    return { comparable: false, ok: false, ...recorded("observed", say`compacted to different revisions, so not comparable yet: ${told}`) };
+    return {
+      comparable: false,
+      ok: false,
+      ...recordField("observed", say`compacted to different revisions, so not comparable yet: ${hashSummary}`),
+    };
   if (hashes.size > 1)
-    return { comparable: true, ok: false, ...recorded("observed", say`the members differ at revision ${revision}: ${told}`) };
+    return { comparable: true, ok: false, ...recordField("observed", say`the members differ at revision ${revision}: ${hashSummary}`) };
   return {
     comparable: true,
     ok: true,
-    ...recorded(
+    ...recordField(
       "observed",
       say`${counted(members.length, "member has", "members have")} the same hash ${String(seen[0]?.found?.hash)} at revision ${revision}`,
     ),

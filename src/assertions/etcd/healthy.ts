@@ -2,7 +2,7 @@ import { z } from "zod";
 import { defineAssertion } from "../../core/assertion.ts";
 import { errorText } from "../../core/errors.ts";
 import { missingVotes } from "../../core/etcd/voters.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { counted, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { memberProblem } from "../status.ts";
@@ -20,21 +20,21 @@ export const etcdHealthy = defineAssertion({
     const problems = voters.flatMap((member) => memberProblem(member, view.leader) ?? []);
     const unlisted = voters.filter((member) => member.id === null).map(({ name }) => say`${name} is in no member list`);
     const [problem, ...others] = [...problems, ...unlisted, ...missingVotes(view)];
-    if (voters.length === 0) return { ok: false, ...recorded("observed", say`there is no voting member`) };
-    if (problem !== undefined) return { ok: false, ...recorded("observed", inOne(problem, ...others)) };
+    if (voters.length === 0) return { ok: false, ...recordField("observed", say`there is no voting member`) };
+    if (problem !== undefined) return { ok: false, ...recordField("observed", joinClauses(problem, ...others)) };
     try {
       const tookMs = await target.etcd.canary(signal);
       const time = formatDuration(tookMs);
       return {
         ok: true,
-        ...recorded(
+        ...recordField(
           "observed",
           say`${counted(voters.length, "voting member follows", "voting members follow")} ${view.leader ?? "?"}, no alarms, a write took ${time}`,
         ),
       };
     } catch (error) {
       signal.throwIfAborted();
-      return { ok: false, ...recorded("observed", say`the members answer, but a write failed: ${errorText(error)}`) };
+      return { ok: false, ...recordField("observed", say`the members answer, but a write failed: ${errorText(error)}`) };
     }
   },
 });

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { defineAssertion, remembered } from "../../core/assertion.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { defineAssertion, readRemembered } from "../../core/assertion.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { asKeyspace, readKeyspace } from "./keyspace.ts";
@@ -9,7 +9,10 @@ const ID = "keyspace-intact";
 /** Kubernetes, k3s and RKE2 write here all the time. */
 const KUBERNETES_KEYS = ["/registry/", "compact_rev_key", "k3s/", "rke2/"];
 
-function leftOut({ kube }: Target, { prefix, unchanged }: { readonly prefix: string; readonly unchanged: boolean }): readonly string[] {
+function excludedPrefixes(
+  { kube }: Target,
+  { prefix, unchanged }: { readonly prefix: string; readonly unchanged: boolean },
+): readonly string[] {
   return kube !== null && unchanged && prefix === "" ? KUBERNETES_KEYS : [];
 }
 
@@ -32,24 +35,24 @@ export const keyspaceIntact = defineAssertion({
       ),
   }),
   remember: async ({ target, signal }, params) =>
-    params.unchanged ? readKeyspace(target.etcd, params.prefix, leftOut(target, params), signal) : null,
+    params.unchanged ? readKeyspace(target.etcd, params.prefix, excludedPrefixes(target, params), signal) : null,
   check: async ({ target, baseline, signal }, params) => {
     const { prefix, atLeast, unchanged } = params;
-    const except = leftOut(target, params);
+    const except = excludedPrefixes(target, params);
     const now = await readKeyspace(target.etcd, prefix, except, signal);
     const where: Message = except.length > 0 ? say`in etcd besides Kubernetes' own` : prefix === "" ? say`in etcd` : say`under "${prefix}"`;
     const count = now.keys;
     if (count < atLeast)
-      return { ok: false, ...recorded("observed", say`${counted(count, "key")} ${where}, at least ${atLeast} expected`) };
-    if (!unchanged || baseline === null) return { ok: true, ...recorded("observed", say`${counted(count, "key")} ${where}`) };
-    const before = asKeyspace(remembered(baseline, ID, params));
-    if (before === undefined) return { ok: false, ...recorded("observed", say`the keys ${where} were not read when the run began`) };
+      return { ok: false, ...recordField("observed", say`${counted(count, "key")} ${where}, at least ${atLeast} expected`) };
+    if (!unchanged || baseline === null) return { ok: true, ...recordField("observed", say`${counted(count, "key")} ${where}`) };
+    const before = asKeyspace(readRemembered(baseline, ID, params));
+    if (before === undefined) return { ok: false, ...recordField("observed", say`the keys ${where} were not read when the run began`) };
     const counts: Message = say`${counted(count, "key")} ${where}, ${before.keys} when the run began`;
-    if (count !== before.keys) return { ok: false, ...recorded("observed", counts) };
+    if (count !== before.keys) return { ok: false, ...recordField("observed", counts) };
     const same = now.digest === before.digest;
     return {
       ok: same,
-      ...recorded("observed", same ? say`${counts}, all with the same values` : say`${counts}, but not the same keys and values`),
+      ...recordField("observed", same ? say`${counts}, all with the same values` : say`${counts}, but not the same keys and values`),
     };
   },
 });

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineAssertion } from "../../core/assertion.ts";
 import { duration } from "../../core/fields.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { counted, say } from "../../text/say.ts";
 import { monoMs, sleep } from "../../util/clock.ts";
@@ -23,20 +23,20 @@ export const etcdLeaderStable = defineAssertion({
     const startedMs = monoMs();
     const first = await target.readState(signal);
     const term = highestTerm(first);
-    if (first.leader === null) return { ok: false, ...recorded("observed", say`no leader that a quorum agrees on`) };
-    let looks = 1;
+    if (first.leader === null) return { ok: false, ...recordField("observed", say`no leader that a quorum agrees on`) };
+    let polls = 1;
     for (let last = first; last.leader === null || monoMs() - startedMs < windowMs; ) {
       await sleep(POLL_EVERY_MS, signal);
       last = await target.readState(signal);
       // The members may just have answered too slowly. If there was an election, a later poll shows it in the term.
       if (last.leader === null) continue;
-      looks += 1;
+      polls += 1;
       const now = highestTerm(last);
       if (last.leader !== first.leader || now !== term) {
         return {
           ok: false,
           certain: true,
-          ...recorded(
+          ...recordField(
             "observed",
             say`leader ${first.leader} to ${last.leader}, term ${term} to ${now} within ${formatDuration(monoMs() - startedMs)}`,
           ),
@@ -45,9 +45,9 @@ export const etcdLeaderStable = defineAssertion({
     }
     return {
       ok: true,
-      ...recorded(
+      ...recordField(
         "observed",
-        say`${first.leader} led in term ${term} throughout ${formatDuration(windowMs)}, seen ${counted(looks, "time")}`,
+        say`${first.leader} led in term ${term} throughout ${formatDuration(windowMs)}, seen ${counted(polls, "time")}`,
       ),
     };
   },

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineAssertion } from "../../core/assertion.ts";
 import { strayText } from "../../core/etcd/voters.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { memberProblem } from "../status.ts";
 
@@ -35,12 +35,12 @@ export const etcdMembers = defineAssertion({
     const enough = healthy === "all" ? listed.length : healthy;
     const ok = listed.length > 0 && well === enough && (voting === undefined || voters.length === voting) && learning.length === learners;
     const seen: Message = say`${well} of ${counted(listed.length, "member")} healthy, ${voters.length} voting, ${counted(learning.length, "learner")}`;
-    if (ok) return { ok, ...recorded("observed", seen) };
+    if (ok) return { ok, ...recordField("observed", seen) };
     const asked = { seen, healthy: healthy === "all" ? say`all` : String(healthy), learners };
     const expected: Message =
       voting === undefined
         ? say`${asked.seen}; expected ${asked.healthy} healthy, ${counted(asked.learners, "learner")}`
         : say`${asked.seen}; expected ${asked.healthy} healthy, ${voting} voting, ${counted(asked.learners, "learner")}`;
-    return { ok, ...recorded("observed", inOne(expected, ...problems)) };
+    return { ok, ...recordField("observed", joinClauses(expected, ...problems)) };
   },
 });

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineAssertion } from "../../core/assertion.ts";
 import { duration, snapshotSources } from "../../core/fields.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -19,22 +19,22 @@ export const snapshotFresh = defineAssertion({
     maxAge: duration().describe("Oldest it may be."),
   }),
   check: async ({ output }, { from, maxAge }) => {
-    const snapshot = snapshotOf(output(from));
-    if (snapshot === null) return { ok: false, ...recorded("observed", say`step "${from}" has taken no snapshot`) };
+    const snapshot = findSnapshot(output(from));
+    if (snapshot === null) return { ok: false, ...recordField("observed", say`step "${from}" has taken no snapshot`) };
     const ageMs = monoMs() - snapshot.takenAtMonoMs - snapshot.provedInMs;
-    const told = { age: formatDuration(ageMs), limit: formatDuration(maxAge) };
+    const shown = { age: formatDuration(ageMs), limit: formatDuration(maxAge) };
     const message: Message =
       snapshot.provedInMs < SHOWN_PROOF_MS
-        ? say`the snapshot is ${told.age} old, at most ${told.limit} allowed`
-        : say`the snapshot is ${told.age} old, not counting ${formatDuration(snapshot.provedInMs)} of proving it, at most ${told.limit} allowed`;
-    return { ok: ageMs <= maxAge, ...recorded("observed", message) };
+        ? say`the snapshot is ${shown.age} old, at most ${shown.limit} allowed`
+        : say`the snapshot is ${shown.age} old, not counting ${formatDuration(snapshot.provedInMs)} of proving it, at most ${shown.limit} allowed`;
+    return { ok: ageMs <= maxAge, ...recordField("observed", message) };
   },
 });
 
 const SHOWN_PROOF_MS = 10_000;
 
 /** The snapshot recorded in a step's output; null if the step took none. */
-function snapshotOf(
+function findSnapshot(
   output: Json | undefined,
 ): { readonly file: string; readonly takenAtMonoMs: number; readonly provedInMs: number } | null {
   const evidence = isObject(output) && Array.isArray(output["evidence"]) ? output["evidence"].filter((each) => isObject(each)) : [];

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { defineAssertion } from "../../core/assertion.ts";
 import { errorText } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 
@@ -19,11 +19,11 @@ export const etcdWritable = defineAssertion({
     try {
       const tookMs = await target.etcd.canary(signal);
       const time = formatDuration(tookMs);
-      if (tookMs <= under) return { ok: true, ...recorded("observed", say`a write took ${time}`) };
-      return { ok: false, ...recorded("observed", say`a write took ${time}, at most ${formatDuration(under)} allowed`) };
+      if (tookMs <= under) return { ok: true, ...recordField("observed", say`a write took ${time}`) };
+      return { ok: false, ...recordField("observed", say`a write took ${time}, at most ${formatDuration(under)} allowed`) };
     } catch (error) {
       signal.throwIfAborted();
-      return { ok: false, ...recorded("observed", say`a write was not acknowledged: ${errorText(error)}`) };
+      return { ok: false, ...recordField("observed", say`a write was not acknowledged: ${errorText(error)}`) };
     }
   },
 });

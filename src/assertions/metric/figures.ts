@@ -2,11 +2,11 @@
 import { z } from "zod";
 import { say, type Text } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
-import { sumOf } from "../../util/metrics/increase.ts";
+import { sumSamples } from "../../util/metrics/increase.ts";
 import { otherNames } from "../../util/metrics/names.ts";
-import { bucketsOf, quantileOf } from "../../util/metrics/quantile.ts";
+import { histogramQuantile, mergeBuckets } from "../../util/metrics/quantile.ts";
 import { type Selector, selectSamples } from "../../util/metrics/selector.ts";
-import { PROCESS_START, type Sample, type Scrape, valueOf } from "../../util/metrics/text.ts";
+import { metricValue, PROCESS_START, type Sample, type Scrape } from "../../util/metrics/text.ts";
 import type { MetricQuestion } from "./question.ts";
 
 /** One reading of one process. */
@@ -21,7 +21,7 @@ export const figures = z.strictObject({
 export type Figures = z.output<typeof figures>;
 
 /** The reason a process or query returned no figures. */
-export interface Unread {
+export interface ReadFailure {
   readonly why: Text;
   /** The page was read but lacks the metric. */
   readonly isAbsent?: true;
@@ -42,30 +42,30 @@ export function hasMetric({ names }: Scrape, { selector }: Pick<MetricQuestion, 
  * Extracts a question's figures from a page, or reports what is missing. With `isKnown`, the metric is known to exist, so absence means nothing was
  * counted yet.
  */
-export function figuresOf(
+export function extractFigures(
   page: Scrape,
   { selector, taken }: Pick<MetricQuestion, "selector" | "taken">,
   atMs: number,
   isKnown: boolean,
-): Figures | Unread {
+): Figures | ReadFailure {
   const suffix = taken.kind === "quantile" ? "_bucket" : "";
-  const startedAt = valueOf(page, PROCESS_START) ?? null;
-  const look = (values: Figures["values"]): Figures => ({ atMs, startedAt, values });
+  const startedAt = metricValue(page, PROCESS_START) ?? null;
+  const reading = (values: Figures["values"]): Figures => ({ atMs, startedAt, values });
   const isAbsent = isKnown && !hasMetric(page, { selector });
-  if (isAbsent && taken.kind !== "share") return look(taken.kind === "rate" ? { value: 0 } : {});
+  if (isAbsent && taken.kind !== "share") return reading(taken.kind === "rate" ? { value: 0 } : {});
   const found = isAbsent ? [] : find(page, selector, suffix);
   if ("why" in found) return found;
   if (taken.kind === "quantile") {
-    return look(
-      Object.fromEntries(bucketsOf(found).map(({ le, count }) => [le === Number.POSITIVE_INFINITY ? "+Inf" : String(le), count])),
+    return reading(
+      Object.fromEntries(mergeBuckets(found).map(({ le, count }) => [le === Number.POSITIVE_INFINITY ? "+Inf" : String(le), count])),
     );
   }
   if (taken.kind !== "share") {
     if (found.length === 0) return { why: say`no series of ${selector.name} has these labels` };
-    return look({ value: sumOf(found) });
+    return reading({ value: sumSamples(found) });
   }
-  const whole = find(page, taken.outOf, suffix);
-  return "why" in whole ? whole : look({ part: sumOf(found), whole: sumOf(whole) });
+  const total = find(page, taken.outOf, suffix);
+  return "why" in total ? total : reading({ part: sumSamples(found), whole: sumSamples(total) });
 }
 
 /** A filter for the metric names that a question needs. */
@@ -76,9 +76,9 @@ export function wantedNames({ selector, taken }: Pick<MetricQuestion, "selector"
 }
 
 /** Finds a metric's samples, also under the names it has in other versions. */
-function find(page: Scrape, selector: Selector, suffix: string): readonly Sample[] | Unread {
+function find(page: Scrape, selector: Selector, suffix: string): readonly Sample[] | ReadFailure {
   const name = otherNames(selector.name).find((each) => page.names.has(each + suffix));
-  if (name === undefined) return missing(page, selector.name, suffix);
+  if (name === undefined) return explainMissing(page, selector.name, suffix);
   const all = page.samples.get(name + suffix) ?? [];
   const unknown = selector.matchers.find(({ label }) => !all.some(({ labels }) => labels.has(label)));
   if (unknown !== undefined) {
@@ -91,17 +91,17 @@ function find(page: Scrape, selector: Selector, suffix: string): readonly Sample
   return selectSamples(page, { ...selector, name }, suffix);
 }
 
-function missing(page: Scrape, name: string, suffix: string): Unread {
+function explainMissing(page: Scrape, name: string, suffix: string): ReadFailure {
   if (suffix !== "" && page.names.has(name)) return { why: say`${name} is not a histogram, so it has no quantiles` };
   if (suffix === "" && page.names.has(`${name}_bucket`)) return { why: say`${name} is a histogram: give a quantile, such as 0.99` };
   const known = [...new Set([...page.names].map((each) => each.replace(/_(bucket|sum|count)$/, "")))];
-  const near = nearest(name, known);
+  const near = suggestName(name, known);
   const why = near === undefined ? say`there is no metric "${name}"` : say`there is no metric "${name}"; did you mean ${near}?`;
   return { why, isAbsent: true };
 }
 
 /** Suggests a name for a typo, or the one sharing the most words, since versions tend to change or add a word. */
-function nearest(name: string, known: readonly string[]): string | undefined {
+function suggestName(name: string, known: readonly string[]): string | undefined {
   const words = new Set(name.split("_"));
   const shared = (other: string): number => {
     const others = other.split("_");
@@ -113,26 +113,26 @@ function nearest(name: string, known: readonly string[]): string | undefined {
 }
 
 /** Appends a reading. Without a window, only the first and last reading of each process lifetime are kept. */
-export function withLook(looks: readonly Figures[], next: Figures, overMs: number | null): readonly Figures[] {
-  const [before, last] = looks.slice(-2);
+export function appendReading(readings: readonly Figures[], next: Figures, overMs: number | null): readonly Figures[] {
+  const [before, last] = readings.slice(-2);
   if (overMs !== null) {
-    const first = looks.findLastIndex(({ atMs }) => atMs <= next.atMs - overMs);
-    return [...looks.slice(Math.max(0, first)), next];
+    const first = readings.findLastIndex(({ atMs }) => atMs <= next.atMs - overMs);
+    return [...readings.slice(Math.max(0, first)), next];
   }
   const isMiddle = before !== undefined && last !== undefined && !isRestart(before, last) && !isRestart(last, next);
-  return [...(isMiddle ? looks.slice(0, -1) : looks), next];
+  return [...(isMiddle ? readings.slice(0, -1) : readings), next];
 }
 
 /** One span per process lifetime. */
-export function spansOf(looks: readonly Figures[]): readonly Span[] {
+export function lifetimeSpans(readings: readonly Figures[]): readonly Span[] {
   const spans: Span[] = [];
-  looks.forEach((look, index) => {
-    const before = looks[index - 1];
+  readings.forEach((reading, index) => {
+    const before = readings[index - 1];
     const last = spans.at(-1);
     if (before === undefined) return;
-    if (isRestart(before, look)) spans.push({ from: null, to: look });
-    else if (last === undefined) spans.push({ from: before, to: look });
-    else spans[spans.length - 1] = { from: last.from, to: look };
+    if (isRestart(before, reading)) spans.push({ from: null, to: reading });
+    else if (last === undefined) spans.push({ from: before, to: reading });
+    else spans[spans.length - 1] = { from: last.from, to: reading };
   });
   return spans;
 }
@@ -152,31 +152,31 @@ export interface Answer {
 }
 
 /** Computes the answer for one process. */
-export function answerOf(looks: readonly Figures[], taken: MetricQuestion["taken"]): Answer | null {
-  const last = looks.at(-1);
+export function computeAnswer(readings: readonly Figures[], taken: MetricQuestion["taken"]): Answer | null {
+  const last = readings.at(-1);
   if (last === undefined) return null;
   if (taken.kind === "value") {
     const { value } = last.values;
     return value === undefined ? null : { value, beyond: false, count: null };
   }
-  const grown = grownBy(spansOf(looks));
+  const increase = totalIncrease(lifetimeSpans(readings));
   if (taken.kind === "quantile") {
-    const buckets = Object.entries(grown).map(([le, value]) => ({ labels: new Map([["le", le]]), value }));
-    const found = quantileOf(bucketsOf(buckets), taken.quantile);
-    return found === null ? null : { ...found, count: grown["+Inf"] ?? null };
+    const buckets = Object.entries(increase).map(([le, value]) => ({ labels: new Map([["le", le]]), value }));
+    const found = histogramQuantile(mergeBuckets(buckets), taken.quantile);
+    return found === null ? null : { ...found, count: increase["+Inf"] ?? null };
   }
   if (taken.kind === "share") {
-    const { part = 0, whole = 0 } = grown;
-    return whole > 0 ? { value: part / whole, beyond: false, count: whole } : null;
+    const { part = 0, whole: total = 0 } = increase;
+    return total > 0 ? { value: part / total, beyond: false, count: total } : null;
   }
-  const seconds = (last.atMs - (looks[0]?.atMs ?? last.atMs)) / 1000;
-  return seconds > 0 ? { value: (grown["value"] ?? 0) / seconds, beyond: false, count: grown["value"] ?? 0 } : null;
+  const seconds = (last.atMs - (readings[0]?.atMs ?? last.atMs)) / 1000;
+  return seconds > 0 ? { value: (increase["value"] ?? 0) / seconds, beyond: false, count: increase["value"] ?? 0 } : null;
 }
 
-function grownBy(spans: readonly Span[]): Readonly<Record<string, number>> {
-  const grown: Record<string, number> = {};
+function totalIncrease(spans: readonly Span[]): Readonly<Record<string, number>> {
+  const increase: Record<string, number> = {};
   for (const { from, to } of spans) {
-    for (const [key, value] of Object.entries(to.values)) grown[key] = (grown[key] ?? 0) + value - (from?.values[key] ?? 0);
+    for (const [key, value] of Object.entries(to.values)) increase[key] = (increase[key] ?? 0) + value - (from?.values[key] ?? 0);
   }
-  return grown;
+  return increase;
 }

@@ -1,16 +1,16 @@
 // Compares a metric with its limit and reports the result with the underlying figures. Pure.
 import type { Finding } from "../../core/assertion.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
-import { some } from "../../text/lists.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { formatMetric } from "../../util/metrics/limits.ts";
-import { type Answer, answerOf, type Figures, spansOf } from "./figures.ts";
+import { type Answer, computeAnswer, type Figures, lifetimeSpans } from "./figures.ts";
 import { type MetricQuestion, WINDOW } from "./question.ts";
-import type { Looked, Queried } from "./read.ts";
+import type { QueryResult, ScrapeResults } from "./read.ts";
 
 type Verdict = "holds" | "fails" | "unclear";
-interface Manner {
+interface DecideOptions {
   /** Extra notes to append to the finding. */
   readonly notes: readonly Text[];
   readonly stopping: boolean;
@@ -24,71 +24,78 @@ interface Judged {
 /** `now` is the latest reading. `inRun` means there was a reading at the start of the run, and `stopping` that this is a stop condition. */
 export function judgeMetric(
   question: MetricQuestion,
-  looks: ReadonlyMap<string, readonly Figures[]>,
-  now: Looked,
+  readings: ReadonlyMap<string, readonly Figures[]>,
+  now: ScrapeResults,
   { inRun, stopping }: { readonly inRun: boolean; readonly stopping: boolean },
 ): Finding {
   const silent = [...now].flatMap(([name, found]) => ("why" in found ? [{ name, ...found }] : []));
-  const why = some(silent.map(({ name, why: items }) => say`${name}: ${items}`));
+  const why = abbreviateList(silent.map(({ name, why: items }) => say`${name}: ${items}`));
   const { taken, source, what } = question;
-  if (now.size === 0 && looks.size === 0) {
+  if (now.size === 0 && readings.size === 0) {
     const who = source.kind === "component" ? (source.process ?? source.component) : source.url;
-    return unclear(say`${what} cannot be read: this cluster has no ${who}, or Firedrill does not get to it`);
+    return unclearFinding(say`${what} cannot be read: this cluster has no ${who}, or Firedrill does not get to it`);
   }
   const isMissing = silent.some(({ isAbsent }) => isAbsent === true);
-  if (looks.size === 0)
-    return unclear(
-      inOne(
+  if (readings.size === 0)
+    return unclearFinding(
+      joinClauses(
         say`${what} cannot be read: ${why}`,
         ...(isMissing ? [say`if it appears only with its first count, say absentIsZero: true`] : []),
       ),
     );
   if (!inRun && taken.kind !== "value") {
-    if (silent.length > 0) return unclear(say`${what} cannot be read everywhere: ${why}`);
+    if (silent.length > 0) return unclearFinding(say`${what} cannot be read everywhere: ${why}`);
     return {
       ok: true,
-      ...recorded("observed", say`${what} can be read (${some([...looks.keys()], 5)}); judged from the start of the run`),
+      ...recordField("observed", say`${what} can be read (${abbreviateList([...readings.keys()], 5)}); judged from the start of the run`),
     };
   }
-  const judged = [...looks].flatMap(([name, each]): readonly Judged[] => {
-    const answer = answerOf(each, taken);
-    return answer === null ? [] : [{ name, answer, verdict: verdictOf(answer, question.limit) }];
+  const judged = [...readings].flatMap(([name, each]): readonly Judged[] => {
+    const answer = computeAnswer(each, taken);
+    return answer === null ? [] : [{ name, answer, verdict: compareToLimit(answer, question.limit) }];
   });
-  const evidence: Json = Object.fromEntries([...looks].map(([name, each]) => [name, evidenceOf(each, taken)]));
+  const evidence: Json = Object.fromEntries([...readings].map(([name, each]) => [name, buildEvidence(each, taken)]));
   const notes: readonly Message[] = silent.length === 0 ? [] : [say`not read at the end: ${why}`];
-  if (judged.length === 0) return { ...unclear(inOne(say`${what}: nothing was counted during the drill`, ...notes)), evidence };
+  if (judged.length === 0)
+    return { ...unclearFinding(joinClauses(say`${what}: nothing was counted during the drill`, ...notes)), evidence };
   return { ...decide(judged, question, { notes, stopping }), evidence };
 }
 
 /** `seconds` is null outside a run, where a query over the run's duration has no answer yet. */
-export function judgeQuery(question: MetricQuestion, query: string, found: Queried, seconds: number | null, stopping: boolean): Finding {
-  if ("why" in found) return unclear(say`the query cannot be judged: ${found.why}`);
+export function judgeQuery(
+  question: MetricQuestion,
+  query: string,
+  found: QueryResult,
+  seconds: number | null,
+  stopping: boolean,
+): Finding {
+  if ("why" in found) return unclearFinding(say`the query cannot be judged: ${found.why}`);
   if (seconds === null && query.includes(WINDOW)) {
-    return { ok: true, ...recorded("observed", say`Prometheus answers the query; judged from the start of the run`) };
+    return { ok: true, ...recordField("observed", say`Prometheus answers the query; judged from the start of the run`) };
   }
   const evidence: Json = found.map(({ series, value }) => ({ series, value: String(value) }));
   if (found.length === 0) {
-    return { ...unclear(say`the query found nothing, which shows nothing; where that means 0, add "or vector(0)" to it`), evidence };
+    return { ...unclearFinding(say`the query found nothing, which shows nothing; where that means 0, add "or vector(0)" to it`), evidence };
   }
   const judged = found.map(({ series, value }): Judged => {
     const answer = { value, beyond: false, count: null };
-    return { name: series, answer, verdict: verdictOf(answer, question.limit) };
+    return { name: series, answer, verdict: compareToLimit(answer, question.limit) };
   });
   return { ...decide(judged, question, { notes: [], stopping }), evidence };
 }
 
 /** The worst result decides. For a stop condition, that is the one closest to stopping the run. */
-function decide(judged: readonly Judged[], { limit, unit, what }: MetricQuestion, { notes, stopping }: Manner): Finding {
+function decide(judged: readonly Judged[], { limit, unit, what }: MetricQuestion, { notes, stopping }: DecideOptions): Finding {
   const order: readonly Verdict[] = stopping ? ["holds", "unclear", "fails"] : ["fails", "unclear", "holds"];
   const sign = (limit.is === "below") === stopping ? 1 : -1;
   const [worst] = judged.toSorted(
     (a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict) || sign * (a.answer.value - b.answer.value) || 0,
   );
-  if (worst === undefined) return unclear(say`${what} shows nothing`);
+  if (worst === undefined) return unclearFinding(say`${what} shows nothing`);
   const { value, beyond, count } = worst.answer;
   const figure = formatMetric(value, unit);
-  const said: Text = Number.isNaN(value) ? say`not a number` : beyond ? say`more than ${figure}{@value}` : figure;
-  const placed: Text = worst.name === "" ? said : say`${said} on ${worst.name}{@value}`;
+  const valueText: Text = Number.isNaN(value) ? say`not a number` : beyond ? say`more than ${figure}{@value}` : figure;
+  const placed: Text = worst.name === "" ? valueText : say`${valueText} on ${worst.name}{@value}`;
   const seen: Text = count === null ? placed : say`${placed} (${Math.round(count)} counted)`;
   const judgement: Message =
     limit.is === "below"
@@ -96,12 +103,12 @@ function decide(judged: readonly Judged[], { limit, unit, what }: MetricQuestion
       : say`${what}: ${seen}; limit: above ${formatMetric(limit.value, unit)}`;
   return {
     ok: worst.verdict === "holds",
-    ...recorded("observed", inOne(judgement, ...notes)),
+    ...recordField("observed", joinClauses(judgement, ...notes)),
     ...(worst.verdict === "unclear" ? { unclear: true } : {}),
   };
 }
 
-function verdictOf({ value, beyond }: Answer, { is, value: limit }: MetricQuestion["limit"]): Verdict {
+function compareToLimit({ value, beyond }: Answer, { is, value: limit }: MetricQuestion["limit"]): Verdict {
   if (Number.isNaN(value)) return "unclear";
   if (beyond && value < limit) return "unclear";
   if (is === "below") return !beyond && value < limit ? "holds" : "fails";
@@ -109,11 +116,11 @@ function verdictOf({ value, beyond }: Answer, { is, value: limit }: MetricQuesti
 }
 
 /** Two readings per process lifetime; the verdict is based on their difference. */
-function evidenceOf(looks: readonly Figures[], taken: MetricQuestion["taken"]): Json {
-  if (taken.kind === "value") return looks.at(-1) ?? null;
-  return spansOf(looks).map(({ from, to }) => ({ from, to }));
+function buildEvidence(readings: readonly Figures[], taken: MetricQuestion["taken"]): Json {
+  if (taken.kind === "value") return readings.at(-1) ?? null;
+  return lifetimeSpans(readings).map(({ from, to }) => ({ from, to }));
 }
 
-function unclear(seen: Message): Finding {
-  return { ok: false, unclear: true, ...recorded("observed", seen) };
+function unclearFinding(seen: Message): Finding {
+  return { ok: false, unclear: true, ...recordField("observed", seen) };
 }

@@ -37,7 +37,7 @@ function contextFor(processes: Processes): CheckContext {
 }
 
 /** Returns the finding after `processes` have changed to `later`. */
-async function during(
+async function checkAfterChange(
   params: Record<string, unknown>,
   processes: Processes,
   later: Processes,
@@ -61,26 +61,30 @@ const FSYNC = { use: "etcd-wal-fsync" };
 
 test("metric evaluates the increase during the drill, not the total", async () => {
   // All slow observations predate the drill.
-  const good = await during(FSYNC, { m1: fsync(1, 0, 900) }, { m1: fsync(1, 100, 1000) });
+  const good = await checkAfterChange(FSYNC, { m1: fsync(1, 0, 900) }, { m1: fsync(1, 100, 1000) });
   expect(good).toMatchObject({ ok: true, title: "etcd's log reaches the disk in time" });
   expect(good.observed).toBe("p99 of etcd_disk_wal_fsync_duration_seconds: 7.92 ms on m1 (100 counted); limit: below 10 ms");
   expect(good.evidence).toMatchObject({
     m1: [{ from: { values: { "0.008": 0, "0.016": 900, "+Inf": 900 } }, to: { values: { "0.008": 100, "0.016": 1000, "+Inf": 1000 } } }],
   });
-  const bad = await during(FSYNC, { m1: fsync(1, 900, 900), m2: fsync(1, 9, 9) }, { m1: fsync(1, 1000, 1000), m2: fsync(1, 59, 109) });
+  const bad = await checkAfterChange(
+    FSYNC,
+    { m1: fsync(1, 900, 900), m2: fsync(1, 9, 9) },
+    { m1: fsync(1, 1000, 1000), m2: fsync(1, 59, 109) },
+  );
   expect(bad).toMatchObject({ ok: false, observed: expect.stringContaining("15.8 ms on m2 (100 counted)") as string });
   expect(bad.unclear).toBeUndefined();
 });
 
 test("metric is inconclusive, never passed, without observations during the drill", async () => {
-  expect(await during(FSYNC, { m1: fsync(1, 900, 900) }, { m1: fsync(1, 900, 900) })).toMatchObject({ ok: false, unclear: true });
+  expect(await checkAfterChange(FSYNC, { m1: fsync(1, 900, 900) }, { m1: fsync(1, 900, 900) })).toMatchObject({ ok: false, unclear: true });
 });
 
 test("a restarted process counts from 0, and a stopped one keeps its last reading", async () => {
-  const { evidence, observed } = await during(FSYNC, { m1: fsync(1, 900, 900) }, { m1: fsync(2, 950, 950) });
+  const { evidence, observed } = await checkAfterChange(FSYNC, { m1: fsync(1, 900, 900) }, { m1: fsync(2, 950, 950) });
   expect(observed).toContain("(950 counted)");
   expect(evidence).toMatchObject({ m1: [{ from: null, to: { startedAt: 2 } }] });
-  const down = await during(FSYNC, { m1: fsync(1, 9, 9), m2: fsync(1, 9, 9) }, { m1: null, m2: fsync(1, 19, 19) });
+  const down = await checkAfterChange(FSYNC, { m1: fsync(1, 9, 9), m2: fsync(1, 9, 9) }, { m1: null, m2: fsync(1, 19, 19) });
   expect(down).toMatchObject({
     ok: true,
     observed: expect.stringMatching(/on m2 .*not read at the end: m1: connection refused/) as string,
@@ -113,8 +117,11 @@ test("an absent failure counter is 0 if another process has it or absentIsZero i
   const later = { m1: "up 1", m2: 'lost_total{to="m1"} 1e9' };
   const asked = { ...params, absentIsZero: true };
   // An assertion must hold for every process, while one is enough to stop a run.
-  expect(await during(asked, { ...none }, later)).toMatchObject({ ok: false, observed: expect.stringContaining("0 on m1") as string });
-  const found = await during(asked, { ...none }, later, { stopping: true });
+  expect(await checkAfterChange(asked, { ...none }, later)).toMatchObject({
+    ok: false,
+    observed: expect.stringContaining("0 on m1") as string,
+  });
+  const found = await checkAfterChange(asked, { ...none }, later, { stopping: true });
   expect(found).toMatchObject({ ok: true, observed: expect.stringContaining("on m2 (1000000000 counted)") as string });
   expect(await metric.bind(params)(contextFor({ m1: "up 1", m2: "lost_total 1" }))).toMatchObject({ ok: true });
 });
@@ -122,7 +129,7 @@ test("an absent failure counter is 0 if another process has it or absentIsZero i
 test("metric evaluates ratios and is inconclusive without calls", async () => {
   const calls = (ok: number, failed: number): string =>
     `apiserver_request_total{code="200"} ${ok}\napiserver_request_total{code="503"} ${failed}`;
-  const share = (from: string, to: string) => during({ use: "api-errors" }, { a: from }, { a: to });
+  const share = (from: string, to: string) => checkAfterChange({ use: "api-errors" }, { a: from }, { a: to });
   expect(await share(calls(100, 50), calls(1099, 51))).toMatchObject({ ok: true, observed: expect.stringContaining("0.1 %") as string });
   expect(await share(calls(100, 0), calls(190, 10))).toMatchObject({ ok: false, observed: expect.stringContaining("10 %") as string });
   expect(await share(calls(100, 50), calls(100, 50))).toMatchObject({ unclear: true });
@@ -131,7 +138,7 @@ test("metric evaluates ratios and is inconclusive without calls", async () => {
 test("a quantile above the highest bucket is treated as a lower bound", async () => {
   const slow = (count: number): string => `x_seconds_bucket{le="1"} 0\nx_seconds_bucket{le="+Inf"} ${count}`;
   const judged = (limit: object) =>
-    during({ component: "etcd", metric: "x_seconds", quantile: 0.5, ...limit }, { m: slow(0) }, { m: slow(9) });
+    checkAfterChange({ component: "etcd", metric: "x_seconds", quantile: 0.5, ...limit }, { m: slow(0) }, { m: slow(9) });
   expect(await judged({ below: "1s" })).toMatchObject({ ok: false, observed: expect.stringContaining("more than 1 s") as string });
   expect(await judged({ below: "5s" })).toMatchObject({ ok: false, unclear: true });
   expect(await judged({ above: "1s" })).toMatchObject({ ok: true });
@@ -152,19 +159,25 @@ test("Prometheus queries cover the duration of the drill", async () => {
   };
   const params = { prometheus: url, promql: "rate(x_total[$window])", below: "1%" };
   answer([{ metric: { job: "a" }, value: [1, "0.005"] }]);
-  expect(await during(params, {}, {})).toMatchObject({ ok: true, observed: expect.stringContaining('0.005 on {job="a"}') as string });
+  expect(await checkAfterChange(params, {}, {})).toMatchObject({
+    ok: true,
+    observed: expect.stringContaining('0.005 on {job="a"}') as string,
+  });
   expect(asked.at(-1)).toMatch(/^rate\(x_total\[\d+s\]\)$/);
   answer([
     { metric: {}, value: [1, "0.005"] },
     { metric: { job: "b" }, value: [1, "NaN"] },
   ]);
-  expect(await during(params, {}, {})).toMatchObject({ ok: false, unclear: true });
+  expect(await checkAfterChange(params, {}, {})).toMatchObject({ ok: false, unclear: true });
   answer([]);
-  expect(await during(params, {}, {})).toMatchObject({ unclear: true, observed: expect.stringContaining("found nothing") as string });
+  expect(await checkAfterChange(params, {}, {})).toMatchObject({
+    unclear: true,
+    observed: expect.stringContaining("found nothing") as string,
+  });
   pages.set("/api/v1/query", { status: 400, text: '{"status":"error","errorType":"bad_data","error":"parse error"}' });
-  expect((await during(params, {}, {})).observed).toContain("Prometheus refuses the query: parse error");
+  expect((await checkAfterChange(params, {}, {})).observed).toContain("Prometheus refuses the query: parse error");
   pages.set("/api/v1/query", { status: 200, text: "<html>" });
-  expect((await during(params, {}, {})).observed).toContain("what answers there is not Prometheus");
+  expect((await checkAfterChange(params, {}, {})).observed).toContain("what answers there is not Prometheus");
 });
 
 test.each([

@@ -1,24 +1,24 @@
 import { z } from "zod";
-import { type CheckContext, defineAssertion, type Finding, type Following } from "../../core/assertion.ts";
+import { type AssertionWatch, type CheckContext, defineAssertion, type Finding } from "../../core/assertion.ts";
 import { OTHER_SERVER, readSeveral } from "../../core/kube/balanced-metrics.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { METRIC_PERMISSIONS } from "../../core/target/metrics.ts";
 import { every, monoMs } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { figures } from "./figures.ts";
 import { judgeMetric, judgeQuery } from "./judge.ts";
-import { isProblems, type MetricQuestion, metricParams, metricStops, questionOf } from "./question.ts";
-import { type Looked, lookAtMetrics, queryPrometheus } from "./read.ts";
-import { addLooks, type Looks } from "./readings.ts";
+import { isProblems, type MetricQuestion, metricParams, metricStops, parseQuestion } from "./question.ts";
+import { queryPrometheus, type ScrapeResults, scrapeFigures } from "./read.ts";
+import { addReadings, type ReadingsByProcess } from "./readings.ts";
 
 /** Matches the default Prometheus scrape interval in most clusters. Short windows are polled more often. */
 const POLL_EVERY_MS = 15_000;
 const MIN_EVERY_MS = 2000;
 /** Number of readings per window. */
-const LOOKS = 5;
+const READINGS_PER_WINDOW = 5;
 
 /** Each process's readings since the run began. */
-const followedLooks = z.strictObject({ startedMs: z.number(), looks: z.record(z.string(), z.array(figures)) });
+const followedReadings = z.strictObject({ startedMs: z.number(), looks: z.record(z.string(), z.array(figures)) });
 
 /** Asserts that a metric is within its limit. */
 export const metric = defineAssertion({
@@ -30,66 +30,67 @@ export const metric = defineAssertion({
   params: metricParams,
   stops: metricStops,
   permissions: (params) => {
-    const { source } = questionFrom(params);
+    const { source } = requireQuestion(params);
     return source.kind === "component" ? METRIC_PERMISSIONS[source.component] : [];
   },
-  follow: async ({ target, signal }, params): Promise<Following> => {
-    const question = questionFrom(params);
+  follow: async ({ target, signal }, params): Promise<AssertionWatch> => {
+    const question = requireQuestion(params);
     const startedMs = monoMs();
-    const looks: Looks = new Map();
+    const readings: ReadingsByProcess = new Map();
     const ending = new AbortController();
-    const lookAgain = async (within: AbortSignal): Promise<void> => {
-      addLooks(looks, await lookAtMetrics(target, question, within), question);
+    const poll = async (within: AbortSignal): Promise<void> => {
+      addReadings(readings, await scrapeFigures(target, question, within), question);
     };
-    let looking: Promise<void> | null = null;
+    let polling: Promise<void> | null = null;
     let ticking: Disposable | null = null;
     if (question.source.kind !== "promql") {
-      await lookAgain(signal);
-      const everyMs = question.overMs === null ? POLL_EVERY_MS : Math.min(POLL_EVERY_MS, Math.max(MIN_EVERY_MS, question.overMs / LOOKS));
+      await poll(signal);
+      const everyMs =
+        question.overMs === null ? POLL_EVERY_MS : Math.min(POLL_EVERY_MS, Math.max(MIN_EVERY_MS, question.overMs / READINGS_PER_WINDOW));
       ticking = every(everyMs, () => {
-        looking ??= lookAgain(ending.signal)
+        polling ??= poll(ending.signal)
           // A process that can't be read now is retried at the next poll.
           .catch(() => undefined)
           .finally(() => {
-            looking = null;
+            polling = null;
           });
       });
     }
     return {
-      seen: (): Json => ({ startedMs, looks: Object.fromEntries(looks) }),
+      seen: (): Json => ({ startedMs, looks: Object.fromEntries(readings) }),
       [Symbol.asyncDispose]: async () => {
         ticking?.[Symbol.dispose]();
         ending.abort();
-        await looking;
+        await polling;
       },
     };
   },
   check: async (context, params): Promise<Finding> => {
-    const question = questionFrom(params);
-    return { title: question.title, ...(await look(question, context)) };
+    const question = requireQuestion(params);
+    return { title: question.title, ...(await checkMetric(question, context)) };
   },
 });
 
-async function look(question: MetricQuestion, context: CheckContext): Promise<Finding> {
+async function checkMetric(question: MetricQuestion, context: CheckContext): Promise<Finding> {
   const { target, signal, stopping = false } = context;
-  const followed = followedLooks.safeParse(context.followed);
+  const followed = followedReadings.safeParse(context.followed);
   const { source } = question;
   if (source.kind === "promql") {
     const seconds = followed.success ? (monoMs() - followed.data.startedMs) / 1000 : null;
     return judgeQuery(question, source.query, await queryPrometheus(source, seconds ?? 60, signal), seconds, stopping);
   }
-  const looks: Looks = new Map(followed.success ? Object.entries(followed.data.looks) : []);
-  const read = (): Promise<Looked> => lookAtMetrics(target, question, signal);
-  const isPaired = (looked: Looked): boolean => addLooks(new Map(looks), looked, question);
+  const readings: ReadingsByProcess = new Map(followed.success ? Object.entries(followed.data.looks) : []);
+  const read = (): Promise<ScrapeResults> => scrapeFigures(target, question, signal);
+  const isPaired = (scraped: ScrapeResults): boolean => addReadings(new Map(readings), scraped, question);
   const first = await read();
   const now = isPaired(first) ? first : (await readSeveral(read)).find(isPaired);
-  if (now === undefined) return { ok: false, unclear: true, ...recorded("observed", OTHER_SERVER) };
-  addLooks(looks, now, question);
-  return judgeMetric(question, looks, now, { inRun: followed.success, stopping });
+  if (now === undefined) return { ok: false, unclear: true, ...recordField("observed", OTHER_SERVER) };
+  addReadings(readings, now, question);
+  return judgeMetric(question, readings, now, { inRun: followed.success, stopping });
 }
 
-function questionFrom(params: z.output<typeof metricParams>): MetricQuestion {
-  const question = questionOf(params);
+function requireQuestion(params: z.output<typeof metricParams>): MetricQuestion {
+  const question = parseQuestion(params);
   if (isProblems(question)) throw new Error(question.map(([key, message]) => `${key}: ${message}`).join("; "));
   return question;
 }

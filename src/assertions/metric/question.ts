@@ -3,7 +3,7 @@ import { z } from "zod";
 import { duration, hasPassword, webUrl } from "../../core/fields.ts";
 import { METRIC_COMPONENTS, type MetricComponent } from "../../core/target/metrics.ts";
 import { say, type Text } from "../../text/say.ts";
-import { formatMetric, type MetricUnit, parseLimit, unitOf } from "../../util/metrics/limits.ts";
+import { formatMetric, inferUnit, type MetricUnit, parseLimit } from "../../util/metrics/limits.ts";
 import { parseSelector, type Selector } from "../../util/metrics/selector.ts";
 import { METRIC_RULES, type MetricRule, type MetricRuleName } from "./rules.ts";
 
@@ -11,7 +11,7 @@ import { METRIC_RULES, type MetricRule, type MetricRuleName } from "./rules.ts";
 export const WINDOW = "$window";
 
 /** Maximum length of a query quoted in a message. */
-const LONGEST_QUERY = 80;
+const MAX_QUERY_LENGTH = 80;
 
 const limit = z.union([z.number(), z.string().min(1)]);
 
@@ -19,7 +19,7 @@ const fields = z.strictObject({
   use: z
     .enum(Object.keys(METRIC_RULES) as [MetricRuleName, ...MetricRuleName[]])
     .optional()
-    .describe(`A ready-made question; whatever else is given counts instead of its own. ${readyMade()}.`),
+    .describe(`A ready-made question; whatever else is given counts instead of its own. ${describePresets()}.`),
   component: z
     .enum(METRIC_COMPONENTS)
     .optional()
@@ -57,7 +57,7 @@ const fields = z.strictObject({
     .describe("Judges only the last so long. Without it: since the run began.")
     .meta({ examples: ["1m"] }),
 });
-type Given = z.output<typeof fields>;
+type MetricParams = z.output<typeof fields>;
 
 /** The source of the metrics. */
 export type MetricSource =
@@ -71,7 +71,7 @@ interface Access {
 }
 
 /** The aggregation applied to the figures. */
-export type Taken =
+export type Aggregation =
   | { readonly kind: "quantile"; readonly quantile: number }
   | { readonly kind: "share"; readonly outOf: Selector }
   /** A counter's increase per second. */
@@ -85,18 +85,18 @@ export interface MetricQuestion {
   readonly what: Text;
   readonly source: MetricSource;
   readonly selector: Selector;
-  readonly taken: Taken;
+  readonly taken: Aggregation;
   readonly unit: MetricUnit;
   readonly limit: { readonly is: "below" | "above"; readonly value: number };
   readonly overMs: number | null;
   readonly absentIsZero: boolean;
 }
 
-type Problem = readonly [key: keyof Given, message: string];
+type Problem = readonly [key: keyof MetricParams, message: string];
 
 /** The parameters, validated by `parseQuestion`. */
 export const metricParams = fields.superRefine((given, context) => {
-  const read = questionOf(given);
+  const read = parseQuestion(given);
   if (!isProblems(read)) return;
   for (const [key, message] of read) addProblem(context, key, message);
 });
@@ -108,28 +108,28 @@ export const metricStops = metricParams.superRefine(({ above, below }, context) 
 });
 
 /** If the key is missing, the message doubles as the suggested fix. */
-function addProblem(context: z.RefinementCtx, key: keyof Given, message: string): void {
+function addProblem(context: z.RefinementCtx, key: keyof MetricParams, message: string): void {
   context.addIssue({ code: "custom", path: [key], message, params: { cure: message } });
 }
 
 /** Returns the parsed question, or all problems with it. */
-export function questionOf(params: Given): MetricQuestion | readonly Problem[] {
+export function parseQuestion(params: MetricParams): MetricQuestion | readonly Problem[] {
   const problems: Problem[] = [];
   const given = withRule(params);
-  const source = sourceOf(given, problems);
-  const selector = selectorOf(given.promql === undefined ? given.metric : "promql", "metric", problems);
-  const outOf = given.outOf === undefined ? null : selectorOf(given.outOf, "outOf", problems);
+  const source = resolveSource(given, problems);
+  const selector = resolveSelector(given.promql === undefined ? given.metric : "promql", "metric", problems);
+  const outOf = given.outOf === undefined ? null : resolveSelector(given.outOf, "outOf", problems);
   if (given.outOf !== undefined && given.quantile !== undefined) problems.push(["outOf", "a quantile has no outOf: give one of the two"]);
   if (given.promql !== undefined) {
     for (const key of ["metric", "quantile", "outOf", "over"] as const) {
       if (given[key] !== undefined) problems.push([key, `"${key}" belongs into the query: promql is judged as it is answered`]);
     }
   }
-  const taken = takenOf(given, selector, outOf);
+  const taken = chooseAggregation(given, selector, outOf);
   const unit = unitFor(given, selector, taken);
-  const limit = limitOf(given, unit, problems);
+  const limit = resolveLimit(given, unit, problems);
   if (problems.length > 0 || source === null || selector === null || limit === null) return problems;
-  const what = nameOf(source, selector, taken);
+  const what = describeQuantity(source, selector, taken);
   const rule = given.use === undefined ? null : METRIC_RULES[given.use];
   const bound = formatMetric(limit.value, unit);
   const title: Text = limit.is === "below" ? (rule?.title ?? say`${what} below ${bound}`) : say`${what} above ${bound}`;
@@ -140,15 +140,16 @@ export function isProblems(read: MetricQuestion | readonly Problem[]): read is r
   return Array.isArray(read);
 }
 
-function nameOf(source: MetricSource, selector: Selector, taken: Taken): Text {
-  if (source.kind === "promql") return source.query.length > LONGEST_QUERY ? `${source.query.slice(0, LONGEST_QUERY)}…` : source.query;
+function describeQuantity(source: MetricSource, selector: Selector, taken: Aggregation): Text {
+  if (source.kind === "promql")
+    return source.query.length > MAX_QUERY_LENGTH ? `${source.query.slice(0, MAX_QUERY_LENGTH)}…` : source.query;
   if (taken.kind === "quantile") return say`${`p${Number((taken.quantile * 100).toFixed(3))}`} of ${selector.name}`;
   if (taken.kind === "share") return say`${selector.text} out of ${taken.outOf.text}`;
   return taken.kind === "rate" ? say`${selector.text} a second` : selector.text;
 }
 
 /** Lists every preset with its limit and the limit's source. */
-function readyMade(): string {
+function describePresets(): string {
   const limits = Object.entries(METRIC_RULES).map(([name, rule]: readonly [string, MetricRule]) => {
     const what = rule.quantile === undefined ? "share" : `p${rule.quantile * 100}`;
     return `${name}: ${what} below ${rule.below} (${rule.source})`;
@@ -157,7 +158,7 @@ function readyMade(): string {
 }
 
 /** Fills unset parameters from the preset. */
-function withRule(given: Given): Given {
+function withRule(given: MetricParams): MetricParams {
   if (given.use === undefined) return given;
   const { component, metric, quantile, outOf, below }: MetricRule = METRIC_RULES[given.use];
   const where = given.url === undefined ? { component } : {};
@@ -165,9 +166,9 @@ function withRule(given: Given): Given {
   return { ...own, ...(given.above === undefined ? { below } : {}), ...given };
 }
 
-function sourceOf(given: Given, problems: Problem[]): MetricSource | null {
+function resolveSource(given: MetricParams, problems: Problem[]): MetricSource | null {
   const { component, process, url, prometheus, promql, tokenFile = null, caFile = null, use } = given;
-  const ways = [component, url, prometheus].filter((way) => way !== undefined).length;
+  const sourceCount = [component, url, prometheus].filter((way) => way !== undefined).length;
   for (const key of ["url", "prometheus"] as const) {
     if (given[key] !== undefined && hasPassword(given[key])) {
       problems.push([key, "a URL with a password would stand in every report: name a tokenFile instead"]);
@@ -175,35 +176,35 @@ function sourceOf(given: Given, problems: Problem[]): MetricSource | null {
   }
   if (promql !== undefined && prometheus === undefined) problems.push(["promql", "name the server that answers it: prometheus: http://…"]);
   else if (prometheus !== undefined && promql === undefined) problems.push(["prometheus", "give the query for it: promql"]);
-  else if (ways !== 1) problems.push([use === undefined ? "component" : "use", "give one of component, url and prometheus"]);
+  else if (sourceCount !== 1) problems.push([use === undefined ? "component" : "use", "give one of component, url and prometheus"]);
   if (process !== undefined && component === undefined) problems.push(["process", "a process belongs to a component: name that as well"]);
   if (component !== undefined) return { kind: "component", component, process: process ?? null };
   if (url !== undefined) return { kind: "url", url, tokenFile, caFile };
   return prometheus === undefined || promql === undefined ? null : { kind: "promql", url: prometheus, query: promql, tokenFile, caFile };
 }
 
-function selectorOf(text: string | undefined, key: "metric" | "outOf", problems: Problem[]): Selector | null {
+function resolveSelector(text: string | undefined, key: "metric" | "outOf", problems: Problem[]): Selector | null {
   const read = text === undefined ? "name the metric" : parseSelector(text);
   if (typeof read !== "string") return read;
   problems.push([key, text === undefined ? read : `"${text}" cannot be looked for: ${read}`]);
   return null;
 }
 
-function takenOf({ quantile, promql }: Given, selector: Selector | null, outOf: Selector | null): Taken {
+function chooseAggregation({ quantile, promql }: MetricParams, selector: Selector | null, outOf: Selector | null): Aggregation {
   if (quantile !== undefined) return { kind: "quantile", quantile };
   if (outOf !== null) return { kind: "share", outOf };
   return promql === undefined && /_(total|count|sum|bucket)$/.test(selector?.name ?? "") ? { kind: "rate" } : { kind: "value" };
 }
 
-function unitFor({ promql }: Given, selector: Selector | null, { kind }: Taken): MetricUnit {
+function unitFor({ promql }: MetricParams, selector: Selector | null, { kind }: Aggregation): MetricUnit {
   if (promql !== undefined || selector === null) return "any";
   if (kind === "share") return "share";
-  const unit = unitOf(selector.name);
+  const unit = inferUnit(selector.name);
   // Seconds per second is a plain number: the count of busy CPUs.
   return kind === "rate" && unit !== "bytes" ? "number" : unit;
 }
 
-function limitOf(given: Given, unit: MetricUnit, problems: Problem[]): MetricQuestion["limit"] | null {
+function resolveLimit(given: MetricParams, unit: MetricUnit, problems: Problem[]): MetricQuestion["limit"] | null {
   const is = given.above === undefined ? "below" : "above";
   const text = given[is];
   if (text === undefined || (given.below !== undefined && given.above !== undefined)) {

@@ -8,26 +8,30 @@ import { monoMs } from "../../util/clock.ts";
 import { getText } from "../../util/http-page.ts";
 import { parseJson } from "../../util/json.ts";
 import { MetricsTextError, parseMetrics, type Scrape } from "../../util/metrics/text.ts";
-import { type Figures, figuresOf, hasMetric, type Unread, wantedNames } from "./figures.ts";
+import { extractFigures, type Figures, hasMetric, type ReadFailure, wantedNames } from "./figures.ts";
 import { type MetricQuestion, type MetricSource, WINDOW } from "./question.ts";
 
 const DEADLINE_MS = 10_000;
 const MAX_ANSWER_BYTES = 1024 ** 2;
 
 /** Per process, its figures or the reason there are none. */
-export type Looked = ReadonlyMap<string, Figures | Unread>;
+export type ScrapeResults = ReadonlyMap<string, Figures | ReadFailure>;
 
 /** Reads the pages once. */
-export async function lookAtMetrics(target: Pick<Target, "metrics">, question: MetricQuestion, signal: AbortSignal): Promise<Looked> {
+export async function scrapeFigures(
+  target: Pick<Target, "metrics">,
+  question: MetricQuestion,
+  signal: AbortSignal,
+): Promise<ScrapeResults> {
   const { source } = question;
   const wanted = wantedNames(question);
   const pages =
-    source.kind === "component" ? await target.metrics(source.component, source.process, signal) : [await pageAt(source, signal)];
+    source.kind === "component" ? await target.metrics(source.component, source.process, signal) : [await fetchPage(source, signal)];
   const atMs = monoMs();
   const scrapes = pages.map(({ process, text, why }) => [process, text === null ? why : parsed(text, wanted)] as const);
   const isKnown = question.absentIsZero || scrapes.some(([, page]) => typeof page !== "string" && hasMetric(page, question));
   return new Map(
-    scrapes.map(([process, page]) => [process, typeof page === "string" ? { why: page } : figuresOf(page, question, atMs, isKnown)]),
+    scrapes.map(([process, page]) => [process, typeof page === "string" ? { why: page } : extractFigures(page, question, atMs, isKnown)]),
   );
 }
 
@@ -40,7 +44,7 @@ function parsed(text: string, wanted: (name: string) => boolean): Scrape | strin
   }
 }
 
-async function pageAt(source: Exclude<MetricSource, { readonly kind: "component" }>, signal: AbortSignal): Promise<MetricsPage> {
+async function fetchPage(source: Exclude<MetricSource, { readonly kind: "component" }>, signal: AbortSignal): Promise<MetricsPage> {
   const url = new URL(source.url);
   try {
     return { process: url.host, text: await getText({ ...source, url, deadlineMs: DEADLINE_MS }, signal), why: null };
@@ -60,14 +64,14 @@ const point = z.tuple([z.number(), z.string()]);
 const vector = z.array(z.object({ metric: z.record(z.string(), z.string()), value: point }));
 
 /** The name and value of each series in a query result, or the reason there is no result. */
-export type Queried = readonly { readonly series: string; readonly value: number }[] | Unread;
+export type QueryResult = readonly { readonly series: string; readonly value: number }[] | ReadFailure;
 
 /** Runs the query with `seconds` substituted for $window. */
 export async function queryPrometheus(
   source: Extract<MetricSource, { readonly kind: "promql" }>,
   seconds: number,
   signal: AbortSignal,
-): Promise<Queried> {
+): Promise<QueryResult> {
   const url = new URL(`${source.url.replace(/\/+$/, "")}/api/v1/query`);
   url.searchParams.set("query", source.query.replaceAll(WINDOW, `${Math.max(1, Math.round(seconds))}s`));
   let text: string;
@@ -83,10 +87,10 @@ export async function queryPrometheus(
   const { data, error = "no reason given" } = parsed.data;
   if (data === undefined || parsed.data.status !== "success") return { why: say`Prometheus refuses the query: ${error}` };
   const scalar = point.safeParse(data.result);
-  if (scalar.success) return [{ series: "", value: valueOf(scalar.data[1]) }];
+  if (scalar.success) return [{ series: "", value: parseSampleValue(scalar.data[1]) }];
   const series = vector.safeParse(data.result);
   if (!series.success) return { why: say`the query gives a ${data.resultType}: make one value a series of it, with rate() or the like` };
-  return series.data.map(({ metric, value }) => ({ series: seriesName(metric), value: valueOf(value[1]) }));
+  return series.data.map(({ metric, value }) => ({ series: seriesName(metric), value: parseSampleValue(value[1]) }));
 }
 
 function seriesName(metric: Readonly<Record<string, string>>): string {
@@ -95,7 +99,7 @@ function seriesName(metric: Readonly<Record<string, string>>): string {
   return pairs.length === 0 ? name : `${name}{${pairs.join(",")}}`;
 }
 
-function valueOf(text: string): number {
+function parseSampleValue(text: string): number {
   if (/^[+-]?Inf$/.test(text)) return text.startsWith("-") ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
   return Number(text);
 }

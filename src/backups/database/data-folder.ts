@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type BackupFinding, finding } from "../../core/backup/inspection.ts";
-import { cureForLack } from "../../core/data/database-errors.ts";
+import { suggestLocalFix } from "../../core/data/database-errors.ts";
 import { say } from "../../text/say.ts";
 import { readPart } from "../../util/files/read-part.ts";
 import type { LiveServer } from "./live-original.ts";
@@ -120,7 +120,7 @@ function judgeFailedStart(why: string, requests: readonly WalRequest[]): BackupF
   const last = requests.at(-1);
   const isCutOff = last !== undefined && last.exitCode !== 0 && NO_ACCESS.test(last.stderrTail);
   if (isCutOff || COMMAND_BROKE.test(why)) return unreadArchive(last?.name ?? "", last?.stderrTail || why);
-  const isUnfit = cureForLack(why) === null && UNFIT_SETTINGS.test(why);
+  const isUnfit = suggestLocalFix(why) === null && UNFIT_SETTINGS.test(why);
   return isUnfit
     ? finding("whole", "unknown", note, say`rehearse it on a machine that is set up like the original's`)
     : restoreFailure(note);

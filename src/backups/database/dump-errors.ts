@@ -1,5 +1,5 @@
 // Identifies the SQL errors that are harmless when loading a dump into an empty server. Any other ends the restore.
-import { cureForLack, installExtension, parseSqlError, type SqlError } from "../../core/data/database-errors.ts";
+import { installExtension, parseSqlError, type SqlError, suggestLocalFix } from "../../core/data/database-errors.ts";
 import { say, type Text } from "../../text/say.ts";
 
 export interface ScriptError extends SqlError {
@@ -77,9 +77,9 @@ export function watchErrors(): ErrorWatch {
 export function cureForScriptError({ sqlState, text, statement }: ScriptError, otherMajor: number | null): Text | null {
   // An extension's script comes from this machine, whatever its error.
   const extension = /^CREATE EXTENSION (?:IF NOT EXISTS )?"?([\w-]+)/.exec(statement)?.[1];
-  if (extension !== undefined && sqlState !== "42601") return cureForLack(text) ?? installExtension(extension);
+  if (extension !== undefined && sqlState !== "42601") return suggestLocalFix(text) ?? installExtension(extension);
   // The message of a bad row can quote anything.
-  const lack = /^2[23](?!023)/.test(sqlState) ? null : cureForLack(text);
+  const lack = /^2[23](?!023)/.test(sqlState) ? null : suggestLocalFix(text);
   // Another version may lack syntax, functions or options, but bad rows are bad in any version.
   const isUnknown = otherMajor !== null && /^(42|0A|22023)/.test(sqlState);
   return lack ?? (isUnknown ? say`install PostgreSQL ${otherMajor}, which wrote the dump` : null);

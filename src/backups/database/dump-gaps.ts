@@ -3,7 +3,7 @@ import { z } from "zod";
 import { type BackupFinding, finding } from "../../core/backup/inspection.ts";
 import { type DatabaseFacts, databasePart, type Psql } from "../../core/data/database-check.ts";
 import { IS_USER_TABLE } from "../../core/data/database-tables.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { parseJson } from "../../util/json.ts";
 
@@ -22,7 +22,7 @@ export async function findDumpGaps(psql: Psql, facts: DatabaseFacts, indexed: re
     const gaps = gapsShape.safeParse(parseJson(await psql(database, READ_GAPS).catch(() => ""))).data;
     if (gaps === undefined) continue;
     if (gaps.unset.length > 0)
-      findings.push(finding("enough", "warning", say`sequences of tables with rows have no value: ${some(gaps.unset)}`, cure));
+      findings.push(finding("enough", "warning", say`sequences of tables with rows have no value: ${abbreviateList(gaps.unset)}`, cure));
     if (!gaps.hasIndex && indexed.includes(database))
       findings.push(finding("enough", "warning", say`database "${database}" has no index or key, and the live original has`, cure));
   }

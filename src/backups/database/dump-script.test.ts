@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
-import { fitScript } from "./dump-script.ts";
+import { adaptScript } from "./dump-script.ts";
 
 const ROWS = "COPY t (a) FROM stdin;\nDROP ROLE postgres;\n-- PostgreSQL database dump\n\\\\.\n\\.\n";
 const SCRIPT = `-- PostgreSQL database cluster dump
@@ -27,7 +27,7 @@ test.each([1, 2, 3, 7, 4096])("statements are adapted and rows are left alone, i
   const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, index) => bytes.subarray(index * size, (index + 1) * size));
   const tally = { unfinished: 0 };
   let fitted = "";
-  for await (const chunk of fitScript(Readable.from(chunks), { user: "postgres", replaceLocale: () => "C" }, tally))
+  for await (const chunk of adaptScript(Readable.from(chunks), { user: "postgres", replaceLocale: () => "C" }, tally))
     fitted += chunk.toString();
   expect([fitted, tally.unfinished]).toEqual([FITTED, 1]);
 });

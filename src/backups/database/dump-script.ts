@@ -27,7 +27,7 @@ const OWN_ROLE = new RegExp(String.raw`^(?:CREATE ROLE|DROP ROLE(?: IF EXISTS)?|
 const CREATE_DATABASE = new RegExp(String.raw`^(CREATE DATABASE ${NAME} WITH TEMPLATE = template0)(.*);\s*$`);
 
 /** Holds at most one line in memory. */
-export async function* fitScript(source: AsyncIterable<Buffer>, fitting: ScriptFitting, tally: ScriptTally): AsyncGenerator<Buffer> {
+export async function* adaptScript(source: AsyncIterable<Buffer>, fitting: ScriptFitting, tally: ScriptTally): AsyncGenerator<Buffer> {
   let state: "sql" | "rows" | "longLine" = "sql";
   let held: Buffer = Buffer.alloc(0);
   for await (const chunk of source) {
@@ -37,7 +37,7 @@ export async function* fitScript(source: AsyncIterable<Buffer>, fitting: ScriptF
       const end = state === "rows" ? bytes.indexOf(COPY_END, at) : bytes.indexOf(NEWLINE, at);
       if (end < 0) break;
       const line: string = state === "sql" && FIRST_BYTES.has(bytes[at] ?? 0) ? bytes.toString("latin1", at, end) : "";
-      const fitted = fitLine(line, fitting);
+      const fitted = adaptLine(line, fitting);
       if (fitted !== line) {
         yield Buffer.concat([bytes.subarray(sent, at), Buffer.from(fitted, "latin1")]);
         sent = end;
@@ -58,7 +58,7 @@ export async function* fitScript(source: AsyncIterable<Buffer>, fitting: ScriptF
   if (held.length > 0) yield held;
 }
 
-function fitLine(line: string, { user, replaceLocale }: ScriptFitting): string {
+function adaptLine(line: string, { user, replaceLocale }: ScriptFitting): string {
   // A tablespace's folder belongs to the original machine, and its tables work in the default one.
   if (/^CREATE TABLESPACE .* LOCATION '.*;\s*$/.test(line)) return "";
   // In the original, this role may not be a superuser or able to log in.

@@ -4,9 +4,9 @@ import { z } from "zod";
 import { type Amount, type BackupFinding, finding } from "../../core/backup/inspection.ts";
 import { type DatabaseFacts, databasePart } from "../../core/data/database-check.ts";
 import { IS_USER_TABLE, ROOT_NAME } from "../../core/data/database-tables.ts";
-import { errorWhat } from "../../core/errors.ts";
+import { errorSummary } from "../../core/errors.ts";
 import { runTool } from "../../system/exec.ts";
-import { joinNames, some } from "../../text/lists.ts";
+import { abbreviateList, joinNames } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
 import { parseJson } from "../../util/json.ts";
 import { postgresFolder } from "./scratch-postgres.ts";
@@ -108,7 +108,7 @@ export async function readLiveServer(
   } catch (error) {
     signal.throwIfAborted();
     const cure = say`check --against, and put its password into PGPASSWORD or ~/.pgpass`;
-    record(finding("enough", "unknown", say`the live original could not be read: ${errorWhat(error)}`, cure));
+    record(finding("enough", "unknown", say`the live original could not be read: ${errorSummary(error)}`, cure));
     return null;
   }
 }
@@ -145,13 +145,13 @@ export async function compareWithLive(
     if (!Object.hasOwn(live.databases, original)) continue;
     const part = databasePart(database);
     const all = await live.readEstimates(original).catch((error: unknown) => {
-      findings.push(finding("enough", "warning", say`the live database "${original}" could not be read: ${errorWhat(error)}`));
+      findings.push(finding("enough", "warning", say`the live database "${original}" could not be read: ${errorSummary(error)}`));
       return [];
     });
     const places = new Map(amounts.flatMap((amount, index) => (amount.part === part ? [[amount.name, index]] : [])));
     const unlogged = all.filter(({ isUnlogged, rows }) => isUnlogged && rows > 0).map(({ name }) => name);
     if (holds === "files" && unlogged.length > 0)
-      findings.push(finding("enough", "warning", say`unlogged tables come back empty: ${some(unlogged)}`));
+      findings.push(finding("enough", "warning", say`unlogged tables come back empty: ${abbreviateList(unlogged)}`));
     const estimates = all.filter(({ isUnlogged }) => !isUnlogged);
     if (estimates.some(({ name, hasIndex }) => hasIndex && places.has(name))) indexed.push(database);
     const existed = olderTableTest(all, places, dataAt);

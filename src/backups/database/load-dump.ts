@@ -3,16 +3,16 @@ import { createReadStream } from "node:fs";
 import { basename, join } from "node:path";
 import { Readable } from "node:stream";
 import { type BackupFinding, finding } from "../../core/backup/inspection.ts";
-import { cureForLack, describeSqlError } from "../../core/data/database-errors.ts";
-import { errorOf } from "../../core/errors.ts";
-import { some } from "../../text/lists.ts";
+import { describeSqlError, suggestLocalFix } from "../../core/data/database-errors.ts";
+import { createError } from "../../core/errors.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { readPart } from "../../util/files/read-part.ts";
 import { seriesName } from "../names.ts";
 import { obtainBackup } from "../obtain.ts";
 import { cureForScriptError, statementHead, watchErrors } from "./dump-errors.ts";
 import { areFilesComplete } from "./dump-files.ts";
-import { fitScript, type ScriptFitting, type ScriptTally } from "./dump-script.ts";
+import { adaptScript, type ScriptFitting, type ScriptTally } from "./dump-script.ts";
 import { killedFinding, type Load, type LoadContext, lastLines, restoreFailure, SESSION_ENV, wasKilled } from "./load.ts";
 import { postgresFolder } from "./scratch-postgres.ts";
 
@@ -51,7 +51,7 @@ export const loadDump: Load = async (place, context) => {
   const { path, format } = opened;
   const isArchive = format === "custom" || format === "directory";
   if (!(isArchive ? format === "custom" || (await areFilesComplete(path)) : await endsComplete(path))) {
-    record(cutShort());
+    record(truncatedFinding());
     return null;
   }
 
@@ -80,7 +80,7 @@ export const loadDump: Load = async (place, context) => {
   return { psql: context.connect(bin), holds: format === "dumpall" ? "cluster" : "databases" };
 };
 
-function cutShort(): BackupFinding {
+function truncatedFinding(): BackupFinding {
   const cure = say`read the backup job's log, and let the job fail when pg_dump does (set -o pipefail)`;
   return finding("whole", "no", say`it doesn't end as a dump of PostgreSQL does: it is cut short, or something else`, cure);
 }
@@ -138,7 +138,7 @@ async function startEmpty(context: LoadContext, bin: string, database: string, h
   const options = ["-E", encoding, `--locale=${fallback(encoding)}`, "--data-checksums", "--no-sync"];
   await server.run(join(bin, "initdb"), ["-D", server.data, "-U", op.user, ...options]);
   const why = await server.start(bin, SETTINGS);
-  if (why !== null) throw errorOf("TARGET_FAILED_TO_START", say`PostgreSQL doesn't start on it: ${why}`);
+  if (why !== null) throw createError("TARGET_FAILED_TO_START", say`PostgreSQL doesn't start on it: ${why}`);
   if (database !== "postgres" && database !== "template1")
     await server.run(join(bin, "createdb"), ["-h", server.dir, "-U", op.user, "--", database]);
   const writer = Number(writerMajor(head));
@@ -170,7 +170,7 @@ async function runPgRestore(
   // The server's part of the message may quote a row.
   const [own = "", ...fromServer] = (error ?? `exit code ${ended.exitCode}`).split(/ERROR: +/);
   const text = fromServer.join("");
-  const why = lastLines(own + (cureForLack(text) === null ? describeSqlError({ sqlState: "", text }) : text), 1);
+  const why = lastLines(own + (suggestLocalFix(text) === null ? describeSqlError({ sqlState: "", text }) : text), 1);
   const isCutOff = wasKilled(ended) || LOST_SERVER.test(why);
   record(isCutOff ? killedFinding("pg_restore") : restoreFailure(say`pg_restore could not load it: ${why}`));
   return false;
@@ -184,7 +184,7 @@ async function runScript({ context: { server, record }, bin, database, fitting, 
   const tally: ScriptTally = { unfinished: 0 };
   let isSent = false;
   async function* untilError(): AsyncGenerator<Buffer> {
-    for await (const chunk of fitScript(createReadStream(file, { highWaterMark: CHUNK_BYTES }), fitting, tally)) {
+    for await (const chunk of adaptScript(createReadStream(file, { highWaterMark: CHUNK_BYTES }), fitting, tally)) {
       if (errors.first() !== null) return;
       yield chunk;
     }
@@ -202,13 +202,19 @@ async function runScript({ context: { server, record }, bin, database, fitting, 
   });
   errors.finish();
   if (errors.unfilled.length > 0)
-    record(finding("enough", "warning", say`materialized views that read from other servers were not filled: ${some(errors.unfilled)}`));
+    record(
+      finding(
+        "enough",
+        "warning",
+        say`materialized views that read from other servers were not filled: ${abbreviateList(errors.unfilled)}`,
+      ),
+    );
   if (tally.obeysPolicies === true && tally.hasPolicies === true) {
     const note = say`it was taken with --enable-row-security, so it holds only the rows that its user may see`;
     record(finding("enough", "warning", note, say`take it without that option, as a user with BYPASSRLS`));
   }
   const error = errors.first();
-  if (isSent && tally.unfinished > 0) record(cutShort());
+  if (isSent && tally.unfinished > 0) record(truncatedFinding());
   else if (wasKilled(ended) || LOST_SERVER.test(error?.text ?? "")) record(killedFinding("psql"));
   else if (error !== null) {
     const note = say`${statementHead(error.statement)} failed: ${describeSqlError(error)}`;

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import { type BackupFinding, finding } from "../../core/backup/inspection.ts";
 import { type PgBackRestAddress, parsePgBackRestPlace } from "../../core/backup/pgbackrest-address.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { ToolResult } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
 import { parseJson } from "../../util/json.ts";
@@ -33,13 +33,19 @@ const STATUS = { ok: 0, otherDatabase: 5, unreadable: 99 };
 const DAMAGE_CODES = new Set([26, 28, 29, 42, 55, 75, 95]);
 const MAX_SERIES = 20;
 /** pgBackRest's own configuration could restore to the live paths, leave databases out, or end recovery early. */
-const APART = ["pg1-host", "link-map", "tablespace-map", "db-include", "db-exclude", "recovery-option"].map((name) => `--reset-${name}`);
+const RESET_OPTIONS = ["pg1-host", "link-map", "tablespace-map", "db-include", "db-exclude", "recovery-option"].map(
+  (name) => `--reset-${name}`,
+);
 
 export const loadPgBackRest: Load = async (place, context) => {
   const { server, describe, record } = context;
   const address = parsePgBackRestPlace(place);
   if (address === null)
-    throw errorOf("USAGE", say`"${context.op.from}" is not an address of pgBackRest`, say`write pgbackrest://STANZA?repo=NUMBER&set=LABEL`);
+    throw createError(
+      "USAGE",
+      say`"${context.op.from}" is not an address of pgBackRest`,
+      say`write pgbackrest://STANZA?repo=NUMBER&set=LABEL`,
+    );
   const common = [`--stanza=${address.stanza}`, "--log-level-file=off", "--log-level-stderr=error", "--log-level-console=off"];
   const pgbackrest: PgBackRest = (...args) => server.fetch("pgbackrest", [...common, ...args], { allowFailure: true });
 
@@ -70,7 +76,7 @@ export const loadPgBackRest: Load = async (place, context) => {
   const archiveEnd = await findArchiveEnd(stanza, backup, address, pgbackrest);
   const own = ["lock-path", "tablespace-map-all"].map((option) => `--${option}=${join(server.dir, option)}`);
   const chosen = [`--repo=${repo}`, `--set=${backup.label}`, `--pg1-path=${server.data}`];
-  const ended = await pgbackrest(...chosen, ...own, ...APART, "--no-link-all", "--archive-mode=off", "--type=default", "restore");
+  const ended = await pgbackrest(...chosen, ...own, ...RESET_OPTIONS, "--no-link-all", "--archive-mode=off", "--type=default", "restore");
   if (ended.exitCode !== 0) {
     const note = say`pgBackRest could not restore it: ${describeFailure(ended)}`;
     if (wasKilled(ended)) record(killedFinding("pgBackRest"));
@@ -125,9 +131,9 @@ function judgeChoice(stanza: Stanza, backup: Backup | undefined, address: PgBack
 
 /** The segment that was archived last, in any repository: one that lags behind another has lost WAL. */
 async function findArchiveEnd(stanza: Stanza, backup: Backup, address: PgBackRestAddress, pgbackrest: PgBackRest): Promise<string | null> {
-  const systemOf = ({ id, "repo-key": key }: Backup["database"]): number | undefined =>
+  const systemId = ({ id, "repo-key": key }: Backup["database"]): number | undefined =>
     stanza.db.find((each) => each.id === id && each["repo-key"] === key)?.["system-id"];
-  const archives = stanza.archive.filter((each) => each.max !== null && systemOf(each.database) === systemOf(backup.database));
+  const archives = stanza.archive.filter((each) => each.max !== null && systemId(each.database) === systemId(backup.database));
   const archive = archives.toSorted((a, b) => ((a.max ?? "") < (b.max ?? "") ? -1 : 1)).at(-1);
   if (archive === undefined || archive.min?.slice(0, 8) === archive.max?.slice(0, 8)) return archive?.max ?? null;
 

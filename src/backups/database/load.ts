@@ -1,7 +1,7 @@
 // Types and helpers shared by the PostgreSQL restore methods.
 import { type BackupFinding, type BackupInspection, finding } from "../../core/backup/inspection.ts";
 import type { Psql } from "../../core/data/database-check.ts";
-import { cureForLack } from "../../core/data/database-errors.ts";
+import { suggestLocalFix } from "../../core/data/database-errors.ts";
 import type { OpOf } from "../../core/operations/index.ts";
 import type { ToolResult } from "../../system/exec.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
@@ -43,7 +43,7 @@ const MAX_REASON_CHARS = 300;
 
 /** A failure counts against the backup, unless it names something that this machine lacks. */
 export function restoreFailure(note: Text): BackupFinding {
-  const cure = cureForLack(messageText(note));
+  const cure = suggestLocalFix(messageText(note));
   return finding("whole", cure === null ? "no" : "unknown", note, cure);
 }
 

@@ -64,15 +64,15 @@ export async function judgeRecoveryEnd(end: RecoveryEnd, knownEnds: readonly str
       : finding("whole", "warning", say`the WAL archive was not read`, say`set restore_command, and create recovery.signal`);
   if (end.target !== null) return finding("whole", "warning", say`recovery stopped at its target (${end.target}); later WAL was not read`);
 
-  const numberOf = (name: string): number => segmentNumber(name, end.segmentBytes);
-  const nameOf = (number: number): string => segmentName(timeline, number, end.segmentBytes);
-  const delivered = requests.filter(({ exitCode }) => exitCode === 0).map(({ name }) => numberOf(name));
+  const toNumber = (name: string): number => segmentNumber(name, end.segmentBytes);
+  const toName = (number: number): string => segmentName(timeline, number, end.segmentBytes);
+  const delivered = requests.filter(({ exitCode }) => exitCode === 0).map(({ name }) => toNumber(name));
   // Recovery asks for a segment only once it has read the one before to its end.
-  const wanted = Math.max(...requests.map(({ name }) => numberOf(name)));
+  const wanted = Math.max(...requests.map(({ name }) => toNumber(name)));
   const isStuckInside = delivered.includes(wanted);
   const cure = say`take a new backup now, then find out what happened to the archive`;
-  const refusal = requests.findLast(({ name }) => name === nameOf(wanted));
-  const isShort = knownEnds.some((last) => numberOf(last) >= wanted);
+  const refusal = requests.findLast(({ name }) => name === toName(wanted));
+  const isShort = knownEnds.some((last) => toNumber(last) >= wanted);
   // An unresponsive archive looks like one that has ended, so refetch a segment that it delivered before.
   if (isShort || knownEnds.length === 0) {
     const control = requests.findLast(({ exitCode }) => exitCode === 0);
@@ -83,12 +83,12 @@ export async function judgeRecoveryEnd(end: RecoveryEnd, knownEnds: readonly str
     const again = await archive.fetchWal(control.name);
     if (again?.exitCode !== 0) return unreadArchive(control.name, again?.stderrTail ?? "");
   }
-  if (isShort && !isStuckInside && (await archive.fetchWal(nameOf(wanted)))?.exitCode === 0)
-    return unreadArchive(nameOf(wanted), refusal?.stderrTail ?? "");
+  if (isShort && !isStuckInside && (await archive.fetchWal(toName(wanted)))?.exitCode === 0)
+    return unreadArchive(toName(wanted), refusal?.stderrTail ?? "");
 
   for (const last of knownEnds) {
     const lastTimeline = Number.parseInt(last.slice(0, 8), 16);
-    const isUnread = numberOf(last) >= wanted;
+    const isUnread = toNumber(last) >= wanted;
     if (lastTimeline > timeline || (lastTimeline < timeline && (isUnread || !end.timelines.includes(lastTimeline)))) {
       const note = say`recovery ended on timeline ${timeline}, but the newest WAL segment, ${last}, is on timeline ${lastTimeline}`;
       return finding("whole", "no", note, cure);
@@ -97,25 +97,25 @@ export async function judgeRecoveryEnd(end: RecoveryEnd, knownEnds: readonly str
       return finding(
         "whole",
         "no",
-        say`recovery stopped at WAL segment ${nameOf(wanted)}, which is missing or damaged; the archive goes on to ${last}`,
+        say`recovery stopped at WAL segment ${toName(wanted)}, which is missing or damaged; the archive goes on to ${last}`,
         cure,
       );
   }
-  const reached = nameOf(end.segment ?? wanted);
+  const reached = toName(end.segment ?? wanted);
   if (knownEnds.length > 0) return finding("whole", "yes", say`recovery reached the end of the WAL archive, in segment ${reached}`);
 
   let absent: Awaited<ReturnType<Archive["fetchWal"]>> = null;
   for (const ahead of PROBED_AHEAD) {
-    absent = await archive.fetchWal(nameOf(wanted + ahead));
+    absent = await archive.fetchWal(toName(wanted + ahead));
     if (absent?.exitCode !== 0) continue;
     // If the missing segment exists by now, the live server has simply kept archiving.
-    if (!isStuckInside && (await archive.fetchWal(nameOf(wanted)))?.exitCode === 0)
+    if (!isStuckInside && (await archive.fetchWal(toName(wanted)))?.exitCode === 0)
       return finding("whole", "yes", say`recovery reached the end of the WAL archive, in segment ${reached}`);
-    const later = nameOf(wanted + ahead);
+    const later = toName(wanted + ahead);
     return finding(
       "whole",
       "no",
-      say`recovery stopped at WAL segment ${nameOf(wanted)}, which is missing or damaged; the archive goes on to ${later}`,
+      say`recovery stopped at WAL segment ${toName(wanted)}, which is missing or damaged; the archive goes on to ${later}`,
       cure,
     );
   }
@@ -124,12 +124,12 @@ export async function judgeRecoveryEnd(end: RecoveryEnd, knownEnds: readonly str
       ? finding(
           "whole",
           "warning",
-          say`recovery ended inside WAL segment ${nameOf(wanted)}, whose rest is empty, as in one that is still being written`,
+          say`recovery ended inside WAL segment ${toName(wanted)}, whose rest is empty, as in one that is still being written`,
         )
-      : finding("whole", "no", say`recovery stopped at a damaged record in WAL segment ${nameOf(wanted)}`, cure);
+      : finding("whole", "no", say`recovery stopped at a damaged record in WAL segment ${toName(wanted)}`, cure);
   // A segment that can't be unpacked fails differently from a missing one.
   if (refusal !== undefined && absent !== null && failureKind(refusal) !== failureKind(absent)) {
-    const note = say`WAL segment ${nameOf(wanted)} could not be fetched: ${lastLines(refusal.stderrTail, 1)}`;
+    const note = say`WAL segment ${toName(wanted)} could not be fetched: ${lastLines(refusal.stderrTail, 1)}`;
     return finding("whole", refusal.exitCode === absent.exitCode ? "unknown" : "no", note, say`run the restore_command for it by hand`);
   }
   return finding(

@@ -1,9 +1,9 @@
 // Restores and reads a PostgreSQL backup on this machine: a dump, a pgBackRest backup, or the output of a user's program.
 import { join } from "node:path";
 import { type BackupFinding, type BackupInspection, finding } from "../../core/backup/inspection.ts";
-import { type Restored, restored } from "../../core/backup/restored.ts";
-import { type DatabaseFacts, inspectDatabases, missingThings, type Psql } from "../../core/data/database-check.ts";
-import { errorWhat, FiredrillError } from "../../core/errors.ts";
+import { type RestoreSummary, summarizeRestore } from "../../core/backup/restored.ts";
+import { type DatabaseFacts, inspectDatabases, missingItems, type Psql } from "../../core/data/database-check.ts";
+import { errorSummary, FiredrillError } from "../../core/errors.ts";
 import { weakestIsolation } from "../../system/sandbox/isolation.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs, wallNow } from "../../util/clock.ts";
@@ -22,7 +22,7 @@ export async function restoreDatabase(
   op: LoadContext["op"],
   { note, env }: { readonly note: string; readonly env: LoadContext["env"] },
   signal: AbortSignal,
-): Promise<Restored & { readonly inspection: BackupInspection }> {
+): Promise<RestoreSummary & { readonly inspection: BackupInspection }> {
   const [, scheme, place = ""] = /^(\w+):\/\/(.*)$/s.exec(op.from) ?? [];
   const kind = scheme === "dump" || scheme === "pgbackrest" ? scheme : "command";
   const [startedMs, startedAt] = [monoMs(), wallNow().toISOString()];
@@ -36,14 +36,14 @@ export async function restoreDatabase(
     const describe: LoadContext["describe"] = (more) => {
       origin = { ...origin, ...more };
     };
-    const context = { op, env, server, live, describe, record, connect: (bin: string) => psqlOf(server, bin), signal: limit.signal };
+    const context = { op, env, server, live, describe, record, connect: (bin: string) => connectPsql(server, bin), signal: limit.signal };
     const loaded = await LOADERS[kind](place, context).catch((error: unknown) => {
       signal.throwIfAborted();
       record(explainError(error, limit.expired()));
       return null;
     });
     const tookMs = monoMs() - startedMs;
-    const notLoaded = missingThings("Database", findings);
+    const notLoaded = missingItems("Database", findings);
     let facts: DatabaseFacts | null = null;
     if (loaded !== null) {
       facts = await inspectDatabases(loaded.psql, op);
@@ -64,7 +64,7 @@ export async function restoreDatabase(
       amounts: facts?.amounts == null ? null : [...facts.amounts],
     };
     const about = { of: "backup", source: origin.source, takenAt: origin.dataAt, tookMs } as const;
-    return { ...restored(about, [...notLoaded, ...(facts?.things ?? [])]), inspection };
+    return { ...summarizeRestore(about, [...notLoaded, ...(facts?.things ?? [])]), inspection };
   } finally {
     await removeScratchPostgres(note);
   }
@@ -72,14 +72,14 @@ export async function restoreDatabase(
 
 /** Turns a timeout (a failed restore) or a missing or failing program into a finding, and rethrows other errors. */
 function explainError(error: unknown, isLate: boolean): BackupFinding {
-  if (isLate) return finding("whole", "no", errorWhat(error), say`find out what slows the restore, or allow more time with --within`);
+  if (isLate) return finding("whole", "no", errorSummary(error), say`find out what slows the restore, or allow more time with --within`);
   if (error instanceof FiredrillError && (error.code === "TOOL_MISSING" || error.code === "TOOL_FAILED"))
-    return finding("whole", "unknown", errorWhat(error), error.code === "TOOL_MISSING" ? (error.cure ?? null) : null);
+    return finding("whole", "unknown", errorSummary(error), error.code === "TOOL_MISSING" ? (error.cure ?? null) : null);
   throw error;
 }
 
 /** Errors contain psql's full output, but not the command. */
-function psqlOf(server: ScratchPostgres, bin: string): Psql {
+function connectPsql(server: ScratchPostgres, bin: string): Psql {
   return async (database, sql) => {
     const { exitCode, stdout, stderrTail } = await server.run(join(bin, "psql"), [...server.login(database), "-c", sql], {
       allowFailure: true,

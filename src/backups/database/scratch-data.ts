@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { isWithin } from "../../system/sandbox/layout.ts";
 import { say } from "../../text/say.ts";
 import { isFolder } from "../../util/files/is-folder.ts";
@@ -28,7 +28,7 @@ export async function confineData(data: string, dir: string, makeFolder: () => s
     if (existsSync(link) && isWithin(target, dir)) return isFolder(target) ? checkFolder(target) : undefined;
     const name = relative(data, link);
     if (!existsSync(link) && (isWithin(target, dir) || !/^(pg_wal$|pg_tblspc\/)/.test(name))) return rmSync(link);
-    throw errorOf(
+    throw createError(
       "GUARD_REFUSED",
       say`"${name || data}" in the restored data is a link to files outside of it`,
       say`restore what it points to into the working folder`,

@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import type { Isolation } from "../../core/backup/inspection.ts";
 import { psqlArgs } from "../../core/data/database-check.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { type Owner, programFolders, runTool, type ToolOptions, type ToolResult } from "../../system/exec.ts";
 import { boundSockets, isRoot, isWithin, type Mount } from "../../system/sandbox/layout.ts";
-import { type Confinement, handOver, openSandbox, refuseIfConfined, requireSetUp, type Sandbox } from "../../system/sandbox/sandbox.ts";
+import { type Confinement, chownTree, openSandbox, refuseIfConfined, requireSetUp, type Sandbox } from "../../system/sandbox/sandbox.ts";
 import { NOBODY, refuseUnconfined } from "../../system/sandbox/spare-user.ts";
 import { hasEnded, startTied, stopTied } from "../../system/tied-process.ts";
 import { say } from "../../text/say.ts";
@@ -91,7 +91,7 @@ export async function postgresFolder(major: string | null, signal: AbortSignal):
   }
   const [best] = found.filter(({ version }) => major === null || version === Number(major)).toSorted((a, b) => b.version - a.version);
   if (best !== undefined) return best.bin;
-  throw errorOf(
+  throw createError(
     "TOOL_MISSING",
     say`${`PostgreSQL ${major ?? ""}`.trim()} is not installed on this machine`,
     say`install it, or put it on PATH`,
@@ -111,7 +111,7 @@ export async function makeScratchPostgres(note: string, user: string, timeoutMs:
   const owner = (): Owner | undefined => sandbox.spareUser()?.owner ?? usual;
   const own = async (): Promise<void> => {
     const to = owner();
-    if (to !== undefined) await handOver(dir, to, signal);
+    if (to !== undefined) await chownTree(dir, to, signal);
   };
   await own();
   const confined = (file: string, args: readonly string[], options: Parameters<Run>[2], how: Confinement): Promise<ToolResult> => {
@@ -180,14 +180,14 @@ export async function makeScratchPostgres(note: string, user: string, timeoutMs:
     const configure = (more: readonly string[]): void => appendSettings(data, more);
     configure([...ownSettings(dir, data, sandbox), ...settings]);
     const asked = await run(join(bin, "postgres"), ["-D", data, "-C", "restore_command"], { allowFailure: true });
-    const [theirs, ours] = [asked.stdout.trim(), walRequestCommand(dir)];
+    const [original, relayed] = [asked.stdout.trim(), walRequestCommand(dir)];
     if (asked.exitCode !== 0) return lastErrors(asked.stderrTail);
-    if (theirs !== "" && theirs !== ours) {
-      const fetch = fetchAs({ trusted: isPgBackRest(theirs), fromBackup: true });
-      fetchWal = walFetcher(theirs, (line) => fetch("/bin/sh", ["-c", line], { cwd: data, env: { PGDATA: data }, allowFailure: true }));
+    if (original !== "" && original !== relayed) {
+      const fetch = fetchAs({ trusted: isPgBackRest(original), fromBackup: true });
+      fetchWal = walFetcher(original, (line) => fetch("/bin/sh", ["-c", line], { cwd: data, env: { PGDATA: data }, allowFailure: true }));
       // Without a sandbox this may change the user, which must not happen under a running server.
       if (sandbox.method === null) await fetch("/bin/sh", ["-c", ":"]);
-      configure([`restore_command=${ours}`]);
+      configure([`restore_command=${relayed}`]);
       // A standby would have read the archive too.
       if (isStandby) writeFileSync(join(data, "recovery.signal"), "");
     }
@@ -198,7 +198,7 @@ export async function makeScratchPostgres(note: string, user: string, timeoutMs:
       if (path === undefined || redirects.some(({ target }) => target === path)) return lastErrors(tail);
       if (sandbox.method === null) throw refuseUnconfined(say`the WAL creates a tablespace in "${path}"`);
       if (redirects.length === MAX_NEW_TABLESPACES)
-        throw errorOf("GUARD_REFUSED", say`the WAL creates more than ${MAX_NEW_TABLESPACES} tablespaces`, say`take a new base backup`);
+        throw createError("GUARD_REFUSED", say`the WAL creates more than ${MAX_NEW_TABLESPACES} tablespaces`, say`take a new base backup`);
       redirects.push({ source: makeFolder(), target: path });
     }
     return null;
@@ -286,17 +286,19 @@ export async function removeScratchPostgres(note: string): Promise<boolean> {
   const dir = readFileSync(note, "utf8");
   using limit = deadline(say`cleaning up`, STOP_MS);
   // SIGQUIT is PostgreSQL's immediate shutdown, which releases its shared memory. The sandbox's wrapper processes ignore it.
-  while (signalAllIn(dir, "SIGQUIT", isServer) && !limit.expired()) await sleep(100, limit.signal).catch(() => undefined);
-  signalAllIn(dir, "SIGKILL");
+  while (signalProcesses(dir, "SIGQUIT", isServer) && !limit.expired()) await sleep(100, limit.signal).catch(() => undefined);
+  signalProcesses(dir, "SIGKILL");
   await rm(dir, { recursive: true, force: true, maxRetries: 10 });
   rmSync(note);
   return true;
 }
 
 /** Signals the processes whose working folder is in `dir`; false if there are none. */
-function signalAllIn(dir: string, signal: NodeJS.Signals, isMeant: (pid: number) => boolean = () => true): boolean {
+function signalProcesses(dir: string, signal: NodeJS.Signals, isMeant: (pid: number) => boolean = () => true): boolean {
   const pids = readdirSync("/proc").map(Number).filter(Number.isInteger);
-  const hit = pids.filter((pid) => isWithin(folderOf(pid), dir) && isMeant(pid) && signalExactly(pid, processStartTime(pid) ?? "", signal));
+  const hit = pids.filter(
+    (pid) => isWithin(processCwd(pid), dir) && isMeant(pid) && signalExactly(pid, processStartTime(pid) ?? "", signal),
+  );
   return hit.length > 0;
 }
 
@@ -304,7 +306,7 @@ function isServer(pid: number): boolean {
   return /(^|\/)(postgres|postmaster)(:|$)/.test(processArguments(pid)[0] ?? "");
 }
 
-function folderOf(pid: number): string {
+function processCwd(pid: number): string {
   try {
     return readlinkSync(`/proc/${pid}/cwd`);
   } catch {

@@ -24,11 +24,11 @@ const REQUEST = /^([\w.]+) (pg_wal\/\w+) (\w+)$/;
 /** PostgreSQL stops on an exit code above 125, and treats any other failure as the end of the archive. */
 const STOP_RECOVERY = 126;
 
-const pipesIn = (dir: string): readonly [string, string] => [join(dir, "wal-request"), join(dir, "wal-reply")];
+const pipePaths = (dir: string): readonly [string, string] => [join(dir, "wal-request"), join(dir, "wal-reply")];
 
 /** The scratch server's restore_command. It prints the real command's errors, so the log reads as in a real restore. */
 export function walRequestCommand(dir: string): string {
-  const [request, reply] = pipesIn(dir).map((path) => `'${path.replaceAll("'", `'\\''`).replaceAll("%", "%%")}'`);
+  const [request, reply] = pipePaths(dir).map((path) => `'${path.replaceAll("'", `'\\''`).replaceAll("%", "%%")}'`);
   return `echo %f %p %r > ${request} && read -r code said < ${reply} || exit ${STOP_RECOVERY}; [ -z "$said" ] || printf '%%s\\n' "$said" >&2; exit "$code"`;
 }
 
@@ -47,7 +47,7 @@ export function walFetcher(command: string, runShell: (line: string) => Promise<
 
 /** Serves the server's WAL requests one at a time. If `fetch` throws, the server stops without seeing that file. */
 export async function serveWal(dir: string, signal: AbortSignal, fetch: FetchWal): Promise<WalService> {
-  const [request, reply] = pipesIn(dir);
+  const [request, reply] = pipePaths(dir);
   for (const pipe of [request, reply]) rmSync(pipe, { force: true });
   await runTool("mkfifo", ["-m", "600", request, reply], { timeoutMs: 60_000 }, signal);
   // Open at both ends, a pipe neither blocks nor ends between two requests.

@@ -1,7 +1,7 @@
 // Options that select a bucket and a cluster in it.
 
 import type { Io } from "../../app/io.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import type { CommandHelp, OptionHelp, ParsedOptions } from "../command.ts";
 
@@ -24,15 +24,15 @@ function isBucket(reports: string | undefined): reports is string {
 export const RUN_ADDRESS: RegExp = /^(s3:\/\/.+)\/(\d{8}T\d{6}Z-[\w-]+)(\/[\w.-]*)?$/;
 
 /** The bucket URL, or null if reports are in a folder. */
-export function bucketNamed(help: CommandHelp, options: ParsedOptions, { env }: Pick<Io, "env">): string | null {
+export function selectedBucket(help: CommandHelp, options: ParsedOptions, { env }: Pick<Io, "env">): string | null {
   const positional = /\[(DIR|BUCKET)/.test(help.usage) ? options.positionals[0] : undefined;
   const ofRun = help.name.startsWith("report ") ? RUN_ADDRESS.exec(options.positionals[0] ?? "")?.[1] : undefined;
   const reports = ofRun ?? positional ?? options.text("reports") ?? env["FIREDRILL_REPORTS"];
   if (isBucket(reports)) return reports;
-  if (options.on("cluster")) throw errorOf("USAGE", say`--cluster is for a bucket`, say`leave it out, or name s3://BUCKET/PREFIX`);
+  if (options.on("cluster")) throw createError("USAGE", say`--cluster is for a bucket`, say`leave it out, or name s3://BUCKET/PREFIX`);
   return null;
 }
 
-export function clustersNamed(options: ParsedOptions): readonly string[] | undefined {
+export function selectedClusters(options: ParsedOptions): readonly string[] | undefined {
   return options.on("cluster") ? options.list("cluster") : undefined;
 }

@@ -1,14 +1,14 @@
 import { basename } from "node:path";
 import { currentExercise } from "../../app/exercise/find.ts";
 import type { Io } from "../../app/io.ts";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { ANSWERS } from "../../core/records/exercise.ts";
 import { recordAnswer } from "../../runner/exercise/question.ts";
-import { listActive, requestStop, runnerLives } from "../../runner/state.ts";
+import { isRunnerAlive, listActive, requestStop } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions, usage } from "../command.ts";
-import { SPEAKER_OPTIONS } from "../run-flags.ts";
+import { PARTICIPANT_OPTIONS } from "../run-flags.ts";
 
 const MAX_REASON_LENGTH = 2000;
 
@@ -19,7 +19,7 @@ export const help: CommandHelp = {
     "Answers `firedrill run --step` from another terminal on the runner's machine. DRILL is the number in the question, so a late answer never starts\n" +
     'the next drill. The first answer counts, but "stop" always does. A later drill can be skipped ahead of its turn, also without --step.\n' +
     "The report's timeline shows the reason.",
-  options: SPEAKER_OPTIONS,
+  options: PARTICIPANT_OPTIONS,
   examples: [{ line: 'firedrill answer 3 skip "the storage team is away"', what: "leave out the third drill" }],
   exitCodes: [
     [0, "the answer counts"],
@@ -37,8 +37,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   if (reason.length > MAX_REASON_LENGTH) throw usage(help, say`a reason has at most ${MAX_REASON_LENGTH} characters`);
   const dir = currentExercise(io, options.text("exercise"), null);
   const exercise = basename(dir);
-  if (!listActive(io.home).some((active) => active.run === exercise && runnerLives(io.home, active)))
-    throw errorOf("RUN_UNKNOWN", say`the runner of exercise ${exercise} died`, say`continue it with: firedrill run --plan FILE`);
+  if (!listActive(io.home).some((active) => active.run === exercise && isRunnerAlive(io.home, active)))
+    throw createError("RUN_UNKNOWN", say`the runner of exercise ${exercise} died`, say`continue it with: firedrill run --plan FILE`);
   const given = { drill: Number(number), answer, by: options.text("by") ?? io.user, ...(reason !== "" && { reason }) };
   try {
     recordAnswer(dir, given);

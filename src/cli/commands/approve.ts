@@ -1,7 +1,7 @@
 import { relative, resolve } from "node:path";
 import type { Io } from "../../app/io.ts";
 import type { SavedExercise, SavedPlan } from "../../app/plan/plan-file.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { type ApprovedPlan, approvalTarget } from "../../core/records/approval.ts";
 import { say } from "../../text/say.ts";
@@ -42,39 +42,41 @@ export const help: CommandHelp = {
   ],
 };
 
-const USUAL_WINDOW = "8h";
+const DEFAULT_WINDOW = "8h";
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 1, 1);
   const file = options.positionals[0] ?? "";
-  const [{ readPlanFile }, { approvalFileOf, writeApproval }, { signPlan }] = await Promise.all([
+  const [{ readPlanFile }, { approvalFilePath, writeApproval }, { signPlan }] = await Promise.all([
     import("../../app/plan/plan-file.ts"),
     import("../../evidence/approval/approval-file.ts"),
     import("../../evidence/approval/two-people.ts"),
   ]);
   const saved = readPlanFile(io, file);
-  const { text, subject, neededMs, longestMs } = await ("exercise" in saved ? ofExercise(saved, options.on("verbose")) : ofPlan(saved));
+  const { text, subject, neededMs, longestMs } = await ("exercise" in saved
+    ? describeExercise(saved, options.on("verbose"))
+    : describePlan(saved));
   const json = options.on("json");
   if (options.on("show")) {
     io.stdout.write(text);
     return EXIT.passed;
   }
   if ("plan" in saved && saved.plan.target.throwAway)
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`"${file}" is the plan of a disposable cluster, which needs no approval`,
       say`plan against the cluster itself: firedrill plan --target cluster:NAME --out plan.json PLAYBOOK`,
     );
-  const window = windowOf(timeFlag(options, "from") ?? wallNow(), options.text("for") ?? USUAL_WINDOW, neededMs);
+  const window = approvalWindow(timeFlag(options, "from") ?? wallNow(), options.text("for") ?? DEFAULT_WINDOW, neededMs);
   if (!json) io.stdout.write(text);
   const approved = { plan: saved.digest, ...subject, ...window, nonce: randomHex(16) };
-  const tell = (line: string): void => io.stderr.write(`${line}\n`);
+  const printNote = (line: string): void => io.stderr.write(`${line}\n`);
   if (Date.parse(window.notAfter) - Date.parse(window.notBefore) < longestMs)
-    tell(`note: at worst the exercise takes ${formatDuration(longestMs)}; it stops before a drill that might not fit the approval`);
+    printNote(`note: at worst the exercise takes ${formatDuration(longestMs)}; it stops before a drill that might not fit the approval`);
   const key = { named: options.text("key"), option: "--key", cwd: io.cwd, env: io.env };
-  const signature = await signPlan(approved, "approver", key, tell, io.interrupted);
-  const out = resolve(io.cwd, options.text("out") ?? approvalFileOf(file));
+  const signature = await signPlan(approved, "approver", key, printNote, io.interrupted);
+  const out = resolve(io.cwd, options.text("out") ?? approvalFilePath(file));
   writeApproval(out, { approved, signature });
   const shown = relative(io.cwd, out);
   if (json) io.stdout.write(`${JSON.stringify({ file: out, approved, signature })}\n`);
@@ -93,37 +95,37 @@ interface Approvable {
   readonly longestMs: number;
 }
 
-async function ofPlan({ plan, digest, origin }: SavedPlan): Promise<Approvable> {
+async function describePlan({ plan, digest, origin }: SavedPlan): Promise<Approvable> {
   const { renderApprovable } = await import("../../report/plan-text.ts");
   const { longestMs = 0 } = plan;
   const subject = { playbook: plan.playbook.name, cluster: plan.target.fingerprint, ...(origin && { target: origin.target }) };
   return { text: renderApprovable(plan, digest, origin), subject, neededMs: longestMs, longestMs };
 }
 
-async function ofExercise({ exercise, digest }: SavedExercise, verbose: boolean): Promise<Approvable> {
-  const { longestMsOf, renderExercisePlan } = await import("../../report/exercise/plan-text.ts");
+async function describeExercise({ exercise, digest }: SavedExercise, verbose: boolean): Promise<Approvable> {
+  const { totalLongestMs, renderExercisePlan } = await import("../../report/exercise/plan-text.ts");
   const { name, target, drills } = exercise;
   const signs = "An approval signs this digest, the cluster and a time window. It counts for one exercise, run by another person.\n";
   return {
     text: `${renderExercisePlan(exercise, digest, verbose)}${signs}${verbose ? "" : "Add --verbose to see every command.\n"}`,
     subject: { playbook: name, cluster: target.fingerprint, target: approvalTarget(target) },
     neededMs: Math.max(...drills.map(({ longestMs }) => longestMs)),
-    longestMs: longestMsOf(drills),
+    longestMs: totalLongestMs(drills),
   };
 }
 
-function windowOf(start: Date, forText: string, longestMs: number): { readonly notBefore: string; readonly notAfter: string } {
+function approvalWindow(start: Date, forText: string, longestMs: number): { readonly notBefore: string; readonly notAfter: string } {
   const lengthMs = parseDuration(forText);
   if (lengthMs === undefined || lengthMs === 0)
-    throw errorOf("USAGE", say`--for "${forText}" is not a duration`, say`for example: --for 4h`);
+    throw createError("USAGE", say`--for "${forText}" is not a duration`, say`for example: --for 4h`);
   if (lengthMs < longestMs)
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`the plan may take ${formatDuration(longestMs)} with its undo, longer than --for ${forText}`,
       say`approve it for longer`,
     );
   const end = new Date(start.getTime() + lengthMs);
-  if (Number.isNaN(end.getTime())) throw errorOf("USAGE", say`--for "${forText}" is too long`, say`for example: --for 4h`);
-  if (end <= wallNow()) throw errorOf("USAGE", say`that time ended at ${end.toISOString()}`, say`choose a later --from`);
+  if (Number.isNaN(end.getTime())) throw createError("USAGE", say`--for "${forText}" is too long`, say`for example: --for 4h`);
+  if (end <= wallNow()) throw createError("USAGE", say`that time ended at ${end.toISOString()}`, say`choose a later --from`);
   return { notBefore: start.toISOString(), notAfter: end.toISOString() };
 }

@@ -4,10 +4,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { databaseFile, snapshotOf } from "../../../test/support/backup-files.ts";
+import { databaseFile, snapshotBytes } from "../../../test/support/backup-files.ts";
 import { type FakeApiServer, fakeApiServer, type TestPki, testPki } from "../../../test/support/fake-apiserver.ts";
-import { kubeOf, type ReadyCluster, readyCluster } from "../../../test/support/ready-cluster.ts";
-import { keptIo, type Ran } from "../../../test/support/run-cli.ts";
+import { type ReadyCluster, readOnlyKube, readyCluster } from "../../../test/support/ready-cluster.ts";
+import { type CliResult, captureIo } from "../../../test/support/run-cli.ts";
 import type { ReadinessReport } from "../../core/records/readiness.ts";
 import { runCli } from "../main.ts";
 
@@ -23,7 +23,7 @@ beforeAll(async () => {
   cluster = readyCluster();
   for (const lease of cluster.api["/apis/coordination.k8s.io/v1/namespaces/kube-system/leases"])
     lease.spec.renewTime = new Date().toISOString();
-  const kube = kubeOf(cluster);
+  const kube = readOnlyKube(cluster);
   server.answer = ({ method, path }, response) => {
     if (method !== "GET") throw new Error(`a check only reads: ${method} ${path}`);
     void kube.raw(path, {}, new AbortController().signal).then(({ status, body }) => response.writeHead(status).end(body));
@@ -36,14 +36,14 @@ afterAll(async () => {
   rmSync(dir, { recursive: true, force: true });
 });
 
-async function check(...args: readonly string[]): Promise<Ran> {
+async function check(...args: readonly string[]): Promise<CliResult> {
   const { kubeconfig } = pki.connection([server]);
-  const { io, ran } = keptIo(dir, { env: { KUBECONFIG: kubeconfig } });
+  const { io, ran } = captureIo(dir, { env: { KUBECONFIG: kubeconfig } });
   return ran(await runCli(["check", ...(args.includes("--sample") ? [] : ["--sample", "0s"]), ...args], io));
 }
 
 test("check needs only a kubeconfig, and a baseline lets accepted findings pass", async () => {
-  writeFileSync(join(dir, "etcd.db"), snapshotOf(databaseFile()));
+  writeFileSync(join(dir, "etcd.db"), snapshotBytes(databaseFile()));
   const found = await check(
     "--backups",
     "etcd.db",

@@ -1,7 +1,7 @@
 import type { CheckResult } from "../../app/check/check.ts";
 import type { Io } from "../../app/io.ts";
-import { reportsDirOf } from "../../app/run/reports-folder.ts";
-import { filedUnder } from "../../core/records/bucket-records.ts";
+import { resolveReportsDir } from "../../app/run/reports-folder.ts";
+import { historyName } from "../../core/records/bucket-records.ts";
 import { SEVERITIES, type Severity } from "../../core/records/readiness.ts";
 import { printLines } from "../../text/layout.ts";
 import { type Language, say } from "../../text/say.ts";
@@ -61,25 +61,25 @@ export const help: CommandHelp = {
   ],
 };
 
-const LONGEST_SAMPLE_MS = 600_000;
+const MAX_SAMPLE_MS = 600_000;
 
 /** Includes local targets, where the cluster's backups are rehearsed. */
 export const bucket: BucketUser = (options) => ({
-  reads: { clusters: [filedUnder(options.text("target") ?? "cluster"), filedUnder("local")], summariesOnly: true },
+  reads: { clusters: [historyName(options.text("target") ?? "cluster"), historyName("local")], summariesOnly: true },
 });
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 0);
-  const failOn = severityOf(options.text("fail-on") ?? "medium");
-  const sampleMs = sampleOf(options.text("sample") ?? "10s");
+  const failOn = parseSeverity(options.text("fail-on") ?? "medium");
+  const sampleMs = parseSampleMs(options.text("sample") ?? "10s");
   const language = await languageFor(io, help, options);
   const { checkReadiness } = await import("../../app/check/check.ts");
   const result = await checkReadiness(io, {
     ...targetChoice(options),
     baseline: options.text("baseline"),
     backups: options.text("backups"),
-    reportsDir: reportsDirOf(io, options.text("reports")),
+    reportsDir: resolveReportsDir(io, options.text("reports")),
     sampleMs,
     failOn,
     language,
@@ -108,7 +108,7 @@ async function writeFiles(
         options.on("sarif-skip-accepted") ? { ...report, accepted: [] } : report,
       ),
     junit: async () => (await import("../../report/check/junit.ts")).renderCheckJunit(report, failOn),
-    "write-baseline": async () => (await import("../../readiness/baseline.ts")).baselineOf(report, io.user),
+    "write-baseline": async () => (await import("../../readiness/baseline.ts")).renderBaseline(report, io.user),
   };
   for (const [flag, render] of Object.entries(formats)) {
     const file = options.text(flag);
@@ -119,13 +119,13 @@ async function writeFiles(
   }
 }
 
-function sampleOf(text: string): number {
+function parseSampleMs(text: string): number {
   const ms = parseDuration(text);
-  if (ms !== undefined && ms <= LONGEST_SAMPLE_MS) return ms;
+  if (ms !== undefined && ms <= MAX_SAMPLE_MS) return ms;
   throw usage(help, say`--sample "${text}" is not a duration of at most 10 minutes, such as 10s or 1m`);
 }
 
-function severityOf(text: string): Severity {
+function parseSeverity(text: string): Severity {
   const severity = SEVERITIES.find((each) => each === text);
   if (severity === undefined) throw usage(help, say`--fail-on "${text}" is not a severity: use high, medium or low`);
   return severity;

@@ -5,11 +5,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { commandIn, keptIo, type Ran } from "../../../test/support/run-cli.ts";
+import { type CliResult, captureIo, invokeCommand } from "../../../test/support/run-cli.ts";
 import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
 import type { Command } from "../command.ts";
 import * as explain from "./explain.ts";
-import { commands, findCommand, groups, verbsOf } from "./index.ts";
+import { commands, findCommand, groups, listSubcommands } from "./index.ts";
 import * as init from "./init.ts";
 import * as list from "./list.ts";
 import * as schema from "./schema.ts";
@@ -21,9 +21,9 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(cwd, { recursive: true, force: true }));
 
-async function run(command: Command, args: readonly string[], stdin: string | Uint8Array = ""): Promise<Ran<number | string>> {
+async function run(command: Command, args: readonly string[], stdin: string | Uint8Array = ""): Promise<CliResult<number | string>> {
   const bytes = typeof stdin === "string" ? new TextEncoder().encode(stdin) : stdin;
-  return commandIn(keptIo(cwd, { stdin: async () => bytes }), command, args);
+  return invokeCommand(captureIo(cwd, { stdin: async () => bytes }), command, args);
 }
 
 const GOOD = `apiVersion: firedrill.dev/v1
@@ -263,7 +263,7 @@ test("init's objectives count as examples until they have a source", async () =>
 test("init prompts for the source on a terminal and accepts an empty answer", async () => {
   const asked = async (answer: string): Promise<string> => {
     rmSync(join(cwd, "playbooks"), { recursive: true, force: true });
-    await init.run([], { ...keptIo(cwd).io, isTTY: true, ask: async () => answer });
+    await init.run([], { ...captureIo(cwd).io, isTTY: true, ask: async () => answer });
     return readFileSync(join(cwd, "playbooks/first-drill.yaml"), "utf8");
   };
   expect(await asked("BIA row 4")).toContain('source: "BIA row 4"\n');
@@ -300,7 +300,7 @@ test("completion bash: completes commands, their verbs, options, ids, and files 
   // The first word completes to a group, the second to its subcommands.
   expect(complete("rep")).toEqual(["report"]);
   expect(complete("report", "ren")).toEqual(["render"]);
-  expect(complete("report", "")).toEqual(verbsOf("report").map(({ name }) => name.slice("report ".length)));
+  expect(complete("report", "")).toEqual(listSubcommands("report").map(({ name }) => name.slice("report ".length)));
   expect(complete("report", "--")).toEqual(["--help"]);
   expect(complete("report", "render", "--f")).toEqual(["--format"]);
   expect(complete("report", "render", "--reports", "fire")).toEqual(["firedrill.bash"]);

@@ -1,7 +1,7 @@
 import type { Io } from "../../app/io.ts";
 import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { shippedNames } from "../../playbook/shipped.ts";
 import { say } from "../../text/say.ts";
@@ -32,7 +32,7 @@ export function completionCommand(allHelp: () => Promise<readonly FullHelp[]>): 
 async function printScript(args: readonly string[], io: Io, helps: readonly FullHelp[]): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 1, 1);
-  const [{ rowsOf }, { bashScript }, { zshScript }, { fishScript }, registry] = await Promise.all([
+  const [{ completionRows }, { bashScript }, { zshScript }, { fishScript }, registry] = await Promise.all([
     import("../completion/table.ts"),
     import("../completion/bash.ts"),
     import("../completion/zsh.ts"),
@@ -57,8 +57,8 @@ async function printScript(args: readonly string[], io: Io, helps: readonly Full
   const scripts = { bash: bashScript, zsh: zshScript, fish: fishScript };
   const shell = options.positionals[0] ?? "";
   if (shell !== "bash" && shell !== "zsh" && shell !== "fish") {
-    throw errorOf("USAGE", say`no completion for the shell "${shell}"`, say`use bash, zsh or fish`);
+    throw createError("USAGE", say`no completion for the shell "${shell}"`, say`use bash, zsh or fish`);
   }
-  io.stdout.write(scripts[shell](rowsOf(helps, words)));
+  io.stdout.write(scripts[shell](completionRows(helps, words)));
   return EXIT.passed;
 }

@@ -1,7 +1,7 @@
 import type { Io } from "../../app/io.ts";
 import { loadPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
-import { reportsDirOf } from "../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../app/run/reports-folder.ts";
 import { runMany, runsExit } from "../../app/run/run-many.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { concat, printLines } from "../../text/layout.ts";
@@ -53,7 +53,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     registry,
     target: { type: "local", name: null },
     seed: seed === undefined ? undefined : Number(seed),
-    reportsDir: reportsDirOf(io, options.text("reports")),
+    reportsDir: resolveReportsDir(io, options.text("reports")),
     signer: null,
     keep: options.on("keep"),
     ...displayFlags(options, language),

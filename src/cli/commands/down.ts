@@ -1,11 +1,11 @@
 import type { Io } from "../../app/io.ts";
 import { destroyTarget, ownTargets } from "../../app/target/open-target.ts";
 import { parseNamed } from "../../app/target/use-target.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
 import { oneLine } from "../../report/html/escape.ts";
-import { closeActive, listActive, runnerLives } from "../../runner/state.ts";
+import { closeActive, isRunnerAlive, listActive } from "../../runner/state.ts";
 import { targetText, targetTypes } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
@@ -35,10 +35,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   const known = await ownTargets(io);
   const only = known.length === 1 ? known : [];
-  const named = options.positionals.map((text) => meant(text, known));
+  const named = options.positionals.map((text) => resolveTargetName(text, known));
   const targets = options.on("all") ? known : named.length > 0 ? named : only;
   if (targets.length === 0 && !options.on("all")) {
-    throw errorOf(
+    throw createError(
       "USAGE",
       known.length === 0 ? say`no target is up` : say`which target?`,
       known.length === 0 ? say`see: firedrill up` : say`one of: ${known.map(targetText).join(", ")}, or --all`,
@@ -47,15 +47,15 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   for (const target of targets) {
     const where = targetText(target);
     const runs = listActive(io.home).filter((active) => targetText(active.target) === where);
-    const running = runs.find((active) => runnerLives(io.home, active));
+    const running = runs.find((active) => isRunnerAlive(io.home, active));
     if (running !== undefined && !options.on("force")) {
-      throw errorOf("LOCKED", say`run "${running.run}" is using ${where}`, say`end it first: firedrill stop ${running.run}`);
+      throw createError("LOCKED", say`run "${running.run}" is using ${where}`, say`end it first: firedrill stop ${running.run}`);
     }
     const { stopped } = await destroyTarget(io, { ...target, force: options.on("force") }, io.interrupted);
     io.stdout.write(`${where} is gone (stopped ${stopped.join(", ") || "nothing: it was not running"})\n`);
     for (const active of runs) {
       // A live runner undoes its own faults.
-      if (!runnerLives(io.home, active)) {
+      if (!isRunnerAlive(io.home, active)) {
         const [{ undoCommands }, { messageText }] = await Promise.all([
           import("../../app/recover/undo-commands.ts"),
           import("../../text/say.ts"),
@@ -70,12 +70,12 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 }
 
 /** Resolves a bare name to the target that has it. An unknown name falls through to the local type, which reports the error. */
-function meant(text: string, known: readonly TargetName[]): TargetName {
+function resolveTargetName(text: string, known: readonly TargetName[]): TargetName {
   const { type, name } = parseNamed(text);
   if (type !== null) return { type, name };
   const all = known.filter((target) => target.name === name);
   if (all.length > 1) {
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`"${name}" is the name of two targets: ${all.map(targetText).join(" and ")}`,
       say`say which one: ${all.map((target) => `firedrill down ${targetText(target)}`).join(", or ")}`,

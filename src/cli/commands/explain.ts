@@ -1,7 +1,7 @@
 import type { Io } from "../../app/io.ts";
 import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Registry } from "../../core/playbook.ts";
 import { defineWord } from "../../playbook/reference/glossary.ts";
@@ -43,7 +43,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     io.stdout.write("\n");
   }
   if (found.length === 0 && ((await explainRule(io, subject)) || (await explainPlaybook(io, subject, registry)))) return EXIT.passed;
-  if (found.length === 0) throw errorOf("USAGE", say`nothing is called "${subject}"`, explainHint(subject, registry));
+  if (found.length === 0) throw createError("USAGE", say`nothing is called "${subject}"`, explainHint(subject, registry));
   const texts = found.map((one) => (options.on("markdown") ? `${explanationMarkdown(one, 2)}\n` : explanationText(one)));
   io.stdout.write(texts.join("\n"));
   return EXIT.passed;

@@ -1,6 +1,6 @@
 // The command registry. Names and summaries live here so that `firedrill --help` loads nothing else.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import type { Command, FullHelp } from "../command.ts";
@@ -140,7 +140,7 @@ export const groups: readonly string[] = [
   ...new Set(commands.flatMap(({ name }) => (name.includes(" ") ? [name.split(" ")[0] ?? ""] : []))),
 ];
 
-export function verbsOf(group: string): readonly CommandEntry[] {
+export function listSubcommands(group: string): readonly CommandEntry[] {
   return commands.filter(({ name }) => name.startsWith(`${group} `));
 }
 
@@ -164,10 +164,10 @@ export async function findCommand(name: string): Promise<Command & { readonly he
     return { help: { ...help, summary: entry.summary }, run, bucket };
   }
   const [group = ""] = name.split(" ");
-  const verbs = verbsOf(group).map((candidate) => candidate.name);
+  const verbs = listSubcommands(group).map((candidate) => candidate.name);
   if (verbs.length > 0) {
     const near = name === group ? undefined : didYouMean(name, verbs);
-    throw errorOf(
+    throw createError(
       "USAGE",
       name === group
         ? say`firedrill ${group}: which of ${verbs.map((verb) => verb.slice(group.length + 1)).join(", ")}?`
@@ -179,7 +179,7 @@ export async function findCommand(name: string): Promise<Command & { readonly he
     name,
     commands.map((candidate) => candidate.name),
   );
-  throw errorOf(
+  throw createError(
     "USAGE",
     say`there is no command "${name}"`,
     near === undefined ? say`see: firedrill --help` : say`did you mean "${near}"? see: firedrill --help`,

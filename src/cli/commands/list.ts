@@ -43,7 +43,7 @@ interface Section {
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 1);
-  const listed = await sectionsOf(options.positionals[0], io);
+  const listed = await listSections(options.positionals[0], io);
   if (listed === null) return EXIT.usage;
   if (options.on("json"))
     io.stdout.write(
@@ -57,7 +57,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return EXIT.passed;
 }
 
-async function sectionsOf(what: string | undefined, io: Io): Promise<readonly Section[] | null> {
+async function listSections(what: string | undefined, io: Io): Promise<readonly Section[] | null> {
   const only = (rows: readonly Row[]): readonly Section[] => [{ heading: "", rows }];
   if (what === "targets") return only(targetTypes.flatMap(({ forms }) => forms));
   if (what === "rules") {
@@ -69,7 +69,7 @@ async function sectionsOf(what: string | undefined, io: Io): Promise<readonly Se
   if (what === "assertions") return only(registry.assertions.map(({ id, title }) => ({ id, title })));
   if (what === "probes") return only(registry.probes.map(({ id, rows, title }) => ({ id, rows, title })));
   if (what !== undefined) {
-    const rows = await rowsIn(what, io, registry);
+    const rows = await playbookRows(what, io, registry);
     return rows === null ? null : only(rows);
   }
   const own = resolve(io.cwd, "playbooks");
@@ -77,12 +77,12 @@ async function sectionsOf(what: string | undefined, io: Io): Promise<readonly Se
   // True in a checkout of Firedrill.
   const same = there && (await realpath(own)) === (await realpath(SHIPPED_PLAYBOOKS));
   const shipped = { heading: "With Firedrill:", rows: await shippedRows(registry, same ? "playbooks/" : SHIPPED_PREFIX) };
-  const rows = there && !same ? await rowsIn("playbooks", io, registry) : null;
+  const rows = there && !same ? await playbookRows("playbooks", io, registry) : null;
   return rows === null ? [shipped] : [{ heading: "Yours:", rows }, shipped];
 }
 
 /** Lists the playbooks in a folder. If there are none, reports that and returns null. */
-async function rowsIn(folder: string, io: Io, registry: Registry): Promise<readonly Row[] | null> {
+async function playbookRows(folder: string, io: Io, registry: Registry): Promise<readonly Row[] | null> {
   const [read, { parsePlaybook }, { renderProblems }] = await Promise.all([
     readNamedPlaybooks(io, [folder]),
     import("../../playbook/parse.ts"),
@@ -112,10 +112,10 @@ async function shippedRows(registry: Registry, folder: string): Promise<readonly
 }
 
 /** Column headers appear only on a terminal, because scripts parse these lines. */
-function table(body: readonly Row[], withHeads: boolean): string {
+function table(body: readonly Row[], withHeaders: boolean): string {
   // Users type the name, so the file column is only for JSON output.
   const columns = Object.keys(body[0] ?? {}).filter((column) => column !== "file");
-  const rows = withHeads ? [Object.fromEntries(columns.map((column) => [column, column.toUpperCase()])), ...body] : body;
+  const rows = withHeaders ? [Object.fromEntries(columns.map((column) => [column, column.toUpperCase()])), ...body] : body;
   const widths = columns.map((column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
   const line = (row: Row): string => columns.map((column, index) => (row[column] ?? "").padEnd((widths[index] ?? 0) + 2)).join("");
   return rows.map((row) => `${line(row).trimEnd()}\n`).join("");

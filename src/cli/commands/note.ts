@@ -1,16 +1,16 @@
 import { basename } from "node:path";
 import { currentExercise } from "../../app/exercise/find.ts";
 import type { Io } from "../../app/io.ts";
-import { reportsDirOf } from "../../app/run/reports-folder.ts";
-import { signerOf } from "../../app/signing.ts";
-import { errorOf } from "../../core/errors.ts";
+import { resolveReportsDir } from "../../app/run/reports-folder.ts";
+import { loadSigner } from "../../app/signing.ts";
+import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { lastStep } from "../../core/records/exercise.ts";
 import { appendExercise, readExercise } from "../../journal/exercise-journal.ts";
 import { ENGLISH, say } from "../../text/say.ts";
-import { bucketNamed } from "../bucket/options.ts";
+import { selectedBucket } from "../bucket/options.ts";
 import { type CommandHelp, parseOptions, usage } from "../command.ts";
-import { KEY_OPTION, SPEAKER_OPTIONS } from "../run-flags.ts";
+import { KEY_OPTION, PARTICIPANT_OPTIONS } from "../run-flags.ts";
 
 export const help: CommandHelp = {
   name: "note",
@@ -20,7 +20,7 @@ export const help: CommandHelp = {
     "timeline, with its time. It can't be changed afterwards.",
   options: [
     { flag: "decision", description: "record it as a decision" },
-    ...SPEAKER_OPTIONS,
+    ...PARTICIPANT_OPTIONS,
     { flag: "reports", value: "DIR", description: "where a paused exercise is", default: "reports, or FIREDRILL_REPORTS" },
     { ...KEY_OPTION, description: "sign a paused exercise again with this private key" },
   ],
@@ -34,26 +34,26 @@ export const help: CommandHelp = {
   ],
 };
 
-const LONGEST = 2000;
+const MAX_NOTE_LENGTH = 2000;
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   const text = options.positionals.join(" ").trim();
-  if (text === "" || text.length > LONGEST) throw usage(help, say`a note has 1 to ${LONGEST} characters`);
+  if (text === "" || text.length > MAX_NOTE_LENGTH) throw usage(help, say`a note has 1 to ${MAX_NOTE_LENGTH} characters`);
   // With a bucket, only an exercise that runs on this machine takes notes.
-  const reportsDir = bucketNamed(help, options, io) === null ? reportsDirOf(io, options.text("reports")) : null;
+  const reportsDir = selectedBucket(help, options, io) === null ? resolveReportsDir(io, options.text("reports")) : null;
   const dir = currentExercise(io, options.text("exercise"), reportsDir);
   const data = { kind: options.on("decision") ? "decision" : "note", text, by: options.text("by") ?? io.user } as const;
   if (lastStep(readExercise(dir).events).type === "exercise.paused") {
     const { unsealExercise, writeExercise } = await import("../../evidence/exercise/files.ts");
-    const signer = signerOf(io, options.text("key"));
+    const signer = loadSigner(io, options.text("key"));
     unsealExercise(dir, signer);
     appendExercise(dir, { type: "note", data });
     writeExercise(dir, signer, ENGLISH, (warning) => io.stderr.write(`${warning}\n`));
   } else {
     appendExercise(dir, { type: "note", data }, (events) => {
       if (["exercise.paused", "exercise.finished"].includes(lastStep(events).type))
-        throw errorOf("RUN_UNKNOWN", say`the exercise has just ended, and the note was not recorded`);
+        throw createError("RUN_UNKNOWN", say`the exercise has just ended, and the note was not recorded`);
     });
   }
   const exercise = basename(dir);

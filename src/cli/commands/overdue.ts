@@ -1,10 +1,10 @@
 import type { Io } from "../../app/io.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { printLines } from "../../text/layout.ts";
 import { say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
-import { bucketNamed } from "../bucket/options.ts";
+import { selectedBucket } from "../bucket/options.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../command.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { expectPositionals, numberFlag } from "../parse-flags.ts";
@@ -44,13 +44,13 @@ export const help: CommandHelp = {
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 1);
-  const url = bucketNamed(help, options, io);
+  const url = selectedBucket(help, options, io);
   if (url === null) throw usage(help, say`name a bucket, as s3://BUCKET/PREFIX`);
   const [one, other] = ["json", "openmetrics", "push", "listen"].filter(options.on);
   if (one !== undefined && other !== undefined) throw usage(help, say`"--${one}" and "--${other}" exclude each other`);
   const limits = { withinMs: durationFlag(options, "within"), backupWithinMs: durationFlag(options, "backup-within") };
   const [port, gateway] = [numberFlag(options, "listen", 1, 65_535), options.text("push")];
-  const [{ openBucket }, { readStanding }, { fleetMetrics }, { fleetJson, fleetLines }, { standingExit }, publish] = await Promise.all([
+  const [{ openBucket }, { readFleetStatus }, { fleetMetrics }, { fleetJson, fleetLines }, { fleetExitCode }, publish] = await Promise.all([
     import("../../clients/s3/bucket.ts"),
     import("../../store/standing.ts"),
     import("../../report/fleet/metrics.ts"),
@@ -60,14 +60,14 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   ]);
   using bucket = openBucket(url, io.env);
   if (port !== undefined) {
-    await publish.serveMetrics(io, port, async () => fleetMetrics(await readStanding(bucket, limits, io.interrupted)));
+    await publish.serveMetrics(io, port, async () => fleetMetrics(await readFleetStatus(bucket, limits, io.interrupted)));
     return EXIT.passed;
   }
-  const standing = await readStanding(bucket, limits, io.interrupted);
+  const standing = await readFleetStatus(bucket, limits, io.interrupted);
   if (options.on("json")) io.stdout.write(fleetJson(standing));
   else if (options.on("openmetrics")) io.stdout.write(fleetMetrics(standing));
   else io.stdout.write(printLines(fleetLines(standing), await languageFor(io, help, options)));
-  if (gateway === undefined) return standingExit(standing);
+  if (gateway === undefined) return fleetExitCode(standing);
   await publish.pushMetrics(gateway, fleetMetrics(standing), io.interrupted);
   return EXIT.passed;
 }
@@ -75,6 +75,6 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 function durationFlag(options: ParsedOptions, flag: string): number | null {
   const text = options.text(flag);
   const ms = text === undefined ? null : parseDuration(text);
-  if (ms === undefined) throw errorOf("USAGE", say`${`--${flag}`} "${text ?? ""}" is not a duration such as 400d`);
+  if (ms === undefined) throw createError("USAGE", say`${`--${flag}`} "${text ?? ""}" is not a duration such as 400d`);
   return ms;
 }

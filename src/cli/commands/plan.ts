@@ -3,7 +3,7 @@ import { loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-play
 import { loadRegistry } from "../../app/registry.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { freshSeed } from "../../util/random.ts";
-import { type CommandHelp, parseOptions, SET_OPTION, wordsOf } from "../command.ts";
+import { type CommandHelp, optionsToArgs, parseOptions, SET_OPTION } from "../command.ts";
 import { expectPositionals, numberFlag, setFlags } from "../parse-flags.ts";
 import { OVERRIDE_OPTIONS, targetOverrides, targetRequest, WHERE_OPTIONS } from "../target-flags.ts";
 
@@ -57,7 +57,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const suite = read.suites.find(({ brief }) => brief !== null) ?? read.suites[0];
   const [named, out] = [options.positionals, options.text("out")];
   const asked = { registry, seed, out, target: targetRequest(options) };
-  const printing = { json, out, verbose: options.on("verbose"), words: (flags: readonly string[]) => wordsOf(options, flags) };
+  const printing = { json, out, verbose: options.on("verbose"), words: (flags: readonly string[]) => optionsToArgs(options, flags) };
   const { printExercisePlan, printPlan } = await import("../print/plan.ts");
   if (loaded === undefined || playbooks.length > 1 || suite?.brief != null) {
     const planned = await (await import("../../app/exercise/plan.ts")).planExercise(io, { ...asked, playbooks, suite, named });

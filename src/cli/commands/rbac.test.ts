@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { afterAll, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
-import { commandIn, keptIo } from "../../../test/support/run-cli.ts";
+import { captureIo, invokeCommand } from "../../../test/support/run-cli.ts";
 import * as rbac from "./rbac.ts";
 
 const cwd = mkdtempSync(`${tmpdir()}/fd-rbac-`);
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));
-const run = (...args: readonly string[]) => commandIn(keptIo(cwd), rbac, args);
+const run = (...args: readonly string[]) => invokeCommand(captureIo(cwd), rbac, args);
 
 interface Rule {
   readonly resources?: readonly string[];
@@ -39,7 +39,7 @@ test("rbac prints roles with the reason for each rule, and the same objects as J
   expect(json.objects).toEqual(objects);
 });
 
-const rulesOf = async (...args: readonly string[]) => {
+const printedRules = async (...args: readonly string[]) => {
   const { objects } = JSON.parse((await run(...args, "--json")).out) as {
     objects: readonly { metadata: object; rules?: readonly Rule[] }[];
   };
@@ -47,19 +47,19 @@ const rulesOf = async (...args: readonly string[]) => {
 };
 
 test("the role for check is read-only, and a backup in a PVC needs only its namespace", async () => {
-  const checked = await rulesOf("--check");
+  const checked = await printedRules("--check");
   expect(new Set(checked.flatMap(({ verbs }) => verbs))).toEqual(new Set(["get", "list"]));
   expect(checked.flatMap(({ resources = [] }) => resources)).toEqual(expect.arrayContaining(["services", "apiservices", "nodes/proxy"]));
-  const backup = await rulesOf("backup-rehearsal", "--set", "backup=pvc://backups/etcd/daily");
+  const backup = await printedRules("backup-rehearsal", "--set", "backup=pvc://backups/etcd/daily");
   expect(backup.map(({ resources }) => resources)).toEqual([["persistentvolumeclaims"], ["pods"], ["pods/exec"]]);
   expect(backup).toMatchObject(Array.from({ length: 3 }, () => ({ namespace: "backups" })));
 });
 
 test("the client probe may run pods only in its own namespace", async () => {
-  const rules = await rulesOf("pod-kill");
+  const rules = await printedRules("pod-kill");
   const writes = rules.filter(({ resources, verbs }) => resources?.some((each) => each.startsWith("pods")) && verbs.includes("create"));
   expect(writes).toMatchObject([{ namespace: "firedrill-probes" }, { namespace: "firedrill-probes" }]);
-  expect(JSON.stringify(await rulesOf("pod-kill", "--set", "service=none"))).not.toContain("firedrill-probes");
+  expect(JSON.stringify(await printedRules("pod-kill", "--set", "service=none"))).not.toContain("firedrill-probes");
 });
 
 test("two playbooks share rules, and names are escaped in YAML", async () => {
@@ -89,6 +89,6 @@ test.each([
   ["api-overload", "impersonate"],
   ["data/gitops-rebuild", "escalate"],
 ])("every rule for %s has its verbs, such as %s", async (playbook, verb) => {
-  const verbs = (await rulesOf(playbook)).map((rule) => rule.verbs);
+  const verbs = (await printedRules(playbook)).map((rule) => rule.verbs);
   expect([verbs.filter(({ length }) => length === 0), verbs.flat()]).toEqual([[], expect.arrayContaining([verb])]);
 });

@@ -1,12 +1,12 @@
 import type { Io } from "../../app/io.ts";
 import { loadPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { NAMESPACE_NAME, NODE_POD_DEFAULTS } from "../../core/kube/node-pods.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
-import { needsOf } from "../../core/target/playbook-needs.ts";
+import { requiredCapabilities } from "../../core/target/playbook-needs.ts";
 import type { Capability } from "../../core/target/target.ts";
 import { CAPABILITIES } from "../../core/target/target.ts";
 import type { AskedPermission } from "../../runner/guards/permissions.ts";
@@ -72,7 +72,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   const isChecked = options.on("check");
   expectPositionals(help, options, isChecked ? 0 : 1, Number.POSITIVE_INFINITY);
-  const subject = subjectOf(options);
+  const subject = parseSubject(options);
   const { by: way, namespace = NODE_POD_DEFAULTS.namespace } = nodesByFlags(options);
   const byPod = way === "pod";
   if (byPod && options.on("ssh")) throw usage(help, say`"--${"nodes-by pod"}" and "--${"ssh"}" exclude each other`);
@@ -89,10 +89,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     return EXIT.passed;
   }
   const [
-    { drillPermissions, EVERY_RUN, permissionsOf },
+    { drillPermissions, EVERY_RUN, requiredPermissions },
     { findType },
     { rolesFor },
-    { manifestOf, manifestYaml, plainObjects, privilegedNamespace },
+    { buildRoleManifest, manifestYaml, plainObjects, privilegedNamespace },
     { CHECK_PERMISSIONS },
   ] = await Promise.all([
     import("../../runner/guards/permissions.ts"),
@@ -108,9 +108,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const { podPermissions, undoPodPermissions } = await import("../../targets/profile/permissions.ts");
   const etcd = !byPod && (way === "ssh" || options.on("ssh") || onNodes.length > 0);
   const by = (who: string, all: readonly Permission[]): readonly AskedPermission[] => all.map((each) => ({ ...each, by: who }));
-  const onCluster = playbooks.filter((playbook) => !isAlone(playbook, registry));
+  const onCluster = playbooks.filter((playbook) => !isOffCluster(playbook, registry));
   const asked = [
-    ...onCluster.flatMap((playbook) => permissionsOf(playbook, registry, etcd)),
+    ...onCluster.flatMap((playbook) => requiredPermissions(playbook, registry, etcd)),
     ...playbooks.filter((playbook) => !onCluster.includes(playbook)).flatMap((playbook) => drillPermissions(playbook, registry)),
     ...(onCluster.length === 0 ? [] : by(EVERY_RUN, await own("run"))),
     ...(byPod ? by("nodes by pod", podPermissions(namespace)) : []),
@@ -120,9 +120,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const [roles, name] = [rolesFor(asked), options.text("name") ?? "firedrill"];
   const objects = [
     ...(byPod ? [privilegedNamespace(namespace)] : []),
-    ...manifestOf(roles, name, subject).filter(({ kind, metadata }) => !byPod || kind !== "Namespace" || metadata.name !== namespace),
+    ...buildRoleManifest(roles, name, subject).filter(
+      ({ kind, metadata }) => !byPod || kind !== "Namespace" || metadata.name !== namespace,
+    ),
   ];
-  for (const note of [...notesOn(playbooks, registry), ...roleNotes(playbooks, setFlags(options), roles, name)])
+  for (const note of [...commandNotes(playbooks, registry), ...roleNotes(playbooks, setFlags(options), roles, name)])
     io.stderr.write(`note: ${messageText(note)}\n`);
   if (json) {
     const rules = objects.flatMap(({ kind, metadata, rules: all = [] }) => all.map((each) => ({ role: { kind, ...metadata }, ...each })));
@@ -131,7 +133,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return EXIT.passed;
 }
 
-function subjectOf(options: ParsedOptions): Subject | null {
+function parseSubject(options: ParsedOptions): Subject | null {
   const given = (["service-account", "user", "group"] as const).flatMap((flag) => {
     const name = options.text(flag);
     return name === undefined ? [] : [{ flag, name }];
@@ -143,7 +145,7 @@ function subjectOf(options: ParsedOptions): Subject | null {
   const [namespace = "", name = "", ...more] = first.name.split("/");
   const isName = (text: string): boolean => NAMESPACE_NAME.test(text);
   if (more.length === 0 && isName(namespace) && isName(name)) return { kind: "ServiceAccount", namespace, name };
-  throw errorOf(
+  throw createError(
     "USAGE",
     say`"${first.name}" is not the name of a service account`,
     say`write its namespace and its name: --service-account firedrill/runner`,
@@ -151,14 +153,14 @@ function subjectOf(options: ParsedOptions): Subject | null {
 }
 
 /** Whether the playbook runs only on this machine and needs at most a backup from a cluster. */
-function isAlone(playbook: Playbook, registry: Registry): boolean {
-  const needs = needsOf(playbook, registry).flatMap((part) => part.needs);
+function isOffCluster(playbook: Playbook, registry: Registry): boolean {
+  const needs = requiredCapabilities(playbook, registry).flatMap((part) => part.needs);
   return needs.length > 0 && needs.every((capability) => capability === "backup");
 }
 
 /** One phrase for each playbook part that needs node access. */
 function reasonsForNodes(playbooks: readonly Playbook[], registry: Registry): readonly string[] {
-  const parts = playbooks.flatMap((playbook) => needsOf(playbook, registry));
+  const parts = playbooks.flatMap((playbook) => requiredCapabilities(playbook, registry));
   const reasons = parts.flatMap(({ part, id, needs }) => {
     const taken = needs.filter((capability) => !WITHOUT_NODES.has(capability)).map((capability) => messageText(CAPABILITIES[capability]));
     return taken.length === 0 ? [] : [`${part} "${id}": ${taken.join("; ")}`];
@@ -167,7 +169,7 @@ function reasonsForNodes(playbooks: readonly Playbook[], registry: Registry): re
 }
 
 /** The needs of a playbook's own commands can't be known beforehand. */
-function notesOn(playbooks: readonly Playbook[], registry: Registry): readonly string[] {
-  const running = playbooks.filter((playbook) => needsOf(playbook, registry).some(({ needs }) => needs.includes("command")));
+function commandNotes(playbooks: readonly Playbook[], registry: Registry): readonly string[] {
+  const running = playbooks.filter((playbook) => requiredCapabilities(playbook, registry).some(({ needs }) => needs.includes("command")));
   return running.map(({ name }) => `"${name}" runs commands of its own: allow what they ask of the API as well`);
 }

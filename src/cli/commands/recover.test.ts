@@ -4,7 +4,7 @@ import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type FakePrograms, fakePrograms } from "../../../test/support/fake-programs.ts";
-import { commandIn, keptIo, type Ran } from "../../../test/support/run-cli.ts";
+import { type CliResult, captureIo, invokeCommand } from "../../../test/support/run-cli.ts";
 import { runStarted } from "../../../test/support/synthetic-run.ts";
 import { readLedger } from "../../evidence/ledger/read.ts";
 import { createJournal } from "../../journal/journal.ts";
@@ -35,7 +35,7 @@ const docker = (daemon: string, ...containers: readonly string[]): void =>
   );
 
 /** Creates a run that died on this target, with only the first line of its journal. */
-function died(type: string, on: { readonly bootId?: string; readonly host?: string } = {}): void {
+function createDeadRun(type: string, on: { readonly bootId?: string; readonly host?: string } = {}): void {
   const reports = join(cwd, "reports", "r1");
   rmSync(reports, { recursive: true, force: true });
   mkdirSync(reports, { recursive: true });
@@ -48,14 +48,14 @@ function died(type: string, on: { readonly bootId?: string; readonly host?: stri
   openActive(join(cwd, "home"), { ...holder, journal: journal.file, playbook: "p", target });
 }
 
-const run = async (...args: readonly string[]): Promise<Ran<number | string>> => commandIn(keptIo(cwd), recover, args);
+const run = async (...args: readonly string[]): Promise<CliResult<number | string>> => invokeCommand(captureIo(cwd), recover, args);
 const open = (): readonly string[] => listActive(join(cwd, "home")).map((active) => active.run);
 const lastLine = (): unknown => readLedger(join(cwd, "reports")).entries.at(-1);
 
 const note = async (): Promise<void> => noteDaemon(join(cwd, "home"), "lab", { fingerprint: "f", containers: [{ id: "c1" }] }, never);
 
 test("a run stays open if its kind cluster is on another docker daemon", async () => {
-  died("kind");
+  createDeadRun("kind");
   docker("daemon-a", "c1");
   await note();
   docker("daemon-b");
@@ -77,7 +77,7 @@ test("a kind cluster is not considered gone if it has no record or docker is unr
 });
 
 test("a run is closed, with the reason in the ledger, if its kind cluster's containers are gone", async () => {
-  died("kind");
+  createDeadRun("kind");
   docker("daemon-a", "c1");
   await note();
   docker("daemon-a", "other");
@@ -87,16 +87,16 @@ test("a run is closed, with the reason in the ledger, if its kind cluster's cont
 });
 
 test("a local target without a folder counts as gone only on the machine where it ran", async () => {
-  died("local", { bootId: "other", host: "elsewhere" });
+  createDeadRun("local", { bootId: "other", host: "elsewhere" });
   expect(await run()).toMatchObject({ code: 4, out: expect.stringContaining('it ran on the machine "elsewhere"') });
   expect(open()).toEqual(["r1"]);
-  died("local");
+  createDeadRun("local");
   expect(await run()).toMatchObject({ code: 0 });
   expect(open()).toEqual([]);
 });
 
 test("an unknown target type is an error and is not treated as local", async () => {
-  died("mainframe");
+  createDeadRun("mainframe");
   expect(await run()).toMatchObject({
     code: 4,
     out: expect.stringContaining('"mainframe:lab" is a target of a type that this version does not know'),
@@ -105,7 +105,7 @@ test("an unknown target type is an error and is not treated as local", async () 
 });
 
 test("--forget closes the named run and records the user in the ledger", async () => {
-  died("mainframe");
+  createDeadRun("mainframe");
   expect(await run("--forget")).toMatchObject({ code: "USAGE" });
   expect(open()).toEqual(["r1"]);
   expect(await run("--forget", "r1")).toMatchObject({ code: 0, out: "r1 is closed; nothing was put back on mainframe:lab\n" });
@@ -122,8 +122,8 @@ function describeCluster(): void {
 test("an unreachable jump host is named, the cluster is not reported broken, and the run stays open", async () => {
   describeCluster();
   const cause = expect.stringMatching(/could not look at cluster:lab.*the jump host "jump"/);
-  expect(await commandIn(keptIo(cwd), status, ["lab"])).toMatchObject({ code: 3, out: cause });
-  died("cluster");
+  expect(await invokeCommand(captureIo(cwd), status, ["lab"])).toMatchObject({ code: 3, out: cause });
+  createDeadRun("cluster");
   const ran = await run();
   expect(ran).toMatchObject({ code: 3, out: cause });
   expect(ran.out).not.toMatch(/broken|firedrill down/i);
@@ -132,17 +132,17 @@ test("an unreachable jump host is named, the cluster is not reported broken, and
 
 test("with an empty home, status and recover point to the configured clusters", async () => {
   describeCluster();
-  expect((await commandIn(keptIo(cwd), status, [])).out).toMatch(/^cluster:lab .*firedrill status cluster:lab\n$/);
+  expect((await invokeCommand(captureIo(cwd), status, [])).out).toMatch(/^cluster:lab .*firedrill status cluster:lab\n$/);
   expect(await run()).toMatchObject({ code: 0, err: expect.stringContaining("--target cluster:lab --sweep") });
 });
 
 test("only a cluster that Firedrill can delete is offered for deletion", async () => {
-  died("cluster");
+  createDeadRun("cluster");
   expect(await run()).toMatchObject({ code: 4, out: expect.not.stringContaining("firedrill down") });
 });
 
 test("a failed report write is a warning, and the cluster is not reported broken", async () => {
-  died("local");
+  createDeadRun("local");
   mkdirSync(join(cwd, "reports", "r1", "run.json"));
   const ran = await run();
   expect(ran).toMatchObject({ code: 0, err: expect.stringContaining("firedrill report render reports/r1") });

@@ -1,9 +1,9 @@
 import type { Io } from "../../app/io.ts";
 import { recover } from "../../app/recover/recover.ts";
 import { namedTarget, parseTarget } from "../../app/target/use-target.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
-import { bucketNamed } from "../bucket/options.ts";
+import { selectedBucket } from "../bucket/options.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { expectPositionals } from "../parse-flags.ts";
@@ -54,12 +54,12 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   expectPositionals(help, options, 0, 1);
   const request = options.text("target") === undefined ? null : parseTarget(options.text("target"));
   if (request !== null && request.name === null)
-    throw errorOf("USAGE", say`firedrill recover --target needs a name`, say`for example: --target local:lab`);
+    throw createError("USAGE", say`firedrill recover --target needs a name`, say`for example: --target local:lab`);
   if (options.on("sweep") && request === null)
-    throw errorOf("USAGE", say`--sweep needs --target`, say`for example: --target local:lab --sweep`);
-  const url = bucketNamed(help, options, io);
+    throw createError("USAGE", say`--sweep needs --target`, say`for example: --target local:lab --sweep`);
+  const url = selectedBucket(help, options, io);
   if (url === null && options.on("reports"))
-    throw errorOf("USAGE", say`recover finds runs in folders by itself`, say`leave out --reports, or name s3://BUCKET/PREFIX`);
+    throw createError("USAGE", say`recover finds runs in folders by itself`, say`leave out --reports, or name s3://BUCKET/PREFIX`);
   const display = displayFlags(options, await languageFor(io, help, options));
   const asked = {
     run: options.positionals[0],

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { keptIo } from "../../../test/support/run-cli.ts";
+import { captureIo } from "../../../test/support/run-cli.ts";
 import { run } from "./rehearse-backup.ts";
 
 let dir = "";
@@ -28,5 +28,5 @@ test.each([
   [["dump://gone.sql"], /there is no file ".*gone\.sql"/],
   [["--etcd-only", "--encryption-config", "a.db", "a.db"], /--etcd-only starts none/],
 ])("rehearse-backup rejects %j", async (args, message) => {
-  await expect(run(args, keptIo(dir).io)).rejects.toMatchObject({ code: "USAGE", message: expect.stringMatching(message) as string });
+  await expect(run(args, captureIo(dir).io)).rejects.toMatchObject({ code: "USAGE", message: expect.stringMatching(message) as string });
 });

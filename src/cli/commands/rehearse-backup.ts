@@ -1,9 +1,9 @@
 import type { Io } from "../../app/io.ts";
 import { flagName, TEXT_SETTINGS } from "../../app/rehearse/request.ts";
-import { reportsDirOf } from "../../app/run/reports-folder.ts";
-import { filedUnder } from "../../core/records/bucket-records.ts";
+import { resolveReportsDir } from "../../app/run/reports-folder.ts";
+import { historyName } from "../../core/records/bucket-records.ts";
 import { reportsOption } from "../bucket/options.ts";
-import { type BucketUser, type CommandHelp, parseOptions, wordsOf } from "../command.ts";
+import { type BucketUser, type CommandHelp, optionsToArgs, parseOptions } from "../command.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { expectPositionals } from "../parse-flags.ts";
 import { printRehearsal } from "../print/rehearsal.ts";
@@ -116,7 +116,7 @@ export const help: CommandHelp = {
 
 export const bucket: BucketUser = (options) => {
   const against = options.text("target") ?? options.text("against")?.match(/^(?:cluster|kind|local)(?::.*|$)/s)?.[0];
-  return { writes: { cluster: against === undefined ? null : filedUnder(against) } };
+  return { writes: { cluster: against === undefined ? null : historyName(against) } };
 };
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
@@ -132,10 +132,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     ignore: options.list("ignore"),
     asRoot: options.on("as-root"),
     etcdOnly: options.on("etcd-only"),
-    reportsDir: reportsDirOf(io, options.text("reports")),
+    reportsDir: resolveReportsDir(io, options.text("reports")),
     operator: options.text("operator"),
     keyFile: options.text("key"),
   });
-  await printRehearsal(io, rehearsal, display, (flags) => wordsOf(options, flags));
+  await printRehearsal(io, rehearsal, display, (flags) => optionsToArgs(options, flags));
   return rehearsal.exitCode;
 }

@@ -3,16 +3,16 @@ import type { SavedExercise } from "../../app/plan/plan-file.ts";
 import { loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
 import { loadApproval } from "../../app/run/approval.ts";
-import { reportsDirOf } from "../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../app/run/reports-folder.ts";
 import { runMany, runsExit } from "../../app/run/run-many.ts";
-import { signerOf } from "../../app/signing.ts";
-import { errorOf } from "../../core/errors.ts";
+import { loadSigner } from "../../app/signing.ts";
+import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { filedUnder } from "../../core/records/bucket-records.ts";
+import { historyName } from "../../core/records/bucket-records.ts";
 import { say } from "../../text/say.ts";
 import { shellWords } from "../../util/shell-words.ts";
 import { reportsOption } from "../bucket/options.ts";
-import { type BucketUser, type CommandHelp, type ParsedOptions, parseOptions, wordsOf } from "../command.ts";
+import { type BucketUser, type CommandHelp, optionsToArgs, type ParsedOptions, parseOptions } from "../command.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { numberFlag, setFlags, timeFlag } from "../parse-flags.ts";
 import { printGithubSummary, printRuns } from "../print/runs.ts";
@@ -93,7 +93,7 @@ export const bucket: BucketUser = async (options, io) => {
   const saved = planFile === undefined ? null : (await import("../../app/plan/plan-file.ts")).readPlanFile(io, planFile);
   const exercise = saved !== null && "exercise" in saved ? saved : null;
   const { type, name } = exercise?.exercise.target ?? targetRequest(options);
-  return { writes: { cluster: name === null ? null : filedUnder(`${type ?? ""}:${name}`), exercise: exercise?.digest } };
+  return { writes: { cluster: name === null ? null : historyName(`${type ?? ""}:${name}`), exercise: exercise?.digest } };
 };
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
@@ -103,13 +103,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   if (approved !== null && "exercise" in approved) return startExercise(io, options, approved);
   const stray = ["step", "until", "restart"].find(options.on);
   if (stray !== undefined)
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`--${stray} is for an exercise`,
       say`plan one with: firedrill plan --target TARGET --out exercise.json SUITE`,
     );
   if (options.positionals.length === 0) {
-    throw errorOf("USAGE", say`no playbook is named`, say`for example: firedrill run leader-crash; see: firedrill list`);
+    throw createError("USAGE", say`no playbook is named`, say`for example: firedrill run leader-crash; see: firedrill list`);
   }
   const registry = await loadRegistry();
   const json = options.on("json");
@@ -129,11 +129,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     seed: approved === null ? numberFlag(options, "seed", 0, 4_294_967_295) : undefined,
     repeat,
     retry: options.on("retry"),
-    reportsDir: reportsDirOf(io, options.text("reports")),
+    reportsDir: resolveReportsDir(io, options.text("reports")),
     operator: options.text("operator"),
     saved: approved ?? undefined,
     approval: await loadApproval(io, approvalFiles(options)),
-    signer: signerOf(io, options.text("key")),
+    signer: loadSigner(io, options.text("key")),
     keep: options.on("keep"),
   });
   await printRuns(io, done, { ...display, repeat });
@@ -148,20 +148,20 @@ const KEPT_FLAGS = ["plan", "context", "config-file", "reports", "approval", "op
 
 async function startExercise(io: Io, options: ParsedOptions, saved: SavedExercise): Promise<number> {
   const display = displayFlags(options, await languageFor(io, help, options));
-  const extra = [...wordsOf(options, PLANNED_FLAGS), ...options.positionals.filter((name) => !saved.exercise.named.includes(name))];
-  if (extra.length > 0) throw errorOf("USAGE", say`an exercise runs as it was planned`, say`leave out: ${shellWords(extra)}`);
+  const extra = [...optionsToArgs(options, PLANNED_FLAGS), ...options.positionals.filter((name) => !saved.exercise.named.includes(name))];
+  if (extra.length > 0) throw createError("USAGE", say`an exercise runs as it was planned`, say`leave out: ${shellWords(extra)}`);
   const [{ runExercise }, { printExercise }] = await Promise.all([import("../../app/exercise/run.ts"), import("../print/exercise.ts")]);
   const result = await runExercise(io, saved, {
     ...display,
     ...approvalFiles(options),
     ...targetChoice(options),
-    reportsDir: reportsDirOf(io, options.text("reports")),
+    reportsDir: resolveReportsDir(io, options.text("reports")),
     operator: options.text("operator"),
     keyFile: options.text("key"),
     restart: options.on("restart"),
     step: options.on("step"),
     until: timeFlag(options, "until"),
   });
-  printExercise(io, result, display, wordsOf(options, KEPT_FLAGS));
+  printExercise(io, result, display, optionsToArgs(options, KEPT_FLAGS));
   return result.record.exitCode;
 }

@@ -1,6 +1,6 @@
 import type { Io } from "../../app/io.ts";
 import { loadRegistry } from "../../app/registry.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { say } from "../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
@@ -32,7 +32,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   expectPositionals(help, options, 0, 1);
   const what = options.positionals[0] ?? "playbook";
   const schema = SCHEMAS.get(what);
-  if (schema === undefined) throw errorOf("USAGE", say`there is no schema "${what}"`, say`use playbook, suite or config`);
+  if (schema === undefined) throw createError("USAGE", say`there is no schema "${what}"`, say`use playbook, suite or config`);
   const text = `${JSON.stringify(await schema(), null, 2)}\n`;
   const out = options.text("out");
   if (out === undefined) {

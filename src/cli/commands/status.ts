@@ -1,18 +1,18 @@
 import type { Io } from "../../app/io.ts";
 import { describedClusters } from "../../app/target/described-clusters.ts";
-import { hostOf, isOutOfReach, openTarget } from "../../app/target/open-target.ts";
+import { createTargetHost, isOutOfReach, openTarget } from "../../app/target/open-target.ts";
 import { parseNamed } from "../../app/target/use-target.ts";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import type { KubeComponentView } from "../../core/kube/client.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { damageIn, type Residue, type UndoTimerState } from "../../core/target/target.ts";
+import { harmfulResidue, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ListedTarget, TargetName } from "../../core/target/target-type.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { plainText } from "../../report/html/escape.ts";
-import { findResidue, lookAtCluster } from "../../runner/recheck.ts";
-import { type ActiveRun, listActive, lockHolder, runnerLives } from "../../runner/state.ts";
+import { findResidue, readCluster } from "../../runner/recheck.ts";
+import { type ActiveRun, isRunnerAlive, listActive, lockHolder } from "../../runner/state.ts";
 import { type Aftermath, assessDeadRun } from "../../runner/undo/dead-run.ts";
-import { targetText, targetTypes, typeOf } from "../../targets/index.ts";
+import { requireType, targetText, targetTypes } from "../../targets/index.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { formatSize } from "../../util/size.ts";
@@ -71,9 +71,9 @@ const AFTERMATH = {
 } as const;
 
 /** Generous, because logins through a hung jump host time out a few at a time. */
-const LOOK_MS = 90_000;
+const INSPECT_TIMEOUT_MS = 90_000;
 
-type Looked = Pick<TargetStatus, "view" | "residue" | "timers" | "problem" | "unreachable" | "runningDrill">;
+type LiveStatus = Pick<TargetStatus, "view" | "residue" | "timers" | "problem" | "unreachable" | "runningDrill">;
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
@@ -83,14 +83,15 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     wanted === null || (wanted.name === name && (wanted.type === null || wanted.type === type));
   const targets: TargetStatus[] = [];
   for (const { type, list } of targetTypes) {
-    const listed = (await list(hostOf(io), io.interrupted)).filter(({ name }) => isWanted({ type, name }));
-    for (const each of listed) targets.push(await statusOf(io, type, each));
+    const listed = (await list(createTargetHost(io), io.interrupted)).filter(({ name }) => isWanted({ type, name }));
+    for (const each of listed) targets.push(await readTargetStatus(io, type, each));
   }
   const described = await describedClusters(io);
   if (wanted !== null && targets.length === 0) {
     const type = wanted.type ?? described.map(parseNamed).find(({ name }) => name === wanted.name)?.type ?? null;
-    const found = type === null ? undefined : await typeOf({ ...wanted, type }).find?.(hostOf(io), wanted.name, io.interrupted);
-    if (type !== null && found !== undefined) targets.push(await statusOf(io, type, found));
+    const found =
+      type === null ? undefined : await requireType({ ...wanted, type }).find?.(createTargetHost(io), wanted.name, io.interrupted);
+    if (type !== null && found !== undefined) targets.push(await readTargetStatus(io, type, found));
   }
   const open = listActive(io.home).filter((active) => isWanted(active.target));
   const runs = open.map((active) => runStatus(io, active, open, targets));
@@ -99,7 +100,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     runs.some(({ alive }) => !alive) ||
     targets.some(
       ({ residue, problem, runningDrill, unreachable }) =>
-        (problem !== null && unreachable !== true) || (damageIn(residue).length > 0 && runningDrill === null),
+        (problem !== null && unreachable !== true) || (harmfulResidue(residue).length > 0 && runningDrill === null),
     );
   if (options.on("json"))
     io.stdout.write(`${JSON.stringify({ targets: targets.map(({ timers: _timers, ...shown }) => shown), runs, broken })}\n`);
@@ -110,7 +111,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 
 function runStatus(io: Io, active: ActiveRun, open: readonly ActiveRun[], targets: readonly TargetStatus[]): RunStatus {
   const { type, name, fingerprint } = active.target;
-  const alive = runnerLives(io.home, active);
+  const alive = isRunnerAlive(io.home, active);
   const listed = { run: active.run, playbook: active.playbook, target: name, type, pid: active.pid, alive };
   if (alive) return { ...listed, state: "running" };
   // An exercise has no faults of its own, so it shares the state of the drill that died with it.
@@ -120,17 +121,17 @@ function runStatus(io: Io, active: ActiveRun, open: readonly ActiveRun[], target
   return { ...listed, ...assessDeadRun(active.isExercise === true ? (drill ?? active) : active, now) };
 }
 
-async function statusOf(io: Io, type: string, { name, about, throwAway, there, info }: ListedTarget): Promise<TargetStatus> {
-  const nothing: Looked = { view: null, residue: [], timers: [], problem: null, runningDrill: null };
-  return { ...info, type, name, about, throwAway, ...(there ? await look(io, { type, name }) : nothing) };
+async function readTargetStatus(io: Io, type: string, { name, about, throwAway, there, info }: ListedTarget): Promise<TargetStatus> {
+  const nothing: LiveStatus = { view: null, residue: [], timers: [], problem: null, runningDrill: null };
+  return { ...info, type, name, about, throwAway, ...(there ? await inspectTarget(io, { type, name }) : nothing) };
 }
 
-async function look(io: Io, name: TargetName): Promise<Looked> {
-  using budget = deadline(say`looking at ${targetText(name)}`, LOOK_MS, io.interrupted);
+async function inspectTarget(io: Io, name: TargetName): Promise<LiveStatus> {
+  using budget = deadline(say`looking at ${targetText(name)}`, INSPECT_TIMEOUT_MS, io.interrupted);
   try {
     await using target = await openTarget(io, { ...name, inAnyState: true, needsMachines: true }, budget.signal);
     // Run these in sequence, because the residue search is heavy and would make members look unresponsive.
-    const view = await lookAtCluster(target, budget.signal);
+    const view = await readCluster(target, budget.signal);
     const residue = await findResidue(target, budget.signal);
     return {
       view,
@@ -152,8 +153,8 @@ async function look(io: Io, name: TargetName): Promise<Looked> {
   }
 }
 
-function render(io: Io, targets: readonly TargetStatus[], notLookedAt: readonly string[], runs: readonly RunStatus[]): string {
-  const lines: string[] = targets.length + notLookedAt.length + runs.length === 0 ? ["no targets; start one with: firedrill up"] : [];
+function render(io: Io, targets: readonly TargetStatus[], unchecked: readonly string[], runs: readonly RunStatus[]): string {
+  const lines: string[] = targets.length + unchecked.length + runs.length === 0 ? ["no targets; start one with: firedrill up"] : [];
   for (const target of targets) {
     lines.push(`${paint(io, "bold", targetText(target))}  ${target.about}${target.throwAway ? ", deleted after its run" : ""}`);
     if (target.runningDrill !== null) lines.push(`  drill running: ${target.runningDrill}`);
@@ -186,7 +187,7 @@ function render(io: Io, targets: readonly TargetStatus[], notLookedAt: readonly 
     if (target.runningDrill === null && target.residue.some(({ fix }) => fix.length > 0))
       lines.push(`  put back by: firedrill recover --target ${targetText(target)} --sweep`);
   }
-  for (const target of notLookedAt) {
+  for (const target of unchecked) {
     const isQuiet = !runs.some((run) => targetText({ type: run.type, name: run.target }) === target);
     lines.push(
       `${paint(io, "bold", target)}  ${isQuiet ? "no open run on this machine; " : ""}look at the cluster: firedrill status ${target}`,

@@ -1,7 +1,7 @@
 import type { Io } from "../../app/io.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { type ActiveRun, listActive, requestStop, runnerLives } from "../../runner/state.ts";
+import { type ActiveRun, isRunnerAlive, listActive, requestStop } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import { type CommandHelp, parseOptions } from "../command.ts";
@@ -31,14 +31,14 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 1);
   const wanted = options.positionals[0];
-  const running = listActive(io.home).filter((active) => runnerLives(io.home, active));
+  const running = listActive(io.home).filter((active) => isRunnerAlive(io.home, active));
   const named = running.filter(({ run: id }) => id.endsWith(wanted ?? ""));
   // Stopping a drill of an exercise must not start the next one.
-  const exerciseOf = ({ pid, startTime }: ActiveRun): ActiveRun | undefined =>
+  const parentExercise = ({ pid, startTime }: ActiveRun): ActiveRun | undefined =>
     running.find((other) => other.isExercise === true && other.pid === pid && other.startTime === startTime);
-  const chosen = [...new Set(named.map((active) => exerciseOf(active) ?? active))];
+  const chosen = [...new Set(named.map((active) => parentExercise(active) ?? active))];
   if (chosen.length === 0) {
-    throw errorOf(
+    throw createError(
       "RUN_UNKNOWN",
       wanted === undefined ? say`no drill is running` : say`no running drill "${wanted}"`,
       running.length === 0
@@ -47,7 +47,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     );
   }
   if (chosen.length > 1 && !options.on("all")) {
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`${chosen.length} drills are running`,
       say`name one, or use --all: ${chosen.map(({ run: id }) => id).join(", ")}`,
@@ -59,7 +59,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   }
   if (!options.on("wait")) return EXIT.passed;
   using budget = deadline(say`waiting for the drills to end`, WAIT_BUDGET_MS, io.interrupted);
-  while (chosen.some((active) => runnerLives(io.home, active))) await sleep(100, budget.signal);
+  while (chosen.some((active) => isRunnerAlive(io.home, active))) await sleep(100, budget.signal);
   io.stdout.write("ended\n");
   return EXIT.passed;
 }

@@ -1,11 +1,11 @@
 import { resolve } from "node:path";
 import type { Io } from "../../app/io.ts";
-import { hostOf } from "../../app/target/open-target.ts";
+import { createTargetHost } from "../../app/target/open-target.ts";
 import { checkName, parseTarget } from "../../app/target/use-target.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { StartRequest } from "../../core/target/target-type.ts";
-import { targetTypes, typeOf } from "../../targets/index.ts";
+import { requireType, targetTypes } from "../../targets/index.ts";
 import { messageText, say } from "../../text/say.ts";
 import { parseSize } from "../../util/size.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
@@ -79,11 +79,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const request = parseTarget(options.text("target"));
   const named = options.text("name");
   if (named !== undefined && request.name !== null && named !== request.name)
-    throw errorOf("USAGE", say`--target and --name name two targets, "${request.name}" and "${named}"`, say`use one of them`);
-  const type = request.type === null ? targetTypes[0] : typeOf({ type: request.type, name: "" });
+    throw createError("USAGE", say`--target and --name name two targets, "${request.name}" and "${named}"`, say`use one of them`);
+  const type = request.type === null ? targetTypes[0] : requireType({ type: request.type, name: "" });
   const { maker } = type;
   if (maker === null)
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`firedrill starts no ${type.type} targets: they are there already`,
       say`tell it of one: firedrill target add --help`,
@@ -91,12 +91,12 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const target = { type: type.type, name: checkName(request.name ?? named ?? "lab") };
   const known = new Set([...maker.flags, "target", "name", "json"]);
   const stray = help.options.find(({ flag }) => options.on(flag) && !known.has(flag));
-  if (stray !== undefined) throw errorOf("USAGE", say`--${stray.flag} is not for a ${type.type} target`, say`see: firedrill up --help`);
+  if (stray !== undefined) throw createError("USAGE", say`--${stray.flag} is not for a ${type.type} target`, say`see: firedrill up --help`);
   const wanted = startRequest(target.name, options, maker.flags.includes("with"));
   const kubeconfig = options.text("kubeconfig");
   if (kubeconfig !== undefined) requireOwnKubeconfig(io, target, kubeconfig);
   const started = await maker.start(
-    hostOf(io, (what) => io.stderr.write(`${messageText(what)}\n`)),
+    createTargetHost(io, (what) => io.stderr.write(`${messageText(what)}\n`)),
     wanted,
     io.interrupted,
   );
@@ -111,7 +111,7 @@ function startRequest(name: string, options: ParsedOptions, layered: boolean): S
   const quota = options.text("quota");
   const quotaBytes = quota === undefined ? null : parseSize(quota);
   if (quotaBytes === undefined)
-    throw errorOf("USAGE", say`--quota "${quota ?? ""}" is not a size with a unit`, say`for example: --quota 16MiB`);
+    throw createError("USAGE", say`--quota "${quota ?? ""}" is not a size with a unit`, say`for example: --quota 16MiB`);
   return {
     name,
     members: membersFlag(options),
@@ -138,11 +138,12 @@ function kubernetesSpec(options: ParsedOptions): StartRequest["kubernetes"] {
   if (!withKubernetesFlag(options)) {
     const stray = KUBERNETES_FLAGS.find(options.on);
     if (stray === undefined) return null;
-    throw errorOf("USAGE", say`--${stray} is for a target with Kubernetes`, say`add --with kubernetes`);
+    throw createError("USAGE", say`--${stray} is for a target with Kubernetes`, say`add --with kubernetes`);
   }
   const nodes = numberFlag(options, "nodes", 0, 5000);
   const etcd = options.text("etcd-binding");
-  if (etcd !== undefined && etcd !== "own" && etcd !== "all") throw errorOf("USAGE", say`--etcd-binding "${etcd}" is neither own nor all`);
+  if (etcd !== undefined && etcd !== "own" && etcd !== "all")
+    throw createError("USAGE", say`--etcd-binding "${etcd}" is neither own nor all`);
   return {
     ...(nodes === undefined ? {} : { nodes }),
     ...(etcd === undefined ? {} : { etcd }),

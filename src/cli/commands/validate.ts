@@ -1,11 +1,11 @@
 import type { Io } from "../../app/io.ts";
 import { parseAll, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { isExampleSource } from "../../core/example-source.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Problem } from "../../core/playbook.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { messageText, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { type CommandHelp, parseOptions, SET_OPTION } from "../command.ts";
@@ -41,7 +41,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     read.problems.every(({ file }) => file === "playbooks") &&
     !options.on("json")
   ) {
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`found no playbooks to validate`,
       say`write a first one with \`firedrill init\`, or name a file, a folder, or a playbook from \`firedrill list\``,
@@ -66,7 +66,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   for (const { file, ok } of files) if (ok) io.stdout.write(`${paint(io, "green", "ok")}  ${file}\n`);
   const hinted = files.flatMap(({ file, hints = [] }) => hints.map((hint) => ({ file, hint })));
   for (const [hint, same] of groupBy(hinted, (each) => each.hint))
-    io.stderr.write(`${paint(io, "cyan", "hint:")} ${messageText(some(same.map(({ file }) => file)))}: ${hint}\n`);
+    io.stderr.write(`${paint(io, "cyan", "hint:")} ${messageText(abbreviateList(same.map(({ file }) => file)))}: ${hint}\n`);
   if (problems.length > 0) io.stderr.write(`${renderProblems(problems, read.sources, io.color)}\n`);
   const bad = files.filter(({ ok }) => !ok).length;
   const count = `${files.length} ${files.length === 1 ? "playbook" : "playbooks"}`;

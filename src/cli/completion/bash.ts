@@ -1,18 +1,18 @@
-import { EXISTING_TARGETS, isFirstWord, quoted, type Row, TARGET_VALUES } from "./table.ts";
+import { EXISTING_TARGETS, isFirstWord, type Row, singleQuote, TARGET_VALUES } from "./table.ts";
 
 /** For bash 4 and newer. */
 export function bashScript(rows: readonly Row[]): string {
   const first = rows.filter(isFirstWord).map(({ name }) => name);
   const groups = rows.filter(({ verbs }) => verbs.length > 0).map(({ name }) => name);
-  const withTargets = rows.filter(({ targets }) => targets === true).map(({ name }) => `${quoted(`${name} `)}[!-]*`);
+  const withTargets = rows.filter(({ targets }) => targets === true).map(({ name }) => `${singleQuote(`${name} `)}[!-]*`);
   const branches = rows.flatMap((row) => {
     const flags = row.options.map((option) => `--${option.flag}`);
     const valued = row.options
       .filter((option) => option.value !== undefined)
       .map((option) => (option.short === undefined ? `--${option.flag}` : `--${option.flag} -${option.short}`));
     return [
-      `    ${quoted(row.name)})`,
-      `      flags=${quoted(flags.join(" "))}; words=${quoted(row.words.join(" "))}; files=${row.files ? "yes" : ""}; valued=${quoted(` ${valued.join(" ")} `)} ;;`,
+      `    ${singleQuote(row.name)})`,
+      `      flags=${singleQuote(flags.join(" "))}; words=${singleQuote(row.words.join(" "))}; files=${row.files ? "yes" : ""}; valued=${singleQuote(` ${valued.join(" ")} `)} ;;`,
     ];
   });
   return [
@@ -24,13 +24,13 @@ export function bashScript(rows: readonly Row[]): string {
     "  local line=${COMP_LINE-}; line=${line:0:${COMP_POINT-0}}; local typed=${line##* }; line=${line% *}",
     ...targetCase("${line##* }", "--target|-t", TARGET_VALUES),
     '  if [ "$COMP_CWORD" -eq 1 ]; then',
-    `    mapfile -t COMPREPLY < <(compgen -W ${quoted(first.join(" "))} -- "$cur")`,
+    `    mapfile -t COMPREPLY < <(compgen -W ${singleQuote(first.join(" "))} -- "$cur")`,
     "    return",
     "  fi",
     ...targetCase('"$name ${cur:-_}"', withTargets.join("|"), EXISTING_TARGETS),
     // A subcommand is part of the command name.
     '  case "$name" in',
-    `    ${groups.map(quoted).join("|")}) if [ "$COMP_CWORD" -gt 2 ]; then name+=" \${COMP_WORDS[2]}"; fi ;;`,
+    `    ${groups.map(singleQuote).join("|")}) if [ "$COMP_CWORD" -gt 2 ]; then name+=" \${COMP_WORDS[2]}"; fi ;;`,
     "  esac",
     '  case "$name" in',
     ...branches,

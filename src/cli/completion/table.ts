@@ -22,7 +22,7 @@ export interface Row {
 const HELP: OptionHelp = { flag: "help", short: "h", description: "print help" };
 
 /** Builds the table behind all three scripts, with each group before its commands. */
-export function rowsOf(commands: readonly FullHelp[], words: CommandWords): readonly Row[] {
+export function completionRows(commands: readonly FullHelp[], words: CommandWords): readonly Row[] {
   const rows = new Map<string, Row>();
   for (const { name, summary, options } of commands) {
     const [group = "", verb] = name.split(" ");
@@ -41,7 +41,7 @@ export function isFirstWord({ name }: Row): boolean {
 }
 
 /** Quotes text for bash and zsh. */
-export function quoted(text: string): string {
+export function singleQuote(text: string): string {
   return `'${text.replaceAll("'", `'\\''`)}'`;
 }
 

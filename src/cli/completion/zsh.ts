@@ -1,4 +1,4 @@
-import { EXISTING_TARGETS, isFirstWord, quoted, type Row, TARGET_VALUES, takesTarget } from "./table.ts";
+import { EXISTING_TARGETS, isFirstWord, type Row, singleQuote, TARGET_VALUES, takesTarget } from "./table.ts";
 
 /** The zsh script, which can be sourced or autoloaded from $fpath. */
 export function zshScript(rows: readonly Row[]): string {
@@ -9,14 +9,14 @@ export function zshScript(rows: readonly Row[]): string {
     const options = row.options.map((option) => {
       const many = option.multiple === true ? "*" : "";
       const complete = takesTarget(option) ? "_firedrill_targets" : "_files";
-      return quoted(
+      return singleQuote(
         `${many}--${option.flag}[${plain(option.description)}]${option.value === undefined ? "" : `:${plain(option.value)}:${complete}`}`,
       );
     });
     const words = `(${row.words.join(" ")})`;
     const both = `*:argument:{_alternative "names:name:${words}" "files:file:_files"}`;
     const wordless = row.targets === true ? "*:target:_firedrill_existing" : "*:file:_files";
-    const rest = quoted(row.words.length === 0 ? wordless : row.files ? both : `*:word:${words}`);
+    const rest = singleQuote(row.words.length === 0 ? wordless : row.files ? both : `*:word:${words}`);
     return `        ${word}) _arguments ${[...options, rest].join(" ")} ;;`;
   };
   // One function per level. `*::` makes the preceding word the first one that the next level sees.
@@ -24,12 +24,12 @@ export function zshScript(rows: readonly Row[]): string {
     `${fn}() {`,
     "  local -a commands",
     "  commands=(",
-    ...entries.map(({ name, summary }) => `    ${quoted(`${name}:${summary}`)}`),
+    ...entries.map(({ name, summary }) => `    ${singleQuote(`${name}:${summary}`)}`),
     "  )",
     "  local curcontext=$curcontext state line",
     "  _arguments -C '1: :->command' '*:: :->rest'",
     "  case $state in",
-    `    command) _describe -t commands ${quoted(what)} commands ;;`,
+    `    command) _describe -t commands ${singleQuote(what)} commands ;;`,
     "    rest)",
     "      case $line[1] in",
     ...branches,

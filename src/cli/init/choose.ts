@@ -7,7 +7,7 @@ import type { Node } from "../../core/kube/objects.ts";
 import { repellingTaints } from "../../core/target/obstacles.ts";
 import type { Target } from "../../core/target/target.ts";
 import { resolveDrill } from "../../runner/exercise/plan.ts";
-import { distinct } from "../../text/lists.ts";
+import { distinctTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { copyForExercise } from "./copy.ts";
@@ -67,7 +67,7 @@ export async function chooseDrills(io: Io, target: Target, onProgress: (what: Te
     else drills.push({ name, title: playbook.title, text, assumption, set: drill?.set ?? {} });
     notNow.push(...resolved.notNow.map(({ message, detail }) => message ?? detail));
   }
-  return { drills, leftOut, notNow: distinct(notNow) };
+  return { drills, leftOut, notNow: distinctTexts(notNow) };
 }
 
 async function drainRisk({ environment, kube }: Target, signal: AbortSignal): Promise<Text | null> {

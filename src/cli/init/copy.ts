@@ -2,18 +2,18 @@
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Environment } from "../../core/target/environment.ts";
 import { shippedNames } from "../../playbook/shipped.ts";
 import { say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 
 /** `header` replaces the line that points to the package's schema. */
-export async function copyOf(wanted: string, header: string): Promise<string> {
+export async function copyShippedPlaybook(wanted: string, header: string): Promise<string> {
   const names = (await shippedNames(SHIPPED_PLAYBOOKS)).filter((name) => !name.startsWith("suites/"));
   if (!names.includes(wanted)) {
     const near = names.find((name) => basename(name) === wanted) ?? didYouMean(wanted, names);
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`no playbook "${wanted}" comes with Firedrill`,
       near === undefined ? say`see: firedrill list` : say`did you mean "${near}"?`,
@@ -25,6 +25,8 @@ export async function copyOf(wanted: string, header: string): Promise<string> {
 
 /** Copies a playbook without its example owner and target, makes it quarterly, and allows production if it will run there. */
 export async function copyForExercise(shipped: string, environment: Environment): Promise<string> {
-  const text = (await copyOf(shipped, "")).replace(/^ {2}(?:owner|target): .*\n/gm, "").replace(/^( {2}cadence:) .*/m, "$1 quarterly");
+  const text = (await copyShippedPlaybook(shipped, ""))
+    .replace(/^ {2}(?:owner|target): .*\n/gm, "")
+    .replace(/^( {2}cadence:) .*/m, "$1 quarterly");
   return environment === "production" ? text.replace(/^spec:\n/m, "$&  environments: [disposable, staging, production]\n") : text;
 }

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
-import { cliIn, keptIo } from "../../../test/support/run-cli.ts";
+import { captureIo, invokeCli } from "../../../test/support/run-cli.ts";
 import { loadPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
 import { readSuite } from "../../playbook/suite.ts";
@@ -22,7 +22,7 @@ function folder(): string {
 test.each(["staging", "production"] as const)(
   "an exercise drafted for %s loads as written and leaves the cluster untouched",
   async (environment) => {
-    const { io } = keptIo(folder());
+    const { io } = captureIo(folder());
     const target = memoryTarget({ kubernetes: "kubeadm", environment });
     const draft = await draftExercise(io, target, ".", ENGLISH);
     await writeDraft(io, draft, ".", "SLA 4", ENGLISH);
@@ -38,7 +38,7 @@ test.each(["staging", "production"] as const)(
 );
 
 test("if no drill can run, each reason is printed", async () => {
-  const { io, ran } = keptIo(folder());
+  const { io, ran } = captureIo(folder());
   const target = memoryTarget({ members: 1 });
   await expect(draftExercise(io, target, ".", ENGLISH)).rejects.toMatchObject({ code: "GUARD_REFUSED" });
   expect(ran(0).err.match(/^left out: /gm)).toHaveLength(7);
@@ -60,5 +60,5 @@ test.each([
   [["--for", "cluster:a", "--from", "pod-kill"], "leave out --from"],
   [["--config-file", "x"], "goes with --for"],
 ])("init %j is refused", async (args, cure) => {
-  expect(await cliIn(folder(), "init", ...args)).toMatchObject({ code: 2, err: expect.stringContaining(cure) });
+  expect(await invokeCli(folder(), "init", ...args)).toMatchObject({ code: 2, err: expect.stringContaining(cure) });
 });

@@ -1,11 +1,11 @@
 // Drafts a first exercise for one cluster, for `init --for`.
 import { join } from "node:path";
 import type { Io } from "../../app/io.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Target } from "../../core/target/target.ts";
 import { oneLine } from "../../report/html/escape.ts";
 import { textTable } from "../../report/text-table.ts";
-import { concat, joinWith, known, printLines } from "../../text/layout.ts";
+import { concat, joinWith, printLines, storedEnglish } from "../../text/layout.ts";
 import { counted, type Language, say, type Text } from "../../text/say.ts";
 import { chooseDrills } from "./choose.ts";
 import type { Draft } from "./files.ts";
@@ -18,14 +18,14 @@ export function suitePath(folder: string, targetName: string): string {
 /** Throws GUARD_REFUSED if the cluster is not the one that was added, or no drill can run on it. */
 export async function draftExercise(io: Io, target: Target, folder: string, language: Language): Promise<Draft> {
   const { name, identity, environment } = target;
-  if (identity?.ok === false) throw errorOf("GUARD_REFUSED", identity.message ?? known(identity.detail));
-  const tell = (line: Text): void => io.stderr.write(printLines([line], language));
-  const choice = await chooseDrills(io, target, tell);
+  if (identity?.ok === false) throw createError("GUARD_REFUSED", identity.message ?? storedEnglish(identity.detail));
+  const printProgress = (line: Text): void => io.stderr.write(printLines([line], language));
+  const choice = await chooseDrills(io, target, printProgress);
   const where = `${target.type}:${name}`;
   const leftOut = choice.leftOut.map(({ shipped, reason }) => oneLine(say`left out: ${shipped}: ${reason}`));
   if (choice.drills.length === 0) {
-    for (const line of leftOut) tell(line);
-    throw errorOf(
+    for (const line of leftOut) printProgress(line);
+    throw createError(
       "GUARD_REFUSED",
       say`no drill of a first exercise can run on ${where}; nothing was written`,
       say`fix one of the reasons above and try again`,
@@ -33,7 +33,7 @@ export async function draftExercise(io: Io, target: Target, folder: string, lang
   }
   const rows = choice.drills.map((drill) => [
     `  ${drill.name}`,
-    known(drill.title),
+    storedEnglish(drill.title),
     joinWith(
       Object.entries(drill.set).map((pair) => pair.join("=")),
       " ",

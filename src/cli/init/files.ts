@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Io } from "../../app/io.ts";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import { printLines } from "../../text/layout.ts";
 import { type Language, say, type Text } from "../../text/say.ts";
 import { writeText } from "../write-text.ts";
@@ -19,7 +19,7 @@ const REPORTS_IGNORE = "*\n!.gitignore\n!ledger.jsonl\n";
 export function refuseExisting({ cwd }: Io, paths: readonly string[]): void {
   const taken = paths.find((path) => existsSync(resolve(cwd, path)));
   if (taken !== undefined)
-    throw errorOf("USAGE", say`"${taken}" already exists; nothing was written`, say`remove it, or name another folder`);
+    throw createError("USAGE", say`"${taken}" already exists; nothing was written`, say`remove it, or name another folder`);
 }
 
 export async function writeDraft(

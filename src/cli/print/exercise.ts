@@ -9,7 +9,7 @@ import { targetText } from "../../targets/index.ts";
 import { printLines } from "../../text/layout.ts";
 import { messageJson, say } from "../../text/say.ts";
 import { shellWords } from "../../util/shell-words.ts";
-import { tellGithub } from "../github-summary.ts";
+import { reportToGithub } from "../github-summary.ts";
 
 /** `again` holds the `run` arguments that continue the exercise. */
 export function printExercise(io: Io, result: ExerciseResult, { json = false, language }: Display, again: readonly string[]): void {
@@ -26,5 +26,5 @@ export function printExercise(io: Io, result: ExerciseResult, { json = false, la
     io.stdout.write(`\n${exerciseSummary(result, io.stdout.columns)}\n${printLines(next, language)}`);
   }
   const records = record.drills.flatMap(({ run }) => runs.get(run ?? "") ?? []);
-  tellGithub(io, records, json, { records, language });
+  reportToGithub(io, records, json, { records, language });
 }

@@ -50,8 +50,8 @@ export async function printRuns(io: Io, done: readonly RunDone[], options: Displ
 
 /** In a GitHub Actions job, adds the runs to the step summary, except those replaced by a retry. */
 export async function printGithubSummary(io: Io, done: readonly RunDone[], { json = false, language }: Display): Promise<void> {
-  const { tellGithub } = await import("../github-summary.ts");
+  const { reportToGithub } = await import("../github-summary.ts");
   const counting = done.filter(({ isRetried }) => isRetried !== true);
   const records = counting.flatMap(({ record }) => record ?? []);
-  tellGithub(io, records, json, { records: counting.flatMap(({ shown }) => shown ?? []), language });
+  reportToGithub(io, records, json, { records: counting.flatMap(({ shown }) => shown ?? []), language });
 }

@@ -25,7 +25,7 @@ const PROBES: ManifestObject = {
 };
 
 /** Builds the objects in the order they can be applied. */
-export function manifestOf(roles: Roles, name: string, subject: Subject | null): readonly ManifestObject[] {
+export function buildRoleManifest(roles: Roles, name: string, subject: Subject | null): readonly ManifestObject[] {
   const account: readonly ManifestObject[] =
     subject?.kind === "ServiceAccount"
       ? [
@@ -64,27 +64,27 @@ export function plainObjects(objects: readonly ManifestObject[]): readonly objec
 
 /** One document per object. Values are written as JSON, so any namespace name stays a string. */
 export function manifestYaml(objects: readonly ManifestObject[]): string {
-  return objects.map((object) => `---\n${documentOf(object)}`).join("");
+  return objects.map((object) => `---\n${renderDocument(object)}`).join("");
 }
 
-function documentOf({ apiVersion, kind, metadata, rules, roleRef, subjects }: ManifestObject): string {
+function renderDocument({ apiVersion, kind, metadata, rules, roleRef, subjects }: ManifestObject): string {
   return [
     `apiVersion: ${apiVersion}`,
     `kind: ${kind}`,
-    `metadata: ${flow(metadata)}`,
-    ...(rules === undefined ? [] : ["rules:", ...rules.flatMap(linesOf)]),
-    ...(roleRef === undefined ? [] : [`roleRef: ${flow(roleRef)}`]),
-    ...(subjects === undefined ? [] : ["subjects:", ...subjects.map((subject) => `  - ${flow(subject)}`)]),
+    `metadata: ${flowMapping(metadata)}`,
+    ...(rules === undefined ? [] : ["rules:", ...rules.flatMap(renderRule)]),
+    ...(roleRef === undefined ? [] : [`roleRef: ${flowMapping(roleRef)}`]),
+    ...(subjects === undefined ? [] : ["subjects:", ...subjects.map((subject) => `  - ${flowMapping(subject)}`)]),
     "",
   ].join("\n");
 }
 
-function linesOf({ rule, needs }: RoleRule): readonly string[] {
-  return [...needs.map(({ by, purposes }) => `  # ${by}: ${purposes.join("; ")}`), `  - ${flow(rule)}`];
+function renderRule({ rule, needs }: RoleRule): readonly string[] {
+  return [...needs.map(({ by, purposes }) => `  # ${by}: ${purposes.join("; ")}`), `  - ${flowMapping(rule)}`];
 }
 
 /** `{ name: "x", verbs: ["get"] }` */
-function flow(value: object): string {
+function flowMapping(value: object): string {
   const fields = Object.entries(value).map(([key, field]) => `${key}: ${JSON.stringify(field).replaceAll('","', '", "')}`);
   return `{ ${fields.join(", ")} }`;
 }

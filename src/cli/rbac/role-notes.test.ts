@@ -1,10 +1,10 @@
 import { tmpdir } from "node:os";
 import { expect, test } from "vitest";
-import { keptIo } from "../../../test/support/run-cli.ts";
+import { captureIo } from "../../../test/support/run-cli.ts";
 import { run } from "../commands/rbac.ts";
 
 async function rbac(...set: readonly string[]) {
-  const { io, ran } = keptIo(tmpdir());
+  const { io, ran } = captureIo(tmpdir());
   return ran(await run(["pod-kill", "coredns-outage", ...set.flatMap((each) => ["--set", each])], io));
 }
 

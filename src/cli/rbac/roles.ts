@@ -1,5 +1,5 @@
 // Turns permissions into Kubernetes roles, with one rule per resource and all the reasons for it.
-import { groupOf, KUBE_VERBS, type KubeAccess, type KubeVerb, mergeAccesses, resourceOf } from "../../core/kube/permission.ts";
+import { KUBE_VERBS, type KubeAccess, type KubeVerb, mergeAccesses, subjectGroup, subjectResource } from "../../core/kube/permission.ts";
 import type { AskedPermission } from "../../runner/guards/permissions.ts";
 import { messageText } from "../../text/say.ts";
 
@@ -28,7 +28,7 @@ export function rolesFor(asked: readonly AskedPermission[]): Roles {
   const accesses = mergeAccesses(asked).filter(({ access }) => !PUBLIC.has(access.on));
   const places = new Map<string, { readonly first: KubeAccess; readonly verbs: Set<KubeVerb>; readonly reasons: Set<AskedPermission> }>();
   for (const { access, reasons } of accesses) {
-    const key = JSON.stringify([access.namespace ?? null, groupOf(access.on), resourceOf(access.on), access.name ?? null]);
+    const key = JSON.stringify([access.namespace ?? null, subjectGroup(access.on), subjectResource(access.on), access.name ?? null]);
     const place = places.get(key) ?? { first: access, verbs: new Set(), reasons: new Set() };
     places.set(key, place);
     place.verbs.add(access.verb);
@@ -38,11 +38,11 @@ export function rolesFor(asked: readonly AskedPermission[]): Roles {
   const byNamespace = new Map<string, RoleRule[]>();
   for (const [, { first, verbs, reasons }] of [...places].toSorted(([a], [b]) => (a < b ? -1 : 1))) {
     const rule = {
-      rule: ruleOf(
+      rule: buildRule(
         first,
         KUBE_VERBS.filter((verb) => verbs.has(verb)),
       ),
-      needs: needsOf([...reasons]),
+      needs: groupReasons([...reasons]),
     };
     if (first.namespace === undefined) everywhere.push(rule);
     else byNamespace.set(first.namespace, [...(byNamespace.get(first.namespace) ?? []), rule]);
@@ -50,12 +50,17 @@ export function rolesFor(asked: readonly AskedPermission[]): Roles {
   return { everywhere, byNamespace };
 }
 
-function ruleOf({ on, name }: KubeAccess, verbs: readonly KubeVerb[]): RoleRule["rule"] {
+function buildRule({ on, name }: KubeAccess, verbs: readonly KubeVerb[]): RoleRule["rule"] {
   if (on.startsWith("/")) return { nonResourceURLs: [on], verbs };
-  return { apiGroups: [groupOf(on)], resources: [resourceOf(on)], ...(name === undefined ? {} : { resourceNames: [name] }), verbs };
+  return {
+    apiGroups: [subjectGroup(on)],
+    resources: [subjectResource(on)],
+    ...(name === undefined ? {} : { resourceNames: [name] }),
+    verbs,
+  };
 }
 
-function needsOf(reasons: readonly AskedPermission[]): RoleRule["needs"] {
+function groupReasons(reasons: readonly AskedPermission[]): RoleRule["needs"] {
   const parts = [...new Set(reasons.map(({ by }) => by))];
   return parts.map((by) => ({
     by,

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type OneEtcd, startOneEtcd, toolsOnPath } from "../../../test/support/one-etcd.ts";
 import { verifySnapshot } from "../../operations/etcd/snapshot/verify.ts";
-import { type EtcdLogins, loginOf, requireLogins } from "./auth.ts";
+import { type EtcdLogins, loginName, requireLogins } from "./auth.ts";
 
 let etcd: OneEtcd;
 const open: EtcdLogins = { own: "firedrill client", apiServers: ["m1"] };
@@ -34,8 +34,8 @@ beforeAll(async () => {
 afterAll(async () => etcd[Symbol.asyncDispose]());
 
 test("the certificate's common name is the login", () => {
-  expect(loginOf(etcd.connection)).toBe("firedrill client");
-  expect(loginOf({ ...etcd.connection, tls: null })).toBeNull();
+  expect(loginName(etcd.connection)).toBe("firedrill client");
+  expect(loginName({ ...etcd.connection, tls: null })).toBeNull();
 });
 
 test("a snapshot is accepted if authentication is off or all required users exist", async () => {

@@ -3,7 +3,7 @@
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { open } from "node:fs/promises";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import type { Connection } from "../../core/target/target.ts";
 import { type Message, say } from "../../text/say.ts";
 import { openDatabase } from "./database.ts";
@@ -26,7 +26,7 @@ export async function requireLogins(snapshot: string, name: string, { own, apiSe
   const userNamed = async (user: string): Promise<Buffer | null> =>
     users === null ? null : ((await pages.find(users, user))?.bytes ?? null);
   const refuse = (why: Message): FiredrillError =>
-    errorOf(
+    createError(
       "GUARD_REFUSED",
       say`"${name}" was taken with etcd's authentication on, and ${why}: it would be refused after the restore`,
       say`restore it to an etcd of its own, run there: etcdctl auth disable, and save a new snapshot`,
@@ -52,6 +52,6 @@ export async function disableAuthentication(database: string): Promise<void> {
 const ROOT_ROLE: Buffer = Buffer.from("\x1a\x04root", "latin1");
 
 /** The etcd user that the connection's certificate logs in as. */
-export function loginOf({ tls }: Connection): string | null {
+export function loginName({ tls }: Connection): string | null {
   return tls?.certFile === undefined ? null : (/^CN=(.*)$/m.exec(new X509Certificate(readFileSync(tls.certFile)).subject)?.[1] ?? null);
 }

@@ -43,7 +43,7 @@ afterEach(() => {
 });
 
 /** Waits for the client to answer a ping, which means that everything it sent earlier has arrived. */
-async function heardAll(): Promise<void> {
+async function flushClient(): Promise<void> {
   const answered = deferred<null>();
   session?.ping(() => answered.resolve(null));
   await answered.promise;
@@ -52,7 +52,7 @@ async function heardAll(): Promise<void> {
 async function pass(minutes: number): Promise<void> {
   for (let n = 0; n < minutes * 6; n += 1) {
     await vi.advanceTimersByTimeAsync(10_000);
-    await heardAll();
+    await flushClient();
   }
 }
 

@@ -3,7 +3,7 @@
 import { Channel, ChannelCredentials, type ClientOptions } from "@grpc/grpc-js";
 import { noop } from "cockatiel";
 import { Etcd3, type ICallable } from "etcd3";
-import { errorOf, errorText } from "../../core/errors.ts";
+import { createError, errorText } from "../../core/errors.ts";
 import type { Connection } from "../../core/target/target.ts";
 import { type Message, say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
@@ -76,7 +76,7 @@ export function connectEtcd(connection: Connection): EtcdClients {
       if (member === undefined || closed) {
         const names = connection.members.map((each) => each.name).join(", ");
         const what: Message = closed ? say`the etcd client is closed` : say`no etcd member is named "${name}"`;
-        throw errorOf("TARGET_UNREACHABLE", what, say`members are ${names}`);
+        throw createError("TARGET_UNREACHABLE", what, say`members are ${names}`);
       }
       return connect(name, member.clientUrl);
     },
@@ -103,7 +103,7 @@ function readCredentials(tls: NonNullable<Connection["tls"]>): TlsFiles {
   try {
     return readTlsFiles(tls);
   } catch (error) {
-    throw errorOf(
+    throw createError(
       "TARGET_UNREACHABLE",
       say`the etcd client certificate cannot be read: ${errorText(error)}`,
       say`see that the target is up and that its files belong to you`,

@@ -1,7 +1,7 @@
 // Reads the latest and compacted revisions from etcd's database file. The format is bbolt: fixed-size B+tree branch and leaf pages in native byte
 // order, with small buckets inlined in their parent leaf. Source: go.etcd.io/bbolt page.go, bucket.go and db.go; etcd server/mvcc/kvstore.go.
 import { type FileHandle, open } from "node:fs/promises";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import { type Message, say } from "../../text/say.ts";
 
 const MAGIC = 0xed0cdaed;
@@ -12,10 +12,10 @@ const LEAF = 0x02;
 /** A meta page without its header: magic, version, page size, flags, root bucket (page, sequence), free list, high water, transaction. */
 const META_BYTES = 56;
 const BUCKET_HEADER = 16;
-const SMALLEST_PAGE = 512;
+const MIN_PAGE_BYTES = 512;
 
 /** Tree depth is logarithmic in size, so anything deeper must be a cycle. */
-const DEEPEST = 64;
+const MAX_DEPTH = 64;
 
 /** Bytes needed to recognise a database file. */
 export const DATABASE_HEAD_BYTES: number = PAGE_HEADER + 4;
@@ -31,7 +31,7 @@ export function declaredBytes(head: Buffer): number {
 }
 
 /** A byte range of the file. */
-interface Stretch {
+interface ByteRange {
   readonly at: number;
   readonly bytes: Buffer;
 }
@@ -52,7 +52,7 @@ export async function readRevisions(file: string): Promise<DatabaseRevisions> {
   const pages = await openPages(handle, file);
   const records = await pages.bucket("key");
   const newest = records === null ? null : await pages.lastKey(records);
-  const found = await compactedIn(pages, file);
+  const found = await findCompactedRevision(pages, file);
   const compacted = found === null ? null : Number(found.bytes.readBigUInt64BE(0));
   // A store begins at revision 1.
   const revision = newest === null ? 1 : Number(newest.readBigUInt64BE(0));
@@ -65,7 +65,7 @@ export async function readRevisions(file: string): Promise<DatabaseRevisions> {
  */
 export async function setCompactedRevision(file: string, revision: number): Promise<boolean> {
   await using handle = await open(file, "r+");
-  const found = await compactedIn(await openPages(handle, file), file);
+  const found = await findCompactedRevision(await openPages(handle, file), file);
   if (found === null) return false;
   const value = Buffer.alloc(8);
   value.writeBigUInt64BE(BigInt(revision));
@@ -85,28 +85,28 @@ export async function openDatabase(file: string): Promise<Pick<Pages, "bucket" |
   }
 }
 
-async function compactedIn(pages: Pages, file: string): Promise<Stretch | null> {
+async function findCompactedRevision(pages: Pages, file: string): Promise<ByteRange | null> {
   const meta = await pages.bucket("meta");
   const found = meta === null ? null : await pages.find(meta, "finishedCompactRev");
   if (found !== null && (found.bytes.length !== REVISION_BYTES || found.bytes.toString("latin1", 8, 9) !== "_"))
-    throw broken(file, say`its compacted revision is written in an unknown form`);
+    throw invalidDatabaseError(file, say`its compacted revision is written in an unknown form`);
   return found;
 }
 
 /** A page's file offset, or the inline page of a small bucket. */
-type PageAt = number | Stretch;
+type PageRef = number | ByteRange;
 
 type Order = "ascending" | "descending";
 
 interface Pages {
   /** The root page of a bucket, or null if the bucket does not exist. */
-  readonly bucket: (name: string) => Promise<PageAt | null>;
+  readonly bucket: (name: string) => Promise<PageRef | null>;
   /** The value under a key in the tree below a page. */
-  readonly find: (from: PageAt, key: string) => Promise<Stretch | null>;
+  readonly find: (from: PageRef, key: string) => Promise<ByteRange | null>;
   /** The last key in the tree below a page. */
-  readonly lastKey: (from: PageAt) => Promise<Buffer | null>;
+  readonly lastKey: (from: PageRef) => Promise<Buffer | null>;
   /** All records in the tree below a page, read one page at a time. */
-  readonly records: (from: PageAt, order?: Order) => AsyncGenerator<DatabaseRecord>;
+  readonly records: (from: PageRef, order?: Order) => AsyncGenerator<DatabaseRecord>;
 }
 
 export interface DatabaseRecord {
@@ -116,63 +116,63 @@ export interface DatabaseRecord {
 
 async function openPages(handle: FileHandle, file: string): Promise<Pages> {
   const { size } = await handle.stat();
-  const read = async (at: number, length: number): Promise<Stretch> => {
+  const read = async (at: number, length: number): Promise<ByteRange> => {
     // A corrupt page can declare a length that exceeds available memory.
-    if (at + length > size) throw broken(file, say`a page at byte ${at} goes beyond its end`);
+    if (at + length > size) throw invalidDatabaseError(file, say`a page at byte ${at} goes beyond its end`);
     const bytes = Buffer.alloc(length);
     const { bytesRead } = await handle.read(bytes, 0, length, at);
-    if (bytesRead < length) throw broken(file, say`it ends at byte ${at + bytesRead}, within a page`);
+    if (bytesRead < length) throw invalidDatabaseError(file, say`it ends at byte ${at + bytesRead}, within a page`);
     return { at, bytes };
   };
-  const metaAt = async (at: number): Promise<Buffer | null> => {
+  const readMeta = async (at: number): Promise<Buffer | null> => {
     const { bytes } = await read(at + PAGE_HEADER, META_BYTES);
     return bytes.readUInt32LE(0) === MAGIC ? bytes : null;
   };
-  const first = await metaAt(0);
-  if (first === null) throw broken(file, say`it does not begin like one`);
+  const first = await readMeta(0);
+  if (first === null) throw invalidDatabaseError(file, say`it does not begin like one`);
   const pageBytes = first.readUInt32LE(8);
-  if (pageBytes < SMALLEST_PAGE) throw broken(file, say`its pages have ${pageBytes} bytes`);
-  const second = await metaAt(pageBytes);
+  if (pageBytes < MIN_PAGE_BYTES) throw invalidDatabaseError(file, say`its pages have ${pageBytes} bytes`);
+  const second = await readMeta(pageBytes);
   // The two meta pages are written alternately. The higher transaction id is the newer one.
   const meta = second !== null && second.readBigUInt64LE(48) > first.readBigUInt64LE(48) ? second : first;
   const at = (page: bigint): number => Number(page) * pageBytes;
 
-  const load = async (page: PageAt): Promise<Stretch> => {
+  const load = async (page: PageRef): Promise<ByteRange> => {
     if (typeof page !== "number") return page;
     const { bytes: header } = await read(page, PAGE_HEADER);
     return read(page, (header.readUInt32LE(12) + 1) * pageBytes);
   };
-  const loadTree = async (from: PageAt): Promise<TreePage> => {
+  const loadTree = async (from: PageRef): Promise<TreePage> => {
     const page = await load(from);
     const kind = page.bytes.readUInt16LE(8);
-    if (kind !== LEAF && kind !== BRANCH) throw broken(file, say`the page at byte ${page.at} is of kind ${kind}`);
+    if (kind !== LEAF && kind !== BRANCH) throw invalidDatabaseError(file, say`the page at byte ${page.at} is of kind ${kind}`);
     const elements = Array.from({ length: page.bytes.readUInt16LE(10) }, (_, index) => PAGE_HEADER + index * ELEMENT);
     return { ...page, isLeaf: kind === LEAF, elements };
   };
-  const childAt = ({ bytes }: Stretch, element: number): number => at(bytes.readBigUInt64LE(element + 8));
+  const childOffset = ({ bytes }: ByteRange, element: number): number => at(bytes.readBigUInt64LE(element + 8));
   /** Descends to a leaf, following the child that `choose` picks in each branch. */
-  const leafBelow = async (from: PageAt, choose: (page: TreePage) => number | undefined): Promise<TreePage> => {
+  const leafBelow = async (from: PageRef, choose: (page: TreePage) => number | undefined): Promise<TreePage> => {
     let page = await loadTree(from);
-    for (let depth = 0; depth < DEEPEST; depth++) {
+    for (let depth = 0; depth < MAX_DEPTH; depth++) {
       if (page.isLeaf) return page;
-      page = await loadTree(childAt(page, choose(page) ?? PAGE_HEADER));
+      page = await loadTree(childOffset(page, choose(page) ?? PAGE_HEADER));
     }
-    throw broken(file, say`its pages lead in a circle`);
+    throw invalidDatabaseError(file, say`its pages lead in a circle`);
   };
-  async function* records(from: PageAt, order: Order, depth = 0): AsyncGenerator<DatabaseRecord> {
-    if (depth > DEEPEST) throw broken(file, say`its pages lead in a circle`);
+  async function* records(from: PageRef, order: Order, depth = 0): AsyncGenerator<DatabaseRecord> {
+    if (depth > MAX_DEPTH) throw invalidDatabaseError(file, say`its pages lead in a circle`);
     const page = await loadTree(from);
     for (const element of order === "ascending" ? page.elements : page.elements.toReversed()) {
-      if (page.isLeaf) yield { key: keyAt(page.bytes, element, 4), value: valueAt(page.bytes, element) };
-      else yield* records(childAt(page, element), order, depth + 1);
+      if (page.isLeaf) yield { key: readKey(page.bytes, element, 4), value: readValue(page.bytes, element) };
+      else yield* records(childOffset(page, element), order, depth + 1);
     }
   }
   const find: Pages["find"] = async (from, key) => {
     const wanted = Buffer.from(key);
-    const leaf = await leafBelow(from, ({ bytes, elements }) => elements.findLast((each) => wanted.compare(keyAt(bytes, each, 0)) >= 0));
-    const element = leaf.elements.find((each) => wanted.equals(keyAt(leaf.bytes, each, 4)));
+    const leaf = await leafBelow(from, ({ bytes, elements }) => elements.findLast((each) => wanted.compare(readKey(bytes, each, 0)) >= 0));
+    const element = leaf.elements.find((each) => wanted.equals(readKey(leaf.bytes, each, 4)));
     if (element === undefined) return null;
-    const bytes = valueAt(leaf.bytes, element);
+    const bytes = readValue(leaf.bytes, element);
     return { at: leaf.at + bytes.byteOffset - leaf.bytes.byteOffset, bytes };
   };
   return {
@@ -181,7 +181,7 @@ async function openPages(handle: FileHandle, file: string): Promise<Pages> {
     lastKey: async (from) => {
       const leaf = await leafBelow(from, ({ elements }) => elements.at(-1));
       const last = leaf.elements.at(-1);
-      return last === undefined ? null : keyAt(leaf.bytes, last, 4);
+      return last === undefined ? null : readKey(leaf.bytes, last, 4);
     },
     bucket: async (name) => {
       const value = await find(at(meta.readBigUInt64LE(16)), name);
@@ -193,25 +193,25 @@ async function openPages(handle: FileHandle, file: string): Promise<Pages> {
   };
 }
 
-interface TreePage extends Stretch {
+interface TreePage extends ByteRange {
   readonly isLeaf: boolean;
   /** Offsets of the elements within the page. */
   readonly elements: readonly number[];
 }
 
 /** Branch elements start with the key offset. Leaf elements have four bytes of flags before it. */
-function keyAt(bytes: Buffer, element: number, skip: 0 | 4): Buffer {
+function readKey(bytes: Buffer, element: number, skip: 0 | 4): Buffer {
   const start = element + bytes.readUInt32LE(element + skip);
   return bytes.subarray(start, start + bytes.readUInt32LE(element + skip + 4));
 }
 
-function valueAt(leaf: Buffer, element: number): Buffer {
+function readValue(leaf: Buffer, element: number): Buffer {
   const start = element + leaf.readUInt32LE(element + 4) + leaf.readUInt32LE(element + 8);
   return leaf.subarray(start, start + leaf.readUInt32LE(element + 12));
 }
 
-function broken(file: string, why: Message): FiredrillError {
-  return errorOf(
+function invalidDatabaseError(file: string, why: Message): FiredrillError {
+  return createError(
     "SNAPSHOT_INVALID",
     say`"${file}" is not a database of etcd: ${why}`,
     say`verify the snapshot first: the drill etcd-snapshot does`,

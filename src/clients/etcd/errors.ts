@@ -23,7 +23,7 @@ export class EtcdCallError extends FiredrillError {
   constructor(method: string, member: string, grpcCode: number, why: Text) {
     const what: Message = say`${method} at "${member}" failed: ${why}`;
     const details = messageText(why);
-    super("ETCD_CALL_FAILED", what, cureFor(grpcCode, details));
+    super("ETCD_CALL_FAILED", what, hintFor(grpcCode, details));
     this.name = "EtcdCallError";
     this.grpcCode = grpcCode;
     this.details = details;
@@ -73,21 +73,21 @@ const TIMED_OUT = ["request timed out", "context deadline exceeded"];
 export function classifyEtcdError(error: unknown): EtcdErrorClass {
   const line = errorLine(error);
   if (!(error instanceof EtcdCallError)) return { sample: SAMPLE.other, write: WRITE.indeterminate, line };
-  const says = (texts: readonly string[]): boolean => texts.some((text) => error.details.includes(text));
+  const mentions = (texts: readonly string[]): boolean => texts.some((text) => error.details.includes(text));
   const fromServer = error.details.includes("etcdserver:");
-  const failed = REJECTED_CODES.has(error.grpcCode) || (fromServer ? says(NOT_PROPOSED) : says(NOT_SENT) || says(NOT_PROPOSED));
-  return { sample: sampleOf(error, says, fromServer), write: failed ? WRITE.failed : WRITE.indeterminate, line };
+  const failed = REJECTED_CODES.has(error.grpcCode) || (fromServer ? mentions(NOT_PROPOSED) : mentions(NOT_SENT) || mentions(NOT_PROPOSED));
+  return { sample: sampleCode(error, mentions, fromServer), write: failed ? WRITE.failed : WRITE.indeterminate, line };
 }
 
-function sampleOf(error: EtcdCallError, says: (texts: readonly string[]) => boolean, fromServer: boolean): SampleCode {
-  if (says(NO_LEADER)) return SAMPLE.noLeader;
+function sampleCode(error: EtcdCallError, mentions: (texts: readonly string[]) => boolean, fromServer: boolean): SampleCode {
+  if (mentions(NO_LEADER)) return SAMPLE.noLeader;
   // We never cancel calls, so "cancelled" means that the server hit our deadline just before our own timer did.
-  if (error.grpcCode === GRPC.deadlineExceeded || error.grpcCode === GRPC.cancelled || says(TIMED_OUT)) return SAMPLE.deadline;
+  if (error.grpcCode === GRPC.deadlineExceeded || error.grpcCode === GRPC.cancelled || mentions(TIMED_OUT)) return SAMPLE.deadline;
   if (error.grpcCode === GRPC.unavailable && !fromServer) return SAMPLE.refused;
   return SAMPLE.other;
 }
 
-function cureFor(grpcCode: number, details: string): Message {
+function hintFor(grpcCode: number, details: string): Message {
   if (details.includes("no leader")) return say`wait for an election, or bring back enough members for a quorum`;
   if (details.includes("database space exceeded")) return say`compact, defragment each member, then disarm the NOSPACE alarm`;
   if (grpcCode === GRPC.deadlineExceeded) return say`see whether the member is paused, overloaded or without quorum`;

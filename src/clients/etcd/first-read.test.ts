@@ -6,7 +6,7 @@ import { firstRead } from "./first-read.ts";
 const never = new AbortController().signal;
 
 /** Simulates a cluster whose parts answer only after one slow first call. Returns the names that were called. */
-async function meet(silentMachines: boolean): Promise<readonly string[]> {
+async function runFirstRead(silentMachines: boolean): Promise<readonly string[]> {
   const memory = memoryTarget({ kubernetes: "kubeadm" });
   await memory.perform({ op: "member.pause", member: "cp-2" }, never);
   await memory.perform({ op: "component.stop", component: "apiserver-cp-3", how: "kill" }, never);
@@ -32,11 +32,11 @@ async function meet(silentMachines: boolean): Promise<readonly string[]> {
 }
 
 test("only running, unresponsive processes get a slow first call; stopped, frozen and responsive ones do not", async () => {
-  expect(await meet(false)).toEqual(["cp-1", "apiserver-cp-1", "apiserver-cp-2"]);
+  expect(await runFirstRead(false)).toEqual(["cp-1", "apiserver-cp-1", "apiserver-cp-2"]);
 });
 
 test("machines are contacted first, since they report which processes run on them", async () => {
-  const asked = await meet(true);
+  const asked = await runFirstRead(true);
   expect(asked.slice(0, 3)).toEqual(["cp-1", "cp-2", "cp-3"]);
   expect(asked.slice(-3)).toEqual(["cp-1", "apiserver-cp-1", "apiserver-cp-2"]);
 });

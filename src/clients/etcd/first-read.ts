@@ -2,7 +2,7 @@
 // whenever a call is abandoned. A state read must not mistake that for an outage.
 
 import type { KubeClient } from "../../core/kube/client.ts";
-import { silentIn } from "../../core/records/answers.ts";
+import { findUnresponsive } from "../../core/records/answers.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import type { EtcdClients } from "./client.ts";
 
@@ -19,11 +19,11 @@ export interface FirstRead {
 
 /** Reads the state, then gives each running but unresponsive process time to answer once. A connection that fails after this has a real problem. */
 export async function firstRead({ readState: look, clients, kube, askMachine }: FirstRead, signal: AbortSignal): Promise<void> {
-  let silent = silentIn(await look(signal));
+  let silent = findUnresponsive(await look(signal));
   if (silent.machines.length > 0 && askMachine !== undefined) {
     await Promise.allSettled(silent.machines.map(async (node) => askMachine(node, FIRST_CALL_MS, signal)));
     // Only now do we know which processes run on them.
-    silent = silentIn(await look(signal));
+    silent = findUnresponsive(await look(signal));
   }
   await Promise.allSettled([
     ...silent.members.map(async (name) => clients.of(name).status(FIRST_CALL_MS)),

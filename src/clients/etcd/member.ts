@@ -192,14 +192,14 @@ export function memberClient(
     compact: async (revision, physical, deadlineMs) => {
       await kv("Compact", { revision, physical }, deadlineMs);
     },
-    status: async (deadlineMs) => statusOf(await maintenance<StatusReply>("Status", {}, deadlineMs)),
+    status: async (deadlineMs) => parseStatus(await maintenance<StatusReply>("Status", {}, deadlineMs)),
     memberList: async (deadlineMs) => {
       const reply = await cluster<MemberListReply>("MemberList", { linearizable: false }, deadlineMs);
-      return { clusterId: hexId(reply.header.cluster_id) ?? "0", members: reply.members.map(memberFrom) };
+      return { clusterId: hexId(reply.header.cluster_id) ?? "0", members: reply.members.map(parseMember) };
     },
     memberAdd: async (peerUrls, learner, deadlineMs) => {
       const reply = await cluster<MemberAddReply>("MemberAdd", { peerURLs: [...peerUrls], isLearner: learner }, deadlineMs);
-      return { id: memberFrom(reply.member).id };
+      return { id: parseMember(reply.member).id };
     },
     memberRemove: async (id, deadlineMs) => {
       await cluster("MemberRemove", { ID: decimalId(id) }, deadlineMs);
@@ -235,16 +235,16 @@ export function memberClient(
   };
 }
 
-function statusOf(reply: StatusReply): MemberStatus {
+function parseStatus(reply: StatusReply): MemberStatus {
   return {
     memberId: hexId(reply.header.member_id) ?? "0",
     clusterId: hexId(reply.header.cluster_id) ?? "0",
     version: reply.version,
     dbSizeBytes: Number(reply.dbSize),
-    dbSizeInUseBytes: positive(reply.dbSizeInUse),
+    dbSizeInUseBytes: parsePositive(reply.dbSizeInUse),
     leaderId: hexId(reply.leader),
     raftIndex: Number(reply.raftIndex),
-    raftAppliedIndex: positive(reply.raftAppliedIndex),
+    raftAppliedIndex: parsePositive(reply.raftAppliedIndex),
     raftTerm: Number(reply.raftTerm),
     revision: Number(reply.header.revision),
     learner: reply.isLearner === true,
@@ -253,12 +253,12 @@ function statusOf(reply: StatusReply): MemberStatus {
 }
 
 /** Parses a field that older servers leave at 0, which becomes null. */
-function positive(text: string | undefined): number | null {
+function parsePositive(text: string | undefined): number | null {
   const value = Number(text ?? 0);
   return value > 0 ? value : null;
 }
 
-function memberFrom(member: Member): EtcdMember {
+function parseMember(member: Member): EtcdMember {
   return {
     id: hexId(member.ID) ?? "0",
     name: member.name,

@@ -1,8 +1,8 @@
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { EtcdReader, ReadKey } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
-import { parseMetrics, valueOf } from "../../util/metrics/text.ts";
+import { metricValue, parseMetrics } from "../../util/metrics/text.ts";
 import { randomHex } from "../../util/random.ts";
 import type { EtcdClients, MemberClient } from "./client.ts";
 import { EtcdCallError, GRPC } from "./errors.ts";
@@ -24,7 +24,7 @@ export function etcdReader(clients: EtcdClients): EtcdReader {
   let preferred = clients.names[0];
 
   const anyMember = async <T>(signal: AbortSignal, call: (member: MemberClient) => Promise<T>): Promise<T> => {
-    let lastError: unknown = errorOf("TARGET_UNREACHABLE", say`there is no etcd member to ask`);
+    let lastError: unknown = createError("TARGET_UNREACHABLE", say`there is no etcd member to ask`);
     const order = [preferred, ...clients.names.filter((name) => name !== preferred)];
     for (const name of order) {
       signal.throwIfAborted();
@@ -45,8 +45,8 @@ export function etcdReader(clients: EtcdClients): EtcdReader {
     let limit = FIRST_KEYS;
     let fromKey: Uint8Array | null | undefined;
     while (fromKey !== null) {
-      const read = (most: number) => {
-        const options = { limit: most, revision, ...(fromKey === undefined || fromKey === null ? {} : { fromKey }) };
+      const read = (maxKeys: number) => {
+        const options = { limit: maxKeys, revision, ...(fromKey === undefined || fromKey === null ? {} : { fromKey }) };
         return anyMember(signal, (client) => client.rangePage(prefix, options, READ_DEADLINE_MS));
       };
       // Small values may be followed by large ones.
@@ -68,7 +68,7 @@ export function etcdReader(clients: EtcdClients): EtcdReader {
       const client = clients.of(member);
       // Always pass an explicit revision, because the reply does not report what revision 0 resolved to.
       const at = revision === 0 ? (await client.status(READ_DEADLINE_MS)).revision : revision;
-      return hashAt(client, at);
+      return hashRevision(client, at);
     },
     get: async (key, options, signal) => {
       signal.throwIfAborted();
@@ -99,7 +99,7 @@ export function etcdReader(clients: EtcdClients): EtcdReader {
     },
     quotaBytes: async (member, signal) => {
       signal.throwIfAborted();
-      const value = valueOf(
+      const value = metricValue(
         parseMetrics(await clients.of(member).metrics(READ_DEADLINE_MS), (name) => name === QUOTA),
         QUOTA,
       );
@@ -113,7 +113,7 @@ export function etcdReader(clients: EtcdClients): EtcdReader {
  * Up to 3.4.26 and 3.5.9, etcd refuses to hash exactly the compacted revision (`rev <= compactRev` in kvstore.go). Requesting the newest revision
  * works instead, if the two are the same.
  */
-async function hashAt(client: MemberClient, revision: number): ReturnType<MemberClient["hashKV"]> {
+async function hashRevision(client: MemberClient, revision: number): ReturnType<MemberClient["hashKV"]> {
   try {
     return await client.hashKV(revision, HASH_DEADLINE_MS);
   } catch (error) {

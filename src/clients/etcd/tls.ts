@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { checkServerIdentity } from "node:tls";
 import type { Connection } from "../../core/target/target.ts";
-import { hostOf } from "../../util/address.ts";
+import { urlHost } from "../../util/address.ts";
 import { savedBytes } from "../../util/files/decode-text.ts";
 
 export interface TlsFiles {
@@ -24,7 +24,7 @@ function readPem(file: string): Buffer {
 
 /** A member's certificate must name the dialled host or "localhost". kubeadm's include "localhost", so they work through a tunnel or NAT. */
 export function serverIdentity(url: string): { readonly servername: string; readonly checkServerIdentity: typeof checkServerIdentity } {
-  const host = hostOf(url);
+  const host = urlHost(url);
   return {
     // RFC 6066 forbids an IP address here, and Node warns about it.
     servername: isIP(host) === 0 ? host : "localhost",

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { MemberStatus } from "./client.ts";
-import { alarmsOf, combine, type SeenProcess } from "./view.ts";
+import { buildEtcdView, type ObservedProcess, parseAlarms } from "./view.ts";
 
 const NAMES = ["m1", "m2", "m3"];
 const target = NAMES.map((name, index) => ({
@@ -8,7 +8,7 @@ const target = NAMES.map((name, index) => ({
   clientUrl: `https://127.0.0.1:${100 + index}`,
   peerUrl: `https://127.0.0.1:${300 + index}`,
 }));
-const processes = (down: readonly string[]): readonly SeenProcess[] =>
+const processes = (down: readonly string[]): readonly ObservedProcess[] =>
   NAMES.map((name) => ({
     name,
     running: !down.includes(name),
@@ -39,47 +39,47 @@ const status = (name: string, leader: string | null, term: number, errors: reado
   learner: false,
   errors,
 });
-const says = (name: string, leader: string | null, term: number, members: ReturnType<typeof list> = list(NAMES)) =>
+const reply = (name: string, leader: string | null, term: number, members: ReturnType<typeof list> = list(NAMES)) =>
   [name, { status: status(name, leader, term), list: members, clusterId: "c1" }] as const;
 
 test("the leader is the one a quorum of the voters names", () => {
-  const view = combine(target, processes([]), new Map([says("m1", "m2", 4), says("m2", "m2", 4), says("m3", "m2", 4)]));
+  const view = buildEtcdView(target, processes([]), new Map([reply("m1", "m2", 4), reply("m2", "m2", 4), reply("m3", "m2", 4)]));
   expect(view).toMatchObject({ leader: "m2", clusterId: "c1" });
   expect(view.members.map(({ id }) => id)).toEqual(["a1", "a2", "a3"]);
 });
 
 test("an isolated former leader is not the leader; the majority's view wins", () => {
-  const view = combine(target, processes([]), new Map([says("m1", "m1", 4), says("m2", "m3", 5), says("m3", "m3", 5)]));
+  const view = buildEtcdView(target, processes([]), new Map([reply("m1", "m1", 4), reply("m2", "m3", 5), reply("m3", "m3", 5)]));
   expect(view.leader).toBe("m3");
   expect(view.members[0]?.believesLeader).toBe("m1");
-  expect(combine(target, processes(["m2", "m3"]), new Map([says("m1", "m1", 4)])).leader).toBeNull();
+  expect(buildEtcdView(target, processes(["m2", "m3"]), new Map([reply("m1", "m1", 4)])).leader).toBeNull();
 });
 
 test("a stopped member has no status, and its id comes from the other members' list", () => {
-  const view = combine(target, processes(["m1"]), new Map([says("m2", "m3", 5), says("m3", "m3", 5)]));
+  const view = buildEtcdView(target, processes(["m1"]), new Map([reply("m2", "m3", 5), reply("m3", "m3", 5)]));
   expect(view.members[0]).toMatchObject({ name: "m1", id: "a1", running: false, answers: false, term: null, believesLeader: null });
 });
 
 test("a survivor with a one-member list is the leader, and the others have no id", () => {
-  const view = combine(target, processes(["m2", "m3"]), new Map([says("m1", "m1", 9, list(["m1"]))]));
+  const view = buildEtcdView(target, processes(["m2", "m3"]), new Map([reply("m1", "m1", 9, list(["m1"]))]));
   expect(view.leader).toBe("m1");
   expect(view.members.map(({ id }) => id)).toEqual(["a1", null, null]);
 });
 
 test("a learner has no vote", () => {
   const members = list(NAMES, "m3");
-  const view = combine(target, processes([]), new Map([says("m2", "m1", 4, members), says("m3", "m1", 4, members)]));
+  const view = buildEtcdView(target, processes([]), new Map([reply("m2", "m1", 4, members), reply("m3", "m1", 4, members)]));
   expect(view.members[2]?.learner).toBe(true);
   expect(view.leader).toBeNull();
 });
 
 test("with no replies, the cluster id and leader are null and nothing throws", () => {
-  expect(combine(target, processes(NAMES), new Map())).toMatchObject({ clusterId: null, leader: null });
+  expect(buildEtcdView(target, processes(NAMES), new Map())).toMatchObject({ clusterId: null, leader: null });
 });
 
 test("alarms are read from status errors, by member", () => {
   expect(
-    alarmsOf(["etcdserver: no leader", "memberID:161 alarm:NOSPACE ", "memberID:161 alarm:NOSPACE ", "memberID:162 alarm:CORRUPT "]),
+    parseAlarms(["etcdserver: no leader", "memberID:161 alarm:NOSPACE ", "memberID:161 alarm:NOSPACE ", "memberID:162 alarm:CORRUPT "]),
   ).toEqual(
     new Map([
       ["a1", ["NOSPACE"]],
@@ -91,9 +91,9 @@ test("alarms are read from status errors, by member", () => {
 test("unexpected entries in the member list are strays, and their votes count", () => {
   const unstarted = { id: "f4", name: "", peerUrls: ["https://127.0.0.1:9"], clientUrls: [], learner: false };
   const stale = { ...unstarted, id: "f5", name: "m1" };
-  const view = combine(target, processes([]), new Map([says("m1", "m1", 4, [...list(NAMES), unstarted, stale])]));
+  const view = buildEtcdView(target, processes([]), new Map([reply("m1", "m1", 4, [...list(NAMES), unstarted, stale])]));
   expect(view.strays).toMatchObject([{ name: "f4", clientUrl: null, answers: false }, { name: "f5" }]);
-  const one = combine(target.slice(0, 1), processes([]), new Map([says("m1", "m3", 4)]), [says("m3", "m3", 4)[1]]);
+  const one = buildEtcdView(target.slice(0, 1), processes([]), new Map([reply("m1", "m3", 4)]), [reply("m3", "m3", 4)[1]]);
   expect(one).toMatchObject({
     leader: "m3",
     strays: [
@@ -105,7 +105,7 @@ test("unexpected entries in the member list are strays, and their votes count", 
 
 test("a member listed under another peer URL is counted once, and one that was removed not at all", () => {
   const moved = list(["m1", "m2"]).map((entry) => ({ ...entry, peerUrls: [`https://${entry.name}:1`] }));
-  const view = combine(target, processes(["m2"]), new Map([says("m1", "m1", 4, moved)]));
+  const view = buildEtcdView(target, processes(["m2"]), new Map([reply("m1", "m1", 4, moved)]));
   expect(view.strays).toBeUndefined();
   expect(view.members.map(({ unlisted }) => unlisted)).toEqual([undefined, undefined, true]);
 });

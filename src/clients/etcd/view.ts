@@ -1,11 +1,11 @@
 // Builds a snapshot of an etcd cluster's state from its processes and each member's replies. Needs no quorum.
-import { quorumOf } from "../../core/kube/selector.ts";
+import { quorumSize } from "../../core/kube/selector.ts";
 import type { ClusterView, MemberView, StrayMember } from "../../core/target/view.ts";
-import { hostOf, isLocalHost } from "../../util/address.ts";
+import { isLocalHost, urlHost } from "../../util/address.ts";
 import type { EtcdClients, EtcdMember, MemberClient, MemberStatus } from "./client.ts";
 
 /** A member that takes longer counts as unresponsive. */
-export const LOOK_DEADLINE_MS = 800;
+export const STATE_READ_DEADLINE_MS = 800;
 
 /** A member's configured client and peer URLs. */
 export interface ExpectedMember {
@@ -15,7 +15,7 @@ export interface ExpectedMember {
 }
 
 /** Observed process state of a member or component. */
-export interface SeenProcess {
+export interface ObservedProcess {
   readonly name: string;
   readonly running: boolean;
   readonly paused: boolean;
@@ -23,7 +23,7 @@ export interface SeenProcess {
   readonly startTime: string | null;
 }
 
-export interface Said {
+export interface MemberReply {
   readonly status: MemberStatus;
   readonly list: readonly EtcdMember[];
   readonly clusterId: string;
@@ -33,25 +33,25 @@ export interface Said {
 export type EtcdView = Pick<ClusterView, "clusterId" | "leader" | "members" | "strays">;
 
 /** Queries one member. Returns undefined if it does not answer. */
-export async function askMember(clients: EtcdClients, name: string): Promise<Said | undefined> {
+export async function askMember(clients: EtcdClients, name: string): Promise<MemberReply | undefined> {
   return ask(clients.of(name));
 }
 
 /** Queries stray members at the addresses in the member list. */
-export async function askStrays(clients: EtcdClients, { strays = [] }: EtcdView): Promise<readonly Said[]> {
+export async function askStrays(clients: EtcdClients, { strays = [] }: EtcdView): Promise<readonly MemberReply[]> {
   const answers = await Promise.all(
     strays.map(async ({ id, clientUrl }) => {
-      const said = clientUrl === null ? undefined : await ask(clients.at(clientUrl));
+      const reply = clientUrl === null ? undefined : await ask(clients.at(clientUrl));
       // Another member may have taken over a dead one's address.
-      return said?.status.memberId === id ? [said] : [];
+      return reply?.status.memberId === id ? [reply] : [];
     }),
   );
   return answers.flat();
 }
 
-async function ask(client: MemberClient): Promise<Said | undefined> {
+async function ask(client: MemberClient): Promise<MemberReply | undefined> {
   try {
-    const [status, list] = await Promise.all([client.status(LOOK_DEADLINE_MS), client.memberList(LOOK_DEADLINE_MS)]);
+    const [status, list] = await Promise.all([client.status(STATE_READ_DEADLINE_MS), client.memberList(STATE_READ_DEADLINE_MS)]);
     return { status, list: list.members, clusterId: list.clusterId };
   } catch {
     return undefined;
@@ -59,11 +59,11 @@ async function ask(client: MemberClient): Promise<Said | undefined> {
 }
 
 /** Builds the view from process states and member replies. Pure. */
-export function combine(
+export function buildEtcdView(
   members: readonly ExpectedMember[],
-  processes: readonly SeenProcess[],
-  answers: ReadonlyMap<string, Said>,
-  strayAnswers: readonly Said[] = [],
+  processes: readonly ObservedProcess[],
+  answers: ReadonlyMap<string, MemberReply>,
+  strayAnswers: readonly MemberReply[] = [],
 ): EtcdView {
   const best = bestList(answers);
   const names = new Map<string, string>();
@@ -71,14 +71,14 @@ export function combine(
     const entry = best?.list.find((each) => each.peerUrls.includes(member.peerUrl));
     if (entry !== undefined) names.set(entry.id, member.name);
   }
-  for (const [name, said] of answers) if (!names.has(said.status.memberId)) names.set(said.status.memberId, name);
+  for (const [name, reply] of answers) if (!names.has(reply.status.memberId)) names.set(reply.status.memberId, name);
   const list = best?.list ?? [];
   const isListed = (name: string): boolean => list.some(({ id }) => names.get(id) === name);
   // A stopped member listed under an unexpected peer URL can still be matched by name.
   for (const { id, name } of list) if (!names.has(id) && !isListed(name) && members.some((each) => each.name === name)) names.set(id, name);
-  const strays = list.filter(({ id }) => !names.has(id)).map((entry) => strayOf(entry, [...members, ...list], strayAnswers));
+  const strays = list.filter(({ id }) => !names.has(id)).map((entry) => toStrayMember(entry, [...members, ...list], strayAnswers));
   for (const { id, name } of strays) names.set(id, name);
-  const alarms = alarmsOf([...answers.values()].flatMap(({ status }) => status.errors));
+  const alarms = parseAlarms([...answers.values()].flatMap(({ status }) => status.errors));
   return {
     clusterId: best?.clusterId ?? null,
     leader: agreedLeader(list, [...answers.values(), ...strayAnswers], names),
@@ -91,13 +91,13 @@ export function combine(
   };
 }
 
-function strayOf(entry: EtcdMember, all: readonly { readonly name: string }[], answers: readonly Said[]): StrayMember {
+function toStrayMember(entry: EtcdMember, all: readonly { readonly name: string }[], answers: readonly MemberReply[]): StrayMember {
   const { id, name, learner, peerUrls, clientUrls } = entry;
   return {
     name: name === "" || all.some((other) => other !== entry && other.name === name) ? id : name,
     id,
     peerUrl: peerUrls[0] ?? "",
-    clientUrl: clientUrls.find((url) => !isLocalHost(hostOf(url))) ?? clientUrls[0] ?? null,
+    clientUrl: clientUrls.find((url) => !isLocalHost(urlHost(url))) ?? clientUrls[0] ?? null,
     learner,
     answers: answers.some(({ status }) => status.memberId === id),
   };
@@ -105,14 +105,14 @@ function strayOf(entry: EtcdMember, all: readonly { readonly name: string }[], a
 
 function memberView(
   member: ExpectedMember,
-  process: SeenProcess | undefined,
-  said: Said | undefined,
-  best: Said | undefined,
+  process: ObservedProcess | undefined,
+  reply: MemberReply | undefined,
+  best: MemberReply | undefined,
   names: ReadonlyMap<string, string>,
   alarms: ReadonlyMap<string, readonly string[]>,
 ): MemberView {
   const entry = best?.list.find((each) => each.peerUrls.includes(member.peerUrl));
-  const status = said?.status;
+  const status = reply?.status;
   return {
     name: member.name,
     id: entry?.id ?? null,
@@ -135,8 +135,8 @@ function memberView(
 }
 
 /** The most up-to-date reply. Prefers members that see a leader, then the highest term and index. */
-function bestList(answers: ReadonlyMap<string, Said>): Said | undefined {
-  const rank = ({ status }: Said): readonly number[] => [status.leaderId === null ? 0 : 1, status.raftTerm, status.raftIndex];
+function bestList(answers: ReadonlyMap<string, MemberReply>): MemberReply | undefined {
+  const rank = ({ status }: MemberReply): readonly number[] => [status.leaderId === null ? 0 : 1, status.raftTerm, status.raftIndex];
   return [...answers.values()].toSorted((a, b) => {
     const [left, right] = [rank(a), rank(b)];
     const index = left.findIndex((value, at) => value !== right[at]);
@@ -145,14 +145,14 @@ function bestList(answers: ReadonlyMap<string, Said>): Said | undefined {
 }
 
 /** The leader named by a quorum of all voters, or null. An isolated former leader does not count. */
-function agreedLeader(list: readonly EtcdMember[], answers: readonly Said[], names: ReadonlyMap<string, string>): string | null {
+function agreedLeader(list: readonly EtcdMember[], answers: readonly MemberReply[], names: ReadonlyMap<string, string>): string | null {
   const voters = list.filter((member) => !member.learner);
   const votes = new Map<string, number>();
   for (const { status } of answers) {
     if (status.leaderId === null || !voters.some(({ id }) => id === status.memberId)) continue;
     votes.set(status.leaderId, (votes.get(status.leaderId) ?? 0) + 1);
   }
-  for (const [id, count] of votes) if (count >= quorumOf(voters.length)) return names.get(id) ?? id;
+  for (const [id, count] of votes) if (count >= quorumSize(voters.length)) return names.get(id) ?? id;
   return null;
 }
 
@@ -160,7 +160,7 @@ function agreedLeader(list: readonly EtcdMember[], answers: readonly Said[], nam
  * Parses alarms by hex member id from the `errors` of status replies, which look like "memberID:123 alarm:NOSPACE" (AlarmMember). The Alarm call
  * returns the same but needs quorum.
  */
-export function alarmsOf(errors: readonly string[]): ReadonlyMap<string, readonly string[]> {
+export function parseAlarms(errors: readonly string[]): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, readonly string[]>();
   for (const text of errors) {
     const match = /memberID:(\d+)\s+alarm:([A-Z]+)/.exec(text);

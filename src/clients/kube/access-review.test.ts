@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { KubeAccess } from "../../core/kube/permission.ts";
 import { KubeError } from "../../core/kube/status.ts";
 import { say } from "../../text/say.ts";
-import { refusedAccesses, reviewOf } from "./access-review.ts";
+import { accessReviewSpec, refusedAccesses } from "./access-review.ts";
 
 const { signal } = new AbortController();
 
@@ -22,11 +22,11 @@ test("an access review is retried after a broken connection", async () => {
 });
 
 test("a review names group, resource and subresource as the API does", () => {
-  expect(reviewOf({ verb: "get", on: "/metrics" })).toEqual({ nonResourceAttributes: { verb: "get", path: "/metrics" } });
-  expect(reviewOf({ verb: "create", on: "pods/eviction", namespace: "demo" })).toEqual({
+  expect(accessReviewSpec({ verb: "get", on: "/metrics" })).toEqual({ nonResourceAttributes: { verb: "get", path: "/metrics" } });
+  expect(accessReviewSpec({ verb: "create", on: "pods/eviction", namespace: "demo" })).toEqual({
     resourceAttributes: { verb: "create", group: "", resource: "pods", subresource: "eviction", namespace: "demo" },
   });
-  expect(reviewOf({ verb: "list", on: "nodepools.karpenter.sh" })).toEqual({
+  expect(accessReviewSpec({ verb: "list", on: "nodepools.karpenter.sh" })).toEqual({
     resourceAttributes: { verb: "list", group: "karpenter.sh", resource: "nodepools" },
   });
 });

@@ -1,12 +1,12 @@
 // Access reviews. Every user may check their own permissions (role system:basic-user).
 import type { KubeClient } from "../../core/kube/client.ts";
-import { groupOf, type KubeAccess, resourceOf } from "../../core/kube/permission.ts";
+import { type KubeAccess, subjectGroup, subjectResource } from "../../core/kube/permission.ts";
 import { say } from "../../text/say.ts";
 import { retryingCall } from "./retry.ts";
 
-const AT_ONCE = 8;
+const CONCURRENCY = 8;
 /** Reviews are safe to retry, and a busy API server drops connections. */
-const TRYING_MS = 15_000;
+const RETRY_MS = 15_000;
 
 /** Returns the denied accesses. Each is checked separately, because rule lists are incomplete when RBAC is not the only authorizer. */
 export async function refusedAccesses(
@@ -19,17 +19,17 @@ export async function refusedAccesses(
   const work = async (): Promise<void> => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const access = next;
-      const allowed = await retryingCall(say`asking the API what it allows`, signal, (within) => kube.allows(access, within), TRYING_MS);
+      const allowed = await retryingCall(say`asking the API what it allows`, signal, (within) => kube.allows(access, within), RETRY_MS);
       if (!allowed) refused.add(access);
     }
   };
-  await Promise.all(Array.from({ length: AT_ONCE }, work));
+  await Promise.all(Array.from({ length: CONCURRENCY }, work));
   return asked.filter((each) => refused.has(each));
 }
 
 /** The spec of a SelfSubjectAccessReview. */
-export function reviewOf({ verb, on, namespace, name }: KubeAccess): Readonly<Record<string, unknown>> {
+export function accessReviewSpec({ verb, on, namespace, name }: KubeAccess): Readonly<Record<string, unknown>> {
   if (on.startsWith("/")) return { nonResourceAttributes: { verb, path: on } };
-  const [resource = "", subresource] = resourceOf(on).split("/");
-  return { resourceAttributes: { verb, group: groupOf(on), resource, subresource, namespace, name } };
+  const [resource = "", subresource] = subjectResource(on).split("/");
+  return { resourceAttributes: { verb, group: subjectGroup(on), resource, subresource, namespace, name } };
 }

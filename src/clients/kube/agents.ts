@@ -13,7 +13,7 @@ const IDLE_MS = 60_000;
  * certificate for the front's name, and presents it when that name is requested.
  */
 export async function agentFor({ secureContext, config }: KubeCredentials, url: URL, front: URL): Promise<Agent> {
-  const names = config.tlsServerName === null ? [hostOf(url), hostOf(front)] : [config.tlsServerName];
+  const names = config.tlsServerName === null ? [certificateHost(url), certificateHost(front)] : [config.tlsServerName];
   const asked = names.findLast((name) => isIP(name) === 0);
   const options: AgentOptions = {
     keepAlive: true,
@@ -32,7 +32,7 @@ export async function agentFor({ secureContext, config }: KubeCredentials, url: 
 }
 
 /** The URL's host as written in certificates, without IPv6 brackets. */
-export function hostOf(url: URL): string {
+export function certificateHost(url: URL): string {
   return url.hostname.replace(/^\[|\]$/g, "");
 }
 

@@ -26,7 +26,7 @@ afterAll(() => {
 });
 
 /** Starts a server with a fixed response that records requests, and a client for it. */
-async function against(
+async function serverAndClient(
   answer: FakeApiServer["answer"],
 ): Promise<{ kube: KubeClient & Disposable; server: FakeApiServer } & AsyncDisposable> {
   const server = await fakeApiServer(pki);
@@ -42,7 +42,7 @@ async function against(
   };
 }
 
-function wire({ asked }: FakeApiServer): readonly string[] {
+function requestLines({ asked }: FakeApiServer): readonly string[] {
   return asked.map(({ method, path, body }) => `${method} ${path}${body === "" ? "" : ` ${body}`}`);
 }
 
@@ -57,13 +57,13 @@ const pod: Pod = { metadata: { name: "web-1", namespace: "demo", uid: "u1" } };
 
 describe("requests on the wire", () => {
   it("a dry run sends dryRun=All", async () => {
-    await using it = await against((_asked, response) => reply(response, 201, pod));
+    await using it = await serverAndClient((_asked, response) => reply(response, 201, pod));
     await it.kube.create("pods", pod, { namespace: "demo", dryRun: true }, never);
     expect(it.server.asked[0]?.path).toBe("/api/v1/namespaces/demo/pods?dryRun=All");
   });
 
   it("get, create, patch, remove and evict send the expected requests", async () => {
-    await using it = await against((_asked, response) => reply(response, 200, pod));
+    await using it = await serverAndClient((_asked, response) => reply(response, 200, pod));
     const { kube, server } = it;
     expect(await kube.get("pods", "web-1", { namespace: "demo" }, never)).toEqual(pod);
     await kube.get("nodes", "node-1", { cached: true }, never);
@@ -73,7 +73,7 @@ describe("requests on the wire", () => {
     expect(await kube.remove("namespaces", "x", {}, never)).toBe(true);
     expect(await kube.remove("pods", "web-1", { namespace: "demo", uid: "u1", gracePeriodSeconds: 0 }, never)).toBe(true);
     expect(await kube.evict({ namespace: "demo", name: "web-1", uid: "u1" }, { gracePeriodSeconds: 5 }, never)).toBe(true);
-    expect(wire(server)).toEqual([
+    expect(requestLines(server)).toEqual([
       "GET /api/v1/namespaces/demo/pods/web-1",
       "GET /api/v1/nodes/node-1?resourceVersion=0",
       'POST /apis/coordination.k8s.io/v1/namespaces/kube-system/leases {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"l"}}',
@@ -98,7 +98,7 @@ describe("requests on the wire", () => {
   });
 
   it("a list joins its pages and sends all selectors with each", async () => {
-    await using it = await against(({ path }, response) => {
+    await using it = await serverAndClient(({ path }, response) => {
       const second = path.includes("continue=more/+=");
       const items = second ? [{ metadata: { name: "b" } }] : [{ metadata: { name: "a" } }];
       reply(response, 200, { metadata: { resourceVersion: "7", ...(second ? {} : { continue: "more/+=" }) }, items });
@@ -117,15 +117,15 @@ describe("requests on the wire", () => {
   });
 
   it("a cached list is one page at version 0, and an empty one may be null", async () => {
-    await using it = await against((_asked, response) => reply(response, 200, { metadata: { resourceVersion: "9" }, items: null }));
+    await using it = await serverAndClient((_asked, response) => reply(response, 200, { metadata: { resourceVersion: "9" }, items: null }));
     expect(await it.kube.list("nodes", { cached: true }, never)).toEqual({ items: [], resourceVersion: "9" });
-    expect(wire(it.server)).toEqual(["GET /api/v1/nodes?resourceVersion=0"]);
+    expect(requestLines(it.server)).toEqual(["GET /api/v1/nodes?resourceVersion=0"]);
   });
 
   it("raw returns any status and body unchanged", async () => {
-    await using it = await against((_asked, response) => response.writeHead(500).end("[-]etcd failed\nhealthz check failed"));
+    await using it = await serverAndClient((_asked, response) => response.writeHead(500).end("[-]etcd failed\nhealthz check failed"));
     expect(await it.kube.raw("/readyz?verbose", {}, never)).toEqual({ status: 500, body: "[-]etcd failed\nhealthz check failed" });
-    expect(wire(it.server)).toEqual(["GET /readyz?verbose"]);
+    expect(requestLines(it.server)).toEqual(["GET /readyz?verbose"]);
   });
 
   it("calls go to the named server, or by default to the front under its base path", async () => {
@@ -136,14 +136,14 @@ describe("requests on the wire", () => {
     expect(kube.servers).toEqual(["apiserver-1", "apiserver-2"]);
     await kube.raw("/version", {}, never);
     await kube.raw("/version", { server: "apiserver-2" }, never);
-    expect([wire(first), wire(second)]).toEqual([["GET /k8s/clusters/c1/version"], ["GET /version"]]);
+    expect([requestLines(first), requestLines(second)]).toEqual([["GET /k8s/clusters/c1/version"], ["GET /version"]]);
     const error = await failure(kube.raw("/version", { server: "apiserver-9" }, never));
     expect(error).toMatchObject({ code: "KUBE_UNREACHABLE", hint: "API servers are apiserver-1, apiserver-2" });
   });
 
   it("a large response with multi-byte characters is decoded intact", async () => {
     const name = "dröhnend 漢字 🔥".repeat(20_000);
-    await using it = await against((_asked, response) => reply(response, 200, { metadata: { name } }));
+    await using it = await serverAndClient((_asked, response) => reply(response, 200, { metadata: { name } }));
     expect((await it.kube.get<KubeObject>("nodes", "n", {}, never))?.metadata.name).toBe(name);
   });
 });
@@ -158,13 +158,13 @@ describe("missing objects", () => {
     ],
   ];
   it.each(cases)("%s: remove and evict return false", async (_what, answer) => {
-    await using it = await against(answer);
+    await using it = await serverAndClient(answer);
     expect(await it.kube.remove("pods", "web-1", { namespace: "demo", uid: "u1" }, never)).toBe(false);
     expect(await it.kube.evict({ namespace: "demo", name: "web-1", uid: "u1" }, {}, never)).toBe(false);
   });
 
   it("get returns null, but throws for a path that is not served", async () => {
-    await using it = await against(({ path }, response) => {
+    await using it = await serverAndClient(({ path }, response) => {
       if (path.includes("pods")) refuse(response, 404, "NotFound", 'pods "web-1" not found');
       else response.writeHead(404).end("404 page not found\n");
     });
@@ -174,7 +174,7 @@ describe("missing objects", () => {
   });
 
   it("any other conflict is an error", async () => {
-    await using it = await against((_asked, response) => refuse(response, 409, "AlreadyExists", 'namespaces "x" already exists'));
+    await using it = await serverAndClient((_asked, response) => refuse(response, 409, "AlreadyExists", 'namespaces "x" already exists'));
     const error = await failure(it.kube.create("namespaces", { metadata: { name: "x" } }, {}, never));
     expect(error).toMatchObject({ code: "KUBE_CALL_FAILED", status: { code: 409, reason: "AlreadyExists" } });
     expect(await failure(it.kube.remove("namespaces", "x", {}, never))).toMatchObject({ status: { code: 409 } });
@@ -184,7 +184,7 @@ describe("missing objects", () => {
 describe("unresponsive servers", () => {
   it("a call times out at its deadline, and its connection is not reused", async () => {
     let silent = false;
-    await using it = await against((_asked, response) => void (silent || reply(response, 200, pod)));
+    await using it = await serverAndClient((_asked, response) => void (silent || reply(response, 200, pod)));
     const get = async (deadlineMs: number) => it.kube.get("pods", "web-1", { namespace: "demo", deadlineMs, server: "apiserver-1" }, never);
     await get(5000);
     silent = true;
@@ -204,7 +204,7 @@ describe("unresponsive servers", () => {
   it("a timeout also closes idle connections, which may lead to the same server", async () => {
     let hold = 2;
     const held: (() => void)[] = [];
-    await using it = await against((_asked, response) => {
+    await using it = await serverAndClient((_asked, response) => {
       if (hold === 0) return;
       held.push(() => reply(response, 200, pod));
       if (held.length === hold) for (const one of held.splice(0)) one();
@@ -221,7 +221,7 @@ describe("unresponsive servers", () => {
   });
 
   it("the deadline also covers the body", async () => {
-    await using it = await against((_asked, response) => response.writeHead(200).write('{"metadata":'));
+    await using it = await serverAndClient((_asked, response) => response.writeHead(200).write('{"metadata":'));
     expect(await failure(it.kube.get("nodes", "n", { deadlineMs: 50 }, never))).toMatchObject({
       code: "KUBE_UNREACHABLE",
       cause: { name: "DeadlineError" },
@@ -229,7 +229,7 @@ describe("unresponsive servers", () => {
   });
 
   it("a list's deadline covers all its pages", async () => {
-    await using it = await against((_asked, response) => {
+    await using it = await serverAndClient((_asked, response) => {
       setTimeout(() => reply(response, 200, { metadata: { resourceVersion: "1", continue: "x" }, items: [] }), 40);
     });
     expect(await failure(it.kube.list("nodes", { deadlineMs: 200 }, never))).toMatchObject({ cause: { name: "DeadlineError" } });
@@ -247,7 +247,7 @@ describe("unresponsive servers", () => {
   });
 
   it("refused and reset connections are reported as unreachable", async () => {
-    await using it = await against((_asked, response) => response.socket?.destroy());
+    await using it = await serverAndClient((_asked, response) => response.socket?.destroy());
     expect(await failure(it.kube.raw("/readyz", {}, never))).toMatchObject({
       code: "KUBE_UNREACHABLE",
       message: "cannot get /readyz: the connection broke (ECONNRESET)",
@@ -266,7 +266,7 @@ describe("unresponsive servers", () => {
   });
 
   it("aborting rejects the call with the signal's reason, at any stage", async () => {
-    await using it = await against(() => undefined);
+    await using it = await serverAndClient(() => undefined);
     const stop = new AbortController();
     const reason = new Error("stopped by a person");
     const waiting = failure(it.kube.raw("/readyz", {}, stop.signal));
@@ -278,7 +278,7 @@ describe("unresponsive servers", () => {
   });
 
   it("closing the client ends pending calls and rejects new ones", async () => {
-    await using it = await against(() => undefined);
+    await using it = await serverAndClient(() => undefined);
     const waiting = failure(it.kube.raw("/readyz", {}, never));
     await expect.poll(() => it.server.asked.length).toBe(1);
     it.kube[Symbol.dispose]();
@@ -303,7 +303,7 @@ describe("certificates", () => {
 
   it("a call fails if the load balancer rejects the client certificate in the handshake", async () => {
     await using server = await fakeApiServer(pki, { clients: "required" });
-    using kube = openKube(mixed(server));
+    using kube = openKube(mixedConnection(server));
     const error = await failure(kube.raw("/readyz", {}, never));
     expect(["KUBE_UNAUTHORIZED", "KUBE_UNREACHABLE"]).toContain(error.code);
   });
@@ -327,7 +327,7 @@ describe("certificates", () => {
 });
 
 /** The server's CA combined with a client certificate from the other CA. */
-function mixed(server: FakeApiServer): KubeConnection {
+function mixedConnection(server: FakeApiServer): KubeConnection {
   const kubeconfig = pki.file("mixed.conf");
   writeFileSync(
     kubeconfig,

@@ -1,11 +1,11 @@
 // Client for a cluster's API servers. It uses its own transport and never retries.
 import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
-import { kubeStatusOf } from "../../core/kube/status.ts";
+import { kubeErrorStatus } from "../../core/kube/status.ts";
 import { monoMs } from "../../util/clock.ts";
-import { reviewOf } from "./access-review.ts";
+import { accessReviewSpec } from "./access-review.ts";
 import { listAll } from "./list.ts";
-import { askOf, pathOf, typeOf } from "./paths.ts";
+import { apiPath, describeCall, typeMeta } from "./paths.ts";
 import { execInPod } from "./pod-exec.ts";
 import { openTransport } from "./transport.ts";
 import { openKubeWatch } from "./watch.ts";
@@ -30,28 +30,37 @@ export function openKube(connection: KubeConnection): KubeClient & Disposable {
     get: async <T extends KubeObject>(...[resource, name, query, signal]: Parameters<KubeClient["get"]>) => {
       const { server, namespace, cached, deadlineMs = DEADLINE_MS } = query;
       const place = { resource, namespace, name };
-      const path = pathOf(place, cached === true ? { resourceVersion: "0" } : {});
-      return orWhenGone<T | null>(null, transport.call({ ask: askOf("get", place, server), method: "GET", path }, deadlineMs, signal));
+      const path = apiPath(place, cached === true ? { resourceVersion: "0" } : {});
+      return orWhenGone<T | null>(
+        null,
+        transport.call({ ask: describeCall("get", place, server), method: "GET", path }, deadlineMs, signal),
+      );
     },
     create: async (resource, object, query, signal) => {
       const { server, namespace = object.metadata.namespace, dryRun, deadlineMs = DEADLINE_MS } = query;
       const place = { resource, namespace };
-      const body = { ...typeOf(resource), ...object };
-      const path = pathOf(place, dryRun === true ? { dryRun: "All" } : {});
-      return transport.call({ ask: askOf("create", place, server), method: "POST", path, body }, deadlineMs, signal);
+      const body = { ...typeMeta(resource), ...object };
+      const path = apiPath(place, dryRun === true ? { dryRun: "All" } : {});
+      return transport.call({ ask: describeCall("create", place, server), method: "POST", path, body }, deadlineMs, signal);
     },
     patch: async (resource, name, patch, query, signal) => {
       const { server, namespace, subresource, deadlineMs = DEADLINE_MS } = query;
       const place = { resource, namespace, name, ...(subresource === undefined ? {} : { subresource }) };
       const contentType = "application/merge-patch+json";
-      const request = { ask: askOf("patch", place, server), method: "PATCH", path: pathOf(place), contentType, body: patch } as const;
+      const request = {
+        ask: describeCall("patch", place, server),
+        method: "PATCH",
+        path: apiPath(place),
+        contentType,
+        body: patch,
+      } as const;
       return transport.call(request, deadlineMs, signal);
     },
     remove: async (resource, name, query, signal) => {
       const { server, namespace, uid, deadlineMs = DEADLINE_MS } = query;
       const place = { resource, namespace, name };
       const body = { apiVersion: "v1", kind: "DeleteOptions", ...deleteOptions(uid, query.gracePeriodSeconds) };
-      const request = { ask: askOf("delete", place, server), method: "DELETE", path: pathOf(place), body } as const;
+      const request = { ask: describeCall("delete", place, server), method: "DELETE", path: apiPath(place), body } as const;
       return orWhenGone(
         false,
         transport.call(request, deadlineMs, signal).then(() => true),
@@ -62,7 +71,7 @@ export function openKube(connection: KubeConnection): KubeClient & Disposable {
       const place = { resource: "pods", namespace, name, subresource: "eviction" } as const;
       const options = { deleteOptions: deleteOptions(uid, query.gracePeriodSeconds) };
       const body = { apiVersion: "policy/v1", kind: "Eviction", metadata: { namespace, name }, ...options };
-      const request = { ask: askOf("create", place, server, "evict"), method: "POST", path: pathOf(place), body } as const;
+      const request = { ask: describeCall("create", place, server, "evict"), method: "POST", path: apiPath(place), body } as const;
       return orWhenGone(
         false,
         transport.call(request, deadlineMs, signal).then(() => true),
@@ -81,7 +90,7 @@ export function openKube(connection: KubeConnection): KubeClient & Disposable {
     allows: async (access, signal) => {
       const resource = "selfsubjectaccessreviews";
       const ask = { verb: "create", what: resource, server: null, permission: { verb: "create", resource, namespace: null } };
-      const body = { apiVersion: "authorization.k8s.io/v1", kind: "SelfSubjectAccessReview", spec: reviewOf(access) };
+      const body = { apiVersion: "authorization.k8s.io/v1", kind: "SelfSubjectAccessReview", spec: accessReviewSpec(access) };
       const path = `/apis/authorization.k8s.io/v1/${resource}`;
       const answer = await transport.call<{ readonly status?: { readonly allowed?: boolean } }>(
         { ask, method: "POST", path, body },
@@ -115,7 +124,7 @@ async function orWhenGone<T>(otherwise: T, answer: Promise<T>): Promise<T> {
   try {
     return await answer;
   } catch (error) {
-    const status = kubeStatusOf(error);
+    const status = kubeErrorStatus(error);
     // A 404 without a reason means that the path is not served, not that the object is missing.
     if (status?.code === 404 && status.reason === "NotFound") return otherwise;
     if (status?.code === 409 && /UID in (the )?precondition/.test(status.message)) return otherwise;

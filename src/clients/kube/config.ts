@@ -1,14 +1,14 @@
 // Resolves a kubeconfig context to its API address, CA and credentials.
 
-import { objectsAt, textAt, valueAt } from "../../core/kube/api-signs.ts";
+import { getObjects, getPath, getString } from "../../core/kube/api-signs.ts";
 import type { KubeConnection } from "../../core/kube/client.ts";
 import type { CredentialEnd } from "../../core/target/credential-end.ts";
 import { say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
 import { RENEWAL, type RenewalTimes } from "./auth/credential-plugin.ts";
-import { pemOf, type UserCredentials, userCredentialEnd, userSource } from "./auth/user-credentials.ts";
+import { readPemField, type UserCredentials, userCredentialEnd, userSource } from "./auth/user-credentials.ts";
 import { type KubeconfigEntry, kubeconfigError, mergeKubeconfigs, readKubeconfigFiles } from "./kubeconfig-files.ts";
-import { type KubeconfigParts, partsOfKubeconfig } from "./kubeconfig-text.ts";
+import { type KubeconfigParts, parseOwnKubeconfig } from "./kubeconfig-text.ts";
 
 /** The current CA and client credentials. */
 export interface KubeSecurity extends UserCredentials {
@@ -47,7 +47,7 @@ export async function readKubeconfig(
   times: RenewalTimes = RENEWAL,
 ): Promise<Kubeconfig> {
   const files = await readKubeconfigFiles(list);
-  const own = context === null && files.length === 1 ? partsOfKubeconfig(files[0]?.text ?? "") : null;
+  const own = context === null && files.length === 1 ? parseOwnKubeconfig(files[0]?.text ?? "") : null;
   if (own !== null) return ownKubeconfig(own, list);
   const { currentContext, contexts, clusters, users } = await mergeKubeconfigs(files);
   const name = context ?? currentContext;
@@ -61,7 +61,7 @@ export async function readKubeconfig(
     );
   }
   const named = (kind: "cluster" | "user", all: ReadonlyMap<string, KubeconfigEntry>): readonly [string, KubeconfigEntry] => {
-    const wanted = textAt(found.value, kind);
+    const wanted = getString(found.value, kind);
     const entry = all.get(wanted);
     if (entry !== undefined) return [wanted, entry];
     const what =
@@ -72,17 +72,17 @@ export async function readKubeconfig(
   };
   const [clusterName, cluster] = named("cluster", clusters);
   const [userName, user] = named("user", users);
-  const server = textAt(cluster.value, "server").replace(/\/$/, "");
+  const server = getString(cluster.value, "server").replace(/\/$/, "");
   if (server === "") throw kubeconfigError(cluster.file, say`has no server for cluster "${clusterName}"`, say`add the URL of its API`);
-  const authority = async (): Promise<Buffer | null> => pemOf(cluster, "certificate-authority");
+  const authority = async (): Promise<Buffer | null> => readPemField(cluster, "certificate-authority");
   const { credentials, refused } = userSource(userName, user, async () => clusterInfo(cluster), times);
   return {
     file: user.file,
     user: userName,
     server,
-    tlsServerName: textAt(cluster.value, "tls-server-name") || null,
+    tlsServerName: getString(cluster.value, "tls-server-name") || null,
     insecure: cluster.value["insecure-skip-tls-verify"] === true,
-    proxy: textAt(cluster.value, "proxy-url") || null,
+    proxy: getString(cluster.value, "proxy-url") || null,
     headers: impersonation(user.value),
     authority,
     security: async () => ({ ...(await credentials()), ca: await authority() }),
@@ -112,18 +112,18 @@ function ownKubeconfig({ name, server, ca, cert, key }: KubeconfigParts, file: s
 
 /** Cluster details for a plugin, as in the Cluster type of client.authentication.k8s.io. */
 async function clusterInfo(cluster: KubeconfigEntry): Promise<Readonly<Record<string, unknown>>> {
-  const ca = await pemOf(cluster, "certificate-authority");
+  const ca = await readPemField(cluster, "certificate-authority");
   const same = ["server", "tls-server-name", "insecure-skip-tls-verify", "proxy-url", "disable-compression"];
-  const config = objectsAt(cluster.value, "extensions").find((each) => each["name"] === "client.authentication.k8s.io/exec");
+  const config = getObjects(cluster.value, "extensions").find((each) => each["name"] === "client.authentication.k8s.io/exec");
   return {
     ...Object.fromEntries(same.flatMap((key) => (cluster.value[key] === undefined ? [] : [[key, cluster.value[key]]]))),
     ...(ca === null ? {} : { "certificate-authority-data": ca.toString("base64") }),
-    ...(config === undefined ? {} : { config: valueAt(config, "extension") }),
+    ...(config === undefined ? {} : { config: getPath(config, "extension") }),
   };
 }
 
 function impersonation(user: Readonly<Record<string, unknown>>): Kubeconfig["headers"] {
-  const [as, uid, groups, extra] = [textAt(user, "as"), textAt(user, "as-uid"), user["as-groups"], user["as-user-extra"]];
+  const [as, uid, groups, extra] = [getString(user, "as"), getString(user, "as-uid"), user["as-groups"], user["as-user-extra"]];
   return {
     ...(as === "" ? {} : { "Impersonate-User": as }),
     ...(uid === "" ? {} : { "Impersonate-Uid": uid }),

@@ -11,7 +11,7 @@ import { say } from "../../text/say.ts";
 export const READY_DEADLINE_MS = 800;
 
 /** Permissions needed to read the status. */
-export const STANDING_PERMISSIONS: readonly Permission[] = [
+export const STATUS_PERMISSIONS: readonly Permission[] = [
   { verbs: ["get"], on: "/readyz", purpose: say`see whether API servers are ready` },
   ...FIND_LEASES,
   ...USUAL_LEASES.map(
@@ -40,7 +40,7 @@ export interface StatusOptions {
   readonly holders: (lease: LeaderLease) => (identity: string) => string | null;
 }
 
-export interface Standing {
+export interface ControlPlaneStatus {
   /** Keyed by API server name. */
   readonly ready: ReadonlyMap<string, boolean>;
   /** Empty when no API server is ready. */
@@ -48,7 +48,7 @@ export interface Standing {
 }
 
 /** Queries all servers in parallel, bounded by the deadline. Throws only the signal's reason. */
-export async function askStanding({ kube, servers, holders }: StatusOptions, signal: AbortSignal): Promise<Standing> {
+export async function readControlPlaneStatus({ kube, servers, holders }: StatusOptions, signal: AbortSignal): Promise<ControlPlaneStatus> {
   const asked = servers.map(async ({ name, up }) => ({ name, ready: (await up) && (await isReady(kube, name, signal)) }));
   // Read the leases through the first ready server, so that an unresponsive one cannot push the read past its deadline.
   const first = Promise.any(asked.map(async (each) => ((await each).ready ? (await each).name : Promise.reject(new Error("not ready")))));
@@ -83,9 +83,9 @@ async function readLeases(
   const places = await findLeaderLeases(kube, query, signal).catch(() => []);
   const found = await Promise.all(
     places.map(async ({ namespace, name, role }): Promise<LeaseView | null> => {
-      const holderOf = holders({ key: `${namespace}/${name}`, role });
+      const resolveHolder = holders({ key: `${namespace}/${name}`, role });
       const lease = await kube.get<Lease>("leases", name, { ...query, namespace }, signal).catch(() => null);
-      return lease === null ? null : leaseView({ name, role }, lease, holderOf);
+      return lease === null ? null : leaseView({ name, role }, lease, resolveHolder);
     }),
   );
   return found.filter((lease) => lease !== null);
@@ -94,7 +94,7 @@ async function readLeases(
 function leaseView(
   { name, role }: Pick<LeaseView, "name" | "role">,
   lease: Lease,
-  holderOf: (identity: string) => string | null,
+  resolveHolder: (identity: string) => string | null,
 ): LeaseView {
   const { holderIdentity = "", leaseTransitions = 0, renewTime = null, leaseDurationSeconds = 0 } = lease.spec ?? {};
   return {
@@ -102,7 +102,7 @@ function leaseView(
     role,
     holderIdentity,
     // A released lease has no holder.
-    holder: holderIdentity === "" ? null : holderOf(holderIdentity),
+    holder: holderIdentity === "" ? null : resolveHolder(holderIdentity),
     transitions: leaseTransitions,
     renewTime,
     durationMs: leaseDurationSeconds * 1000,

@@ -2,7 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { isObject } from "../../util/json.ts";
-import { pagesOf } from "./inventory.ts";
+import { listPages } from "./inventory.ts";
 
 export interface DatedCertificate {
   /** "secret demo/web-tls, tls.crt" */
@@ -16,7 +16,7 @@ export interface Certificates {
 }
 
 /** Secrets have up to 1 MiB each, so pages of them are small. */
-const SECRETS_A_PAGE = 20;
+const SECRETS_PER_PAGE = 20;
 const PAGE = 500;
 /** Maximum number listed by name. The total is reported separately. */
 const MAX_NAMED = 50;
@@ -30,27 +30,27 @@ type Reader = Pick<KubeClient, "raw">;
 export async function readCertificates(kube: Reader, nowMs: number, signal: AbortSignal): Promise<Certificates> {
   const seen = new Set<string>();
   const expired: DatedCertificate[] = [];
-  const look = (where: string, text: string): void => {
+  const inspect = (where: string, text: string): void => {
     const pem = PEM.exec(text)?.[0];
-    const certificate = pem === undefined ? null : parsed(pem);
+    const certificate = pem === undefined ? null : parseCertificate(pem);
     // The same CA certificate appears in every namespace.
     if (certificate === null || seen.has(certificate.fingerprint256)) return;
     seen.add(certificate.fingerprint256);
     const notAfterMs = Date.parse(certificate.validTo);
     if (notAfterMs < nowMs && expired.length < MAX_NAMED) expired.push({ where, notAfter: new Date(notAfterMs).toISOString() });
   };
-  for await (const page of pagesOf(kube, "/api/v1/secrets", SECRETS_A_PAGE, signal))
-    for (const { where, value } of page.flatMap((each) => entriesOf("secret", each)))
-      look(where, Buffer.from(value, "base64").toString("latin1"));
-  for await (const page of pagesOf(kube, "/api/v1/configmaps", SECRETS_A_PAGE, signal))
-    for (const { where, value } of page.flatMap((each) => entriesOf("configmap", each))) look(where, value);
+  for await (const page of listPages(kube, "/api/v1/secrets", SECRETS_PER_PAGE, signal))
+    for (const { where, value } of page.flatMap((each) => certificateEntries("secret", each)))
+      inspect(where, Buffer.from(value, "base64").toString("latin1"));
+  for await (const page of listPages(kube, "/api/v1/configmaps", SECRETS_PER_PAGE, signal))
+    for (const { where, value } of page.flatMap((each) => certificateEntries("configmap", each))) inspect(where, value);
   return { checked: seen.size, expired };
 }
 
 /** Keys that look like certificates. Other Secret values are never decoded here. */
 const CERTIFICATE_KEY = /\.(crt|pem|cert)$|-ca-file$/;
 
-function entriesOf(kind: string, object: unknown): readonly { readonly where: string; readonly value: string }[] {
+function certificateEntries(kind: string, object: unknown): readonly { readonly where: string; readonly value: string }[] {
   const [metadata, data] = isObject(object) ? [object["metadata"], object["data"]] : [];
   if (!isObject(metadata) || !isObject(data)) return [];
   return Object.entries(data).flatMap(([key, value]) =>
@@ -60,7 +60,7 @@ function entriesOf(kind: string, object: unknown): readonly { readonly where: st
   );
 }
 
-function parsed(pem: string): X509Certificate | null {
+function parseCertificate(pem: string): X509Certificate | null {
   try {
     return new X509Certificate(pem);
   } catch {
@@ -79,7 +79,7 @@ export interface Leases {
 /** Skips leases renewed since `untilMs`, which belong to the API server doing the reading. */
 export async function readLeases(kube: Reader, untilMs: number, signal: AbortSignal): Promise<Leases> {
   let [count, outOfDate, lastMs] = [0, 0, 0];
-  for await (const page of pagesOf(kube, "/apis/coordination.k8s.io/v1/leases", PAGE, signal)) {
+  for await (const page of listPages(kube, "/apis/coordination.k8s.io/v1/leases", PAGE, signal)) {
     for (const lease of page) {
       const spec = isObject(lease) && isObject(lease["spec"]) ? lease["spec"] : {};
       const renewedMs = Date.parse(String(spec["renewTime"]));

@@ -1,7 +1,7 @@
 // Detects the distribution from the API alone, so that even users with limited read access learn why some drills are unavailable.
 
-import { type ApiSigns, type RawKube, readApiSigns, valueAt } from "../../core/kube/api-signs.ts";
-import { conventionsOf, type DistributionName, recognise } from "../../core/kube/distributions.ts";
+import { type ApiFacts, getPath, type RawKube, readApiFacts } from "../../core/kube/api-signs.ts";
+import { type DistributionName, detectDistribution, distributionConventions } from "../../core/kube/distributions.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import { type Message, say } from "../../text/say.ts";
 
@@ -12,11 +12,14 @@ export interface Distribution {
 }
 
 /** Detects the distribution for `target inspect` and a target's limits. Throws if the API does not answer. */
-export async function distributionOf(kube: RawKube, signal: AbortSignal): Promise<Distribution> {
-  const signs = await readApiSigns(kube, signal);
-  const name = recognise(signs) ?? ((await isKubeadm(kube, signs, signal)) ? "kubeadm" : "unknown");
-  const otherwise = conventionsOf(name).datastore === "provider" ? say`the provider runs the control plane of ${name}` : WHY_NOT.unknown;
-  const why = DRILLED.has(name) ? undefined : (WHY_NOT[name] ?? otherwise);
+export async function readDistribution(kube: RawKube, signal: AbortSignal): Promise<Distribution> {
+  const signs = await readApiFacts(kube, signal);
+  const name = detectDistribution(signs) ?? ((await isKubeadm(kube, signs, signal)) ? "kubeadm" : "unknown");
+  const otherwise =
+    distributionConventions(name).datastore === "provider"
+      ? say`the provider runs the control plane of ${name}`
+      : UNSUPPORTED_REASONS.unknown;
+  const why = SUPPORTED.has(name) ? undefined : (UNSUPPORTED_REASONS[name] ?? otherwise);
   return {
     name,
     limit:
@@ -27,9 +30,9 @@ export async function distributionOf(kube: RawKube, signal: AbortSignal): Promis
 }
 
 /** Distributions with a known node layout. */
-const DRILLED: ReadonlySet<DistributionName> = new Set(["kubeadm", "kind", "k3s", "RKE2"]);
+const SUPPORTED: ReadonlySet<DistributionName> = new Set(["kubeadm", "kind", "k3s", "RKE2"]);
 
-const WHY_NOT: Readonly<Partial<Record<Distribution["name"], Message>>> = {
+const UNSUPPORTED_REASONS: Readonly<Partial<Record<Distribution["name"], Message>>> = {
   OpenShift: say`OpenShift's operators put back what a drill changes on a control plane node`,
   Talos: say`Talos has neither SSH nor a shell`,
   EKS: say`${"AWS"} runs the control plane of ${"EKS"}, and gives no access to it`,
@@ -50,8 +53,8 @@ export const DISTRIBUTION_PERMISSION: Permission = {
 };
 
 /** Checks the node annotation first, since reading the ConfigMap may be forbidden. */
-async function isKubeadm(kube: RawKube, { nodes }: ApiSigns, signal: AbortSignal): Promise<boolean> {
-  if (nodes.some((node) => valueAt(node, "metadata", "annotations", "kubeadm.alpha.kubernetes.io/cri-socket") !== undefined)) return true;
+async function isKubeadm(kube: RawKube, { nodes }: ApiFacts, signal: AbortSignal): Promise<boolean> {
+  if (nodes.some((node) => getPath(node, "metadata", "annotations", "kubeadm.alpha.kubernetes.io/cri-socket") !== undefined)) return true;
   const { status } = await kube.raw("/api/v1/namespaces/kube-system/configmaps/kubeadm-config", { deadlineMs: 5000 }, signal);
   return status === 200;
 }

@@ -2,37 +2,37 @@ import { describe, expect, it } from "vitest";
 import { say } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import type { KubeIdentity } from "./auth/credentials.ts";
-import { type KubeAnswer, refusedError, statusOf, unansweredError } from "./errors.ts";
-import { askOf } from "./paths.ts";
+import { type KubeResponse, parseKubeStatus, refusedError, unansweredError } from "./errors.ts";
+import { describeCall } from "./paths.ts";
 
 const never = new AbortController().signal;
 const url = new URL("https://127.0.0.1:6443");
-const evict = askOf("create", { resource: "pods", namespace: "demo", name: "web-1", subresource: "eviction" }, undefined, "evict");
-const listNodes = askOf("list", { resource: "nodes" }, "apiserver-2");
+const evict = describeCall("create", { resource: "pods", namespace: "demo", name: "web-1", subresource: "eviction" }, undefined, "evict");
+const listNodes = describeCall("list", { resource: "nodes" }, "apiserver-2");
 const token: KubeIdentity = { kubeconfig: "/k", user: "jane", certificate: null, token: true };
 const valid = { notBefore: new Date("2020-01-01"), notAfter: new Date("2999-01-01") };
 const withCertificate: KubeIdentity = { ...token, token: false, certificate: { subject: "CN=jane", ...valid } };
 
-function status(code: number, reason: string, message: string, details: object = {}): KubeAnswer {
+function status(code: number, reason: string, message: string, details: object = {}): KubeResponse {
   return { status: code, retryAfter: undefined, body: JSON.stringify({ kind: "Status", code, reason, message, details }) };
 }
 
 describe("parsing a response's status", () => {
   it("keeps reason, causes and Retry-After, from the header or the details", () => {
     const causes = [{ reason: "DisruptionBudget", message: "The disruption budget web needs 5 healthy pods and has 5 currently" }];
-    expect(statusOf(status(429, "TooManyRequests", "Cannot evict pod", { causes }))).toEqual({
+    expect(parseKubeStatus(status(429, "TooManyRequests", "Cannot evict pod", { causes }))).toEqual({
       code: 429,
       reason: "TooManyRequests",
       message: "Cannot evict pod",
       retryAfterS: null,
       causes,
     });
-    expect(statusOf({ ...status(429, "TooManyRequests", "busy"), retryAfter: "7" }).retryAfterS).toBe(7);
-    expect(statusOf(status(429, "TooManyRequests", "busy", { retryAfterSeconds: 10 })).retryAfterS).toBe(10);
+    expect(parseKubeStatus({ ...status(429, "TooManyRequests", "busy"), retryAfter: "7" }).retryAfterS).toBe(7);
+    expect(parseKubeStatus(status(429, "TooManyRequests", "busy", { retryAfterSeconds: 10 })).retryAfterS).toBe(10);
   });
 
   it("falls back to the body when it is not a Status", () => {
-    expect(statusOf({ status: 503, retryAfter: undefined, body: "no server is available\n" })).toEqual({
+    expect(parseKubeStatus({ status: 503, retryAfter: undefined, body: "no server is available\n" })).toEqual({
       code: 503,
       reason: "",
       message: "no server is available",

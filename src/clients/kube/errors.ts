@@ -10,7 +10,7 @@ import { redact } from "../../util/redact.ts";
 import type { KubeIdentity } from "./auth/credentials.ts";
 
 /** Describes a request for error messages. */
-export interface KubeAsk {
+export interface KubeCallInfo {
   /** The RBAC verb, or "evict". */
   readonly verb: string;
   /** e.g. `pods/eviction in namespace demo`, `nodes`, `/readyz`. */
@@ -22,46 +22,51 @@ export interface KubeAsk {
 }
 
 /** A complete response. */
-export interface KubeAnswer {
+export interface KubeResponse {
   readonly status: number;
   readonly retryAfter: string | undefined;
   readonly body: string;
 }
 
 /** Parses the Status in a response body, or builds one from any other body. */
-export function statusOf({ status, retryAfter, body }: KubeAnswer): KubeStatus {
+export function parseKubeStatus({ status, retryAfter, body }: KubeResponse): KubeStatus {
   const parsed = parseJson(body);
-  const said = isObject(parsed) && parsed["kind"] === "Status" ? parsed : null;
-  const details = said !== null && isObject(said["details"]) ? said["details"] : {};
+  const reported = isObject(parsed) && parsed["kind"] === "Status" ? parsed : null;
+  const details = reported !== null && isObject(reported["details"]) ? reported["details"] : {};
   const seconds = [retryAfter, details["retryAfterSeconds"]].map(Number).find((each) => Number.isFinite(each) && each > 0);
   const causes = Array.isArray(details["causes"]) ? (details["causes"] as readonly unknown[]).filter(isObject) : [];
   return {
-    code: typeof said?.["code"] === "number" && said["code"] > 0 ? said["code"] : status,
-    reason: text(said?.["reason"]),
-    message: redact(said === null ? body.trim().slice(0, 300) : text(said["message"])),
+    code: typeof reported?.["code"] === "number" && reported["code"] > 0 ? reported["code"] : status,
+    reason: text(reported?.["reason"]),
+    message: redact(reported === null ? body.trim().slice(0, 300) : text(reported["message"])),
     retryAfterS: seconds ?? null,
     causes: causes.map((cause) => ({ reason: text(cause["reason"]), message: redact(text(cause["message"])) })),
   };
 }
 
 /** Builds the error for a rejected request. */
-export function refusedError(ask: KubeAsk, answer: KubeAnswer, identity: KubeIdentity | null): KubeError {
-  const status = statusOf(answer);
+export function refusedError(ask: KubeCallInfo, answer: KubeResponse, identity: KubeIdentity | null): KubeError {
+  const status = parseKubeStatus(answer);
   if (status.code === 401) return unauthorized(ask, status, identity);
   // A webhook's message is arbitrary and may look like an RBAC denial.
   const byWebhook = status.message.includes("admission webhook ");
   if (status.code === 403 && !byWebhook && /\bUser "[^"]*" cannot\b/.test(status.message)) return forbidden(ask, status, identity);
-  const said = [[status.code, status.reason].filter((part) => part !== "").join(" "), status.message];
-  return new KubeError("KUBE_CALL_FAILED", failing(ask, said.filter((part) => part !== "").join(": ")), status, cureFor(status));
+  const reported = [[status.code, status.reason].filter((part) => part !== "").join(" "), status.message];
+  return new KubeError(
+    "KUBE_CALL_FAILED",
+    describeFailure(ask, reported.filter((part) => part !== "").join(": ")),
+    status,
+    hintFor(status),
+  );
 }
 
-function unauthorized(ask: KubeAsk, status: KubeStatus, identity: KubeIdentity | null): KubeError {
-  const what: Message = say`${place(ask)} does not accept ${credentialsOf(identity)}`;
-  return new KubeError("KUBE_UNAUTHORIZED", what, status, identity === null ? say`see the kubeconfig` : renewal(identity));
+function unauthorized(ask: KubeCallInfo, status: KubeStatus, identity: KubeIdentity | null): KubeError {
+  const what: Message = say`${describeServer(ask)} does not accept ${describeCredentials(identity)}`;
+  return new KubeError("KUBE_UNAUTHORIZED", what, status, identity === null ? say`see the kubeconfig` : renewalHint(identity));
 }
 
 /** An RBAC denial. Other 403s (terminating namespace, quota, admission plugin) get a different hint and code. */
-function forbidden(ask: KubeAsk, status: KubeStatus, identity: KubeIdentity | null): KubeError {
+function forbidden(ask: KubeCallInfo, status: KubeStatus, identity: KubeIdentity | null): KubeError {
   const { verb, resource, namespace } = ask.permission;
   const anonymous = status.message.includes('"system:anonymous"');
   const [name = "", subresource] = resource.startsWith("/") ? [resource] : resource.split("/");
@@ -70,11 +75,11 @@ function forbidden(ask: KubeAsk, status: KubeStatus, identity: KubeIdentity | nu
     ? say`the server did not see who you are: user "${identity?.user ?? ""}" of "${identity?.kubeconfig ?? ""}" sends no credentials it knows`
     : say`allow the verb "${verb}" on "${resource}" by a role; \`${`kubectl auth can-i ${verb} ${name}${flags}`}\` tells`;
   const what: Text = namespace === null ? resource : say`${resource} in namespace ${namespace}`;
-  return new KubeError("KUBE_FORBIDDEN", failing({ ...ask, what }, status.message), status, cure);
+  return new KubeError("KUBE_FORBIDDEN", describeFailure({ ...ask, what }, status.message), status, cure);
 }
 
 /** A call's destination and proxy. */
-export interface KubeReach {
+export interface KubeRoute {
   readonly url: URL;
   readonly through: string | null;
 }
@@ -84,38 +89,38 @@ export interface KubeReach {
  * for details until `signal` aborts.
  */
 export async function unansweredError(
-  ask: KubeAsk,
-  { url, through }: KubeReach,
+  ask: KubeCallInfo,
+  { url, through }: KubeRoute,
   cause: unknown,
   identity: KubeIdentity | null,
   signal: AbortSignal,
 ): Promise<KubeError> {
   const code = isObject(cause) && typeof cause["code"] === "string" ? cause["code"] : "";
-  const why = reasonOf(cause, code);
+  const why = describeCause(cause, code);
   const status: KubeStatus = { code: 0, reason: "", message: messageText(why), retryAfterS: null, causes: [] };
   const fail = (kind: ErrorCode, what: Message, cure: Message): KubeError => new KubeError(kind, what, status, cure, cause);
   if (cause instanceof DeadlineError) {
     const late: Message = say`no answer within ${formatDuration(cause.budgetMs)}`;
     return fail(
       "KUBE_UNREACHABLE",
-      failing(ask, late),
+      describeFailure(ask, late),
       say`it takes connections and does not answer: see whether it is paused, overloaded or without etcd`,
     );
   }
   // The server's alert about our certificate: "certificate expired", "unknown ca", "certificate required", "bad certificate".
   if (/_ALERT_.*(CERTIFICATE|UNKNOWN_CA|ACCESS_DENIED)/.test(code)) {
-    const where = place(ask);
+    const where = describeServer(ask);
     const what: Message =
       identity?.certificate === null
         ? say`${where} wants a client certificate, and user "${identity.user}" has none`
-        : say`${where} does not accept ${credentialsOf(identity)}`;
-    return fail("KUBE_UNAUTHORIZED", say`${what}: ${why}`, renewal(identity));
+        : say`${where} does not accept ${describeCredentials(identity)}`;
+    return fail("KUBE_UNAUTHORIZED", say`${what}: ${why}`, renewalHint(identity));
   }
   if (SERVER_CERTIFICATE.has(code)) {
     const dated = through === null && (code === "CERT_HAS_EXPIRED" || code === "CERT_NOT_YET_VALID");
     const dates = dated ? await serverValidity(url, signal) : null;
     const withDates: Text = dates === null ? why : say`${why} (valid from ${dates.from} to ${dates.until})`;
-    const what: Message = say`the serving certificate of ${place(ask)} (${url.host}) is not accepted: ${withDates}`;
+    const what: Message = say`the serving certificate of ${describeServer(ask)} (${url.host}) is not accepted: ${withDates}`;
     return fail(
       "KUBE_UNAUTHORIZED",
       what,
@@ -124,27 +129,27 @@ export async function unansweredError(
   }
   if (through !== null && code !== "ECONNRESET") {
     // With a proxy, the only host that we dial is the proxy itself.
-    const said = status.message.replace("Bad response: ", "HTTP ");
+    const reported = status.message.replace("Bad response: ", "HTTP ");
     if (/^Bad response: \d+|^Socks5 proxy rejected/.test(status.message)) {
-      const refused: Message = say`the proxy ${through} gave no connection to ${url.host}: ${said}`;
+      const refused: Message = say`the proxy ${through} gave no connection to ${url.host}: ${reported}`;
       return fail(
         "KUBE_UNREACHABLE",
-        failing(ask, refused),
+        describeFailure(ask, refused),
         say`see whether an API server runs at ${url.origin}, and whether the proxy may reach it`,
       );
     }
-    const unreachable: Message = say`the proxy ${through} cannot be reached: ${said}`;
-    return fail("KUBE_UNREACHABLE", failing(ask, unreachable), say`start the proxy, or correct proxy-url or HTTPS_PROXY`);
+    const unreachable: Message = say`the proxy ${through} cannot be reached: ${reported}`;
+    return fail("KUBE_UNREACHABLE", describeFailure(ask, unreachable), say`start the proxy, or correct proxy-url or HTTPS_PROXY`);
   }
   // A load balancer that rejects our certificate may drop the connection before we read its alert.
   const expired = identity?.certificate && identity.certificate.notAfter < wallNow();
   const cure: Message = expired
-    ? say`see whether an API server runs at ${url.origin}, and ${renewal(identity)}`
+    ? say`see whether an API server runs at ${url.origin}, and ${renewalHint(identity)}`
     : say`see whether an API server runs at ${url.origin}`;
-  return fail("KUBE_UNREACHABLE", failing(ask, why), cure);
+  return fail("KUBE_UNREACHABLE", describeFailure(ask, why), cure);
 }
 
-function reasonOf(cause: unknown, code: string): Text {
+function describeCause(cause: unknown, code: string): Text {
   // Node reports these as "aborted" or "socket hang up", which wrongly suggests that we closed the connection.
   if (code === "ECONNRESET") return say`the connection broke (ECONNRESET)`;
   const line = cause instanceof Error ? (cause.message.split("\n")[0] ?? "") : "";
@@ -196,23 +201,23 @@ async function serverValidity(url: URL, signal: AbortSignal): Promise<Validity |
     socket.on("error", giveUp);
     socket.once("secureConnect", () => {
       const { valid_from: from, valid_to: to } = socket.getPeerCertificate();
-      end({ from: day(new Date(from)), until: day(new Date(to)) });
+      end({ from: formatDate(new Date(from)), until: formatDate(new Date(to)) });
     });
   });
 }
 
-function credentialsOf(identity: KubeIdentity | null): Message {
+function describeCredentials(identity: KubeIdentity | null): Message {
   if (identity?.certificate) {
     const { subject, notBefore, notAfter } = identity.certificate;
     const now = wallNow();
-    if (notAfter < now) return say`the client certificate "${subject}", which expired at ${day(notAfter)}`;
-    if (notBefore > now) return say`the client certificate "${subject}", which is not valid before ${day(notBefore)}`;
-    return say`the client certificate "${subject}" (valid to ${day(notAfter)})`;
+    if (notAfter < now) return say`the client certificate "${subject}", which expired at ${formatDate(notAfter)}`;
+    if (notBefore > now) return say`the client certificate "${subject}", which is not valid before ${formatDate(notBefore)}`;
+    return say`the client certificate "${subject}" (valid to ${formatDate(notAfter)})`;
   }
   return identity?.token === true ? say`the token of user "${identity.user}"` : say`a client without credentials`;
 }
 
-function renewal(identity: KubeIdentity | null): Message {
+function renewalHint(identity: KubeIdentity | null): Message {
   const file: Message = identity === null ? say`the kubeconfig` : say`"${identity.kubeconfig}"`;
   if (identity?.certificate && identity.certificate.notAfter < wallNow()) return say`renew the client certificate in ${file}`;
   if (identity?.certificate) return say`see that the client certificate in ${file} belongs to this cluster`;
@@ -221,7 +226,7 @@ function renewal(identity: KubeIdentity | null): Message {
     : say`see that the credentials in ${file} belong to this cluster`;
 }
 
-function cureFor(status: KubeStatus): Message {
+function hintFor(status: KubeStatus): Message {
   const { code, retryAfterS } = status;
   if (code === 404) return say`see that the object, and this version of its API, exist`;
   if (code === 409) return say`another client changed or created it in between: read it again`;
@@ -237,15 +242,15 @@ function cureFor(status: KubeStatus): Message {
 }
 
 /** e.g. `cannot evict pods/eviction "web-1" in namespace demo at "apiserver-1": …`; calls through the front name no server. */
-function failing({ verb, what, server }: KubeAsk, why: Text): Message {
+function describeFailure({ verb, what, server }: KubeCallInfo, why: Text): Message {
   return server === null ? say`cannot ${verb} ${what}: ${why}` : say`cannot ${verb} ${what} at "${server}": ${why}`;
 }
 
-function place({ server }: KubeAsk): Message {
+function describeServer({ server }: KubeCallInfo): Message {
   return server === null ? say`the API server` : say`API server "${server}"`;
 }
 
-function day(date: Date): Text {
+function formatDate(date: Date): Text {
   return Number.isNaN(date.getTime()) ? say`an unknown time` : date.toISOString().replace(".000Z", "Z");
 }
 

@@ -1,6 +1,6 @@
 // Healers configured through custom resources, and how to read their timing from those objects.
 
-import { type AnyObject, objectsAt, textAt, valueAt } from "../../core/kube/api-signs.ts";
+import { type AnyObject, getObjects, getPath, getString } from "../../core/kube/api-signs.ts";
 import type { Healer } from "../../core/target/precautions.ts";
 import { type Message, say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
@@ -29,30 +29,30 @@ export const HEALER_RESOURCES: readonly HealerResource[] = [
 ];
 
 function machineHealthCheck(object: AnyObject): Healer | null {
-  if (valueAt(object, "metadata", "annotations", PAUSED) !== undefined) return null;
-  const group = textAt(object, "apiVersion").split("/")[0];
+  if (getPath(object, "metadata", "annotations", PAUSED) !== undefined) return null;
+  const group = getString(object, "apiVersion").split("/")[0];
   const resource = group === undefined || group === "" ? "machinehealthchecks" : `machinehealthchecks.${group}`;
   return {
-    name: `MachineHealthCheck ${nameOf(object)}`,
+    name: `MachineHealthCheck ${quotedName(object)}`,
     actsOn: "silent-node",
     actsAfterMs: shortest([
-      ...objectsAt(object, "spec", "unhealthyConditions").map((each) => parseDuration(textAt(each, "timeout"))),
+      ...getObjects(object, "spec", "unhealthyConditions").map((each) => parseDuration(getString(each, "timeout"))),
       // Since v1beta2.
-      ...objectsAt(object, "spec", "checks", "unhealthyNodeConditions").map((each) => secondsOf(valueAt(each, "timeoutSeconds"))),
+      ...getObjects(object, "spec", "checks", "unhealthyNodeConditions").map((each) => secondsToMs(getPath(each, "timeoutSeconds"))),
     ]),
     deletes: true,
-    pause: say`run \`${`kubectl ${placeOf(object)}annotate ${resource} ${textAt(object, "metadata", "name")} ${PAUSED}=""`}\``,
+    pause: say`run \`${`kubectl ${namespaceFlag(object)}annotate ${resource} ${getString(object, "metadata", "name")} ${PAUSED}=""`}\``,
   };
 }
 
 function nodeHealthCheck(object: AnyObject): Healer | null {
-  const requests = valueAt(object, "spec", "pauseRequests");
+  const requests = getPath(object, "spec", "pauseRequests");
   if (Array.isArray(requests) && requests.length > 0) return null;
-  const templates = [valueAt(object, "spec", "remediationTemplate"), ...objectsAt(object, "spec", "escalatingRemediations")];
+  const templates = [getPath(object, "spec", "remediationTemplate"), ...getObjects(object, "spec", "escalatingRemediations")];
   return {
-    name: `NodeHealthCheck ${nameOf(object)}`,
+    name: `NodeHealthCheck ${quotedName(object)}`,
     actsOn: "silent-node",
-    actsAfterMs: shortest(objectsAt(object, "spec", "unhealthyConditions").map((each) => parseDuration(textAt(each, "duration")))),
+    actsAfterMs: shortest(getObjects(object, "spec", "unhealthyConditions").map((each) => parseDuration(getString(each, "duration")))),
     // Other remediations only restart the node.
     deletes: JSON.stringify(templates).includes("MachineDeletion"),
     pause: patch(object, "nodehealthchecks.remediation.medik8s.io", { pauseRequests: ["disaster drill"] }),
@@ -60,14 +60,14 @@ function nodeHealthCheck(object: AnyObject): Healer | null {
 }
 
 function nodePool(object: AnyObject): Healer | null {
-  const budgets = objectsAt(object, "spec", "disruption", "budgets");
-  const after = textAt(object, "spec", "disruption", "consolidateAfter");
+  const budgets = getObjects(object, "spec", "disruption", "budgets");
+  const after = getString(object, "spec", "disruption", "consolidateAfter");
   const closed = budgets.some(
-    (each) => /^0%?$/.test(textAt(each, "nodes")) && each["schedule"] === undefined && each["reasons"] === undefined,
+    (each) => /^0%?$/.test(getString(each, "nodes")) && each["schedule"] === undefined && each["reasons"] === undefined,
   );
   if (closed || after === "Never") return null;
   return {
-    name: say`Karpenter, which removes nodes of pool "${textAt(object, "metadata", "name")}" once they are drained`,
+    name: say`Karpenter, which removes nodes of pool "${getString(object, "metadata", "name")}" once they are drained`,
     actsOn: "drained-node",
     actsAfterMs: parseDuration(after === "" ? "0s" : after) ?? null,
     deletes: true,
@@ -77,7 +77,7 @@ function nodePool(object: AnyObject): Healer | null {
 
 function upgradePlan(object: AnyObject): Healer {
   return {
-    name: say`system-upgrade-controller, plan "${textAt(object, "metadata", "name")}"`,
+    name: say`system-upgrade-controller, plan "${getString(object, "metadata", "name")}"`,
     actsOn: "anything",
     actsAfterMs: null,
     deletes: false,
@@ -86,10 +86,10 @@ function upgradePlan(object: AnyObject): Healer {
 }
 
 function argoApplication(object: AnyObject): Healer | null {
-  if (valueAt(object, "spec", "syncPolicy", "automated", "selfHeal") !== true) return null;
-  if (valueAt(object, "spec", "syncPolicy", "automated", "enabled") === false) return null;
+  if (getPath(object, "spec", "syncPolicy", "automated", "selfHeal") !== true) return null;
+  if (getPath(object, "spec", "syncPolicy", "automated", "enabled") === false) return null;
   return {
-    name: say`Argo CD application "${textAt(object, "metadata", "name")}", which heals itself`,
+    name: say`Argo CD application "${getString(object, "metadata", "name")}", which heals itself`,
     actsOn: "changed-workload",
     // argocd-application-controller, --self-heal-timeout-seconds.
     actsAfterMs: 5000,
@@ -99,31 +99,31 @@ function argoApplication(object: AnyObject): Healer | null {
 }
 
 function fluxKustomization(object: AnyObject): Healer | null {
-  if (valueAt(object, "spec", "suspend") === true) return null;
+  if (getPath(object, "spec", "suspend") === true) return null;
   return {
-    name: `Flux kustomization ${nameOf(object)}`,
+    name: `Flux kustomization ${quotedName(object)}`,
     actsOn: "changed-workload",
-    actsAfterMs: parseDuration(textAt(object, "spec", "interval")) ?? null,
+    actsAfterMs: parseDuration(getString(object, "spec", "interval")) ?? null,
     deletes: false,
     pause: patch(object, "kustomizations.kustomize.toolkit.fluxcd.io", { suspend: true }),
   };
 }
 
 function patch(object: AnyObject, resource: string, spec: object): Message {
-  const name = textAt(object, "metadata", "name");
-  return say`run \`${`kubectl ${placeOf(object)}patch ${resource} ${name} --type=merge -p '${JSON.stringify({ spec })}'`}\``;
+  const name = getString(object, "metadata", "name");
+  return say`run \`${`kubectl ${namespaceFlag(object)}patch ${resource} ${name} --type=merge -p '${JSON.stringify({ spec })}'`}\``;
 }
 
-function placeOf(object: AnyObject): string {
-  const namespace = textAt(object, "metadata", "namespace");
+function namespaceFlag(object: AnyObject): string {
+  const namespace = getString(object, "metadata", "namespace");
   return namespace === "" ? "" : `-n ${namespace} `;
 }
 
-function nameOf(object: AnyObject): string {
-  return `"${textAt(object, "metadata", "name")}"`;
+function quotedName(object: AnyObject): string {
+  return `"${getString(object, "metadata", "name")}"`;
 }
 
-function secondsOf(value: unknown): number | undefined {
+function secondsToMs(value: unknown): number | undefined {
   return typeof value === "number" ? value * 1000 : undefined;
 }
 

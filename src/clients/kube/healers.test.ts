@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { RawKube } from "../../core/kube/api-signs.ts";
 import { messageText, say } from "../../text/say.ts";
-import { distributionOf } from "./distribution.ts";
-import { healersOf } from "./healers.ts";
+import { readDistribution } from "./distribution.ts";
+import { findHealers } from "./healers.ts";
 import { kubeLimits } from "./limits.ts";
 
 const never = new AbortController().signal;
@@ -60,7 +60,7 @@ describe("distribution detection", () => {
     ["kOps", { node: labelled("kops.k8s.io/instancegroup") }],
     ["unknown", {}],
   ])("detects %s and explains why node drills are unavailable", async (name, signs) => {
-    const found = await distributionOf(api(signs), never);
+    const found = await readDistribution(api(signs), never);
     expect([found.name, messageText(found.limit ?? "")]).toEqual([name, expect.stringMatching(/^No drills on nodes: .+\. Draining nodes/)]);
   });
 
@@ -72,7 +72,7 @@ describe("distribution detection", () => {
     // kind nodes are also kubeadm nodes.
     ["kind", { node: { spec: { providerID: "kind://docker/lab/lab-worker" } }, kubeadmConfig: true }],
   ])("detects %s and allows node drills", async (name, signs) => {
-    expect(await distributionOf(api(signs), never)).toEqual({ name, limit: null });
+    expect(await readDistribution(api(signs), never)).toEqual({ name, limit: null });
   });
 });
 
@@ -85,7 +85,7 @@ describe("healers", () => {
   const ready = { type: "Ready", status: "Unknown" };
 
   it("finds none in a plain cluster", async () => {
-    expect(await healersOf(api({ kubeadmConfig: true }), never)).toEqual([]);
+    expect(await findHealers(api({ kubeadmConfig: true }), never)).toEqual([]);
   });
 
   it("a MachineHealthCheck acts after its shortest timeout, in either schema, unless paused", async () => {
@@ -95,7 +95,7 @@ describe("healers", () => {
         { ...ready, timeout: "300s" },
       ],
     });
-    const [found] = await healersOf(api({ objects: { "machine.openshift.io/v1beta1/machinehealthchecks": [old] } }), never);
+    const [found] = await findHealers(api({ objects: { "machine.openshift.io/v1beta1/machinehealthchecks": [old] } }), never);
     expect(found).toEqual({
       name: 'MachineHealthCheck "workers"',
       actsOn: "silent-node",
@@ -105,21 +105,21 @@ describe("healers", () => {
     });
     const now = check({ checks: { unhealthyNodeConditions: [{ ...ready, timeoutSeconds: 240 }] } });
     const paused = check({ unhealthyConditions: [{ ...ready, timeout: "1s" }] }, { "cluster.x-k8s.io/paused": "" });
-    const both = await healersOf(api({ objects: { "cluster.x-k8s.io/v1beta2/machinehealthchecks": [now, paused] } }), never);
+    const both = await findHealers(api({ objects: { "cluster.x-k8s.io/v1beta2/machinehealthchecks": [now, paused] } }), never);
     expect(both.map(({ actsAfterMs }) => actsAfterMs)).toEqual([240_000]);
   });
 
   it("infers a MachineHealthCheck in a management cluster from node annotations", async () => {
     const node = { metadata: { annotations: { "cluster.x-k8s.io/machine": "w-1" } } };
-    expect(await healersOf(api({ node }), never)).toMatchObject([
+    expect(await findHealers(api({ node }), never)).toMatchObject([
       { name: say`a MachineHealthCheck in the management cluster`, deletes: true },
     ]);
     const seen = api({ node, objects: { "cluster.x-k8s.io/v1beta1/machinehealthchecks": [check({})] } });
-    expect((await healersOf(seen, never)).map(({ name }) => name)).toEqual(['MachineHealthCheck "workers"']);
+    expect((await findHealers(seen, never)).map(({ name }) => name)).toEqual(['MachineHealthCheck "workers"']);
   });
 
   it("reports a resource that may not be listed instead of ignoring it", async () => {
-    const [found] = await healersOf(api({ objects: { "karpenter.sh/v1/nodepools": null } }), never);
+    const [found] = await findHealers(api({ objects: { "karpenter.sh/v1/nodepools": null } }), never);
     expect(found).toMatchObject({
       actsAfterMs: null,
       deletes: true,
@@ -136,15 +136,15 @@ describe("healers", () => {
       },
     });
     const timesOf = async (...deployments: readonly object[]) =>
-      (await healersOf(api({ deployments }), never)).map(({ actsAfterMs }) => actsAfterMs);
+      (await findHealers(api({ deployments }), never)).map(({ actsAfterMs }) => actsAfterMs);
     expect(await timesOf(deployment(1, ["./cluster-autoscaler"]), deployment(0, []))).toEqual([20 * 60_000]);
     expect(await timesOf(deployment(1, ["./cluster-autoscaler", "--scale-down-unready-time=3m"]))).toEqual([180_000]);
   });
 
   it("finds kured, unless it is locked manually", async () => {
     const set = (annotations: object): object => ({ metadata: { name: "kured", namespace: "kured", annotations } });
-    expect(await healersOf(api({ daemonSets: [set({})] }), never)).toMatchObject([{ actsOn: "anything", deletes: false }]);
-    expect(await healersOf(api({ daemonSets: [set({ "weave.works/kured-node-lock": '{"nodeID":"manual"}' })] }), never)).toEqual([]);
+    expect(await findHealers(api({ daemonSets: [set({})] }), never)).toMatchObject([{ actsOn: "anything", deletes: false }]);
+    expect(await findHealers(api({ daemonSets: [set({ "weave.works/kured-node-lock": '{"nodeID":"manual"}' })] }), never)).toEqual([]);
   });
 
   it("finds self-healing GitOps and Karpenter, unless disabled", async () => {
@@ -154,7 +154,7 @@ describe("healers", () => {
       "kustomize.toolkit.fluxcd.io/v1/kustomizations": [of({ interval: "10m" }), of({ interval: "1m", suspend: true })],
       "karpenter.sh/v1/nodepools": [of({ disruption: { consolidateAfter: "30s" } }), of({ disruption: { budgets: [{ nodes: "0" }] } })],
     };
-    const found = await healersOf(api({ objects }), never);
+    const found = await findHealers(api({ objects }), never);
     expect(found.map(({ actsOn, actsAfterMs, deletes }) => [actsOn, actsAfterMs, deletes])).toEqual([
       ["changed-workload", 5000, false],
       ["drained-node", 30_000, true],
@@ -167,7 +167,7 @@ describe("healers", () => {
     ["v1.34.1-eks-113cf36", labelled("eks.amazonaws.com/nodegroup"), 30],
     ["v1.34.1", labelled("kubernetes.azure.com/cluster"), 10],
   ])("finds cloud node auto-repair: %s", async (version, node, minutes) => {
-    expect(await healersOf(api({ version, node }), never)).toMatchObject([{ actsAfterMs: minutes * 60_000, deletes: true }]);
+    expect(await findHealers(api({ version, node }), never)).toMatchObject([{ actsAfterMs: minutes * 60_000, deletes: true }]);
   });
 });
 
@@ -177,14 +177,14 @@ it("a target's limits name the distribution and node replacers, and are empty wh
     expect.stringContaining("No drills on nodes") as string,
     expect.stringMatching(/^A node may be replaced after 10 min by GKE node auto-repair/) as string,
   ]);
-  const down: RawKube = { raw: async () => Promise.reject(errorOf("KUBE_UNREACHABLE", say`connection refused`)) };
+  const down: RawKube = { raw: async () => Promise.reject(createError("KUBE_UNREACHABLE", say`connection refused`)) };
   expect(await kubeLimits(down, CONNECTION, never)).toEqual([]);
 });
 
 it("Karpenter repairs nodes only with its feature gate, which is named", async () => {
   const found = async (value: string) => {
     const deployment = { spec: { template: { spec: { containers: [{ env: [{ name: "FEATURE_GATES", value }] }] } } } };
-    return (await healersOf(api({ deployments: [deployment] }), never)).map(({ pause }) => messageText(pause));
+    return (await findHealers(api({ deployments: [deployment] }), never)).map(({ pause }) => messageText(pause));
   };
   expect(await found("A=true,NodeRepair=true")).toEqual(["set NodeRepair=false in Karpenter's FEATURE_GATES"]);
   expect(await found("A=true,NodeRepair=false")).toEqual([]);

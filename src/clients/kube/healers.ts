@@ -3,17 +3,17 @@
 
 import {
   type AnyObject,
-  type ApiSigns,
+  type ApiFacts,
+  getObjects,
+  getPath,
+  getString,
   listAny,
-  objectsAt,
   type RawKube,
-  readApiSigns,
-  textAt,
-  valueAt,
+  readApiFacts,
 } from "../../core/kube/api-signs.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import type { Healer } from "../../core/target/precautions.ts";
-import { flagOf } from "../../system/flag-of.ts";
+import { flagValue } from "../../system/flag-of.ts";
 import { type Message, messageText, say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import { HEALER_RESOURCES } from "./healer-resources.ts";
@@ -41,12 +41,12 @@ export const HEALER_PERMISSIONS: readonly Permission[] = [
  * Lists all unpaused healers visible in the API. A resource that may not be read is reported as a healer with unknown timing. Throws if the API does
  * not answer.
  */
-export async function healersOf(kube: RawKube, signal: AbortSignal): Promise<readonly Healer[]> {
-  const signs = await readApiSigns(kube, signal);
+export async function findHealers(kube: RawKube, signal: AbortSignal): Promise<readonly Healer[]> {
+  const signs = await readApiFacts(kube, signal);
   const found = await Promise.all([
     ...HEALER_RESOURCES.filter(({ group }) => signs.groups.has(group)).map(async ({ group, resource, healerOf }) => {
       const objects = await listAny(kube, `/apis/${group}/${signs.groups.get(group)}/${resource}`, signal);
-      return objects === null ? [unreadable(`${resource}.${group}`)] : objects.flatMap((object) => healerOf(object) ?? []);
+      return objects === null ? [unknownHealer(`${resource}.${group}`)] : objects.flatMap((object) => healerOf(object) ?? []);
     }),
     kured(kube, signal),
     listAny(kube, "/apis/apps/v1/deployments?limit=500", signal).then((all) => [
@@ -55,10 +55,10 @@ export async function healersOf(kube: RawKube, signal: AbortSignal): Promise<rea
     ]),
   ]);
   const healers = found.flat();
-  return [...healers, ...ownersOfNodes(signs, healers)].toSorted((a, b) => (a.actsAfterMs ?? 0) - (b.actsAfterMs ?? 0));
+  return [...healers, ...externalHealers(signs, healers)].toSorted((a, b) => (a.actsAfterMs ?? 0) - (b.actsAfterMs ?? 0));
 }
 
-function unreadable(resource: string): Healer {
+function unknownHealer(resource: string): Healer {
   return {
     name: say`whatever ${resource} stand for`,
     actsOn: "anything",
@@ -69,10 +69,10 @@ function unreadable(resource: string): Healer {
 }
 
 /** Healers with no object in this cluster: cloud auto-repair, and health checks in a management cluster. */
-function ownersOfNodes({ gitVersion, groups, nodes }: ApiSigns, healers: readonly Healer[]): readonly Healer[] {
-  const labelled = (label: string, value?: string): boolean =>
+function externalHealers({ gitVersion, groups, nodes }: ApiFacts, healers: readonly Healer[]): readonly Healer[] {
+  const hasLabel = (label: string, value?: string): boolean =>
     nodes.some((node) => {
-      const found = valueAt(node, "metadata", "labels", label);
+      const found = getPath(node, "metadata", "labels", label);
       return value === undefined ? found !== undefined : found === value;
     });
   const repair = (cloud: string, minutes: number, pause: Message): Healer => ({
@@ -82,7 +82,7 @@ function ownersOfNodes({ gitVersion, groups, nodes }: ApiSigns, healers: readonl
     deletes: true,
     pause,
   });
-  const managed = nodes.some((node) => textAt(node, "metadata", "annotations", "cluster.x-k8s.io/machine") !== "");
+  const managed = nodes.some((node) => getString(node, "metadata", "annotations", "cluster.x-k8s.io/machine") !== "");
   return [
     ...(gitVersion.includes("-gke.")
       ? [
@@ -93,12 +93,12 @@ function ownersOfNodes({ gitVersion, groups, nodes }: ApiSigns, healers: readonl
           ),
         ]
       : []),
-    ...(labelled("eks.amazonaws.com/compute-type", "auto")
+    ...(hasLabel("eks.amazonaws.com/compute-type", "auto")
       ? [repair("EKS Auto Mode", 30, say`keep the outage shorter: in Auto Mode it cannot be turned off`)]
       : gitVersion.includes("-eks-")
         ? [repair("EKS", 30, say`see that \`nodeRepairConfig\` of each managed node group is not enabled`)]
         : []),
-    ...(labelled("kubernetes.azure.com/cluster") || labelled("kubernetes.azure.com/role")
+    ...(hasLabel("kubernetes.azure.com/cluster") || hasLabel("kubernetes.azure.com/role")
       ? [repair("AKS", 10, say`keep the outage shorter: it cannot be turned off`)]
       : []),
     ...(groups.has("self-node-remediation.medik8s.io")
@@ -130,8 +130,8 @@ async function kured(kube: RawKube, signal: AbortSignal): Promise<readonly Heale
   const sets = await listAny(kube, "/apis/apps/v1/daemonsets?fieldSelector=metadata.name%3Dkured", signal);
   return (sets ?? []).flatMap((set) => {
     const lock = "weave.works/kured-node-lock";
-    if (textAt(set, "metadata", "annotations", lock).includes('"manual"')) return [];
-    const place = textAt(set, "metadata", "namespace");
+    if (getString(set, "metadata", "annotations", lock).includes('"manual"')) return [];
+    const place = getString(set, "metadata", "namespace");
     const pause: Message = say`run \`${`kubectl -n ${place} annotate ds kured ${lock}='{"nodeID":"manual"}'`}\``;
     return [{ name: say`kured, which reboots nodes`, actsOn: "anything" as const, actsAfterMs: null, deletes: false, pause }];
   });
@@ -140,17 +140,17 @@ async function kured(kube: RawKube, signal: AbortSignal): Promise<readonly Heale
 /** Matches by image, since charts name the deployment freely. */
 function clusterAutoscaler(deployments: readonly AnyObject[]): readonly Healer[] {
   return deployments.flatMap((deployment) => {
-    const containers = objectsAt(deployment, "spec", "template", "spec", "containers");
-    const container = containers.find((each) => /\/cluster-autoscaler[^/]*$/.test(textAt(each, "image")));
-    if (container === undefined || valueAt(deployment, "spec", "replicas") === 0) return [];
-    const [namespace, name] = [textAt(deployment, "metadata", "namespace"), textAt(deployment, "metadata", "name")];
-    const words = ["command", "args"].flatMap((key) => valueAt(container, key) ?? []).map(String);
+    const containers = getObjects(deployment, "spec", "template", "spec", "containers");
+    const container = containers.find((each) => /\/cluster-autoscaler[^/]*$/.test(getString(each, "image")));
+    if (container === undefined || getPath(deployment, "spec", "replicas") === 0) return [];
+    const [namespace, name] = [getString(deployment, "metadata", "namespace"), getString(deployment, "metadata", "name")];
+    const words = ["command", "args"].flatMap((key) => getPath(container, key) ?? []).map(String);
     return [
       {
         name: say`cluster autoscaler "${`${namespace}/${name}`}"`,
         actsOn: "silent-node" as const,
         // The autoscaler's default, per cluster-autoscaler/FAQ.md.
-        actsAfterMs: parseDuration(flagOf(words, "scale-down-unready-time") ?? "20m") ?? null,
+        actsAfterMs: parseDuration(flagValue(words, "scale-down-unready-time") ?? "20m") ?? null,
         deletes: true,
         pause: say`run \`${`kubectl -n ${namespace} scale deployment ${name} --replicas=0`}\``,
       },
@@ -161,10 +161,10 @@ function clusterAutoscaler(deployments: readonly AnyObject[]): readonly Healer[]
 /** Off unless its feature gate is set. The delay is the AWS provider's. */
 function karpenterRepair(deployments: readonly AnyObject[]): readonly Healer[] {
   const isOn = deployments
-    .filter((deployment) => valueAt(deployment, "spec", "replicas") !== 0)
-    .flatMap((deployment) => objectsAt(deployment, "spec", "template", "spec", "containers"))
-    .flatMap((container) => objectsAt(container, "env"))
-    .some((variable) => variable["name"] === "FEATURE_GATES" && /\bNodeRepair=true\b/.test(textAt(variable, "value")));
+    .filter((deployment) => getPath(deployment, "spec", "replicas") !== 0)
+    .flatMap((deployment) => getObjects(deployment, "spec", "template", "spec", "containers"))
+    .flatMap((container) => getObjects(container, "env"))
+    .some((variable) => variable["name"] === "FEATURE_GATES" && /\bNodeRepair=true\b/.test(getString(variable, "value")));
   if (!isOn) return [];
   const pause = say`set NodeRepair=false in Karpenter's FEATURE_GATES`;
   return [{ name: say`${"Karpenter"} node auto-repair`, actsOn: "silent-node", actsAfterMs: 30 * MINUTE_MS, deletes: true, pause }];

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { openKube } from "./client.ts";
 import { readKubeconfig } from "./config.ts";
-import { kubeconfigOf } from "./kubeconfig-text.ts";
+import { buildKubeconfig } from "./kubeconfig-text.ts";
 
 export const SERVICE_ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
 
@@ -17,7 +17,7 @@ export async function openOwnApi(env: Readonly<Record<string, string | undefined
   if (host !== undefined) {
     const server = `https://${host.includes(":") ? `[${host}]` : host}:${env["KUBERNETES_SERVICE_PORT"] ?? "443"}`;
     const cluster = { server, "certificate-authority": `${SERVICE_ACCOUNT}/ca.crt`, "proxy-url": "none" };
-    writeFileSync(kubeconfig, kubeconfigOf(cluster, { tokenFile: `${SERVICE_ACCOUNT}/token` }));
+    writeFileSync(kubeconfig, buildKubeconfig(cluster, { tokenFile: `${SERVICE_ACCOUNT}/token` }));
   }
   const { server } = await readKubeconfig({ kubeconfig, context: null });
   const client = openKube({ kubeconfig, context: null, servers: [{ name: "apiserver", url: server }], front: server });

@@ -1,6 +1,6 @@
 // Counts a cluster's objects by kind. Read-only and paged, so no collection is held in memory.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { say } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
@@ -15,7 +15,7 @@ export interface Inventory {
 const CALL_MS = 60_000;
 const PAGE = 500;
 /** Short-lived resources, whose count is meaningless for a backup, and one that is never stored. */
-const LEFT_OUT: ReadonlySet<string> = new Set(["events", "events.events.k8s.io", "leases.coordination.k8s.io", "componentstatuses"]);
+const EXCLUDED: ReadonlySet<string> = new Set(["events", "events.events.k8s.io", "leases.coordination.k8s.io", "componentstatuses"]);
 
 interface Kind {
   readonly name: string;
@@ -28,7 +28,7 @@ interface Kind {
 export async function countObjects(kube: Pick<KubeClient, "raw">, signal: AbortSignal): Promise<Inventory> {
   const objects: Record<string, number> = {};
   const unreadable: { what: string; why: string }[] = [];
-  for (const { name, paths } of await kindsOf(kube, signal)) {
+  for (const { name, paths } of await discoverKinds(kube, signal)) {
     const counted = await countFirst(kube, paths, signal);
     if (typeof counted === "number") objects[name] = counted;
     else if (counted !== null) unreadable.push({ what: name, why: counted });
@@ -44,7 +44,7 @@ export async function clusterUid(kube: Pick<KubeClient, "raw">, signal: AbortSig
 }
 
 /** Yields a collection page by page. Throws KUBE_CALL_FAILED with the server's message if it refuses. */
-export async function* pagesOf(
+export async function* listPages(
   kube: Pick<KubeClient, "raw">,
   path: string,
   pageSize: number,
@@ -54,7 +54,7 @@ export async function* pagesOf(
     const next = from === "" ? "" : `&continue=${encodeURIComponent(from)}`;
     const { status, body } = await kube.raw(`${path}?limit=${pageSize}${next}`, { deadlineMs: CALL_MS }, signal);
     const answer = parseJson(body);
-    if (status !== 200) throw errorOf("KUBE_CALL_FAILED", say`${said(answer, status)}`);
+    if (status !== 200) throw createError("KUBE_CALL_FAILED", say`${responseMessage(answer, status)}`);
     const items = field(answer, "items");
     yield Array.isArray(items) ? items : [];
     const more = field(field(answer, "metadata"), "continue");
@@ -64,14 +64,14 @@ export async function* pagesOf(
 }
 
 /** With `namespace`, returns only the kinds that can be created in it. */
-export async function kindsOf(kube: Pick<KubeClient, "raw">, signal: AbortSignal, namespace?: string): Promise<readonly Kind[]> {
-  const groups = field(await ask(kube, "/apis", signal), "groups");
-  const versions = [{ group: "", paths: ["/api/v1"] }, ...(Array.isArray(groups) ? groups : []).map(groupOf)];
+export async function discoverKinds(kube: Pick<KubeClient, "raw">, signal: AbortSignal, namespace?: string): Promise<readonly Kind[]> {
+  const groups = field(await getJson(kube, "/apis", signal), "groups");
+  const versions = [{ group: "", paths: ["/api/v1"] }, ...(Array.isArray(groups) ? groups : []).map(parseGroup)];
   const kinds = new Map<string, Kind>();
   for (const { group, paths } of versions) {
     for (const path of paths) {
       // Aggregated API groups are not stored in this etcd, and their server may be down.
-      const resources = field(await ask(kube, path, signal), "resources");
+      const resources = field(await getJson(kube, path, signal), "resources");
       for (const resource of Array.isArray(resources) ? resources : []) {
         const [name, verbs] = [field(resource, "name"), field(resource, "verbs")];
         if (typeof name !== "string" || name.includes("/") || !Array.isArray(verbs) || !verbs.includes("list")) continue;
@@ -82,10 +82,10 @@ export async function kindsOf(kube: Pick<KubeClient, "raw">, signal: AbortSignal
       }
     }
   }
-  return [...kinds.values()].filter(({ name }) => !LEFT_OUT.has(name)).toSorted((one, other) => (one.name < other.name ? -1 : 1));
+  return [...kinds.values()].filter(({ name }) => !EXCLUDED.has(name)).toSorted((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-function groupOf(value: unknown): { readonly group: string; readonly paths: readonly string[] } {
+function parseGroup(value: unknown): { readonly group: string; readonly paths: readonly string[] } {
   const preferred = field(field(value, "preferredVersion"), "groupVersion");
   const versions = field(value, "versions");
   const all = (Array.isArray(versions) ? versions : []).map((each) => field(each, "groupVersion"));
@@ -100,14 +100,14 @@ async function countFirst(kube: Pick<KubeClient, "raw">, paths: readonly string[
   for (const path of paths) {
     const { status, body } = await kube.raw(`${path}?limit=1`, { deadlineMs: CALL_MS }, signal);
     const answer = parseJson(body);
-    if (status === 200) return countIn(kube, path, answer, signal);
-    if (status !== 404 && status !== 405 && status !== 503) why ??= said(answer, status);
+    if (status === 200) return countItems(kube, path, answer, signal);
+    if (status !== 404 && status !== 405 && status !== 503) why ??= responseMessage(answer, status);
   }
   return why;
 }
 
 /** Uses the remaining count on a one-item page. If the server omits it, lists everything. */
-async function countIn(kube: Pick<KubeClient, "raw">, path: string, first: unknown, signal: AbortSignal): Promise<number> {
+async function countItems(kube: Pick<KubeClient, "raw">, path: string, first: unknown, signal: AbortSignal): Promise<number> {
   const metadata = field(first, "metadata");
   const items = field(first, "items");
   const more = field(metadata, "continue");
@@ -116,16 +116,16 @@ async function countIn(kube: Pick<KubeClient, "raw">, path: string, first: unkno
   if (typeof more !== "string" || more === "") return shown;
   if (typeof remaining === "number") return shown + remaining;
   let count = 0;
-  for await (const page of pagesOf(kube, path, PAGE, signal)) count += page.length;
+  for await (const page of listPages(kube, path, PAGE, signal)) count += page.length;
   return count;
 }
 
-async function ask(kube: Pick<KubeClient, "raw">, path: string, signal: AbortSignal): Promise<unknown> {
+async function getJson(kube: Pick<KubeClient, "raw">, path: string, signal: AbortSignal): Promise<unknown> {
   const { status, body } = await kube.raw(path, { deadlineMs: CALL_MS }, signal);
   return status === 200 ? parseJson(body) : null;
 }
 
-export function said(answer: unknown, status: number): string {
+export function responseMessage(answer: unknown, status: number): string {
   const message = field(answer, "message");
   return typeof message === "string" ? message.slice(0, 300) : `status ${status}`;
 }

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { delimiter } from "node:path";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { savedText } from "../../util/files/decode-text.ts";
 import { isObject } from "../../util/json.ts";
@@ -32,13 +32,13 @@ export async function readKubeconfigFiles(list: string): Promise<readonly { read
       try {
         return { file, text: savedText(await readFile(file)) };
       } catch (error) {
-        if (files.length > 1 && codeOf(error) === "ENOENT") return null;
-        throw kubeconfigError(file, say`cannot be read: ${codeOf(error)}`, say`see that the path is right and the file is yours`);
+        if (files.length > 1 && errorCodeOrLine(error) === "ENOENT") return null;
+        throw kubeconfigError(file, say`cannot be read: ${errorCodeOrLine(error)}`, say`see that the path is right and the file is yours`);
       }
     }),
   );
-  const there = found.filter((each) => each !== null);
-  if (there.length > 0) return there;
+  const existing = found.filter((each) => each !== null);
+  if (existing.length > 0) return existing;
   throw kubeconfigError(list, say`names no file that exists`, say`see that the paths in KUBECONFIG are right`);
 }
 
@@ -51,7 +51,11 @@ export async function mergeKubeconfigs(files: readonly { readonly file: string; 
       if (second !== undefined || !isObject(value)) throw new TypeError("no mapping");
       return { file, value };
     } catch (error) {
-      throw kubeconfigError(file, say`is damaged: ${damageOf(error)}`, say`create it again, e.g. with the tool that made the cluster`);
+      throw kubeconfigError(
+        file,
+        say`is damaged: ${describeParseError(error)}`,
+        say`create it again, e.g. with the tool that made the cluster`,
+      );
     }
   });
   const entries = (list: string, key: string): ReadonlyMap<string, KubeconfigEntry> => {
@@ -74,19 +78,19 @@ export async function mergeKubeconfigs(files: readonly { readonly file: string; 
 
 /** Builds the error for an unusable kubeconfig. `why` follows the file name. */
 export function kubeconfigError(file: string, why: Message, cure: Message): FiredrillError {
-  return errorOf("KUBECONFIG_INVALID", say`kubeconfig "${file}" ${why}`, cure);
+  return createError("KUBECONFIG_INVALID", say`kubeconfig "${file}" ${why}`, cure);
 }
 
 /** The code of a system error, else its first line. */
-export function codeOf(error: unknown): string {
+export function errorCodeOrLine(error: unknown): string {
   if (isObject(error) && typeof error["code"] === "string") return error["code"];
   return (error instanceof Error ? error.message : String(error)).split("\n")[0]?.slice(0, 200) ?? "";
 }
 
 /** The parser's reason and line number. Its full message quotes nearby text, which may contain a key. */
-function damageOf(error: unknown): Text {
+function describeParseError(error: unknown): Text {
   if (!(error instanceof Error)) return say`it cannot be parsed`;
   const { reason, mark } = error as { reason?: unknown; mark?: { line?: unknown } };
   if (typeof reason === "string") return typeof mark?.line === "number" ? say`${reason} (line ${mark.line + 1})` : reason;
-  return error instanceof TypeError ? say`it is not a kubeconfig` : redact(codeOf(error));
+  return error instanceof TypeError ? say`it is not a kubeconfig` : redact(errorCodeOrLine(error));
 }

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { kubeconfigText, partsOfKubeconfig } from "./kubeconfig-text.ts";
+import { kubeconfigText, parseOwnKubeconfig } from "./kubeconfig-text.ts";
 
 const parts = { name: "lab", server: "https://127.0.0.1:6443", ca: "Y2E=", cert: "Y2VydA==", key: "a2V5" };
 
 it("parsing a generated kubeconfig returns its parts", () => {
-  expect(partsOfKubeconfig(kubeconfigText(parts))).toEqual(parts);
+  expect(parseOwnKubeconfig(kubeconfigText(parts))).toEqual(parts);
 });
 
 it.each([
@@ -13,5 +13,5 @@ it.each([
   ["no key", (text: string) => text.replace(/ +client-key-data.*\n/, "")],
   ["nothing of it", () => "apiVersion: v1\n"],
 ])("parsing returns null for a kubeconfig with %s", (_what, changed) => {
-  expect(partsOfKubeconfig(changed(kubeconfigText(parts)))).toBeNull();
+  expect(parseOwnKubeconfig(changed(kubeconfigText(parts)))).toBeNull();
 });

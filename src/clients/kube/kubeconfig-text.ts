@@ -33,7 +33,7 @@ current-context: ${name}
 }
 
 /** Inverse of `kubeconfigText`. Null if the text has another origin or was edited beyond its values. */
-export function partsOfKubeconfig(text: string): KubeconfigParts | null {
+export function parseOwnKubeconfig(text: string): KubeconfigParts | null {
   const value = (key: string): string => new RegExp(`^ +${key}: (\\S+)$`, "m").exec(text)?.[1] ?? "";
   const parts = {
     name: /^current-context: (.+)$/m.exec(text)?.[1] ?? "",
@@ -46,7 +46,7 @@ export function partsOfKubeconfig(text: string): KubeconfigParts | null {
 }
 
 /** Builds a kubeconfig from cluster and user fields, for any kind of credentials. */
-export function kubeconfigOf(cluster: object, user: object): string {
+export function buildKubeconfig(cluster: object, user: object): string {
   const name = "default";
   return JSON.stringify({
     apiVersion: "v1",

@@ -8,15 +8,15 @@ import { proxyFor, proxyName } from "../../system/proxy.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { readKubeconfig } from "./config.ts";
-import { distributionOf } from "./distribution.ts";
-import { healersOf } from "./healers.ts";
+import { readDistribution } from "./distribution.ts";
+import { findHealers } from "./healers.ts";
 
 /** Skips anything unreadable, so that a cluster that is down still gets its facts. */
 export async function kubeLimits(kube: RawKube, connection: KubeConnection, signal: AbortSignal, byPod = false): Promise<readonly Text[]> {
   const asked: readonly Promise<readonly Text[]>[] = [
-    wayLimits(connection),
-    distributionOf(kube, signal).then(({ limit }) => (limit === null || byPod ? [] : [limit])),
-    healersOf(kube, signal).then((healers) => healers.filter(({ deletes }) => deletes).map(limitOf)),
+    routeLimits(connection),
+    readDistribution(kube, signal).then(({ limit }) => (limit === null || byPod ? [] : [limit])),
+    findHealers(kube, signal).then((healers) => healers.filter(({ deletes }) => deletes).map(describeHealerLimit)),
   ];
   const found = await Promise.all(
     asked.map(async (each) =>
@@ -31,7 +31,7 @@ export async function kubeLimits(kube: RawKube, connection: KubeConnection, sign
 }
 
 /** Limitations of the route to the API: an unverified server identity, or a proxy that affects measurements. */
-async function wayLimits(connection: KubeConnection): Promise<readonly Text[]> {
+async function routeLimits(connection: KubeConnection): Promise<readonly Text[]> {
   const { insecure, proxy } = await readKubeconfig(connection);
   const through = proxyFor(new URL(connection.front), proxy);
   return [
@@ -42,7 +42,7 @@ async function wayLimits(connection: KubeConnection): Promise<readonly Text[]> {
   ];
 }
 
-function limitOf({ name, actsAfterMs, pause }: Healer): Text {
+function describeHealerLimit({ name, actsAfterMs, pause }: Healer): Text {
   const when: Text = actsAfterMs === null ? say`at any time` : say`after ${formatDuration(actsAfterMs)}`;
   return say`A node may be replaced ${when} by ${name}, and what was done to it cannot be undone then. To pause that, ${pause}.`;
 }

@@ -1,6 +1,6 @@
 import type { KubeList, KubeQuery } from "../../core/kube/client.ts";
 import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
-import { askOf, pathOf } from "./paths.ts";
+import { apiPath, describeCall } from "./paths.ts";
 import type { KubeTransport } from "./transport.ts";
 
 /** Objects per page, as in kubectl. */
@@ -26,7 +26,7 @@ export async function listAll<T extends KubeObject>(
   for (let from: string | undefined; ; ) {
     const how = cached ? { resourceVersion: "0" } : { limit: PAGE, continue: from };
     const page = await transport.call<ListBody<T>>(
-      { ask: askOf("list", place, server), method: "GET", path: pathOf(place, { labelSelector, fieldSelector, ...how }) },
+      { ask: describeCall("list", place, server), method: "GET", path: apiPath(place, { labelSelector, fieldSelector, ...how }) },
       deadlineMs(),
       signal,
     );

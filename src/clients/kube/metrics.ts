@@ -8,11 +8,11 @@ import { unlessAborted } from "../../util/deferred.ts";
 /** Timeout per page. An API server in a large cluster takes seconds to render its own. */
 export const METRICS_MS = 15_000;
 /** Pages fetched in parallel, and the maximum number of kubelets read when none is named. */
-const AT_ONCE = 10;
+const CONCURRENCY = 10;
 const MAX_KUBELETS = 100;
 
 /** Fetches a page, or returns the reason it failed. */
-export async function pageOf(process: string, read: () => Promise<string>, signal: AbortSignal): Promise<MetricsPage> {
+export async function fetchMetricsPage(process: string, read: () => Promise<string>, signal: AbortSignal): Promise<MetricsPage> {
   try {
     return { process, text: await unlessAborted(read(), signal), why: null };
   } catch (error) {
@@ -24,7 +24,7 @@ export async function pageOf(process: string, read: () => Promise<string>, signa
 /** Fetches metrics from each API server directly. */
 export async function apiServerPages(kube: KubeClient, process: string | null, signal: AbortSignal): Promise<readonly MetricsPage[]> {
   const servers = kube.servers.filter((name) => process === null || name === process);
-  return Promise.all(servers.map((server) => pageOf(server, () => getThroughApi(kube, "/metrics", server, signal), signal)));
+  return Promise.all(servers.map((server) => fetchMetricsPage(server, () => getThroughApi(kube, "/metrics", server, signal), signal)));
 }
 
 /** Fetches kubelet metrics through the API server, which uses its own credentials. `nameOf` maps a node to its kubelet's name. */
@@ -42,10 +42,14 @@ export async function kubeletPages(
     return [{ process: "kubelet", text: null, why: `there are ${nodes.length} kubelets, at most ${MAX_KUBELETS} are read: name one` }];
   }
   const pages: MetricsPage[] = [];
-  for (let at = 0; at < nodes.length; at += AT_ONCE) {
+  for (let at = 0; at < nodes.length; at += CONCURRENCY) {
     const read = (node: string): Promise<MetricsPage> =>
-      pageOf(nameOf(node), () => getThroughApi(kube, `/api/v1/nodes/${encodeURIComponent(node)}/proxy/metrics`, null, signal), signal);
-    pages.push(...(await Promise.all(nodes.slice(at, at + AT_ONCE).map(read))));
+      fetchMetricsPage(
+        nameOf(node),
+        () => getThroughApi(kube, `/api/v1/nodes/${encodeURIComponent(node)}/proxy/metrics`, null, signal),
+        signal,
+      );
+    pages.push(...(await Promise.all(nodes.slice(at, at + CONCURRENCY).map(read))));
   }
   return pages;
 }

@@ -1,10 +1,10 @@
 // API paths, and request descriptions for error messages.
 import { KUBE_RESOURCES, type KubeResource } from "../../core/kube/objects.ts";
 import { say, type Text } from "../../text/say.ts";
-import type { KubeAsk } from "./errors.ts";
+import type { KubeCallInfo } from "./errors.ts";
 
 /** The target of a request. */
-export interface KubePlace {
+export interface KubeLocator {
   readonly resource: KubeResource;
   readonly namespace?: string | undefined;
   readonly name?: string;
@@ -12,7 +12,7 @@ export interface KubePlace {
 }
 
 /** Path of a collection, an object or a subresource, with its query. */
-export function pathOf(place: KubePlace, query: Readonly<Record<string, string | number | undefined>> = {}): string {
+export function apiPath(place: KubeLocator, query: Readonly<Record<string, string | number | undefined>> = {}): string {
   const { group, version } = KUBE_RESOURCES[place.resource];
   const parts = group === "" ? ["api", version] : ["apis", group, version];
   if (place.namespace !== undefined) parts.push("namespaces", place.namespace);
@@ -25,13 +25,13 @@ export function pathOf(place: KubePlace, query: Readonly<Record<string, string |
 }
 
 /** `apiVersion` and `kind` of a resource. */
-export function typeOf(resource: KubeResource): { readonly apiVersion: string; readonly kind: string } {
+export function typeMeta(resource: KubeResource): { readonly apiVersion: string; readonly kind: string } {
   const { group, version, kind } = KUBE_RESOURCES[resource];
   return { apiVersion: group === "" ? version : `${group}/${version}`, kind };
 }
 
 /** Describes a request for error messages. `verb` is the everyday verb, where it differs from RBAC's. */
-export function askOf(rbacVerb: string, place: KubePlace, server: string | undefined, verb: string = rbacVerb): KubeAsk {
+export function describeCall(rbacVerb: string, place: KubeLocator, server: string | undefined, verb: string = rbacVerb): KubeCallInfo {
   const { resource, namespace, name, subresource } = place;
   const full = subresource === undefined ? resource : `${resource}/${subresource}`;
   const which: Text = name === undefined ? full : say`${full} "${name}"`;

@@ -1,11 +1,11 @@
 // Runs commands in a pod and streams their output as bytes, with no size limit.
 import { Readable } from "node:stream";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { PodCommand } from "../../core/kube/client.ts";
 import { say } from "../../text/say.ts";
 import { every } from "../../util/clock.ts";
 import { isObject, parseJson } from "../../util/json.ts";
-import { askOf, pathOf } from "./paths.ts";
+import { apiPath, describeCall } from "./paths.ts";
 import type { KubeTransport } from "./transport.ts";
 
 /** A command that failed or does not exist in the pod. */
@@ -39,13 +39,13 @@ export async function execInPod(
   const place = { resource: "pods", namespace, name: pod, subresource: "exec" } as const;
   const query = new URLSearchParams([["stdout", "true"], ["stderr", "true"], ...argv.map((part): [string, string] => ["command", part])]);
   if (container !== undefined) query.set("container", container);
-  const request = { ask: askOf("create", place, undefined), method: "GET", path: `${pathOf(place)}?${query.toString()}` } as const;
+  const request = { ask: describeCall("create", place, undefined), method: "GET", path: `${apiPath(place)}?${query.toString()}` } as const;
   const socket = await transport.upgrade(request, PROTOCOL, DIAL_MS, signal);
   let stderr = "";
   let isAlive = true;
   let isComplete = false;
   const pings = every(PING_EVERY_MS, () => {
-    if (!isAlive) return output.destroy(errorOf("KUBE_UNREACHABLE", say`the connection to the pod went silent`));
+    if (!isAlive) return output.destroy(createError("KUBE_UNREACHABLE", say`the connection to the pod went silent`));
     // A paused socket cannot receive the pong.
     isAlive = socket.isPaused;
     return socket.ping();
@@ -66,25 +66,25 @@ export async function execInPod(
     if (message[0] === STDOUT && content.length > 0 && !output.push(content)) socket.pause();
     if (message[0] === STDERR) stderr = `${stderr}${content.toString()}`.slice(0, MAX_STDERR);
     if (message[0] !== STATUS) return undefined;
-    const failed = failureIn(content.toString(), stderr.trim());
+    const failed = parseFailure(content.toString(), stderr.trim());
     if (failed !== null) return output.destroy(failed);
     isComplete = true;
     return output.push(null);
   });
   socket.on("error", (error) => output.destroy(error));
   socket.on("close", () => {
-    if (!isComplete) output.destroy(errorOf("KUBE_UNREACHABLE", say`the connection to the pod ended early`));
+    if (!isComplete) output.destroy(createError("KUBE_UNREACHABLE", say`the connection to the pod ended early`));
   });
   return output;
 }
 
 /** Null on success. */
-function failureIn(status: string, stderr: string): PodCommandError | null {
-  const said = parseJson(status);
-  if (isObject(said) && said["status"] === "Success") return null;
-  const details = isObject(said) && isObject(said["details"]) ? said["details"]["causes"] : [];
+function parseFailure(status: string, stderr: string): PodCommandError | null {
+  const parsed = parseJson(status);
+  if (isObject(parsed) && parsed["status"] === "Success") return null;
+  const details = isObject(parsed) && isObject(parsed["details"]) ? parsed["details"]["causes"] : [];
   const causes = Array.isArray(details) ? (details as readonly unknown[]).filter(isObject) : [];
   const exitCode = causes.find(({ reason }) => reason === "ExitCode")?.["message"];
-  const message = isObject(said) && typeof said["message"] === "string" ? said["message"] : status;
+  const message = isObject(parsed) && typeof parsed["message"] === "string" ? parsed["message"] : status;
   return new PodCommandError(stderr || message, exitCode === undefined ? null : Number(exitCode));
 }

@@ -1,10 +1,10 @@
 // TCP to pods, through the API server.
 import { Duplex } from "node:stream";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
 import type { EndpointSlice, Service } from "../../core/kube/objects.ts";
 import { say } from "../../text/say.ts";
-import { askOf, pathOf } from "./paths.ts";
+import { apiPath, describeCall } from "./paths.ts";
 import { openTransport } from "./transport.ts";
 
 /** Each message begins with its channel; each channel's first two bytes repeat the port (k8s.io/kubelet, cri/streaming/portforward/websocket.go). */
@@ -23,7 +23,7 @@ export function openForwarder(connection: KubeConnection, kube: KubeClient): For
   let turn = 0;
   const dialPod: Forwarder["dialPod"] = async (namespace, pod, port, signal) => {
     const place = { resource: "pods", namespace, name: pod, subresource: "portforward" } as const;
-    const request = { ask: askOf("create", place, undefined), method: "GET", path: pathOf(place, { ports: port }) } as const;
+    const request = { ask: describeCall("create", place, undefined), method: "GET", path: apiPath(place, { ports: port }) } as const;
     const socket = await transport.upgrade(request, PROTOCOL, DIAL_MS, signal);
     const stream = new Duplex({
       allowHalfOpen: false,
@@ -55,7 +55,7 @@ export function openForwarder(connection: KubeConnection, kube: KubeClient): For
       const [namespace = "", name = ""] = service.split("/");
       const ready = await readyPods(kube, namespace, name, port, signal);
       const to = ready[turn++ % ready.length];
-      if (to === undefined) throw errorOf("TARGET_UNREACHABLE", say`Service "${service}" has no ready pod`);
+      if (to === undefined) throw createError("TARGET_UNREACHABLE", say`Service "${service}" has no ready pod`);
       return dialPod(namespace, to.pod, to.port, signal);
     },
     [Symbol.dispose]: () => transport[Symbol.dispose](),
@@ -76,7 +76,7 @@ async function readyPods(
   const named = service?.spec?.ports?.find((each) => each.port === port);
   if (named === undefined) {
     const missing = say`the Service "${`${namespace}/${name}`}" is missing, or lacks port ${String(port)}`;
-    throw errorOf("TARGET_UNREACHABLE", missing, say`see what there is: ${`kubectl get services -n ${namespace}`}`);
+    throw createError("TARGET_UNREACHABLE", missing, say`see what there is: ${`kubectl get services -n ${namespace}`}`);
   }
   return items.flatMap(({ endpoints, ports }) => {
     const onPod = ports?.find((each) => (each.name ?? "") === (named.name ?? ""))?.port;

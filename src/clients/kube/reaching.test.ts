@@ -36,7 +36,7 @@ interface Parts {
 }
 
 /** Writes a kubeconfig for the test server and returns a connection that uses it. */
-function written(name: string, { cluster = {}, user = { token: "t" } }: Parts, to: FakeApiServer = server): KubeConnection {
+function writeKubeconfig(name: string, { cluster = {}, user = { token: "t" } }: Parts, to: FakeApiServer = server): KubeConnection {
   const file = pki.file(`${name}.conf`);
   const about = { server: to.url, "certificate-authority": "ca.crt", ...cluster };
   const content = {
@@ -50,12 +50,12 @@ function written(name: string, { cluster = {}, user = { token: "t" } }: Parts, t
 }
 
 /** Makes one small request and returns its status, or throws. */
-async function ask(connection: KubeConnection, options: { server?: string; times?: typeof AT_ONCE } = {}): Promise<number> {
+async function requestOnce(connection: KubeConnection, options: { server?: string; times?: typeof AT_ONCE } = {}): Promise<number> {
   using transport = openTransport(connection, kubeCredentialSource(connection, options.times));
-  return await statusOf(transport, options.server);
+  return await fetchStatus(transport, options.server);
 }
 
-async function statusOf(transport: ReturnType<typeof openTransport>, to: string | null = null): Promise<number> {
+async function fetchStatus(transport: ReturnType<typeof openTransport>, to: string | null = null): Promise<number> {
   const permission = { verb: "get", resource: "/x", namespace: null };
   const request = { ask: { verb: "get", what: "/x", server: to, permission }, method: "GET", path: "/x" } as const;
   return (await transport.send(request, 5000, never)).status;
@@ -95,7 +95,7 @@ describe("several files, as KUBECONFIG lists them", () => {
   });
 
   it("the error names a malformed file, or reports that no file exists", async () => {
-    const good = written("good", {}).kubeconfig;
+    const good = writeKubeconfig("good", {}).kubeconfig;
     writeFileSync(pki.file("bad.conf"), "a: [1\n");
     await expect(readKubeconfig({ kubeconfig: `${good}:${pki.file("bad.conf")}`, context: null })).rejects.toThrow(/bad\.conf" is damaged/);
     await expect(readKubeconfig({ kubeconfig: "/nowhere/a:/nowhere/b", context: null })).rejects.toThrow(/names no file that exists/);
@@ -104,19 +104,22 @@ describe("several files, as KUBECONFIG lists them", () => {
 
 describe("server certificate names", () => {
   it("tls-server-name is sent and verified, also at a node's own address", async () => {
-    const connection = written("named", { cluster: { "tls-server-name": "api.example.test" } }, named);
-    expect(await ask({ ...connection, servers: [{ name: "apiserver-1", url: named.url }] }, { server: "apiserver-1" })).toBe(200);
-    await expect(ask(written("unnamed", {}, named))).rejects.toMatchObject({ code: "KUBE_UNAUTHORIZED", message: /not accepted/ });
+    const connection = writeKubeconfig("named", { cluster: { "tls-server-name": "api.example.test" } }, named);
+    expect(await requestOnce({ ...connection, servers: [{ name: "apiserver-1", url: named.url }] }, { server: "apiserver-1" })).toBe(200);
+    await expect(requestOnce(writeKubeconfig("unnamed", {}, named))).rejects.toMatchObject({
+      code: "KUBE_UNAUTHORIZED",
+      message: /not accepted/,
+    });
   });
 
   it("a server at its node's address may have the certificate of the front's host name", async () => {
-    const connection = { ...written("front", {}, named), front: "https://api.example.test:6443" };
-    expect(await ask({ ...connection, servers: [{ name: "apiserver-1", url: named.url }] }, { server: "apiserver-1" })).toBe(200);
+    const connection = { ...writeKubeconfig("front", {}, named), front: "https://api.example.test:6443" };
+    expect(await requestOnce({ ...connection, servers: [{ name: "apiserver-1", url: named.url }] }, { server: "apiserver-1" })).toBe(200);
   });
 
   it("insecure-skip-tls-verify is honoured and reported as a limit", async () => {
-    const connection = written("insecure", { cluster: { "insecure-skip-tls-verify": true, "certificate-authority": "" } }, named);
-    expect(await ask(connection)).toBe(200);
+    const connection = writeKubeconfig("insecure", { cluster: { "insecure-skip-tls-verify": true, "certificate-authority": "" } }, named);
+    expect(await requestOnce(connection)).toBe(200);
     const silent = { raw: async () => ({ status: 404, body: "" }) };
     expect(messageText((await kubeLimits(silent, connection, never))[0] ?? "")).toContain("insecure-skip-tls-verify");
   });
@@ -135,7 +138,7 @@ describe("credential plugins", () => {
       provideClusterInfo: true,
     };
     const extensions = [{ name: "client.authentication.k8s.io/exec", extension: { audience: "a" } }];
-    expect(await ask(written("info", { cluster: { extensions }, user: { exec } }))).toBe(200);
+    expect(await requestOnce(writeKubeconfig("info", { cluster: { extensions }, user: { exec } }))).toBe(200);
     expect(server.asked.at(-1)?.headers.authorization).toBe("Bearer of-env");
     const ca = readFileSync(pki.file("ca.crt")).toString("base64");
     expect(JSON.parse(readFileSync(pki.file("info"), "utf8"))).toEqual({
@@ -148,13 +151,13 @@ describe("credential plugins", () => {
   it("may return a certificate", async () => {
     const pem = (name: string): string => JSON.stringify(readFileSync(pki.file(name), "utf8"));
     writeFileSync(pki.file("cert.json"), `{"status":{"clientCertificateData":${pem("tester.crt")},"clientKeyData":${pem("tester.key")}}}`);
-    const connection = written("plugin-cert", { user: { exec: { command: "cat", args: [pki.file("cert.json")] } } });
+    const connection = writeKubeconfig("plugin-cert", { user: { exec: { command: "cat", args: [pki.file("cert.json")] } } });
     expect((await kubeCredentialSource(connection).credentials()).identity.certificate?.subject).toBe("CN=tester");
-    expect(await ask(connection)).toBe(200);
+    expect(await requestOnce(connection)).toBe(200);
   });
 
   /** A plugin that returns token-1, token-2 and so on, each valid for `lifeMs`. */
-  const counting = (name: string, lifeMs: number): object => {
+  const countingPlugin = (name: string, lifeMs: number): object => {
     const count = pki.file(`${name}.count`);
     const end = new Date(wallNow().getTime() + lifeMs).toISOString();
     const next = `n=$(($(cat ${count} 2>/dev/null || echo 0) + 1)); echo $n > ${count}`;
@@ -164,13 +167,13 @@ describe("credential plugins", () => {
 
   it("run again only once their credential has expired", async () => {
     const [lasting, ended] = [
-      written("lasting", { user: counting("lasting", 600_000) }),
-      written("ended", { user: counting("ended", -1000) }),
+      writeKubeconfig("lasting", { user: countingPlugin("lasting", 600_000) }),
+      writeKubeconfig("ended", { user: countingPlugin("ended", -1000) }),
     ];
     for (const connection of [lasting, ended]) {
       server.asked.length = 0;
       using transport = openTransport(connection, kubeCredentialSource(connection, AT_ONCE));
-      for (let call = 0; call < 3; call += 1) expect(await statusOf(transport)).toBe(200);
+      for (let call = 0; call < 3; call += 1) expect(await fetchStatus(transport)).toBe(200);
       const distinct = new Set(tokens()).size;
       if (connection === lasting) expect(distinct).toBe(1);
       else expect(distinct).toBeGreaterThan(1);
@@ -178,7 +181,7 @@ describe("credential plugins", () => {
   });
 
   it("run again after a 401 and the call is retried once; a second 401 is reported", async () => {
-    const connection = written("revoked", { user: counting("revoked", 600_000) });
+    const connection = writeKubeconfig("revoked", { user: countingPlugin("revoked", 600_000) });
     using transport = openTransport(connection, kubeCredentialSource(connection, AT_ONCE));
     const [before, good] = [server.answer, new Set(["Bearer token-1"])];
     server.asked.length = 0;
@@ -187,13 +190,13 @@ describe("credential plugins", () => {
       else refuse(response, 401, "Unauthorized", "Unauthorized");
     };
     try {
-      expect(await statusOf(transport)).toBe(200);
+      expect(await fetchStatus(transport)).toBe(200);
       good.clear();
       good.add("Bearer token-2");
-      expect(await statusOf(transport)).toBe(200);
+      expect(await fetchStatus(transport)).toBe(200);
       expect(tokens()).toEqual(["Bearer token-1", "Bearer token-1", "Bearer token-2"]);
       good.clear();
-      expect(await statusOf(transport)).toBe(401);
+      expect(await fetchStatus(transport)).toBe(401);
       expect(tokens().slice(3)).toEqual(["Bearer token-2", "Bearer token-3"]);
     } finally {
       server.answer = before;
@@ -215,7 +218,7 @@ describe("credential plugins", () => {
       /kubectl get nodes/,
     ],
   ])("%s: the error has a hint and leaks no secret", async (name, exec, message, hint) => {
-    const error: unknown = await ask(written(name, { user: { exec } }), {
+    const error: unknown = await requestOnce(writeKubeconfig(name, { user: { exec } }), {
       times: { pauseMs: 0, pluginMs: name === "slow" ? 200 : 60_000 },
     }).catch((thrown: unknown) => thrown);
     expect(error).toMatchObject({ code: "KUBE_UNAUTHORIZED", message: expect.stringMatching(message) as string });
@@ -281,9 +284,9 @@ describe("proxies", () => {
 
   it("an HTTP proxy is used with its password on one kept-alive connection, and reported as a limit", async () => {
     using proxy = await httpProxy();
-    const connection = written("by-http", { cluster: { "proxy-url": `http://joe:s3cret@127.0.0.1:${proxy.port}` } });
+    const connection = writeKubeconfig("by-http", { cluster: { "proxy-url": `http://joe:s3cret@127.0.0.1:${proxy.port}` } });
     using transport = openTransport(connection);
-    expect([await statusOf(transport), await statusOf(transport)]).toEqual([200, 200]);
+    expect([await fetchStatus(transport), await fetchStatus(transport)]).toEqual([200, 200]);
     expect(proxy.asked).toEqual([new URL(server.url).host]);
     const silent = { raw: async () => ({ status: 404, body: "" }) };
     expect(messageText((await kubeLimits(silent, connection, never))[0] ?? "")).toContain(`the proxy http://127.0.0.1:${proxy.port}:`);
@@ -291,21 +294,23 @@ describe("proxies", () => {
 
   it("a SOCKS 5 proxy resolves host names itself", async () => {
     using proxy = await socksProxy();
-    const connection = written("by-socks", { cluster: { "proxy-url": `socks5://127.0.0.1:${proxy.port}` } }, named);
+    const connection = writeKubeconfig("by-socks", { cluster: { "proxy-url": `socks5://127.0.0.1:${proxy.port}` } }, named);
     using transport = openTransport({ ...connection, front: "https://api.example.test" });
-    expect([await statusOf(transport), await statusOf(transport)]).toEqual([200, 200]);
+    expect([await fetchStatus(transport), await fetchStatus(transport)]).toEqual([200, 200]);
     expect(proxy.asked).toEqual(["api.example.test"]);
   });
 
   it("a refusing or unreachable proxy is distinguished from a server that is down", async () => {
     using proxy = await httpProxy();
     const port = proxy.port;
-    await expect(ask(written("no-password", { cluster: { "proxy-url": `http://127.0.0.1:${port}` } }))).rejects.toMatchObject({
+    await expect(
+      requestOnce(writeKubeconfig("no-password", { cluster: { "proxy-url": `http://127.0.0.1:${port}` } })),
+    ).rejects.toMatchObject({
       code: "KUBE_UNREACHABLE",
       message: expect.stringMatching(/the proxy http:\/\/127\.0\.0\.1:\d+ gave no connection to 127\.0\.0\.1:\d+: HTTP 407$/) as string,
     });
     proxy[Symbol.dispose]();
-    const gone = ask(written("no-proxy", { cluster: { "proxy-url": `http://joe:s3cret@127.0.0.1:${port}` } }));
+    const gone = requestOnce(writeKubeconfig("no-proxy", { cluster: { "proxy-url": `http://joe:s3cret@127.0.0.1:${port}` } }));
     const error: unknown = await gone.catch((thrown: unknown) => thrown);
     expect(error).toMatchObject({
       message: expect.stringMatching(/the proxy http:\/\/127\.0\.0\.1:\d+ cannot be reached: .*ECONNREFUSED/) as string,

@@ -3,21 +3,21 @@
 import type { IncomingMessage } from "node:http";
 import { type Agent, request as httpsRequest } from "node:https";
 import type { WebSocket } from "ws";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import type { KubeConnection } from "../../core/kube/client.ts";
 import { proxyFor, proxyName } from "../../system/proxy.ts";
 import { say } from "../../text/say.ts";
 import { DeadlineError, deadline } from "../../util/clock.ts";
 import { deferred, unlessAborted } from "../../util/deferred.ts";
 import { isObject, parseJson } from "../../util/json.ts";
-import { agentFor, closeIdle, hostOf } from "./agents.ts";
+import { agentFor, certificateHost, closeIdle } from "./agents.ts";
 import { type KubeCredentialSource, type KubeCredentials, kubeCredentialSource } from "./auth/credentials.ts";
-import { type KubeAnswer, type KubeAsk, refusedError, unansweredError } from "./errors.ts";
+import { type KubeCallInfo, type KubeResponse, refusedError, unansweredError } from "./errors.ts";
 import { dialSocket } from "./socket.ts";
 
 /** A request and its description for error messages. */
 export interface KubeRequest {
-  readonly ask: KubeAsk;
+  readonly ask: KubeCallInfo;
   readonly method: "GET" | "POST" | "PATCH" | "DELETE";
   /** Path and query. */
   readonly path: string;
@@ -29,7 +29,7 @@ export interface KubeRequest {
 
 export interface KubeTransport extends Disposable {
   /** Returns the complete response, whatever its status. Throws a KubeError if none arrives by the deadline, or the signal's reason. */
-  readonly send: (request: KubeRequest, deadlineMs: number, signal: AbortSignal) => Promise<KubeAnswer>;
+  readonly send: (request: KubeRequest, deadlineMs: number, signal: AbortSignal) => Promise<KubeResponse>;
   /** Returns the object in the response. Throws like `send`, and on any non-2xx status. */
   readonly call: <T>(request: KubeRequest, deadlineMs: number, signal: AbortSignal) => Promise<T>;
   /** Resolves when the headers arrive; the signal also aborts the body. Throws raw socket errors, which `unanswered` translates. */
@@ -39,7 +39,7 @@ export interface KubeTransport extends Disposable {
   /** Builds the error for a missing or truncated response, and closes idle sockets to that server. */
   readonly unanswered: (request: KubeRequest, error: unknown, signal: AbortSignal) => Promise<FiredrillError>;
   /** Builds the error for a rejected request. */
-  readonly refused: (request: KubeRequest, answer: KubeAnswer) => FiredrillError;
+  readonly refused: (request: KubeRequest, answer: KubeResponse) => FiredrillError;
   /** Reads the kubeconfig if it has not been read. */
   readonly ready: () => Promise<void>;
 }
@@ -57,11 +57,14 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
   let closed: FiredrillError | null = null;
 
   /** Returns the agent for these credentials, replacing it if the certificate or key changed. */
-  const agentOf = async (url: URL, credentials: KubeCredentials): Promise<Agent> => {
+  const getAgent = async (url: URL, credentials: KubeCredentials): Promise<Agent> => {
     const known = links.get(url.origin);
     if (known?.credentials === credentials) return known.agent;
     const keep = known?.credentials.secureContext === credentials.secureContext;
-    const link = { agent: keep && known !== undefined ? known.agent : agentFor(credentials, url, urlOf(connection, null)), credentials };
+    const link = {
+      agent: keep && known !== undefined ? known.agent : agentFor(credentials, url, serverUrl(connection, null)),
+      credentials,
+    };
     // Register before any await, so that concurrent calls share connections.
     links.set(url.origin, link);
     if (known !== undefined && !keep) closeIdle(await known.agent);
@@ -72,8 +75,8 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
   };
   const exchange = async (request: KubeRequest, credentials: KubeCredentials, signal: AbortSignal): Promise<IncomingMessage> => {
     const { ask, method, path, contentType = "application/json", body } = request;
-    const url = urlOf(connection, ask.server);
-    const agent = await agentOf(url, credentials);
+    const url = serverUrl(connection, ask.server);
+    const agent = await getAgent(url, credentials);
     signal.throwIfAborted();
     const payload = body === undefined ? undefined : JSON.stringify(body);
     const answered = deferred<IncomingMessage>();
@@ -84,7 +87,7 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
         method,
         // Explicit, because otherwise the agent guesses the protocol, and guesses differently when a connection is returned.
         protocol: "https:",
-        hostname: hostOf(url),
+        hostname: certificateHost(url),
         port: url.port === "" ? 443 : Number(url.port),
         path: `${url.pathname.replace(/\/$/, "")}${path}`,
         headers: {
@@ -104,29 +107,29 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
     return answered.promise;
   };
   const dial = async (request: KubeRequest, protocol: string, credentials: KubeCredentials, signal: AbortSignal) => {
-    const server = urlOf(connection, request.ask.server);
+    const server = serverUrl(connection, request.ask.server);
     const url = new URL(`wss://${server.host}${server.pathname.replace(/\/$/, "")}${request.path}`);
-    return dialSocket(url, protocol, { agent: await agentOf(server, credentials), headers: credentials.headers }, signal);
+    return dialSocket(url, protocol, { agent: await getAgent(server, credentials), headers: credentials.headers }, signal);
   };
-  const asOurselves = async <T extends IncomingMessage | WebSocket>(
+  const withCredentials = async <T extends IncomingMessage | WebSocket>(
     ask: (credentials: KubeCredentials) => Promise<T>,
     signal: AbortSignal,
   ): Promise<T> => {
-    const credentials = await patiently(source.credentials(), signal);
+    const credentials = await awaitCredentials(source.credentials(), signal);
     const answer = await ask(credentials);
     if (!("statusCode" in answer) || answer.statusCode !== 401) return answer;
     // A 401 means that nothing was applied, so any request can be retried once with renewed credentials.
-    const renewed = await patiently(source.instead(credentials), signal);
+    const renewed = await awaitCredentials(source.instead(credentials), signal);
     if (renewed === null) return answer;
     answer.resume();
     return ask(renewed);
   };
   const open: KubeTransport["open"] = async (request, signal) =>
-    asOurselves((credentials) => exchange(request, credentials, signal), signal);
+    withCredentials((credentials) => exchange(request, credentials, signal), signal);
   const unanswered: KubeTransport["unanswered"] = async ({ ask }, error, signal) => {
     if (closed !== null) return closed;
     if (error instanceof FiredrillError) return error;
-    const url = urlOf(connection, ask.server);
+    const url = serverUrl(connection, ask.server);
     const link = links.get(url.origin);
     // Other idle sockets may lead to the same dead server.
     if (link !== undefined) closeIdle(await link.agent);
@@ -138,7 +141,7 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
   };
   const refused: KubeTransport["refused"] = ({ ask }, answer) => {
     if (answer.status === 401) source.rejected();
-    return refusedError(ask, answer, links.get(urlOf(connection, ask.server).origin)?.credentials.identity ?? null);
+    return refusedError(ask, answer, links.get(serverUrl(connection, ask.server).origin)?.credentials.identity ?? null);
   };
   const within = async <T>(
     request: KubeRequest,
@@ -166,7 +169,7 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
     send,
     upgrade: async (request, protocol, deadlineMs, signal) =>
       within(request, deadlineMs, signal, async (inner) => {
-        const answer = await asOurselves((credentials) => dial(request, protocol, credentials, inner), inner);
+        const answer = await withCredentials((credentials) => dial(request, protocol, credentials, inner), inner);
         if (!("terminate" in answer)) throw refused(request, await readAnswer(answer));
         return answer;
       }),
@@ -178,38 +181,38 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
       return body as T;
     },
     [Symbol.dispose]: () => {
-      closed ??= errorOf("KUBE_UNREACHABLE", say`the Kubernetes client is closed`);
+      closed ??= createError("KUBE_UNREACHABLE", say`the Kubernetes client is closed`);
       for (const agent of agents) agent.destroy();
     },
   };
 }
 
 /** The whole body of an answer. */
-export async function readAnswer(response: IncomingMessage): Promise<KubeAnswer> {
+export async function readAnswer(response: IncomingMessage): Promise<KubeResponse> {
   const pieces: Buffer[] = [];
   for await (const piece of response) pieces.push(piece as Buffer);
   return { status: response.statusCode ?? 0, retryAfter: response.headers["retry-after"], body: Buffer.concat(pieces).toString("utf8") };
 }
 
-function urlOf({ servers, front }: KubeConnection, server: string | null): URL {
+function serverUrl({ servers, front }: KubeConnection, server: string | null): URL {
   const text = server === null ? front : servers.find(({ name }) => name === server)?.url;
   if (text === undefined) {
     const names = servers.map(({ name }) => name).join(", ");
-    throw errorOf("KUBE_UNREACHABLE", say`no API server is named "${server ?? ""}"`, say`API servers are ${names}`);
+    throw createError("KUBE_UNREACHABLE", say`no API server is named "${server ?? ""}"`, say`API servers are ${names}`);
   }
   const url = URL.parse(text);
   // Never send credentials unencrypted.
-  if (url?.protocol !== "https:") throw errorOf("KUBE_UNREACHABLE", say`the API server's address "${text}" is not an https URL`);
+  if (url?.protocol !== "https:") throw createError("KUBE_UNREACHABLE", say`the API server's address "${text}" is not an https URL`);
   return url;
 }
 
 /** Awaits credentials within a call's deadline. A timeout here blames the plugin, since the server was never contacted. */
-async function patiently<T>(credentials: Promise<T>, signal: AbortSignal): Promise<T> {
+async function awaitCredentials<T>(credentials: Promise<T>, signal: AbortSignal): Promise<T> {
   try {
     return await unlessAborted(credentials, signal);
   } catch (error) {
     if (!(error instanceof DeadlineError)) throw error;
-    throw errorOf(
+    throw createError(
       "KUBE_UNAUTHORIZED",
       say`the kubeconfig's credentials have ended, and its plugin has not given new ones yet`,
       say`run \`kubectl get nodes\` to see how long it takes`,

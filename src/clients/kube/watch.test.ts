@@ -5,9 +5,9 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import {
-  type Asked,
   type FakeApiServer,
   fakeApiServer,
+  type ReceivedRequest,
   refuse,
   reply,
   type TestPki,
@@ -31,7 +31,7 @@ afterAll(() => pki[Symbol.dispose]());
 /** Queued server responses for lists and streams. The last one repeats. */
 interface Script {
   readonly lists: ((response: ServerResponse) => void)[];
-  readonly streams: ((response: ServerResponse, asked: Asked) => void)[];
+  readonly streams: ((response: ServerResponse, asked: ReceivedRequest) => void)[];
 }
 let script: Script;
 let log: string[];
@@ -52,7 +52,7 @@ function next<T>(of: T[]): T | undefined {
   return of.length > 1 ? of.shift() : of[0];
 }
 
-async function watching(
+async function startWatch(
   query: KubeQuery = {},
   times: Partial<WatchTimes> = {},
 ): Promise<{ server: FakeApiServer; stop: () => void; streams: () => readonly string[] } & AsyncDisposable> {
@@ -88,7 +88,7 @@ async function watching(
   };
 }
 
-async function logged(...lines: readonly string[]): Promise<void> {
+async function expectLog(...lines: readonly string[]): Promise<void> {
   await expect.poll(() => log, { timeout: 10_000 }).toEqual(lines);
 }
 
@@ -98,8 +98,8 @@ it("lists, then watches from the list's version with bookmarks and a timeout", a
     response.writeHead(200);
     response.write(line("ADDED", named("b", "6")) + line("MODIFIED", named("a", "7")) + line("DELETED", named("b", "8")));
   });
-  await using it = await watching({ namespace: "demo", labelSelector: "app=web" }, { lastsMs: [20_000, 30_000] });
-  await logged("sync 5 [a]", "connected", "ADDED b", "MODIFIED a", "DELETED b");
+  await using it = await startWatch({ namespace: "demo", labelSelector: "app=web" }, { lastsMs: [20_000, 30_000] });
+  await expectLog("sync 5 [a]", "connected", "ADDED b", "MODIFIED a", "DELETED b");
   const { pathname, searchParams } = new URL(`https://x${it.server.asked[1]?.path ?? ""}`);
   const { timeoutSeconds, ...rest } = Object.fromEntries(searchParams);
   expect(pathname).toBe("/api/v1/namespaces/demo/pods");
@@ -115,8 +115,8 @@ it("a stream that ends normally resumes silently from the last version, bookmark
     (response) => response.writeHead(200).end(line("ADDED", named("a", "6")) + line("BOOKMARK", named("", "9"))),
     (response) => response.writeHead(200).write(line("ADDED", named("b", "10"))),
   );
-  await using it = await watching();
-  await logged("sync 1 []", "connected", "ADDED a", "ADDED b");
+  await using it = await startWatch();
+  await expectLog("sync 1 []", "connected", "ADDED a", "ADDED b");
   expect(it.streams()).toEqual(["1", "9"]);
 });
 
@@ -132,8 +132,8 @@ it("chunks may split lines and characters anywhere", async () => {
     };
     write();
   });
-  await using _it = await watching();
-  await logged("sync 1 []", "connected", "ADDED dröhnend-漢字-🔥", "ADDED b");
+  await using _it = await startWatch();
+  await expectLog("sync 1 []", "connected", "ADDED dröhnend-漢字-🔥", "ADDED b");
 });
 
 it.each([
@@ -145,7 +145,7 @@ it.each([
 ])("relists after a 410 %s", async (_how, answer) => {
   script.lists.splice(0, 1, listOf("5", "a"), listOf("20", "b"));
   script.streams.unshift(answer);
-  await using it = await watching();
+  await using it = await startWatch();
   await expect.poll(() => it.streams(), { timeout: 10_000 }).toEqual(["5", "20"]);
   await expect.poll(() => log.filter((each) => each.startsWith("sync"))).toEqual(["sync 5 [a]", "sync 20 [b]"]);
   expect(log).not.toContain("lost");
@@ -167,8 +167,8 @@ it("relists after a disconnect if the server's store is older than the last seen
     response.writeHead(200).flushHeaders();
     setTimeout(() => response.socket?.destroy(), 20);
   });
-  await using it = await watching({}, { callMs: 2000 });
-  await logged("sync 50 [phantom]", "connected", "lost", "sync 30 [real]", "connected");
+  await using it = await startWatch({}, { callMs: 2000 });
+  await expectLog("sync 50 [phantom]", "connected", "lost", "sync 30 [real]", "connected");
   expect(it.streams()).toEqual(["50", "30"]);
   const asked = it.server.asked.find(({ path }) => path.includes("resourceVersionMatch"))?.path;
   expect(asked).toBe("/api/v1/pods?resourceVersion=50&resourceVersionMatch=NotOlderThan&limit=1");
@@ -181,8 +181,8 @@ it("a silent stream that overruns its timeout resumes on a new connection from t
     (response) => response.writeHead(200).flushHeaders(),
     (response) => response.writeHead(200).write(line("ADDED", named("a", "6"))),
   );
-  await using it = await watching({}, { lastsMs: [50, 60], graceMs: 100 });
-  await logged("sync 1 []", "connected", "lost", "connected", "ADDED a");
+  await using it = await startWatch({}, { lastsMs: [50, 60], graceMs: 100 });
+  await expectLog("sync 1 []", "connected", "lost", "connected", "ADDED a");
   it.stop();
   expect(it.streams()).toEqual(["1", "1"]);
   const [first, second] = it.server.asked.filter(({ path }) => path.includes("watch=true"));
@@ -191,21 +191,21 @@ it("a silent stream that overruns its timeout resumes on a new connection from t
 
 it("a server that never answers is reported as lost and retried", async () => {
   script.streams.unshift(() => undefined);
-  await using it = await watching({}, { callMs: 300 });
-  await logged("sync 1 []", "lost", "connected");
+  await using it = await startWatch({}, { callMs: 300 });
+  await expectLog("sync 1 []", "lost", "connected");
   expect(it.streams()).toEqual(["1", "1"]);
 });
 
 it("a dead server is reported as lost only once, and reconnected when it returns", async () => {
-  await using it = await watching();
-  await logged("sync 1 []", "connected");
+  await using it = await startWatch();
+  await expectLog("sync 1 []", "connected");
   await it.server.kill();
-  await logged("sync 1 []", "connected", "lost");
+  await expectLog("sync 1 []", "connected", "lost");
   await sleep(200);
   expect(log).toEqual(["sync 1 []", "connected", "lost"]);
   script.streams.splice(0, 1, (response) => response.writeHead(200).write(line("ADDED", named("a", "6"))));
   await it.server.start();
-  await logged("sync 1 []", "connected", "lost", "connected", "ADDED a");
+  await expectLog("sync 1 []", "connected", "lost", "connected", "ADDED a");
 });
 
 it("a server that is down at the start is reported as lost, then connected", async () => {
@@ -244,7 +244,7 @@ it("a refusal, an error event and a malformed line are reported as lost, with a 
   const whys: string[] = [];
   const server = await fakeApiServer(pki);
   server.answer = ({ path }, response) =>
-    path.includes("watch=true") ? next(script.streams)?.(response, server.asked[0] as Asked) : listOf("1")(response);
+    path.includes("watch=true") ? next(script.streams)?.(response, server.asked[0] as ReceivedRequest) : listOf("1")(response);
   using transport = openTransport(pki.connection([server]));
   using _watch = openKubeWatch(transport, "pods", {}, { onState: (state, why) => whys.push(state === "lost" ? why : state) }, LONG);
   await expect
@@ -263,7 +263,7 @@ it("a refusal, an error event and a malformed line are reported as lost, with a 
 
 it("a stream that always ends at once does not spin", async () => {
   script.streams.splice(0, 1, (response) => response.writeHead(200).end());
-  await using it = await watching({}, { backoffMs: [10, 50] });
+  await using it = await startWatch({}, { backoffMs: [10, 50] });
   await sleep(600);
   expect(it.streams().length).toBeGreaterThan(2);
   expect(it.streams().length).toBeLessThan(40);
@@ -275,10 +275,10 @@ it("disposing stops all callbacks and closes the connection", async () => {
     stream = response.writeHead(200);
     stream.flushHeaders();
   });
-  await using it = await watching();
-  await logged("sync 1 []", "connected");
+  await using it = await startWatch();
+  await expectLog("sync 1 []", "connected");
   stream?.write(line("ADDED", named("a", "6")));
-  await logged("sync 1 []", "connected", "ADDED a");
+  await expectLog("sync 1 []", "connected", "ADDED a");
   it.stop();
   stream?.write(line("ADDED", named("b", "7")));
   await expect.poll(() => it.server.sockets.size, { timeout: 10_000 }).toBe(0);
@@ -304,7 +304,7 @@ it("a handler may dispose the watch, which drops the remaining events in the chu
 
 it("an exception in a handler is not swallowed", async () => {
   script.streams.splice(0, 1, (response) => response.writeHead(200).write(line("ADDED", named("a", "6"))));
-  await using it = await watching();
+  await using it = await startWatch();
   const file = fileURLToPath(new URL("./client.ts", import.meta.url));
   const code = `
     const { openKube } = await import(${JSON.stringify(file)});

@@ -1,19 +1,19 @@
 // A self-resuming watch. It lists, watches from that version, and resumes from the last version seen whenever the stream ends, breaks or overruns
 // its timeout. It relists only if the server no longer has that version.
 
-import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, errorLine, FiredrillError } from "../../core/errors.ts";
 import type { KubeQuery, KubeWatchHandlers } from "../../core/kube/client.ts";
 import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
-import { type KubeStatus, kubeStatusOf } from "../../core/kube/status.ts";
+import { type KubeStatus, kubeErrorStatus } from "../../core/kube/status.ts";
 import { say } from "../../text/say.ts";
 import { type Deadline, deadline, monoMs, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { isObject, parseJson } from "../../util/json.ts";
-import { freshSeed, seeded } from "../../util/random.ts";
-import { statusOf } from "./errors.ts";
+import { freshSeed, seededRandom } from "../../util/random.ts";
+import { parseKubeStatus } from "./errors.ts";
 import { lineSplitter } from "./lines.ts";
 import { listAll } from "./list.ts";
-import { askOf, pathOf } from "./paths.ts";
+import { apiPath, describeCall } from "./paths.ts";
 import { type KubeRequest, type KubeTransport, readAnswer } from "./transport.ts";
 
 /** Watch timings, ms. */
@@ -43,12 +43,12 @@ export function openKubeWatch<T extends KubeObject>(
 ): Disposable {
   const disposed = new AbortController();
   const { signal } = disposed;
-  const random = seeded(freshSeed());
+  const random = seededRandom(freshSeed());
   let version: string | null = null;
   let connected: boolean | null = null;
 
   /** A handler's exception is a bug. Rethrow it asynchronously, so that it surfaces without stalling the watch. */
-  const tell = (call: () => void): void => {
+  const notify = (call: () => void): void => {
     if (signal.aborted) return;
     try {
       call();
@@ -58,14 +58,14 @@ export function openKubeWatch<T extends KubeObject>(
       });
     }
   };
-  const become = (state: "connected" | "lost", why: string): void => {
+  const setState = (state: "connected" | "lost", why: string): void => {
     if (connected === (state === "connected")) return;
     connected = state === "connected";
-    tell(() => handlers.onState?.(state, why));
+    notify(() => handlers.onState?.(state, why));
   };
   const list = async (): Promise<string> => {
     const found = await listAll<T>(transport, resource, query, () => times.callMs, signal);
-    tell(() => handlers.onSync?.(found));
+    notify(() => handlers.onSync?.(found));
     return found.resourceVersion;
   };
   /**
@@ -75,28 +75,28 @@ export function openKubeWatch<T extends KubeObject>(
   const confirm = async (seen: string): Promise<void> => {
     const { namespace, server } = query;
     const place = { resource, namespace };
-    const path = pathOf(place, { resourceVersion: seen, resourceVersionMatch: "NotOlderThan", limit: 1 });
-    await transport.call({ ask: askOf("list", place, server), method: "GET", path }, Math.max(times.callMs, CONFIRM_MS), signal);
+    const path = apiPath(place, { resourceVersion: seen, resourceVersionMatch: "NotOlderThan", limit: 1 });
+    await transport.call({ ask: describeCall("list", place, server), method: "GET", path }, Math.max(times.callMs, CONFIRM_MS), signal);
   };
   /** Handles one line of the stream. Returns the reason to end the stream, or null to continue. */
   const receive = (line: string): "stale" | FiredrillError | null => {
     const event = parseJson(line);
     const object = isObject(event) ? event["object"] : undefined;
-    if (!isObject(event) || !isObject(object)) return errorOf("KUBE_CALL_FAILED", say`the server sent a line that is not an event`);
+    if (!isObject(event) || !isObject(object)) return createError("KUBE_CALL_FAILED", say`the server sent a line that is not an event`);
     const { type } = event;
     if (type === "ERROR") {
       const answer = { status: 500, retryAfter: undefined, body: JSON.stringify(object) };
-      return isStale(statusOf(answer)) ? "stale" : transport.refused(requestFrom(""), answer);
+      return isStale(parseKubeStatus(answer)) ? "stale" : transport.refused(requestFrom(""), answer);
     }
     const metadata = object["metadata"];
     if (isObject(metadata) && typeof metadata["resourceVersion"] === "string") version = metadata["resourceVersion"];
-    if (type === "ADDED" || type === "MODIFIED" || type === "DELETED") tell(() => handlers.onEvent?.(type, object as unknown as T));
+    if (type === "ADDED" || type === "MODIFIED" || type === "DELETED") notify(() => handlers.onEvent?.(type, object as unknown as T));
     return null;
   };
   const requestFrom = (from: string, lastsMs: number = 0): KubeRequest => {
     const { namespace, labelSelector, fieldSelector, server } = query;
     const place = { resource, namespace };
-    const path = pathOf(place, {
+    const path = apiPath(place, {
       labelSelector,
       fieldSelector,
       watch: "true",
@@ -104,7 +104,7 @@ export function openKubeWatch<T extends KubeObject>(
       resourceVersion: from,
       timeoutSeconds: Math.max(1, Math.ceil(lastsMs / 1000)),
     });
-    return { ask: askOf("watch", place, server), method: "GET", path };
+    return { ask: describeCall("watch", place, server), method: "GET", path };
   };
   /** Streams from a version until the server ends the stream ("over") or lacks the version ("stale"). Otherwise throws a FiredrillError. */
   const follow = async (from: string): Promise<"over" | "stale"> => {
@@ -112,19 +112,19 @@ export function openKubeWatch<T extends KubeObject>(
     const lastsMs = shortest + random() * (longest - shortest);
     const request = requestFrom(from, lastsMs);
     const ending = new AbortController();
-    using head = endingAfter(ending, "the head of a watch", times.callMs, signal);
+    using head = abortAfter(ending, "the head of a watch", times.callMs, signal);
     let life: Deadline | null = null;
     try {
       const response = await transport.open(request, ending.signal);
       // The server's timeout starts here.
       head[Symbol.dispose]();
-      life = endingAfter(ending, "a watch that was to end", lastsMs + times.graceMs, signal);
+      life = abortAfter(ending, "a watch that was to end", lastsMs + times.graceMs, signal);
       if (response.statusCode !== 200) {
         const answer = await readAnswer(response);
-        if (isStale(statusOf(answer))) return "stale";
+        if (isStale(parseKubeStatus(answer))) return "stale";
         throw transport.refused(request, answer);
       }
-      become("connected", "connected");
+      setState("connected", "connected");
       const stop: { how: ReturnType<typeof receive> } = { how: null };
       const split = lineSplitter((line) => (stop.how ??= receive(line)));
       for await (const chunk of response) {
@@ -137,7 +137,7 @@ export function openKubeWatch<T extends KubeObject>(
       if (error instanceof FiredrillError) throw error;
       throw await transport.unanswered(
         request,
-        life?.expired() === true ? halfOpen(lastsMs) : ending.signal.aborted ? ending.signal.reason : error,
+        life?.expired() === true ? halfOpenError(lastsMs) : ending.signal.aborted ? ending.signal.reason : error,
         signal,
       );
     } finally {
@@ -155,8 +155,8 @@ export function openKubeWatch<T extends KubeObject>(
       } catch (error) {
         if (signal.aborted) return;
         if (!(error instanceof FiredrillError)) throw error;
-        if (isStale(kubeStatusOf(error))) version = null;
-        become("lost", errorLine(error));
+        if (isStale(kubeErrorStatus(error))) version = null;
+        setState("lost", errorLine(error));
       }
       // A long-lived stream may restart immediately, but one that ends right away must back off.
       if (monoMs() - startedMs > longestMs) backoffMs = firstMs;
@@ -167,18 +167,18 @@ export function openKubeWatch<T extends KubeObject>(
     }
   };
   void run();
-  return { [Symbol.dispose]: () => disposed.abort(errorOf("INTERRUPTED", say`the watch is closed`)) };
+  return { [Symbol.dispose]: () => disposed.abort(createError("INTERRUPTED", say`the watch is closed`)) };
 }
 
 /** A deadline that aborts `ending` when it expires or its parent aborts. */
-function endingAfter(ending: AbortController, what: string, ms: number, parent: AbortSignal): Deadline {
+function abortAfter(ending: AbortController, what: string, ms: number, parent: AbortSignal): Deadline {
   const limit = deadline(what, ms, parent);
   limit.signal.addEventListener("abort", () => ending.abort(limit.signal.reason), { once: true });
   if (limit.signal.aborted) ending.abort(limit.signal.reason);
   return limit;
 }
 
-function halfOpen(lastsMs: number): Error {
+function halfOpenError(lastsMs: number): Error {
   return new Error(`the connection is half-open: the stream did not end after ${formatDuration(lastsMs)} as agreed`);
 }
 

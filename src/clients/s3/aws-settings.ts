@@ -2,7 +2,7 @@
 // docs.aws.amazon.com/sdkref/latest/guide/settings-reference.html
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf, errorText } from "../../core/errors.ts";
+import { createError, errorText } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { pastedText, trimVariables } from "../../util/pasted.ts";
 import type { Credentials } from "./sign-v4.ts";
@@ -28,14 +28,14 @@ export function bucketAccess(env: Env): BucketAccess {
   const variables = trimVariables(env);
   const home = variables["HOME"] ?? "";
   const profile = variables["AWS_PROFILE"] ?? "default";
-  const shared = sectionOf(variables["AWS_SHARED_CREDENTIALS_FILE"] ?? join(home, ".aws", "credentials"), [profile]);
+  const shared = readSection(variables["AWS_SHARED_CREDENTIALS_FILE"] ?? join(home, ".aws", "credentials"), [profile]);
   const configFile = variables["AWS_CONFIG_FILE"] ?? join(home, ".aws", "config");
-  const config = sectionOf(configFile, [`profile ${profile}`, profile]);
+  const config = readSection(configFile, [`profile ${profile}`, profile]);
   const settings = { ...config, ...shared };
-  const services = sectionOf(configFile, [`services ${settings["services"] ?? ""}`]);
+  const services = readSection(configFile, [`services ${settings["services"] ?? ""}`]);
   const caFile = variables["AWS_CA_BUNDLE"] ?? settings["ca_bundle"];
   const [id, secret] = [variables["AWS_ACCESS_KEY_ID"], variables["AWS_SECRET_ACCESS_KEY"]];
-  const ofEnv = id === undefined || secret === undefined ? null : credentialsOf(id, secret, variables["AWS_SESSION_TOKEN"]);
+  const fromEnv = id === undefined || secret === undefined ? null : toCredentials(id, secret, variables["AWS_SESSION_TOKEN"]);
   const endpoint =
     variables["AWS_ENDPOINT_URL_S3"] ??
     variables["AWS_ENDPOINT_URL"] ??
@@ -44,14 +44,14 @@ export function bucketAccess(env: Env): BucketAccess {
     settings["endpoint_url"] ??
     null;
   if (endpoint !== null && !(/^https?:\/\/[^/]/.test(endpoint) && URL.canParse(endpoint))) {
-    throw errorOf(
+    throw createError(
       "BUCKET_UNREACHABLE",
       say`"${endpoint}" is not the address of an S3 server`,
       say`set AWS_ENDPOINT_URL to one that begins with https://`,
     );
   }
   return {
-    credentials: ofEnv ?? credentialsIn(settings, profile),
+    credentials: fromEnv ?? profileCredentials(settings, profile),
     region: variables["AWS_REGION"] ?? variables["AWS_DEFAULT_REGION"] ?? settings["region"] ?? "us-east-1",
     endpoint,
     addressingStyle: settings["s3.addressing_style"] ?? "auto",
@@ -63,7 +63,7 @@ function readAuthorities(file: string): Buffer {
   try {
     return readFileSync(file);
   } catch (error) {
-    throw errorOf(
+    throw createError(
       "BUCKET_UNREACHABLE",
       say`"${file}" cannot be read: ${errorText(error)}`,
       say`check AWS_CA_BUNDLE, or ca_bundle in your AWS profile`,
@@ -72,17 +72,17 @@ function readAuthorities(file: string): Buffer {
   }
 }
 
-function credentialsOf(accessKeyId: string, secretAccessKey: string, sessionToken: string | undefined): Credentials {
+function toCredentials(accessKeyId: string, secretAccessKey: string, sessionToken: string | undefined): Credentials {
   return { accessKeyId, secretAccessKey, sessionToken: sessionToken ?? null };
 }
 
-function credentialsIn(settings: Section, profile: string): Credentials | null {
+function profileCredentials(settings: Section, profile: string): Credentials | null {
   const { aws_access_key_id: id, aws_secret_access_key: secret, aws_session_token: token } = settings;
-  if (id !== undefined && secret !== undefined) return credentialsOf(id, secret, token);
+  if (id !== undefined && secret !== undefined) return toCredentials(id, secret, token);
   const other = Object.keys(settings).find((name) => /^(sso_|credential_process$|role_arn$|web_identity)/.test(name));
   if (other === undefined) return null;
   const command = `eval "$(aws configure export-credentials --profile ${profile} --format env)"`;
-  throw errorOf(
+  throw createError(
     "BUCKET_UNREACHABLE",
     say`the AWS profile "${profile}" gets its credentials by ${other}, which Firedrill does not do`,
     say`put them into the environment first: ${command}`,
@@ -90,11 +90,11 @@ function credentialsIn(settings: Section, profile: string): Credentials | null {
 }
 
 /** The first of these sections in an INI file; empty without the file. An indented setting below "s3 =" is called "s3.NAME". */
-function sectionOf(file: string, names: readonly string[]): Section {
+function readSection(file: string, names: readonly string[]): Section {
   const sections = new Map<string, Record<string, string>>();
   let current: Record<string, string> = {};
   let parent: { readonly key: string; readonly indent: number } | null = null;
-  for (const line of linesOf(file)) {
+  for (const line of readLines(file)) {
     const title = /^\[\s*(.+?)\s*\]/.exec(line)?.[1];
     if (title !== undefined) {
       current = {};
@@ -113,12 +113,12 @@ function sectionOf(file: string, names: readonly string[]): Section {
   return names.map((name) => sections.get(name)).find((section) => section !== undefined) ?? {};
 }
 
-function linesOf(file: string): readonly string[] {
+function readLines(file: string): readonly string[] {
   try {
     return pastedText(readFileSync(file)).split("\n");
   } catch (error) {
     if (error instanceof Error && "code" in error && (error.code === "ENOENT" || error.code === "ENOTDIR")) return [];
     const unread = say`the AWS settings "${file}" cannot be read: ${errorText(error)}`;
-    throw errorOf("BUCKET_UNREACHABLE", unread, say`run Firedrill as a user that may read it`, error);
+    throw createError("BUCKET_UNREACHABLE", unread, say`run Firedrill as a user that may read it`, error);
   }
 }

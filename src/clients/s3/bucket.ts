@@ -1,13 +1,13 @@
 // Reads and writes small objects under one prefix, each in a single request.
 import { createHash } from "node:crypto";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import { trimVariables } from "../../util/pasted.ts";
 import type { Env } from "./aws-settings.ts";
 import { CONDITION_CODES, type Conditions, learnConditions, type PendingWrite, type StoredObject } from "./conditions.ts";
-import { listObjects, patiently } from "./objects.ts";
+import { listObjects, withBucketRetries } from "./objects.ts";
 import { bucketPlace, openBucketServer } from "./request.ts";
 
 export interface PutOptions {
@@ -41,7 +41,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 /** Sends no request yet. Throws USAGE for an invalid address or setting. */
 export function openBucket(address: string, env: Env): Bucket {
   const place = bucketPlace(address.trim());
-  if (place === null) throw errorOf("USAGE", say`"${address}" is not the address of a bucket`, say`write it as s3://BUCKET/PREFIX`);
+  if (place === null) throw createError("USAGE", say`"${address}" is not the address of a bucket`, say`write it as s3://BUCKET/PREFIX`);
   const { bucket } = place;
   const prefix = place.key.replace(/\/*$/, "/").replace(/^\//, "");
   const { encryption, lock } = writeSettings(trimVariables(env));
@@ -49,13 +49,13 @@ export function openBucket(address: string, env: Env): Bucket {
   const url = `s3://${bucket}/${prefix}`.slice(0, -1);
   const conditions = learnConditions();
   const get: Bucket["get"] = (key, signal) =>
-    patiently(async (inner) => {
+    withBucketRetries(async (inner) => {
       const answer = await server.ask({ bucket, key: prefix + key }, { expected: ["NoSuchKey"] }, inner);
       return typeof answer === "string" ? null : { body: Buffer.from(await answer.arrayBuffer()), etag: answer.headers.get("etag") ?? "" };
     }, signal);
   const put: Bucket["put"] = async (key, body, { replaces, isEvidence }, signal) => {
     const send: PendingWrite["send"] = (condition) =>
-      patiently(async (inner) => {
+      withBucketRetries(async (inner) => {
         const headers = {
           "content-type": CONTENT_TYPES[key.split(".").at(-1) ?? ""] ?? "text/plain; charset=utf-8",
           // Required by buckets with object lock.
@@ -106,7 +106,7 @@ function writeSettings(env: Env): { readonly encryption: Headers; readonly lock:
     ...(Number.isNaN(lockMs) ? [say`${"FIREDRILL_S3_LOCK"} "${period ?? ""}" is not a duration such as 400d`] : []),
   ];
   if (problems.length > 0)
-    throw errorOf("USAGE", say`the bucket's settings are wrong: ${joinTexts(problems, ";")}`, say`correct or unset them`);
+    throw createError("USAGE", say`the bucket's settings are wrong: ${joinTexts(problems, ";")}`, say`correct or unset them`);
   return {
     encryption: {
       ...(sse !== undefined && { "x-amz-server-side-encryption": sse }),

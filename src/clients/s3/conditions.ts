@@ -1,5 +1,5 @@
 // Compare-and-swap writes, including on servers that format ETags differently or lack conditional writes.
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { bareEtag } from "./etag.ts";
@@ -45,7 +45,7 @@ export function learnConditions(): Conditions {
       if (typeof answer !== "string") quote = mark;
       if (answer !== "PreconditionFailed" || !isVersion(await pending.read(), etag)) return answer;
     }
-    throw errorOf(
+    throw createError(
       "BUCKET_UNREACHABLE",
       say`the server refuses to update "${pending.address}" with the ETag that it gave`,
       say`connect to the server without a proxy or cache that changes ETags, or upgrade it`,

@@ -1,9 +1,9 @@
 // Bucket listing, and retries for a busy server.
-import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
+import { createError, errorText, FiredrillError } from "../../core/errors.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
-import { type BucketPlace, type BucketServer, REACH } from "./request.ts";
-import { elementsIn, textIn } from "./xml.ts";
+import { type BucketPlace, type BucketServer, REACHABILITY_HINT } from "./request.ts";
+import { xmlElements, xmlText } from "./xml.ts";
 
 export interface ListedObject {
   /** A folder's key ends in a slash. */
@@ -39,44 +39,44 @@ export async function listObjects(
       ...(folders && { delimiter: "/" }),
       ...(token !== null && { "continuation-token": token }),
     };
-    const text: string = await patiently(async (inner) => {
+    const text: string = await withBucketRetries(async (inner) => {
       const answer = await server.ask({ bucket, key: "" }, { query }, inner);
       return typeof answer === "string" ? "" : answer.text();
     }, signal);
     // A sign-in page answers 200, too, and must not read as an empty bucket.
     if (!/<(ListBucketResult|IsTruncated|Contents)\b/.test(text))
-      throw errorOf(
+      throw createError(
         "BUCKET_UNREACHABLE",
         say`the answer for the bucket "${bucket}" is not an S3 listing`,
         say`check that AWS_ENDPOINT_URL is the S3 server itself, not a cache or a sign-in page`,
       );
-    found.push(...listedIn(text));
-    token = textIn(text, "NextContinuationToken");
-    if (token === null || textIn(text, "IsTruncated") !== "true") return found;
+    found.push(...parseListing(text));
+    token = xmlText(text, "NextContinuationToken");
+    if (token === null || xmlText(text, "IsTruncated") !== "true") return found;
   }
-  throw errorOf(
+  throw createError(
     "BUCKET_UNREACHABLE",
     say`more than a million objects are below "${`s3://${bucket}/${key}`}"`,
     say`name the backup, or a longer prefix`,
   );
 }
 
-function listedIn(text: string): readonly ListedObject[] {
-  const isEncoded = textIn(text, "EncodingType") === "url";
-  return [...elementsIn(text, "Contents"), ...elementsIn(text, "CommonPrefixes")].map((entry) => {
-    const written = textIn(entry, "Key") ?? textIn(entry, "Prefix") ?? "";
+function parseListing(text: string): readonly ListedObject[] {
+  const isEncoded = xmlText(text, "EncodingType") === "url";
+  return [...xmlElements(text, "Contents"), ...xmlElements(text, "CommonPrefixes")].map((entry) => {
+    const written = xmlText(entry, "Key") ?? xmlText(entry, "Prefix") ?? "";
     return {
       key: isEncoded ? decodeURIComponent(written.replaceAll("+", " ")) : written,
-      sizeBytes: Number(textIn(entry, "Size") ?? 0),
-      modifiedAt: new Date(textIn(entry, "LastModified") ?? 0),
-      etag: textIn(entry, "ETag") ?? "",
-      storageClass: textIn(entry, "StorageClass") ?? "STANDARD",
+      sizeBytes: Number(xmlText(entry, "Size") ?? 0),
+      modifiedAt: new Date(xmlText(entry, "LastModified") ?? 0),
+      etag: xmlText(entry, "ETag") ?? "",
+      storageClass: xmlText(entry, "StorageClass") ?? "STANDARD",
     };
   });
 }
 
 /** Retries a few times, then throws BUCKET_UNREACHABLE. */
-export async function patiently<T>(attempt: (signal: AbortSignal) => Promise<T>, signal: AbortSignal): Promise<T> {
+export async function withBucketRetries<T>(attempt: (signal: AbortSignal) => Promise<T>, signal: AbortSignal): Promise<T> {
   for (let failures = 1; ; failures++) {
     using limit = deadline(say`an answer of the bucket`, ANSWER_MS, signal);
     try {
@@ -84,13 +84,14 @@ export async function patiently<T>(attempt: (signal: AbortSignal) => Promise<T>,
     } catch (error) {
       signal.throwIfAborted();
       if (error instanceof FiredrillError && error.code === "BUCKET_UNREACHABLE") throw error;
-      if (failures >= MAX_TRIES) throw errorOf("BUCKET_UNREACHABLE", say`the bucket does not answer: ${reasonOf(error)}`, REACH);
+      if (failures >= MAX_TRIES)
+        throw createError("BUCKET_UNREACHABLE", say`the bucket does not answer: ${bucketFailureReason(error)}`, REACHABILITY_HINT);
     }
     await sleep(PAUSE_MS * failures, signal);
   }
 }
 
-export function reasonOf(error: unknown): Text {
+export function bucketFailureReason(error: unknown): Text {
   if (error instanceof FiredrillError && error.code === "DOWNLOAD_FAILED") return error.said;
   const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
   return errorText(cause) || say`no answer`;

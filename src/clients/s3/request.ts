@@ -1,6 +1,6 @@
 // Sends signed S3 requests and interprets their errors.
 import { isIP } from "node:net";
-import { errorOf, errorText, type FiredrillError } from "../../core/errors.ts";
+import { createError, errorText, type FiredrillError } from "../../core/errors.ts";
 import { openWebPool, webRequest } from "../../system/web-request.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { monoMs, wallNow } from "../../util/clock.ts";
@@ -9,7 +9,7 @@ import { type BucketAccess, bucketAccess, type Env } from "./aws-settings.ts";
 import { bareEtag } from "./etag.ts";
 import { type Credentials, encodePart, signedHeaders } from "./sign-v4.ts";
 import { workloadCredentials } from "./workload-identity.ts";
-import { textIn } from "./xml.ts";
+import { xmlText } from "./xml.ts";
 
 export interface BucketPlace {
   readonly bucket: string;
@@ -41,7 +41,7 @@ export interface BucketServer extends Disposable {
   readonly now: () => Date;
 }
 
-export const REACH: Message = say`check AWS_ENDPOINT_URL, and that this machine reaches it`;
+export const REACHABILITY_HINT: Message = say`check AWS_ENDPOINT_URL, and that this machine reaches it`;
 const UNTRUSTED = /self.signed certificate|issuer certificate|verify the first certificate/;
 /** STS credentials last at least 15 min. */
 const RENEW_MS = 600_000;
@@ -69,7 +69,7 @@ export function openBucketServer(env: Env): BucketServer {
     const headers = { ...request.headers, ...(etag !== "" && { "if-match": `"${etag}"` }) };
     const access = { ...settings, credentials: settings.credentials ?? (await borrow(signal)) };
     const { credentials, region } = access;
-    const url = addressOf(place, access);
+    const url = objectUrl(place, access);
     url.search = Object.entries(query)
       .map(([name, value]) => `${encodePart(name)}=${encodePart(value)}`)
       .join("&");
@@ -77,23 +77,23 @@ export function openBucketServer(env: Env): BucketServer {
     const signed = credentials === null ? headers : signedHeaders({ method, url, headers, body, region, at: now() }, credentials);
     const response = await webRequest(url, { method, headers: signed, body, signal, pool, ca: access.ca ?? undefined }).catch(
       (error: unknown) => {
-        throw UNTRUSTED.test(String(error)) ? untrusted(url, error) : error;
+        throw UNTRUSTED.test(String(error)) ? untrustedError(url, error) : error;
       },
     );
     const apartMs = Date.parse(response.headers.get("date") ?? "") - wallNow().getTime();
     if (Math.abs(apartMs - aheadMs) > SAME_CLOCK_MS) aheadMs = apartMs;
     if (etag !== "" && isOtherVersion(response, etag)) {
       await response.body?.cancel();
-      throw replaced(place);
+      throw replacedError(place);
     }
     if (response.ok) return response;
     const text = await response.text();
-    const code = textIn(text, "Code") ?? STATUS_CODES[response.status] ?? "";
+    const code = xmlText(text, "Code") ?? STATUS_CODES[response.status] ?? "";
     if (expected.includes(code)) return code;
     const isBusy = (response.status >= 500 && response.status !== FULL) || response.status === 429 || code === "RequestTimeout";
     if (isBusy || (code === "RequestTimeTooSkewed" && aheadMs !== signedAheadMs))
-      throw errorOf("DOWNLOAD_FAILED", say`status ${`${response.status}`}`);
-    throw refused(place, method, response, text, access);
+      throw createError("DOWNLOAD_FAILED", say`status ${`${response.status}`}`);
+    throw refusedError(place, method, response, text, access);
   };
   return { ask, now, [Symbol.dispose]: () => pool[Symbol.dispose]() };
 }
@@ -103,8 +103,8 @@ function isOtherVersion({ status, ok, headers }: Response, etag: string): boolea
   return status === 412 || (ok && bareEtag(headers.get("etag") ?? etag) !== etag);
 }
 
-function replaced({ bucket, key }: BucketPlace): FiredrillError {
-  return errorOf(
+function replacedError({ bucket, key }: BucketPlace): FiredrillError {
+  return createError(
     "BUCKET_UNREACHABLE",
     say`"${`s3://${bucket}/${key}`}" was replaced while it was being read`,
     say`wait until its writer has finished, then run the command again`,
@@ -116,8 +116,8 @@ const STATUS_CODES: Readonly<Record<number, string>> = { 412: "PreconditionFaile
 /** Insufficient Storage. */
 const FULL = 507;
 
-function untrusted(url: URL, error: unknown): FiredrillError {
-  return errorOf(
+function untrustedError(url: URL, error: unknown): FiredrillError {
+  return createError(
     "BUCKET_UNREACHABLE",
     say`the certificate of "${url.host}" is not trusted: ${errorText(error)}`,
     say`set AWS_CA_BUNDLE to the file with its certificate authority`,
@@ -129,7 +129,7 @@ function untrusted(url: URL, error: unknown): FiredrillError {
 const VIRTUAL_ONLY = /\.(aliyuncs|myqcloud|myhuaweicloud|volces)\.com$/;
 
 /** Uses virtual-hosted addressing if the settings or provider call for it, otherwise path style. */
-export function addressOf({ bucket, key }: BucketPlace, { endpoint, region, addressingStyle }: BucketAccess): URL {
+export function objectUrl({ bucket, key }: BucketPlace, { endpoint, region, addressingStyle }: BucketAccess): URL {
   const path = key.split("/").map(encodePart).join("/");
   const server = new URL(endpoint ?? `https://s3.${region}.amazonaws.com${region.startsWith("cn-") ? ".cn" : ""}`);
   const isUsual = (endpoint === null || VIRTUAL_ONLY.test(server.hostname)) && !bucket.includes(".");
@@ -145,7 +145,7 @@ const MAY_READ = say`check the name of the bucket, and that these credentials ma
 const MAY_WRITE = say`check that the bucket has room, allows this encryption and lock, and that these credentials may write to it (s3:PutObject)`;
 
 /** Hints by S3 error code. */
-const CURES: Readonly<Record<string, Message>> = {
+const HINTS: Readonly<Record<string, Message>> = {
   SignatureDoesNotMatch: say`check AWS_SECRET_ACCESS_KEY, or the secret key in your AWS profile`,
   InvalidAccessKeyId: say`check AWS_ACCESS_KEY_ID, or the key in your AWS profile, and that AWS_ENDPOINT_URL is the server that it is for`,
   ExpiredToken: say`these credentials have expired: get new ones`,
@@ -155,28 +155,28 @@ const CURES: Readonly<Record<string, Message>> = {
   NoSuchBucket: say`check the name of the bucket, and AWS_ENDPOINT_URL`,
 };
 
-function refused(
+function refusedError(
   { bucket, key }: BucketPlace,
   method: string,
   response: Response,
   body: string,
   { credentials, region }: BucketAccess,
 ): FiredrillError {
-  const code = textIn(body, "Code");
+  const code = xmlText(body, "Code");
   if (code === "InvalidObjectState")
-    return errorOf(
+    return createError(
       "BUCKET_UNREACHABLE",
-      say`"${`s3://${bucket}/${key}`}" is archived (${textIn(body, "StorageClass") ?? code}) and can't be read`,
+      say`"${`s3://${bucket}/${key}`}" is archived (${xmlText(body, "StorageClass") ?? code}) and can't be read`,
       say`restore it from the archive first, which can take hours: aws s3api restore-object`,
     );
-  const said = [code, textIn(body, "Message")].filter((text) => text !== null).join(": ");
-  const why: Text = said.slice(0, 300) || say`status ${`${response.status}`}`;
+  const detail = [code, xmlText(body, "Message")].filter((text) => text !== null).join(": ");
+  const why: Text = detail.slice(0, 300) || say`status ${`${response.status}`}`;
   const other = response.headers.get("x-amz-bucket-region");
   const cure: Message =
     other !== null && other !== region
       ? say`set AWS_REGION=${other}`
       : credentials === null
         ? say`set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE`
-        : (CURES[code ?? ""] ?? (method === "PUT" ? MAY_WRITE : MAY_READ));
-  return errorOf("BUCKET_UNREACHABLE", say`the bucket "${bucket}" refuses: ${why}`, cure);
+        : (HINTS[code ?? ""] ?? (method === "PUT" ? MAY_WRITE : MAY_READ));
+  return createError("BUCKET_UNREACHABLE", say`the bucket "${bucket}" refuses: ${why}`, cure);
 }

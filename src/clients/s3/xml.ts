@@ -3,7 +3,7 @@
 const ENTITIES: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
 
 /** The text of the first element with this name. */
-export function textIn(xml: string, name: string): string | null {
+export function xmlText(xml: string, name: string): string | null {
   const found = new RegExp(`<${name}>([^<]*)</${name}>`).exec(xml)?.[1];
   if (found === undefined) return null;
   return found.replace(/&(?:#(\d+)|#x([0-9a-f]+)|(\w+));/gi, (whole, decimal?: string, hex?: string, named?: string) => {
@@ -13,7 +13,7 @@ export function textIn(xml: string, name: string): string | null {
 }
 
 /** The content of every element with this name. */
-export function elementsIn(xml: string, name: string): readonly string[] {
+export function xmlElements(xml: string, name: string): readonly string[] {
   return xml
     .split(`<${name}>`)
     .slice(1)

@@ -1,5 +1,5 @@
 import { createConnection } from "mysql2";
-import { codeOf, type Driver } from "./session.ts";
+import { type Driver, driverErrorCode } from "./session.ts";
 
 const MEANINGS = new Map<unknown, ReturnType<Driver["meaning"]>>([
   ["HANDSHAKE_NO_SSL_SUPPORT", "noTls"],
@@ -42,5 +42,5 @@ export const mysql: Driver = {
       return Array.isArray(rows) ? (rows as unknown as unknown[][]) : [];
     };
   },
-  meaning: (error) => MEANINGS.get(codeOf(error)) ?? null,
+  meaning: (error) => MEANINGS.get(driverErrorCode(error)) ?? null,
 };

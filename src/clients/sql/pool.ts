@@ -6,13 +6,13 @@ import { connect } from "node:net";
 import { resolve } from "node:path";
 import type { Duplex } from "node:stream";
 import type { Database, Engine } from "../../core/data/database.ts";
-import { errorOf, errorText } from "../../core/errors.ts";
+import { createError, errorText } from "../../core/errors.ts";
 import type { KubeConnection } from "../../core/kube/client.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
 import { say } from "../../text/say.ts";
 import { unlessAborted } from "../../util/deferred.ts";
 import { pastedValue, savedText } from "../../util/files/decode-text.ts";
-import { opened } from "../../util/opened.ts";
+import { resourceStack } from "../../util/opened.ts";
 import { openKube } from "../kube/client.ts";
 import { openForwarder } from "../kube/port-forward.ts";
 import type { Driver, Login, Query } from "./session.ts";
@@ -20,7 +20,7 @@ import type { Driver, Login, Query } from "./session.ts";
 /** We must not exhaust the connections of a database that hangs. */
 const MAX_CONNECTIONS = 8;
 
-export interface Around {
+export interface PoolContext {
   readonly kube: KubeConnection | null;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly folder: string;
@@ -36,10 +36,10 @@ export interface Pool extends AsyncDisposable {
   readonly meaning: Driver["meaning"];
 }
 
-export async function openPool(engine: Engine, database: Database, around: Around, signal: AbortSignal): Promise<Pool> {
+export async function openPool(engine: Engine, database: Database, around: PoolContext, signal: AbortSignal): Promise<Pool> {
   const driver = engine === "postgres" ? (await import("./postgres.ts")).postgres : (await import("./mysql.ts")).mysql;
-  await using opening = opened();
-  const { dial, login } = await wayIn(database, driver.port, around, opening, signal);
+  await using opening = resourceStack();
+  const { dial, login } = await resolveAccess(database, driver.port, around, opening, signal);
   const mayFallBack = tlsMode(database) === "prefer";
   let { tls } = login;
   const streams = new Set<Duplex>();
@@ -74,7 +74,7 @@ export async function openPool(engine: Engine, database: Database, around: Aroun
         return rows;
       } catch (error) {
         used?.stream.destroy();
-        throw used === undefined || driver.meaning(error) === "readOnly" ? new NotExecuted(reasonOf(error), { cause: error }) : error;
+        throw used === undefined || driver.meaning(error) === "readOnly" ? new NotExecuted(errorReason(error), { cause: error }) : error;
       } finally {
         busy -= 1;
       }
@@ -87,40 +87,41 @@ export async function openPool(engine: Engine, database: Database, around: Aroun
 }
 
 /** An AggregateError from trying several addresses has no message of its own. */
-function reasonOf(error: unknown): string {
-  return error instanceof AggregateError ? reasonOf(error.errors[0]) : error instanceof Error ? error.message : String(error);
+function errorReason(error: unknown): string {
+  return error instanceof AggregateError ? errorReason(error.errors[0]) : error instanceof Error ? error.message : String(error);
 }
 
-async function wayIn(
+async function resolveAccess(
   database: Database,
-  usualPort: number,
-  { kube: api, env, folder }: Around,
-  opening: ReturnType<typeof opened>,
+  defaultPort: number,
+  { kube: api, env, folder }: PoolContext,
+  opening: ReturnType<typeof resourceStack>,
   signal: AbortSignal,
 ): Promise<{ readonly dial: (signal: AbortSignal) => Promise<Duplex>; readonly login: Login }> {
-  const { host = "localhost", service, port = usualPort, secret, passwordVariable, passwordKey, caFile } = database;
+  const { host = "localhost", service, port = defaultPort, secret, passwordVariable, passwordKey, caFile } = database;
   if (api === null && (service ?? secret) !== undefined)
-    throw errorOf("TARGET_LACKS_CAPABILITY", say`service and secret need a target with Kubernetes`, say`use host and passwordVariable`);
+    throw createError("TARGET_LACKS_CAPABILITY", say`service and secret need a target with Kubernetes`, say`use host and passwordVariable`);
   const kube = api === null ? null : opening.use(openKube(api));
   const [namespace = "", name = ""] = secret?.split("/") ?? [];
   const found =
     secret === undefined ? null : await kube?.get<KubeObject & { data?: Record<string, string> }>("secrets", name, { namespace }, signal);
-  const valueOf = (key: string): string | undefined => found?.data?.[key] && pastedValue(savedText(Buffer.from(found.data[key], "base64")));
-  const password = passwordVariable === undefined ? (secret === undefined ? "" : valueOf(passwordKey)) : env[passwordVariable];
+  const readValue = (key: string): string | undefined =>
+    found?.data?.[key] && pastedValue(savedText(Buffer.from(found.data[key], "base64")));
+  const password = passwordVariable === undefined ? (secret === undefined ? "" : readValue(passwordKey)) : env[passwordVariable];
   if (password === undefined) {
     throw passwordVariable === undefined
-      ? errorOf(
+      ? createError(
           "USAGE",
           say`the Secret "${secret ?? ""}" is missing, or lacks the key "${passwordKey}"`,
           say`correct secret or passwordKey`,
         )
-      : errorOf("USAGE", say`the variable ${passwordVariable} is not set`, say`export the database's password in it`);
+      : createError("USAGE", say`the variable ${passwordVariable} is not set`, say`export the database's password in it`);
   }
-  const user = database.user ?? valueOf("username") ?? valueOf("user");
-  if (user === undefined) throw errorOf("USAGE", say`the database's user is not named`, say`set user`);
+  const user = database.user ?? readValue("username") ?? readValue("user");
+  if (user === undefined) throw createError("USAGE", say`the database's user is not named`, say`set user`);
   const mode = tlsMode(database);
   const certified = service === undefined ? host : `${service.split("/").toReversed().join(".")}.svc`;
-  const tls = { rejectUnauthorized: mode === "verify-full", ...(caFile !== undefined && { ca: authority(folder, caFile) }) };
+  const tls = { rejectUnauthorized: mode === "verify-full", ...(caFile !== undefined && { ca: readCaFile(folder, caFile) }) };
   const login = {
     database: database.database,
     user,
@@ -145,11 +146,11 @@ async function wayIn(
   };
 }
 
-function authority(folder: string, file: string): string {
+function readCaFile(folder: string, file: string): string {
   try {
     return savedText(readFileSync(resolve(folder, file)));
   } catch (error) {
-    throw errorOf("USAGE", say`"${file}" cannot be read: ${errorText(error)}`, say`correct caFile`);
+    throw createError("USAGE", say`"${file}" cannot be read: ${errorText(error)}`, say`correct caFile`);
   }
 }
 

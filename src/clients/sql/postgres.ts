@@ -1,5 +1,5 @@
 import { Client } from "pg";
-import { codeOf, type Driver } from "./session.ts";
+import { type Driver, driverErrorCode } from "./session.ts";
 
 /** SQLSTATEs, from appendix A of PostgreSQL's manual. */
 const READ_ONLY = "25006";
@@ -25,6 +25,6 @@ export const postgres: Driver = {
   },
   meaning: (error) => {
     if (error instanceof Error && error.message.includes("does not support SSL")) return "noTls";
-    return codeOf(error) === READ_ONLY ? "readOnly" : codeOf(error) === UNDEFINED_TABLE ? "noTable" : null;
+    return driverErrorCode(error) === READ_ONLY ? "readOnly" : driverErrorCode(error) === UNDEFINED_TABLE ? "noTable" : null;
   },
 };

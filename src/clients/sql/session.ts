@@ -21,6 +21,6 @@ export interface Driver {
   readonly meaning: (error: unknown) => "noTls" | "readOnly" | "noTable" | null;
 }
 
-export function codeOf(error: unknown): unknown {
+export function driverErrorCode(error: unknown): unknown {
   return error instanceof Error && "code" in error ? error.code : undefined;
 }

@@ -3,7 +3,7 @@
 import { say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
 import type { CnpgBackup, CnpgCluster } from "../data/cloudnative-pg.ts";
-import { errorOf } from "../errors.ts";
+import { createError } from "../errors.ts";
 import type { KubeClient } from "../kube/client.ts";
 import type { KubeObject } from "../kube/objects.ts";
 
@@ -69,8 +69,8 @@ export function copySpec({ metadata, spec = {} }: CnpgCluster, backup: CnpgBacku
     instances: 1,
     enablePDB: false,
     affinity: pick(spec["affinity"], AFFINITY),
-    inheritedMetadata: { labels: podLabels(spec), annotations: matching(spec.inheritedMetadata?.annotations, POD_METADATA) },
-    serviceAccountTemplate: account && { metadata: { labels: matching(account.labels, POD_METADATA), annotations: account.annotations } },
+    inheritedMetadata: { labels: podLabels(spec), annotations: filterKeys(spec.inheritedMetadata?.annotations, POD_METADATA) },
+    serviceAccountTemplate: account && { metadata: { labels: filterKeys(account.labels, POD_METADATA), annotations: account.annotations } },
     storage: copyStorage(spec["storage"]),
     walStorage: copyStorage(spec["walStorage"]),
     tablespaces: spec.tablespaces?.map((each) => ({
@@ -78,7 +78,7 @@ export function copySpec({ metadata, spec = {} }: CnpgCluster, backup: CnpgBacku
       storage: copyStorage(each["storage"]),
     })),
     postgresql: {
-      parameters: { ...matching(spec.postgresql?.parameters, PARAMETERS), ...Object.fromEntries(jobsOff) },
+      parameters: { ...filterKeys(spec.postgresql?.parameters, PARAMETERS), ...Object.fromEntries(jobsOff) },
       shared_preload_libraries: libraries,
       extensions: spec.postgresql?.extensions,
     },
@@ -120,7 +120,7 @@ export async function refuseWideServices(kube: KubeClient, { metadata, spec = {}
     );
   });
   if (wide === undefined) return;
-  throw errorOf(
+  throw createError(
     "GUARD_REFUSED",
     say`Service "${`${namespace}/${wide.metadata.name}`}" would send clients to the copy, because its selector names no Cluster`,
     say`add this to its selector: ${`cnpg.io/cluster: ${name}`}`,
@@ -128,7 +128,7 @@ export async function refuseWideServices(kube: KubeClient, { metadata, spec = {}
 }
 
 function podLabels(spec: NonNullable<CnpgCluster["spec"]>): Fields {
-  return matching(spec.inheritedMetadata?.labels, POD_METADATA);
+  return filterKeys(spec.inheritedMetadata?.labels, POD_METADATA);
 }
 
 function copyStorage(storage: unknown): Fields | undefined {
@@ -149,6 +149,6 @@ function pick(from: unknown, names: readonly string[]): Fields {
   return Object.fromEntries(Object.entries(isObject(from) ? from : {}).filter(([name]) => names.includes(name)));
 }
 
-function matching(from: Fields | undefined, names: RegExp): Fields {
+function filterKeys(from: Fields | undefined, names: RegExp): Fields {
   return Object.fromEntries(Object.entries(from ?? {}).filter(([name]) => names.test(name)));
 }

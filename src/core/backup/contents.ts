@@ -22,7 +22,7 @@ const MIN_COMPARED: Readonly<Record<Amount["unit"], number>> = { rows: 10, files
 const MIN_LOST_ROWS = 100;
 
 /** Categories are judged separately: a namespace's objects don't make up for its empty volumes. */
-const SORTS: Readonly<Record<Amount["unit"], "tables" | "volumes" | "objects">> = {
+const CATEGORIES: Readonly<Record<Amount["unit"], "tables" | "volumes" | "objects">> = {
   rows: "tables",
   files: "volumes",
   bytes: "volumes",
@@ -44,8 +44,8 @@ export function judgeContents(amounts: readonly Amount[] | null, earlier: readon
   const rows = [...partTotals(amounts), ...named].map((row) => ({ ...row, earlier: before.get(rowKey(row)) ?? null }));
   const isJudged = ({ part, name }: Amount): boolean => !ignore.includes(part) && !ignore.includes(name);
   const [judged, totals] = [rows.filter(isJudged), rows.filter(isTotal)];
-  const empty = emptySorts(totals, isJudged);
-  const changes = empty.length > 0 ? [] : [...compareParts(judged), ...vanished(rows, earlier.filter(isJudged), earlier)];
+  const empty = findEmptyCategories(totals, isJudged);
+  const changes = empty.length > 0 ? [] : [...compareParts(judged), ...findMissing(rows, earlier.filter(isJudged), earlier)];
   const problems = [...empty, ...changes.filter(({ answer }) => answer === "no"), ...changes.filter(({ answer }) => answer !== "no")];
   const more = problems.length - MAX_NOTED;
   return {
@@ -81,11 +81,11 @@ function partTotals(amounts: readonly Amount[]): readonly Amount[] {
 }
 
 /** A completely empty backup fails regardless of `ignore`. */
-function emptySorts(totals: readonly Content[], isJudged: (row: Amount) => boolean): readonly BackupFinding[] {
+function findEmptyCategories(totals: readonly Content[], isJudged: (row: Amount) => boolean): readonly BackupFinding[] {
   const cure = say`check what the backup job reads`;
   const isEmpty = (rows: readonly Content[]): boolean => rows.every(({ count }) => count === 0);
   if (totals.length === 0) return [finding("enough", "no", say`it holds none of your data`, cure)];
-  return [...groupBy(totals, ({ unit }) => SORTS[unit])].flatMap(([sort, rows]) =>
+  return [...groupBy(totals, ({ unit }) => CATEGORIES[unit])].flatMap(([sort, rows]) =>
     isEmpty(rows) && (isEmpty(totals) || rows.some(isJudged)) ? [finding("enough", "no", ALL_EMPTY[sort], cure)] : [],
   );
 }
@@ -130,7 +130,7 @@ function compareRow(row: Content): readonly BackupFinding[] {
  * Fails a backup that lost one of several databases, or a table that held much of its database. Anything else is a warning, since it can change with
  * a release.
  */
-function vanished(rows: readonly Content[], judged: readonly Content[], earlier: readonly Content[]): readonly BackupFinding[] {
+function findMissing(rows: readonly Content[], judged: readonly Content[], earlier: readonly Content[]): readonly BackupFinding[] {
   const [keys, parts] = [new Set(rows.map(rowKey)), new Set(rows.map(({ part }) => part))];
   const gone = judged.filter((row) =>
     isTotal(row) ? !parts.has(row.part) && row.unit !== "files" : parts.has(row.part) && row.unit === "rows" && !keys.has(rowKey(row)),

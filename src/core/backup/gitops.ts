@@ -56,7 +56,7 @@ export async function findAppliers(kube: KubeClient, namespaces: readonly string
     const items = await listIfServed<ApplierObject>(kube, resource, { deadlineMs: LIST_MS }, signal);
     return items.filter(isForThisCluster).flatMap((object): readonly Applier[] => {
       const { kind } = KUBE_RESOURCES[resource];
-      const applied = appliedBy(object);
+      const applied = appliedObjects(object);
       const places = applied.map((one) => (one.kind === "Namespace" ? one.name : one.namespace));
       if (kind === "HelmRelease") places.push(object.spec?.targetNamespace ?? object.metadata.namespace);
       const applies = applied.map(appliedName);
@@ -80,10 +80,10 @@ export function appliedName({ kind, namespace, name }: Applied): string {
 }
 
 export function appliedOutside(object: ApplierObject, namespaces: readonly string[]): readonly Applied[] {
-  return appliedBy(object).filter(({ kind, namespace = "", name }) => !namespaces.includes(kind === "Namespace" ? name : namespace));
+  return appliedObjects(object).filter(({ kind, namespace = "", name }) => !namespaces.includes(kind === "Namespace" ? name : namespace));
 }
 
-function appliedBy({ status }: ApplierObject): readonly Applied[] {
+function appliedObjects({ status }: ApplierObject): readonly Applied[] {
   const entries = (status?.inventory?.entries ?? []).map(({ id }) => {
     const [, namespace = "", name = "", kind = ""] = /^([^_]*)_(.*)_[^_]*_([^_]*)$/.exec(id) ?? [];
     return { namespace, name: name.replaceAll("__", ":"), kind };

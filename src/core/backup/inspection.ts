@@ -76,17 +76,17 @@ export function finding(question: Question, answer: BackupFinding["answer"], not
     question,
     answer,
     note: messageText(note),
-    message: messageIn(note),
+    message: toMessage(note),
     cure: cure === null ? null : messageText(cure),
-    cureMessage: messageIn(cure),
+    cureMessage: toMessage(cure),
   };
 }
 
 export function isolation(by: Isolation["by"], note: Text): Isolation {
-  return { by, note: messageText(note), message: messageIn(note) };
+  return { by, note: messageText(note), message: toMessage(note) };
 }
 
-function messageIn(text: Text | null): Message | null {
+function toMessage(text: Text | null): Message | null {
   return typeof text === "string" ? null : text;
 }
 

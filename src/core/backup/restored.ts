@@ -4,19 +4,19 @@ import { counted, isMessage, type Message, say, type Text } from "../../text/say
 import { storedMessage } from "../../text/stored.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { Json } from "../../util/json.ts";
-import { recorded } from "../records/recorded.ts";
+import { recordField } from "../records/recorded.ts";
 
 /** Restored items beyond this limit are counted but not listed. */
 const MAX_LISTED = 2000;
 
-const thingShape = z.object({
+const itemShape = z.object({
   /** "Deployment shop/web", "Volume shop/data", "Database app". */
   what: z.string(),
   state: z.enum(["missing", "leftOut", "back"]),
   note: z.string(),
   message: z.preprocess(storedMessage, z.custom<Message>(isMessage)).nullable().catch(null),
 });
-export type Thing = z.output<typeof thingShape>;
+export type RestoredItem = z.output<typeof itemShape>;
 
 const shape = z.object({
   of: z.enum(["backup", "git"]),
@@ -26,44 +26,48 @@ const shape = z.object({
   /** Time until the copy was ready or the attempt was abandoned. */
   tookMs: z.number(),
   back: z.number(),
-  things: z.array(thingShape),
+  things: z.array(itemShape),
 });
-export type Restored = z.output<typeof shape>;
+export type RestoreSummary = z.output<typeof shape>;
 
 export const ignoreField: z.ZodDefault<z.ZodArray<z.ZodString>> = z
   .array(z.string().min(1))
   .default([])
   .describe('What may be missing, as the report names it: "Secret shop/tls", "Volume shop/cache".');
 
-export function thing(what: string, state: Thing["state"], note: Text = ""): Thing {
-  return { what, state, message: null, ...recorded("note", note) };
+export function restoredItem(what: string, state: RestoredItem["state"], note: Text = ""): RestoredItem {
+  return { what, state, message: null, ...recordField("note", note) };
 }
 
 /** Missing items come first. */
-export function restored(about: Omit<Restored, "back" | "things">, all: readonly Thing[], ignore: readonly string[] = []): Restored {
+export function summarizeRestore(
+  about: Omit<RestoreSummary, "back" | "things">,
+  all: readonly RestoredItem[],
+  ignore: readonly string[] = [],
+): RestoreSummary {
   const judged = all.map((one) =>
     one.state === "missing" && ignore.includes(one.what)
-      ? thing(one.what, "leftOut", say`${one.message ?? one.note}; the playbook ignores that`)
+      ? restoredItem(one.what, "leftOut", say`${one.message ?? one.note}; the playbook ignores that`)
       : one,
   );
-  const back = thingsThatAre("back", { things: judged });
-  const things = [...thingsThatAre("missing", { things: judged }), ...thingsThatAre("leftOut", { things: judged })];
+  const back = itemsWithState("back", { things: judged });
+  const things = [...itemsWithState("missing", { things: judged }), ...itemsWithState("leftOut", { things: judged })];
   return { ...about, tookMs: Math.round(about.tookMs), back: back.length, things: [...things, ...back.slice(0, MAX_LISTED)] };
 }
 
-export function thingsThatAre(state: Thing["state"], { things }: Pick<Restored, "things">): readonly Thing[] {
+export function itemsWithState(state: RestoredItem["state"], { things }: Pick<RestoreSummary, "things">): readonly RestoredItem[] {
   return things.filter((one) => one.state === state);
 }
 
 /** Null for the evidence of any other operation. */
-export function restoredEvidence(evidence: Json | undefined): Restored | null {
+export function restoredEvidence(evidence: Json | undefined): RestoreSummary | null {
   return shape.safeParse(evidence).data ?? null;
 }
 
 /** Summary of a restore with nothing missing. */
-export function restoredText(found: Restored): Message {
+export function restoredText(found: RestoreSummary): Message {
   const back = say`${counted(found.back, "item")} came back in ${formatDuration(found.tookMs)}`;
-  const leftOut = thingsThatAre("leftOut", found).length;
+  const leftOut = itemsWithState("leftOut", found).length;
   const all = leftOut === 0 ? back : say`${back}, ${leftOut} left out`;
   return found.of === "git" ? say`rebuilt from git: ${all}` : say`the backup restores: ${all}`;
 }

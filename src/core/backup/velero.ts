@@ -2,10 +2,10 @@
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { sha256 } from "../../util/digest.ts";
-import { errorOf } from "../errors.ts";
+import { createError } from "../errors.ts";
 import type { KubeClient } from "../kube/client.ts";
 import type { KubeObject, LabelSelector } from "../kube/objects.ts";
-import { kubeStatusOf } from "../kube/status.ts";
+import { kubeErrorStatus } from "../kube/status.ts";
 
 export const VELERO_ADDRESS = /^velero:\/\/(schedule\/)?([a-z0-9][a-z0-9.-]*)$/;
 /** idle: no restored container starts. isolated: containers start once a pod is proven to have no outside access. open: no network restrictions. */
@@ -31,7 +31,7 @@ export const COMPARED_RESOURCES = [
 ] as const;
 
 const LIST_MS = 30_000;
-const LONGEST_NAME = 63;
+const MAX_NAME_LENGTH = 63;
 const RESTORABLE = ["Completed", "PartiallyFailed"];
 const ENDED = new Set([...RESTORABLE, "Failed", "FailedValidation"]);
 
@@ -57,12 +57,12 @@ export function hasEnded({ status }: VeleroJob): boolean {
 }
 
 /** RFC 3339. A backup that failed validation never started. */
-export function startOf({ status, metadata }: VeleroJob): string {
+export function jobStartTime({ status, metadata }: VeleroJob): string {
   return status?.startTimestamp ?? metadata.creationTimestamp ?? "";
 }
 
 /** The reason that the entire job failed; null if it didn't. */
-export function failureOf({ status }: VeleroJob): string | null {
+export function jobFailure({ status }: VeleroJob): string | null {
   if (RESTORABLE.includes(status?.phase ?? "")) return null;
   return [status?.phase ?? "New", ...(status?.validationErrors ?? []), ...(status?.failureReason ? [status.failureReason] : [])].join(": ");
 }
@@ -70,15 +70,15 @@ export function failureOf({ status }: VeleroJob): string | null {
 /** Depends only on the original's name, so that playbook checks can refer to it. */
 export function scratchNamespace(original: string): string {
   const name = `${SCRATCH_PREFIX}${original}`;
-  return name.length <= LONGEST_NAME ? name : `${name.slice(0, LONGEST_NAME - 7)}-${sha256(original).slice(0, 6)}`;
+  return name.length <= MAX_NAME_LENGTH ? name : `${name.slice(0, MAX_NAME_LENGTH - 7)}-${sha256(original).slice(0, 6)}`;
 }
 
 /** For a schedule, picks the newest finished backup even if it failed. Velero itself would silently fall back to an older one. */
 export async function findVeleroBackup(kube: KubeClient, namespace: string, from: string, signal: AbortSignal): Promise<VeleroJob> {
   const [, schedule, name] = VELERO_ADDRESS.exec(from) ?? [];
   const { items } = await kube.list<VeleroJob>("backups.velero.io", { namespace, deadlineMs: LIST_MS }, signal).catch((error: unknown) => {
-    if (kubeStatusOf(error)?.code !== 404) throw error;
-    throw errorOf(
+    if (kubeErrorStatus(error)?.code !== 404) throw error;
+    throw createError(
       "TARGET_LACKS_CAPABILITY",
       say`${"Velero"} is not installed in this cluster`,
       say`name the cluster that has it with --target`,
@@ -86,12 +86,12 @@ export async function findVeleroBackup(kube: KubeClient, namespace: string, from
   });
   const [backup] = items
     .filter((one) => (schedule ? one.metadata.labels?.[SCHEDULE_LABEL] === name && hasEnded(one) : one.metadata.name === name))
-    .toSorted((a, b) => startOf(b).localeCompare(startOf(a)));
+    .toSorted((a, b) => jobStartTime(b).localeCompare(jobStartTime(a)));
   const see = say`see what there is: ${`velero backup get -n ${namespace}`}`;
-  if (backup === undefined) throw errorOf("NOTHING_PICKED", say`Velero in namespace "${namespace}" has no backup for "${from}"`, see);
+  if (backup === undefined) throw createError("NOTHING_PICKED", say`Velero in namespace "${namespace}" has no backup for "${from}"`, see);
   const { phase = "New", expiration = "" } = backup.status ?? {};
   if (Date.parse(expiration) < wallNow().getTime())
-    throw errorOf("NOTHING_PICKED", say`backup "${backup.metadata.name}" expired at ${expiration}`, see);
-  if (!hasEnded(backup)) throw errorOf("NOTHING_PICKED", say`backup "${backup.metadata.name}" is in phase ${phase}`, see);
+    throw createError("NOTHING_PICKED", say`backup "${backup.metadata.name}" expired at ${expiration}`, see);
+  if (!hasEnded(backup)) throw createError("NOTHING_PICKED", say`backup "${backup.metadata.name}" is in phase ${phase}`, see);
   return backup;
 }

@@ -49,7 +49,7 @@ export interface BackupDemands {
   readonly earlier: EarlierRehearsal | null;
 }
 
-const GRAVEST_FIRST: readonly BackupFinding["answer"][] = ["no", "unknown", "warning", "yes"];
+const SEVERITY_ORDER: readonly BackupFinding["answer"][] = ["no", "unknown", "warning", "yes"];
 
 export function judgeBackup(inspection: BackupInspection, { subject, maxAgeMs, ignore, hasKit, earlier }: BackupDemands): BackupVerdict {
   const { kind, source, dataAt, isolation } = inspection;
@@ -59,8 +59,8 @@ export function judgeBackup(inspection: BackupInspection, { subject, maxAgeMs, i
   const answers = QUESTIONS.map((question): BackupAnswer => {
     const own = all.filter((each) => each.question === question);
     const isShown = own.some(({ answer }) => answer !== "warning");
-    const findings = [...own, ...(isShown ? [] : [notChecked(question, kind)])].toSorted(
-      (a, b) => GRAVEST_FIRST.indexOf(a.answer) - GRAVEST_FIRST.indexOf(b.answer),
+    const findings = [...own, ...(isShown ? [] : [uncheckedFinding(question, kind)])].toSorted(
+      (a, b) => SEVERITY_ORDER.indexOf(a.answer) - SEVERITY_ORDER.indexOf(b.answer),
     );
     const gravest = findings[0]?.answer;
     const isOptional = (question === "opens" && !hasKit) || (question === "recent" && limitMs === null);
@@ -80,7 +80,7 @@ export function judgeBackup(inspection: BackupInspection, { subject, maxAgeMs, i
   };
 }
 
-function notChecked(question: Question, kind: BackupInspection["kind"]): BackupFinding {
+function uncheckedFinding(question: Question, kind: BackupInspection["kind"]): BackupFinding {
   if (question !== "opens") return finding(question, "unknown", say`the rehearsal found no evidence either way`);
   const cure: Text | null = kind === "etcd" || kind === "k3s" ? say`name the keys that you keep for the day with --kit` : null;
   return finding(question, "unknown", say`the keys and credentials that you keep for the day were not checked`, cure);

@@ -2,10 +2,10 @@
 import { say } from "../../text/say.ts";
 import { longestIntervalMs } from "../../util/cron.ts";
 import type { BackupInspection } from "../backup/inspection.ts";
-import { errorOf } from "../errors.ts";
+import { createError } from "../errors.ts";
 import type { KubeClient } from "../kube/client.ts";
 import type { Condition, KubeObject } from "../kube/objects.ts";
-import { kubeStatusOf } from "../kube/status.ts";
+import { kubeErrorStatus } from "../kube/status.ts";
 
 export const CNPG_ADDRESS = /^cnpg:\/\/([a-z0-9-]+)\/([a-z0-9.-]+)$/;
 
@@ -64,9 +64,9 @@ export function cnpgPlace(from: string): { readonly namespace: string; readonly 
 export async function findCnpgBackup(kube: KubeClient, from: string, signal: AbortSignal): Promise<FoundBackup> {
   const { namespace, name } = cnpgPlace(from);
   const { items } = await kube.list<CnpgBackup>("backups.postgresql.cnpg.io", { namespace }, signal).catch((error: unknown) => {
-    if (kubeStatusOf(error)?.code !== 404) throw error;
+    if (kubeErrorStatus(error)?.code !== 404) throw error;
     const absent = say`${"CloudNativePG"} is not installed in this cluster`;
-    throw errorOf("TARGET_LACKS_CAPABILITY", absent, say`name the cluster that has it with --target`);
+    throw createError("TARGET_LACKS_CAPABILITY", absent, say`name the cluster that has it with --target`);
   });
   const cluster = await kube.get<CnpgCluster>("clusters.postgresql.cnpg.io", name, { namespace }, signal);
   const own = items.filter(({ spec }) => spec?.cluster?.name === name);
@@ -80,7 +80,7 @@ export async function findCnpgBackup(kube: KubeClient, from: string, signal: Abo
     return { cluster, backup, newer, seriesAt: completed.slice(0, MAX_SERIES).flatMap(({ status }) => status?.stoppedAt ?? []) };
   }
   const see = say`see what there is: ${`kubectl get clusters.postgresql.cnpg.io,backups.postgresql.cnpg.io -n ${namespace}`}`;
-  throw errorOf("NOTHING_PICKED", say`"${from}" names no Cluster with a completed Backup`, see);
+  throw createError("NOTHING_PICKED", say`"${from}" names no Cluster with a completed Backup`, see);
 }
 
 /** The Cluster's most frequent active schedule, or a suspended one if none is active. */

@@ -3,9 +3,9 @@ import { z } from "zod";
 import { counted, messageText, say } from "../../text/say.ts";
 import { parseJson } from "../../util/json.ts";
 import { type Amount, type BackupFinding, finding } from "../backup/inspection.ts";
-import { type Thing, thing } from "../backup/restored.ts";
+import { type RestoredItem, restoredItem } from "../backup/restored.ts";
 import { errorText } from "../errors.ts";
-import { cureForLack, describeSqlError, parseSqlError, type SqlError } from "./database-errors.ts";
+import { describeSqlError, parseSqlError, type SqlError, suggestLocalFix } from "./database-errors.ts";
 import { READ_TABLES, tablesShape } from "./database-tables.ts";
 
 export const databaseCheck = {
@@ -36,7 +36,7 @@ export function psqlArgs(database: string, user: string): readonly string[] {
 }
 
 export interface DatabaseFacts {
-  readonly things: readonly Thing[];
+  readonly things: readonly RestoredItem[];
   /** For the questions `whole` and `enough`. */
   readonly findings: readonly BackupFinding[];
   /** Null when a database could not be opened. */
@@ -59,8 +59,8 @@ export async function inspectDatabases(psql: Psql, check: DatabaseCheck): Promis
   try {
     listed = listShape.parse(parseJson(await psql("template1", LIST_DATABASES).catch(() => psql("postgres", LIST_DATABASES))));
   } catch (error) {
-    const problem = unreadable("postgres", failureOf(error));
-    return { things: missingThings("Database", [problem]), findings: [problem], amounts: null, databases: [] };
+    const problem = unreadableFinding("postgres", toSqlError(error));
+    return { things: missingItems("Database", [problem]), findings: [problem], amounts: null, databases: [] };
   }
   const reads: DatabaseRead[] = [];
   for (const [name, isOpen] of listed) if (isOpen) reads.push(await readDatabase(psql, name));
@@ -77,11 +77,11 @@ export async function inspectDatabases(psql: Psql, check: DatabaseCheck): Promis
   const answers = asks ? [await runQuery(psql, check.database ?? fullest?.name ?? "postgres", check)] : [];
   return {
     things: [
-      ...reads.flatMap(databaseThings),
-      ...missingThings("Database", empty),
-      ...answers.map(({ answer, message, note }) => thing("Query", answer === "yes" ? "back" : "missing", message ?? note)),
+      ...reads.flatMap(databaseItems),
+      ...missingItems("Database", empty),
+      ...answers.map(({ answer, message, note }) => restoredItem("Query", answer === "yes" ? "back" : "missing", message ?? note)),
     ],
-    findings: [...(problems.length === 0 ? [allRead(reads, amounts)] : problems), ...closed, ...empty, ...answers],
+    findings: [...(problems.length === 0 ? [fullReadFinding(reads, amounts)] : problems), ...closed, ...empty, ...answers],
     amounts: reads.some(({ rows }) => rows === null) ? null : amounts,
     databases: listed.map(([name]) => name),
   };
@@ -92,8 +92,8 @@ export function databasePart(name: string): string {
 }
 
 /** Converts the findings that fail a backup into missing items. */
-export function missingThings(what: string, findings: readonly BackupFinding[]): readonly Thing[] {
-  return findings.filter(({ answer }) => answer === "no").map(({ message, note }) => thing(what, "missing", message ?? note));
+export function missingItems(what: string, findings: readonly BackupFinding[]): readonly RestoredItem[] {
+  return findings.filter(({ answer }) => answer === "no").map(({ message, note }) => restoredItem(what, "missing", message ?? note));
 }
 
 async function readDatabase(psql: Psql, name: string): Promise<DatabaseRead> {
@@ -102,25 +102,25 @@ async function readDatabase(psql: Psql, name: string): Promise<DatabaseRead> {
     const rows = new Map<string, number>();
     for (const [table, count] of tables.toSorted(([a], [b]) => (a < b ? -1 : 1))) rows.set(table, (rows.get(table) ?? 0) + count);
     for (const [, , , table] of problems) rows.delete(table);
-    const found = problems.map(([relation, sqlState, text]) => unreadable(`${name}.${relation}`, { sqlState, text }));
+    const found = problems.map(([relation, sqlState, text]) => unreadableFinding(`${name}.${relation}`, { sqlState, text }));
     const damageFirst = found.toSorted((a, b) => Number(b.answer === "no") - Number(a.answer === "no"));
     return { name, rows, problems: damageFirst.slice(0, MAX_PROBLEMS), checksums };
   } catch (error) {
-    return { name, rows: null, problems: [unreadable(name, failureOf(error))], checksums: false };
+    return { name, rows: null, problems: [unreadableFinding(name, toSqlError(error))], checksums: false };
   }
 }
 
 /** Connection errors start with the command, which contains our SQL, so only the end of their text is used. */
-function failureOf(error: unknown): SqlError {
+function toSqlError(error: unknown): SqlError {
   const output = errorText(error);
   const text = messageText(output);
   const { sqlState = "", text: reason = text.slice(-MAX_FAILURE_CHARS) } = parseSqlError(text) ?? {};
   return { sqlState, text: [reason, /DETAIL: +(The database was initialized with .*)/.exec(text)?.[1] ?? ""].join(" ").trim() };
 }
 
-function unreadable(name: string, error: SqlError): BackupFinding {
+function unreadableFinding(name: string, error: SqlError): BackupFinding {
   const isOtherUser = /^role ".*" (does not exist|is not permitted)/.test(error.text) || error.sqlState === "42501";
-  const cure = isOtherUser ? say`name the backup's superuser in the parameter "user"` : cureForLack(error.text);
+  const cure = isOtherUser ? say`name the backup's superuser in the parameter "user"` : suggestLocalFix(error.text);
   const isDamage = cure === null && (DAMAGE_STATES.test(error.sqlState) || DAMAGE_TEXTS.test(error.text));
   // Reading calls no function on a value, so internal errors can't contain row data.
   const why = /^(XX000)?$/.test(error.sqlState) ? error.text : describeSqlError(error);
@@ -129,17 +129,17 @@ function unreadable(name: string, error: SqlError): BackupFinding {
     : finding("whole", "unknown", say`"${name}" could not be read: ${why}`, cure);
 }
 
-function allRead(reads: readonly DatabaseRead[], amounts: readonly Amount[]): BackupFinding {
+function fullReadFinding(reads: readonly DatabaseRead[], amounts: readonly Amount[]): BackupFinding {
   const rows = amounts.reduce((sum, { count }) => sum + count, 0);
   const read = say`every table was read to its end: ${counted(amounts.length, "table")}, ${counted(rows, "row")}`;
   const hasChecksums = reads.every(({ checksums }) => checksums);
   return finding("whole", "yes", hasChecksums ? read : say`${read}; data checksums are off, so damage inside a row can go unnoticed`);
 }
 
-function databaseThings({ name, rows, problems }: DatabaseRead): readonly Thing[] {
-  if (rows === null || rows.size === 0 || problems.length > 0) return missingThings(databasePart(name), problems);
+function databaseItems({ name, rows, problems }: DatabaseRead): readonly RestoredItem[] {
+  if (rows === null || rows.size === 0 || problems.length > 0) return missingItems(databasePart(name), problems);
   const total = [...rows.values()].reduce((sum, count) => sum + count, 0);
-  return [thing(databasePart(name), "back", say`${counted(rows.size, "table")}, ${counted(total, "row")}`)];
+  return [restoredItem(databasePart(name), "back", say`${counted(rows.size, "table")}, ${counted(total, "row")}`)];
 }
 
 async function runQuery(psql: Psql, database: string, { query, prints }: DatabaseCheck): Promise<BackupFinding> {
@@ -152,7 +152,7 @@ async function runQuery(psql: Psql, database: string, { query, prints }: Databas
   } catch (error) {
     const failure = parseSqlError(messageText(errorText(error)));
     if (failure === null) return finding("enough", "unknown", say`"${query}" got no answer`);
-    const cure = cureForLack(failure.text);
+    const cure = suggestLocalFix(failure.text);
     const why = failure.sqlState === "" ? failure.text : describeSqlError(failure);
     return finding("enough", cure === null ? "no" : "unknown", say`"${query}" failed: ${why}`, cure);
   }

@@ -11,7 +11,7 @@ export interface SqlError {
 const NAMES_ONLY = /^(0A000|25...|28...|2BP01|3D000|3F000|42(?!601)...|53...|55...|57...|58...|XX001|XX002)$/;
 const MAX_SHOWN_CHARS = 200;
 
-const LACKS: readonly (readonly [RegExp, (name: string) => Text])[] = [
+const MISSING_LOCALLY: readonly (readonly [RegExp, (name: string) => Text])[] = [
   [/extension "([^"]+)" is not available/, installExtension],
   [/could not open extension control file "[^"]*?([^"/]+)\.control"/, installExtension],
   [/extension "([^"]+)" has no installation script/, installExtension],
@@ -41,8 +41,8 @@ function installNewer(): Text {
 }
 
 /** The fix for something missing on this machine; null for any other error. The backup doesn't pass in either case. */
-export function cureForLack(text: string): Text | null {
-  for (const [pattern, cure] of LACKS) {
+export function suggestLocalFix(text: string): Text | null {
+  for (const [pattern, cure] of MISSING_LOCALLY) {
     const match = pattern.exec(text);
     if (match !== null) return cure(match[1] ?? "");
   }

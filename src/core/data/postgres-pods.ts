@@ -5,7 +5,7 @@ import type { Text } from "../../text/say.ts";
 import { errorText } from "../errors.ts";
 import type { KubeClient } from "../kube/client.ts";
 import type { Pod } from "../kube/objects.ts";
-import { outputIn } from "../kube/pod-output.ts";
+import { runInPod } from "../kube/pod-output.ts";
 import { isProbingPod } from "../records/customers.ts";
 
 export const databasePods = {
@@ -19,8 +19,8 @@ export const databasePods = {
 };
 export type DatabasePods = z.output<z.ZodObject<typeof databasePods>>;
 
-const ASK_MS = 5000;
-const QUESTION =
+const QUERY_MS = 5000;
+const ROLE_QUERY =
   "SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'primary' WHEN EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming') THEN 'replica' ELSE 'apart' END," +
   " CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END - '0/0'";
 
@@ -30,26 +30,30 @@ export type Server = { readonly name: string } & (
   | { readonly role: "silent"; readonly why: Text }
 );
 
-export async function podsOf(kube: KubeClient, { namespace, selector }: DatabasePods, signal: AbortSignal): Promise<readonly Pod[]> {
+export async function listDatabasePods(
+  kube: KubeClient,
+  { namespace, selector }: DatabasePods,
+  signal: AbortSignal,
+): Promise<readonly Pod[]> {
   return (await kube.list<Pod>("pods", { namespace, labelSelector: selector }, signal)).items.filter((pod) => !isProbingPod(pod));
 }
 
-export function askServers(
+export function queryServers(
   kube: KubeClient,
   pods: readonly Pod[],
   container: string | undefined,
   signal: AbortSignal,
 ): Promise<readonly Server[]> {
-  const argv = ["psql", "-XAtw", "-U", "postgres", "-d", "postgres", "-c", QUESTION];
+  const argv = ["psql", "-XAtw", "-U", "postgres", "-d", "postgres", "-c", ROLE_QUERY];
   return Promise.all(
     pods.map(async (pod): Promise<Server> => {
       const { name } = pod.metadata;
       try {
-        const said = await outputIn(kube, pod, { argv, container, withinMs: ASK_MS }, signal);
-        const [role, position] = said.split("|");
+        const output = await runInPod(kube, pod, { argv, container, withinMs: QUERY_MS }, signal);
+        const [role, position] = output.split("|");
         return role === "primary" || role === "replica" || role === "apart"
           ? { name, role, position: Number(position) }
-          : { name, role: "silent", why: said };
+          : { name, role: "silent", why: output };
       } catch (error) {
         signal.throwIfAborted();
         return { name, role: "silent", why: errorText(error) };
@@ -58,6 +62,6 @@ export function askServers(
   );
 }
 
-export function primariesOf(servers: readonly Server[]): readonly string[] {
+export function primaryNames(servers: readonly Server[]): readonly string[] {
   return servers.filter(({ role }) => role === "primary").map(({ name }) => name);
 }

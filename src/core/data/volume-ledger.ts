@@ -32,7 +32,7 @@ export const READ_LEDGER: Permission = {
 };
 
 /** Null for an incomplete line. */
-export function ledgerLine(text: string): LedgerLine | null {
+export function parseLedgerLine(text: string): LedgerLine | null {
   const [, number, writer, node] = /^(\d+) (\S+) (\S+)$/.exec(text) ?? [];
   return number === undefined || writer === undefined || node === undefined ? null : { number: Number(number), writer, node };
 }
@@ -49,8 +49,8 @@ while [ $i -lt 600 ]; do
   sleep 0.05
 done 2>/dev/null`;
 /** Idle timeout, since a dead node never closes its connections. */
-const SILENT_MS = 4_000;
-const AGAIN_MS = 250;
+const IDLE_TIMEOUT_MS = 4_000;
+const RETRY_MS = 250;
 const STREAM_MS = 60_000;
 
 /** Reports each synced line until disposed, whichever node the pod is on. */
@@ -60,8 +60,8 @@ export function followLedger(kube: Pick<KubeClient, "exec">, namespace: string, 
     using limit = deadline(say`reading the ledger`, STREAM_MS, ending.signal);
     const silent = new AbortController();
     let heardMs = monoMs();
-    using _watch = every(AGAIN_MS, () => {
-      if (monoMs() - heardMs > SILENT_MS) silent.abort();
+    using _watch = every(RETRY_MS, () => {
+      if (monoMs() - heardMs > IDLE_TIMEOUT_MS) silent.abort();
     });
     let rest = "";
     const stream = await kube.exec(
@@ -72,14 +72,14 @@ export function followLedger(kube: Pick<KubeClient, "exec">, namespace: string, 
       heardMs = monoMs();
       const lines = `${rest}${Buffer.from(chunk).toString()}`.split("\n");
       rest = lines.pop() ?? "";
-      for (const line of lines.map(ledgerLine)) if (line !== null) onLine(line);
+      for (const line of lines.map(parseLedgerLine)) if (line !== null) onLine(line);
     }
   };
   void (async () => {
     while (!ending.signal.aborted) {
       // An unreachable pod is expected during the drill.
       await read().catch(() => undefined);
-      await sleep(AGAIN_MS, ending.signal).catch(() => undefined);
+      await sleep(RETRY_MS, ending.signal).catch(() => undefined);
     }
   })();
   return { [Symbol.dispose]: () => ending.abort() };

@@ -24,7 +24,7 @@ export function markerKey({ prefix, member }: CorruptedMember): string {
 }
 
 /** Parses a marker's key. */
-export function corruptedMemberOf(key: string): CorruptedMember {
+export function parseMarkerKey(key: string): CorruptedMember {
   const end = key.lastIndexOf("/") + 1;
   return { prefix: key.slice(0, end), member: key.slice(end) };
 }

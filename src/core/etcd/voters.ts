@@ -2,13 +2,13 @@
 
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
-import { errorOf } from "../errors.ts";
+import { createError } from "../errors.ts";
 import type { ClusterView, StrayMember } from "../target/view.ts";
 
 type Membership = Pick<ClusterView, "members" | "strays">;
 
 /** Names of all voting members, and of those that are up. */
-export function electorateOf({ members, strays = [] }: Membership): { readonly all: readonly string[]; readonly up: readonly string[] } {
+export function votingMembers({ members, strays = [] }: Membership): { readonly all: readonly string[]; readonly up: readonly string[] } {
   const voters = [
     ...members
       .filter(({ unlisted }) => unlisted !== true)
@@ -33,7 +33,7 @@ export function missingVotes({ strays = [] }: Membership): readonly Message[] {
 /** Guards drills that change the member list: etcd won't add a member while one is dead, and a stray left running would keep the old cluster alive. */
 export function refuseStrays({ strays = [] }: Membership): void {
   if (strays.length === 0) return;
-  throw errorOf(
+  throw createError(
     "GUARD_REFUSED",
     say`this drill changes etcd's member list, so it needs access to every member`,
     say`${joinTexts(strays.map(strayText), ";")}`,

@@ -9,7 +9,7 @@ export type RawKube = Pick<KubeClient, "raw">;
 /** An unvalidated object of any kind. */
 export type AnyObject = Readonly<Record<string, unknown>>;
 
-export interface ApiSigns {
+export interface ApiFacts {
   /** e.g. "v1.34.4+rke2r1"; empty if not reported. */
   readonly gitVersion: string;
   /** The server's preferred version of each API group. */
@@ -22,18 +22,18 @@ const CALL_MS = 5000;
 const NODES = 50;
 
 /** Makes three small requests. Throws if the API does not respond. */
-export async function readApiSigns(kube: RawKube, signal: AbortSignal): Promise<ApiSigns> {
+export async function readApiFacts(kube: RawKube, signal: AbortSignal): Promise<ApiFacts> {
   const [signs, nodes] = await Promise.all([readDiscovery(kube, signal), listAny(kube, `/api/v1/nodes?limit=${NODES}`, signal)]);
   return { ...signs, nodes: nodes ?? [] };
 }
 
 /** Reads the discovery endpoints, which every user may access. */
-export async function readDiscovery(kube: RawKube, signal: AbortSignal): Promise<Omit<ApiSigns, "nodes">> {
+export async function readDiscovery(kube: RawKube, signal: AbortSignal): Promise<Omit<ApiFacts, "nodes">> {
   const [version, groups] = await Promise.all([read(kube, "/version", signal), read(kube, "/apis", signal)]);
   return {
-    gitVersion: textAt(version, "gitVersion"),
+    gitVersion: getString(version, "gitVersion"),
     groups: new Map(
-      objectsAt(groups, "groups").map((group) => [textAt(group, "name"), textAt(valueAt(group, "preferredVersion"), "version")]),
+      getObjects(groups, "groups").map((group) => [getString(group, "name"), getString(getPath(group, "preferredVersion"), "version")]),
     ),
   };
 }
@@ -42,7 +42,7 @@ export async function readDiscovery(kube: RawKube, signal: AbortSignal): Promise
 export async function listAny(kube: RawKube, path: string, signal: AbortSignal): Promise<readonly AnyObject[] | null> {
   const { status, body } = await kube.raw(path, { deadlineMs: CALL_MS }, signal);
   if (status === 401 || status === 403) return null;
-  return status === 200 ? objectsAt(parseJson(body), "items") : [];
+  return status === 200 ? getObjects(parseJson(body), "items") : [];
 }
 
 async function read(kube: RawKube, path: string, signal: AbortSignal): Promise<unknown> {
@@ -51,18 +51,18 @@ async function read(kube: RawKube, path: string, signal: AbortSignal): Promise<u
 }
 
 /** The value at a path of keys, or undefined. */
-export function valueAt(value: unknown, ...keys: readonly string[]): unknown {
+export function getPath(value: unknown, ...keys: readonly string[]): unknown {
   return keys.reduce<unknown>((at, key) => (isObject(at) ? at[key] : undefined), value);
 }
 
 /** The string at a path of keys, or "". */
-export function textAt(value: unknown, ...keys: readonly string[]): string {
-  const found = valueAt(value, ...keys);
+export function getString(value: unknown, ...keys: readonly string[]): string {
+  const found = getPath(value, ...keys);
   return typeof found === "string" ? found : "";
 }
 
 /** The objects in the list at a path of keys. */
-export function objectsAt(value: unknown, ...keys: readonly string[]): readonly AnyObject[] {
-  const found = valueAt(value, ...keys);
+export function getObjects(value: unknown, ...keys: readonly string[]): readonly AnyObject[] {
+  const found = getPath(value, ...keys);
   return Array.isArray(found) ? (found as readonly unknown[]).filter(isObject) : [];
 }

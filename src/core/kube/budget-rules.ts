@@ -1,8 +1,8 @@
 // The eviction API's rules for a pod and its disruption budget; see pkg/registry/core/pod/storage/eviction.go.
-import { conditionOf, objectName, type Pod, type PodDisruptionBudget } from "./objects.ts";
+import { findCondition, objectName, type Pod, type PodDisruptionBudget } from "./objects.ts";
 
 /** Disruptions allowed now; 0 until the controller has observed the budget's current generation. */
-export function allowedNow(budget: PodDisruptionBudget | undefined): number {
+export function allowedDisruptions(budget: PodDisruptionBudget | undefined): number {
   const { observedGeneration = -1, disruptionsAllowed = 0 } = budget?.status ?? {};
   return observedGeneration >= (budget?.metadata.generation ?? 0) ? disruptionsAllowed : 0;
 }
@@ -14,14 +14,14 @@ export function needsNoBudget(pod: Pod): boolean {
 }
 
 export function isPodReady(pod: Pod): boolean {
-  return conditionOf(pod, "Ready")?.status === "True";
+  return findCondition(pod, "Ready")?.status === "True";
 }
 
 /**
  * Whether an unready pod can be evicted without using its budget, by policy or because enough others are healthy. The policy applies from Kubernetes
  * 1.27 (feature-gated in 1.26). API servers without support drop the field, so it can be trusted when present.
  */
-export function goesUnhealthy(pod: Pod, budget: PodDisruptionBudget | undefined): boolean {
+export function canEvictUnready(pod: Pod, budget: PodDisruptionBudget | undefined): boolean {
   if (budget === undefined || isPodReady(pod)) return false;
   const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
   return budget.spec?.unhealthyPodEvictionPolicy === "AlwaysAllow" || (desiredHealthy > 0 && currentHealthy >= desiredHealthy);
@@ -29,6 +29,6 @@ export function goesUnhealthy(pod: Pod, budget: PodDisruptionBudget | undefined)
 
 /** Advice for evicting an unready pod that its budget blocks; empty for a ready pod. */
 export function unhealthyCure(pod: Pod, budget: PodDisruptionBudget): string {
-  if (isPodReady(pod) || needsNoBudget(pod) || goesUnhealthy(pod, budget)) return "";
+  if (isPodReady(pod) || needsNoBudget(pod) || canEvictUnready(pod, budget)) return "";
   return `unready pods count as well unless ${objectName(budget)} has unhealthyPodEvictionPolicy: AlwaysAllow (Kubernetes 1.27)`;
 }

@@ -13,12 +13,12 @@ export interface Need {
  */
 export function budgetNeed(budget: PodDisruptionBudget, expected: number): Need {
   const { minAvailable, maxUnavailable } = budget.spec ?? {};
-  if (maxUnavailable !== undefined) return { expected, needed: Math.max(0, expected - scaled(maxUnavailable, expected)) };
-  return { expected, needed: minAvailable === undefined ? 0 : scaled(minAvailable, expected) };
+  if (maxUnavailable !== undefined) return { expected, needed: Math.max(0, expected - resolveIntOrPercent(maxUnavailable, expected)) };
+  return { expected, needed: minAvailable === undefined ? 0 : resolveIntOrPercent(minAvailable, expected) };
 }
 
 /** Resolves a number, or a percentage of `total` rounded up; 0 for anything else. */
-function scaled(value: number | string, total: number): number {
+function resolveIntOrPercent(value: number | string, total: number): number {
   if (typeof value === "number") return value;
   const percent = /^(\d+)%$/.exec(value)?.[1];
   // Multiply first, because 0.07 * 100 is more than 7 in floating point.

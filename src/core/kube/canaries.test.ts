@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { canaryMeta, canaryNamespace, canaryPodSpec, PLAIN_CANARIES } from "./canaries.ts";
+import { canaryMeta, canaryNamespace, canaryPodSpec, DEFAULT_CANARIES } from "./canaries.ts";
 import type { Canaries } from "./canary-spec.ts";
 
 const canaries: Canaries = {
-  ...PLAIN_CANARIES,
+  ...DEFAULT_CANARIES,
   namespace: "drills",
   image: "mirror.example.org/pause:3.9",
   labels: { team: "platform", "firedrill.dev/run": "somebody" },

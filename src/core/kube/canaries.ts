@@ -7,11 +7,11 @@ import type { KubeMeta } from "./objects.ts";
 /** Fallback when no node reports its own, as in the local target, whose nodes pull nothing. */
 export const PAUSE_IMAGE = "registry.k8s.io/pause:3.10";
 export const CANARY_RESOURCES: PodResources = { requests: { cpu: "1m", memory: "1Mi" }, limits: { cpu: "10m", memory: "16Mi" } };
-export const PLAIN_CANARIES: CanarySpec = { namespace: null, image: null, labels: {}, annotations: {}, resources: CANARY_RESOURCES };
+export const DEFAULT_CANARIES: CanarySpec = { namespace: null, image: null, labels: {}, annotations: {}, resources: CANARY_RESOURCES };
 
 /** The client's canary settings, or the defaults outside a run. */
-export function canariesOf({ canaries }: Pick<KubeClient, "canaries">): Canaries {
-  return canaries ?? { ...PLAIN_CANARIES, image: PAUSE_IMAGE };
+export function canarySettings({ canaries }: Pick<KubeClient, "canaries">): Canaries {
+  return canaries ?? { ...DEFAULT_CANARIES, image: PAUSE_IMAGE };
 }
 
 export function canaryNamespace(kube: Pick<KubeClient, "canaries">, runId: string): string {
@@ -20,7 +20,7 @@ export function canaryNamespace(kube: Pick<KubeClient, "canaries">, runId: strin
 
 /** Labels and annotations of a canary. Firedrill's labels come last, because they identify it. */
 export function canaryMeta(kube: Pick<KubeClient, "canaries">, name: string, runId: string, labels: Texts = {}): KubeMeta {
-  const { labels: wanted, annotations } = canariesOf(kube);
+  const { labels: wanted, annotations } = canarySettings(kube);
   const ours = { "app.kubernetes.io/managed-by": "firedrill", ...labels, [RUN_LABEL]: runLabel(runId) };
   return { name, labels: { ...wanted, ...ours }, ...(Object.keys(annotations).length === 0 ? {} : { annotations }) };
 }
@@ -49,7 +49,7 @@ export function restrictedPod(name: string, image: string, resources?: Partial<P
 }
 
 export function canaryPodSpec(kube: Pick<KubeClient, "canaries">): Readonly<Record<string, unknown>> {
-  const { image, resources, tolerations } = canariesOf(kube);
+  const { image, resources, tolerations } = canarySettings(kube);
   return {
     terminationGracePeriodSeconds: 0,
     ...restrictedPod("pause", image, resources),

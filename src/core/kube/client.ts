@@ -203,7 +203,7 @@ export function runNamespace(runId: string): string {
   return `firedrill-${short.toLowerCase().replace(/[^a-z0-9-]/g, "")}`;
 }
 
-export function componentOf(view: KubeView | null, name: string): KubeComponentView | undefined {
+export function findComponent(view: KubeView | null, name: string): KubeComponentView | undefined {
   return view?.components.find((component) => component.name === name);
 }
 

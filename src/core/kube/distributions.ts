@@ -1,5 +1,5 @@
 // Conventions of Kubernetes distributions. These are defaults; what a cluster reports takes precedence.
-import { type ApiSigns, type RawKube, readApiSigns, textAt, valueAt } from "./api-signs.ts";
+import { type ApiFacts, getPath, getString, type RawKube, readApiFacts } from "./api-signs.ts";
 
 /** Other managed services, identified by part of their gitVersion or the domain of their node labels. */
 const MANAGED = [
@@ -96,18 +96,18 @@ const DIFFERENCES: Readonly<Partial<Record<DistributionName, Partial<Conventions
   ...Object.fromEntries(MANAGED.map(({ name }) => [name, { datastore: "provider" }])),
 };
 
-export function conventionsOf(name: DistributionName | null): Conventions {
+export function distributionConventions(name: DistributionName | null): Conventions {
   return { ...KUBEADM_CONVENTIONS, ...DIFFERENCES[name ?? "unknown"] };
 }
 
 /** Reads /version, /apis and, if allowed, a few nodes. Throws if the API does not respond. */
 export async function readConventions(kube: RawKube, signal: AbortSignal): Promise<Conventions> {
-  return conventionsOf(recognise(await readApiSigns(kube, signal)));
+  return distributionConventions(detectDistribution(await readApiFacts(kube, signal)));
 }
 
 /** Null for distributions with no identifying marks, such as kubeadm and kubespray. */
-export function recognise({ gitVersion, groups, nodes }: ApiSigns): DistributionName | null {
-  const label = (name: string): boolean => nodes.some((node) => valueAt(node, "metadata", "labels", name) !== undefined);
+export function detectDistribution({ gitVersion, groups, nodes }: ApiFacts): DistributionName | null {
+  const label = (name: string): boolean => nodes.some((node) => getPath(node, "metadata", "labels", name) !== undefined);
   if (groups.has("config.openshift.io") || groups.has("apps.openshift.io")) return "OpenShift";
   if (gitVersion.includes("+rke2")) return "RKE2";
   if (gitVersion.includes("+k3s")) return "k3s";
@@ -117,9 +117,9 @@ export function recognise({ gitVersion, groups, nodes }: ApiSigns): Distribution
   if (label("kubernetes.azure.com/role") || label("kubernetes.azure.com/cluster")) return "AKS";
   if (label("kops.k8s.io/instancegroup")) return "kOps";
   if (label("microk8s.io/cluster")) return "MicroK8s";
-  if (nodes.some((node) => textAt(node, "status", "nodeInfo", "osImage").startsWith("Talos"))) return "Talos";
-  if (nodes.some((node) => textAt(node, "spec", "providerID").startsWith("kind:"))) return "kind";
-  const labels = nodes.flatMap((node) => Object.keys(valueAt(node, "metadata", "labels") ?? {}));
+  if (nodes.some((node) => getString(node, "status", "nodeInfo", "osImage").startsWith("Talos"))) return "Talos";
+  if (nodes.some((node) => getString(node, "spec", "providerID").startsWith("kind:"))) return "kind";
+  const labels = nodes.flatMap((node) => Object.keys(getPath(node, "metadata", "labels") ?? {}));
   const managed = MANAGED.find((mark) =>
     "version" in mark ? gitVersion.includes(mark.version) : labels.some((key) => key.startsWith(mark.labels)),
   );

@@ -34,7 +34,7 @@ export function drainFilter(pod: Pod, options: DrainFilterOptions): DrainVerdict
   if (isNodePod(pod.metadata.name)) return { action: "skip", why: say`is how Firedrill reaches the node` };
   // A budget that selects its labels could block the eviction forever.
   if (isProbingPod(pod)) return { action: "skip", why: say`is Firedrill's probing pod` };
-  const owner = controllerOf(pod);
+  const owner = controllingOwner(pod);
   const finished = pod.status?.phase === "Succeeded" || pod.status?.phase === "Failed";
   if (owner?.kind === "DaemonSet" && !finished) {
     const exists = options.daemonSetExists?.(pod.metadata.namespace ?? "", owner.name) ?? true;
@@ -55,6 +55,6 @@ export function drainFilter(pod: Pod, options: DrainFilterOptions): DrainVerdict
 }
 
 /** The controlling owner of an object, if any. */
-export function controllerOf(pod: Pod): OwnerReference | undefined {
+export function controllingOwner(pod: Pod): OwnerReference | undefined {
   return pod.metadata.ownerReferences?.find((owner) => owner.controller === true);
 }

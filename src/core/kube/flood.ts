@@ -17,7 +17,7 @@ export function bystanderGroup(tag: string): string {
 }
 
 /** Results of one client running alongside the flood. */
-export type Served = {
+export type ClientStats = {
   /** Unanswered requests count with the time that they have waited. */
   readonly p99Ms: number;
   readonly requests: number;
@@ -35,9 +35,9 @@ export type FloodWindow = {
   /** Percentage of the flood's requests that were rejected. */
   readonly rejectedPercent: number;
   /** Lists pods, at the priority of any user. */
-  readonly ordinary: Served;
+  readonly ordinary: ClientStats;
   /** Reads the scheduler's lease, at the priority of leader elections. */
-  readonly leader: Served;
+  readonly leader: ClientStats;
 };
 
 /** Result of starting a flood, taken when it stopped ramping up. */
@@ -48,7 +48,7 @@ export type FloodEvidence = {
   readonly felt: boolean;
 };
 
-export function floodEvidenceOf(evidence: readonly Json[]): FloodEvidence | undefined {
+export function findFloodEvidence(evidence: readonly Json[]): FloodEvidence | undefined {
   // Only the flood operation returns evidence of this shape.
   return evidence.find((each) => each !== null && typeof each === "object" && "felt" in each) as FloodEvidence | undefined;
 }

@@ -321,7 +321,7 @@ export interface KubeEvent extends KubeObject {
 }
 
 /** The condition of this type, if the object has it. */
-export function conditionOf(
+export function findCondition(
   object: { readonly status?: { readonly conditions?: readonly Condition[] } },
   type: string,
 ): Condition | undefined {
@@ -330,12 +330,12 @@ export function conditionOf(
 
 /** Whether the node's Ready condition is True. Unknown (no heartbeat) is not ready. */
 export function isNodeReady(node: Node): boolean {
-  return conditionOf(node, "Ready")?.status === "True";
+  return findCondition(node, "Ready")?.status === "True";
 }
 
 /** Whether a pod is ready and not terminating, which a PodDisruptionBudget counts as healthy (pkg/controller/disruption, countHealthyPods). */
 export function isPodHealthy(pod: Pod): boolean {
-  return pod.metadata.deletionTimestamp === undefined && conditionOf(pod, "Ready")?.status === "True";
+  return pod.metadata.deletionTimestamp === undefined && findCondition(pod, "Ready")?.status === "True";
 }
 
 /** The kubelet's copy of a static pod: deleting it changes nothing on the node. */
@@ -350,7 +350,7 @@ export function objectName(object: KubeObject): string {
 }
 
 /** Whether labels match a selector. An empty selector matches everything, as in a policy/v1 budget. */
-export function selectorFits(selector: LabelSelector | undefined, labels: Readonly<Record<string, string>> = {}): boolean {
+export function selectorMatches(selector: LabelSelector | undefined, labels: Readonly<Record<string, string>> = {}): boolean {
   if (selector === undefined) return false;
   const exact = Object.entries(selector.matchLabels ?? {}).every(([key, value]) => labels[key] === value);
   return (

@@ -42,7 +42,7 @@ export const PROBES_NAMESPACE = "firedrill-probes";
 export const FOLLOW: readonly KubeVerb[] = ["list", "watch"];
 
 /** API group of a permission's resource; "" is the core group. */
-export function groupOf(on: KubeSubject): string {
+export function subjectGroup(on: KubeSubject): string {
   const [resource = ""] = on.split("/");
   if (Object.hasOwn(KUBE_RESOURCES, resource)) return KUBE_RESOURCES[resource as KubeResource].group;
   const dot = resource.indexOf(".");
@@ -50,13 +50,13 @@ export function groupOf(on: KubeSubject): string {
 }
 
 /** Plural name without the group, with the subresource. */
-export function resourceOf(on: KubeSubject): string {
-  const group = groupOf(on);
+export function subjectResource(on: KubeSubject): string {
+  const group = subjectGroup(on);
   return group !== "" && on.endsWith(`.${group}`) ? on.slice(0, -group.length - 1) : on;
 }
 
 /** Whether the first access implies the second. */
-export function covers(has: KubeAccess, asked: KubeAccess): boolean {
+export function coversAccess(has: KubeAccess, asked: KubeAccess): boolean {
   return (
     has.verb === asked.verb &&
     (has.on === asked.on || (has.on === "*.*" && !asked.on.startsWith("/"))) &&
@@ -66,7 +66,7 @@ export function covers(has: KubeAccess, asked: KubeAccess): boolean {
 }
 
 /** Splits a permission into one access per verb. */
-export function accessesOf({ verbs, on, namespace, name }: Permission): readonly KubeAccess[] {
+export function splitPermission({ verbs, on, namespace, name }: Permission): readonly KubeAccess[] {
   return verbs.map((verb) => ({ verb, on, ...(namespace === undefined ? {} : { namespace }), ...(name === undefined ? {} : { name }) }));
 }
 
@@ -80,13 +80,13 @@ export interface ReasonedAccess<R> {
 export function mergeAccesses<R extends Permission>(asked: readonly R[]): readonly ReasonedAccess<R>[] {
   const all = asked
     .filter(({ optional }) => optional !== true)
-    .flatMap((reason) => accessesOf(reason).map((access) => ({ access, reason })));
+    .flatMap((reason) => splitPermission(reason).map((access) => ({ access, reason })));
   const widest = all.filter(({ access }, index) =>
-    all.every((other, at) => !covers(other.access, access) || (covers(access, other.access) && at >= index)),
+    all.every((other, at) => !coversAccess(other.access, access) || (coversAccess(access, other.access) && at >= index)),
   );
   return widest.map(({ access }) => ({
     access,
-    reasons: [...new Set(all.filter((each) => covers(access, each.access)).map(({ reason }) => reason))],
+    reasons: [...new Set(all.filter((each) => coversAccess(access, each.access)).map(({ reason }) => reason))],
   }));
 }
 
@@ -100,6 +100,6 @@ export function accessText({ verb, on, namespace, name }: KubeAccess): Message {
 }
 
 /** `accessText` in English. */
-export function sayAccess(access: KubeAccess): string {
+export function formatAccess(access: KubeAccess): string {
   return messageText(accessText(access));
 }

@@ -24,7 +24,7 @@ export function execPermissions(namespace: string): readonly Permission[] {
 }
 
 /** Defaults to the container that kubectl would pick. Throws if the program fails. */
-export async function outputIn(
+export async function runInPod(
   kube: KubeClient,
   { metadata, spec }: Pod,
   { argv, container, withinMs, maxChars = MAX_CHARS }: Program,

@@ -66,28 +66,31 @@ export function podReferences(object: unknown): readonly PodReference[] {
   const templates = (spec.volumeClaimTemplates ?? []).map((each) => each.metadata?.name);
   const ordinals = Array.from({ length: templates.length > 0 ? (spec.replicas ?? 1) : 0 }, (_, at) => (spec.ordinals?.start ?? 0) + at);
   const all = [
-    ...required("ServiceAccount", { name: pod.serviceAccountName || pod.serviceAccount }),
+    ...requiredReference("ServiceAccount", { name: pod.serviceAccountName || pod.serviceAccount }),
     ...[...(pod.initContainers ?? []), ...(pod.containers ?? [])].flatMap(containerReferences),
     // A claim template replaces the volume of the same name.
     ...(pod.volumes ?? []).filter(({ name }) => !templates.includes(name)).flatMap(volumeReferences),
     ...templates.flatMap((name) =>
-      ordinals.flatMap((at) => required("PersistentVolumeClaim", { name: `${name}-${metadata?.name}-${at}` })),
+      ordinals.flatMap((at) => requiredReference("PersistentVolumeClaim", { name: `${name}-${metadata?.name}-${at}` })),
     ),
   ];
   return [...new Map(all.map((one) => [`${one.kind} ${one.name}`, one]))].flatMap(([key, one]) => (AUTOMATIC.has(key) ? [] : [one]));
 }
 
-function required(kind: PodReference["kind"], reference: z.output<typeof named>): readonly PodReference[] {
+function requiredReference(kind: PodReference["kind"], reference: z.output<typeof named>): readonly PodReference[] {
   return reference?.name && reference.optional !== true ? [{ kind, name: reference.name }] : [];
 }
 
 function containerReferences({ env, envFrom }: z.output<typeof container>): readonly PodReference[] {
   return [
     ...(env ?? []).flatMap(({ valueFrom }) => [
-      ...required("Secret", valueFrom?.secretKeyRef),
-      ...required("ConfigMap", valueFrom?.configMapKeyRef),
+      ...requiredReference("Secret", valueFrom?.secretKeyRef),
+      ...requiredReference("ConfigMap", valueFrom?.configMapKeyRef),
     ]),
-    ...(envFrom ?? []).flatMap(({ secretRef, configMapRef }) => [...required("Secret", secretRef), ...required("ConfigMap", configMapRef)]),
+    ...(envFrom ?? []).flatMap(({ secretRef, configMapRef }) => [
+      ...requiredReference("Secret", secretRef),
+      ...requiredReference("ConfigMap", configMapRef),
+    ]),
   ];
 }
 
@@ -100,8 +103,8 @@ function volumeReferences(one: z.output<typeof volume>): readonly PodReference[]
     ...sources.map(({ secret }) => secret),
   ];
   return [
-    ...secrets.flatMap((secret) => required("Secret", secret)),
-    ...[one, ...sources].flatMap(({ configMap }) => required("ConfigMap", configMap)),
-    ...required("PersistentVolumeClaim", { name: one.persistentVolumeClaim?.claimName }),
+    ...secrets.flatMap((secret) => requiredReference("Secret", secret)),
+    ...[one, ...sources].flatMap(({ configMap }) => requiredReference("ConfigMap", configMap)),
+    ...requiredReference("PersistentVolumeClaim", { name: one.persistentVolumeClaim?.claimName }),
   ];
 }

@@ -2,17 +2,17 @@
 
 import { type Message, say } from "../../text/say.ts";
 import { poll } from "../../util/poll.ts";
-import { errorOf, FiredrillError } from "../errors.ts";
-import { inOne } from "../records/recorded.ts";
+import { createError, FiredrillError } from "../errors.ts";
+import { joinClauses } from "../records/recorded.ts";
 import { canaryMeta, canaryNamespace } from "./canaries.ts";
 import { type KubeClient, RUN_LABEL } from "./client.ts";
 import type { KubeObject } from "./objects.ts";
-import { kubeStatusOf } from "./status.ts";
+import { kubeErrorStatus } from "./status.ts";
 
 const ACCOUNT_EVERY_MS = 100;
 
 /** Whether Firedrill created an object, so that it is not one of the cluster's workloads. */
-export function isOurs({ metadata }: KubeObject): boolean {
+export function isFiredrillObject({ metadata }: KubeObject): boolean {
   return metadata.namespace?.startsWith("firedrill-") === true || metadata.labels?.[RUN_LABEL] !== undefined;
 }
 
@@ -21,7 +21,7 @@ export async function ensureNamespace(kube: KubeClient, runId: string, signal: A
   const name = canaryNamespace(kube, runId);
   if ((await kube.get("namespaces", name, {}, signal)) !== null) return name;
   if (kube.canaries?.namespace === name) {
-    throw errorOf(
+    throw createError(
       "CANARY_REFUSED",
       say`there is no namespace "${name}", which spec.canaries names`,
       say`create it (kubectl create namespace ${name}), or leave spec.canaries.namespace out`,
@@ -31,7 +31,7 @@ export async function ensureNamespace(kube: KubeClient, runId: string, signal: A
     await kube.create("namespaces", { metadata: canaryMeta(kube, name, runId) }, {}, signal);
   } catch (error) {
     // Another part of this run may have created it first.
-    if (kubeStatusOf(error)?.reason !== "AlreadyExists") throw refusedByRules("namespace", error) ?? error;
+    if (kubeErrorStatus(error)?.reason !== "AlreadyExists") throw policyRejection("namespace", error) ?? error;
   }
   return name;
 }
@@ -40,15 +40,15 @@ export async function ensureNamespace(kube: KubeClient, runId: string, signal: A
  * Builds the error and fix for a canary rejected by cluster policy (Pod Security, a quota, a LimitRange, an admission policy or a webhook), which is
  * not a health problem. Null for any other failure.
  */
-export function refusedByRules(what: string, error: unknown): FiredrillError | null {
-  const status = kubeStatusOf(error);
+export function policyRejection(what: string, error: unknown): FiredrillError | null {
+  const status = kubeErrorStatus(error);
   if (status === undefined || !(error instanceof FiredrillError) || error.code === "KUBE_FORBIDDEN") return null;
   // A webhook chooses its own status code, and a policy returns 422.
   if (![400, 403, 422].includes(status.code) && !/denied (the )?request/.test(status.message)) return null;
   const refused: Message = say`the cluster's rules refuse Firedrill's ${what}: ${status.message}`;
-  return errorOf(
+  return createError(
     "CANARY_REFUSED",
-    inOne(refused, say`set the labels, annotations, resources, image or namespace that it asks for in spec.canaries`),
+    joinClauses(refused, say`set the labels, annotations, resources, image or namespace that it asks for in spec.canaries`),
     undefined,
     error,
   );

@@ -1,6 +1,6 @@
 import { say } from "../../text/say.ts";
-import { errorOf } from "../errors.ts";
-import { electorateOf, missingVotes } from "../etcd/voters.ts";
+import { createError } from "../errors.ts";
+import { missingVotes, votingMembers } from "../etcd/voters.ts";
 import type { ClusterView, MemberView } from "../target/view.ts";
 
 export const ROLES = ["leader", "follower", "learner", "one", "minority", "majority", "all"] as const;
@@ -11,7 +11,7 @@ export function isRole(text: string): text is Role {
 }
 
 /** Votes needed to commit with `voters` voting members. */
-export function quorumOf(voters: number): number {
+export function quorumSize(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
@@ -22,10 +22,10 @@ export function quorumOf(voters: number): number {
  */
 export function pickMembers(view: ClusterView, selector: string, random: () => number): readonly MemberView[] {
   const voters = view.members.filter((member) => !member.learner && member.unlisted !== true);
-  const { length } = electorateOf(view).all;
-  const spare = Math.max(0, length - missingVotes(view).length - quorumOf(length));
+  const { length } = votingMembers(view).all;
+  const spare = Math.max(0, length - missingVotes(view).length - quorumSize(length));
   const leader = voters.find((member) => member.name === view.leader);
-  const others = shuffled(
+  const others = shuffle(
     voters.filter((member) => member.name !== view.leader),
     random,
   );
@@ -34,7 +34,7 @@ export function pickMembers(view: ClusterView, selector: string, random: () => n
         leader: leader === undefined ? [] : [leader],
         follower: leader === undefined ? [] : others.slice(0, 1),
         learner: view.members.filter((member) => member.learner).slice(0, 1),
-        one: shuffled(voters, random).slice(0, 1),
+        one: shuffle(voters, random).slice(0, 1),
         minority: others.slice(0, spare),
         majority: [...(leader === undefined ? [] : [leader]), ...others].slice(0, spare + 1),
         all: voters,
@@ -42,7 +42,7 @@ export function pickMembers(view: ClusterView, selector: string, random: () => n
     : view.members.filter((member) => member.name === selector);
   if (picked.length === 0) {
     const names = view.members.map((member) => member.name).join(", ");
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       say`"${selector}" fits no member now`,
       say`members are ${names === "" ? say`none` : names}; the leader is ${view.leader ?? say`not elected`}. Use a role (${ROLES.join(", ")}) or one of the names`,
@@ -51,7 +51,7 @@ export function pickMembers(view: ClusterView, selector: string, random: () => n
   return picked.toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-function shuffled<T>(items: readonly T[], random: () => number): readonly T[] {
+function shuffle<T>(items: readonly T[], random: () => number): readonly T[] {
   const copy = [...items];
   for (let i = copy.length - 1; i > 0; i--) {
     const j = Math.floor(random() * (i + 1));

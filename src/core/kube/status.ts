@@ -29,7 +29,7 @@ export class KubeError extends FiredrillError {
 }
 
 /** The status behind an error; undefined if it didn't come from an API call. */
-export function kubeStatusOf(error: unknown): KubeStatus | undefined {
+export function kubeErrorStatus(error: unknown): KubeStatus | undefined {
   return error instanceof KubeError ? error.status : undefined;
 }
 
@@ -43,7 +43,7 @@ export async function listIfServed<T extends KubeObject>(
   try {
     return (await kube.list<T>(resource, query, signal)).items;
   } catch (error) {
-    if (kubeStatusOf(error)?.code === 404) return [];
+    if (kubeErrorStatus(error)?.code === 404) return [];
     throw error;
   }
 }

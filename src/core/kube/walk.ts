@@ -3,7 +3,7 @@ import { z } from "zod";
 import { say } from "../../text/say.ts";
 import { mapAtOnce } from "../../util/at-once.ts";
 import { parseJson } from "../../util/json.ts";
-import { errorOf } from "../errors.ts";
+import { createError } from "../errors.ts";
 import type { KubeClient } from "./client.ts";
 import type { KubeObject } from "./objects.ts";
 
@@ -37,7 +37,7 @@ export async function walkObjects(
     const { status, body } = await kube.raw(path, { deadlineMs: CALL_MS }, signal);
     const answer = status === 200 ? shape.safeParse(parseJson(body)).data : undefined;
     if (answer !== undefined) return answer;
-    throw errorOf(
+    throw createError(
       status === 403 ? "KUBE_FORBIDDEN" : "KUBE_CALL_FAILED",
       say`what the deletion reaches can't be listed: "${path.replace(/\?.*/, "")}" answered with status ${status}`,
       status === 403 ? say`apply the roles that this prints: firedrill rbac` : say`repair that API first: kubectl get apiservices`,

@@ -9,7 +9,7 @@ import type { KubeClient } from "./client.ts";
 import { type KubeObject, type KubeResource, objectName } from "./objects.ts";
 
 /** Stored objects by name; null means known to be absent. A name missing from the map is absent if `whole` is set, otherwise unknown. */
-export interface Stored {
+export interface StoredObjects {
   readonly whole: boolean;
   readonly objects: ReadonlyMap<string, { readonly uid: string | null; readonly version: string } | null>;
 }
@@ -23,7 +23,7 @@ export interface Difference {
 }
 
 /** Number of newest objects to fetch individually. After a restore to an older revision, the stale entries are the newest in a cache. */
-const NEWEST = 100;
+const MAX_NEWEST = 100;
 const GETS_AT_ONCE = 8;
 /** A prefix with more keys than this is not read from etcd. */
 const MAX_KEYS = 5000;
@@ -32,7 +32,7 @@ const PREFIX = "/registry/";
 const ETCD_NAMES: Readonly<Partial<Record<KubeResource, string>>> = { nodes: "minions", services: "services/specs" };
 
 /** Lists the differences between a cache and the stored objects. */
-export function compareCache(resource: KubeResource, cached: readonly KubeObject[], stored: Stored): readonly Difference[] {
+export function compareCache(resource: KubeResource, cached: readonly KubeObject[], stored: StoredObjects): readonly Difference[] {
   const names = new Set<string>();
   const differences: Difference[] = [];
   for (const object of cached) {
@@ -54,7 +54,7 @@ export function compareCache(resource: KubeResource, cached: readonly KubeObject
 }
 
 /** Reads the objects directly from etcd; null if there are too many or they are not under the default prefix. */
-export async function storedInEtcd(etcd: EtcdReader, resource: KubeResource, signal: AbortSignal): Promise<Stored | null> {
+export async function readStoredFromEtcd(etcd: EtcdReader, resource: KubeResource, signal: AbortSignal): Promise<StoredObjects | null> {
   const prefix = `${PREFIX}${ETCD_NAMES[resource] ?? resource}/`;
   if ((await etcd.count(`${PREFIX}namespaces/`, signal)) === 0 || (await etcd.count(prefix, signal)) > MAX_KEYS) return null;
   const { kvs } = await etcd.range(prefix, signal);
@@ -64,15 +64,15 @@ export async function storedInEtcd(etcd: EtcdReader, resource: KubeResource, sig
 }
 
 /** Reads the stored objects through the API: a quorum list, plus a GET for each of the newest cached objects. */
-export async function storedByApi(
+export async function readStoredFromApi(
   kube: KubeClient,
   resource: KubeResource,
   caches: readonly (readonly KubeObject[])[],
   signal: AbortSignal,
-): Promise<readonly Stored[]> {
+): Promise<readonly StoredObjects[]> {
   const listed = await kube.list(resource, {}, signal);
   const newest = new Map<string, KubeObject>();
-  for (const cache of caches) for (const object of newestOf(cache)) newest.set(objectName(object), object);
+  for (const cache of caches) for (const object of newestObjects(cache)) newest.set(objectName(object), object);
   const queue = [...newest];
   const single = new Map<string, { readonly uid: string; readonly version: string } | null>();
   const next = async (): Promise<void> => {
@@ -94,8 +94,10 @@ export async function storedByApi(
   ];
 }
 
-function newestOf(cache: readonly KubeObject[]): readonly KubeObject[] {
-  return cache.toSorted((a, b) => versionNumber(b.metadata.resourceVersion) - versionNumber(a.metadata.resourceVersion)).slice(0, NEWEST);
+function newestObjects(cache: readonly KubeObject[]): readonly KubeObject[] {
+  return cache
+    .toSorted((a, b) => versionNumber(b.metadata.resourceVersion) - versionNumber(a.metadata.resourceVersion))
+    .slice(0, MAX_NEWEST);
 }
 
 function asStored(object: KubeObject): { readonly uid: string; readonly version: string } {

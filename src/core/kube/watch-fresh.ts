@@ -1,25 +1,25 @@
 // Checks that every API server's watch cache matches etcd and delivers new writes. Controllers, schedulers and kubelets depend on these caches,
 // which can stay wrong forever after a restore to an older revision while /readyz returns ok.
 
-import { joinTexts, some } from "../../text/lists.ts";
+import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { counted, type Message, messageText, say, type Text } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { holdsWithin } from "../../util/holds-within.ts";
 import { randomHex } from "../../util/random.ts";
-import { together } from "../../util/together.ts";
+import { combineDisposables } from "../../util/together.ts";
 import { errorText, FiredrillError } from "../errors.ts";
-import { type FromMessage, recorded } from "../records/recorded.ts";
+import { type FromMessage, recordField } from "../records/recorded.ts";
 import type { EtcdReader } from "../target/target.ts";
 import { canaryMeta } from "./canaries.ts";
 import type { KubeClient } from "./client.ts";
 import { type KubeObject, type KubeResource, objectName } from "./objects.ts";
 import { ensureNamespace } from "./run-namespace.ts";
-import { compareCache, type Difference, storedByApi, storedInEtcd, versionNumber } from "./watch-cache.ts";
+import { compareCache, type Difference, readStoredFromApi, readStoredFromEtcd, versionNumber } from "./watch-cache.ts";
 
 /** Caches and store are read sequentially, so a difference counts only if it persists for this many checks. */
-const LOOKS = 3;
+const CHECKS = 3;
 const POLL_EVERY_MS = 300;
 /** A working cache lags by a few milliseconds. The canary is written this many times before a watch counts as stalled. */
 const CANARY_WRITES = 3;
@@ -51,18 +51,19 @@ export async function checkWatchCaches(
   options: WatchFreshOptions,
   signal: AbortSignal,
 ): Promise<{ readonly ok: boolean; readonly observed: string; readonly unanswered?: true } & FromMessage> {
-  if (kube.servers.length === 0) return { ok: false, ...recorded("observed", say`no API server is known by name, so none can be asked`) };
+  if (kube.servers.length === 0)
+    return { ok: false, ...recordField("observed", say`no API server is known by name, so none can be asked`) };
   const compared = await compareAll(kube, options, signal);
-  const canary = options.canary ? await deliver(kube, options, compared.versions, signal) : { problems: [], tookMs: 0 };
+  const canary = options.canary ? await checkDelivery(kube, options, compared.versions, signal) : { problems: [], tookMs: 0 };
   const problems = [...compared.problems, ...canary.problems];
   const isUnanswered = problems.every(({ unanswered }) => unanswered === true);
   if (problems.length > 0)
-    return { ok: false, ...(isUnanswered ? { unanswered: true } : {}), ...recorded("observed", problemsText(problems)) };
+    return { ok: false, ...(isUnanswered ? { unanswered: true } : {}), ...recordField("observed", problemsText(problems)) };
   const [servers, resources] = [kube.servers.join(", "), options.resources.join(", ")];
   const seen: Message = say`the caches of ${servers} hold the ${resources} (${compared.objects} objects) that are stored`;
   return {
     ok: true,
-    ...recorded(
+    ...recordField(
       "observed",
       options.canary ? say`${seen}, and a ConfigMap written now reached a watch on each within ${formatDuration(canary.tookMs)}` : seen,
     ),
@@ -81,20 +82,20 @@ function problemsText(problems: readonly Problem[]): Text {
   return joinTexts(alike, ";");
 }
 
-interface Compared {
+interface CacheComparison {
   readonly problems: readonly Problem[];
   readonly objects: number;
   /** Highest version of a list from each server's cache. */
   readonly versions: ReadonlyMap<string, number>;
 }
 
-async function compareAll(kube: KubeClient, options: WatchFreshOptions, signal: AbortSignal): Promise<Compared> {
+async function compareAll(kube: KubeClient, options: WatchFreshOptions, signal: AbortSignal): Promise<CacheComparison> {
   const versions = new Map<string, number>();
   let last = new Map<string, ReadonlyMap<string, Difference>>();
   let silent: readonly Problem[] = [];
   let objects = 0;
-  for (let look = 1; look <= LOOKS; look += 1) {
-    if (look > 1) await sleep(POLL_EVERY_MS, signal);
+  for (let round = 1; round <= CHECKS; round += 1) {
+    if (round > 1) await sleep(POLL_EVERY_MS, signal);
     const now = new Map<string, Map<string, Difference>>();
     const problems: Problem[] = [];
     objects = 0;
@@ -111,8 +112,8 @@ async function compareAll(kube: KubeClient, options: WatchFreshOptions, signal: 
       for (const { server, resourceVersion } of answered)
         versions.set(server, Math.max(versions.get(server) ?? 0, versionNumber(resourceVersion)));
       const all = answered.map(({ items }) => items);
-      const inEtcd = options.etcd === undefined || options.etcd === null ? null : await storedInEtcd(options.etcd, resource, signal);
-      const stored = inEtcd === null ? await storedByApi(kube, resource, all, signal) : [inEtcd];
+      const inEtcd = options.etcd === undefined || options.etcd === null ? null : await readStoredFromEtcd(options.etcd, resource, signal);
+      const stored = inEtcd === null ? await readStoredFromApi(kube, resource, all, signal) : [inEtcd];
       const names = new Set(all.flatMap((items: readonly KubeObject[]) => items.map((object) => objectName(object))));
       objects += names.size;
       for (const { server, items } of answered) {
@@ -122,21 +123,24 @@ async function compareAll(kube: KubeClient, options: WatchFreshOptions, signal: 
       }
     }
     silent = problems;
-    last = look === 1 ? now : new Map([...now].map(([server, found]) => [server, sameIn(found, last.get(server))]));
+    last = round === 1 ? now : new Map([...now].map(([server, found]) => [server, commonDifferences(found, last.get(server))]));
     if ([...last.values()].every(({ size }) => size === 0)) break;
   }
   const differing = [...last].flatMap(([server, found]) => differencesText(server, [...found.values()]));
   return { problems: [...silent, ...differing], objects, versions };
 }
 
-function sameIn(found: ReadonlyMap<string, Difference>, before: ReadonlyMap<string, Difference> | undefined): Map<string, Difference> {
+function commonDifferences(
+  found: ReadonlyMap<string, Difference>,
+  before: ReadonlyMap<string, Difference> | undefined,
+): Map<string, Difference> {
   return new Map([...found].filter(([key]) => before?.has(key) === true));
 }
 
 function differencesText(server: string, differences: readonly Difference[]): readonly Problem[] {
   return (["phantom", "missing", "outdated"] as const).flatMap((kind) => {
     const names = differences.filter((each) => each.kind === kind).map(({ what }) => what);
-    const listed = some(names.toSorted());
+    const listed = abbreviateList(names.toSorted());
     const text = {
       phantom: say`${counted(names.length, "object is", "objects are")} in the cache but not stored: ${listed}`,
       missing: say`${counted(names.length, "object is", "objects are")} stored but not in the cache: ${listed}`,
@@ -147,7 +151,7 @@ function differencesText(server: string, differences: readonly Difference[]): re
 }
 
 /** Writes a canary and waits until a watch on every server delivers it as an event. Appearing in a list doesn't count. */
-async function deliver(
+async function checkDelivery(
   kube: KubeClient,
   { runId }: WatchFreshOptions,
   versions: ReadonlyMap<string, number>,
@@ -160,7 +164,7 @@ async function deliver(
   if (!ready.ok)
     return { problems: [{ server: null, unanswered: true, text: say`there is no namespace for a ConfigMap: ${ready.why}` }], tookMs: 0 };
   const namespace = ready.value;
-  using _watches = together(
+  using _watches = combineDisposables(
     kube.servers.map((server) =>
       kube.watch(
         "configmaps",

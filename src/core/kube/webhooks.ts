@@ -1,6 +1,6 @@
 // Admission webhooks that can take a cluster down: those that fail closed reject every matching request while they are unreachable.
 import type { KubeClient } from "./client.ts";
-import { type KubeObject, selectorFits, type Workload } from "./objects.ts";
+import { type KubeObject, selectorMatches, type Workload } from "./objects.ts";
 
 /** In the order in which an API server calls them. */
 export const WEBHOOK_CONFIGURATIONS = ["mutatingwebhookconfigurations", "validatingwebhookconfigurations"] as const;
@@ -39,7 +39,7 @@ export type FailClosed = {
 };
 
 /** The webhooks that fail closed when this workload's pods are gone. */
-export async function failClosedWithout(workload: Workload, kube: KubeClient, signal: AbortSignal): Promise<readonly FailClosed[]> {
+export async function findFailClosedWebhooks(workload: Workload, kube: KubeClient, signal: AbortSignal): Promise<readonly FailClosed[]> {
   const { namespace = "default" } = workload.metadata;
   const labels = workload.spec?.template?.metadata?.labels ?? {};
   const [{ items }, ...lists] = await Promise.all([
@@ -47,7 +47,7 @@ export async function failClosedWithout(workload: Workload, kube: KubeClient, si
     ...WEBHOOK_CONFIGURATIONS.map((resource) => kube.list<WebhookConfiguration>(resource, {}, signal)),
   ]);
   const answers = new Set(
-    items.filter(({ spec }) => spec?.selector !== undefined && selectorFits({ matchLabels: spec.selector }, labels)).map(nameOf),
+    items.filter(({ spec }) => spec?.selector !== undefined && selectorMatches({ matchLabels: spec.selector }, labels)).map(metadataName),
   );
   return WEBHOOK_CONFIGURATIONS.flatMap((resource, index) =>
     (lists[index]?.items ?? []).flatMap(({ metadata, webhooks = [] }): readonly FailClosed[] => {
@@ -60,6 +60,6 @@ export async function failClosedWithout(workload: Workload, kube: KubeClient, si
   );
 }
 
-function nameOf({ metadata }: KubeObject): string {
+function metadataName({ metadata }: KubeObject): string {
   return metadata.name;
 }

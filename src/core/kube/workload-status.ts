@@ -2,9 +2,9 @@
 
 import { say } from "../../text/say.ts";
 import { type KubeClient, REPLICAS_ANNOTATION } from "./client.ts";
-import { type DaemonSet, type KubeObject, type LabelSelector, selectorFits, type Workload } from "./objects.ts";
+import { type DaemonSet, type KubeObject, type LabelSelector, selectorMatches, type Workload } from "./objects.ts";
 import type { Permission } from "./permission.ts";
-import { isOurs } from "./run-namespace.ts";
+import { isFiredrillObject } from "./run-namespace.ts";
 
 export const WORKLOAD_KINDS = ["deployments", "statefulsets", "daemonsets"] as const;
 export type WorkloadKind = (typeof WORKLOAD_KINDS)[number];
@@ -19,7 +19,7 @@ export interface WorkloadStatus {
 }
 
 /** Reads a workload's availability from its status. Replicas default to 1, as in apps/v1. */
-export function standingOf(kind: WorkloadKind, object: KubeObject): WorkloadStatus {
+export function readWorkloadStatus(kind: WorkloadKind, object: KubeObject): WorkloadStatus {
   const { metadata, spec, status } = object as Workload & DaemonSet;
   const before = Number(metadata.annotations?.[REPLICAS_ANNOTATION] ?? 0);
   return {
@@ -32,7 +32,7 @@ export function standingOf(kind: WorkloadKind, object: KubeObject): WorkloadStat
 }
 
 /** Whether all desired replicas are available and the controller is up to date. */
-export function isWhole({ available, desired, observed }: WorkloadStatus): boolean {
+export function isFullyAvailable({ available, desired, observed }: WorkloadStatus): boolean {
   return observed && available >= desired;
 }
 
@@ -44,16 +44,16 @@ export type ReadyPods = (selector: LabelSelector) => number;
 export function countReadyPods(pods: readonly Labels[]): ReadyPods {
   const counts = new WeakMap<LabelSelector, number>();
   return (selector) => {
-    const count = counts.get(selector) ?? pods.filter((labels) => selectorFits(selector, labels)).length;
+    const count = counts.get(selector) ?? pods.filter((labels) => selectorMatches(selector, labels)).length;
     counts.set(selector, count);
     return count;
   };
 }
 
 /** Caps `available` at the pods that are ready now, since a status can predate a fault. */
-export function cappedByPods(standing: WorkloadStatus, ready: ReadyPods | null): WorkloadStatus {
-  const { available, selector } = standing;
-  return ready === null || selector === undefined ? standing : { ...standing, available: Math.min(available, ready(selector)) };
+export function capByReadyPods(workload: WorkloadStatus, ready: ReadyPods | null): WorkloadStatus {
+  const { available, selector } = workload;
+  return ready === null || selector === undefined ? workload : { ...workload, available: Math.min(available, ready(selector)) };
 }
 
 /** Optional, so that roles made by earlier versions keep working. */
@@ -86,5 +86,5 @@ export async function listWorkloads(
   const lists = await Promise.all(
     kinds.map(async (kind) => (await kube.list<Workload>(kind, query, signal)).items.map((object) => ({ kind, object }))),
   );
-  return lists.flat().filter(({ object }) => !isOurs(object) && (name === undefined || object.metadata.name === name));
+  return lists.flat().filter(({ object }) => !isFiredrillObject(object) && (name === undefined || object.metadata.name === name));
 }

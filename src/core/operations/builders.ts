@@ -3,7 +3,7 @@
 import type { CorruptedMember } from "../etcd/corrupted-member.ts";
 import { markerKey } from "../etcd/corrupted-member.ts";
 import { runLabel, runNamespace } from "../kube/client.ts";
-import { quorumOf } from "../kube/selector.ts";
+import { quorumSize } from "../kube/selector.ts";
 import type { FailClosed } from "../kube/webhooks.ts";
 import type { Op, PartialOp } from "./index.ts";
 
@@ -15,7 +15,7 @@ export function deleteRunKeys(runId: string): Op {
 /** Whether the completed part of a recovery started a majority of the members or saw a leader. */
 export function reachesQuorum(done: readonly Op[], recovers: readonly Op[]): boolean {
   const countStarts = (ops: readonly Op[]): number => ops.filter(({ op }) => op === "member.start").length;
-  return done.some((op) => op.op === "wait.answers" && op.withLeader) || countStarts(done) >= quorumOf(countStarts(recovers));
+  return done.some((op) => op.op === "wait.answers" && op.withLeader) || countStarts(done) >= quorumSize(countStarts(recovers));
 }
 
 export function waitForApiServers(components: string[]): Op {
@@ -58,7 +58,7 @@ export function repairCorrupted(corrupted: CorruptedMember, others: readonly str
  * Breaks the deadlock in which a policy engine with no pods rejects its own new pods: opens its webhooks, brings the pods back, then closes the
  * webhooks again.
  */
-export function throughWebhooks(closed: readonly FailClosed[], back: Op, tag: string): readonly Op[] {
+export function withWebhooksOpen(closed: readonly FailClosed[], back: Op, tag: string): readonly Op[] {
   return [
     ...closed.map(({ resource, name, webhooks }): Op => ({ op: "kube.openWebhooks", resource, name, webhooks: [...webhooks], tag })),
     back,

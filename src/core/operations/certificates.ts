@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { say } from "../../text/say.ts";
 import { node, operation, tag } from "./define.ts";
-import { isLeft } from "./undone.ts";
+import { hasResidue } from "./undone.ts";
 
 export const certificateOperations = [
   operation("pki.copyAside", { role: "change", data: { node, tag }, permissions: null, part: null, procedure: true }),
@@ -24,7 +24,7 @@ export const certificateOperations = [
     undone: {
       place: "machine",
       problems: (op, observed) =>
-        isLeft(observed, "pki-aside", { node: op.node, tag: op.tag }) ? [say`certificates of ${op.node} are still set aside`] : [],
+        hasResidue(observed, "pki-aside", { node: op.node, tag: op.tag }) ? [say`certificates of ${op.node} are still set aside`] : [],
     },
   }),
   operation("pki.discardAside", { role: "change", data: { node, tag }, permissions: null, part: null, procedure: true }),

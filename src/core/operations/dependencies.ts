@@ -4,8 +4,8 @@ import { joinNames } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { node, operation, tag } from "./define.ts";
-import { rulesRemoved } from "./network.ts";
-import { isLeft } from "./undone.ts";
+import { detectRemovedRules } from "./network.ts";
+import { hasResidue } from "./undone.ts";
 
 export const outageFields = {
   ports: z.array(z.int().min(1).max(65_535)),
@@ -41,7 +41,7 @@ export const dependencyOperations = [
         slow: say`traffic with ${joinNames(names)} was delayed by ${formatDuration(delayMs)}`,
       })[how],
     ended: {
-      inView: (op, before, now) => rulesRemoved([op], op.tag, before, now),
+      inView: (op, before, now) => detectRemovedRules([op], op.tag, before, now),
       inApi: async (op, kube, signal) => {
         if (op.pods.length === 0) return null;
         const { items } = await kube.list("pods", { fieldSelector: `spec.nodeName=${op.node}`, cached: true }, signal);
@@ -59,7 +59,7 @@ export const dependencyOperations = [
     undone: {
       place: "machine",
       problems: (op, observed) =>
-        isLeft(observed, "dependency-cut", { node: op.node, tag: op.tag }) ? [say`rules of ${op.tag} are still on ${op.node}`] : [],
+        hasResidue(observed, "dependency-cut", { node: op.node, tag: op.tag }) ? [say`rules of ${op.tag} are still on ${op.node}`] : [],
     },
   }),
 ] as const;

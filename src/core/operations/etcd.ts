@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { memberOf } from "../target/view.ts";
+import { findMember } from "../target/view.ts";
 import { member, operation, tag } from "./define.ts";
 import { memberUpProblems } from "./processes.ts";
 
@@ -47,7 +47,7 @@ export const etcdOperations = [
     undone: {
       place: "member",
       problems: (op, observed) => {
-        const found = memberOf(observed.view, op.member);
+        const found = findMember(observed.view, op.member);
         const votes = found?.id != null && !found.learner;
         return [...memberUpProblems(op, observed), ...(votes ? [] : [say`member ${op.member} is not a voting member`])];
       },

@@ -4,7 +4,7 @@ import { say } from "../../text/say.ts";
 import { floodName } from "../kube/flood.ts";
 import { FOLLOW, type Permission } from "../kube/permission.ts";
 import { operation, tag } from "./define.ts";
-import { isLeft } from "./undone.ts";
+import { hasResidue } from "./undone.ts";
 
 /** Enough to overload three API servers, and within the runner machine's capacity. */
 export const MAX_CLIENTS = 1024;
@@ -56,7 +56,7 @@ export const floodOperations = [
     undone: {
       place: "api",
       problems: (op, observed) =>
-        isLeft(observed, "flood", op) ? [say`simulated clients still have their rights: ${floodName(op.tag)}`] : [],
+        hasResidue(observed, "flood", op) ? [say`simulated clients still have their rights: ${floodName(op.tag)}`] : [],
     },
   }),
 ] as const;

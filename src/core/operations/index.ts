@@ -60,26 +60,26 @@ const FACTS = new Map<string, unknown>(OPERATIONS.map(({ name, facts }) => [name
 const UNKNOWN: Facts<Op> = { role: "change", permissions: null };
 
 /** The facts from an operation's definition. */
-export function factsOf({ op }: Pick<Op, "op">): Facts<Op> {
+export function opFacts({ op }: Pick<Op, "op">): Facts<Op> {
   return (FACTS.get(op) as Facts<Op> | undefined) ?? UNKNOWN;
 }
 
 /** Kubernetes API permissions that an operation needs. An omitted field may have any value. */
 export function opPermissions(op: PartialOp): readonly Permission[] {
-  return factsOf(op).permissions?.(op) ?? [];
+  return opFacts(op).permissions?.(op) ?? [];
 }
 
-export function partOf(op: Op): ClusterPart | null {
-  const { part = null } = factsOf(op);
+export function drilledPart(op: Op): ClusterPart | null {
+  const { part = null } = opFacts(op);
   return typeof part === "function" ? part(op) : part;
 }
 
 /** The member, component or node that an operation acts on; empty if it names none. */
-export function subjectOf(op: Op): string {
+export function opSubject(op: Op): string {
   return "member" in op ? op.member : "component" in op ? op.component : "node" in op ? op.node : "";
 }
 
 /** Whether these operations rewind etcd to older data. */
 export function rewindsEtcd(ops: readonly Op[]): boolean {
-  return ops.some((op) => factsOf(op).rewindsEtcd === true);
+  return ops.some((op) => opFacts(op).rewindsEtcd === true);
 }

@@ -14,19 +14,19 @@ export interface EndCheck<O> {
 
 type Process = Pick<MemberView, "name" | "running" | "paused" | "pid"> | undefined;
 
-export function restarted(before: Process, now: Process): Message | null {
+export function detectRestart(before: Process, now: Process): Message | null {
   return before?.running === false && now?.running === true && now.pid !== null ? say`something else started ${now.name}` : null;
 }
 
 /** Only the same process counts, because a liveness probe replacing a frozen process is the recovery under test. */
-export function resumed(before: Process, now: Process): Message | null {
+export function detectResume(before: Process, now: Process): Message | null {
   return before?.paused === true && now?.paused === false && now.running && now.pid === before.pid
     ? say`something else resumed ${now.name}`
     : null;
 }
 
 /** The last manager to write a field, from the object's managedFields. */
-export function writerOf({ metadata }: KubeObject, ...path: readonly string[]): Text {
+export function fieldManager({ metadata }: KubeObject, ...path: readonly string[]): Text {
   const owns = (fields: unknown): boolean => path.reduce((at, key) => (isObject(at) ? at[`f:${key}`] : undefined), fields) !== undefined;
   const manager = metadata.managedFields?.findLast(({ fieldsV1 }) => owns(fieldsV1))?.manager;
   return manager === undefined ? say`something else` : `"${manager}"`;

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { say } from "../../text/say.ts";
 import { operation } from "./define.ts";
-import { isLeft } from "./undone.ts";
+import { hasResidue } from "./undone.ts";
 
 const namespace = z.string().regex(/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/);
 
@@ -16,7 +16,8 @@ export const namespaceOperations = [
     permissions: null,
     undone: {
       place: "etcd",
-      problems: (op, observed) => (isLeft(observed, "namespace-deleted", op) ? [say`namespace ${op.namespace} is not fully restored`] : []),
+      problems: (op, observed) =>
+        hasResidue(observed, "namespace-deleted", op) ? [say`namespace ${op.namespace} is not fully restored`] : [],
     },
   }),
   /** Restores a namespace from a snapshot, and reports differences from the saved copy. */

@@ -66,7 +66,7 @@ export const networkOperations = [
       ),
     }),
     ended: {
-      inView: (op, before, now) => rulesRemoved(op.cuts, op.tag, before, now),
+      inView: (op, before, now) => detectRemovedRules(op.cuts, op.tag, before, now),
     },
   }),
   operation("network.heal", {
@@ -88,7 +88,7 @@ function isLinkSet(view: ClusterView, wanted: LinkState): boolean {
 }
 
 /** Names a node that lost the tagged rules between two views. */
-export function rulesRemoved(
+export function detectRemovedRules(
   cuts: readonly { readonly node: string }[],
   tagged: string,
   before: ClusterView,

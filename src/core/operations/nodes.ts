@@ -4,8 +4,8 @@ import { say } from "../../text/say.ts";
 import type { Node } from "../kube/objects.ts";
 import { FOLLOW } from "../kube/permission.ts";
 import { node, operation, tag } from "./define.ts";
-import { writerOf } from "./lasting.ts";
-import { isLeft } from "./undone.ts";
+import { fieldManager } from "./lasting.ts";
+import { hasResidue } from "./undone.ts";
 
 export const nodeOperations = [
   /** Taints a node as out of service so that its pods and volumes can move. Refuses unless its machine is proven to be off. */
@@ -23,7 +23,9 @@ export const nodeOperations = [
     undone: {
       place: "machine",
       problems: (op, observed) =>
-        isLeft(observed, "node-fenced", { node: op.node, tag: op.tag }) ? [say`node ${op.node} is still tainted as out of service`] : [],
+        hasResidue(observed, "node-fenced", { node: op.node, tag: op.tag })
+          ? [say`node ${op.node} is still tainted as out of service`]
+          : [],
     },
   }),
   /** Cordons or uncordons a node, which carries `tag` as a label while it is cordoned. */
@@ -36,7 +38,7 @@ export const nodeOperations = [
     undone: {
       place: "api",
       problems: (op, observed) =>
-        !op.unschedulable && isLeft(observed, "node-cordoned", { op: op.op, node: op.node })
+        !op.unschedulable && hasResidue(observed, "node-cordoned", { op: op.op, node: op.node })
           ? [say`node ${op.node} is still cordoned`]
           : [],
     },
@@ -96,7 +98,7 @@ export const nodeOperations = [
     undone: {
       place: "api",
       problems: (op, observed) =>
-        op.value !== null && isLeft(observed, "node-label", { node: op.node, key: op.key, tag: op.tag })
+        op.value !== null && hasResidue(observed, "node-label", { node: op.node, key: op.key, tag: op.tag })
           ? [say`node ${op.node} still lacks label ${op.key}`]
           : [],
     },
@@ -104,7 +106,7 @@ export const nodeOperations = [
       inApi: async (op, kube, signal) => {
         const found = await kube.get<Node>("nodes", op.node, {}, signal);
         if (op.value !== null || found?.metadata.labels?.[op.key] === undefined) return null;
-        return say`${writerOf(found, "metadata", "labels", op.key)} put label ${op.key} back on node ${op.node}`;
+        return say`${fieldManager(found, "metadata", "labels", op.key)} put label ${op.key} back on node ${op.node}`;
       },
     },
   }),

@@ -1,10 +1,10 @@
 // Processes: etcd members, Kubernetes components (API servers, controller managers, schedulers, kubelets) and containers.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { componentOf } from "../kube/client.ts";
-import { type ClusterView, memberOf, replacedNodeOf } from "../target/view.ts";
+import { findComponent } from "../kube/client.ts";
+import { type ClusterView, findMember, findReplacedNode } from "../target/view.ts";
 import { type ClusterPart, member, node, operation } from "./define.ts";
-import { restarted, resumed } from "./lasting.ts";
+import { detectRestart, detectResume } from "./lasting.ts";
 import type { Observed, UndoProblem } from "./undone.ts";
 
 const component = z.string().min(1);
@@ -29,9 +29,9 @@ export const processOperations = [
     fault: (op) => ({ harm: op.how === "kill" ? "killed" : "stopped", names: [op.member], etcd: true }),
     undone: {
       place: "member",
-      problems: (op, { view }) => (memberOf(view, op.member)?.running === true ? [memberProblem(view, op.member)] : []),
+      problems: (op, { view }) => (findMember(view, op.member)?.running === true ? [memberProblem(view, op.member)] : []),
     },
-    ended: { inView: (op, before, now) => restarted(memberOf(before, op.member), memberOf(now, op.member)) },
+    ended: { inView: (op, before, now) => detectRestart(findMember(before, op.member), findMember(now, op.member)) },
   }),
   operation("member.start", {
     role: "undo",
@@ -58,9 +58,9 @@ export const processOperations = [
     fault: (op) => ({ harm: "frozen", names: [op.member], etcd: true }),
     undone: {
       place: "member",
-      problems: (op, { view }) => (memberOf(view, op.member)?.paused === true ? [] : [memberProblem(view, op.member)]),
+      problems: (op, { view }) => (findMember(view, op.member)?.paused === true ? [] : [memberProblem(view, op.member)]),
     },
-    ended: { inView: (op, before, now) => resumed(memberOf(before, op.member), memberOf(now, op.member)) },
+    ended: { inView: (op, before, now) => detectResume(findMember(before, op.member), findMember(now, op.member)) },
   }),
   operation("member.resume", {
     role: "undo",
@@ -75,20 +75,20 @@ export const processOperations = [
     permissions: null,
     part: componentPart,
     // Killed processes all exit within a second, so only graceful stops need an order.
-    batch: (op) => (op.how === "kill" && layerOf(op.component) !== "kubelet" ? "kill" : layerOf(op.component)),
+    batch: (op) => (op.how === "kill" && componentLayer(op.component) !== "kubelet" ? "kill" : componentLayer(op.component)),
     fault: (op) => ({ harm: op.how === "kill" ? "killed" : "stopped", names: [op.component] }),
     undone: {
       place: "component",
-      problems: (op, { view }) => (componentOf(view.kube, op.component)?.running === true ? [say`${op.component} still runs`] : []),
+      problems: (op, { view }) => (findComponent(view.kube, op.component)?.running === true ? [say`${op.component} still runs`] : []),
     },
-    ended: { inView: (op, before, now) => restarted(componentOf(before.kube, op.component), componentOf(now.kube, op.component)) },
+    ended: { inView: (op, before, now) => detectRestart(findComponent(before.kube, op.component), findComponent(now.kube, op.component)) },
   }),
   operation("component.start", {
     role: "undo",
     anyTime: true,
     data: { component },
     permissions: null,
-    batch: (op) => layerOf(op.component),
+    batch: (op) => componentLayer(op.component),
     procedure: true,
     undone: { place: "component", problems: componentUpProblems },
   }),
@@ -100,9 +100,9 @@ export const processOperations = [
     fault: (op) => ({ harm: "frozen", names: [op.component] }),
     undone: {
       place: "component",
-      problems: (op, { view }) => (componentOf(view.kube, op.component)?.paused === true ? [] : [say`${op.component} is not paused`]),
+      problems: (op, { view }) => (findComponent(view.kube, op.component)?.paused === true ? [] : [say`${op.component} is not paused`]),
     },
-    ended: { inView: (op, before, now) => resumed(componentOf(before.kube, op.component), componentOf(now.kube, op.component)) },
+    ended: { inView: (op, before, now) => detectResume(findComponent(before.kube, op.component), findComponent(now.kube, op.component)) },
   }),
   operation("component.resume", {
     role: "undo",
@@ -140,28 +140,28 @@ export const processOperations = [
 ] as const;
 
 export function memberUpProblems({ member: name }: { readonly member: string }, { view }: Observed): readonly UndoProblem[] {
-  const found = memberOf(view, name);
+  const found = findMember(view, name);
   return found?.running === true && !found.paused && found.answers ? [] : [memberProblem(view, name)];
 }
 
 function memberProblem(view: ClusterView, name: string): UndoProblem {
-  const found = memberOf(view, name);
+  const found = findMember(view, name);
   if (found?.running !== true) return say`member ${name} is down`;
   return found.paused ? say`member ${name} is paused` : { pending: say`member ${name} is not answering` };
 }
 
 function componentUpProblems({ component: name }: { readonly component: string }, { view }: Observed): readonly UndoProblem[] {
-  if (replacedNodeOf(view, name) !== undefined) return [];
-  const found = componentOf(view.kube, name);
+  if (findReplacedNode(view, name) !== undefined) return [];
+  const found = findComponent(view.kube, name);
   if (found === undefined || !found.running) return [say`${name} is down`];
   if (found.paused) return [say`${name} is paused`];
   // An API server can't be ready while its etcd is down, and this step isn't responsible for that.
-  const etcdUp = found.etcd.length === 0 || found.etcd.some((each) => memberOf(view, each)?.answers === true);
+  const etcdUp = found.etcd.length === 0 || found.etcd.some((each) => findMember(view, each)?.answers === true);
   return found.ready === false && etcdUp ? [{ pending: say`${name} is not ready{@yet}` }] : [];
 }
 
 /** Layers stop and start in order, since controllers need an API server and a kubelet starts them all. */
-function layerOf(name: string): string {
+function componentLayer(name: string): string {
   const kind = /^[a-z]+/.exec(name)?.[0] ?? name;
   return kind === "controller" || kind === "scheduler" ? "controllers" : kind;
 }

@@ -8,14 +8,14 @@ import { databaseCheck } from "../data/database-check.ts";
 import type { KubeSubject, KubeVerb, Permission } from "../kube/permission.ts";
 import { execPermissions } from "../kube/pod-output.ts";
 import { operation, tag } from "./define.ts";
-import { isLeft } from "./undone.ts";
+import { hasResidue } from "./undone.ts";
 
 const name = z.string().min(1);
 const timeoutMs = z.number().positive();
 const ignore = z.array(z.string());
 const ADMISSION = ["validatingadmissionpolicies", "validatingadmissionpolicybindings"] as const;
 
-function all(
+function permissionsOn(
   purpose: Message,
   namespace: string | undefined,
   verbs: readonly KubeVerb[],
@@ -43,25 +43,32 @@ export const restoreOperations = [
     permissions: ({ velero, workloads }) => {
       const [purpose, comparing] = [say`restore a Velero backup beside the original`, say`compare a backup with the live original`];
       return [
-        ...all(purpose, velero, ["list"], "backups.velero.io", "podvolumerestores.velero.io", "datadownloads.velero.io"),
-        ...all(purpose, velero, ["get"], "backupstoragelocations.velero.io", "schedules.velero.io"),
+        ...permissionsOn(purpose, velero, ["list"], "backups.velero.io", "podvolumerestores.velero.io", "datadownloads.velero.io"),
+        ...permissionsOn(purpose, velero, ["get"], "backupstoragelocations.velero.io", "schedules.velero.io"),
         // For a location with caCertRef.
         { verbs: ["get"], on: "secrets", namespace: velero, purpose, optional: true },
-        ...all(purpose, velero, ["create", "get"], "restores.velero.io", "downloadrequests.velero.io", "serverstatusrequests.velero.io"),
-        ...all(purpose, velero, ["create"], "configmaps"),
-        ...all(purpose, undefined, ["create"], "namespaces", "resourcequotas", "networkpolicies"),
-        ...all(purpose, undefined, ["list"], "pods", "persistentvolumeclaims", "persistentvolumes", "storageclasses", "events"),
-        ...all(say`fence the copy`, undefined, ["create"], ...ADMISSION, "pods"),
-        ...(workloads === "isolated" ? all(purpose, undefined, ["get", "delete"], "pods") : []),
-        ...(workloads === "open" ? [] : all(purpose, undefined, ["get", "create"], "pods/exec")),
-        ...all(comparing, undefined, ["get"], "namespaces"),
+        ...permissionsOn(
+          purpose,
+          velero,
+          ["create", "get"],
+          "restores.velero.io",
+          "downloadrequests.velero.io",
+          "serverstatusrequests.velero.io",
+        ),
+        ...permissionsOn(purpose, velero, ["create"], "configmaps"),
+        ...permissionsOn(purpose, undefined, ["create"], "namespaces", "resourcequotas", "networkpolicies"),
+        ...permissionsOn(purpose, undefined, ["list"], "pods", "persistentvolumeclaims", "persistentvolumes", "storageclasses", "events"),
+        ...permissionsOn(say`fence the copy`, undefined, ["create"], ...ADMISSION, "pods"),
+        ...(workloads === "isolated" ? permissionsOn(purpose, undefined, ["get", "delete"], "pods") : []),
+        ...(workloads === "open" ? [] : permissionsOn(purpose, undefined, ["get", "create"], "pods/exec")),
+        ...permissionsOn(comparing, undefined, ["get"], "namespaces"),
         ...COMPARED_RESOURCES.map(
           (on): Permission => ({ verbs: ["list"], on, purpose: comparing, ...(on === "secrets" && { optional: true }) }),
         ),
         // For a bucket that only has an address inside the cluster.
-        ...all(purpose, undefined, ["get"], "services"),
-        ...all(purpose, undefined, ["list"], "endpointslices"),
-        ...all(purpose, undefined, ["get", "create"], "pods/portforward"),
+        ...permissionsOn(purpose, undefined, ["get"], "services"),
+        ...permissionsOn(purpose, undefined, ["list"], "endpointslices"),
+        ...permissionsOn(purpose, undefined, ["get", "create"], "pods/portforward"),
       ];
     },
     part: "backup",
@@ -73,16 +80,16 @@ export const restoreOperations = [
     permissions: ({ velero }) => {
       const purpose = say`delete the restored copy`;
       return [
-        ...all(purpose, velero, ["get", "delete"], "restores.velero.io"),
-        ...all(purpose, velero, ["delete"], "configmaps"),
-        ...all(purpose, velero, ["list", "patch"], "podvolumerestores.velero.io", "datadownloads.velero.io"),
-        ...all(purpose, undefined, ["list", "get", "delete"], "namespaces"),
-        ...all(purpose, undefined, ["list", "delete"], ...ADMISSION, "pods"),
-        ...all(purpose, undefined, ["list", "patch", "delete"], "persistentvolumes"),
-        ...all(purpose, undefined, ["list", "delete"], "volumesnapshotcontents.snapshot.storage.k8s.io"),
+        ...permissionsOn(purpose, velero, ["get", "delete"], "restores.velero.io"),
+        ...permissionsOn(purpose, velero, ["delete"], "configmaps"),
+        ...permissionsOn(purpose, velero, ["list", "patch"], "podvolumerestores.velero.io", "datadownloads.velero.io"),
+        ...permissionsOn(purpose, undefined, ["list", "get", "delete"], "namespaces"),
+        ...permissionsOn(purpose, undefined, ["list", "delete"], ...ADMISSION, "pods"),
+        ...permissionsOn(purpose, undefined, ["list", "patch", "delete"], "persistentvolumes"),
+        ...permissionsOn(purpose, undefined, ["list", "delete"], "volumesnapshotcontents.snapshot.storage.k8s.io"),
       ];
     },
-    undone: { place: "api", problems: (op, observed) => (isLeft(observed, "copy", op) ? [say`the restored copy is still there`] : []) },
+    undone: { place: "api", problems: (op, observed) => (hasResidue(observed, "copy", op) ? [say`the restored copy is still there`] : []) },
   }),
   /** Has CloudNativePG recover a single-instance Cluster from another's newest backup, and queries it. */
   operation("kube.restoreCnpg", {
@@ -91,9 +98,9 @@ export const restoreOperations = [
     permissions: ({ from = "" }) => {
       const [purpose, { namespace }] = [say`restore a database beside the original`, cnpgPlace(from)];
       return [
-        ...all(purpose, namespace, ["list"], "backups.postgresql.cnpg.io", "scheduledbackups.postgresql.cnpg.io", "services"),
-        ...all(purpose, namespace, ["get"], "pods/log"),
-        ...all(purpose, namespace, ["get", "create"], "clusters.postgresql.cnpg.io"),
+        ...permissionsOn(purpose, namespace, ["list"], "backups.postgresql.cnpg.io", "scheduledbackups.postgresql.cnpg.io", "services"),
+        ...permissionsOn(purpose, namespace, ["get"], "pods/log"),
+        ...permissionsOn(purpose, namespace, ["get", "create"], "clusters.postgresql.cnpg.io"),
         ...execPermissions(namespace),
       ];
     },
@@ -103,8 +110,8 @@ export const restoreOperations = [
     role: "undo",
     data: { tag, namespace: name },
     permissions: ({ namespace }) => [
-      ...all(say`delete the restored copy`, namespace, ["delete"], "clusters.postgresql.cnpg.io"),
-      ...all(say`delete the restored copy`, namespace, ["list"], "persistentvolumeclaims"),
+      ...permissionsOn(say`delete the restored copy`, namespace, ["delete"], "clusters.postgresql.cnpg.io"),
+      ...permissionsOn(say`delete the restored copy`, namespace, ["list"], "persistentvolumeclaims"),
     ],
     undone: null,
   }),
@@ -112,14 +119,14 @@ export const restoreOperations = [
   operation("kube.keepObjects", {
     role: "change",
     data: { namespace: name, file: name },
-    permissions: ({ namespace }) => all(say`keep a copy of a namespace's objects`, namespace, ["list"], "*.*"),
+    permissions: ({ namespace }) => permissionsOn(say`keep a copy of a namespace's objects`, namespace, ["list"], "*.*"),
     part: null,
   }),
   /** Has Argo CD or Flux sync these namespaces, waits until their workloads are available, and compares them with the saved copy. */
   operation("kube.rebuildFromGit", {
     role: "change",
     data: { tag, kept: z.array(z.strictObject({ namespace: name, file: name })), ignore, timeoutMs },
-    permissions: () => all(say`have Argo CD or Flux apply git now`, undefined, ["list", "patch"], ...APPLIERS),
+    permissions: () => permissionsOn(say`have Argo CD or Flux apply git now`, undefined, ["list", "patch"], ...APPLIERS),
     part: null,
   }),
   /** After any deletion finishes, recreates the saved objects that are missing and removes the file. Does nothing without the file. */
@@ -128,8 +135,8 @@ export const restoreOperations = [
     data: { namespace: name, file: name },
     // Cluster-wide, because a Role inside the namespace would be deleted with it.
     permissions: () => [
-      ...all(say`put a namespace's objects back`, undefined, ["get", "list", "watch", "create"], "*.*"),
-      ...all(say`put a namespace's objects back`, undefined, ["bind", "escalate"], "roles", "clusterroles"),
+      ...permissionsOn(say`put a namespace's objects back`, undefined, ["get", "list", "watch", "create"], "*.*"),
+      ...permissionsOn(say`put a namespace's objects back`, undefined, ["bind", "escalate"], "roles", "clusterroles"),
     ],
     undone: null,
   }),

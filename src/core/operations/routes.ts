@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { say } from "../../text/say.ts";
 import { node, operation, tag } from "./define.ts";
-import { isLeft } from "./undone.ts";
+import { hasResidue } from "./undone.ts";
 
 /** A systemd unit. */
 const networkService = z.string().regex(/^[A-Za-z][\w.-]*$/);
@@ -27,7 +27,7 @@ export const routeOperations = [
     undone: {
       place: "machine",
       problems: (op, observed) =>
-        isLeft(observed, "routes-kept", { node: op.node, tag: op.tag }) ? [say`routes of ${op.node} have not been put back`] : [],
+        hasResidue(observed, "routes-kept", { node: op.node, tag: op.tag }) ? [say`routes of ${op.node} have not been put back`] : [],
     },
   }),
   operation("network.restart", {

@@ -25,7 +25,7 @@ export interface UndoCheck<O> {
 }
 
 /** Whether any residue of this kind has a fix with these fields. The kind matters because an armed undo timer lists the same operations. */
-export function isLeft({ residue }: Observed, kind: string, fields: Fields): boolean {
+export function hasResidue({ residue }: Observed, kind: string, fields: Fields): boolean {
   const matches = (op: Fields): boolean => Object.entries(fields).every(([key, value]) => op[key] === value);
   return residue.some((left) => left.kind === kind && left.fix.some(matches));
 }

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { type Message, say } from "../../text/say.ts";
 import { isComponentUp } from "../kube/client.ts";
 import { surroundingsSchema } from "../target/surroundings.ts";
-import { memberOf } from "../target/view.ts";
+import { findMember } from "../target/view.ts";
 import { node, operation, tag } from "./define.ts";
 import type { Observed } from "./undone.ts";
 
@@ -107,7 +107,7 @@ function rollBackProblems(
   { view, residue }: Observed,
 ): readonly Message[] {
   const copies = residue.filter(({ kind, what }) => kind === "upgrade-aside" && what.includes(` ${op.tag}:`));
-  const silent = op.controlPlanes.filter((member) => memberOf(view, member)?.answers !== true);
+  const silent = op.controlPlanes.filter((member) => findMember(view, member)?.answers !== true);
   const down = (view.kube?.components ?? []).filter(({ role }) => role !== "kubelet").filter((component) => !isComponentUp(component));
   return [
     ...copies.map(({ what }) => say`not rolled back: ${what}`),

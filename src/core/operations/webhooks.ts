@@ -3,7 +3,7 @@ import { z } from "zod";
 import { say } from "../../text/say.ts";
 import { deadWebhookName, WEBHOOK_CONFIGURATIONS } from "../kube/webhooks.ts";
 import { operation, tag } from "./define.ts";
-import { isLeft } from "./undone.ts";
+import { hasResidue } from "./undone.ts";
 
 export const webhookOperations = [
   /** Adds a validating webhook that has no backend and fails closed, so no pod can be created in any namespace. It is found by its tag. */
@@ -33,7 +33,7 @@ export const webhookOperations = [
     undone: {
       place: "api",
       problems: (op, observed) =>
-        isLeft(observed, "webhook", op) ? [say`webhook ${deadWebhookName(op.tag)} still refuses every new pod`] : [],
+        hasResidue(observed, "webhook", op) ? [say`webhook ${deadWebhookName(op.tag)} still refuses every new pod`] : [],
     },
   }),
   /**
@@ -63,7 +63,7 @@ export const webhookOperations = [
     ],
     undone: {
       place: "api",
-      problems: (op, observed) => (isLeft(observed, "webhook", op) ? [say`webhooks of ${op.name} still let everything pass`] : []),
+      problems: (op, observed) => (hasResidue(observed, "webhook", op) ? [say`webhooks of ${op.name} still let everything pass`] : []),
     },
   }),
   /** Like `kube.openWebhooks`, for every webhook that fails closed and has no backend in the cluster. */

@@ -3,8 +3,8 @@ import { z } from "zod";
 import { counted, oneOrMany, say } from "../../text/say.ts";
 import { objectName, type Workload } from "../kube/objects.ts";
 import { operation, tag } from "./define.ts";
-import { writerOf } from "./lasting.ts";
-import { isLeft } from "./undone.ts";
+import { fieldManager } from "./lasting.ts";
+import { hasResidue } from "./undone.ts";
 
 export const workloadOperations = [
   operation("kube.deletePods", {
@@ -37,7 +37,7 @@ export const workloadOperations = [
     undone: {
       place: "api",
       problems: (op, observed) =>
-        op.tag === null && isLeft(observed, "scaled", { op: op.op, namespace: op.namespace, name: op.name })
+        op.tag === null && hasResidue(observed, "scaled", { op: op.op, namespace: op.namespace, name: op.name })
           ? [say`${`${op.namespace}/${op.name}`} is still scaled`]
           : [],
     },
@@ -47,7 +47,7 @@ export const workloadOperations = [
         const now = found?.spec?.replicas ?? replicas;
         return found === null || now === replicas
           ? null
-          : say`${writerOf(found, "spec", "replicas")} scaled ${objectName(found)} to ${now}`;
+          : say`${fieldManager(found, "spec", "replicas")} scaled ${objectName(found)} to ${now}`;
       },
     },
   }),

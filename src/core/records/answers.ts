@@ -5,13 +5,13 @@ import type { ClusterView } from "../target/view.ts";
 const LEASED: readonly LeaseView["role"][] = ["controller-manager", "scheduler"];
 
 /** Names of those that are running but didn't respond. Excludes any known to be down, frozen or without etcd. */
-export interface Silent {
+export interface Unresponsive {
   readonly members: readonly string[];
   readonly servers: readonly string[];
   readonly machines: readonly string[];
 }
 
-export function silentIn({ members, kube, machines = [] }: ClusterView): Silent {
+export function findUnresponsive({ members, kube, machines = [] }: ClusterView): Unresponsive {
   const runs = (process: { readonly running: boolean; readonly paused: boolean }): boolean => process.running && !process.paused;
   const hasEtcd = ({ etcd }: KubeComponentView): boolean =>
     etcd.length === 0 || members.some(({ name, answers }) => answers && etcd.includes(name));
@@ -23,14 +23,14 @@ export function silentIn({ members, kube, machines = [] }: ClusterView): Silent 
 }
 
 /** Whether everything that could respond did, and the leaders are known. */
-export function allAnswer(view: ClusterView): boolean {
-  const { members, servers, machines } = silentIn(view);
+export function hasAllResponses(view: ClusterView): boolean {
+  const { members, servers, machines } = findUnresponsive(view);
   if (members.length + servers.length + machines.length > 0 || (view.members.length > 0 && view.leader === null)) return false;
   const up = (view.kube?.components ?? []).filter(isComponentUp);
-  return view.kube === null || !up.some(({ role }) => role === "apiserver") || leasesRead(view.kube, up);
+  return view.kube === null || !up.some(({ role }) => role === "apiserver") || hasReadLeases(view.kube, up);
 }
 
 /** Whether the leader lease was read for each of these components' roles. Otherwise it is unknown whether it has a holder. */
-export function leasesRead({ leases }: KubeView, components: readonly Pick<KubeComponentView, "role">[]): boolean {
+export function hasReadLeases({ leases }: KubeView, components: readonly Pick<KubeComponentView, "role">[]): boolean {
   return LEASED.every((role) => leases.some((lease) => lease.role === role) || components.every((component) => component.role !== role));
 }

@@ -77,7 +77,7 @@ export const fleetRecordShape = z.looseObject({
 export type FleetRecord = Readonly<z.infer<typeof fleetRecordShape>>;
 
 /** The name that a target's attempts are filed under. Disposable clusters share one name per type. */
-export function filedUnder(target: string): string {
+export function historyName(target: string): string {
   const [type = "", name = ""] = target.split(":");
   // Up to 0.3, rehearsals on this machine used a disposable local target, so continue that history.
   if (type === "standalone") return lastingTarget(target) === "" ? "local-targets" : name;

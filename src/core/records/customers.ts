@@ -10,12 +10,12 @@ export const REPLICAS_PROBE = "workload-ready";
 
 const APPLICATION_TYPES: ReadonlySet<string> = new Set([SERVICE_PROBE, "http", "tcp", "command"]);
 
-export function asksApplication(type: string): boolean {
+export function isApplicationProbe(type: string): boolean {
   return APPLICATION_TYPES.has(type);
 }
 
 /** Whether another process schedules this probe type, so that a runner stall loses none of its samples. */
-export function samplesElsewhere(type: string): boolean {
+export function isSampledElsewhere(type: string): boolean {
   return type === SERVICE_PROBE || type === "command";
 }
 

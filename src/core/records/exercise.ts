@@ -180,7 +180,7 @@ export interface DrillProgress {
 }
 
 /** Progress of each drill. */
-export function progressOf(events: ExerciseEvents): readonly DrillProgress[] {
+export function drillProgress(events: ExerciseEvents): readonly DrillProgress[] {
   return events[0].data.plan.drills.map((planned, index) => {
     const drill = index + 1;
     const runs: string[] = [];
@@ -200,7 +200,7 @@ export function progressOf(events: ExerciseEvents): readonly DrillProgress[] {
 }
 
 export function drillsLeft(events: ExerciseEvents): readonly DrillProgress[] {
-  return progressOf(events).filter(({ state }) => state !== "done" && state !== "skipped");
+  return drillProgress(events).filter(({ state }) => state !== "done" && state !== "skipped");
 }
 
 /** The runner's last event. Skips notes and answers, which people can add at any time. */

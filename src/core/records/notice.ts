@@ -13,7 +13,7 @@ export interface WebhookSource {
   readonly format: WebhookFormat;
 }
 
-interface NoticeOfRun {
+interface RunNotice {
   readonly run: string;
   readonly playbook: string;
   readonly title: string;
@@ -26,7 +26,7 @@ interface NoticeOfRun {
   readonly at: string;
 }
 
-export type Notice = NoticeOfRun &
+export type Notice = RunNotice &
   (
     | { readonly event: "run.started" }
     | { readonly event: "step.started"; readonly step: string; readonly drill: string | null; readonly victims: readonly string[] }
@@ -41,7 +41,7 @@ export interface Webhook {
 }
 
 /** A notice could not be delivered to a webhook. */
-export class Undelivered extends Error {
+export class DeliveryError extends Error {
   readonly said: Message;
   /** Minimum delay before a retry; null if retrying is pointless. */
   readonly retryAfterMs: number | null;

@@ -3,7 +3,7 @@ import { counted, type Message, say } from "../../text/say.ts";
 import { RUN_LABEL } from "../kube/client.ts";
 import { isNodePod } from "../kube/node-pods.ts";
 import { isMirrorPod, isPodHealthy, type Pod } from "../kube/objects.ts";
-import { ownerOf } from "../kube/pod-owner.ts";
+import { podOwnerName } from "../kube/pod-owner.ts";
 import type { ProbeSpec } from "../probe.ts";
 
 export type LostWorkload = {
@@ -57,7 +57,7 @@ export function isWatchedBy({ params: { namespace, name, kind = "all" } }: Probe
   const own = OWNER_KINDS[ownerKind(pod) ?? ""];
   if (own === undefined || (kind !== "all" && kind !== own)) return false;
   if (namespace !== undefined && namespace !== pod.metadata.namespace) return false;
-  return typeof name !== "string" || ownerOf(pod) === `${pod.metadata.namespace ?? ""}/${name}`;
+  return typeof name !== "string" || podOwnerName(pod) === `${pod.metadata.namespace ?? ""}/${name}`;
 }
 
 export function describeLost({ name, pods, isDns }: LostWorkload): Message {

@@ -1,6 +1,6 @@
 // Sentences for the journal. The English text is the permanent record; the structured message beside it is used for translation.
 
-import { known } from "../../text/layout.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { atPrint, type Message, messageText, say, type Text } from "../../text/say.ts";
 import { storedMessage } from "../../text/stored.ts";
 
@@ -10,13 +10,15 @@ export interface FromMessage {
 }
 
 /** Stores a sentence in the given journal field, with its message alongside. */
-export function recorded<Field extends string>(field: Field, said: Text): Readonly<Record<Field, string>> & FromMessage {
-  return { [field]: messageText(said), ...(typeof said === "string" ? {} : { message: said }) } as Readonly<Record<Field, string>> &
+export function recordField<Field extends string>(field: Field, sentence: Text): Readonly<Record<Field, string>> & FromMessage {
+  return { [field]: messageText(sentence), ...(typeof sentence === "string" ? {} : { message: sentence }) } as Readonly<
+    Record<Field, string>
+  > &
     FromMessage;
 }
 
 /** Joins several findings with semicolons. */
-export function inOne(first: Message, ...others: readonly Text[]): Message {
+export function joinClauses(first: Message, ...others: readonly Text[]): Message {
   return others.reduce<Message>((one, other) => say`${one}; ${other}`, first);
 }
 
@@ -32,5 +34,5 @@ export function recordedProblem({ problem, message }: FromMessage & { readonly p
 }
 
 export function checkTitle({ title, titleMessage }: { readonly title: string; readonly titleMessage?: Message | undefined }): Text {
-  return titleMessage === undefined ? known(title) : recordedText(title, titleMessage);
+  return titleMessage === undefined ? storedEnglish(title) : recordedText(title, titleMessage);
 }

@@ -7,7 +7,7 @@ export const SEVERITIES = ["critical", "high", "medium", "low"] as const;
 export const DECISIONS = ["accepted", "accepted-with-findings", "rejected"] as const;
 const STATUSES = ["open", "fixed", "accepted"] as const;
 /** Placeholder digest for the first revision. */
-const NONE_BEFORE = "0".repeat(64);
+const ZERO_DIGEST = "0".repeat(64);
 const DAY_MS = 86_400_000;
 /** More than any drill finds, and few enough that checking every revision stays quick. */
 export const MAX_COUNT = 200;
@@ -95,12 +95,12 @@ export function renderReview(review: Review): string {
 }
 
 /** The digest that the next revision stores as `previous`. */
-export function digestOfReview(review: Review | null): string {
-  return review === null ? NONE_BEFORE : sha256(renderReview(review));
+export function reviewDigest(review: Review | null): string {
+  return review === null ? ZERO_DIGEST : sha256(renderReview(review));
 }
 
 /** The review as of a revision (1 to latest), with its signature if `history` has one. */
-export function reviewAt(review: Review, revision: number): { readonly review: Review; readonly signature: string | null } {
+export function reviewRevision(review: Review, revision: number): { readonly review: Review; readonly signature: string | null } {
   const earlier = review.history[revision - 1];
   if (earlier === undefined) return { review, signature: null };
   const { schema, run, runDigest, sums } = review;

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { Json } from "../../util/json.ts";
 import { backupSubject } from "../backup/subject.ts";
 import type { Playbook } from "../playbook.ts";
-import { filedUnder } from "./bucket-records.ts";
+import { historyName } from "./bucket-records.ts";
 import type { RunRecord } from "./record.ts";
 import { lastingTarget, runSubject, subjectField } from "./subject.ts";
 
@@ -71,6 +71,6 @@ test("long subjects stay distinct when shortened", () => {
 
 test("disposable local and standalone targets share one history", () => {
   const standIns = ["local:run-623d5a", "local:", "standalone:run-0a1b2c"];
-  expect(standIns.map((target) => [lastingTarget(target), filedUnder(target)])).toEqual(standIns.map(() => ["", "local-targets"]));
-  expect([lastingTarget("standalone:db1"), filedUnder("standalone:db1")]).toEqual(["standalone:db1", "db1"]);
+  expect(standIns.map((target) => [lastingTarget(target), historyName(target)])).toEqual(standIns.map(() => ["", "local-targets"]));
+  expect([lastingTarget("standalone:db1"), historyName("standalone:db1")]).toEqual(["standalone:db1", "db1"]);
 });

@@ -46,7 +46,7 @@ export function runSubject(record: Pick<RunRecord, "run" | "plan">): string {
 
 /** Whether a run was meant to restore a backup that it did not take itself, regardless of how far it got. */
 export function isRehearsal(record: Pick<RunRecord, "run" | "plan">): boolean {
-  return backupsIn(record.run.parameters, plannedSettings(record)).length > 0;
+  return backupAddresses(record.run.parameters, plannedSettings(record)).length > 0;
 }
 
 /** "TYPE:NAME" of a persistent target; empty for an unnamed or disposable one. */
@@ -59,7 +59,7 @@ export function runTarget({ type, name, throwAway }: RunRecord["run"]["target"])
 }
 
 /** The target in --target form. Disposable targets have random names, so only their type is used, and standalone counts as local. */
-export function placeOf({ type, name, throwAway }: RunRecord["run"]["target"]): string {
+export function targetArgument({ type, name, throwAway }: RunRecord["run"]["target"]): string {
   return throwAway ? (type === "standalone" ? "local" : type) : `${type}:${name}`;
 }
 
@@ -67,7 +67,7 @@ function plannedSettings({ plan }: Pick<RunRecord, "plan">): readonly Values[] {
   return (plan?.steps ?? []).flatMap((step) => (isObject(step.with) ? [step.with] : []));
 }
 
-function backupsIn(parameters: Values, steps: readonly Values[]): readonly string[] {
+function backupAddresses(parameters: Values, steps: readonly Values[]): readonly string[] {
   const addresses = (values: readonly unknown[]): readonly string[] =>
     values.filter((value): value is string => typeof value === "string" && BACKUP_ADDRESS.test(value));
   const restored = addresses(steps.map((step) => step["from"]));
@@ -75,7 +75,7 @@ function backupsIn(parameters: Values, steps: readonly Values[]): readonly strin
 }
 
 function describeSubject(parameters: Values, steps: readonly Values[], probes: readonly Values[]): string {
-  const backups = backupsIn(parameters, steps);
+  const backups = backupAddresses(parameters, steps);
   // The same claim name means a different claim in each cluster.
   const contexts = steps.flatMap(({ volume }) => (isObject(volume) && typeof volume["context"] === "string" ? [volume["context"]] : []));
   const named = Object.entries(parameters).flatMap(([name, value]) => {
@@ -83,8 +83,8 @@ function describeSubject(parameters: Values, steps: readonly Values[], probes: r
     const isInAddress =
       backups.some((backup) => mentions(backup, text)) && (name === "backup" || backupSubject(text) !== text || backups.includes(text));
     // A copy's storage class identifies the destination, not the subject.
-    const isSilent = text === "" || text === name || isInAddress || (name === "storageClass" && backups.length > 0);
-    return isSilent || isTuning(name) || QUANTITY.test(text) || onlyTunes(name, text, [...steps, ...probes])
+    const isIrrelevant = text === "" || text === name || isInAddress || (name === "storageClass" && backups.length > 0);
+    return isIrrelevant || isTuning(name) || QUANTITY.test(text) || isOnlyTuning(name, text, [...steps, ...probes])
       ? []
       : [`${name}=${sortList(text)}`];
   });
@@ -97,7 +97,7 @@ function isTuning(name: string): boolean {
 }
 
 /** Whether a parameter's value appears only in tuning settings, such as a row count in `prints`. */
-function onlyTunes(name: string, text: string, settings: readonly Values[]): boolean {
+function isOnlyTuning(name: string, text: string, settings: readonly Values[]): boolean {
   const uses = settings.flatMap(Object.entries).filter(([, value]) => [value].flat().some((each) => mentions(String(each), text)));
   return (uses.length > 0 || VICTIMS.has(name)) && uses.every(([setting]) => NEUTRAL.has(setting) || TUNING_NAME.test(setting));
 }

@@ -25,7 +25,7 @@ export interface NeedTexts {
 }
 
 /** Builds a need in the form that plans store. */
-export function needOf({ on, ok, ...texts }: Pick<Need, "on" | "ok"> & NeedTexts): Need {
+export function createNeed({ on, ok, ...texts }: Pick<Need, "on" | "ok"> & NeedTexts): Need {
   const { what, purpose, found, cure } = texts;
   return {
     on,

@@ -1,8 +1,8 @@
 // Read-only checks for reasons that a probe or an assertion can't work on a cluster.
 
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
-import { canariesOf } from "../kube/canaries.ts";
+import { canarySettings } from "../kube/canaries.ts";
 import type { KubeClient } from "../kube/client.ts";
 import type { Node, Taint, Toleration } from "../kube/objects.ts";
 import { listWorkloads, type WorkloadQuery } from "../kube/workload-status.ts";
@@ -35,14 +35,14 @@ export async function missingWorkloads(kube: KubeClient, query: WorkloadQuery, s
 const CONDITION_TAINT = "node.kubernetes.io/";
 
 export const noNodeForCanaries: FindObstacle = async (kube, _params, signal) => {
-  const { tolerations = [] } = canariesOf(kube);
+  const { tolerations = [] } = canarySettings(kube);
   const { items } = await kube.list<Node>("nodes", { cached: true }, signal);
   const taintsByNode = items.filter(({ spec }) => spec?.unschedulable !== true).map((node) => repellingTaints(node, tolerations));
   if (taintsByNode.some((keys) => keys.length === 0)) return null;
   const easiest = taintsByNode.find((keys) => !keys.includes("node-role.kubernetes.io/control-plane")) ?? taintsByNode[0];
   if (easiest === undefined) return say`no node takes new pods; add or uncordon one`;
   const cure = `tolerations: [${easiest.map((key) => `{ key: ${key}, operator: Exists }`).join(", ")}]`;
-  return say`every schedulable node has a taint that canary pods don't tolerate (${some([...new Set(taintsByNode.flat())])}); add to spec.canaries: ${cure}`;
+  return say`every schedulable node has a taint that canary pods don't tolerate (${abbreviateList([...new Set(taintsByNode.flat())])}); add to spec.canaries: ${cure}`;
 };
 
 /** Keys of the persistent taints that keep a pod with these tolerations off the node. */

@@ -10,7 +10,7 @@ export interface PartNeeds {
 }
 
 /** The target capabilities that each part of a playbook needs: drills, then assertions, then probes. */
-export function needsOf(playbook: Playbook, registry: Registry): readonly PartNeeds[] {
+export function requiredCapabilities(playbook: Playbook, registry: Registry): readonly PartNeeds[] {
   const { method, steadyState, after, probes } = playbook;
   const expectations = [...steadyState, ...after.expect, ...method.flatMap((step) => (step.kind === "check" ? step.expect : []))];
   const named = (
@@ -49,7 +49,7 @@ export function onlyRestoresCopies({ method, probes, objectives }: Playbook, reg
 
 /** Drops limits that are irrelevant to a playbook. A copy uses neither etcd nor nodes, but local programs may restore it. */
 export function relevantFacts(facts: TargetFacts, playbook: Playbook, registry: Registry): TargetFacts {
-  const needs = needsOf(playbook, registry).flatMap((part) => part.needs);
+  const needs = requiredCapabilities(playbook, registry).flatMap((part) => part.needs);
   if (onlyRestoresCopies(playbook, registry) && !needs.includes("backup")) return { ...facts, limits: [], limitTexts: [] };
   return needs.some((need) => /^(etcd|peer)/.test(need)) ? facts : { ...facts, ...withoutLimit(facts, "No etcd drills") };
 }

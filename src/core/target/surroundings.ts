@@ -23,7 +23,7 @@ export const inheritKubeconfig: z.ZodDefault<z.ZodBoolean> = z
   .describe("Use the kubeconfig of the shell that starts Firedrill. By default `kubectl`, `helm` and the like talk to the run's target.");
 
 /** That parameter in the form that an operation records. */
-export function inherited(inherit: boolean): { readonly inheritKubeconfig?: true } {
+export function inheritField(inherit: boolean): { readonly inheritKubeconfig?: true } {
   return inherit ? { inheritKubeconfig: true } : {};
 }
 

@@ -61,7 +61,7 @@ export interface StartRequest {
 }
 
 /** A target that `firedrill up` started, with its output. */
-export interface Started {
+export interface StartedTarget {
   /** Null without Kubernetes. */
   readonly kubeconfig: string | null;
   readonly json: object;
@@ -82,7 +82,7 @@ export interface TargetMaker {
   /** Creates a target for a run, or uses the persistent one that `spec` names. */
   readonly forRun: (host: TargetHost, spec: TargetSpec, signal: AbortSignal) => Promise<{ readonly name: string; readonly stays: boolean }>;
   /** Creates a persistent target. */
-  readonly start: (host: TargetHost, request: StartRequest, signal: AbortSignal) => Promise<Started>;
+  readonly start: (host: TargetHost, request: StartRequest, signal: AbortSignal) => Promise<StartedTarget>;
 }
 
 /** A target as `firedrill status` lists it. */
@@ -98,7 +98,7 @@ export interface ListedTarget {
 }
 
 /** The target of a run that was not closed, as the run recorded it. */
-export interface TargetOfRun {
+export interface RecordedTarget {
   readonly name: string;
   readonly fingerprint: string;
   /** Boot id of the runner's machine when the run began. */
@@ -139,7 +139,7 @@ export interface TargetType {
   readonly list: (host: TargetHost, signal: AbortSignal) => Promise<readonly ListedTarget[]>;
   /** Finds a target that was not created from this home directory, or throws TARGET_UNKNOWN. Null if this type has no such targets. */
   readonly find: ((host: TargetHost, name: string, signal: AbortSignal) => Promise<ListedTarget>) | null;
-  readonly fate: (host: TargetHost, run: TargetOfRun, signal: AbortSignal) => Promise<TargetExistence>;
+  readonly fate: (host: TargetHost, run: RecordedTarget, signal: AbortSignal) => Promise<TargetExistence>;
   /** Name of the context in the kubeconfigs that `firedrill up` writes. */
   readonly contextName: (name: string) => string;
 }

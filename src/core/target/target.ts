@@ -178,7 +178,7 @@ export interface Residue extends FromMessage {
 }
 
 /** The residue that is not harmless. */
-export function damageIn(residue: readonly Residue[]): readonly Residue[] {
+export function harmfulResidue(residue: readonly Residue[]): readonly Residue[] {
   return residue.filter(({ harmless }) => harmless !== true);
 }
 

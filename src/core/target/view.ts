@@ -103,7 +103,7 @@ export interface ClusterView {
   readonly replaced?: readonly string[];
 }
 
-export function memberOf(view: ClusterView, name: string): MemberView | undefined {
+export function findMember(view: ClusterView, name: string): MemberView | undefined {
   return view.members.find((member) => member.name === name);
 }
 
@@ -113,17 +113,17 @@ export function databaseBytes({ members }: Pick<ClusterView, "members">): number
 }
 
 /** Name of the machine that a member runs on; null if unknown. */
-export function machineOfMember({ machine, name }: Pick<MemberView, "machine" | "name">): string | null {
+export function memberMachine({ machine, name }: Pick<MemberView, "machine" | "name">): string | null {
   return machine === undefined ? name : machine;
 }
 
 /** Members that run on a machine. */
 export function membersOn({ members }: Pick<ClusterView, "members">, machine: string): readonly MemberView[] {
-  return members.filter((member) => machineOfMember(member) === machine);
+  return members.filter((member) => memberMachine(member) === machine);
 }
 
 /** Whether etcd's leader runs on a machine. */
-export function leadsOn(view: ClusterView, machine: string): boolean {
+export function hostsLeader(view: ClusterView, machine: string): boolean {
   return membersOn(view, machine).some(({ name }) => name === view.leader);
 }
 
@@ -148,6 +148,6 @@ export const POWER_TEXT: Readonly<Record<MachineView["power"], Message>> = {
 };
 
 /** The node of this kubelet, if it was deleted or replaced. */
-export function replacedNodeOf({ replaced }: ClusterView, component: string): string | undefined {
+export function findReplacedNode({ replaced }: ClusterView, component: string): string | undefined {
   return replaced?.find((node) => component === `kubelet-${node}`);
 }

@@ -1,18 +1,18 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
-import { type FloodEvidence, floodEvidenceOf } from "../../core/kube/flood.ts";
+import { type FloodEvidence, findFloodEvidence } from "../../core/kube/flood.ts";
 import { MAX_CLIENTS } from "../../core/operations/flood.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { kubeOf } from "../shared/kube/kube.ts";
+import { requireKube } from "../shared/kube/kube.ts";
 import { unproved } from "../shared/unproved.ts";
 
 /** Time allowed for the ramp-up: eight steps, each measured twice, plus setting up the clients' permissions. */
-const RISING_MS = 90_000;
+const RAMP_UP_MS = 90_000;
 
 /** Sends more requests than the API servers can serve. */
 export const apiOverload = defineDrill({
@@ -55,14 +55,14 @@ export const apiOverload = defineDrill({
   prepare: async (context, { exempt }) => {
     const { target, tag, signal } = context;
     if (target.environment !== "disposable") {
-      throw errorOf(
+      throw createError(
         "GUARD_REFUSED",
         say`"${target.name}" is not disposable, and this drill overloads its API on purpose`,
         say`run it on a cluster that you can lose: --target local or --target kind`,
       );
     }
-    if (exempt && (await kubeOf(context).get("flowschemas", "exempt", {}, signal)) === null) {
-      throw errorOf(
+    if (exempt && (await requireKube(context).get("flowschemas", "exempt", {}, signal)) === null) {
+      throw createError(
         "NOTHING_PICKED",
         say`the API has no FlowSchema "exempt" (flowcontrol.apiserver.k8s.io/v1)`,
         say`leave exempt out, or use Kubernetes 1.29 or newer with API Priority and Fairness on`,
@@ -71,7 +71,7 @@ export const apiOverload = defineDrill({
     return { tag };
   },
   plan: ({ tag }, { clients, from, exempt, longest }) => ({
-    breaks: [{ op: "kube.flood", tag, exempt, clients, from, timeoutMs: RISING_MS, lastsMs: longest }],
+    breaks: [{ op: "kube.flood", tag, exempt, clients, from, timeoutMs: RAMP_UP_MS, lastsMs: longest }],
     recovers: [],
     undo: [{ op: "kube.endFlood", tag }],
     cleanup: [],
@@ -79,16 +79,16 @@ export const apiOverload = defineDrill({
   }),
   fingerprint: async () => null,
   prove: (_before, _after, _state, evidence) => {
-    const flood = floodEvidenceOf(evidence);
+    const flood = findFloodEvidence(evidence);
     if (flood === undefined) return unproved(say`no requests were sent`);
-    const figures = figuresOf(flood);
+    const figures = describeFlood(flood);
     return flood.felt
-      ? { proved: true, ...recorded("because", figures) }
+      ? { proved: true, ...recordField("because", figures) }
       : unproved(say`an ordinary client is served as before: ${figures}`);
   },
 });
 
-function figuresOf({ before, during }: FloodEvidence): Message {
+function describeFlood({ before, during }: FloodEvidence): Message {
   const { ordinary, leader, clients, requestsPerS, rejectedPercent } = during;
   return say`${counted(clients, "client")} sent ${counted(requestsPerS, "request")} a second, ${rejectedPercent} % rejected; p99 of an ordinary client's list ${formatDuration(before.ordinary.p99Ms)} to ${formatDuration(ordinary.p99Ms)}, of a leader's read of its lease ${formatDuration(leader.p99Ms)}`;
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { prepareServers, proveGone, seeComponents, waitReady } from "../shared/components.ts";
+import { prepareServers, proveGone, readComponents, waitReady } from "../shared/components.ts";
 
 /** Stops API servers and keeps them down. */
 export const apiserverKill = defineDrill({
@@ -35,6 +35,6 @@ export const apiserverKill = defineDrill({
     membersDown: [],
     componentsDown: servers,
   }),
-  fingerprint: (context, { servers }) => seeComponents(context, servers),
+  fingerprint: (context, { servers }) => readComponents(context, servers),
   prove: (before, after, { servers }) => proveGone(before, after, servers),
 });

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { prepareServers, proveStopped, seeComponents, waitReady } from "../shared/components.ts";
+import { prepareServers, proveStopped, readComponents, waitReady } from "../shared/components.ts";
 
 /** Freezes API servers: they accept connections and never answer. */
 export const apiserverPause = defineDrill({
@@ -31,6 +31,6 @@ export const apiserverPause = defineDrill({
     membersDown: [],
     componentsDown: servers,
   }),
-  fingerprint: (context, { servers }) => seeComponents(context, servers),
+  fingerprint: (context, { servers }) => readComponents(context, servers),
   prove: (before, after, { servers }) => proveStopped(before, after, servers),
 });

@@ -7,7 +7,7 @@ import { duration } from "../../core/fields.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { fetchField, givenOnly, proveBackup, verdictFields } from "../shared/backup.ts";
+import { fetchField, omitEmpty, proveBackup, verdictFields } from "../shared/backup.ts";
 import { unproved } from "../shared/unproved.ts";
 
 /** Basis of the step's timeout: the 8 GiB maximum database from etcd's guide, read, unpacked, restored and served. */
@@ -79,7 +79,7 @@ export const backupRehearsal = defineDrill({
         apiServer,
         encryptionConfig,
         compareWith,
-        ...givenOnly({ fetch, kit }),
+        ...omitEmpty({ fetch, kit }),
       },
     ],
     recovers: [],

@@ -5,7 +5,7 @@ import { certificateExpiry } from "./index.ts";
 
 const { signal } = new AbortController();
 
-async function prepared(node = "cp-2") {
+async function prepareDrill(node = "cp-2") {
   const target = memoryTarget({ kubernetes: "kubeadm" });
   const drill = certificateExpiry.bind({ node });
   const look = contextFor(target);
@@ -18,7 +18,7 @@ async function perform(target: MemoryTarget, ops: readonly Op[]): Promise<void> 
 }
 
 test("the plan copies the files first, waits for the expired certificate to be served, and recovers by renewing", async () => {
-  const { plan } = await prepared();
+  const { plan } = await prepareDrill();
   expect(plan.breaks.map(({ op }) => op)).toEqual(["pki.copyAside", "pki.expire", "component.stop", "component.start", "wait.served"]);
   expect(plan.recovers[0]).toEqual({ op: "pki.renew", node: "cp-2" });
   expect([plan.undo[0]?.op, plan.undo.at(-1)?.op]).toEqual(["pki.bringBack", "wait.served"]);
@@ -28,7 +28,7 @@ test("the plan copies the files first, waits for the expired certificate to be s
 });
 
 test("a certificate that is expired on disk but not served does not prove the fault", async () => {
-  const { target, drill, readState: look, state, plan, before } = await prepared();
+  const { target, drill, readState: look, state, plan, before } = await prepareDrill();
   await perform(target, plan.breaks.slice(0, 2));
   expect(drill.prove(before, await drill.fingerprint(look, state), state, []).because).toContain("is good until 2099");
   await perform(target, plan.breaks.slice(2));
@@ -39,7 +39,7 @@ test("a certificate that is expired on disk but not served does not prove the fa
 });
 
 test("clients reconnect after the renewal, and the undo still restores the old files", async () => {
-  const { target, drill, readState: look, state, plan, before } = await prepared();
+  const { target, drill, readState: look, state, plan, before } = await prepareDrill();
   await perform(target, [...plan.breaks, ...plan.recovers]);
   expect(await drill.fingerprint(look, state)).toMatchObject({ over: false, refused: null });
   await perform(target, plan.undo);

@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
 import { chooseControlPlane, controlPlaneNode, type RenewalState } from "../shared/certified-node.ts";
-import { own } from "../shared/own.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { restart, waitServed } from "../shared/restart-certified.ts";
-import { type ExpirySeen, proveExpired, seeExpiry } from "./prove.ts";
+import { type ExpiryFingerprint, proveExpired, readExpiry } from "./prove.ts";
 
 type ExpiryState = RenewalState & {
   readonly server: string;
@@ -36,13 +36,13 @@ export const certificateExpiry = defineDrill({
     const state = await chooseControlPlane(context, wanted);
     const [server] = state.servers;
     if (server === undefined) {
-      throw errorOf(
+      throw createError(
         "NOTHING_PICKED",
         say`no API server runs on "${state.node}": the certificate would not be served`,
         say`name a node whose API server is up`,
       );
     }
-    return { ...state, server, serial: serialBy(context.random) };
+    return { ...state, server, serial: randomSerial(context.random) };
   },
   plan: (state) => {
     const { node, tag, etcd, server, serial, servers, controllers, withoutEtcd, served, certificates } = state;
@@ -66,12 +66,13 @@ export const certificateExpiry = defineDrill({
       output: { node, certificates },
     };
   },
-  fingerprint: (context, state) => seeExpiry(context, state),
-  prove: (before, after, { server }) => proveExpired(own<ExpirySeen>(before), own<ExpirySeen>(after), server),
+  fingerprint: (context, state) => readExpiry(context, state),
+  prove: (before, after, { server }) =>
+    proveExpired(asFingerprint<ExpiryFingerprint>(before), asFingerprint<ExpiryFingerprint>(after), server),
 });
 
 /** A positive serial, with a length that every tool prints the same way. */
-function serialBy(random: () => number): string {
+function randomSerial(random: () => number): string {
   const digit = (): string => Math.floor(random() * 16).toString(16);
   return `${1 + Math.floor(random() * 7)}${Array.from({ length: 15 }, digit).join("")}`.toUpperCase();
 }

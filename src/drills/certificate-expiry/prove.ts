@@ -1,14 +1,14 @@
 import type { Proof, ReadContext } from "../../core/drill.ts";
 import { errorLine } from "../../core/errors.ts";
-import { kubeStatusOf } from "../../core/kube/status.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { kubeErrorStatus } from "../../core/kube/status.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
-import { machinesOf } from "../shared/certified-node.ts";
-import { kubeOf } from "../shared/kube/kube.ts";
+import { requireMachines } from "../shared/certified-node.ts";
+import { requireKube } from "../shared/kube/kube.ts";
 import { unproved } from "../shared/unproved.ts";
 
-export type ExpirySeen = {
+export type ExpiryFingerprint = {
   /** Expiry of the certificate served on the API server's port; null if none is served. */
   readonly until: string | null;
   readonly over: boolean;
@@ -17,28 +17,28 @@ export type ExpirySeen = {
 };
 
 /** Reads the served certificate and whether a client accepts it. */
-export async function seeExpiry(
+export async function readExpiry(
   context: ReadContext,
   { node, server }: { readonly node: string; readonly server: string },
-): Promise<ExpirySeen> {
-  const found = await machinesOf(context).certificates(node, context.signal);
+): Promise<ExpiryFingerprint> {
+  const found = await requireMachines(context).certificates(node, context.signal);
   const until = found.find(({ name }) => name === "apiserver")?.servedNotAfter ?? null;
   const over = until !== null && Date.parse(until) < wallNow().getTime();
-  return { until, over, refused: await refusalOf(context, server) };
+  return { until, over, refused: await connectionError(context, server) };
 }
 
-async function refusalOf(context: ReadContext, server: string): Promise<string | null> {
+async function connectionError(context: ReadContext, server: string): Promise<string | null> {
   try {
-    await kubeOf(context).raw("/readyz", { server }, context.signal);
+    await requireKube(context).raw("/readyz", { server }, context.signal);
     return null;
   } catch (error) {
     context.signal.throwIfAborted();
-    return kubeStatusOf(error)?.message ?? errorLine(error);
+    return kubeErrorStatus(error)?.message ?? errorLine(error);
   }
 }
 
 /** Proves that the certificate was valid before, is expired now, and is rejected for that reason. */
-export function proveExpired(was: ExpirySeen, is: ExpirySeen, server: string): Proof {
+export function proveExpired(was: ExpiryFingerprint, is: ExpiryFingerprint, server: string): Proof {
   if (is.until === null) return unproved(say`${server} presents no certificate`);
   if (!is.over) return unproved(say`${server} presents a certificate that is good until ${is.until}`);
   if (was.over) return unproved(say`the certificate of ${server} had expired before, at ${was.until ?? ""}, so nothing changed`);
@@ -47,6 +47,6 @@ export function proveExpired(was: ExpirySeen, is: ExpirySeen, server: string): P
   if (!/expired/i.test(is.refused)) return unproved(say`${server} is not refused for its certificate: ${is.refused}`);
   return {
     proved: true,
-    ...recorded("because", say`${server} presents a certificate that expired at ${is.until}, and clients refuse it: ${is.refused}`),
+    ...recordField("because", say`${server} presents a certificate that expired at ${is.until}, and clients refuse it: ${is.refused}`),
   };
 }

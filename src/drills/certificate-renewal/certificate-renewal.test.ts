@@ -4,7 +4,7 @@ import type { Op } from "../../core/operations/index.ts";
 import type { RenewalState } from "../shared/certified-node.ts";
 import { certificateRenewal } from "./index.ts";
 
-async function prepared(target: MemoryTarget, node = "cp-2") {
+async function prepareDrill(target: MemoryTarget, node = "cp-2") {
   const drill = certificateRenewal.bind({ node });
   const look = contextFor(target);
   const state = await drill.prepare(look);
@@ -34,11 +34,11 @@ const RESTARTS = [
 ];
 
 test("the plan copies before renewing and restarts gracefully; the undo kills and waits for the old certificates", async () => {
-  const { plan } = await prepared(kubeadm());
+  const { plan } = await prepareDrill(kubeadm());
   expect(names(plan.breaks)).toEqual(["pki.copyAside", "pki.renew", ...RESTARTS]);
   expect(names(plan.undo)).toEqual(["pki.bringBack", ...RESTARTS, "wait.served"]);
-  const ways = (ops: readonly Op[]) => new Set(ops.flatMap((op) => ("how" in op ? [op.how] : [])));
-  expect([ways(plan.breaks), ways(plan.undo)]).toEqual([new Set(["term"]), new Set(["kill"])]);
+  const stopModes = (ops: readonly Op[]) => new Set(ops.flatMap((op) => ("how" in op ? [op.how] : [])));
+  expect([stopModes(plan.breaks), stopModes(plan.undo)]).toEqual([new Set(["term"]), new Set(["kill"])]);
   const served = plan.undo.at(-1);
   expect(served).toMatchObject({
     certificates: [
@@ -52,7 +52,7 @@ test("the plan copies before renewing and restarts gracefully; the undo kills an
 });
 
 test("the evidence has the days left of every certificate", async () => {
-  const { state } = await prepared(kubeadm());
+  const { state } = await prepareDrill(kubeadm());
   const { certificates } = state as unknown as RenewalState;
   expect(certificates.find(({ name }) => name === "ca")).toMatchObject({ authority: true });
   expect(certificates.every(({ daysLeft }) => daysLeft > 10_000)).toBe(true);
@@ -71,7 +71,7 @@ test("node: one picks a node that is not the etcd leader", async () => {
 
 test("renewal without a restart is not proved, because the new certificates are not served", async () => {
   const target = kubeadm();
-  const { drill, readState: look, state, plan, before } = await prepared(target);
+  const { drill, readState: look, state, plan, before } = await prepareDrill(target);
   await perform(target, plan.breaks.slice(0, 2));
   const after = await drill.fingerprint(look, state);
   expect(drill.prove(before, after, state, [])).toMatchObject({ proved: false });
@@ -80,7 +80,7 @@ test("renewal without a restart is not proved, because the new certificates are 
 
 test("renewal is not proved while the scheduler still uses its old kubeconfig", async () => {
   const target = kubeadm();
-  const { drill, readState: look, state, plan, before } = await prepared(target);
+  const { drill, readState: look, state, plan, before } = await prepareDrill(target);
   const scheduler = plan.breaks.filter((op) => "component" in op && op.component === "scheduler-cp-2");
   await perform(
     target,
@@ -93,7 +93,7 @@ test("renewal is not proved while the scheduler still uses its old kubeconfig", 
 
 test("a restart without renewal is not proved", async () => {
   const target = kubeadm();
-  const { drill, readState: look, state, plan, before } = await prepared(target);
+  const { drill, readState: look, state, plan, before } = await prepareDrill(target);
   await perform(
     target,
     plan.breaks.filter(({ op }) => op !== "pki.renew"),
@@ -103,7 +103,7 @@ test("a restart without renewal is not proved", async () => {
 
 test("the undo fails while the renewed certificates are still served", async () => {
   const target = kubeadm();
-  const { plan } = await prepared(target);
+  const { plan } = await prepareDrill(target);
   await perform(target, plan.breaks);
   await expect(
     perform(
@@ -119,6 +119,6 @@ test("the undo fails while the renewed certificates are still served", async () 
 test("components that were already down are left alone", async () => {
   const target = kubeadm();
   await perform(target, [{ op: "component.stop", component: "scheduler-cp-2", how: "kill" }]);
-  const { plan } = await prepared(target);
+  const { plan } = await prepareDrill(target);
   expect(names([...plan.breaks, ...plan.undo]).filter((name) => name.endsWith("scheduler-cp-2"))).toEqual([]);
 });

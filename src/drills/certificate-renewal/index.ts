@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { chooseControlPlane, controlPlaneNode } from "../shared/certified-node.ts";
-import { own } from "../shared/own.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { restart, waitServed } from "../shared/restart-certified.ts";
-import { proveRenewed, type RenewalSeen, seeRenewal } from "./prove.ts";
+import { proveRenewed, type RenewalFingerprint, readRenewal } from "./prove.ts";
 
 /** Renews all certificates of a control plane node with the distribution's own command, until the new ones are served. */
 export const certificateRenewal = defineDrill({
@@ -40,6 +40,6 @@ export const certificateRenewal = defineDrill({
       output: { node, rotation, certificates },
     };
   },
-  fingerprint: (context, state) => seeRenewal(context, state),
-  prove: (before, after, state) => proveRenewed(own<RenewalSeen>(before), own<RenewalSeen>(after), state),
+  fingerprint: (context, state) => readRenewal(context, state),
+  prove: (before, after, state) => proveRenewed(asFingerprint<RenewalFingerprint>(before), asFingerprint<RenewalFingerprint>(after), state),
 });

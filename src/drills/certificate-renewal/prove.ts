@@ -1,10 +1,10 @@
 import type { Proof, ReadContext } from "../../core/drill.ts";
-import { componentOf } from "../../core/kube/client.ts";
-import { recorded } from "../../core/records/recorded.ts";
-import { memberOf, processIdentity } from "../../core/target/view.ts";
-import { joinTexts, some } from "../../text/lists.ts";
+import { findComponent } from "../../core/kube/client.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { findMember, processIdentity } from "../../core/target/view.ts";
+import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { counted, type Message, say } from "../../text/say.ts";
-import { machinesOf, type RenewalState } from "../shared/certified-node.ts";
+import { type RenewalState, requireMachines } from "../shared/certified-node.ts";
 import { unproved } from "../shared/unproved.ts";
 
 /**
@@ -29,7 +29,7 @@ const RENEWED: ReadonlySet<string> = new Set([
   "client-scheduler",
 ]);
 
-export type RenewalSeen = {
+export type RenewalFingerprint = {
   /** The renewable certificates, by name. */
   readonly certificates: {
     readonly [name: string]: { readonly serial: string; readonly notAfter: string; readonly servedSerial: string | null };
@@ -39,8 +39,8 @@ export type RenewalSeen = {
 };
 
 /** Takes the fingerprint: certificates on disk, certificates being served, and the serving processes. */
-export async function seeRenewal(context: ReadContext, { node, etcd, servers, controllers }: RenewalState): Promise<RenewalSeen> {
-  const found = await machinesOf(context).certificates(node, context.signal);
+export async function readRenewal(context: ReadContext, { node, etcd, servers, controllers }: RenewalState): Promise<RenewalFingerprint> {
+  const found = await requireMachines(context).certificates(node, context.signal);
   const view = await context.target.readState(context.signal);
   const components = [...servers, ...controllers];
   return {
@@ -50,20 +50,20 @@ export async function seeRenewal(context: ReadContext, { node, etcd, servers, co
         .map(({ name, serial, notAfter, servedSerial }) => [name, { serial, notAfter, servedSerial }]),
     ),
     processes: Object.fromEntries([
-      ...(etcd === null ? [] : [[etcd, processIdentity(memberOf(view, etcd))]]),
-      ...components.map((name) => [name, processIdentity(componentOf(view.kube, name))]),
+      ...(etcd === null ? [] : [[etcd, processIdentity(findMember(view, etcd))]]),
+      ...components.map((name) => [name, processIdentity(findComponent(view.kube, name))]),
     ]),
   };
 }
 
 /** Proves that the certificates on disk are new, and are served by restarted processes. */
-export function proveRenewed(was: RenewalSeen, is: RenewalSeen, { node, etcd, servers }: RenewalState): Proof {
+export function proveRenewed(was: RenewalFingerprint, is: RenewalFingerprint, { node, etcd, servers }: RenewalState): Proof {
   const names = Object.keys(was.certificates);
   if (names.length === 0) return unproved(say`${node} has no certificate that kubeadm would renew`);
   const old = names.filter((name) => is.certificates[name]?.serial === was.certificates[name]?.serial);
-  if (old.length > 0) return unproved(say`not renewed on ${node}: ${some(old, 5)}`);
+  if (old.length > 0) return unproved(say`not renewed on ${node}: ${abbreviateList(old, 5)}`);
   const lost = names.filter((name) => is.certificates[name] === undefined);
-  if (lost.length > 0) return unproved(say`not found on ${node} any more: ${some(lost, 5)}`);
+  if (lost.length > 0) return unproved(say`not found on ${node} any more: ${abbreviateList(lost, 5)}`);
   const ports = [...(servers.length === 0 ? [] : ["apiserver"]), ...(etcd === null ? [] : ["etcd-server", "etcd-peer"])];
   const presented = ports.filter((name) => is.certificates[name] !== undefined);
   const other = presented.filter((name) => is.certificates[name]?.servedSerial !== is.certificates[name]?.serial);
@@ -75,13 +75,14 @@ export function proveRenewed(was: RenewalSeen, is: RenewalSeen, { node, etcd, se
     return unproved(say`renewed, and not presented: ${joinTexts(certificates)}`);
   }
   const same = Object.keys(was.processes).filter((name) => is.processes[name] === was.processes[name] || is.processes[name] === "down");
-  if (same.length > 0) return unproved(say`not restarted: ${some(same, 5)}`);
-  const ends = (seen: RenewalSeen): string => names.map((name) => seen.certificates[name]?.notAfter ?? "").toSorted()[0] ?? "?";
+  if (same.length > 0) return unproved(say`not restarted: ${abbreviateList(same, 5)}`);
+  const earliestExpiry = (seen: RenewalFingerprint): string =>
+    names.map((name) => seen.certificates[name]?.notAfter ?? "").toSorted()[0] ?? "?";
   return {
     proved: true,
-    ...recorded(
+    ...recordField(
       "because",
-      say`${counted(names.length, "certificate")} renewed on ${node}, the first to end at ${ends(is)} (before ${ends(was)}); presented by ${presented.join(", ")}`,
+      say`${counted(names.length, "certificate")} renewed on ${node}, the first to end at ${earliestExpiry(is)} (before ${earliestExpiry(was)}); presented by ${presented.join(", ")}`,
     ),
   };
 }

@@ -5,7 +5,7 @@ import { databaseCheck } from "../../core/data/database-check.ts";
 import { defineDrill } from "../../core/drill.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { proveBackup, verdictFields } from "../shared/backup.ts";
-import { kubeOf } from "../shared/kube/kube.ts";
+import { requireKube } from "../shared/kube/kube.ts";
 import { withinField } from "../shared/restored.ts";
 
 export const cnpgRestore = defineDrill({
@@ -39,8 +39,8 @@ export const cnpgRestore = defineDrill({
     ...opPermissions({ op: "kube.discardCnpgCopy", namespace: cnpgPlace(from).namespace }),
   ],
   prepare: async (context, { from }) => {
-    const { cluster, backup } = await findCnpgBackup(kubeOf(context), from, context.signal);
-    await refuseWideServices(kubeOf(context), cluster, context.signal);
+    const { cluster, backup } = await findCnpgBackup(requireKube(context), from, context.signal);
+    await refuseWideServices(requireKube(context), cluster, context.signal);
     return { tag: context.tag, backup: backup.metadata.name };
   },
   plan: ({ tag, backup }, { within, maxAge: _maxAge, ignore: _ignore, ...rest }) => ({

@@ -1,30 +1,30 @@
 import { z } from "zod";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
 import { RUN_LABEL } from "../../core/kube/client.ts";
-import { isMirrorPod, isPodHealthy, type Pod, type Service, selectorFits } from "../../core/kube/objects.ts";
+import { isMirrorPod, isPodHealthy, type Pod, type Service, selectorMatches } from "../../core/kube/objects.ts";
 import type { Permission } from "../../core/kube/permission.ts";
-import { ownerOf } from "../../core/kube/pod-owner.ts";
+import { podOwnerName } from "../../core/kube/pod-owner.ts";
 import { WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../core/kube/webhooks.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
 import type { ReturningWorkload } from "../../core/operations/power.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { ClusterView } from "../../core/target/view.ts";
-import { joinTexts, some } from "../../text/lists.ts";
+import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { isObject, type Json } from "../../util/json.ts";
-import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
-import { refuseSecondOff, standingOnAll, waitAllBack } from "../shared/nodes.ts";
-import { own } from "../shared/own.ts";
+import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
+import { nodesInventory, refuseSecondOff, waitForAllRecovery } from "../shared/nodes.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 
 /** Each machine's boot ID, which changes on every start. */
 type Boots = { readonly [node: string]: string | null };
 
-const LOOKS: readonly Permission[] = (["pods", "services", ...WEBHOOK_CONFIGURATIONS] as const).map((on) => ({
+const READ_PERMISSIONS: readonly Permission[] = (["pods", "services", ...WEBHOOK_CONFIGURATIONS] as const).map((on) => ({
   verbs: ["list"],
   on,
   purpose: say`see what has to come back, and what may keep it`,
@@ -50,7 +50,7 @@ export const coldStart = defineDrill({
   undoes:
     "Switches every machine on. Webhooks that fail closed and have nobody to answer them let everything pass until the pods are back, and then fail closed again.",
   permissions: () => [
-    ...LOOKS,
+    ...READ_PERMISSIONS,
     ...(["wait.apiReady", "wait.nodesReady", "wait.returned", "kube.openUnanswered", "kube.closeOpened"] as const).flatMap((op) =>
       opPermissions({ op }),
     ),
@@ -64,9 +64,9 @@ export const coldStart = defineDrill({
     const nodes = machines.filter(({ isNode }) => isNode !== false).map(({ name }) => name);
     return {
       machines: machines.map(({ name }) => name),
-      standing: standingOnAll(view, nodes),
+      standing: nodesInventory(view, nodes),
       tag: context.tag,
-      ...(await returning(context)),
+      ...(await listExpectedRecovery(context)),
     };
   },
   plan: ({ machines, standing, tag, workloads, webhooks }, { within }) => {
@@ -78,7 +78,7 @@ export const coldStart = defineDrill({
       webhooks: [...webhooks],
       timeoutMs: within,
     };
-    const [answers, ...nodes] = waitAllBack(standing);
+    const [answers, ...nodes] = waitForAllRecovery(standing);
     return {
       breaks: power("stop"),
       recovers: [...power("start"), back],
@@ -104,12 +104,15 @@ export const coldStart = defineDrill({
     return Object.fromEntries(machines.map(({ name, boot }) => [name, boot]));
   },
   prove: (before, after, { machines }, evidence) => {
-    const [was, is] = [own<Boots>(before), own<Boots>(after)];
+    const [was, is] = [asFingerprint<Boots>(before), asFingerprint<Boots>(after)];
     const same = machines.filter((name) => is[name] == null || is[name] === was[name]);
-    if (same.length > 0) return unproved(say`not restarted: ${some(same)}`);
+    if (same.length > 0) return unproved(say`not restarted: ${abbreviateList(same)}`);
     return {
       proved: true,
-      ...recorded("because", say`${counted(machines.length, "machine")} off together, and back in this order: ${orderIn(evidence)}`),
+      ...recordField(
+        "because",
+        say`${counted(machines.length, "machine")} off together, and back in this order: ${describeRecoveryOrder(evidence)}`,
+      ),
     };
   },
 });
@@ -121,53 +124,57 @@ const UNDO_MS = 900_000;
 function refuseBroken({ members, kube }: ClusterView): void {
   const broken = [...members, ...(kube?.components ?? [])].filter(({ running, paused }) => !running || paused).map(({ name }) => name);
   if (broken.length > 0)
-    throw errorOf("NOT_STEADY", say`not everything runs before the drill: ${some(broken)}`, say`repair them first, or choose others`);
+    throw createError(
+      "NOT_STEADY",
+      say`not everything runs before the drill: ${abbreviateList(broken)}`,
+      say`repair them first, or choose others`,
+    );
 }
 
-type Returning = {
+type ExpectedRecovery = {
   readonly workloads: readonly ReturningWorkload[];
   readonly webhooks: readonly { readonly name: string; readonly answeredBy: string }[];
 };
 
 /** Lists the long-running workloads that have ready pods, and the backends of fail-closed webhooks. */
-async function returning(context: ReadContext): Promise<Returning> {
-  const kube = kubeOf(context);
+async function listExpectedRecovery(context: ReadContext): Promise<ExpectedRecovery> {
+  const kube = requireKube(context);
   const query = { deadlineMs: LIST_WITHIN_MS };
   const [pods, services, ...configurations] = await Promise.all([
     kube.list<Pod>("pods", query, context.signal),
     kube.list<Service>("services", query, context.signal),
     ...WEBHOOK_CONFIGURATIONS.map((resource) => kube.list<WebhookConfiguration>(resource, query, context.signal)),
   ]);
-  const standing = pods.items.filter((pod) => isPodHealthy(pod) && !isMirrorPod(pod) && !endsByItself(pod));
-  const answering = (namespace: string, name: string): readonly string[] => {
+  const standing = pods.items.filter((pod) => isPodHealthy(pod) && !isMirrorPod(pod) && !isShortLived(pod));
+  const findBackends = (namespace: string, name: string): readonly string[] => {
     const service = services.items.find(({ metadata }) => metadata.namespace === namespace && metadata.name === name);
     const selector = service?.spec?.selector;
     if (selector === undefined) return [];
     const fits = standing.find(
-      ({ metadata }) => metadata.namespace === namespace && selectorFits({ matchLabels: selector }, metadata.labels),
+      ({ metadata }) => metadata.namespace === namespace && selectorMatches({ matchLabels: selector }, metadata.labels),
     );
-    return fits === undefined ? [] : [ownerOf(fits)];
+    return fits === undefined ? [] : [podOwnerName(fits)];
   };
   const closed = configurations.flatMap(({ items }) =>
     items.flatMap(({ webhooks = [] }) => webhooks.filter(({ failurePolicy }) => failurePolicy !== "Ignore")),
   );
   return {
-    workloads: [...groupBy(standing, ownerOf)]
+    workloads: [...groupBy(standing, podOwnerName)]
       .map(([name, { length }]) => ({ name, pods: length }))
       .toSorted((a, b) => (a.name < b.name ? -1 : 1)),
     webhooks: closed.flatMap(({ name, clientConfig }) => {
       const service = clientConfig?.service;
-      return service === undefined ? [] : answering(service.namespace, service.name).map((answeredBy) => ({ name, answeredBy }));
+      return service === undefined ? [] : findBackends(service.namespace, service.name).map((answeredBy) => ({ name, answeredBy }));
     }),
   };
 }
 
 /** Jobs and the run's own probe pods. */
-function endsByItself({ metadata }: Pod): boolean {
+function isShortLived({ metadata }: Pod): boolean {
   return metadata.labels?.[RUN_LABEL] !== undefined || metadata.ownerReferences?.some(({ kind }) => kind === "Job") === true;
 }
 
-function orderIn(evidence: readonly Json[]): Text {
+function describeRecoveryOrder(evidence: readonly Json[]): Text {
   const waited = evidence.findLast((each) => isObject(each) && Array.isArray(each["order"]));
   const order = isObject(waited) && Array.isArray(waited["order"]) ? waited["order"].filter((each) => isObject(each)) : [];
   const last = (what: string) => order.findLast((each) => each["what"] === what);

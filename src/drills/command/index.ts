@@ -2,13 +2,13 @@ import { z } from "zod";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import { commandExit } from "../../core/operations/commands.ts";
-import { recorded } from "../../core/records/recorded.ts";
-import { inherited, inheritKubeconfig } from "../../core/target/surroundings.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { inheritField, inheritKubeconfig } from "../../core/target/surroundings.ts";
 import { say } from "../../text/say.ts";
-import { own } from "../shared/own.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = { readonly exitCode: number | null };
+type Fingerprint = { readonly exitCode: number | null };
 const argv = (): z.ZodArray<z.ZodString> => z.array(z.string()).min(1);
 
 /** Runs a custom command, for faults that no drill covers. */
@@ -47,25 +47,25 @@ export const command = defineDrill({
   proveAfter: "break",
   prepare: async () => ({}),
   plan: (_state, { argv, undo, takesDown, timeout, inheritKubeconfig: inherit }) => ({
-    breaks: [{ op: "command.run", argv, timeoutMs: timeout, ...inherited(inherit) }],
+    breaks: [{ op: "command.run", argv, timeoutMs: timeout, ...inheritField(inherit) }],
     recovers: [],
-    undo: undo === undefined ? [] : [{ op: "command.run", argv: undo, timeoutMs: timeout, ...inherited(inherit) }],
+    undo: undo === undefined ? [] : [{ op: "command.run", argv: undo, timeoutMs: timeout, ...inheritField(inherit) }],
     cleanup: [],
     membersDown: takesDown,
   }),
-  fingerprint: async (context: ReadContext, _state, { effect, timeout, inheritKubeconfig: inherit }): Promise<Seen> => ({
+  fingerprint: async (context: ReadContext, _state, { effect, timeout, inheritKubeconfig: inherit }): Promise<Fingerprint> => ({
     exitCode:
       effect === undefined
         ? null
-        : await commandExit(context.target, { argv: effect.argv, timeoutMs: timeout, ...inherited(inherit) }, context.signal),
+        : await commandExit(context.target, { argv: effect.argv, timeoutMs: timeout, ...inheritField(inherit) }, context.signal),
   }),
   prove: (before, after, _state, _evidence, { effect }) => {
     if (effect === undefined) return unproved(say`the playbook declares no effect check for this command`);
-    const was = own<Seen>(before).exitCode;
-    const is = own<Seen>(after).exitCode;
+    const was = asFingerprint<Fingerprint>(before).exitCode;
+    const is = asFingerprint<Fingerprint>(after).exitCode;
     if (is !== effect.exitCode)
       return unproved(say`the effect check ended with ${is === null ? say`no exit code` : String(is)}, not ${String(effect.exitCode)}`);
     if (was === is) return unproved(say`the effect check ended with ${String(is)} before as well, so nothing changed`);
-    return { proved: true, ...recorded("because", say`the effect check ended with ${String(is)}, before with ${String(was ?? "?")}`) };
+    return { proved: true, ...recordField("because", say`the effect check ended with ${String(is)}, before with ${String(was ?? "?")}`) };
   },
 });

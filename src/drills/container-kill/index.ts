@@ -1,20 +1,20 @@
 import { z } from "zod";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { objectName, type Pod } from "../../core/kube/objects.ts";
 import { isProbingPod } from "../../core/records/customers.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { NodeContainer } from "../../core/target/target.ts";
 import { membersOn } from "../../core/target/view.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
-import { canEnter, machinesOf } from "../shared/nodes.ts";
-import { own } from "../shared/own.ts";
+import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
+import { canEnter, requireMachines } from "../shared/nodes.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { sample } from "../shared/sample.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = {
+type Fingerprint = {
   /** IDs of the pod's containers with that name on its node: none, one, or a new one next to the remains of the old. */
   readonly ids: readonly string[];
   /** Restart count from the API; null if it is unreachable or has no such pod. */
@@ -57,7 +57,7 @@ export const containerKill = defineDrill({
   effectWithinMs: RESTARTED_WITHIN_MS,
   prepare: async (context, { namespace, pod, selector, container }) => {
     const { node, name } = await pickPod(context, namespace, pod, selector);
-    const running = await machinesOf(context).containers(node, context.signal);
+    const running = await requireMachines(context).containers(node, context.signal);
     const mine = running.filter((each) => each.namespace === namespace && each.pod === name);
     const victim = mine
       .filter((each) => container === undefined || each.container === container)
@@ -66,12 +66,12 @@ export const containerKill = defineDrill({
     if (victim !== undefined) return { node, members, victim: { ...victim } };
     const where = { pod: `${namespace}/${name}`, node };
     const names = mine.map((each) => each.container);
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       container === undefined
         ? say`no container of ${where.pod} runs on ${where.node}`
         : say`no container "${container}" of ${where.pod} runs on ${where.node}`,
-      say`its containers that run: ${some(names, 5) || say`none`}`,
+      say`its containers that run: ${abbreviateList(names, 5) || say`none`}`,
     );
   },
   plan: ({ node, members, victim }) => ({
@@ -79,25 +79,25 @@ export const containerKill = defineDrill({
     recovers: [],
     undo: [],
     cleanup: [],
-    ...downWith(node, members, victim),
+    ...controlPlaneImpact(node, members, victim),
     podsDown: { pods: [`${victim.namespace}/${victim.pod}`], namespace: victim.namespace },
     output: { node, container: `${victim.namespace}/${victim.pod}/${victim.container}` },
   }),
-  fingerprint: async (context: ReadContext, { node, victim }): Promise<Seen> => {
+  fingerprint: async (context: ReadContext, { node, victim }): Promise<Fingerprint> => {
     const { namespace, pod, container } = victim;
-    const running = await machinesOf(context).containers(node, context.signal);
+    const running = await requireMachines(context).containers(node, context.signal);
     const same = running.filter((each) => each.namespace === namespace && each.pod === pod && each.container === container);
-    const found = await kubeOf(context).get<Pod>("pods", pod, { namespace }, context.signal);
+    const found = await requireKube(context).get<Pod>("pods", pod, { namespace }, context.signal);
     const status = found?.status?.containerStatuses?.find(({ name }) => name === container);
     return { ids: same.map(({ id }) => id), restarts: found === null ? null : (status?.restartCount ?? 0) };
   },
   prove: (before, after, { victim }) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     const what = `${victim.namespace}/${victim.pod}/${victim.container}`;
-    if (is.ids.includes(victim.id)) return unproved(say`${what} still runs (${short(victim.id)})`);
-    const [anew] = is.ids;
-    if (anew === undefined) return unproved(say`${what} has ended, and has not been started again`);
+    if (is.ids.includes(victim.id)) return unproved(say`${what} still runs (${shortId(victim.id)})`);
+    const [newId] = is.ids;
+    if (newId === undefined) return unproved(say`${what} has ended, and has not been started again`);
     if (!was.ids.includes(victim.id)) return unproved(say`${what} was another container before, so nothing changed`);
     if (is.restarts === null || was.restarts === null || is.restarts <= was.restarts)
       return unproved(
@@ -105,7 +105,7 @@ export const containerKill = defineDrill({
       );
     return {
       proved: true,
-      ...recorded("because", say`${what}: ${short(victim.id)} to ${short(anew)}, restarts ${was.restarts} to ${is.restarts}`),
+      ...recordField("because", say`${what}: ${shortId(victim.id)} to ${shortId(newId)}, restarts ${was.restarts} to ${is.restarts}`),
     };
   },
 });
@@ -117,10 +117,10 @@ async function pickPod(
   selector: string | undefined,
 ): Promise<{ readonly node: string; readonly name: string }> {
   if ((pod === undefined) === (selector === undefined)) {
-    throw errorOf("PLAYBOOK_INVALID", say`container-kill takes either pod or selector`, say`give one of the two`);
+    throw createError("PLAYBOOK_INVALID", say`container-kill takes either pod or selector`, say`give one of the two`);
   }
   const query = { namespace, deadlineMs: LIST_WITHIN_MS, ...(selector === undefined ? {} : { labelSelector: selector }) };
-  const items = (await kubeOf(context).list<Pod>("pods", query, context.signal)).items.filter((each) => !isProbingPod(each));
+  const items = (await requireKube(context).list<Pod>("pods", query, context.signal)).items.filter((each) => !isProbingPod(each));
   const running = items.filter(
     ({ metadata, status }) =>
       metadata.deletionTimestamp === undefined && status?.phase === "Running" && (pod === undefined || metadata.name === pod),
@@ -130,19 +130,19 @@ async function pickPod(
   const [picked] = sample(inReach.length > 0 ? inReach : running, 1, context.random);
   const node = picked?.spec?.nodeName;
   if (picked !== undefined && node !== undefined) return { node, name: picked.metadata.name };
-  const names = some(items.map(objectName), 5) || say`none`;
+  const names = abbreviateList(items.map(objectName), 5) || say`none`;
   const command = `kubectl get pods -n ${namespace} --show-labels`;
   const noPod = say`"${pod ?? selector ?? ""}" fits no pod that runs in namespace "${namespace}"`;
-  throw errorOf("NOTHING_PICKED", noPod, say`pods that run there: ${names}; see: ${command}`);
+  throw createError("NOTHING_PICKED", noPod, say`pods that run there: ${names}; see: ${command}`);
 }
 
 /** Killing a static pod's container takes down a member or control plane component, so report that. */
-function downWith(node: string, members: readonly string[], { namespace, pod }: Pick<NodeContainer, "namespace" | "pod">) {
+function controlPlaneImpact(node: string, members: readonly string[], { namespace, pod }: Pick<NodeContainer, "namespace" | "pod">) {
   const part = namespace === "kube-system" ? STATIC.find(({ prefix }) => pod === `${prefix}${node}`) : undefined;
   if (part === undefined) return { membersDown: [] };
   return part.role === null ? { membersDown: members } : { membersDown: [], componentsDown: [`${part.role}-${node}`] };
 }
 
-function short(id: string): string {
+function shortId(id: string): string {
   return id.replace(/^.*:\/\//, "").slice(0, 12);
 }

@@ -2,7 +2,7 @@
 import { objectName, type Workload } from "../../core/kube/objects.ts";
 
 /** The name of the Deployment that this one scales; null for any other Deployment, and for one that is paused. */
-function autoscaledBy({ spec }: Workload): string | null {
+function autoscalerTarget({ spec }: Workload): string | null {
   if (spec?.replicas === 0) return null;
   const container = spec?.template?.spec?.containers?.find(({ image }) =>
     /cluster-proportional-autoscaler|hardened-cluster-autoscaler/.test(image ?? ""),
@@ -18,7 +18,7 @@ function pauseCommand({ metadata }: Workload): string {
 /** A warning for each autoscaler among `neighbours` that would scale one of the named Deployments back up. */
 export function autoscalerWarnings(neighbours: readonly Workload[], names: readonly string[]): readonly string[] {
   return neighbours
-    .filter((each) => names.includes(autoscaledBy(each) ?? ""))
+    .filter((each) => names.includes(autoscalerTarget(each) ?? ""))
     .map(
       (each) =>
         `autoscaler "${objectName(each)}" will end this fault within seconds; unless the step tests that with healsWithin, pause it first: ${pauseCommand(each)}`,

@@ -1,17 +1,17 @@
 import { z } from "zod";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { STEP_LABEL } from "../../core/kube/client.ts";
 import { type EndpointSlice, isPodHealthy, objectName, type Pod, type Workload } from "../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
-import { kubeOf } from "../shared/kube/kube.ts";
-import { own } from "../shared/own.ts";
+import { requireKube } from "../shared/kube/kube.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 import { autoscalerWarnings } from "./autoscaler.ts";
 
-type Seen = { readonly endpoints: number; readonly pods: number };
+type Fingerprint = { readonly endpoints: number; readonly pods: number };
 
 /** Takes down cluster DNS. */
 export const corednsOutage = defineDrill({
@@ -38,11 +38,11 @@ export const corednsOutage = defineDrill({
   proveAfter: "break",
   prepare: async (context, { namespace, selector }) => {
     const query = { namespace, labelSelector: selector };
-    const { items } = await kubeOf(context).list<Workload>("deployments", query, context.signal);
+    const { items } = await requireKube(context).list<Workload>("deployments", query, context.signal);
     const held = items.find(({ metadata }) => metadata.labels?.[STEP_LABEL] !== undefined);
     if (held !== undefined) {
       const step = held.metadata.labels?.[STEP_LABEL] ?? "";
-      throw errorOf(
+      throw createError(
         "NOT_STEADY",
         say`Deployment "${objectName(held)}" is still scaled by a drill (${step})`,
         say`undo that step first: \`firedrill status\` names the command`,
@@ -51,8 +51,8 @@ export const corednsOutage = defineDrill({
     const deployments = items.map(({ metadata, spec }) => ({ name: metadata.name, replicas: spec?.replicas ?? 1 }));
     const up = deployments.filter(({ replicas }) => replicas > 0);
     if (up.length > 0) {
-      const neighbours = await kubeOf(context).list<Workload>("deployments", { namespace }, context.signal);
-      const pods = await kubeOf(context).list<Pod>("pods", query, context.signal);
+      const neighbours = await requireKube(context).list<Workload>("deployments", { namespace }, context.signal);
+      const pods = await requireKube(context).list<Pod>("pods", query, context.signal);
       return {
         deployments: up,
         pods: pods.items.map(objectName),
@@ -63,7 +63,7 @@ export const corednsOutage = defineDrill({
         ),
       };
     }
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       deployments.length > 0
         ? say`no DNS deployment to take down: "${selector}" in namespace "${namespace}": is scaled to 0 already`
@@ -91,8 +91,8 @@ export const corednsOutage = defineDrill({
       output: { deployments },
     };
   },
-  fingerprint: async (context: ReadContext, _state, { namespace, selector, service }): Promise<Seen> => {
-    const kube = kubeOf(context);
+  fingerprint: async (context: ReadContext, _state, { namespace, selector, service }): Promise<Fingerprint> => {
+    const kube = requireKube(context);
     const [slices, pods] = await Promise.all([
       kube.list<EndpointSlice>("endpointslices", { namespace, labelSelector: `kubernetes.io/service-name=${service}` }, context.signal),
       kube.list<Pod>("pods", { namespace, labelSelector: selector }, context.signal),
@@ -102,13 +102,13 @@ export const corednsOutage = defineDrill({
     return { endpoints: endpoints.length, pods: pods.items.filter(isPodHealthy).length };
   },
   prove: (before, after) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     const byService = was.endpoints > 0;
     const [had, has] = byService ? [was.endpoints, is.endpoints] : [was.pods, is.pods];
     const what: Message = byService ? say`ready endpoints of the DNS Service` : say`ready DNS pods`;
     if (has > 0) return unproved(say`${has} ${what} are left`);
     if (had === 0) return unproved(say`there were no ${what} before, so nothing changed`);
-    return { proved: true, ...recorded("because", say`${what}: ${had} to 0`) };
+    return { proved: true, ...recordField("because", say`${what}: ${had} to 0`) };
   },
 });

@@ -3,7 +3,7 @@ import { parsePgBackRestPlace } from "../../core/backup/pgbackrest-address.ts";
 import { backupSubject } from "../../core/backup/subject.ts";
 import { databaseCheck } from "../../core/data/database-check.ts";
 import { defineDrill } from "../../core/drill.ts";
-import { fetchField, givenOnly, proveBackup, verdictFields } from "../shared/backup.ts";
+import { fetchField, omitEmpty, proveBackup, verdictFields } from "../shared/backup.ts";
 import { withinField } from "../shared/restored.ts";
 
 const PGBACKREST = "pgbackrest://";
@@ -57,7 +57,7 @@ export const databaseRestore = defineDrill({
   effectWithinMs: 1_000,
   prepare: async ({ tag }) => ({ tag }),
   plan: ({ tag }, { within, database, fetch, against, maxAge: _maxAge, ignore: _ignore, ...rest }) => ({
-    breaks: [{ op: "backup.restoreDatabase", tag, ...rest, ...givenOnly({ database, fetch, against }), timeoutMs: within }],
+    breaks: [{ op: "backup.restoreDatabase", tag, ...rest, ...omitEmpty({ database, fetch, against }), timeoutMs: within }],
     recovers: [],
     undo: [{ op: "backup.discard", tag }],
     cleanup: [],

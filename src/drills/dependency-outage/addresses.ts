@@ -1,15 +1,15 @@
 // Resolves the names in a playbook to the addresses to block.
 import type { ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { EndpointSlice, KubeObject } from "../../core/kube/objects.ts";
 import type { Permission } from "../../core/kube/permission.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { portOf } from "../../util/address.ts";
-import { inNetworks, isAddress, isNetwork } from "../../util/ip.ts";
-import { kubeOf } from "../shared/kube/kube.ts";
-import { machinesOf } from "../shared/nodes.ts";
-import { namesIn, type Params } from "./params.ts";
+import { urlPort } from "../../util/address.ts";
+import { isAddress, isNetwork, networkMatcher } from "../../util/ip.ts";
+import { requireKube } from "../shared/kube/kube.ts";
+import { requireMachines } from "../shared/nodes.ts";
+import { type Params, splitAddresses } from "./params.ts";
 
 type Service = KubeObject & { readonly spec?: { readonly clusterIPs?: readonly string[]; readonly externalName?: string } };
 type Slice = EndpointSlice & { readonly ports?: readonly { readonly port?: number }[] | null };
@@ -21,7 +21,7 @@ const LOOPBACK = ["127.0.0.1", "::1"];
 
 export function addressPermissions({ address, namespace }: Params): readonly Permission[] {
   const purpose = say`find the addresses of a Service`;
-  const services = namesIn(address).flatMap((each): readonly Permission[] => {
+  const services = splitAddresses(address).flatMap((each): readonly Permission[] => {
     const [, name, inNamespace] = SERVICE_NAME.exec(each) ?? [];
     if (name === undefined) return [];
     return [
@@ -36,24 +36,24 @@ export function addressPermissions({ address, namespace }: Params): readonly Per
 export async function resolve(context: ReadContext, name: string, nodes: readonly string[]): Promise<readonly string[]> {
   if (isNetwork(name)) return [name];
   const onNodes = async (host: string): Promise<readonly string[]> => {
-    const answers = await Promise.all(nodes.map((node) => machinesOf(context).traffic.resolve(node, host, context.signal)));
+    const answers = await Promise.all(nodes.map((node) => requireMachines(context).traffic.resolve(node, host, context.signal)));
     return [...new Set(answers.flat())].toSorted();
   };
   const [, service, namespace = ""] = SERVICE_NAME.exec(name) ?? [];
   if (service === undefined) return onNodes(name);
   const { clusterIPs = [], externalName } =
-    (await kubeOf(context).get<Service>("services", service, { namespace }, context.signal))?.spec ?? {};
+    (await requireKube(context).get<Service>("services", service, { namespace }, context.signal))?.spec ?? {};
   if (externalName !== undefined) return onNodes(externalName);
-  return [...clusterIPs, ...(await endpointsOf(context, namespace, service)).addresses].filter(isAddress);
+  return [...clusterIPs, ...(await listEndpoints(context, namespace, service)).addresses].filter(isAddress);
 }
 
 export async function resolveAll(context: ReadContext, names: readonly string[], nodes: readonly string[]): Promise<readonly string[]> {
   const answers = await Promise.all(names.map((name) => resolve(context, name, nodes)));
   const unknown = names.filter((_name, index) => answers[index]?.length === 0).map((name) => `"${name}"`);
   if (unknown.length === 0) return [...new Set(answers.flat())];
-  throw errorOf(
+  throw createError(
     "NOTHING_PICKED",
-    say`no address was found for ${some(unknown, 5)} on ${some(nodes)}`,
+    say`no address was found for ${abbreviateList(unknown, 5)} on ${abbreviateList(nodes)}`,
     say`check the spelling or give an IP address; write a Service as NAME.NAMESPACE.svc`,
   );
 }
@@ -67,25 +67,25 @@ export async function refuseClusterTraffic(
 ): Promise<void> {
   const [view, api, control] = await Promise.all([
     context.target.readState(context.signal),
-    endpointsOf(context, "default", "kubernetes"),
-    Promise.all(nodes.map((node) => machinesOf(context).traffic.controlAddresses(node, context.signal))),
+    listEndpoints(context, "default", "kubernetes"),
+    Promise.all(nodes.map((node) => requireMachines(context).traffic.controlAddresses(node, context.signal))),
   ]);
   const urls = [context.target.connection().kube?.front ?? "", ...view.members.flatMap(({ peerUrl, clientUrl }) => [peerUrl, clientUrl])];
-  const used = new Set([...CLUSTER_PORTS, ...api.ports, ...urls.map(portOf)]);
+  const used = new Set([...CLUSTER_PORTS, ...api.ports, ...urls.map(urlPort)]);
   if (ports.length > 0 && !ports.some((port) => used.has(port))) return;
   const machines = (view.machines ?? []).flatMap(({ address }) => address ?? []);
-  const hit = [...new Set([...api.addresses, ...machines, ...control.flat(), ...LOOPBACK])].filter(inNetworks(addresses));
+  const hit = [...new Set([...api.addresses, ...machines, ...control.flat(), ...LOOPBACK])].filter(networkMatcher(addresses));
   if (hit.length === 0) return;
-  throw errorOf(
+  throw createError(
     "GUARD_REFUSED",
-    say`the dependency includes ${some(hit)}, which the cluster itself or Firedrill's access to it needs`,
+    say`the dependency includes ${abbreviateList(hit)}, which the cluster itself or Firedrill's access to it needs`,
     say`narrow address or ports, or pick pods with namespace; to cut nodes off from the cluster, use network-partition`,
   );
 }
 
-async function endpointsOf(context: ReadContext, namespace: string, service: string) {
+async function listEndpoints(context: ReadContext, namespace: string, service: string) {
   const query = { namespace, labelSelector: `kubernetes.io/service-name=${service}` };
-  const { items } = await kubeOf(context).list<Slice>("endpointslices", query, context.signal);
+  const { items } = await requireKube(context).list<Slice>("endpointslices", query, context.signal);
   return {
     addresses: items.flatMap(({ endpoints }) => endpoints ?? []).flatMap(({ addresses }) => addresses),
     ports: items.flatMap(({ ports }) => ports ?? []).map(({ port }) => port),

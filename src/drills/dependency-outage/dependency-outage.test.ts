@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { bound, kubernetes, plane, planOf, proofOf, why } from "../../../test/support/drill-steps.ts";
+import { bound, kubernetes, plane, planStep, proveStep, why } from "../../../test/support/drill-steps.ts";
 import { contextFor } from "../../../test/support/memory-target.ts";
 import { loadRegistry } from "../../app/registry.ts";
 import type { ReadContext } from "../../core/drill.ts";
@@ -35,11 +35,11 @@ test.each([
   [{ address: "0.0.0.0/0", ports: [443] }, "which the cluster itself"],
   [{ address: "198.51.100.1" }, "includes 198.51.100.1"],
 ])("%j is refused", async (given, message) => {
-  await expect(planOf(kubernetes("kubeadm"), id, given)).rejects.toThrow(message);
+  await expect(planStep(kubernetes("kubeadm"), id, given)).rejects.toThrow(message);
 });
 
 test("an outage of a port on any host is proved by the matched packets", async () => {
-  const proof = await proofOf(kubernetes("kubeadm"), id, { address: "0.0.0.0/0", ports: [5432] });
+  const proof = await proveStep(kubernetes("kubeadm"), id, { address: "0.0.0.0/0", ports: [5432] });
   expect(proof).toMatchObject({ proved: true, because: "the rules caught 3 packets" });
 });
 

@@ -1,11 +1,11 @@
 import { defineDrill } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { PICK_NODE } from "../shared/nodes.ts";
-import { own } from "../shared/own.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { addressPermissions, refuseClusterTraffic, resolveAll } from "./addresses.ts";
-import { namesIn, params as outageParams } from "./params.ts";
-import { pickTrials, proveOutage, type Seen, seeOutage } from "./prove.ts";
+import { params as outageParams, splitAddresses } from "./params.ts";
+import { type OutageFingerprint, pickTrials, proveOutage, readOutage } from "./prove.ts";
 import { describeUsers } from "./users.ts";
 import { pickVictims } from "./victims.ts";
 
@@ -33,9 +33,9 @@ export const dependencyOutage = defineDrill({
   effectWithinMs: EFFECT_WITHIN_MS,
   prepare: async (context, params) => {
     const { ports } = params;
-    const names = namesIn(params.address);
+    const names = splitAddresses(params.address);
     if (names.length === 0)
-      throw errorOf(
+      throw createError(
         "GUARD_REFUSED",
         say`the dependency's address is not set`,
         say`name its host or network, for example with --set address=HOST`,
@@ -49,7 +49,7 @@ export const dependencyOutage = defineDrill({
   },
   plan: ({ tag, victims, addresses, notes }, { address, ports, protocol, how, direction, delay }) => {
     const outage = {
-      names: [...namesIn(address)],
+      names: [...splitAddresses(address)],
       addresses: [...addresses],
       ports,
       protocol,
@@ -66,6 +66,6 @@ export const dependencyOutage = defineDrill({
       notes,
     };
   },
-  fingerprint: (context, state, params) => seeOutage(context, state, params),
-  prove: (_before, after, state, _evidence, params) => proveOutage(own<Seen>(after), state, params),
+  fingerprint: (context, state, params) => readOutage(context, state, params),
+  prove: (_before, after, state, _evidence, params) => proveOutage(asFingerprint<OutageFingerprint>(after), state, params),
 });

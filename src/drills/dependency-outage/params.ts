@@ -2,13 +2,13 @@ import { z } from "zod";
 import { duration } from "../../core/fields.ts";
 import { outageFields } from "../../core/operations/dependencies.ts";
 import { isNetwork } from "../../util/ip.ts";
-import { NODE_WORDS } from "../shared/nodes.ts";
+import { NODE_CHOICES } from "../shared/nodes.ts";
 
 /** The last label must start with a letter, so that a mistyped IP address is not taken for a hostname. */
 const HOST_NAME = /^([a-z0-9][\w-]*\.)*[a-z][\w-]*\.?$/;
-const LONGEST_DELAY_MS = 10_000;
+const MAX_DELAY_MS = 10_000;
 
-export function namesIn(address: string): readonly string[] {
+export function splitAddresses(address: string): readonly string[] {
   return [...new Set(address.toLowerCase().split(/[\s,]+/))].filter((name) => name !== "");
 }
 
@@ -16,7 +16,7 @@ export const params = z
   .strictObject({
     address: z
       .string()
-      .refine((text) => namesIn(text).every((name) => isNetwork(name) || HOST_NAME.test(name)), {
+      .refine((text) => splitAddresses(text).every((name) => isNetwork(name) || HOST_NAME.test(name)), {
         error: "write host names, IP addresses or networks such as 10.8.0.0/16, without a scheme or a port",
       })
       .describe(
@@ -41,14 +41,14 @@ export const params = z
       .string()
       .min(1)
       .optional()
-      .describe(`Which nodes: workers (all of them), ${NODE_WORDS}. Defaults to one; with namespace, to every node that has such pods.`),
+      .describe(`Which nodes: workers (all of them), ${NODE_CHOICES}. Defaults to one; with namespace, to every node that has such pods.`),
     nodeSelector: z.string().min(1).optional().describe("Instead of node: all nodes that this label selector fits."),
   })
   .refine(({ how, direction }) => how !== "refused" || direction !== "from", {
     path: ["direction"],
     error: "replies can't be refused: use how: silent, or leave direction out",
   })
-  .refine(({ delay }) => !(delay < 1 || delay > LONGEST_DELAY_MS), { path: ["delay"], error: "choose a delay from 1ms to 10s" })
+  .refine(({ delay }) => !(delay < 1 || delay > MAX_DELAY_MS), { path: ["delay"], error: "choose a delay from 1ms to 10s" })
   .refine(({ namespace, selector }) => selector === undefined || namespace !== undefined, {
     path: ["selector"],
     error: "selector picks pods: add their namespace, or use nodeSelector",

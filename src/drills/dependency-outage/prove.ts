@@ -1,17 +1,17 @@
 // Proves the outage from the victims' side: connections that worked before must now fail in the requested way.
 import type { Proof, ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
-import { type Dialled, type Endpoint, NODE_NETWORK } from "../../core/kube/traffic.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
-import { distinct, some } from "../../text/lists.ts";
+import { createError } from "../../core/errors.ts";
+import { type DialResult, type Endpoint, NODE_NETWORK } from "../../core/kube/traffic.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
+import { abbreviateList, distinctTexts } from "../../text/lists.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { inNetworks, isAddress } from "../../util/ip.ts";
-import { machinesOf } from "../shared/nodes.ts";
+import { isAddress, networkMatcher } from "../../util/ip.ts";
+import { requireMachines } from "../shared/nodes.ts";
 import { unproved } from "../shared/unproved.ts";
 import { resolve } from "./addresses.ts";
-import { namesIn, type Params } from "./params.ts";
-import type { Picked, Victim } from "./victims.ts";
+import { type Params, splitAddresses } from "./params.ts";
+import type { Victim, VictimSelection } from "./victims.ts";
 
 /** A test connection. `from` names the pod or node. */
 type Trial = Endpoint & { readonly node: string; readonly network: string; readonly from: string };
@@ -23,9 +23,9 @@ type Outage = {
   readonly trials: readonly Trial[];
 };
 
-export type Seen = {
+export type OutageFingerprint = {
   /** In the order of the trials. */
-  readonly dialled: readonly Dialled[];
+  readonly dialled: readonly DialResult[];
   /** By pod or node; null where the rules are not in force. */
   readonly packets: { readonly [victim: string]: number | null };
   /** Addresses that the names now resolve to but that are not blocked. */
@@ -33,12 +33,12 @@ export type Seen = {
 };
 
 const DIAL_MS = 2_000;
-const TRIED = { nodes: 5, networks: 3, addresses: 2 };
+const TRIAL_LIMITS = { nodes: 5, networks: 3, addresses: 2 };
 
 /** Picks test connections that currently work. Empty unless there is a specific host and TCP port to try. */
 export async function pickTrials(
   context: ReadContext,
-  { victims, networks }: Picked,
+  { victims, networks }: VictimSelection,
   addresses: readonly string[],
   params: Params,
 ): Promise<readonly Trial[]> {
@@ -47,41 +47,45 @@ export async function pickTrials(
   const hosts = addresses
     .filter(isAddress)
     .toSorted((a, b) => Number(a.includes(":")) - Number(b.includes(":")))
-    .slice(0, TRIED.addresses);
+    .slice(0, TRIAL_LIMITS.addresses);
   if (port === undefined || hosts.length === 0 || params.protocol === "udp") return [];
-  const candidates = victims.slice(0, TRIED.nodes).flatMap(({ node, pods }) =>
+  const candidates = victims.slice(0, TRIAL_LIMITS.nodes).flatMap(({ node, pods }) =>
     // When a whole node is cut off, try its pods too: some network plugins bypass the node's packet filter.
     (networks.get(node) ?? [])
       .filter(({ id }) => pods.length === 0 || pods.some(({ network }) => network === id))
-      .slice(0, TRIED.networks)
+      .slice(0, TRIAL_LIMITS.networks)
       .flatMap(({ id, pod }) => hosts.map((address) => ({ node, network: id, from: pod ?? node, address, port }))),
   );
   const dialled = await dialAll(context, candidates, DIAL_MS);
   const working = candidates.filter((_trial, index) => dialled[index]?.result === "connected");
   if (working.length > 0) return working;
-  throw errorOf(
+  throw createError(
     "NOTHING_PICKED",
-    say`port ${port} of ${some(hosts)} is already unreachable from ${sources(candidates)}`,
+    say`port ${port} of ${abbreviateList(hosts)} is already unreachable from ${sources(candidates)}`,
     say`check address and ports, and pick pods or nodes that use it; for a server without TCP, set protocol: udp`,
   );
 }
 
-export async function seeOutage(context: ReadContext, { tag, victims, addresses, trials }: Outage, params: Params): Promise<Seen> {
+export async function readOutage(
+  context: ReadContext,
+  { tag, victims, addresses, trials }: Outage,
+  params: Params,
+): Promise<OutageFingerprint> {
   const first = victims.slice(0, 1).map(({ node }) => node);
   const [dialled, resolved] = await Promise.all([
     dialAll(context, trials, DIAL_MS + addedMs(params)),
-    Promise.all(namesIn(params.address).map((name) => resolve(context, name, first))),
+    Promise.all(splitAddresses(params.address).map((name) => resolve(context, name, first))),
   ]);
   // Read the counters after the trials, which generate packets for the rules to match.
   const packets = await Promise.all(
     victims.map(async ({ node, pods }) => {
-      const caught = await machinesOf(context).traffic.caught(node, tag, context.signal);
+      const caught = await requireMachines(context).traffic.caught(node, tag, context.signal);
       return (pods.length === 0 ? [{ name: node, network: NODE_NETWORK }] : pods).map(
         ({ name, network }) => [name, caught[network] ?? null] as const,
       );
     }),
   );
-  const covers = inNetworks(addresses);
+  const covers = networkMatcher(addresses);
   return {
     dialled,
     packets: Object.fromEntries(packets.flat()),
@@ -89,24 +93,25 @@ export async function seeOutage(context: ReadContext, { tag, victims, addresses,
   };
 }
 
-export function proveOutage({ dialled, packets, uncut }: Seen, { trials }: Outage, params: Params): Proof {
+export function proveOutage({ dialled, packets, uncut }: OutageFingerprint, { trials }: Outage, params: Params): Proof {
   const bare = Object.keys(packets).filter((victim) => packets[victim] === null);
-  if (bare.length > 0) return unproved(say`no rule with this step's tag on ${some(bare, 5)}`);
-  if (uncut.length > 0) return unproved(say`the dependency now resolves to ${some(uncut)}, which is not cut; add its networks to address`);
+  if (bare.length > 0) return unproved(say`no rule with this step's tag on ${abbreviateList(bare, 5)}`);
+  if (uncut.length > 0)
+    return unproved(say`the dependency now resolves to ${abbreviateList(uncut)}, which is not cut; add its networks to address`);
   const expected = params.how === "slow" ? "connected" : params.how;
   const missed = trials.filter((_trial, index) => dialled[index]?.result !== expected || (dialled[index]?.ms ?? 0) < addedMs(params));
   if (missed.length > 0) return unproved(say`connections from ${sources(missed)} don't show the outage`);
   const total = Object.values(packets).reduce<number>((sum, each) => sum + (each ?? 0), 0);
   if (total === 0) return unproved(say`no traffic met the rules; give a host and a TCP port, so that Firedrill can try it`);
   const caught = say`the rules caught ${counted(total, "packet")}`;
-  if (trials.length === 0) return { proved: true, ...recorded("because", caught) };
+  if (trials.length === 0) return { proved: true, ...recordField("because", caught) };
   const from = sources(trials);
   const effects: Record<Params["how"], Message> = {
     silent: say`connections from ${from} worked before and now time out`,
     refused: say`connections from ${from} worked before and are now refused`,
     slow: say`connecting from ${from} now takes at least ${formatDuration(Math.min(...dialled.map(({ ms }) => ms)))}`,
   };
-  return { proved: true, ...recorded("because", inOne(effects[params.how], caught)) };
+  return { proved: true, ...recordField("because", joinClauses(effects[params.how], caught)) };
 }
 
 /** The delay that the fault adds to a round trip. */
@@ -114,11 +119,11 @@ function addedMs({ how, delay, direction }: Params): number {
   return how === "slow" ? delay * (direction === "both" ? 2 : 1) : 0;
 }
 
-function sources(trials: readonly Trial[]): ReturnType<typeof some> {
-  return some(distinct(trials.map(({ from }) => from)));
+function sources(trials: readonly Trial[]): ReturnType<typeof abbreviateList> {
+  return abbreviateList(distinctTexts(trials.map(({ from }) => from)));
 }
 
-async function dialAll(context: ReadContext, trials: readonly Trial[], withinMs: number): Promise<readonly Dialled[]> {
-  const { traffic } = machinesOf(context);
+async function dialAll(context: ReadContext, trials: readonly Trial[], withinMs: number): Promise<readonly DialResult[]> {
+  const { traffic } = requireMachines(context);
   return Promise.all(trials.map((trial) => traffic.dial(trial.node, trial.network, trial, withinMs, context.signal)));
 }

@@ -1,13 +1,13 @@
 // Selects the pods or nodes that lose the dependency.
 import type { ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { objectName, type Pod } from "../../core/kube/objects.ts";
-import { isOurs } from "../../core/kube/run-namespace.ts";
+import { isFiredrillObject } from "../../core/kube/run-namespace.ts";
 import type { NetworkInUse } from "../../core/kube/traffic.ts";
 import { placeText } from "../../core/target/obstacles.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
-import { machinesOf, pickNode, pickNodes, readyNodes } from "../shared/nodes.ts";
+import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
+import { pickNode, pickNodes, readyNodes, requireMachines } from "../shared/nodes.ts";
 import type { Params } from "./params.ts";
 
 /** Some pods of a node, or the whole node if `pods` is empty. */
@@ -16,7 +16,7 @@ export type Victim = {
   readonly pods: readonly { readonly name: string; readonly uid: string; readonly network: string }[];
 };
 
-export interface Picked {
+export interface VictimSelection {
   readonly victims: readonly Victim[];
   /** Pods that match the selector but can't be cut off. */
   readonly skipped: readonly string[];
@@ -24,15 +24,17 @@ export interface Picked {
   readonly networks: ReadonlyMap<string, readonly NetworkInUse[]>;
 }
 
-export async function pickVictims(context: ReadContext, params: Params): Promise<Picked> {
+export async function pickVictims(context: ReadContext, params: Params): Promise<VictimSelection> {
   const { namespace, selector } = params;
-  const allowed = (await nodesOf(context, params)).toSorted();
+  const allowed = (await selectNodes(context, params)).toSorted();
   if (namespace === undefined)
-    return { victims: allowed.map((node) => ({ node, pods: [] })), skipped: [], networks: await networksOn(context, allowed) };
+    return { victims: allowed.map((node) => ({ node, pods: [] })), skipped: [], networks: await readNetworks(context, allowed) };
   const query = { namespace, ...(selector ? { labelSelector: selector } : {}), deadlineMs: LIST_WITHIN_MS };
-  const { items } = await kubeOf(context).list<Pod>("pods", query, context.signal);
-  const fitting = items.filter((pod) => pod.status?.phase === "Running" && pod.metadata.deletionTimestamp === undefined && !isOurs(pod));
-  const networks = await networksOn(
+  const { items } = await requireKube(context).list<Pod>("pods", query, context.signal);
+  const fitting = items.filter(
+    (pod) => pod.status?.phase === "Running" && pod.metadata.deletionTimestamp === undefined && !isFiredrillObject(pod),
+  );
+  const networks = await readNetworks(
     context,
     allowed.filter((node) => fitting.some(({ spec }) => spec?.nodeName === node)),
   );
@@ -45,7 +47,7 @@ export async function pickVictims(context: ReadContext, params: Params): Promise
     return pods.length === 0 ? [] : [{ node, pods }];
   });
   if (victims.length === 0)
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       say`no running pod ${placeText({ namespace, selector: selector || undefined })} has a network of its own`,
       say`check namespace and selector; for pods with hostNetwork, pick their nodes instead`,
@@ -54,19 +56,20 @@ export async function pickVictims(context: ReadContext, params: Params): Promise
   return { victims, skipped: fitting.map(objectName).filter((name) => !picked.has(name)), networks };
 }
 
-async function networksOn(context: ReadContext, nodes: readonly string[]): Promise<Picked["networks"]> {
-  const { traffic, enter } = machinesOf(context);
+async function readNetworks(context: ReadContext, nodes: readonly string[]): Promise<VictimSelection["networks"]> {
+  const { traffic, enter } = requireMachines(context);
   await enter?.(nodes, context.signal);
   return new Map(await Promise.all(nodes.map(async (node) => [node, await traffic.networks(node, context.signal)] as const)));
 }
 
-async function nodesOf(context: ReadContext, { namespace, node, nodeSelector }: Params): Promise<readonly string[]> {
+async function selectNodes(context: ReadContext, { namespace, node, nodeSelector }: Params): Promise<readonly string[]> {
   if (nodeSelector !== undefined) return (await pickNodes(context, nodeSelector)).lost.map((each) => each.node);
   const wanted = node ?? (namespace === undefined ? "one" : null);
   if (wanted !== null && wanted !== "workers") return [(await pickNode(context, wanted)).node];
   const [ready, { machines = [] }] = await Promise.all([readyNodes(context), context.target.readState(context.signal)]);
   const usable = machines.filter(({ name, closed }) => ready.has(name) && closed !== true);
   const workers = usable.filter(({ controlPlane }) => !controlPlane);
-  if (usable.length === 0) throw errorOf("NOTHING_PICKED", say`"${"workers"}" fits no node now`, say`repair them first, or choose others`);
+  if (usable.length === 0)
+    throw createError("NOTHING_PICKED", say`"${"workers"}" fits no node now`, say`repair them first, or choose others`);
   return (wanted === null || workers.length === 0 ? usable : workers).map(({ name }) => name);
 }

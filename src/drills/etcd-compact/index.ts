@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
-import { own } from "../shared/own.ts";
-import { pickUp } from "../shared/pick.ts";
+import { asFingerprint } from "../shared/own.ts";
+import { pickRunning } from "../shared/pick.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = {
+type Fingerprint = {
   readonly compactRevision: number;
   /** Whether the revision just before the one recorded in `prepare` is still readable. */
   readonly hasHistory: boolean;
@@ -29,11 +29,11 @@ export const etcdCompact = defineDrill({
   proveAfter: "break",
   prepare: async (context) => {
     const view = await context.target.readState(context.signal);
-    const [asked] = pickUp(view, view.leader ?? "one", context.random);
+    const [asked] = pickRunning(view, view.leader ?? "one", context.random);
     return { asked: asked?.name ?? "", revision: await context.target.etcd.revision(context.signal) };
   },
   plan: (_state, { physical }) => ({ breaks: [{ op: "etcd.compact", physical }], recovers: [], undo: [], cleanup: [], membersDown: [] }),
-  fingerprint: async (context, { asked, revision }): Promise<Seen> => {
+  fingerprint: async (context, { asked, revision }): Promise<Fingerprint> => {
     const { hashKV } = context.target.etcd;
     const { compactRevision } = await hashKV(asked, 0, context.signal);
     // Without writes, HashKV at exactly the compacted revision keeps reporting the previous compaction, so ask for an older one.
@@ -45,16 +45,16 @@ export const etcdCompact = defineDrill({
     return { compactRevision, hasHistory };
   },
   prove: (before, after, state) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     if (is.compactRevision > was.compactRevision) {
       return {
         proved: true,
-        ...recorded("because", say`compacted up to ${is.compactRevision}, before ${Math.max(0, was.compactRevision)}`),
+        ...recordField("because", say`compacted up to ${is.compactRevision}, before ${Math.max(0, was.compactRevision)}`),
       };
     }
     if (was.hasHistory && !is.hasHistory) {
-      return { proved: true, ...recorded("because", say`history from before revision ${state.revision} is gone and was there before`) };
+      return { proved: true, ...recordField("because", say`history from before revision ${state.revision} is gone and was there before`) };
     }
     return unproved(say`the compacted revision is still ${Math.max(0, is.compactRevision)}`);
   },

@@ -1,23 +1,23 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { corruptedMember, markerKey } from "../../core/etcd/corrupted-member.ts";
 import { refuseStrays } from "../../core/etcd/voters.ts";
 import { memberSelector } from "../../core/fields.ts";
 import { repairCorrupted } from "../../core/operations/builders.ts";
-import { recorded } from "../../core/records/recorded.ts";
-import { memberOf, processIdentity } from "../../core/target/view.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { findMember, processIdentity } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
-import { serversWithout } from "../shared/component-view.ts";
-import { type Hashes, hashesAt } from "../shared/hashes.ts";
-import { own } from "../shared/own.ts";
-import { isUp, pickOne, spareVoters, votersOf } from "../shared/pick.ts";
-import { namesOf, processText } from "../shared/processes.ts";
+import { serversLosingEtcd } from "../shared/component-view.ts";
+import { type Hashes, readHashes } from "../shared/hashes.ts";
+import { asFingerprint } from "../shared/own.ts";
+import { isUp, listVoters, pickOne, spareVoters } from "../shared/pick.ts";
+import { pluckNames, processText } from "../shared/processes.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = Hashes & { readonly process: string; readonly answers: boolean };
+type Fingerprint = Hashes & { readonly process: string; readonly answers: boolean };
 
 /** Changes one value in one member's database behind etcd's back. */
 export const etcdCorruptMember = defineDrill({
@@ -41,13 +41,13 @@ export const etcdCorruptMember = defineDrill({
     const view = await context.target.readState(context.signal);
     refuseStrays(view);
     const picked = pickOne(view, member, context.random);
-    const others = namesOf(votersOf(view).filter((voter) => isUp(voter) && voter.name !== picked.name));
+    const others = pluckNames(listVoters(view).filter((voter) => isUp(voter) && voter.name !== picked.name));
     if (spareVoters(view) < 1 || others.length < 2) {
       const needsOthers = say`corrupting "${picked.name}" needs two other members that are right, ${others.length} are up`;
-      throw errorOf("GUARD_REFUSED", needsOthers, say`use a cluster of three or more with every member up`);
+      throw createError("GUARD_REFUSED", needsOthers, say`use a cluster of three or more with every member up`);
     }
     const corrupted = corruptedMember(`/firedrill/${context.runId}/`, context.tag, picked.name);
-    const servers = serversWithout(view, [picked.name]);
+    const servers = serversLosingEtcd(view, [picked.name]);
     return { member: picked.name, others, servers, corrupted, marker: `firedrill-marker-${context.runId}-${context.tag}` };
   },
   plan: ({ member, others, servers, corrupted, marker }) => ({
@@ -66,14 +66,14 @@ export const etcdCorruptMember = defineDrill({
     membersDown: [member],
     componentsDown: servers,
   }),
-  fingerprint: async (context, state): Promise<Seen> => {
-    const hashes = await hashesAt(context.target.etcd, [state.member, ...state.others], context.signal);
-    const member = memberOf(await context.target.readState(context.signal), state.member);
+  fingerprint: async (context, state): Promise<Fingerprint> => {
+    const hashes = await readHashes(context.target.etcd, [state.member, ...state.others], context.signal);
+    const member = findMember(await context.target.readState(context.signal), state.member);
     return { ...hashes, process: processIdentity(member), answers: member?.answers ?? false };
   },
   prove: (before, after, state, evidence) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     const hashes = joinTexts(
       [state.member, ...state.others].map((name) => {
         const hash = is.hashes[name];
@@ -83,22 +83,22 @@ export const etcdCorruptMember = defineDrill({
     const wrong = is.hashes[state.member];
     const right = new Set(state.others.map((name) => is.hashes[name] ?? "unknown"));
     if (new Set(Object.values(was.hashes)).size > 1) return unproved(say`the members differed before, so nothing changed`);
-    const ended = endedByItself(evidence, is);
+    const ended = describeExit(evidence, is);
     if (wrong === undefined && ended !== null && right.size === 1 && !right.has("unknown")) {
       return {
         proved: true,
-        ...recorded("because", say`${state.member} refuses to start with the changed database: ${ended}; the others agree: ${hashes}`),
+        ...recordField("because", say`${state.member} refuses to start with the changed database: ${ended}; the others agree: ${hashes}`),
       };
     }
     if (wrong === undefined || right.has("unknown")) return unproved(say`not every member gave a hash: ${hashes}`);
     if (right.size > 1) return unproved(say`the other members differ among themselves: ${hashes}`);
     if (right.has(wrong)) return unproved(say`${state.member} has the same hash as the others at revision ${is.revision}`);
-    return { proved: true, ...recorded("because", say`HashKV at revision ${is.revision}: ${hashes}`) };
+    return { proved: true, ...recordField("because", say`HashKV at revision ${is.revision}: ${hashes}`) };
   },
 });
 
 /** Describes how the corrupted member exited, if it did: its process is gone or replaced, and it doesn't answer. */
-function endedByItself(evidence: readonly Json[], is: Seen): Message | null {
+function describeExit(evidence: readonly Json[], is: Fingerprint): Message | null {
   const flipped = evidence.some((one) => isObject(one) && typeof one["flipped"] === "number" && one["flipped"] > 0);
   const start = evidence.at(-1);
   const started = isObject(start) ? start["process"] : undefined;

@@ -1,18 +1,18 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
-import { recorded } from "../../core/records/recorded.ts";
-import { memberOf } from "../../core/target/view.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { findMember } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";
 import { leaderLast } from "../shared/leader-last.ts";
-import { own } from "../shared/own.ts";
-import { pickUp } from "../shared/pick.ts";
-import { namesOf } from "../shared/processes.ts";
+import { asFingerprint } from "../shared/own.ts";
+import { pickRunning } from "../shared/pick.ts";
+import { pluckNames } from "../shared/processes.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = { readonly [member: string]: number | null };
+type Fingerprint = { readonly [member: string]: number | null };
 
 /** Allowance for pages that concurrent writes add to a database while the members are defragmented in turn. */
 const GROWTH_ALLOWED_BYTES = 4 * 1024 * 1024;
@@ -34,7 +34,7 @@ export const etcdDefrag = defineDrill({
   proveAfter: "break",
   prepare: async (context, { members }) => {
     const view = await context.target.readState(context.signal);
-    return { members: leaderLast(view, namesOf(pickUp(view, members, context.random))) };
+    return { members: leaderLast(view, pluckNames(pickRunning(view, members, context.random))) };
   },
   plan: ({ members }) => ({
     breaks: members.map((member) => ({ op: "etcd.defrag", member })),
@@ -44,21 +44,21 @@ export const etcdDefrag = defineDrill({
     // Members are only blocked one at a time, during their own rewrite, so none counts as down.
     membersDown: [],
   }),
-  fingerprint: async (context, state): Promise<Seen> => {
+  fingerprint: async (context, state): Promise<Fingerprint> => {
     const view = await context.target.readState(context.signal);
-    return Object.fromEntries(state.members.map((name) => [name, memberOf(view, name)?.dbSizeBytes ?? null]));
+    return Object.fromEntries(state.members.map((name) => [name, findMember(view, name)?.dbSizeBytes ?? null]));
   },
   prove: (before, after, state, evidence) => {
     if (evidence.length < state.members.length) {
       return unproved(say`${evidence.length} of ${state.members.length} members confirmed the rewrite`);
     }
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     const members = joinTexts(state.members.map((name) => say`${name} ${sizeText(was[name])} to ${sizeText(is[name])}`));
     const grown = state.members.filter((name) => (is[name] ?? Infinity) > (was[name] ?? 0) + GROWTH_ALLOWED_BYTES);
     return grown.length > 0
       ? unproved(say`larger than before: ${members}`)
-      : { proved: true, ...recorded("because", say`rewritten: ${members}`) };
+      : { proved: true, ...recordField("because", say`rewritten: ${members}`) };
   },
 });
 

@@ -1,19 +1,19 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { duration, memberSelector, size } from "../../core/fields.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { linkName, linksBetween, linkViews, sidesOf } from "../shared/links.ts";
-import { own } from "../shared/own.ts";
-import { pickUp } from "../shared/pick.ts";
-import { namesOf } from "../shared/processes.ts";
+import { linkName, linksBetween, linkViews, splitSides } from "../shared/links.ts";
+import { asFingerprint } from "../shared/own.ts";
+import { pickRunning } from "../shared/pick.ts";
+import { pluckNames } from "../shared/processes.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = { readonly [link: string]: { readonly delayMs: number; readonly heldMs: number | null } };
+type Fingerprint = { readonly [link: string]: { readonly delayMs: number; readonly heldMs: number | null } };
 
 /** Fraction of the requested delay that must be measured. The two-second median still includes chunks from before the change. */
-const SEEN_SHARE = 0.5;
+const MIN_DELAY_FRACTION = 0.5;
 
 /** Slows the peer network between some members and the rest. */
 export const etcdDelay = defineDrill({
@@ -35,7 +35,7 @@ export const etcdDelay = defineDrill({
   proveAfter: "break",
   prepare: async (context, { between }) => {
     const view = await context.target.readState(context.signal);
-    const sides = sidesOf(view, namesOf(pickUp(view, between, context.random)));
+    const sides = splitSides(view, pluckNames(pickRunning(view, between, context.random)));
     return { ...sides, links: linksBetween(view, sides) };
   },
   plan: (state, { delay, jitter, rate }) => ({
@@ -55,22 +55,22 @@ export const etcdDelay = defineDrill({
     cleanup: [],
     membersDown: [],
   }),
-  fingerprint: async (context, state): Promise<Seen> => {
+  fingerprint: async (context, state): Promise<Fingerprint> => {
     const view = await context.target.readState(context.signal);
     return Object.fromEntries(linkViews(view, state.links).map((link) => [linkName(link), { delayMs: link.delayMs, heldMs: link.heldMs }]));
   },
   prove: (before, after, state, _evidence, { delay }) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
-    const wanted = delay * SEEN_SHARE;
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
+    const wanted = delay * MIN_DELAY_FRACTION;
     const carrying = state.links.map(linkName).filter((name) => typeof is[name]?.heldMs === "number");
     if (carrying.length === 0) return unproved(say`no traffic on the slowed links, so no delay was seen`);
     const fast = carrying.filter((name) => (is[name]?.heldMs ?? 0) < wanted);
-    const held = (seen: Seen, name: string): string => String(Math.round(seen[name]?.heldMs ?? 0));
+    const held = (seen: Fingerprint, name: string): string => String(Math.round(seen[name]?.heldMs ?? 0));
     const links = joinTexts(carrying.map((name) => say`${name} ${held(was, name)} to ${`${held(is, name)} ms`}`));
     if (fast.length > 0) return unproved(say`held for less than ${wanted} ms: ${links}`);
     const unchanged = carrying.every((name) => was[name]?.delayMs === is[name]?.delayMs);
     if (unchanged) return unproved(say`the links had this delay before: ${links}`);
-    return { proved: true, ...recorded("because", say`chunks are held: ${links}`) };
+    return { proved: true, ...recordField("because", say`chunks are held: ${links}`) };
   },
 });

@@ -1,21 +1,21 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { refuseStrays } from "../../core/etcd/voters.ts";
 import { memberSelector } from "../../core/fields.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { recorded } from "../../core/records/recorded.ts";
-import { memberOf } from "../../core/target/view.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { findMember } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { serversWithout } from "../shared/component-view.ts";
-import { own } from "../shared/own.ts";
-import { pickOne, votersOf } from "../shared/pick.ts";
-import { bringAllBack, leftToRestart, priorOf, timeToRebuild } from "../shared/prior.ts";
-import { namesOf } from "../shared/processes.ts";
+import { serversLosingEtcd } from "../shared/component-view.ts";
+import { asFingerprint } from "../shared/own.ts";
+import { listVoters, pickOne } from "../shared/pick.ts";
+import { capturePrior, manualRestartNotes, rebuildTimeouts, restorePrior } from "../shared/prior.ts";
+import { pluckNames } from "../shared/processes.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = { readonly [member: string]: { readonly id: string | null; readonly running: boolean; readonly voter: boolean } };
+type Fingerprint = { readonly [member: string]: { readonly id: string | null; readonly running: boolean; readonly voter: boolean } };
 
 /** Permanently loses all members but one, then rebuilds the cluster from the survivor. */
 export const etcdForceNewCluster = defineDrill({
@@ -41,13 +41,13 @@ export const etcdForceNewCluster = defineDrill({
     const view = await context.target.readState(context.signal);
     refuseStrays(view);
     const kept = pickOne(view, survivor, context.random).name;
-    const voters = namesOf(votersOf(view));
+    const voters = pluckNames(listVoters(view));
     const others = voters.filter((name) => name !== kept);
     if (others.length === 0 || !voters.includes(kept)) {
       const why = others.length === 0 ? say`"${kept}" is the only voting member` : say`"${kept}" is a learner`;
-      throw errorOf("GUARD_REFUSED", why, say`use a cluster of three or more and a voting member`);
+      throw createError("GUARD_REFUSED", why, say`use a cluster of three or more and a voting member`);
     }
-    return { survivor: kept, others, prior: priorOf(view, voters), servers: serversWithout(view, voters), tag: context.tag };
+    return { survivor: kept, others, prior: capturePrior(view, voters), servers: serversLosingEtcd(view, voters), tag: context.tag };
   },
   plan: ({ survivor, others, prior, servers, tag }) => {
     const regrow = (member: string): readonly Op[] => [
@@ -57,7 +57,7 @@ export const etcdForceNewCluster = defineDrill({
       { op: "wait.answers", members: [member], withLeader: false },
       { op: "etcd.memberPromote", member },
     ];
-    const alone: Op = { op: "wait.answers", members: [survivor], withLeader: true };
+    const waitForSurvivor: Op = { op: "wait.answers", members: [survivor], withLeader: true };
     return {
       breaks: [
         ...others.map((member): Op => ({ op: "member.stop", member, how: "kill" })),
@@ -73,35 +73,35 @@ export const etcdForceNewCluster = defineDrill({
         // Kill it: acknowledged writes are in its synced log, and a graceful stop would wait 7 s for watches while the cluster is down.
         { op: "member.stop", member: survivor, how: "kill" },
         { op: "member.start", member: survivor, extraArgs: ["--force-new-cluster"] },
-        alone,
+        waitForSurvivor,
         // Restart without the flag, or the next start would remove the other members again.
         { op: "member.stop", member: survivor, how: "kill" },
         { op: "member.start", member: survivor },
-        alone,
+        waitForSurvivor,
         ...others.flatMap((member) => regrow(member)),
         { op: "wait.answers", members: [survivor, ...others], withLeader: true },
       ],
-      undo: bringAllBack(prior, tag),
-      ...timeToRebuild(prior),
-      notes: leftToRestart(prior),
+      undo: restorePrior(prior, tag),
+      ...rebuildTimeouts(prior),
+      notes: manualRestartNotes(prior),
       cleanup: prior.members.map((member): Op => ({ op: "data.discardAside", member, tag })),
       membersDown: prior.members,
       componentsDown: servers,
     };
   },
-  fingerprint: async (context, state): Promise<Seen> => {
+  fingerprint: async (context, state): Promise<Fingerprint> => {
     const view = await context.target.readState(context.signal);
     return Object.fromEntries(
       state.prior.members.map((name) => {
-        const member = memberOf(view, name);
+        const member = findMember(view, name);
         const id = member?.id ?? null;
         return [name, { id, running: member?.running ?? false, voter: id !== null && member?.learner === false }];
       }),
     );
   },
   prove: (before, after, state) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     const absent = state.prior.members.filter((name) => is[name]?.voter !== true || !is[name].running);
     if (absent.length > 0) return unproved(say`not running as voters: ${absent.join(", ")}`);
     const same = state.others.filter((name) => is[name]?.id === was[name]?.id);
@@ -109,6 +109,9 @@ export const etcdForceNewCluster = defineDrill({
     const members = state.others.map((name) => say`${name} ${was[name]?.id ?? "none"} to ${is[name]?.id ?? "none"}`);
     const { survivor } = state;
     const voters = state.prior.members.length;
-    return { proved: true, ...recorded("because", say`${voters} voters from survivor ${survivor}; new member ids: ${joinTexts(members)}`) };
+    return {
+      proved: true,
+      ...recordField("because", say`${voters} voters from survivor ${survivor}; new member ids: ${joinTexts(members)}`),
+    };
   },
 });

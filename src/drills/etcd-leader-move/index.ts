@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { memberSelector } from "../../core/fields.ts";
-import { recorded } from "../../core/records/recorded.ts";
-import { memberOf } from "../../core/target/view.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { findMember } from "../../core/target/view.ts";
 import { type Message, say } from "../../text/say.ts";
-import { own } from "../shared/own.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { pickOne } from "../shared/pick.ts";
 
-type Seen = { readonly leader: string | null; readonly term: number | null };
+type Fingerprint = { readonly leader: string | null; readonly term: number | null };
 
 /** Transfers leadership to another member, as before maintenance on the leader's machine. */
 export const etcdLeaderMove = defineDrill({
@@ -30,20 +30,20 @@ export const etcdLeaderMove = defineDrill({
     const member = pickOne(view, to, context.random);
     if (member.learner || member.name === view.leader) {
       const why = member.learner ? say`"${to}" is a learner and cannot lead` : say`"${to}" leads already`;
-      throw errorOf("NOTHING_PICKED", why, say`use follower, or the name of a voting member that does not lead`);
+      throw createError("NOTHING_PICKED", why, say`use follower, or the name of a voting member that does not lead`);
     }
     return { to: member.name };
   },
   plan: (state) => ({ breaks: [{ op: "etcd.moveLeader", to: state.to }], recovers: [], undo: [], cleanup: [], membersDown: [] }),
-  fingerprint: async (context): Promise<Seen> => {
+  fingerprint: async (context): Promise<Fingerprint> => {
     const view = await context.target.readState(context.signal);
-    return { leader: view.leader, term: view.leader === null ? null : (memberOf(view, view.leader)?.term ?? null) };
+    return { leader: view.leader, term: view.leader === null ? null : (findMember(view, view.leader)?.term ?? null) };
   },
   prove: (before, after, state) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     const change: Message = say`leader ${was.leader ?? "–"} to ${is.leader ?? "–"}, term ${String(was.term ?? "?")} to ${String(is.term ?? "?")}`;
     const moved = is.leader === state.to && was.leader !== state.to && is.term !== null && was.term !== null && is.term > was.term;
-    return { proved: moved, ...recorded("because", moved ? change : say`leadership did not move to ${state.to}: ${change}`) };
+    return { proved: moved, ...recordField("because", moved ? change : say`leadership did not move to ${state.to}: ${change}`) };
   },
 });

@@ -1,13 +1,13 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
-import { recorded } from "../../core/records/recorded.ts";
-import { memberOf, processIdentity } from "../../core/target/view.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { findMember, processIdentity } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
-import { own } from "../shared/own.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { prepareDown, waitFor } from "../shared/processes.ts";
 
-type Seen = { readonly [member: string]: { readonly process: string; readonly paused: boolean; readonly answers: boolean } };
+type Fingerprint = { readonly [member: string]: { readonly process: string; readonly paused: boolean; readonly answers: boolean } };
 
 /** Freezes a member: its sockets stay open and nothing answers, as with a stuck disk or a frozen virtual machine. */
 export const etcdMemberPause = defineDrill({
@@ -33,28 +33,29 @@ export const etcdMemberPause = defineDrill({
     membersDown: state.members,
     componentsDown: state.servers,
   }),
-  fingerprint: async (context, state): Promise<Seen> => {
+  fingerprint: async (context, state): Promise<Fingerprint> => {
     const view = await context.target.readState(context.signal);
     return Object.fromEntries(
       state.members.map((name) => {
-        const member = memberOf(view, name);
+        const member = findMember(view, name);
         return [name, { process: processIdentity(member), paused: member?.paused ?? false, answers: member?.answers ?? false }];
       }),
     );
   },
   prove: (before, after, state) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     for (const name of state.members) {
       if (is[name]?.process !== was[name]?.process)
-        return { proved: false, ...recorded("because", say`${name} is another process now (${is[name]?.process ?? "down"})`) };
-      if (is[name]?.paused !== true) return { proved: false, ...recorded("because", say`${name} is not in the stopped state`) };
-      if (is[name].answers) return { proved: false, ...recorded("because", say`${name} still answers`) };
-      if (was[name]?.paused === true) return { proved: false, ...recorded("because", say`${name} was frozen before, so nothing changed`) };
+        return { proved: false, ...recordField("because", say`${name} is another process now (${is[name]?.process ?? "down"})`) };
+      if (is[name]?.paused !== true) return { proved: false, ...recordField("because", say`${name} is not in the stopped state`) };
+      if (is[name].answers) return { proved: false, ...recordField("because", say`${name} still answers`) };
+      if (was[name]?.paused === true)
+        return { proved: false, ...recordField("because", say`${name} was frozen before, so nothing changed`) };
     }
     return {
       proved: true,
-      ...recorded("because", say`stopped and silent: ${state.members.map((name) => `${name} (${is[name]?.process})`).join(", ")}`),
+      ...recordField("because", say`stopped and silent: ${state.members.map((name) => `${name} (${is[name]?.process})`).join(", ")}`),
     };
   },
 });

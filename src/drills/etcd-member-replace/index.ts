@@ -1,17 +1,17 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { refuseStrays } from "../../core/etcd/voters.ts";
 import { memberSelector } from "../../core/fields.ts";
-import { recorded } from "../../core/records/recorded.ts";
-import { memberOf } from "../../core/target/view.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { findMember } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
-import { serversWithout } from "../shared/component-view.ts";
-import { own } from "../shared/own.ts";
+import { serversLosingEtcd } from "../shared/component-view.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { pickOne, spareVoters } from "../shared/pick.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = { readonly id: string | null; readonly running: boolean; readonly voter: boolean };
+type Fingerprint = { readonly id: string | null; readonly running: boolean; readonly voter: boolean };
 
 /** Loses a member together with its disk, and replaces it by an empty one. */
 export const etcdMemberReplace = defineDrill({
@@ -34,13 +34,13 @@ export const etcdMemberReplace = defineDrill({
     refuseStrays(view);
     const picked = pickOne(view, member, context.random);
     if (picked.id === null) {
-      throw errorOf("ETCD_CALL_FAILED", say`the member id of "${picked.name}" cannot be read`, say`see whether etcd has a leader`);
+      throw createError("ETCD_CALL_FAILED", say`the member id of "${picked.name}" cannot be read`, say`see whether etcd has a leader`);
     }
     if (picked.learner || spareVoters(view) < 1) {
       const needsQuorum = say`replacing "${picked.name}" needs a quorum without it: ${spareVoters(view)} voting members can be spared`;
-      throw errorOf("GUARD_REFUSED", needsQuorum, say`bring the other members back first, or use a cluster of three or more`);
+      throw createError("GUARD_REFUSED", needsQuorum, say`bring the other members back first, or use a cluster of three or more`);
     }
-    return { member: picked.name, id: picked.id, servers: serversWithout(view, [picked.name]), tag: context.tag };
+    return { member: picked.name, id: picked.id, servers: serversLosingEtcd(view, [picked.name]), tag: context.tag };
   },
   plan: ({ member, id, servers, tag }) => ({
     breaks: [
@@ -59,8 +59,8 @@ export const etcdMemberReplace = defineDrill({
     membersDown: [member],
     componentsDown: servers,
   }),
-  fingerprint: async (context, state): Promise<Seen> => {
-    const member = memberOf(await context.target.readState(context.signal), state.member);
+  fingerprint: async (context, state): Promise<Fingerprint> => {
+    const member = findMember(await context.target.readState(context.signal), state.member);
     return {
       id: member?.id ?? null,
       running: member?.running ?? false,
@@ -68,11 +68,11 @@ export const etcdMemberReplace = defineDrill({
     };
   },
   prove: (before, after, state) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     if (!is.running) return unproved(say`${state.member} does not run`);
     if (is.id === null || is.id === was.id) return unproved(say`${state.member} still has member id ${is.id ?? "none"}`);
     if (!is.voter) return unproved(say`${state.member} has the new id ${is.id} but does not vote`);
-    return { proved: true, ...recorded("because", say`${state.member} votes under member id ${is.id}, before ${was.id ?? "–"}`) };
+    return { proved: true, ...recordField("because", say`${state.member} votes under member id ${is.id}, before ${was.id ?? "–"}`) };
   },
 });

@@ -1,19 +1,19 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { size } from "../../core/fields.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { Capability } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";
 import { leaderLast } from "../shared/leader-last.ts";
-import { own } from "../shared/own.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { isUp, spareVoters } from "../shared/pick.ts";
-import { namesOf } from "../shared/processes.ts";
+import { pluckNames } from "../shared/processes.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = { readonly [member: string]: readonly string[] };
+type Fingerprint = { readonly [member: string]: readonly string[] };
 
 /** Size of one filler value: large, so that filling is quick, and far below etcd's default --max-request-bytes of 1.5 MiB. */
 const VALUE_BYTES = 256 * 1024;
@@ -42,14 +42,14 @@ export const etcdNospace = defineDrill({
   prepare: async (context, { maxFill, quota }) => {
     const view = await context.target.readState(context.signal);
     const alarmed = view.members.find((member) => member.alarms.includes("NOSPACE"));
-    if (alarmed !== undefined) throw errorOf("NOT_STEADY", say`NOSPACE is already raised for "${alarmed.name}"`, say`disarm it first`);
-    const members = leaderLast(view, namesOf(view.members.filter(isUp)));
+    if (alarmed !== undefined) throw createError("NOT_STEADY", say`NOSPACE is already raised for "${alarmed.name}"`, say`disarm it first`);
+    const members = leaderLast(view, pluckNames(view.members.filter(isUp)));
     const [first] = members;
     if (quota !== undefined) requireRestarts(context.target.capabilities, members.length === 1 ? 1 : spareVoters(view));
     const quotaBytes = first === undefined ? null : (quota ?? (await context.target.etcd.quotaBytes(first, context.signal)));
     if (quotaBytes === null || quotaBytes > maxFill) {
       const most = formatSize(maxFill);
-      throw errorOf(
+      throw createError(
         "GUARD_REFUSED",
         quotaBytes === null
           ? say`etcd's quota cannot be read, and at most ${most} may be written`
@@ -61,12 +61,12 @@ export const etcdNospace = defineDrill({
   },
   plan: ({ members, prefix }, { maxFill, quota }) => ({
     breaks: [
-      ...(quota === undefined ? [] : restarted(members, [`--quota-backend-bytes=${quota}`])),
+      ...(quota === undefined ? [] : rollingRestart(members, [`--quota-backend-bytes=${quota}`])),
       { op: "etcd.fill", prefix, maxBytes: maxFill, valueBytes: VALUE_BYTES },
     ],
     recovers: [],
     undo: [
-      ...(quota === undefined ? [] : restarted(members, undefined)),
+      ...(quota === undefined ? [] : rollingRestart(members, undefined)),
       { op: "etcd.deletePrefix", prefix },
       { op: "etcd.compact", physical: true },
       ...members.map((member): Op => ({ op: "etcd.defrag", member })),
@@ -76,21 +76,22 @@ export const etcdNospace = defineDrill({
     // All members keep running and serving reads; only writes are refused, so none counts as down.
     membersDown: [],
   }),
-  fingerprint: async (context): Promise<Seen> => {
+  fingerprint: async (context): Promise<Fingerprint> => {
     const view = await context.target.readState(context.signal);
     return Object.fromEntries(view.members.map((member) => [member.name, member.alarms]));
   },
   prove: (before, after) => {
-    const raised = (seen: Seen): readonly string[] => Object.keys(seen).filter((name) => seen[name]?.includes("NOSPACE") === true);
-    const is = raised(own<Seen>(after));
+    const alarmedMembers = (seen: Fingerprint): readonly string[] =>
+      Object.keys(seen).filter((name) => seen[name]?.includes("NOSPACE") === true);
+    const is = alarmedMembers(asFingerprint<Fingerprint>(after));
     if (is.length === 0) return unproved(say`no member lists the NOSPACE alarm`);
-    if (raised(own<Seen>(before)).length > 0) return unproved(say`NOSPACE was raised before, so nothing changed`);
-    return { proved: true, ...recorded("because", say`NOSPACE raised for ${is.join(", ")}`) };
+    if (alarmedMembers(asFingerprint<Fingerprint>(before)).length > 0) return unproved(say`NOSPACE was raised before, so nothing changed`);
+    return { proved: true, ...recordField("because", say`NOSPACE raised for ${is.join(", ")}`) };
   },
 });
 
 /** Restarts the members one at a time, with `extraArgs` or else their original arguments. */
-function restarted(members: readonly string[], extraArgs: string[] | undefined): readonly Op[] {
+function rollingRestart(members: readonly string[], extraArgs: string[] | undefined): readonly Op[] {
   return members.flatMap((member): readonly Op[] => [
     { op: "member.stop", member, how: "term" },
     { op: "member.start", member, ...(extraArgs === undefined ? {} : { extraArgs }) },
@@ -100,14 +101,14 @@ function restarted(members: readonly string[], extraArgs: string[] | undefined):
 
 function requireRestarts(capabilities: ReadonlySet<Capability>, spare: number): void {
   if (!capabilities.has("etcdProcess")) {
-    throw errorOf(
+    throw createError(
       "TARGET_LACKS_CAPABILITY",
       say`setting a quota takes a restart of every member, which this target cannot do`,
       say`leave out quota`,
     );
   }
   if (spare >= 1) return;
-  throw errorOf(
+  throw createError(
     "NOT_STEADY",
     say`no voting member can be spared, so none can be restarted with another quota`,
     say`bring the other members back first`,

@@ -1,19 +1,19 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
-import { type ClusterView, type LinkView, memberOf } from "../../core/target/view.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
+import { type ClusterView, findMember, type LinkView } from "../../core/target/view.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
-import { serversWithout } from "../shared/component-view.ts";
-import { followWrongly, leaderlessWith } from "../shared/leaderless.ts";
-import { linkName, linksBetween, linksOpened, linkViews, OPENED, sidesBetween } from "../shared/links.ts";
-import { own } from "../shared/own.ts";
-import { pickUp } from "../shared/pick.ts";
-import { leaderlessText, namesOf } from "../shared/processes.ts";
+import { serversLosingEtcd } from "../shared/component-view.ts";
+import { findLeaderless, findStaleFollowers } from "../shared/leaderless.ts";
+import { CUT_DIRECTIONS, linkName, linksBetween, linksInDirection, linkViews, sidesBetween } from "../shared/links.ts";
+import { asFingerprint } from "../shared/own.ts";
+import { pickRunning } from "../shared/pick.ts";
+import { leaderlessText, pluckNames } from "../shared/processes.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = {
+type Fingerprint = {
   readonly leader: string | null;
   readonly cut: readonly string[];
   /** Cumulative count of chunks and connection attempts blocked on these links, or of packets with a packet filter. */
@@ -48,7 +48,7 @@ export const etcdPartition = defineDrill({
       .optional()
       .describe("From whom alone, among the others: leader, follower, one, learner, or a member's name. From all of them when absent."),
     direction: z
-      .enum(OPENED)
+      .enum(CUT_DIRECTIONS)
       .default("both")
       .describe(
         "Whose connections are cut: both sides'; outgoing: only those that the picked members open; incoming: only those that are opened to them.",
@@ -60,18 +60,18 @@ export const etcdPartition = defineDrill({
   proveAfter: "break",
   prepare: async (context, { isolate, from, direction }) => {
     const view = await context.target.readState(context.signal);
-    const sides = sidesBetween(view, namesOf(pickUp(view, isolate, context.random)), from, context.random);
+    const sides = sidesBetween(view, pluckNames(pickRunning(view, isolate, context.random)), from, context.random);
     const between = linksBetween(view, sides);
-    const links = linksOpened(between, sides, direction);
+    const links = linksInDirection(between, sides, direction);
     // Raft needs replies, so even a one-way cut separates two members.
     const apart = [...links, ...view.links.filter(({ cut }) => cut)].map((link) => [link.from, link.to] as const);
-    const { losing, someKeep, membersApart } = leaderlessWith(view, apart);
+    const { losing, someKeep, membersApart } = findLeaderless(view, apart);
     return {
       ...sides,
       links,
       leftOpen: between.filter((link) => !link.cut && !links.includes(link)).map(linkName),
       losing: losing.toSorted(),
-      servers: serversWithout(view, losing),
+      servers: serversLosingEtcd(view, losing),
       someKeep,
       membersApart,
       // In a full partition, blocked traffic on any link is proof enough. Otherwise each link needs its own.
@@ -87,7 +87,7 @@ export const etcdPartition = defineDrill({
     membersApart: state.membersApart,
     componentsDown: state.servers,
   }),
-  fingerprint: async (context, state): Promise<Seen> => {
+  fingerprint: async (context, state): Promise<Fingerprint> => {
     const first = linkViews(await context.target.readState(context.signal), state.links);
     await sleep(WATCHED_MS, context.signal);
     const view = await context.target.readState(context.signal);
@@ -97,19 +97,19 @@ export const etcdPartition = defineDrill({
       cut: links.filter((link) => link.cut).map(linkName),
       blocked: sum(links, (link) => link.blocked),
       heldBack: Object.fromEntries(links.map((link) => [linkName(link), link.blocked])),
-      cutBesides: cutAmong(view, state.leftOpen),
-      movedBytes: links.some((link) => link.carriedBytes === null) ? null : carried(links) - carried(first),
+      cutBesides: cutLinkNames(view, state.leftOpen),
+      movedBytes: links.some((link) => link.carriedBytes === null) ? null : totalCarriedBytes(links) - totalCarriedBytes(first),
       losing: Object.fromEntries(
         state.losing.map((name) => {
-          const member = memberOf(view, name);
+          const member = findMember(view, name);
           return [name, { answers: member?.answers ?? false, believesLeader: member?.believesLeader ?? null }];
         }),
       ),
     };
   },
   prove: (before, after, state) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     const open = state.links.map(linkName).filter((name) => !is.cut.includes(name));
     if (open.length > 0) return unproved(say`not cut: ${open.join(", ")}`);
     if (is.movedBytes !== null && is.movedBytes > 0)
@@ -123,25 +123,25 @@ export const etcdPartition = defineDrill({
     const silent = state.losing.filter((name) => is.losing[name]?.answers !== true);
     if (silent.length > 0) return unproved(say`${silent.join(", ")} does not answer clients, so it is down rather than cut off`);
     const believes = Object.fromEntries(state.losing.map((name) => [name, is.losing[name]?.believesLeader ?? null]));
-    const [led, ...others] = followWrongly(believes, is.leader, (from, to) =>
+    const [led, ...others] = findStaleFollowers(believes, is.leader, (from, to) =>
       state.links.some((link) => link.from === from && link.to === to),
     ).map((name) => say`${name} still follows ${believes[name] ?? "–"}`);
-    if (led !== undefined) return unproved(inOne(led, ...others));
+    if (led !== undefined) return unproved(joinClauses(led, ...others));
     if (state.someKeep && is.leader === null) return unproved(say`the side with quorum has no leader yet`);
     const bytes = was.movedBytes ?? 0;
     const quiet: readonly Message[] = bytes === 0 ? [] : [say`nothing passed in ${`${WATCHED_MS} ms`} (before: ${counted(bytes, "byte")})`];
     const cut: Message = say`${counted(state.links.length, "link")} cut, ${counted(is.blocked - was.blocked, "packet or connection", "packets or connections")} held back`;
     const without = state.losing.filter((name) => believes[name] === null);
     const lost = without.length === 0 && state.eachLink ? [] : [leaderlessText(without, was.leader, is.leader)];
-    return { proved: true, ...recorded("because", inOne(cut, ...quiet, ...lost)) };
+    return { proved: true, ...recordField("because", joinClauses(cut, ...quiet, ...lost)) };
   },
 });
 
-function cutAmong(view: ClusterView, names: readonly string[]): readonly string[] {
+function cutLinkNames(view: ClusterView, names: readonly string[]): readonly string[] {
   return view.links.filter((link) => link.cut && names.includes(linkName(link))).map(linkName);
 }
 
-function carried(links: readonly LinkView[]): number {
+function totalCarriedBytes(links: readonly LinkView[]): number {
   return sum(links, (link) => link.carriedBytes ?? 0);
 }
 

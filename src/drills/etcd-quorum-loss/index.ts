@@ -1,13 +1,13 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
-import { own } from "../shared/own.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { identities, prepareDown, proveDown, undoDown, waitFor } from "../shared/processes.ts";
-import { readsWork } from "../shared/reads.ts";
+import { canReadWithQuorum } from "../shared/reads.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = { readonly processes: { readonly [member: string]: string }; readonly leader: string | null; readonly reads: boolean };
+type Fingerprint = { readonly processes: { readonly [member: string]: string }; readonly leader: string | null; readonly reads: boolean };
 
 /** Takes down a majority of the members, so that the rest lose quorum. */
 export const etcdQuorumLoss = defineDrill({
@@ -33,18 +33,22 @@ export const etcdQuorumLoss = defineDrill({
     membersDown: state.members,
     componentsDown: state.servers,
   }),
-  fingerprint: async (context, state): Promise<Seen> => {
+  fingerprint: async (context, state): Promise<Fingerprint> => {
     const view = await context.target.readState(context.signal);
-    return { processes: identities(view, state.members), leader: view.leader, reads: await readsWork(context.target.etcd, context.signal) };
+    return {
+      processes: identities(view, state.members),
+      leader: view.leader,
+      reads: await canReadWithQuorum(context.target.etcd, context.signal),
+    };
   },
   prove: (before, after, state) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     const down = proveDown(was.processes, is.processes, state);
     if (!down.proved) return down;
     if (is.leader !== null) return unproved(say`${is.leader} is still seen as leader`);
     if (is.reads) return unproved(say`a linearizable read still works`);
     if (!was.reads) return unproved(say`linearizable reads failed before as well, so nothing changed`);
-    return { proved: true, ...recorded("because", say`${down.message ?? down.because}; no leader, and a linearizable read fails`) };
+    return { proved: true, ...recordField("because", say`${down.message ?? down.because}; no leader, and a linearizable read fails`) };
   },
 });

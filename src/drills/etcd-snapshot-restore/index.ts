@@ -2,20 +2,20 @@ import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { refuseStrays } from "../../core/etcd/voters.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
-import { type ClusterView, databaseBytes, machineOfMember } from "../../core/target/view.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
+import { type ClusterView, databaseBytes, memberMachine } from "../../core/target/view.ts";
 import { type Message, say } from "../../text/say.ts";
 import { monoMs, wallNow } from "../../util/clock.ts";
-import { serversWithout } from "../shared/component-view.ts";
+import { serversLosingEtcd } from "../shared/component-view.ts";
 import { startControlPlane, stopControlPlane } from "../shared/control-plane.ts";
-import { own } from "../shared/own.ts";
-import { votersOf } from "../shared/pick.ts";
-import { bringAllBack, leftToRestart, priorOf, timeToRebuild } from "../shared/prior.ts";
-import { namesOf } from "../shared/processes.ts";
+import { asFingerprint } from "../shared/own.ts";
+import { listVoters } from "../shared/pick.ts";
+import { capturePrior, manualRestartNotes, rebuildTimeouts, restorePrior } from "../shared/prior.ts";
+import { pluckNames } from "../shared/processes.ts";
 import { describeAge, snapshotFile, snapshotSource } from "../shared/snapshot-file.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = {
+type Fingerprint = {
   readonly clusterId: string | null;
   readonly leader: string | null;
   /** The highest raft index of any member. Only set where a restore may reuse the cluster ID. */
@@ -66,18 +66,18 @@ export const etcdSnapshotRestore = defineDrill({
     const source = await snapshotFile(context, from, { bumpRevision, markCompacted });
     const view = await context.target.readState(context.signal);
     refuseStrays(view);
-    const voters = namesOf(votersOf(view));
+    const voters = pluckNames(listVoters(view));
     const revision = Math.max(0, ...view.members.map((member) => member.revision ?? 0));
     const raises = bumpRevision > 0 && !(await context.target.restoreRaises(context.signal));
-    const nodes = votersOf(view).flatMap((member) => machineOfMember(member) ?? []);
+    const nodes = listVoters(view).flatMap((member) => memberMachine(member) ?? []);
     const age = describeAge(source, wallNow().getTime());
     // Under Kubernetes a completed restore is never undone.
     const unless = context.target.kube === null ? ", unless a later step undoes this one" : "";
     return {
       losses: age === null ? [] : [age, `everything written since is lost for good${unless}`],
-      ...(context.target.restoresByReset === true && { resetNodes: nodes, raftIndex: raftIndexOf(view) }),
-      prior: priorOf(view, voters),
-      servers: serversWithout(view, voters),
+      ...(context.target.restoresByReset === true && { resetNodes: nodes, raftIndex: highestRaftIndex(view) }),
+      prior: capturePrior(view, voters),
+      servers: serversLosingEtcd(view, voters),
       source,
       unpacked: source.packing === null ? null : `${context.target.snapshotDir}/${context.tag}-unpacked.db`,
       tag: context.tag,
@@ -133,19 +133,19 @@ export const etcdSnapshotRestore = defineDrill({
       ],
       // Read, unpacked and raised once; restored and opened on each member.
       dataBytes: (3 + 2 * members.length) * databaseBytes,
-      undo: [...bringAllBack(prior, tag, pki("pki.bringBack")), ...remove],
-      ...timeToRebuild(prior),
-      notes: [...losses, ...leftToRestart(prior)],
+      undo: [...restorePrior(prior, tag, pki("pki.bringBack")), ...remove],
+      ...rebuildTimeouts(prior),
+      notes: [...losses, ...manualRestartNotes(prior)],
       cleanup: [...each((member) => ({ op: "data.discardAside", member, tag })), ...pki("pki.discardAside"), ...remove],
       membersDown: members,
       componentsDown: [...new Set([...(stops ? [...plane.servers, ...plane.controllers] : servers), ...(plane.along ?? [])])],
     };
   },
-  fingerprint: async (context, { clusterId, lastSeen, raftIndex }, { bumpRevision }): Promise<Seen> => {
+  fingerprint: async (context, { clusterId, lastSeen, raftIndex }, { bumpRevision }): Promise<Fingerprint> => {
     const view = await context.target.readState(context.signal);
-    const log = raftIndex === undefined ? {} : { raftIndex: raftIndexOf(view) };
+    const log = raftIndex === undefined ? {} : { raftIndex: highestRaftIndex(view) };
     const restored =
-      view.leader !== null && view.clusterId !== null && isOther({ clusterId, raftIndex }, { clusterId: view.clusterId, ...log });
+      view.leader !== null && view.clusterId !== null && isNewCluster({ clusterId, raftIndex }, { clusterId: view.clusterId, ...log });
     const watcherTold =
       restored && lastSeen !== null && bumpRevision > 0
         ? await context.target.etcd.historyGone(lastSeen.revision + 1, context.signal)
@@ -153,10 +153,10 @@ export const etcdSnapshotRestore = defineDrill({
     return { clusterId: view.clusterId, leader: view.leader, watcherTold, ...log };
   },
   prove: (before, after, { lastSeen }) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     if (is.clusterId === null || is.leader === null) return unproved(say`the restored cluster has no id or no leader yet`);
-    if (!isOther(was, is)) return unproved(say`the cluster id is still ${is.clusterId}: nothing was restored`);
+    if (!isNewCluster(was, is)) return unproved(say`the cluster id is still ${is.clusterId}: nothing was restored`);
     if (is.watcherTold === false)
       return unproved(
         say`a client that watched the old cluster at revision ${lastSeen?.revision ?? 0} is not told that its history is gone`,
@@ -165,12 +165,15 @@ export const etcdSnapshotRestore = defineDrill({
       is.clusterId === was.clusterId
         ? say`the raft log began again: index ${is.raftIndex ?? 0}, before ${was.raftIndex ?? 0}; ${is.leader} leads`
         : say`cluster id ${is.clusterId}, before ${was.clusterId ?? say`unknown`}; ${is.leader} leads`;
-    if (is.watcherTold === null) return { proved: true, ...recorded("because", seen) };
+    if (is.watcherTold === null) return { proved: true, ...recordField("because", seen) };
     return {
       proved: true,
-      ...recorded(
+      ...recordField(
         "because",
-        inOne(seen, say`a client that watched the old cluster at revision ${lastSeen?.revision ?? 0} learns that its history is gone`),
+        joinClauses(
+          seen,
+          say`a client that watched the old cluster at revision ${lastSeen?.revision ?? 0} learns that its history is gone`,
+        ),
       ),
     };
   },
@@ -186,13 +189,13 @@ function resetAndJoin([first = "", ...others]: readonly string[], snapshot: stri
   ];
 }
 
-function raftIndexOf({ members }: ClusterView): number {
+function highestRaftIndex({ members }: ClusterView): number {
   return Math.max(0, ...members.map(({ raftIndex }) => raftIndex ?? 0));
 }
 
 type Identity = { readonly clusterId: string | null; readonly raftIndex?: number | undefined };
 
 /** A reset derives the cluster ID from the server's address, so it may not change. The raft index of a running cluster never decreases. */
-function isOther(was: Identity, is: Identity): boolean {
+function isNewCluster(was: Identity, is: Identity): boolean {
   return is.clusterId !== was.clusterId || (is.raftIndex ?? 0) < (was.raftIndex ?? 0);
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { memberSelector } from "../../core/fields.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { databaseBytes } from "../../core/target/view.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
@@ -54,17 +54,17 @@ export const etcdSnapshot = defineDrill({
   fingerprint: async () => null,
   prove: (_before, _after, _state, evidence) => {
     const report = evidence[1];
-    const rungs = isObject(report) && Array.isArray(report["steps"]) ? report["steps"].filter((rung) => isObject(rung)) : [];
-    if (!isObject(report) || rungs.length === 0) return unproved(say`the snapshot was not checked`);
-    const failed = rungs.find((rung) => rung["ok"] !== true);
+    const checks = isObject(report) && Array.isArray(report["steps"]) ? report["steps"].filter((check) => isObject(check)) : [];
+    if (!isObject(report) || checks.length === 0) return unproved(say`the snapshot was not checked`);
+    const failed = checks.find((check) => check["ok"] !== true);
     if (failed !== undefined) return unproved(say`a check of the snapshot failed: ${JSON.stringify(failed)}`);
     const { revision, sha256, keys } = report;
     if (typeof revision !== "number" || typeof sha256 !== "string") return unproved(say`the check gave no revision or no digest`);
-    const seen = { revision, sha256: `${sha256.slice(0, 16)}…`, checks: rungs.length };
+    const seen = { revision, sha256: `${sha256.slice(0, 16)}…`, checks: checks.length };
     const message: Message =
       typeof keys === "number"
         ? say`revision ${seen.revision}, ${counted(keys, "key")}, SHA-256 ${seen.sha256}, ${counted(seen.checks, "check")} passed`
         : say`revision ${seen.revision}, SHA-256 ${seen.sha256}, ${counted(seen.checks, "check")} passed`;
-    return { proved: true, ...recorded("because", message) };
+    return { proved: true, ...recordField("because", message) };
   },
 });

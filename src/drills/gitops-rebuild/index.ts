@@ -2,15 +2,15 @@ import { z } from "zod";
 import { type Applier, appliedName, appliedOutside, findAppliers } from "../../core/backup/gitops.ts";
 import { ignoreField } from "../../core/backup/restored.ts";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { acceptField, checkReach, REACH_PERMISSION } from "../shared/kube/deletion-reach.ts";
-import { kubeOf } from "../shared/kube/kube.ts";
+import { requireKube } from "../shared/kube/kube.ts";
 import { findDeletable } from "../shared/kube/namespaces.ts";
-import { namesIn, proveAllBack, withinField } from "../shared/restored.ts";
+import { proveAllRestored, splitNameList, withinField } from "../shared/restored.ts";
 import { refuseClosedWindows } from "./sync-windows.ts";
 
 /** Allows for a namespace's pods to terminate gracefully. */
@@ -44,24 +44,24 @@ export const gitopsRebuild = defineDrill({
     { verbs: ["get"], on: "appprojects.argoproj.io", purpose: say`see that no sync window blocks the rebuild` },
     ...opPermissions({ op: "kube.rebuildFromGit" }),
     ...opPermissions({ op: "kube.bringObjectsBack" }),
-    ...namesIn(namespaces).flatMap((namespace): readonly Permission[] => [
+    ...splitNameList(namespaces).flatMap((namespace): readonly Permission[] => [
       { verbs: ["list"], on: "persistentvolumeclaims", namespace, purpose: say`see that no data is deleted with the namespace` },
       ...opPermissions({ op: "kube.wipeNamespace", name: namespace }),
     ]),
   ],
   prepare: async (context, { namespaces, loseVolumes, accept, within }) => {
     if (context.target.environment === "production")
-      throw errorOf(
+      throw createError(
         "GUARD_REFUSED",
         say`namespaces are not deleted on production`,
         say`use a staging cluster that follows the same repository`,
       );
     const places = [];
-    for (const namespace of namesIn(namespaces)) {
+    for (const namespace of splitNameList(namespaces)) {
       const { uid = "" } = (await findDeletable(context, namespace)).metadata;
       if (!loseVolumes) await refuseVolumes(context, namespace);
-      const appliers = await appliersOf(context, namespace);
-      refusePendingChanges(appliers, namesIn(namespaces), accept ?? []);
+      const appliers = await requireAppliers(context, namespace);
+      refusePendingChanges(appliers, splitNameList(namespaces), accept ?? []);
       await refuseClosedWindows(context, appliers, DELETION_MS + within);
       places.push({
         namespace,
@@ -91,25 +91,25 @@ export const gitopsRebuild = defineDrill({
     };
   },
   fingerprint: async () => null,
-  prove: (_before, _after, _state, evidence) => proveAllBack(evidence),
+  prove: (_before, _after, _state, evidence) => proveAllRestored(evidence),
 });
 
 async function refuseVolumes(context: ReadContext, namespace: string): Promise<void> {
-  const { items } = await kubeOf(context).list("persistentvolumeclaims", { namespace }, context.signal);
+  const { items } = await requireKube(context).list("persistentvolumeclaims", { namespace }, context.signal);
   if (items.length === 0) return;
-  const claims = some(items.map(({ metadata }) => metadata.name));
-  throw errorOf(
+  const claims = abbreviateList(items.map(({ metadata }) => metadata.name));
+  throw createError(
     "GUARD_REFUSED",
     say`deleting namespace "${namespace}" loses the data of its claims: ${claims}`,
     say`to lose it on purpose, set loseVolumes: true`,
   );
 }
 
-async function appliersOf(context: ReadContext, namespace: string): Promise<readonly Applier[]> {
-  const all = await findAppliers(kubeOf(context), [namespace], context.signal);
+async function requireAppliers(context: ReadContext, namespace: string): Promise<readonly Applier[]> {
+  const all = await findAppliers(requireKube(context), [namespace], context.signal);
   const outside = all.filter(({ object }) => object.metadata.namespace !== namespace && object.spec?.suspend !== true);
   if (outside.length === 0)
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       say`no Application, Kustomization or HelmRelease outside of namespace "${namespace}" applies it`,
       say`name a namespace that Argo CD or Flux in this cluster manages, and resume what is suspended`,
@@ -124,9 +124,9 @@ function refusePendingChanges(appliers: readonly Applier[], namespaces: readonly
       ({ status, requiresPruning }) => status === "OutOfSync" && requiresPruning !== true,
     );
     if (pending.length === 0 || accept.includes(name)) continue;
-    throw errorOf(
+    throw createError(
       "GUARD_REFUSED",
-      say`syncing ${name} would also change what is out of sync elsewhere: ${some(pending.map(appliedName))}`,
+      say`syncing ${name} would also change what is out of sync elsewhere: ${abbreviateList(pending.map(appliedName))}`,
       say`sync it first, or add to the step: ${`accept: ["${name}"]`}`,
     );
   }

@@ -2,13 +2,13 @@
 
 import type { Applier, ApplierObject } from "../../core/backup/gitops.ts";
 import type { ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { nextRunMs } from "../../util/cron.ts";
 import { parseDuration } from "../../util/duration.ts";
-import { kubeOf } from "../shared/kube/kube.ts";
+import { requireKube } from "../shared/kube/kube.ts";
 
 const MINUTE_MS = 60_000;
 
@@ -34,12 +34,12 @@ export async function refuseClosedWindows(context: ReadContext, appliers: readon
     if (resource !== "applications.argoproj.io") continue;
     const project = object.spec?.project ?? "default";
     const namespace = object.status?.controllerNamespace ?? object.metadata.namespace ?? "";
-    const found = await kubeOf(context).get<Project>("appprojects.argoproj.io", project, { namespace }, context.signal);
+    const found = await requireKube(context).get<Project>("appprojects.argoproj.io", project, { namespace }, context.signal);
     const windows = (found?.spec?.syncWindows ?? []).filter((window) => covers(window, object));
     const nowMs = wallNow().getTime();
     for (let atMs = nowMs; atMs <= nowMs + spanMs; atMs += MINUTE_MS) {
       if (allowsSync(windows, atMs)) continue;
-      throw errorOf(
+      throw createError(
         "GUARD_REFUSED",
         say`a sync window of project "${project}" blocks ${name} at ${`${new Date(atMs).toISOString().slice(0, 16)}Z`}`,
         say`run it while the window is open, or set manualSync on the window`,

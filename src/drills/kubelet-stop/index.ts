@@ -1,18 +1,18 @@
 import { z } from "zod";
 import { defineDrill, type Proof, type ReadContext } from "../../core/drill.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
-import { some } from "../../text/lists.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
-import { type ComponentSeen, proveGone, seeComponents } from "../shared/components.ts";
-import { machinesOf, NODE_WORDS, PICK_NODE, pickNode } from "../shared/nodes.ts";
-import { own } from "../shared/own.ts";
+import { type ComponentFingerprint, proveGone, readComponents } from "../shared/components.ts";
+import { NODE_CHOICES, PICK_NODE, pickNode, requireMachines } from "../shared/nodes.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { goneText } from "../shared/processes.ts";
-import { NOTICED_WITHIN_MS, type NodeSaid, proveUnheard, SEE_NODE, seeNode } from "../shared/silence.ts";
+import { NOTICED_WITHIN_MS, type NodeReadiness, proveNodeNotReady, READ_NODE, readNodeReadiness } from "../shared/silence.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = NodeSaid & {
-  readonly components: ComponentSeen;
+type Fingerprint = NodeReadiness & {
+  readonly components: ComponentFingerprint;
   /** Container identity by "namespace/pod/container". */
   readonly containers: { readonly [container: string]: string };
 };
@@ -27,7 +27,7 @@ export const kubeletStop = defineDrill({
   needs: ["kube", "kubelet", "container"],
   blastRadius: "minority",
   params: z.strictObject({
-    node: z.string().min(1).default("one").describe(`Which node, among those that are ready: ${NODE_WORDS}.`),
+    node: z.string().min(1).default("one").describe(`Which node, among those that are ready: ${NODE_CHOICES}.`),
     how: z
       .enum(["term", "kill"])
       .default("term")
@@ -36,7 +36,7 @@ export const kubeletStop = defineDrill({
   effect:
     "The kubelet's process is gone and not replaced, the node's condition Ready is no longer True and it is tainted, and every container that ran on it runs on, the same by id, pid and start time.",
   undoes: "Starts the kubelet again, and waits until the node is ready. Pods that were evicted meanwhile are ended by it then.",
-  permissions: () => [PICK_NODE, SEE_NODE, ...opPermissions({ op: "wait.nodesReady" })],
+  permissions: () => [PICK_NODE, READ_NODE, ...opPermissions({ op: "wait.nodesReady" })],
   proveAfter: "break",
   effectWithinMs: NOTICED_WITHIN_MS,
   prepare: async (context, params) => {
@@ -56,31 +56,31 @@ export const kubeletStop = defineDrill({
     nodesDown: [node],
     nodesState: "down",
   }),
-  fingerprint: async (context: ReadContext, { node, kubelet }): Promise<Seen> => {
-    const containers = await machinesOf(context).containers(node, context.signal);
+  fingerprint: async (context: ReadContext, { node, kubelet }): Promise<Fingerprint> => {
+    const containers = await requireMachines(context).containers(node, context.signal);
     return {
-      ...(await seeNode(context, node)),
-      components: await seeComponents(context, [kubelet]),
+      ...(await readNodeReadiness(context, node)),
+      components: await readComponents(context, [kubelet]),
       containers: Object.fromEntries(
         containers.map((each) => [`${each.namespace}/${each.pod}/${each.container}`, `${each.id} ${each.pid}@${each.startTime}`]),
       ),
     };
   },
   prove: (before, after, { node, kubelet }) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     for (const proof of [
       proveGone(was.components, is.components, [kubelet]),
-      proveRunOn(was.containers, is.containers, node),
-      proveUnheard(was, is, node),
+      proveStillRunning(was.containers, is.containers, node),
+      proveNodeNotReady(was, is, node),
     ])
       if (!proof.proved) return proof;
-    const unheard = proveUnheard(was, is, node);
+    const unheard = proveNodeNotReady(was, is, node);
     return {
       proved: true,
-      ...recorded(
+      ...recordField(
         "because",
-        inOne(
+        joinClauses(
           goneText([kubelet]),
           unheard.message ?? unheard.because,
           say`${counted(Object.keys(was.containers).length, "container runs", "containers run")} on`,
@@ -90,10 +90,10 @@ export const kubeletStop = defineDrill({
   },
 });
 
-function proveRunOn(was: Seen["containers"], is: Seen["containers"], node: string): Proof {
+function proveStillRunning(was: Fingerprint["containers"], is: Fingerprint["containers"], node: string): Proof {
   const names = Object.keys(was);
   if (names.length === 0) return unproved(say`no container ran on ${node} before, so none can run on`);
   const ended = names.filter((name) => is[name] !== was[name]);
-  if (ended.length > 0) return unproved(say`ended or replaced with it: ${some(ended, 5)}`);
+  if (ended.length > 0) return unproved(say`ended or replaced with it: ${abbreviateList(ended, 5)}`);
   return { proved: true, because: "" };
 }

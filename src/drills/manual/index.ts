@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { unproved } from "../shared/unproved.ts";
@@ -37,17 +37,17 @@ export const manual = defineDrill({
   }),
   fingerprint: async () => null,
   prove: (_before, _after, _state, evidence) => {
-    const answer = answerIn(evidence[0]);
+    const answer = extractAnswer(evidence[0]);
     if (answer === undefined || answer === "") return unproved(say`no reply`);
     const refused = /^(no?|skip(ped)?|fail(ed)?|abort(ed)?)$/i.test(answer);
     return {
       proved: !refused,
-      ...recorded("because", refused ? say`the person answered "${answer}"` : say`the person confirmed: "${answer}"`),
+      ...recordField("because", refused ? say`the person answered "${answer}"` : say`the person confirmed: "${answer}"`),
     };
   },
 });
 
-function answerIn(evidence: Json | undefined): string | undefined {
+function extractAnswer(evidence: Json | undefined): string | undefined {
   const answer = isObject(evidence) ? evidence["answer"] : evidence;
   return typeof answer === "string" ? answer.trim() : undefined;
 }

@@ -1,22 +1,22 @@
 import { z } from "zod";
 import type { PersistentVolume } from "../../core/data/persistent-volume.ts";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Namespace } from "../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { databaseBytes } from "../../core/target/view.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { acceptField, checkReach, REACH_PERMISSION } from "../shared/kube/deletion-reach.ts";
-import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
+import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
 import { findDeletable } from "../shared/kube/namespaces.ts";
-import { own } from "../shared/own.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { snapshotFile, snapshotSource } from "../shared/snapshot-file.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = { readonly uid: string | null };
+type Fingerprint = { readonly uid: string | null };
 
 /** Deletes a namespace with everything in it, and restores its objects from a backup of etcd. */
 export const namespaceDelete = defineDrill({
@@ -48,7 +48,7 @@ export const namespaceDelete = defineDrill({
   ],
   proveAfter: "recover",
   prepare: async (context, { namespace, from, accept }) => {
-    refuseLasting(context);
+    requireDisposable(context);
     const found = await findDeletable(context, namespace);
     await refuseLostVolumes(context, namespace);
     const uid = found.metadata.uid ?? "";
@@ -84,26 +84,28 @@ export const namespaceDelete = defineDrill({
       notes: reach,
     };
   },
-  fingerprint: async (context, _state, { namespace }): Promise<Seen> => ({ uid: (await find(context, namespace))?.metadata.uid ?? null }),
+  fingerprint: async (context, _state, { namespace }): Promise<Fingerprint> => ({
+    uid: (await getNamespace(context, namespace))?.metadata.uid ?? null,
+  }),
   prove: (before, after, _state, evidence, { namespace }) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     if (!evidence.some((seen) => isObject(seen) && seen["deleted"] === namespace))
       return unproved(say`namespace "${namespace}" was not deleted`);
     if (is.uid === null || is.uid !== was.uid) return unproved(say`namespace "${namespace}" isn't back, or is another one of that name`);
     const restored = evidence.findLast((seen) => isObject(seen) && typeof seen["restored"] === "number");
-    return { proved: true, ...recorded("because", differences(namespace, restored ?? {})) };
+    return { proved: true, ...recordField("because", describeDifferences(namespace, restored ?? {})) };
   },
 });
 
-function find(context: ReadContext, namespace: string): Promise<Namespace | null> {
-  return kubeOf(context).get<Namespace>("namespaces", namespace, {}, context.signal);
+function getNamespace(context: ReadContext, namespace: string): Promise<Namespace | null> {
+  return requireKube(context).get<Namespace>("namespaces", namespace, {}, context.signal);
 }
 
-function refuseLasting({ target }: ReadContext): void {
+function requireDisposable({ target }: ReadContext): void {
   if (target.environment !== "disposable") {
     const { name, environment } = target;
-    throw errorOf(
+    throw createError(
       "GUARD_REFUSED",
       say`"${name}" is a ${environment} cluster: namespaces are only deleted on disposable ones`,
       say`restore a copy of the cluster first, or use a kind cluster: --target kind`,
@@ -113,24 +115,24 @@ function refuseLasting({ target }: ReadContext): void {
 
 /** An etcd snapshot contains the claims, but not the data in their volumes. */
 async function refuseLostVolumes(context: ReadContext, namespace: string): Promise<void> {
-  const { items } = await kubeOf(context).list<PersistentVolume>("persistentvolumes", { deadlineMs: LIST_WITHIN_MS }, context.signal);
+  const { items } = await requireKube(context).list<PersistentVolume>("persistentvolumes", { deadlineMs: LIST_WITHIN_MS }, context.signal);
   const lost = items.filter(({ spec }) => spec?.claimRef?.namespace === namespace && spec.persistentVolumeReclaimPolicy !== "Retain");
   if (lost.length === 0) return;
-  const names = some(lost.map(({ metadata }) => metadata.name));
-  throw errorOf(
+  const names = abbreviateList(lost.map(({ metadata }) => metadata.name));
+  throw createError(
     "GUARD_REFUSED",
     say`deleting namespace "${namespace}" deletes the data in its volumes, which no snapshot of etcd has: ${names}`,
     say`set persistentVolumeReclaimPolicy: Retain on these volumes, or name another namespace`,
   );
 }
 
-function differences(namespace: string, restored: Json): Message {
+function describeDifferences(namespace: string, restored: Json): Message {
   const { same, older, missing } = isObject(restored) ? restored : {};
   const names = (value: unknown): readonly string[] => (Array.isArray(value) ? value.filter((each) => typeof each === "string") : []);
   const [old, gone] = [names(older), names(missing)];
-  return inOne(
+  return joinClauses(
     say`namespace "${namespace}" was deleted and restored: ${counted(typeof same === "number" ? same : 0, "object")} as before`,
-    ...(old.length === 0 ? [] : [say`${old.length} in an older version: ${some(old)}`]),
-    ...(gone.length === 0 ? [] : [say`${gone.length} LOST, made after the backup: ${some(gone)}`]),
+    ...(old.length === 0 ? [] : [say`${old.length} in an older version: ${abbreviateList(old)}`]),
+    ...(gone.length === 0 ? [] : [say`${gone.length} LOST, made after the backup: ${abbreviateList(gone)}`]),
   );
 }

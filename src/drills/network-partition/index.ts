@@ -1,30 +1,30 @@
 import { z } from "zod";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { isComponentUp } from "../../core/kube/client.ts";
 import { HIDDEN_CONTROL_PLANE } from "../../core/kube/node-pods.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
-import { machineOfMember, memberOf } from "../../core/target/view.ts";
-import { some } from "../../text/lists.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
+import { findMember, memberMachine } from "../../core/target/view.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
-import { componentsOf, serversWithout } from "../shared/component-view.ts";
+import { componentsWithRole, serversLosingEtcd } from "../shared/component-view.ts";
 import { waitReady } from "../shared/components.ts";
 import { PODS_ON_NODE } from "../shared/kube/kube.ts";
 import { findPodPaths, type PodsTried, provePodsCut, tryAllPodPaths } from "../shared/kube/pod-cut.ts";
 import { findWatchedNodes } from "../shared/kube/watched.ts";
-import { followWrongly, leaderlessWith } from "../shared/leaderless.ts";
-import { OPENED, type Opened } from "../shared/links.ts";
-import { machineOf, machinesOf, PICK_NODE, readyNodes } from "../shared/nodes.ts";
-import { own } from "../shared/own.ts";
+import { findLeaderless, findStaleFollowers } from "../shared/leaderless.ts";
+import { CUT_DIRECTIONS, type CutDirection } from "../shared/links.ts";
+import { findNodeMachine, PICK_NODE, readyNodes, requireMachines } from "../shared/nodes.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { isUp } from "../shared/pick.ts";
-import { leaderlessText, namesOf, waitFor } from "../shared/processes.ts";
+import { leaderlessText, pluckNames, waitFor } from "../shared/processes.ts";
 import { unproved } from "../shared/unproved.ts";
-import { isCutWay, isDeaf, membersParted, PORT_NAMES, pickSides, resolvePorts, type Way, waysBetween } from "./sides.ts";
+import { isCutPath, isDeaf, type NetworkPath, PORT_NAMES, pathsBetween, pickSides, resolvePorts, separatedMembers } from "./sides.ts";
 
-type Seen = {
+type Fingerprint = {
   /** Whether each path ("a>b:6443") was reachable. */
-  readonly reached: { readonly [way: string]: boolean };
+  readonly reached: { readonly [path: string]: boolean };
   /** Packets that rules with this step's tag have dropped, by node; -1 where there is no such rule. */
   readonly packets: { readonly [node: string]: number };
   readonly leader: string | null;
@@ -40,7 +40,7 @@ const REACH_WITHIN_MS = 1_000;
 /** A node tries its paths in sequence, each up to its deadline, and an election may happen in between. */
 const CUT_WITHIN_MS = 45_000;
 /** Messages for a cut that can't be proved because none of its connections worked before. */
-const BLIND = {
+const UNPROVABLE = {
   both: (nodes: Text) => say`nothing was reachable both ways between ${nodes} and the others before, so nothing shows that it is cut`,
   outgoing: (nodes: Text) => say`${nodes} reached none of the others before, so nothing shows that outgoing connections are cut`,
   incoming: (nodes: Text) => say`none of the others reached ${nodes} before, so nothing shows that incoming connections are cut`,
@@ -74,7 +74,7 @@ export const networkPartition = defineDrill({
         .default([])
         .describe("Only TCP to and from these ports: numbers, or apiserver, kubelet and etcd-peer. Without any, everything."),
       direction: z
-        .enum(OPENED)
+        .enum(CUT_DIRECTIONS)
         .default("both")
         .describe(
           "Whose connections are cut: both sides'; outgoing: only those that the picked nodes open to these ports; incoming: only those that are opened to theirs.",
@@ -91,23 +91,23 @@ export const networkPartition = defineDrill({
   proveAfter: "break",
   effectWithinMs: CUT_WITHIN_MS,
   prepare: async (context, { isolate, from, ports: wanted, direction }) => {
-    machinesOf(context);
+    requireMachines(context);
     const view = await context.target.readState(context.signal);
     const ports = resolvePorts(view, context.target.connection().kube?.front, wanted);
     const losesWorker = isolate === "one-worker" && direction !== "incoming" && (from === "all" || from === "control-planes");
     const sides = pickSides(view, isolate, from, context.random, losesWorker ? await findWatchedNodes(context) : undefined);
-    const parted = membersParted(view, sides, ports);
-    const { losing, someKeep, membersApart } = leaderlessWith(view, parted);
-    const ways = waysBetween(view, sides, ports);
-    if (!ways.some((way) => isCutWay(way, sides.isolated, direction))) {
-      throw errorOf(
+    const parted = separatedMembers(view, sides, ports);
+    const { losing, someKeep, membersApart } = findLeaderless(view, parted);
+    const ways = pathsBetween(view, sides, ports);
+    if (!ways.some((path) => isCutPath(path, sides.isolated, direction))) {
+      throw createError(
         "TARGET_LACKS_CAPABILITY",
-        say`this cut cannot be proved: Firedrill cannot try a connection from ${some(sides.peers)}`,
+        say`this cut cannot be proved: Firedrill cannot try a connection from ${abbreviateList(sides.peers)}`,
         say`cut outgoing connections to the port apiserver too, or use from: all`,
       );
     }
-    await machinesOf(context).enter?.(
-      ways.map((way) => way.from),
+    await requireMachines(context).enter?.(
+      ways.map((path) => path.from),
       context.signal,
     );
     // Waiting for every peer would need a pod on each.
@@ -126,16 +126,16 @@ export const networkPartition = defineDrill({
       membersApart,
       // If no side keeps quorum, there is no new leader to wait for.
       someKeep,
-      servers: serversWithout(view, losing),
-      wasReady: namesOf(componentsOf(view, "apiserver").filter(isComponentUp)),
+      servers: serversLosingEtcd(view, losing),
+      wasReady: pluckNames(componentsWithRole(view, "apiserver").filter(isComponentUp)),
       nodes: touched.filter((node) => ready.has(node)),
-      members: namesOf(view.members.filter((member) => isUp(member) && touched.includes(machineOfMember(member) ?? ""))),
+      members: pluckNames(view.members.filter((member) => isUp(member) && touched.includes(memberMachine(member) ?? ""))),
       hadLeader: view.leader !== null,
       // A worker cut off from all control plane nodes may still report through a load balancer, but counts as lost anyway.
       lostNodes: sides.isolated.filter(
         (node) =>
           direction !== "incoming" &&
-          machineOf(view, node)?.controlPlane !== true &&
+          findNodeMachine(view, node)?.controlPlane !== true &&
           controlPlanes.every(({ name }) => sides.peers.includes(name)),
       ),
     };
@@ -163,53 +163,53 @@ export const networkPartition = defineDrill({
     nodesDown: state.lostNodes,
     nodesState: "cut off",
   }),
-  fingerprint: async (context: ReadContext, { tag, isolated, ways, losing, parted, podPaths }, { direction }): Promise<Seen> => {
-    const machines = machinesOf(context);
+  fingerprint: async (context: ReadContext, { tag, isolated, ways, losing, parted, podPaths }, { direction }): Promise<Fingerprint> => {
+    const machines = requireMachines(context);
     const reached = await Promise.all(
-      ways.map(async (way) => {
-        const { from, to, port } = way;
-        return [wayName(way), await machines.reaches(from, to, port, REACH_WITHIN_MS, context.signal)] as const;
+      ways.map(async (path) => {
+        const { from, to, port } = path;
+        return [pathName(path), await machines.reaches(from, to, port, REACH_WITHIN_MS, context.signal)] as const;
       }),
     );
     // Read the counters after the attempts, which generate packets for the rules to drop.
     const view = await context.target.readState(context.signal);
-    const dropped = (node: string): number => machineOf(view, node)?.cuts.find((cut) => cut.tag === tag)?.packets ?? -1;
-    const believes = Object.fromEntries(losing.map((name) => [name, memberOf(view, name)?.believesLeader ?? null]));
+    const dropped = (node: string): number => findNodeMachine(view, node)?.cuts.find((cut) => cut.tag === tag)?.packets ?? -1;
+    const believes = Object.fromEntries(losing.map((name) => [name, findMember(view, name)?.believesLeader ?? null]));
     const isCut = isolated.every((node) => dropped(node) >= 0);
     return {
       ...(isCut && podPaths !== undefined && { pods: await tryAllPodPaths(context, podPaths) }),
       reached: Object.fromEntries(reached),
       packets: Object.fromEntries(isolated.map((node) => [node, dropped(node)])),
       leader: view.leader,
-      led: followWrongly(believes, view.leader, (name, leader) => isDeaf(parted, direction, name, leader)),
+      led: findStaleFollowers(believes, view.leader, (name, leader) => isDeaf(parted, direction, name, leader)),
       leaderless: losing.filter((name) => believes[name] === null),
     };
   },
   prove: (before, after, { isolated, ways, losing, someKeep, podPaths }, evidence, { direction }) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     const bare = isolated.filter((node) => (is.packets[node] ?? -1) < 0);
-    if (bare.length > 0) return unproved(say`no rule with this step's tag on ${some(bare, 5)}`);
+    if (bare.length > 0) return unproved(say`no rule with this step's tag on ${abbreviateList(bare, 5)}`);
     const pods = Object.entries(podPaths ?? {}).map(([node, paths]) => provePodsCut(node, paths, is.pods?.[node] ?? null, evidence));
     const uncut = pods.find(({ proved }) => !proved);
     if (uncut !== undefined) return uncut;
     const idle = isolated.filter((node) => (is.packets[node] ?? 0) <= Math.max(0, was.packets[node] ?? 0));
-    if (idle.length > 0) return unproved(say`the rules on ${some(idle, 5)} have dropped no packet`);
-    const usable = ways.filter((way) => was.reached[wayName(way)] === true);
-    const closing = usable.filter((way) => isCutWay(way, isolated, direction));
-    const blind = isolated.filter((node) => !shows(closing, node, direction));
-    if (blind.length > 0) return unproved(BLIND[direction](some(blind, 5)));
-    const open = closing.filter((way) => is.reached[wayName(way)] !== false).map(wayName);
-    if (open.length > 0) return unproved(say`still reached: ${some(open, 5)}`);
-    const lost = usable.filter((way) => !closing.includes(way) && is.reached[wayName(way)] !== true).map(wayName);
-    if (lost.length > 0) return unproved(say`no longer reached, although this direction is not cut: ${some(lost, 5)}`);
-    if (is.led.length > 0) return unproved(say`${some(is.led, 5)} still follows a leader`);
+    if (idle.length > 0) return unproved(say`the rules on ${abbreviateList(idle, 5)} have dropped no packet`);
+    const usable = ways.filter((path) => was.reached[pathName(path)] === true);
+    const closing = usable.filter((path) => isCutPath(path, isolated, direction));
+    const blind = isolated.filter((node) => !canProveCut(closing, node, direction));
+    if (blind.length > 0) return unproved(UNPROVABLE[direction](abbreviateList(blind, 5)));
+    const open = closing.filter((path) => is.reached[pathName(path)] !== false).map(pathName);
+    if (open.length > 0) return unproved(say`still reached: ${abbreviateList(open, 5)}`);
+    const lost = usable.filter((path) => !closing.includes(path) && is.reached[pathName(path)] !== true).map(pathName);
+    if (lost.length > 0) return unproved(say`no longer reached, although this direction is not cut: ${abbreviateList(lost, 5)}`);
+    if (is.led.length > 0) return unproved(say`${abbreviateList(is.led, 5)} still follows a leader`);
     if (losing.length > 0 && someKeep && (is.leader === null || losing.includes(is.leader)))
       return unproved(say`the side with quorum has no leader yet`);
     const packets = isolated.map((node) => `${node} ${is.packets[node] ?? 0}`).join(", ");
-    const cut: Message = say`packets dropped: ${packets}; reached before and not now: ${some(closing.map(wayName), 5)}`;
-    if (is.leaderless.length === 0) return { proved: true, ...recorded("because", cut) };
-    return { proved: true, ...recorded("because", inOne(cut, leaderlessText(is.leaderless, was.leader, is.leader))) };
+    const cut: Message = say`packets dropped: ${packets}; reached before and not now: ${abbreviateList(closing.map(pathName), 5)}`;
+    if (is.leaderless.length === 0) return { proved: true, ...recordField("because", cut) };
+    return { proved: true, ...recordField("because", joinClauses(cut, leaderlessText(is.leaderless, was.leader, is.leader))) };
   },
 });
 
@@ -218,14 +218,14 @@ function cutsEverything({ from, ports }: { readonly from: string; readonly ports
   return from === "all" && ports.length === 0;
 }
 
-function wayName({ from, to, port }: Way): string {
+function pathName({ from, to, port }: NetworkPath): string {
   return `${from}>${to}:${port}`;
 }
 
 /** Whether the previously open paths can prove that a node is cut off. A two-way cut also needs the return path. */
-function shows(ways: readonly Way[], node: string, direction: Opened): boolean {
+function canProveCut(ways: readonly NetworkPath[], node: string, direction: CutDirection): boolean {
   if (direction !== "both") return ways.some(({ from, to }) => from === node || to === node);
   return ways.some(
-    (way) => way.from === node && (way.to === HIDDEN_CONTROL_PLANE || ways.some((back) => back.from === way.to && back.to === node)),
+    (path) => path.from === node && (path.to === HIDDEN_CONTROL_PLANE || ways.some((back) => back.from === path.to && back.to === node)),
   );
 }

@@ -1,14 +1,14 @@
 // Determines the two sides of a partition, and which etcd members lose quorum.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Pair } from "../../core/etcd/partition.ts";
 import { HIDDEN_CONTROL_PLANE } from "../../core/kube/node-pods.ts";
-import { type ClusterView, leadsOn, type MachineView, type MemberView, membersOn } from "../../core/target/view.ts";
-import { some } from "../../text/lists.ts";
+import { type ClusterView, hostsLeader, type MachineView, type MemberView, membersOn } from "../../core/target/view.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { hostOf, isLocalHost, portOf } from "../../util/address.ts";
-import { componentsOf } from "../shared/component-view.ts";
-import type { Opened } from "../shared/links.ts";
+import { isLocalHost, urlHost, urlPort } from "../../util/address.ts";
+import { componentsWithRole } from "../shared/component-view.ts";
+import type { CutDirection } from "../shared/links.ts";
 import { canEnter } from "../shared/nodes.ts";
 import { isUp } from "../shared/pick.ts";
 import { sample } from "../shared/sample.ts";
@@ -23,7 +23,7 @@ const MAX_PAIRS = 6;
 export type Sides = { readonly isolated: readonly string[]; readonly peers: readonly string[] };
 
 /** A TCP port of one node, tried from another. */
-export type Way = { readonly from: string; readonly to: string; readonly port: number };
+export type NetworkPath = { readonly from: string; readonly to: string; readonly port: number };
 
 /** Picks the nodes on both sides, and throws if either is empty. `one-worker` comes from `preferred` if possible. */
 export function pickSides(view: ClusterView, isolate: string, from: string, random: () => number, preferred?: ReadonlySet<string>): Sides {
@@ -43,7 +43,7 @@ export function pickSides(view: ClusterView, isolate: string, from: string, rand
   const peers = words[from]?.() ?? others.filter(({ name }) => name === from);
   const hidden = view.hiddenApi !== undefined && (from === "all" || from === "control-planes") ? [HIDDEN_CONTROL_PLANE] : [];
   if (hidden.length + peers.length > 0) return { isolated, peers: [...hidden, ...peers.map(({ name }) => name)] };
-  throw errorOf(
+  throw createError(
     "NOTHING_PICKED",
     say`"${from}" stands for no machine other than ${isolated.join(", ")}`,
     say`use control-planes, one-control-plane, all, or the name of another node that runs`,
@@ -58,7 +58,7 @@ function pickIsolated(view: ClusterView, machines: readonly MachineView[], isola
   const workers = machines.filter(isWorker);
   const controlPlanes = machines.filter(({ controlPlane }) => controlPlane);
   const words: Readonly<Record<string, readonly MachineView[]>> = {
-    "etcd-leader": machines.filter(({ name }) => leadsOn(view, name)),
+    "etcd-leader": machines.filter(({ name }) => hostsLeader(view, name)),
     "one-control-plane": sample(controlPlanes, 1, random),
     "one-worker": sample(
       workers.filter(({ closed }) => closed !== true),
@@ -70,11 +70,11 @@ function pickIsolated(view: ClusterView, machines: readonly MachineView[], isola
   const picked = words[isolate] ?? machines.filter(({ name }) => name === isolate);
   if (picked.length > 0) return picked.map(({ name }) => name);
   const names =
-    some(
+    abbreviateList(
       machines.map(({ name }) => name),
       5,
     ) || say`none runs`;
-  throw errorOf(
+  throw createError(
     "NOTHING_PICKED",
     say`"${isolate}" stands for no machine that runs`,
     say`use etcd-leader, one-control-plane, one-worker, workers, or a node: ${names}`,
@@ -91,36 +91,36 @@ export function resolvePorts(
 ): readonly number[] {
   if (ports.every((port) => typeof port === "number")) return ports;
   // A front on localhost is a tunnel, whose port no node uses.
-  const fronts = front === undefined || isLocalHost(hostOf(front)) ? [] : [portOf(front) ?? HTTPS_PORT];
-  const orUsual = (found: readonly number[], usual: number): readonly number[] => (found.length > 0 ? found : [usual]);
-  const servers = componentsOf(view, "apiserver").flatMap(({ url }) => portOf(url ?? "") ?? []);
+  const fronts = front === undefined || isLocalHost(urlHost(front)) ? [] : [urlPort(front) ?? HTTPS_PORT];
+  const orDefault = (found: readonly number[], usual: number): readonly number[] => (found.length > 0 ? found : [usual]);
+  const servers = componentsWithRole(view, "apiserver").flatMap(({ url }) => urlPort(url ?? "") ?? []);
   // Every name must resolve to a port, because a cut without ports drops everything.
   const named = {
-    apiserver: [...orUsual(servers, view.hiddenApi?.port ?? API_PORT), ...fronts],
+    apiserver: [...orDefault(servers, view.hiddenApi?.port ?? API_PORT), ...fronts],
     kubelet: [KUBELET_PORT],
-    "etcd-peer": orUsual(view.members.map(peerPort), ETCD_PEER_PORT),
+    "etcd-peer": orDefault(view.members.map(peerPort), ETCD_PEER_PORT),
   };
   return [...new Set(ports.flatMap((port) => (typeof port === "number" ? port : named[port])))];
 }
 
 /** Pairs of etcd members that can no longer reach each other. Empty if peer traffic is not cut. */
-export function membersParted(view: ClusterView, { isolated, peers }: Sides, ports: readonly number[]): readonly Pair[] {
+export function separatedMembers(view: ClusterView, { isolated, peers }: Sides, ports: readonly number[]): readonly Pair[] {
   const on = (machines: readonly string[]): readonly MemberView[] => machines.flatMap((machine) => membersOn(view, machine));
   const isCut = (member: MemberView): boolean => ports.length === 0 || ports.includes(peerPort(member));
   return on(isolated).flatMap((one) => on(peers).flatMap((other) => (isCut(one) || isCut(other) ? [[one.name, other.name] as const] : [])));
 }
 
 function peerPort({ peerUrl }: MemberView): number {
-  return portOf(peerUrl) ?? ETCD_PEER_PORT;
+  return urlPort(peerUrl) ?? ETCD_PEER_PORT;
 }
 
 /** Whether connections opened along this path are cut. */
-export function isCutWay({ from }: Way, isolated: readonly string[], direction: Opened): boolean {
+export function isCutPath({ from }: NetworkPath, isolated: readonly string[], direction: CutDirection): boolean {
   return direction === "both" || isolated.includes(from) === (direction === "outgoing");
 }
 
 /** Whether a member no longer receives from another. etcd sends over connections that the receiver opened. */
-export function isDeaf(parted: readonly Pair[], direction: Opened, name: string, other: string): boolean {
+export function isDeaf(parted: readonly Pair[], direction: CutDirection, name: string, other: string): boolean {
   return parted.some(
     ([isolated, peer]) =>
       (direction !== "incoming" && isolated === name && peer === other) ||
@@ -129,7 +129,7 @@ export function isDeaf(parted: readonly Pair[], direction: Opened, name: string,
 }
 
 /** Test paths between the two sides, in both directions for each pair, on ports that such nodes listen on. */
-export function waysBetween(view: ClusterView, { isolated, peers }: Sides, ports: readonly number[]): readonly Way[] {
+export function pathsBetween(view: ClusterView, { isolated, peers }: Sides, ports: readonly number[]): readonly NetworkPath[] {
   const rows = peers.filter((peer) => canEnter(view, peer)).flatMap((peer) => isolated.map((node) => [node, peer] as const));
   const between = rows.slice(0, Math.max(MAX_PAIRS, isolated.length)).flatMap(([a, b]) => [
     { from: a, to: b, port: openPort(view, a, b, ports) },
@@ -147,8 +147,8 @@ function openPort(view: ClusterView, from: string, to: string, ports: readonly n
   const server = view.kube?.components.find(({ name }) => name === `apiserver-${to}`);
   const usual = [
     ...(membersOn(view, from).some(isUp) ? members.map(peerPort) : []),
-    ...(machine?.controlPlane === true ? [portOf(server?.url ?? "") ?? API_PORT] : []),
-    ...(machine?.isNode === false ? members.flatMap(({ clientUrl }) => portOf(clientUrl) ?? []) : [KUBELET_PORT]),
+    ...(machine?.controlPlane === true ? [urlPort(server?.url ?? "") ?? API_PORT] : []),
+    ...(machine?.isNode === false ? members.flatMap(({ clientUrl }) => urlPort(clientUrl) ?? []) : [KUBELET_PORT]),
   ];
   return usual.find((port) => ports.length === 0 || ports.includes(port)) ?? ports[0] ?? KUBELET_PORT;
 }

@@ -1,18 +1,18 @@
 import { z } from "zod";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { counted, say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { PODS_ON_NODE } from "../shared/kube/kube.ts";
-import { machinesOf, NODE_WORDS, PICK_NODE, pickNode, standingOn, waitBack } from "../shared/nodes.ts";
-import { own } from "../shared/own.ts";
+import { NODE_CHOICES, nodeInventory, PICK_NODE, pickNode, requireMachines, waitForRecovery } from "../shared/nodes.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 import { pickReached } from "./pods.ts";
 
-type Seen = {
+type Fingerprint = {
   /** Identifies the current start of the node's network service; null if it has none. */
   readonly start: string | null;
   /** Addresses of the selected pods that are reachable. */
@@ -34,7 +34,7 @@ export const networkServiceRestart = defineDrill({
   needs: ["kube", "kubelet", "container", "nodeNetwork"],
   blastRadius: "minority",
   params: z.strictObject({
-    node: z.string().min(1).default("one").describe(`Which node, among those that are ready: ${NODE_WORDS}.`),
+    node: z.string().min(1).default("one").describe(`Which node, among those that are ready: ${NODE_CHOICES}.`),
     how: z
       .enum(["restart", "routes"])
       .default("restart")
@@ -51,8 +51,8 @@ export const networkServiceRestart = defineDrill({
   proveAfter: "recover",
   prepare: async (context, { node: wanted, how }) => {
     const { node, view } = await pickNode(context, wanted);
-    const service = how === "restart" ? await serviceOf(context, node) : null;
-    return { tag: context.tag, service, standing: standingOn(view, node), ...(await pickReached(context, node, view)) };
+    const service = how === "restart" ? await requireNetworkService(context, node) : null;
+    return { tag: context.tag, service, standing: nodeInventory(view, node), ...(await pickReached(context, node, view)) };
   },
   plan: ({ tag, service, standing, pods, observers }, { within }) => {
     const { node } = standing;
@@ -68,8 +68,8 @@ export const networkServiceRestart = defineDrill({
         { op: "routes.keep", node, tag, service },
         service === null ? { op: "routes.drop", node } : { op: "network.restart", node, service },
       ],
-      recovers: [reached(within), ...waitBack(standing)],
-      undo: [{ op: "routes.bringBack", node, tag }, ...waitBack(standing), reached(REACHED_AFTER_UNDO_MS)],
+      recovers: [reached(within), ...waitForRecovery(standing)],
+      undo: [{ op: "routes.bringBack", node, tag }, ...waitForRecovery(standing), reached(REACHED_AFTER_UNDO_MS)],
       undoWithinMs: UNDO_MS,
       // Pods may be reachable while other routes are still missing.
       cleanup: [{ op: "routes.bringBack", node, tag }],
@@ -79,26 +79,26 @@ export const networkServiceRestart = defineDrill({
       nodesDown: [node],
     };
   },
-  fingerprint: async (context: ReadContext, { standing: { node }, pods, observers }): Promise<Seen> => {
-    const machines = machinesOf(context);
+  fingerprint: async (context: ReadContext, { standing: { node }, pods, observers }): Promise<Fingerprint> => {
+    const machines = requireMachines(context);
     const service = await machines.networkService(node, context.signal);
     const [observer] = observers;
     const reached = observer === undefined ? [] : await machines.reachesPods(observer, pods, DIAL_MS, context.signal);
     return { start: service?.start ?? null, reached };
   },
   prove: (before, after, { service, standing: { node } }, evidence) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
-    const dropped = numberIn(evidence, "dropped");
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
+    const dropped = evidenceNumber(evidence, "dropped");
     if (service !== null && (is.start === null || is.start === was.start))
       return unproved(say`${service} has not been restarted on ${node}`);
     if (service === null && dropped === 0)
       return unproved(say`${node} had no route to delete: the kernel or a network service made all of them`);
     if (is.reached.length === 0) return unproved(say`no pod on ${node} is reached`);
-    const pods = numberIn(evidence, "reached");
+    const pods = evidenceNumber(evidence, "reached");
     return {
       proved: true,
-      ...recorded(
+      ...recordField(
         "because",
         service === null
           ? say`${counted(dropped, "route")} deleted on ${node}; ${counted(pods, "pod")} reached from other nodes again`
@@ -108,10 +108,10 @@ export const networkServiceRestart = defineDrill({
   },
 });
 
-async function serviceOf(context: ReadContext, node: string): Promise<string> {
-  const service = await machinesOf(context).networkService(node, context.signal);
+async function requireNetworkService(context: ReadContext, node: string): Promise<string> {
+  const service = await requireMachines(context).networkService(node, context.signal);
   if (service !== null) return service.name;
-  throw errorOf(
+  throw createError(
     "TARGET_LACKS_CAPABILITY",
     say`no service that Firedrill knows looks after the network of "${node}"`,
     say`use how: routes, which deletes the routes to pods without a service`,
@@ -119,7 +119,7 @@ async function serviceOf(context: ReadContext, node: string): Promise<string> {
 }
 
 /** The number that the operations reported under this name; 0 if none did. */
-function numberIn(evidence: readonly Json[], name: string): number {
+function evidenceNumber(evidence: readonly Json[], name: string): number {
   const found = evidence.flatMap((each) => (isObject(each) && typeof each[name] === "number" ? [each[name]] : []));
   return found[0] ?? 0;
 }

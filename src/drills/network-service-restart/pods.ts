@@ -1,16 +1,16 @@
 // Picks pods on a node, and pods elsewhere that reach them, to test connectivity before and after a drill.
 import type { ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { isPodHealthy, type Pod } from "../../core/kube/objects.ts";
 import { type ClusterView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
-import { podsOn } from "../shared/kube/kube.ts";
-import { canEnter, machinesOf, readyNodes } from "../shared/nodes.ts";
+import { listNodePods } from "../shared/kube/kube.ts";
+import { canEnter, readyNodes, requireMachines } from "../shared/nodes.ts";
 
-type PodPlace = { readonly namespace: string; readonly pod: string };
+type PodRef = { readonly namespace: string; readonly pod: string };
 type ReachedPods = {
-  readonly pods: readonly (PodPlace & { readonly address: string; readonly port: number })[];
-  readonly observers: readonly (PodPlace & { readonly node: string })[];
+  readonly pods: readonly (PodRef & { readonly address: string; readonly port: number })[];
+  readonly observers: readonly (PodRef & { readonly node: string })[];
 };
 
 const MAX_PODS = 5;
@@ -23,13 +23,13 @@ const ANY_PORT = 80;
 
 /** Picks a few pods on `node`, and pods on other nodes that reach them now. Network policies may block some pairs. */
 export async function pickReached(context: ReadContext, node: string, view: ClusterView): Promise<ReachedPods> {
-  const candidates = (await ownNetwork(context, node)).slice(0, MAX_PODS).map((pod) => ({
-    ...placeOf(pod),
+  const candidates = (await listNetworkedPods(context, node)).slice(0, MAX_PODS).map((pod) => ({
+    ...podRef(pod),
     address: pod.status?.podIP ?? "",
-    port: portOf(pod),
+    port: firstTcpPort(pod),
   }));
   if (candidates.length === 0)
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       say`no pod with a network of its own is ready on "${node}"`,
       say`start a pod on two nodes that no network policy keeps apart, or name another node`,
@@ -39,10 +39,10 @@ export async function pickReached(context: ReadContext, node: string, view: Clus
   let pods: ReachedPods["pods"] = [];
   for (const other of others.slice(0, MAX_NODES)) {
     if (observers.length === MAX_OBSERVERS) break;
-    const [pod] = await ownNetwork(context, other);
+    const [pod] = await listNetworkedPods(context, other);
     if (pod === undefined) continue;
-    const observer = { ...placeOf(pod), node: other };
-    const reached = await machinesOf(context).reachesPods(observer, candidates, DIAL_MS, context.signal);
+    const observer = { ...podRef(pod), node: other };
+    const reached = await requireMachines(context).reachesPods(observer, candidates, DIAL_MS, context.signal);
     const these = (pods.length === 0 ? candidates : pods).filter(({ address }) => reached.includes(address));
     // Every observer must reach all pods, so that any of them can be used.
     if (these.length === 0 || (pods.length > 0 && these.length < pods.length)) continue;
@@ -50,29 +50,29 @@ export async function pickReached(context: ReadContext, node: string, view: Clus
     observers.push(observer);
   }
   if (observers.length > 0) return { pods, observers };
-  throw errorOf(
+  throw createError(
     "NOTHING_PICKED",
     say`no pod on another node reaches the pods on "${node}"`,
     say`start a pod on two nodes that no network policy keeps apart, or name another node`,
   );
 }
 
-async function ownNetwork(context: ReadContext, node: string): Promise<readonly Pod[]> {
-  const pods = (await podsOn(context, node)).filter(
+async function listNetworkedPods(context: ReadContext, node: string): Promise<readonly Pod[]> {
+  const pods = (await listNodePods(context, node)).filter(
     (pod) => isPodHealthy(pod) && pod.spec?.hostNetwork !== true && pod.status?.podIP !== undefined,
   );
-  return pods.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+  return pods.toSorted((a, b) => (qualifiedName(a) < qualifiedName(b) ? -1 : 1));
 }
 
-function nameOf({ metadata }: Pod): string {
+function qualifiedName({ metadata }: Pod): string {
   return `${metadata.namespace ?? ""}/${metadata.name}`;
 }
 
-function placeOf({ metadata }: Pod): PodPlace {
+function podRef({ metadata }: Pod): PodRef {
   return { namespace: metadata.namespace ?? "", pod: metadata.name };
 }
 
-function portOf({ spec }: Pod): number {
+function firstTcpPort({ spec }: Pod): number {
   const ports = (spec?.containers ?? []).flatMap((container) => container.ports ?? []);
   return ports.find(({ protocol = "TCP" }) => protocol === "TCP")?.containerPort ?? ANY_PORT;
 }

@@ -1,15 +1,15 @@
 // Chooses the node to drain and the pods to evict.
 
 import type { ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { RUN_LABEL } from "../../core/kube/client.ts";
 import { type DrainConsent, type DrainVerdict, drainFilter } from "../../core/kube/drain-filter.ts";
 import { isNodeReady, type Node, objectName, type Pod } from "../../core/kube/objects.ts";
 import { repellingTaints } from "../../core/target/obstacles.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { type Message, messageText, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { daemonSetsThere, kubeOf, LIST_WITHIN_MS, podsOn } from "../shared/kube/kube.ts";
+import { LIST_WITHIN_MS, listNodePods, loadDaemonSetLookup, requireKube } from "../shared/kube/kube.ts";
 import { findWatchedNodes } from "../shared/kube/watched.ts";
 import { sample } from "../shared/sample.ts";
 
@@ -27,19 +27,19 @@ export async function chooseNode(
   wanted: string,
   consent: DrainConsent,
 ): Promise<{ readonly node: Node; readonly load: Load; readonly stranded: readonly string[] }> {
-  const { items: nodes } = await kubeOf(context).list<Node>("nodes", { deadlineMs: LIST_WITHIN_MS }, context.signal);
-  const daemonSetExists = await daemonSetsThere(context);
+  const { items: nodes } = await requireKube(context).list<Node>("nodes", { deadlineMs: LIST_WITHIN_MS }, context.signal);
+  const daemonSetExists = await loadDaemonSetLookup(context);
   const judge: Judge = (pod) => drainFilter(pod, { ...consent, daemonSetExists });
-  const node = wanted === "one" ? await busiest(context, nodes, judge) : nodes.find(({ metadata }) => metadata.name === wanted);
+  const node = wanted === "one" ? await findBusiestNode(context, nodes, judge) : nodes.find(({ metadata }) => metadata.name === wanted);
   if (node === undefined) {
-    const names = some(nodes.map(objectName), 5) || say`none`;
-    throw errorOf(
+    const names = abbreviateList(nodes.map(objectName), 5) || say`none`;
+    throw createError(
       "NOTHING_PICKED",
       say`"${wanted}" fits no node now`,
       say`one stands for a node that is ready and takes pods; there are ${names}`,
     );
   }
-  const load = sorted(await podsOn(context, node.metadata.name), judge);
+  const load = classifyPods(await listNodePods(context, node.metadata.name), judge);
   if (load.refuse.length > 0) refuse(node.metadata.name, load.refuse);
   const others = nodes.filter((other) => other !== node && takesPods(other));
   const stranded = load.evict.filter(({ spec }) => others.every((other) => repellingTaints(other, spec?.tolerations ?? []).length > 0));
@@ -51,13 +51,13 @@ function takesPods(node: Node): boolean {
 }
 
 /** The ready, schedulable node with the most pods to evict. Nodes whose drain would be refused are a last resort. */
-async function busiest(context: ReadContext, nodes: readonly Node[], judge: Judge): Promise<Node | undefined> {
+async function findBusiestNode(context: ReadContext, nodes: readonly Node[], judge: Judge): Promise<Node | undefined> {
   const able = nodes.filter(takesPods);
-  const { items: pods } = await kubeOf(context).list<Pod>("pods", { cached: true, deadlineMs: LIST_WITHIN_MS }, context.signal);
+  const { items: pods } = await requireKube(context).list<Pod>("pods", { cached: true, deadlineMs: LIST_WITHIN_MS }, context.signal);
   // Ignore canaries: they start after planning, and the run must pick the same node as the plan.
-  const theirs = pods.filter(({ metadata }) => metadata.labels?.[RUN_LABEL] === undefined);
-  const byNode = groupBy(theirs, (pod) => pod.spec?.nodeName ?? "");
-  const loads = able.map((node) => ({ node, load: sorted(byNode.get(node.metadata.name) ?? [], judge) }));
+  const userPods = pods.filter(({ metadata }) => metadata.labels?.[RUN_LABEL] === undefined);
+  const byNode = groupBy(userPods, (pod) => pod.spec?.nodeName ?? "");
+  const loads = able.map((node) => ({ node, load: classifyPods(byNode.get(node.metadata.name) ?? [], judge) }));
   const free = loads.filter(({ load }) => load.refuse.length === 0);
   const allowed = free.length > 0 ? free : loads;
   const watched = await findWatchedNodes(context);
@@ -68,7 +68,7 @@ async function busiest(context: ReadContext, nodes: readonly Node[], judge: Judg
   return sample(equals, 1, context.random)[0]?.node;
 }
 
-function sorted(pods: readonly Pod[], judge: Judge): Load {
+function classifyPods(pods: readonly Pod[], judge: Judge): Load {
   const verdicts = pods.map((pod) => ({ pod, verdict: judge(pod) }));
   return {
     evict: verdicts.filter(({ verdict }) => verdict.action === "evict").map(({ pod }) => pod),
@@ -81,11 +81,11 @@ function sorted(pods: readonly Pod[], judge: Judge): Load {
 
 function refuse(node: string, refused: Load["refuse"]): never {
   const parameters = [...new Set(refused.map(({ consent }) => `${consent}: true`))].join(", ");
-  const pods = some(
+  const pods = abbreviateList(
     refused.map(({ pod, why }) => say`${pod} ${why}`),
     5,
   );
-  throw errorOf(
+  throw createError(
     "DRAIN_REFUSED",
     say`node "${node}" holds pods that may not be evicted without consent: ${pods}`,
     say`set ${parameters} in the step's with, if that is meant`,

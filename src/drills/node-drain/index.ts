@@ -1,17 +1,17 @@
 import { z } from "zod";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { duration } from "../../core/fields.ts";
 import { type Node, objectName, type PodDisruptionBudget } from "../../core/kube/objects.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { messageText, say } from "../../text/say.ts";
-import { kubeOf, LIST_WITHIN_MS, podsOn } from "../shared/kube/kube.ts";
+import { LIST_WITHIN_MS, listNodePods, requireKube } from "../shared/kube/kube.ts";
 import { podLosses } from "../shared/kube/pod-losses.ts";
-import { own } from "../shared/own.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { findUnguarded, forecast } from "./budgets.ts";
 import { chooseNode } from "./choose.ts";
-import { type DrainSeen, proveDrained } from "./prove.ts";
+import { type DrainFingerprint, proveDrained } from "./prove.ts";
 
 /** Empties a node for maintenance, as kubectl drain does. */
 export const nodeDrain = defineDrill({
@@ -63,13 +63,17 @@ export const nodeDrain = defineDrill({
     const { node, load, stranded } = await chooseNode(context, params.node, params);
     const cordonedBefore = node.spec?.unschedulable === true;
     if (cordonedBefore && load.evict.length === 0) {
-      throw errorOf(
+      throw createError(
         "NOTHING_PICKED",
         say`node "${node.metadata.name}" is cordoned and has no pod to evict`,
         say`uncordon it, or name another node`,
       );
     }
-    const budgets = await kubeOf(context).list<PodDisruptionBudget>("poddisruptionbudgets", { deadlineMs: LIST_WITHIN_MS }, context.signal);
+    const budgets = await requireKube(context).list<PodDisruptionBudget>(
+      "poddisruptionbudgets",
+      { deadlineMs: LIST_WITHIN_MS },
+      context.signal,
+    );
     return {
       node: node.metadata.name,
       cordonedBefore,
@@ -101,14 +105,16 @@ export const nodeDrain = defineDrill({
         ...losses,
         ...(stranded.length === 0
           ? []
-          : [`no other node takes ${messageText(some(stranded))}, so replacements stay Pending; add a node or remove a taint first`]),
+          : [
+              `no other node takes ${messageText(abbreviateList(stranded))}, so replacements stay Pending; add a node or remove a taint first`,
+            ]),
       ],
       output: { node, pods: pods.map(({ pod }) => pod), skipped, budgets },
     };
   },
-  fingerprint: async (context: ReadContext, { node, pods }): Promise<DrainSeen> => {
-    const found = await kubeOf(context).get<Node>("nodes", node, {}, context.signal);
-    const there = new Set((await podsOn(context, node)).map(({ metadata }) => metadata.uid));
+  fingerprint: async (context: ReadContext, { node, pods }): Promise<DrainFingerprint> => {
+    const found = await requireKube(context).get<Node>("nodes", node, {}, context.signal);
+    const there = new Set((await listNodePods(context, node)).map(({ metadata }) => metadata.uid));
     return {
       exists: found !== null,
       unschedulable: found?.spec?.unschedulable === true,
@@ -116,5 +122,5 @@ export const nodeDrain = defineDrill({
     };
   },
   prove: (before, after, { node }, evidence, { timeout }) =>
-    proveDrained(node, own<DrainSeen>(before), own<DrainSeen>(after), evidence.at(-1), timeout),
+    proveDrained(node, asFingerprint<DrainFingerprint>(before), asFingerprint<DrainFingerprint>(after), evidence.at(-1), timeout),
 });

@@ -1,18 +1,18 @@
 import { z } from "zod";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { type DaemonSet, type Node, objectName, type Workload } from "../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import type { AtRisk } from "../../core/target/at-risk.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
-import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
-import { own } from "../shared/own.ts";
+import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 
 /** Nodes that have the label. */
-type Seen = readonly string[];
+type Fingerprint = readonly string[];
 
 const KINDS = ["daemonsets", "deployments", "statefulsets"] as const;
 
@@ -41,44 +41,48 @@ export const nodeLabelRemove = defineDrill({
   ],
   proveAfter: "break",
   prepare: async (context, { label }) => {
-    const nodes = await labelled(context, label);
+    const nodes = await listLabelledNodes(context, label);
     if (nodes.length === 0)
-      throw errorOf(
+      throw createError(
         "NOTHING_PICKED",
         say`no node has the label "${label}"`,
         say`see the labels that there are: kubectl get nodes --show-labels`,
       );
     const had = nodes.map(({ metadata }) => ({ node: metadata.name, value: metadata.labels?.[label] ?? "" }));
-    return { had, tag: context.tag, stands: await choosing(context, label) };
+    return { had, tag: context.tag, stands: await findDependentWorkloads(context, label) };
   },
   plan: ({ had, tag, stands }, { label }) => {
     const set = (value: (was: string) => string | null): readonly Op[] =>
       had.map((each) => ({ op: "kube.labelNode", node: each.node, key: label, value: value(each.value), tag }));
     return { breaks: set(() => null), recovers: [], undo: set((was) => was), cleanup: [], membersDown: [], stands };
   },
-  fingerprint: async (context, _state, { label }): Promise<Seen> => (await labelled(context, label)).map(({ metadata }) => metadata.name),
+  fingerprint: async (context, _state, { label }): Promise<Fingerprint> =>
+    (await listLabelledNodes(context, label)).map(({ metadata }) => metadata.name),
   prove: (before, after, { stands }, _evidence, { label }) => {
-    const left = own<Seen>(after);
-    if (left.length > 0) return unproved(say`label "${label}" is still on ${some(left)}`);
+    const left = asFingerprint<Fingerprint>(after);
+    if (left.length > 0) return unproved(say`label "${label}" is still on ${abbreviateList(left)}`);
     const names = stands.map(({ name }) => name);
-    const needed = names.length === 0 ? say`no workload needs it` : say`workloads that need it: ${some(names)}`;
+    const needed = names.length === 0 ? say`no workload needs it` : say`workloads that need it: ${abbreviateList(names)}`;
     return {
       proved: true,
-      ...recorded("because", inOne(say`label "${label}" is gone from ${counted(own<Seen>(before).length, "node")}`, needed)),
+      ...recordField(
+        "because",
+        joinClauses(say`label "${label}" is gone from ${counted(asFingerprint<Fingerprint>(before).length, "node")}`, needed),
+      ),
     };
   },
 });
 
-async function labelled(context: ReadContext, labelSelector: string): Promise<readonly Node[]> {
-  return (await kubeOf(context).list<Node>("nodes", { labelSelector, deadlineMs: LIST_WITHIN_MS }, context.signal)).items;
+async function listLabelledNodes(context: ReadContext, labelSelector: string): Promise<readonly Node[]> {
+  return (await requireKube(context).list<Node>("nodes", { labelSelector, deadlineMs: LIST_WITHIN_MS }, context.signal)).items;
 }
 
-async function choosing(context: ReadContext, label: string): Promise<readonly AtRisk[]> {
+async function findDependentWorkloads(context: ReadContext, label: string): Promise<readonly AtRisk[]> {
   const query = { deadlineMs: LIST_WITHIN_MS };
-  const lists = await Promise.all(KINDS.map((kind) => kubeOf(context).list<Workload | DaemonSet>(kind, query, context.signal)));
+  const lists = await Promise.all(KINDS.map((kind) => requireKube(context).list<Workload | DaemonSet>(kind, query, context.signal)));
   return KINDS.flatMap((kind, index) =>
     (lists[index]?.items ?? [])
-      .filter((workload) => choosesBy(workload, label))
+      .filter((workload) => selectsByLabel(workload, label))
       .map(
         (workload): AtRisk => ({
           what: say`workload`,
@@ -90,7 +94,7 @@ async function choosing(context: ReadContext, label: string): Promise<readonly A
   );
 }
 
-function choosesBy({ spec }: Workload | DaemonSet, label: string): boolean {
+function selectsByLabel({ spec }: Workload | DaemonSet, label: string): boolean {
   const { nodeSelector = {}, affinity } = spec?.template?.spec ?? {};
   const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   return Object.hasOwn(nodeSelector, label) || terms.some(({ matchExpressions = [] }) => matchExpressions.some(({ key }) => key === label));

@@ -1,21 +1,30 @@
 import { z } from "zod";
 import { defineDrill, type ReadContext, type StepPlan } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { type Node, OUT_OF_SERVICE, objectName, type Pod } from "../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
-import { some } from "../../text/lists.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf, LIST_WITHIN_MS, PODS_ON_NODE, podsOn } from "../shared/kube/kube.ts";
-import { ledgerNode, SEE_LEDGER_NODE } from "../shared/ledger-node.ts";
-import { machineOf, NODE_WORDS, PICK_NODE, pickNode, readyNodes, refuseSecondOff, standingOn, waitBack } from "../shared/nodes.ts";
-import { own } from "../shared/own.ts";
+import { LIST_WITHIN_MS, listNodePods, PODS_ON_NODE, requireKube } from "../shared/kube/kube.ts";
+import { ledgerNode, READ_LEDGER_NODE } from "../shared/ledger-node.ts";
+import {
+  findNodeMachine,
+  NODE_CHOICES,
+  nodeInventory,
+  PICK_NODE,
+  pickNode,
+  readyNodes,
+  refuseSecondOff,
+  waitForRecovery,
+} from "../shared/nodes.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { provePower } from "../shared/power.ts";
 import { sample } from "../shared/sample.ts";
-import { NOTICED_WITHIN_MS, type NodeSaid, proveUnheard, SEE_NODE, seeNode } from "../shared/silence.ts";
+import { NOTICED_WITHIN_MS, type NodeReadiness, proveNodeNotReady, READ_NODE, readNodeReadiness } from "../shared/silence.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = NodeSaid & { readonly power: string | null; readonly fenced: boolean };
+type Fingerprint = NodeReadiness & { readonly power: string | null; readonly fenced: boolean };
 
 /** A server takes minutes to boot, and the undo waits for its node both before and after removing the taint. */
 const UNDO_MS = 600_000;
@@ -35,7 +44,7 @@ export const nodeLostWithVolumes = defineDrill({
       .min(1)
       .default("ledger")
       .describe(
-        `Which node, among those that are ready: ledger (where the probe volume-ledger writes; without it, a worker whose pods use volumes), ${NODE_WORDS}.`,
+        `Which node, among those that are ready: ledger (where the probe volume-ledger writes; without it, a worker whose pods use volumes), ${NODE_CHOICES}.`,
       ),
     fence: z
       .enum(["none", "taint"])
@@ -49,9 +58,9 @@ export const nodeLostWithVolumes = defineDrill({
     "Switches the machine on, takes the taint off as soon as the node is ready, and waits until what stood on it is ready. A taint that was there before stays.",
   permissions: () => [
     PICK_NODE,
-    SEE_NODE,
+    READ_NODE,
     PODS_ON_NODE,
-    SEE_LEDGER_NODE,
+    READ_LEDGER_NODE,
     ...opPermissions({ op: "node.fence" }),
     ...opPermissions({ op: "wait.nodesReady" }),
   ],
@@ -60,7 +69,7 @@ export const nodeLostWithVolumes = defineDrill({
   prepare: async (context, params) => {
     const { target, ahead } = context;
     if (params.fence === "taint" && !target.capabilities.has("nodeFence"))
-      throw errorOf(
+      throw createError(
         "TARGET_LACKS_CAPABILITY",
         say`nothing proves that a machine is off, and on one that runs the taint would have two machines write to one volume`,
         say`name a command that tells, power.isOff in the profile, or use fence: none`,
@@ -68,23 +77,23 @@ export const nodeLostWithVolumes = defineDrill({
     const wanted = params.node === "ledger" ? ((await ledgerNode(context)) ?? (await nodeWithVolumes(context)) ?? "one") : params.node;
     const { node, view } = await pickNode(context, wanted);
     refuseSecondOff(view, node);
-    const standing = standingOn(view, node);
+    const standing = nodeInventory(view, node);
     if (standing.lastApi)
-      throw errorOf(
+      throw createError(
         "GUARD_REFUSED",
         say`${node} has the only API server that is ready, so its pods could not be replaced`,
         say`name a worker`,
       );
-    if ((await seeFence(context, node)) !== null)
-      throw errorOf(
+    if ((await readFenceTaint(context, node)) !== null)
+      throw createError(
         "NOTHING_PICKED",
         say`${node} is already tainted as out of service`,
         say`see who did that; if it is no longer needed: kubectl taint node ${node} ${OUT_OF_SERVICE}-`,
       );
-    const pods = (await podsOn(context, node)).filter(usesVolume).map(objectName).toSorted();
+    const pods = (await listNodePods(context, node)).filter(usesVolume).map(objectName).toSorted();
     // The ledger pod doesn't exist yet during planning.
     if (pods.length === 0 && !ahead)
-      throw errorOf(
+      throw createError(
         "NOTHING_PICKED",
         say`no pod on ${node} uses a volume claim`,
         say`add a probe of type volume-ledger, or name a node whose pods use volumes`,
@@ -98,7 +107,7 @@ export const nodeLostWithVolumes = defineDrill({
     return {
       breaks: [{ op: "node.power", node, how: "stop" }, ...taint("node.fence")],
       recovers: [],
-      undo: [{ op: "node.power", node, how: "start" }, ...taint("node.unfence"), ...waitBack(standing)],
+      undo: [{ op: "node.power", node, how: "start" }, ...taint("node.unfence"), ...waitForRecovery(standing)],
       undoWithinMs: UNDO_MS,
       cleanup: [],
       membersDown: members,
@@ -107,25 +116,25 @@ export const nodeLostWithVolumes = defineDrill({
       nodesState: "down",
     };
   },
-  fingerprint: async (context, { standing: { node } }): Promise<Seen> => {
+  fingerprint: async (context, { standing: { node } }): Promise<Fingerprint> => {
     const view = await context.target.readState(context.signal);
-    const said = await seeNode(context, node);
-    return { ...said, power: machineOf(view, node)?.power ?? null, fenced: (await seeFence(context, node)) !== null };
+    const reported = await readNodeReadiness(context, node);
+    return { ...reported, power: findNodeMachine(view, node)?.power ?? null, fenced: (await readFenceTaint(context, node)) !== null };
   },
   prove: (before, after, { standing: { node }, pods }, _evidence, { fence }) => {
-    const [was, is] = [own<Seen>(before), own<Seen>(after)];
+    const [was, is] = [asFingerprint<Fingerprint>(before), asFingerprint<Fingerprint>(after)];
     const off = provePower(was, is, node, "stopped");
     if (!off.proved) return off;
-    const unheard = proveUnheard(was, is, node);
+    const unheard = proveNodeNotReady(was, is, node);
     if (!unheard.proved) return unheard;
     if (fence === "taint" && !is.fenced) return unproved(say`${node} is not tainted as out of service`);
     const volumes =
       fence === "taint"
-        ? say`tainted as out of service, so that volumes can move; using some: ${some(pods, 5)}`
-        : say`it is not marked as out of service; using volumes there: ${some(pods, 5)}`;
+        ? say`tainted as out of service, so that volumes can move; using some: ${abbreviateList(pods, 5)}`
+        : say`it is not marked as out of service; using volumes there: ${abbreviateList(pods, 5)}`;
     return {
       proved: true,
-      ...recorded("because", inOne(say`the machine of ${node} is stopped`, unheard.message ?? unheard.because, volumes)),
+      ...recordField("because", joinClauses(say`the machine of ${node} is stopped`, unheard.message ?? unheard.because, volumes)),
     };
   },
 });
@@ -135,16 +144,16 @@ async function nodeWithVolumes(context: ReadContext): Promise<string | null> {
   const [ready, view, { items }] = await Promise.all([
     readyNodes(context),
     context.target.readState(context.signal),
-    kubeOf(context).list<Pod>("pods", { deadlineMs: LIST_WITHIN_MS }, context.signal),
+    requireKube(context).list<Pod>("pods", { deadlineMs: LIST_WITHIN_MS }, context.signal),
   ]);
   const on = new Set(items.filter(usesVolume).flatMap(({ spec }) => spec?.nodeName ?? []));
-  const workers = [...on].filter((node) => ready.has(node) && machineOf(view, node)?.controlPlane === false).toSorted();
+  const workers = [...on].filter((node) => ready.has(node) && findNodeMachine(view, node)?.controlPlane === false).toSorted();
   return sample(workers, 1, context.random)[0] ?? null;
 }
 
 /** The value of the node's out-of-service taint; null if it has none. */
-async function seeFence(context: ReadContext, node: string): Promise<string | null> {
-  const found = await kubeOf(context).get<Node>("nodes", node, {}, context.signal);
+async function readFenceTaint(context: ReadContext, node: string): Promise<string | null> {
+  const found = await requireKube(context).get<Node>("nodes", node, {}, context.signal);
   const taint = found?.spec?.taints?.find(({ key }) => key === OUT_OF_SERVICE);
   return taint === undefined ? null : (taint.value ?? "");
 }

@@ -2,25 +2,25 @@
 
 import type { PersistentVolume } from "../../core/data/persistent-volume.ts";
 import type { ReadContext } from "../../core/drill.ts";
-import { electorateOf } from "../../core/etcd/voters.ts";
-import { type Node, type Pod, type Service, selectorFits } from "../../core/kube/objects.ts";
+import { votingMembers } from "../../core/etcd/voters.ts";
+import { type Node, type Pod, type Service, selectorMatches } from "../../core/kube/objects.ts";
 import type { Permission } from "../../core/kube/permission.ts";
-import { ownerOf } from "../../core/kube/pod-owner.ts";
-import { quorumOf } from "../../core/kube/selector.ts";
+import { podOwnerName } from "../../core/kube/pod-owner.ts";
+import { quorumSize } from "../../core/kube/selector.ts";
 import { isWorkloadPod } from "../../core/records/reach.ts";
 import type { AtRisk } from "../../core/target/at-risk.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { counted, type Message, oneOrMany, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { componentsOf } from "../shared/component-view.ts";
-import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
-import type { StandingTogether } from "../shared/nodes.ts";
+import { componentsWithRole } from "../shared/component-view.ts";
+import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
+import type { NodesInventory } from "../shared/nodes.ts";
 
 /** Maximum rows per kind; a zone of a large cluster has thousands. */
 const MAX_ROWS = 15;
 
 /** Permissions needed to find what is at risk. */
-export const SEE_STANDS: readonly Permission[] = (["pods", "services", "persistentvolumes"] as const).map((on) => ({
+export const AT_RISK_PERMISSIONS: readonly Permission[] = (["pods", "services", "persistentvolumes"] as const).map((on) => ({
   verbs: ["list"],
   on,
   purpose: say`see what the cluster has on these nodes alone`,
@@ -34,8 +34,8 @@ interface Objects {
 }
 
 /** Lists the objects that `findAtRisk` needs. */
-export async function objectsThere(context: ReadContext): Promise<Objects> {
-  const kube = kubeOf(context);
+export async function listRiskInputs(context: ReadContext): Promise<Objects> {
+  const kube = requireKube(context);
   const query = { deadlineMs: LIST_WITHIN_MS };
   const [nodes, pods, services, volumes] = await Promise.all([
     kube.list<Node>("nodes", query, context.signal),
@@ -52,23 +52,23 @@ export async function objectsThere(context: ReadContext): Promise<Objects> {
  */
 export function findAtRisk(
   lost: readonly string[],
-  machines: { readonly view: ClusterView; readonly standing: StandingTogether } | null,
+  machines: { readonly view: ClusterView; readonly standing: NodesInventory } | null,
   objects: Objects,
 ): readonly AtRisk[] {
   return [
     ...(machines === null ? [] : controlPlaneRows(machines.view, machines.standing)),
     ...workloadRows(lost, objects),
-    ...atMost(say`volume`, volumeRows(lost, objects)),
+    ...capRows(say`volume`, volumeRows(lost, objects)),
   ];
 }
 
-function controlPlaneRows(view: ClusterView, { members, ready }: StandingTogether): readonly AtRisk[] {
-  const { all: voters, up } = electorateOf(view);
+function controlPlaneRows(view: ClusterView, { members, ready }: NodesInventory): readonly AtRisk[] {
+  const { all: voters, up } = votingMembers(view);
   const down = voters.filter((name) => members.includes(name) || !up.includes(name)).length;
   const there = voters.filter((name) => members.includes(name)).length;
-  const servers = componentsOf(view, "apiserver");
+  const servers = componentsWithRole(view, "apiserver");
   const left = servers.filter((server) => server.ready === true && !ready.includes(server.name)).length;
-  const kept = voters.length - down >= quorumOf(voters.length);
+  const kept = voters.length - down >= quorumSize(voters.length);
   return [
     ...row(there, say`etcd`, members, say`${there} of ${counted(voters.length, "voting member")}`, [
       kept ? say`quorum is kept` : say`quorum is LOST: no writes`,
@@ -86,7 +86,7 @@ function row(count: number, what: Message, names: readonly string[], there: Mess
 /** Workloads whose ready pods are all on the lost nodes. DaemonSets normally run everywhere, so they are listed only as entry points. */
 function workloadRows(lost: readonly string[], { pods, services }: Objects): readonly AtRisk[] {
   const outside = services.filter(({ spec }) => spec?.type === "LoadBalancer" || spec?.type === "NodePort");
-  const owned = groupBy(pods.filter(isWorkloadPod), ownerOf);
+  const owned = groupBy(pods.filter(isWorkloadPod), podOwnerName);
   const rows = [...owned].flatMap(([name, mine]): readonly { readonly isEntry: boolean; readonly stands: AtRisk }[] => {
     if (!mine.every(({ spec }) => lost.includes(spec?.nodeName ?? ""))) return [];
     const isEntry = mine.some((pod) => hasHostPort(pod) || outside.some((service) => sendsTo(service, pod)));
@@ -101,7 +101,7 @@ function workloadRows(lost: readonly string[], { pods, services }: Objects): rea
     ];
   });
   const of = (wanted: boolean): readonly AtRisk[] => rows.filter(({ isEntry }) => isEntry === wanted).map(({ stands }) => stands);
-  return [...atMost(say`way in for clients`, of(true)), ...atMost(say`workload`, of(false))];
+  return [...capRows(say`way in for clients`, of(true)), ...capRows(say`workload`, of(false))];
 }
 
 /** Claims used by pods on the lost nodes. */
@@ -120,7 +120,7 @@ function volumeRows(lost: readonly string[], { nodes, pods, volumes }: Objects):
   return [...used].map(([name, { length: count }]) => {
     const volume = volumes.find(({ spec }) => `${spec?.claimRef?.namespace ?? ""}/${spec?.claimRef?.name ?? ""}` === name);
     const terms = volume?.spec?.nodeAffinity?.required?.nodeSelectorTerms;
-    const canMove = terms === undefined || others.some(({ metadata }) => terms.some((term) => selectorFits(term, metadata.labels)));
+    const canMove = terms === undefined || others.some(({ metadata }) => terms.some((term) => selectorMatches(term, metadata.labels)));
     return {
       what: say`volume`,
       name,
@@ -130,7 +130,7 @@ function volumeRows(lost: readonly string[], { nodes, pods, volumes }: Objects):
   });
 }
 
-function atMost(what: Message, rows: readonly AtRisk[]): readonly AtRisk[] {
+function capRows(what: Message, rows: readonly AtRisk[]): readonly AtRisk[] {
   const sorted = rows.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   const more = rows.length - MAX_ROWS;
   if (more <= 0) return sorted;
@@ -144,6 +144,8 @@ function hasHostPort({ spec }: Pod): boolean {
 function sendsTo({ metadata, spec }: Service, pod: Pod): boolean {
   const { selector } = spec ?? {};
   return (
-    selector !== undefined && metadata.namespace === pod.metadata.namespace && selectorFits({ matchLabels: selector }, pod.metadata.labels)
+    selector !== undefined &&
+    metadata.namespace === pod.metadata.namespace &&
+    selectorMatches({ matchLabels: selector }, pod.metadata.labels)
   );
 }

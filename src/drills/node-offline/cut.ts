@@ -1,20 +1,20 @@
 // Loses workers through a network cut. They keep running and reach each other, but no other node or API server.
 import type { StepPlan } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { HIDDEN_CONTROL_PLANE } from "../../core/kube/node-pods.ts";
 import { type ClusterView, membersOn } from "../../core/target/view.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { machineOf } from "../shared/nodes.ts";
+import { findNodeMachine } from "../shared/nodes.ts";
 
 type Cut = { readonly tag: string; readonly peers: readonly string[] };
 
 export function prepareCut(view: ClusterView, nodes: readonly string[], tag: string): Cut {
-  const unfit = nodes.filter((node) => machineOf(view, node)?.controlPlane !== false || membersOn(view, node).length > 0);
+  const unfit = nodes.filter((node) => findNodeMachine(view, node)?.controlPlane !== false || membersOn(view, node).length > 0);
   if (unfit.length > 0) {
-    throw errorOf(
+    throw createError(
       "TARGET_LACKS_CAPABILITY",
-      say`how: cut takes only workers with a machine of their own, not ${some(unfit, 5)}`,
+      say`how: cut takes only workers with a machine of their own, not ${abbreviateList(unfit, 5)}`,
       say`add !node-role.kubernetes.io/control-plane to the selector, or use network-partition`,
     );
   }

@@ -1,39 +1,39 @@
 import { z } from "zod";
 import { defineDrill, type Proof, type ReadContext, type StepPlan } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Pod } from "../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
-import { type ComponentSeen, proveGone, proveStopped, seeComponents } from "../shared/components.ts";
-import { PODS_ON_NODE, podsOn } from "../shared/kube/kube.ts";
+import { type ComponentFingerprint, proveGone, proveStopped, readComponents } from "../shared/components.ts";
+import { listNodePods, PODS_ON_NODE } from "../shared/kube/kube.ts";
 import { findPodPaths, type PodsTried, provePodsCut, tryAllPodPaths } from "../shared/kube/pod-cut.ts";
 import { podLosses } from "../shared/kube/pod-losses.ts";
-import { ledgerNode, SEE_LEDGER_NODE } from "../shared/ledger-node.ts";
+import { ledgerNode, READ_LEDGER_NODE } from "../shared/ledger-node.ts";
 import {
-  machineOf,
-  NODE_WORDS,
-  needPower,
+  findNodeMachine,
+  NODE_CHOICES,
+  nodesInventory,
   PICK_NODE,
   pickNode,
   pickNodes,
   refuseSecondOff,
-  standingOnAll,
-  waitAllBack,
+  requirePowerControl,
+  waitForAllRecovery,
 } from "../shared/nodes.ts";
-import { own } from "../shared/own.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { provePower } from "../shared/power.ts";
-import { NOTICED_WITHIN_MS, type NodeSaid, proveUnheard, SEE_NODE, seeNode } from "../shared/silence.ts";
+import { NOTICED_WITHIN_MS, type NodeReadiness, proveNodeNotReady, READ_NODE, readNodeReadiness } from "../shared/silence.ts";
 import { unproved } from "../shared/unproved.ts";
-import { findAtRisk, objectsThere, SEE_STANDS } from "./at-risk.ts";
+import { AT_RISK_PERMISSIONS, findAtRisk, listRiskInputs } from "./at-risk.ts";
 import { planCut, prepareCut } from "./cut.ts";
-import { toleratedFor } from "./tolerations.ts";
+import { describeTolerations } from "./tolerations.ts";
 
-type Seen = {
-  readonly components: ComponentSeen;
+type Fingerprint = {
+  readonly components: ComponentFingerprint;
   /** By node. */
-  readonly nodes: { readonly [node: string]: NodeSaid & { readonly power: string | null; readonly dropped?: number } };
+  readonly nodes: { readonly [node: string]: NodeReadiness & { readonly power: string | null; readonly dropped?: number } };
   /** Per cut node; set once the node is not ready. */
   readonly pods?: { readonly [node: string]: PodsTried | null };
 };
@@ -54,7 +54,7 @@ export const nodeOffline = defineDrill({
       .string()
       .min(1)
       .default("one")
-      .describe(`Which node, among those that are ready: ledger (where the probe volume-ledger writes), ${NODE_WORDS}.`),
+      .describe(`Which node, among those that are ready: ledger (where the probe volume-ledger writes), ${NODE_CHOICES}.`),
     selector: z
       .string()
       .min(1)
@@ -74,20 +74,20 @@ export const nodeOffline = defineDrill({
   undoes:
     "Starts the kubelet again, or lets it go on; removes the cut; switches the machine on, or lets it go on, and waits until what stood on it is ready. Pods that moved stay where they are.",
   permissions: ({ node, selector }) => [
-    ...(node === "ledger" ? [SEE_LEDGER_NODE] : []),
+    ...(node === "ledger" ? [READ_LEDGER_NODE] : []),
     PICK_NODE,
-    SEE_NODE,
+    READ_NODE,
     PODS_ON_NODE,
-    ...(selector === undefined ? [] : SEE_STANDS),
+    ...(selector === undefined ? [] : AT_RISK_PERMISSIONS),
     ...opPermissions({ op: "wait.nodesReady" }),
   ],
   proveAfter: "break",
   effectWithinMs: NOTICED_WITHIN_MS,
   prepare: async (context, { node, selector, how }) => {
-    const whole = how === "freeze" || how === "poweroff";
-    if (whole) needPower(context, how);
+    const isWholeMachine = how === "freeze" || how === "poweroff";
+    if (isWholeMachine) requirePowerControl(context, how);
     if (selector !== undefined && node !== "one") {
-      throw errorOf(
+      throw createError(
         "PLAYBOOK_INVALID",
         say`node-offline takes either node or selector, not "${node}" and "${selector}"`,
         say`remove one of the two`,
@@ -96,7 +96,7 @@ export const nodeOffline = defineDrill({
     const { lost, view } = selector === undefined ? await pickOneNode(context, node) : await pickNodes(context, selector);
     const nodes = lost.map((each) => each.node);
     if (how === "poweroff") refuseSecondOff(view, ...nodes);
-    const machines = whole ? standingOnAll(view, nodes) : null;
+    const machines = isWholeMachine ? nodesInventory(view, nodes) : null;
     const cut = how === "cut" ? prepareCut(view, nodes, context.tag) : null;
     const state = {
       nodes,
@@ -105,11 +105,11 @@ export const nodeOffline = defineDrill({
       cut,
       ...(cut !== null && !context.ahead && { podPaths: await findPodPaths(context, nodes, cut.peers) }),
     };
-    if (selector === undefined) return { ...state, ...fateOf(await podsOn(context, nodes[0] ?? "")), stands: [] };
-    const objects = await objectsThere(context);
+    if (selector === undefined) return { ...state, ...evictionForecast(await listNodePods(context, nodes[0] ?? "")), stands: [] };
+    const objects = await listRiskInputs(context);
     const pods = objects.pods.filter(({ spec }) => nodes.includes(spec?.nodeName ?? ""));
     const there = machines === null ? null : { view, standing: machines };
-    return { ...state, ...fateOf(pods), stands: findAtRisk(nodes, there, objects) };
+    return { ...state, ...evictionForecast(pods), stands: findAtRisk(nodes, there, objects) };
   },
   plan: ({ nodes, kubelets, machines, stands, notes, cut }, { how }): StepPlan => {
     const base = { recovers: [], cleanup: [], nodesDown: nodes, nodesState: how === "cut" ? "cut off" : "down", stands, notes } as const;
@@ -124,37 +124,39 @@ export const nodeOffline = defineDrill({
     return {
       ...base,
       breaks: nodes.map((node) => ({ op: "node.power", node, how: off })),
-      undo: [...nodes.map((node): Op => ({ op: "node.power", node, how: on })), ...waitAllBack(machines)],
+      undo: [...nodes.map((node): Op => ({ op: "node.power", node, how: on })), ...waitForAllRecovery(machines)],
       membersDown: machines.members,
       componentsDown: machines.components,
     };
   },
-  fingerprint: async (context: ReadContext, { nodes, kubelets, machines, cut, podPaths }): Promise<Seen> => {
+  fingerprint: async (context: ReadContext, { nodes, kubelets, machines, cut, podPaths }): Promise<Fingerprint> => {
     const view = await context.target.readState(context.signal);
-    const powers = nodes.map((node) => machineOf(view, node)?.power ?? null);
-    const nobody = machines?.lastApi === true && powers.every((power) => power !== "running");
-    const said = await Promise.all(nodes.map(async (node) => (nobody ? { ready: "unknown", taints: [] } : seeNode(context, node))));
-    const dropped = (node: string): number => machineOf(view, node)?.cuts.find(({ tag }) => tag === cut?.tag)?.packets ?? 0;
+    const powers = nodes.map((node) => findNodeMachine(view, node)?.power ?? null);
+    const isApiDown = machines?.lastApi === true && powers.every((power) => power !== "running");
+    const reported = await Promise.all(
+      nodes.map(async (node) => (isApiDown ? { ready: "unknown", taints: [] } : readNodeReadiness(context, node))),
+    );
+    const dropped = (node: string): number => findNodeMachine(view, node)?.cuts.find(({ tag }) => tag === cut?.tag)?.packets ?? 0;
     const seen = nodes.map((node, index) => [
       node,
       {
         power: powers[index] ?? null,
         ...(cut !== null && { dropped: dropped(node) }),
-        ...(said[index] ?? { ready: "unknown", taints: [] }),
+        ...(reported[index] ?? { ready: "unknown", taints: [] }),
       },
     ]);
     // Skip this until the nodes stop reporting: the proof waits for that anyway, and each attempt takes seconds.
-    const isSilent = said.every(({ ready }) => ready !== "True");
+    const isSilent = reported.every(({ ready }) => ready !== "True");
     const pods = isSilent && podPaths !== undefined ? await tryAllPodPaths(context, podPaths) : null;
     return {
-      components: await seeComponents(context, kubelets),
-      nodes: Object.fromEntries(seen) as Seen["nodes"],
+      components: await readComponents(context, kubelets),
+      nodes: Object.fromEntries(seen) as Fingerprint["nodes"],
       ...(pods !== null && { pods }),
     };
   },
   prove: (before, after, { nodes, kubelets, machines, tolerated, podPaths }, evidence, { how }) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     const silent =
       how === "cut"
         ? eachNode(was, is, nodes, proveCut)
@@ -163,25 +165,25 @@ export const nodeOffline = defineDrill({
           : proveOff(was, is, nodes, how);
     const noisy = silent.find(({ proved }) => !proved);
     if (noisy !== undefined) return noisy;
-    const off = told(silent);
+    const off = joinProofs(silent);
     if (machines?.lastApi === true)
-      return { proved: true, ...recorded("because", say`${off}, and with it the last API server that was ready`) };
-    const unheard = eachNode(was, is, nodes, proveUnheard);
+      return { proved: true, ...recordField("because", say`${off}, and with it the last API server that was ready`) };
+    const unheard = eachNode(was, is, nodes, proveNodeNotReady);
     const heard = unheard.find(({ proved }) => !proved);
     if (heard !== undefined) return heard;
     const parted = Object.entries(podPaths ?? {}).map(([node, paths]) => provePodsCut(node, paths, is.pods?.[node] ?? null, evidence));
     const open = parted.find(({ proved }) => !proved);
     if (open !== undefined) return open;
-    const pods = parted.length === 0 ? [] : [told(parted)];
+    const pods = parted.length === 0 ? [] : [joinProofs(parted)];
     const until: readonly Message[] = tolerated === null ? [] : [say`its pods tolerate unreachable: ${tolerated}`];
-    return { proved: true, ...recorded("because", joinTexts([off, ...pods, told(unheard), ...until], ";")) };
+    return { proved: true, ...recordField("because", joinTexts([off, ...pods, joinProofs(unheard), ...until], ";")) };
   },
 });
 
-type NodeSeen = Seen["nodes"][string];
+type NodeFingerprint = Fingerprint["nodes"][string];
 
-function fateOf(pods: readonly Pod[]) {
-  return { tolerated: toleratedFor(pods), notes: podLosses(pods).map((loss) => `once evicted: ${loss}`) };
+function evictionForecast(pods: readonly Pod[]) {
+  return { tolerated: describeTolerations(pods), notes: podLosses(pods).map((loss) => `once evicted: ${loss}`) };
 }
 
 async function pickOneNode(context: ReadContext, wanted: string): ReturnType<typeof pickNodes> {
@@ -191,27 +193,27 @@ async function pickOneNode(context: ReadContext, wanted: string): ReturnType<typ
   return { lost: [{ node, kubelet }], view };
 }
 
-function proveCut(_before: NodeSeen, { dropped = 0 }: NodeSeen, node: string): Proof {
+function proveCut(_before: NodeFingerprint, { dropped = 0 }: NodeFingerprint, node: string): Proof {
   if (dropped === 0) return unproved(say`the rules on ${node} have dropped no packet`);
-  return { proved: true, ...recorded("because", say`packets dropped on ${node}: ${dropped}`) };
+  return { proved: true, ...recordField("because", say`packets dropped on ${node}: ${dropped}`) };
 }
 
-function proveOff(was: Seen, is: Seen, nodes: readonly string[], how: string): readonly Proof[] {
+function proveOff(was: Fingerprint, is: Fingerprint, nodes: readonly string[], how: string): readonly Proof[] {
   return eachNode(was, is, nodes, (before, after, node) => provePower(before, after, node, how === "freeze" ? "paused" : "stopped"));
 }
 
 function eachNode(
-  was: Seen,
-  is: Seen,
+  was: Fingerprint,
+  is: Fingerprint,
   nodes: readonly string[],
-  prove: (was: NodeSeen, is: NodeSeen, node: string) => Proof,
+  prove: (was: NodeFingerprint, is: NodeFingerprint, node: string) => Proof,
 ): readonly Proof[] {
-  const unseen: NodeSeen = { power: null, ready: "unknown", taints: [] };
+  const unseen: NodeFingerprint = { power: null, ready: "unknown", taints: [] };
   return nodes.map((node) => prove(was.nodes[node] ?? unseen, is.nodes[node] ?? unseen, node));
 }
 
 /** Joins the proofs of the first few nodes. */
-function told(proofs: readonly Proof[]): Text {
+function joinProofs(proofs: readonly Proof[]): Text {
   const more = proofs.length - MAX_NAMED_ITEMS;
   const names = joinTexts(
     proofs.slice(0, MAX_NAMED_ITEMS).map(({ message, because }) => message ?? because),

@@ -2,15 +2,24 @@ import { z } from "zod";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { isPodHealthy, objectName } from "../../core/kube/objects.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { recorded } from "../../core/records/recorded.ts";
-import { some } from "../../text/lists.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { PODS_ON_NODE, podsOn } from "../shared/kube/kube.ts";
-import { machineOf, machinesOf, NODE_WORDS, PICK_NODE, pickNode, refuseSecondOff, standingOn, waitBack } from "../shared/nodes.ts";
-import { own } from "../shared/own.ts";
+import { listNodePods, PODS_ON_NODE } from "../shared/kube/kube.ts";
+import {
+  findNodeMachine,
+  NODE_CHOICES,
+  nodeInventory,
+  PICK_NODE,
+  pickNode,
+  refuseSecondOff,
+  requireMachines,
+  waitForRecovery,
+} from "../shared/nodes.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = {
+type Fingerprint = {
   /** Boot ID; null while the machine is unreachable. */
   readonly boot: string | null;
   /** Readiness and container IDs of the node's pods, by name. */
@@ -30,7 +39,7 @@ export const nodeReboot = defineDrill({
   needs: ["kube", "kubelet", "container", "nodeReboot"],
   blastRadius: "minority",
   params: z.strictObject({
-    node: z.string().min(1).default("one").describe(`Which node, among those that are ready: ${NODE_WORDS}.`),
+    node: z.string().min(1).default("one").describe(`Which node, among those that are ready: ${NODE_CHOICES}.`),
   }),
   effect:
     "The machine has rebooted, and every pod that was ready on it and is still bound to it is ready again, in containers that did not exist before.",
@@ -41,26 +50,26 @@ export const nodeReboot = defineDrill({
   prepare: async (context, { node }) => {
     const picked = await pickNode(context, node);
     refuseSecondOff(picked.view, picked.node);
-    return standingOn(picked.view, picked.node);
+    return nodeInventory(picked.view, picked.node);
   },
   plan: (standing) => ({
     breaks: [{ op: "node.power", node: standing.node, how: "reboot" }],
-    recovers: waitBack(standing),
-    undo: [{ op: "node.power", node: standing.node, how: "start" }, ...waitBack(standing)],
+    recovers: waitForRecovery(standing),
+    undo: [{ op: "node.power", node: standing.node, how: "start" }, ...waitForRecovery(standing)],
     cleanup: [],
     membersDown: standing.members,
     componentsDown: standing.components,
     nodesDown: [standing.node],
     nodesState: "down",
   }),
-  fingerprint: async (context: ReadContext, { node }): Promise<Seen> => {
+  fingerprint: async (context: ReadContext, { node }): Promise<Fingerprint> => {
     const view = await context.target.readState(context.signal);
-    const containers = await machinesOf(context).containers(node, context.signal);
-    const pods = (await podsOn(context, node)).filter(
+    const containers = await requireMachines(context).containers(node, context.signal);
+    const pods = (await listNodePods(context, node)).filter(
       ({ metadata, status }) => metadata.deletionTimestamp === undefined && status?.phase === "Running",
     );
     return {
-      boot: machineOf(view, node)?.boot ?? null,
+      boot: findNodeMachine(view, node)?.boot ?? null,
       pods: Object.fromEntries(
         pods.map((pod) => {
           const mine = containers.filter(({ namespace, pod: name }) => `${namespace}/${name}` === objectName(pod));
@@ -70,8 +79,8 @@ export const nodeReboot = defineDrill({
     };
   },
   prove: (before, after, { node }) => {
-    const was = own<Seen>(before);
-    const is = own<Seen>(after);
+    const was = asFingerprint<Fingerprint>(before);
+    const is = asFingerprint<Fingerprint>(after);
     if (is.boot === null || is.boot === was.boot) return unproved(say`${node} has not rebooted`);
     const expected = Object.entries(was.pods).filter(([name, { ready }]) => ready && Object.hasOwn(is.pods, name));
     // A kubelet that just started hasn't updated the old pod statuses yet, so only new containers count.
@@ -82,14 +91,14 @@ export const nodeReboot = defineDrill({
     });
     if (waiting.length > 0)
       return unproved(
-        say`not ready again on ${node}: ${some(
+        say`not ready again on ${node}: ${abbreviateList(
           waiting.map(([name]) => name),
           5,
         )}`,
       );
     return {
       proved: true,
-      ...recorded(
+      ...recordField(
         "because",
         say`${node} has rebooted (${was.boot ?? "?"} to ${is.boot}), and ${expected.length} of its pods are ready again`,
       ),

@@ -1,20 +1,20 @@
 import { z } from "zod";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
-import { controllerOf } from "../../core/kube/drain-filter.ts";
+import { createError } from "../../core/errors.ts";
+import { controllingOwner } from "../../core/kube/drain-filter.ts";
 import { isMirrorPod, objectName, type Pod } from "../../core/kube/objects.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { isProbingPod } from "../../core/records/customers.ts";
-import { recorded } from "../../core/records/recorded.ts";
-import { some } from "../../text/lists.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
+import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
 import { podLosses } from "../shared/kube/pod-losses.ts";
-import { own } from "../shared/own.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { sample } from "../shared/sample.ts";
 import { unproved } from "../shared/unproved.ts";
 
-type Seen = { readonly there: readonly string[] };
+type Fingerprint = { readonly there: readonly string[] };
 
 /** Deletes pods directly, bypassing their controllers. */
 export const podKill = defineDrill({
@@ -48,7 +48,7 @@ export const podKill = defineDrill({
   proveAfter: "break",
   prepare: async (context, { namespace, selector, pods, force }) => {
     const query = { namespace, labelSelector: selector, deadlineMs: LIST_WITHIN_MS };
-    const items = (await kubeOf(context).list<Pod>("pods", query, context.signal)).items.filter((pod) => !isProbingPod(pod));
+    const items = (await requireKube(context).list<Pod>("pods", query, context.signal)).items.filter((pod) => !isProbingPod(pod));
     refuseMirrors(items);
     const live = items.filter(
       ({ metadata, status }) => metadata.deletionTimestamp === undefined && status?.phase !== "Succeeded" && status?.phase !== "Failed",
@@ -57,7 +57,7 @@ export const podKill = defineDrill({
     if (live.length === 0 || live.length < count) {
       const found = { selector, namespace, live: live.length };
       const command = `kubectl get pods -n ${namespace} --show-labels`;
-      throw errorOf(
+      throw createError(
         "NOTHING_PICKED",
         live.length === 0
           ? say`"${found.selector}" fits ${found.live} live pods in namespace "${found.namespace}"`
@@ -82,18 +82,18 @@ export const podKill = defineDrill({
     notes,
     output: { pods: pods.map(({ pod }) => pod) },
   }),
-  fingerprint: async (context: ReadContext, { pods }, { namespace, selector }): Promise<Seen> => {
+  fingerprint: async (context: ReadContext, { pods }, { namespace, selector }): Promise<Fingerprint> => {
     const query = { namespace, labelSelector: selector, deadlineMs: LIST_WITHIN_MS };
-    const { items } = await kubeOf(context).list<Pod>("pods", query, context.signal);
+    const { items } = await requireKube(context).list<Pod>("pods", query, context.signal);
     const uids = new Set(items.map(({ metadata }) => metadata.uid));
     return { there: pods.filter(({ uid }) => uids.has(uid)).map(({ pod }) => pod) };
   },
   prove: (before, after, { pods }) => {
-    const was = own<Seen>(before).there;
-    const is = own<Seen>(after).there;
-    if (is.length > 0) return unproved(say`still there: ${some(is, 5)}`);
+    const was = asFingerprint<Fingerprint>(before).there;
+    const is = asFingerprint<Fingerprint>(after).there;
+    if (is.length > 0) return unproved(say`still there: ${abbreviateList(is, 5)}`);
     if (was.length < pods.length) return unproved(say`${pods.length - was.length} of ${pods.length} were gone before`);
-    return { proved: true, ...recorded("because", say`gone: ${some(was, 5)}`) };
+    return { proved: true, ...recordField("because", say`gone: ${abbreviateList(was, 5)}`) };
   },
 });
 
@@ -101,19 +101,19 @@ export const podKill = defineDrill({
 function refuseMirrors(pods: readonly Pod[]): void {
   const mirrors = pods.filter(isMirrorPod).map(objectName);
   if (mirrors.length === 0) return;
-  throw errorOf(
+  throw createError(
     "GUARD_REFUSED",
-    say`static pods of their nodes are among those picked: ${some(mirrors, 5)}; deleting their mirrors ends no process`,
+    say`static pods of their nodes are among those picked: ${abbreviateList(mirrors, 5)}; deleting their mirrors ends no process`,
     say`use apiserver-kill or etcd-member-stop, which take the manifest away, or container-kill, which kills the process`,
   );
 }
 
 function refuseUnmanaged(pods: readonly Pod[]): void {
-  const unmanaged = pods.filter((pod) => controllerOf(pod) === undefined).map(objectName);
+  const unmanaged = pods.filter((pod) => controllingOwner(pod) === undefined).map(objectName);
   if (unmanaged.length === 0) return;
-  throw errorOf(
+  throw createError(
     "GUARD_REFUSED",
-    say`no controller would recreate ${some(unmanaged, 5)}`,
+    say`no controller would recreate ${abbreviateList(unmanaged, 5)}`,
     say`narrow the selector, or set force: true in the step to delete such pods for good`,
   );
 }

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { databasePods } from "../../core/data/postgres-pods.ts";
 import { type BoundDrill, type Drill, defineDrill } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { execPermissions } from "../../core/kube/pod-output.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { CAPABILITIES } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
 import { NOTICED_WITHIN_MS } from "../shared/silence.ts";
@@ -34,9 +34,9 @@ type Params = z.output<typeof params>;
 type Victim = { readonly selector: string; readonly node: string; readonly replicas: readonly string[] };
 
 /** Finds the primary, then delegates the fault, proof and undo to the drill that `how` selects. */
-export function primaryLost(ways: Readonly<Record<Params["how"], Drill>>): Drill {
-  const faultOn = ({ selector, node, replicas }: Victim, { how, namespace, alsoFrom }: Params): BoundDrill =>
-    ways[how].bind(
+export function primaryLost(faultDrills: Readonly<Record<Params["how"], Drill>>): Drill {
+  const bindFault = ({ selector, node, replicas }: Victim, { how, namespace, alsoFrom }: Params): BoundDrill =>
+    faultDrills[how].bind(
       {
         pod: { namespace, selector },
         network: { namespace, selector, address: [API, ...replicas, alsoFrom].join(",") },
@@ -56,31 +56,31 @@ export function primaryLost(ways: Readonly<Record<Params["how"], Drill>>): Drill
     undoes: "Removes the cut. A deleted pod is its controller's to replace, and a new primary stays primary.",
     permissions: (given) => [
       ...execPermissions(given.namespace).slice(0, given.find === "ask" ? 2 : 1),
-      ...faultOn({ selector: given.selector, node: "one", replicas: [] }, given).permissions,
+      ...bindFault({ selector: given.selector, node: "one", replicas: [] }, given).permissions,
     ],
     proveAfter: "break",
     effectWithinMs: NOTICED_WITHIN_MS,
     prepare: async (context, given) => {
-      const lacking = ways[given.how].needs.find((need) => !context.target.capabilities.has(need));
+      const lacking = faultDrills[given.how].needs.find((need) => !context.target.capabilities.has(need));
       if (lacking !== undefined)
-        throw errorOf(
+        throw createError(
           "TARGET_LACKS_CAPABILITY",
           say`how: ${given.how} needs a target that can ${CAPABILITIES[lacking]}`,
           say`use how: pod, or reach the nodes by SSH or by pod`,
         );
       const { pod, replicas, selector } = await findPrimary(context, given, given.find);
       const victim = { selector, node: pod.spec?.nodeName ?? "", replicas: replicas.flatMap(({ status }) => status?.podIP ?? []) };
-      return { primary: pod.metadata.name, victim, isAlone: replicas.length === 0, inner: await faultOn(victim, given).prepare(context) };
+      return { primary: pod.metadata.name, victim, isAlone: replicas.length === 0, inner: await bindFault(victim, given).prepare(context) };
     },
     plan: ({ primary, victim, isAlone, inner }, given) => {
-      const plan = faultOn(victim, given).plan(inner);
+      const plan = bindFault(victim, given).plan(inner);
       const note = `the primary is ${primary}${isAlone ? ", and it has no replica" : ""}`;
       return { ...plan, notes: [note, ...(plan.notes ?? [])], output: { primary } };
     },
-    fingerprint: (context, { victim, inner }, given) => faultOn(victim, given).fingerprint(context, inner),
+    fingerprint: (context, { victim, inner }, given) => bindFault(victim, given).fingerprint(context, inner),
     prove: (before, after, { primary, victim, inner }, evidence, given) => {
-      const proof = faultOn(victim, given).prove(before, after, inner, evidence);
-      return { ...proof, ...recorded("because", say`${primary} was the primary; ${proof.message ?? proof.because}`) };
+      const proof = bindFault(victim, given).prove(before, after, inner, evidence);
+      return { ...proof, ...recordField("because", say`${primary} was the primary; ${proof.message ?? proof.because}`) };
     },
   });
 }

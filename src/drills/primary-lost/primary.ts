@@ -1,13 +1,13 @@
 // Finds a database's primary pod.
 
-import { askServers, type DatabasePods, podsOf, primariesOf } from "../../core/data/postgres-pods.ts";
+import { type DatabasePods, listDatabasePods, primaryNames, queryServers } from "../../core/data/postgres-pods.ts";
 import type { ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Pod } from "../../core/kube/objects.ts";
 import { placeText } from "../../core/target/obstacles.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
-import { kubeOf } from "../shared/kube/kube.ts";
+import { requireKube } from "../shared/kube/kube.ts";
 
 /** CloudNativePG; Patroni and Zalando's operator; Percona's and Crunchy's for PostgreSQL; Percona's for MySQL. Patroni used "master" up to version 3. */
 const PRIMARY_LABELS = [
@@ -25,30 +25,34 @@ export interface Primary {
 
 /** `find` is "label", "ask", or a custom label. */
 export async function findPrimary(context: ReadContext, pods: DatabasePods, find: string): Promise<Primary> {
-  const kube = kubeOf(context);
-  const all = (await podsOf(kube, pods, context.signal)).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+  const kube = requireKube(context);
+  const all = (await listDatabasePods(kube, pods, context.signal)).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   const wanted = find === "label" ? PRIMARY_LABELS : [find];
-  const servers = find === "ask" ? await askServers(kube, all, pods.container, context.signal) : [];
+  const servers = find === "ask" ? await queryServers(kube, all, pods.container, context.signal) : [];
   const found = all.filter(
-    (pod) => primariesOf(servers).includes(pod.metadata.name) || labelsOf(pod).some((each) => wanted.includes(each)),
+    (pod) => primaryNames(servers).includes(pod.metadata.name) || labelPairs(pod).some((each) => wanted.includes(each)),
   );
   const [pod] = found;
   if (pod === undefined || found.length > 1) {
     const why = servers.find((server) => server.role === "silent")?.why;
     const count = say`${found.length} of ${counted(all.length, "pod")} ${placeText(pods)} are primary`;
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       why === undefined ? count : say`${count}: ${why}`,
       say`pick one database with selector, and set find to ask or to the primary's label; see what there is: ${`kubectl get pods -n ${pods.namespace} --show-labels`}`,
     );
   }
   const replicas = all.filter((each) => each !== pod);
-  const own = labelsOf(pod).find((label) => label.endsWith(`=${pod.metadata.name}`));
+  const own = labelPairs(pod).find((label) => label.endsWith(`=${pod.metadata.name}`));
   if (own === undefined && find === "ask")
-    throw errorOf("NOTHING_PICKED", say`${some([pod.metadata.name])} has no label with its own name`, say`set find to the primary's label`);
-  return { pod, replicas, selector: `${pods.selector},${own ?? labelsOf(pod).find((each) => wanted.includes(each)) ?? ""}` };
+    throw createError(
+      "NOTHING_PICKED",
+      say`${abbreviateList([pod.metadata.name])} has no label with its own name`,
+      say`set find to the primary's label`,
+    );
+  return { pod, replicas, selector: `${pods.selector},${own ?? labelPairs(pod).find((each) => wanted.includes(each)) ?? ""}` };
 }
 
-function labelsOf({ metadata }: Pod): readonly string[] {
+function labelPairs({ metadata }: Pod): readonly string[] {
   return Object.entries(metadata.labels ?? {}).map(([key, value]) => `${key}=${value}`);
 }

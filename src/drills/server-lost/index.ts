@@ -1,15 +1,15 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
-import { componentOf } from "../../core/kube/client.ts";
+import { createError } from "../../core/errors.ts";
+import { findComponent } from "../../core/kube/client.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { type ClusterView, leadsOn, membersOn, processIdentity } from "../../core/target/view.ts";
-import { some } from "../../text/lists.ts";
+import { type ClusterView, hostsLeader, membersOn, processIdentity } from "../../core/target/view.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { serversWithout, stoppedAlong } from "../shared/component-view.ts";
-import { apart, type ControlPlane, controlPlaneOf, startControlPlane } from "../shared/control-plane.ts";
+import { componentsStoppedOnNodes, serversLosingEtcd } from "../shared/component-view.ts";
+import { type ControlPlane, runningControlPlane, standaloneComponents, startControlPlane } from "../shared/control-plane.ts";
 import { isUp } from "../shared/pick.ts";
-import { identities, namesOf, proveDown, waitFor } from "../shared/processes.ts";
+import { identities, pluckNames, proveDown, waitFor } from "../shared/processes.ts";
 import { sample } from "../shared/sample.ts";
 
 /** Takes down one node's entire control plane while its machine and workloads keep running. */
@@ -34,24 +34,26 @@ export const serverLost = defineDrill({
   proveAfter: "break",
   prepare: async (context, params) => {
     const view = await context.target.readState(context.signal);
-    const all = controlPlaneOf(view);
+    const all = runningControlPlane(view);
     const node = pickServer(view, all, params.node, context.random);
     const here = (names: readonly string[]): readonly string[] =>
-      names.filter((name) => name === `${componentOf(view.kube, name)?.role}-${node}`);
-    const members = namesOf(membersOn(view, node).filter(isUp));
+      names.filter((name) => name === `${findComponent(view.kube, name)?.role}-${node}`);
+    const members = pluckNames(membersOn(view, node).filter(isUp));
     const plane = { servers: here(all.servers), controllers: here(all.controllers), paused: [], ready: here(all.ready) };
-    const along = stoppedAlong(view, [node]);
+    const along = componentsStoppedOnNodes(view, [node]);
     return {
       members,
       hadLeader: view.leader !== null,
       // Without an etcd member, the API server's operation stops the service.
       plane: { ...plane, along: along.filter((name) => members.length > 0 || !plane.servers.includes(name)) },
-      down: [...new Set([...plane.servers, ...plane.controllers, ...along, ...serversWithout(view, members)])],
+      down: [...new Set([...plane.servers, ...plane.controllers, ...along, ...serversLosingEtcd(view, members)])],
     };
   },
   plan: ({ members, hadLeader, plane, down }, { how }) => ({
     breaks: [
-      ...apart(plane, [...plane.controllers, ...plane.servers]).map((component): Op => ({ op: "component.stop", component, how })),
+      ...standaloneComponents(plane, [...plane.controllers, ...plane.servers]).map(
+        (component): Op => ({ op: "component.stop", component, how }),
+      ),
       ...members.map((member): Op => ({ op: "member.stop", member, how })),
     ],
     recovers: [],
@@ -68,7 +70,7 @@ export const serverLost = defineDrill({
   fingerprint: async (context, { members, plane }) => {
     const view = await context.target.readState(context.signal);
     const components = [...plane.servers, ...plane.controllers].map(
-      (name) => [name, processIdentity(componentOf(view.kube, name))] as const,
+      (name) => [name, processIdentity(findComponent(view.kube, name))] as const,
     );
     return { ...identities(view, members), ...Object.fromEntries(components) };
   },
@@ -76,14 +78,14 @@ export const serverLost = defineDrill({
 });
 
 function pickServer(view: ClusterView, { servers }: ControlPlane, wanted: string, random: () => number): string {
-  const up = namesOf(view.machines ?? []).filter((name) => servers.includes(`apiserver-${name}`));
-  const leading = wanted === "etcd-leader" ? up.filter((name) => leadsOn(view, name)) : [];
+  const up = pluckNames(view.machines ?? []).filter((name) => servers.includes(`apiserver-${name}`));
+  const leading = wanted === "etcd-leader" ? up.filter((name) => hostsLeader(view, name)) : [];
   const isRole = wanted === "etcd-leader" || wanted === "one";
   const [node] = isRole ? sample(leading.length > 0 ? leading : up, 1, random) : up.filter((name) => name === wanted);
   if (node !== undefined) return node;
-  throw errorOf(
+  throw createError(
     "NOTHING_PICKED",
     say`"${wanted}" fits no control plane node that runs`,
-    say`use one, or a name: ${some(up, 5) || say`none runs`}`,
+    say`use one, or a name: ${abbreviateList(up, 5) || say`none runs`}`,
   );
 }

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { readInspection } from "../../core/backup/inspection.ts";
 import { blockingAnswers, judgeBackup } from "../../core/backup/verdict.ts";
 import type { BackupHistory, Proof } from "../../core/drill.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import type { Json } from "../../util/json.ts";
@@ -32,13 +32,13 @@ export const fetchField: z.ZodOptional<z.ZodString> = z
   .describe("A shell command that writes the backup named by $1 to standard output, for encrypted backups and other stores.");
 
 /** Drops empty values, so that operations without a newer field keep the same data and plan digest as in released versions. */
-export function givenOnly<K extends string>(fields: Readonly<Record<K, string | undefined>>): Partial<Record<K, string>> {
+export function omitEmpty<K extends string>(fields: Readonly<Record<K, string | undefined>>): Partial<Record<K, string>> {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined && value !== "")) as Partial<
     Record<K, string>
   >;
 }
 
-interface Demands {
+interface BackupRequirements {
   readonly maxAge?: string | undefined;
   readonly ignore: readonly string[];
   readonly kit?: string | undefined;
@@ -47,14 +47,14 @@ interface Demands {
 /** Reports build the headline from `backup`, so `because` stays short. */
 export function proveBackup(
   evidence: readonly Json[],
-  { maxAge = "", ignore, kit = "" }: Demands,
+  { maxAge = "", ignore, kit = "" }: BackupRequirements,
   { subject, earlier }: BackupHistory,
 ): Proof {
   const inspection = evidence.map(readInspection).find((each) => each !== null);
   if (inspection === undefined) return unproved(say`the backup was not rehearsed`);
   const backup = judgeBackup(inspection, { subject, maxAgeMs: parseDuration(maxAge) ?? null, ignore, hasKit: kit !== "", earlier });
   const [blocking] = blockingAnswers(backup);
-  if (blocking === undefined) return { proved: true, ...recorded("because", say`the backup restores`), backup };
+  if (blocking === undefined) return { proved: true, ...recordField("because", say`the backup restores`), backup };
   const why = blocking.findings[0];
   return { ...unproved(why?.message ?? say`${why?.note ?? ""}`), ...(blocking.answer === "no" && { failed: true }), backup };
 }

@@ -2,15 +2,15 @@
 
 import { z } from "zod";
 import type { ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { MachineReader } from "../../core/target/target.ts";
-import { type ClusterView, leadsOn, membersOn } from "../../core/target/view.ts";
-import { some } from "../../text/lists.ts";
+import { type ClusterView, hostsLeader, membersOn } from "../../core/target/view.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
-import { componentsOf, runs, serversWithout, stoppedWithMembers } from "./component-view.ts";
+import { componentsStoppedWithMembers, componentsWithRole, isComponentRunning, serversLosingEtcd } from "./component-view.ts";
 import { isUp } from "./pick.ts";
-import { namesOf } from "./processes.ts";
+import { pluckNames } from "./processes.ts";
 import { sample } from "./sample.ts";
 
 const DAY_MS = 86_400_000;
@@ -44,9 +44,9 @@ export type RenewalState = {
 };
 
 /** The target's machines. Throws if Firedrill can't reach them. */
-export function machinesOf({ target }: ReadContext): MachineReader {
+export function requireMachines({ target }: ReadContext): MachineReader {
   if (target.machines !== null) return target.machines;
-  throw errorOf(
+  throw createError(
     "TARGET_LACKS_CAPABILITY",
     say`the target "${target.name}" has no machines that Firedrill can reach`,
     say`use a kind target: --target kind`,
@@ -65,19 +65,21 @@ export function controlPlaneNode(): z.ZodDefault<z.ZodString> {
 /** Picks a control plane node and reads its certificates. */
 export async function chooseControlPlane(context: ReadContext, wanted: string): Promise<RenewalState> {
   const { target, signal, tag } = context;
-  const machines = machinesOf(context);
+  const machines = requireMachines(context);
   const view = await target.readState(signal);
-  const node = pick(view, wanted, context.random);
+  const node = pickControlPlaneNode(view, wanted, context.random);
   const found = await machines.certificates(node, signal);
   const { constants } = await target.facts(signal);
   // An etcd that kubeadm doesn't manage has its own certificates, which are not renewed.
   const etcd = found.some(({ name }) => name === "etcd-server") ? (membersOn(view, node).find(isUp)?.name ?? null) : null;
-  const servers = componentsOf(view, "apiserver").filter((server) => server.name === `apiserver-${node}` && runs(server));
-  const controllers = [...componentsOf(view, "controller-manager"), ...componentsOf(view, "scheduler")].filter(
-    (component) => component.name === `${component.role}-${node}` && runs(component),
+  const servers = componentsWithRole(view, "apiserver").filter(
+    (server) => server.name === `apiserver-${node}` && isComponentRunning(server),
+  );
+  const controllers = [...componentsWithRole(view, "controller-manager"), ...componentsWithRole(view, "scheduler")].filter(
+    (component) => component.name === `${component.role}-${node}` && isComponentRunning(component),
   );
   if (etcd === null && servers.length === 0) {
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       say`neither etcd nor an API server runs on "${node}": nothing would present what is renewed`,
       say`name a node whose control plane is up`,
@@ -85,17 +87,17 @@ export async function chooseControlPlane(context: ReadContext, wanted: string): 
   }
   const restarted = new Set([...(etcd === null ? [] : ["etcd-server", "etcd-peer"]), ...(servers.length === 0 ? [] : ["apiserver"])]);
   const now = wallNow().getTime();
-  const along = stoppedWithMembers(view, etcd === null ? [] : [etcd]);
+  const along = componentsStoppedWithMembers(view, etcd === null ? [] : [etcd]);
   return {
     ...(along.length > 0 && { along }),
     node,
     tag,
     etcd,
     hadLeader: view.leader !== null,
-    servers: namesOf(servers),
-    ready: namesOf(servers.filter((server) => server.ready === true)),
-    controllers: namesOf(controllers),
-    withoutEtcd: etcd === null ? [] : serversWithout(view, [etcd]),
+    servers: pluckNames(servers),
+    ready: pluckNames(servers.filter((server) => server.ready === true)),
+    controllers: pluckNames(controllers),
+    withoutEtcd: etcd === null ? [] : serversLosingEtcd(view, [etcd]),
     served: found.flatMap(({ name, servedSerial }) =>
       restarted.has(name) && servedSerial !== null ? [{ name, serial: servedSerial }] : [],
     ),
@@ -109,12 +111,12 @@ export async function chooseControlPlane(context: ReadContext, wanted: string): 
   };
 }
 
-function pick(view: ClusterView, wanted: string, random: () => number): string {
+function pickControlPlaneNode(view: ClusterView, wanted: string, random: () => number): string {
   const all = (view.machines ?? []).filter(({ controlPlane }) => controlPlane);
   const up = all.filter(({ power }) => power === "running").map(({ name }) => name);
-  const followers = up.filter((name) => !leadsOn(view, name));
+  const followers = up.filter((name) => !hostsLeader(view, name));
   const [node] = wanted === "one" ? sample(followers.length > 0 ? followers : up, 1, random) : up.filter((name) => name === wanted);
   if (node !== undefined) return node;
-  const names = some(up, 5) || say`none runs`;
-  throw errorOf("NOTHING_PICKED", say`"${wanted}" fits no control plane node that runs`, say`use one, or a name: ${names}`);
+  const names = abbreviateList(up, 5) || say`none runs`;
+  throw createError("NOTHING_PICKED", say`"${wanted}" fits no control plane node that runs`, say`use one, or a name: ${names}`);
 }

@@ -1,9 +1,9 @@
 // Stops and starts the control plane around procedures that replace etcd's data.
 import type { Op } from "../../core/operations/index.ts";
 import type { ClusterView } from "../../core/target/view.ts";
-import { componentsOf, runs, stoppedWithMembers } from "./component-view.ts";
+import { componentsStoppedWithMembers, componentsWithRole, isComponentRunning } from "./component-view.ts";
 import { waitReady } from "./components.ts";
-import { namesOf } from "./processes.ts";
+import { pluckNames } from "./processes.ts";
 
 export type ControlPlane = {
   /** API servers that have a process. */
@@ -19,18 +19,18 @@ export type ControlPlane = {
 };
 
 /** The control plane components running now. All lists are empty without Kubernetes. */
-export function controlPlaneOf(view: ClusterView): ControlPlane {
-  const servers = componentsOf(view, "apiserver").filter((component) => component.running);
-  const controllers = [...componentsOf(view, "controller-manager"), ...componentsOf(view, "scheduler")].filter(
+export function runningControlPlane(view: ClusterView): ControlPlane {
+  const servers = componentsWithRole(view, "apiserver").filter((component) => component.running);
+  const controllers = [...componentsWithRole(view, "controller-manager"), ...componentsWithRole(view, "scheduler")].filter(
     (component) => component.running,
   );
-  const along = stoppedWithMembers(view, namesOf(view.members));
+  const along = componentsStoppedWithMembers(view, pluckNames(view.members));
   return {
     ...(along.length > 0 && { along }),
-    servers: namesOf(servers),
-    controllers: namesOf(controllers),
-    paused: namesOf([...servers, ...controllers].filter((component) => !runs(component))),
-    ready: namesOf(servers.filter((server) => runs(server) && server.ready === true)),
+    servers: pluckNames(servers),
+    controllers: pluckNames(controllers),
+    paused: pluckNames([...servers, ...controllers].filter((component) => !isComponentRunning(component))),
+    ready: pluckNames(servers.filter((server) => isComponentRunning(server) && server.ready === true)),
   };
 }
 
@@ -39,17 +39,25 @@ export function controlPlaneOf(view: ClusterView): ControlPlane {
  * for watches.
  */
 export function stopControlPlane(plane: ControlPlane): readonly Op[] {
-  return apart(plane, [...plane.controllers, ...plane.servers]).map((component) => ({ op: "component.stop", component, how: "kill" }));
+  return standaloneComponents(plane, [...plane.controllers, ...plane.servers]).map((component) => ({
+    op: "component.stop",
+    component,
+    how: "kill",
+  }));
 }
 
 /** Starts the API servers, then the controllers once the `ready` servers are ready. */
 export function startControlPlane(plane: ControlPlane, ready: readonly string[]): readonly Op[] {
   const start = (component: string): Op => ({ op: "component.start", component });
-  return [...apart(plane, plane.servers).map(start), ...waitReady(ready), ...apart(plane, plane.controllers).map(start)];
+  return [
+    ...standaloneComponents(plane, plane.servers).map(start),
+    ...waitReady(ready),
+    ...standaloneComponents(plane, plane.controllers).map(start),
+  ];
 }
 
 /** The components that need their own stop and start operations. */
-export function apart({ along = [] }: Pick<ControlPlane, "along">, components: readonly string[]): readonly string[] {
+export function standaloneComponents({ along = [] }: Pick<ControlPlane, "along">, components: readonly string[]): readonly string[] {
   return components.filter((name) => !along.includes(name));
 }
 

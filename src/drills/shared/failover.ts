@@ -2,20 +2,20 @@
 
 import { z } from "zod";
 import { type Drill, defineDrill, type ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { LeaseView } from "../../core/kube/client.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
-import { componentsOf, runs } from "./component-view.ts";
-import { type ComponentSeen, proveGone, seeComponents } from "./components.ts";
-import { own } from "./own.ts";
-import { namesOf } from "./processes.ts";
+import { componentsWithRole, isComponentRunning } from "./component-view.ts";
+import { type ComponentFingerprint, proveGone, readComponents } from "./components.ts";
+import { asFingerprint } from "./own.ts";
+import { pluckNames } from "./processes.ts";
 import { unproved } from "./unproved.ts";
 
 type Role = LeaseView["role"];
-type Seen = {
-  readonly components: ComponentSeen;
+type Fingerprint = {
+  readonly components: ComponentFingerprint;
   readonly holder: string;
   readonly holderName: string | null;
   readonly transitions: number;
@@ -49,7 +49,7 @@ export function failover(of: {
     undoes: "Starts the instance again. It waits for the lease from then on: the new holder keeps it.",
     proveAfter: "break",
     effectWithinMs: TAKEOVER_WITHIN_MS,
-    prepare: async (context) => ({ victim: holderOf(await context.target.readState(context.signal), role, what) }),
+    prepare: async (context) => ({ victim: requireLeaseHolder(await context.target.readState(context.signal), role, what) }),
     plan: ({ victim }, { how }) => ({
       breaks: [{ op: "component.stop", component: victim, how }],
       recovers: [],
@@ -58,20 +58,20 @@ export function failover(of: {
       membersDown: [],
       componentsDown: [victim],
     }),
-    fingerprint: async (context: ReadContext, { victim }): Promise<Seen> => {
-      const lease = leaseOf(await context.target.readState(context.signal), role);
+    fingerprint: async (context: ReadContext, { victim }): Promise<Fingerprint> => {
+      const lease = findLease(await context.target.readState(context.signal), role);
       // An unreadable lease is not a vacant one, so throw and let the next poll decide.
-      if (lease === undefined) throw errorOf("KUBE_UNREACHABLE", say`the lease of the ${what} could not be read`);
+      if (lease === undefined) throw createError("KUBE_UNREACHABLE", say`the lease of the ${what} could not be read`);
       return {
-        components: await seeComponents(context, [victim]),
+        components: await readComponents(context, [victim]),
         holder: lease.holderIdentity,
         holderName: lease.holder,
         transitions: lease.transitions,
       };
     },
     prove: (before, after, { victim }) => {
-      const was = own<Seen>(before);
-      const is = own<Seen>(after);
+      const was = asFingerprint<Fingerprint>(before);
+      const is = asFingerprint<Fingerprint>(after);
       const gone = proveGone(was.components, is.components, [victim]);
       if (!gone.proved) return gone;
       if (is.holder === "") return unproved(say`${victim} is gone, and the lease has no holder yet`);
@@ -79,7 +79,7 @@ export function failover(of: {
       if (is.transitions <= was.transitions) return unproved(say`the lease has another holder, and still ${is.transitions} transitions`);
       return {
         proved: true,
-        ...recorded(
+        ...recordField(
           "because",
           say`${gone.message ?? gone.because}; the lease went to ${is.holderName ?? is.holder}, transitions ${was.transitions} to ${is.transitions}`,
         ),
@@ -88,22 +88,22 @@ export function failover(of: {
   });
 }
 
-function leaseOf(view: ClusterView, role: Role): LeaseView | undefined {
+function findLease(view: ClusterView, role: Role): LeaseView | undefined {
   return view.kube?.leases.find((lease) => lease.role === role);
 }
 
 /** The active instance. Throws if there is no standby to take over. */
-function holderOf(view: ClusterView, role: Role, what: string): string {
-  const up = namesOf(componentsOf(view, role).filter(runs));
+function requireLeaseHolder(view: ClusterView, role: Role, what: string): string {
+  const up = pluckNames(componentsWithRole(view, role).filter(isComponentRunning));
   if (up.length < 2) {
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       up.length === 0 ? say`no ${what} runs, so no standby could take over` : say`only one ${what} runs, so no standby could take over`,
       say`start a second ${what}, or undo the step that took it down`,
     );
   }
-  const holder = leaseOf(view, role)?.holder ?? null;
+  const holder = findLease(view, role)?.holder ?? null;
   if (holder !== null && up.includes(holder)) return holder;
   const noHolder = say`none of the ${up.length} ${what}s that run (${up.join(", ")}) is known to hold the lease`;
-  throw errorOf("NOTHING_PICKED", noHolder, say`wait until one has it: the assertion lease-held tells`);
+  throw createError("NOTHING_PICKED", noHolder, say`wait until one has it: the assertion lease-held tells`);
 }

@@ -1,7 +1,7 @@
 // Determines which etcd members can't serve when some members no longer reach each other.
 import { areApart, type Pair } from "../../core/etcd/partition.ts";
-import { electorateOf } from "../../core/etcd/voters.ts";
-import { quorumOf } from "../../core/kube/selector.ts";
+import { votingMembers } from "../../core/etcd/voters.ts";
+import { quorumSize } from "../../core/kube/selector.ts";
 import type { ClusterView, MemberView } from "../../core/target/view.ts";
 import { isUp } from "./pick.ts";
 
@@ -15,14 +15,14 @@ type Leaderless = {
 };
 
 /** A leader that still reaches a quorum in both directions stays. Otherwise any member that does may be elected. */
-export function leaderlessWith(view: ClusterView, pairs: readonly Pair[]): Leaderless {
+export function findLeaderless(view: ClusterView, pairs: readonly Pair[]): Leaderless {
   const up = view.members.filter(isUp);
-  const voters = electorateOf(view);
-  const leftBy = (leader: string): readonly MemberView[] => up.filter(({ name }) => areApart(pairs, leader, name));
+  const voters = votingMembers(view);
+  const cutOffFrom = (leader: string): readonly MemberView[] => up.filter(({ name }) => areApart(pairs, leader, name));
   const votesFor = (leader: string): number => voters.up.filter((name) => !areApart(pairs, leader, name)).length;
-  const able = voters.up.filter((name) => votesFor(name) >= quorumOf(voters.all.length));
+  const able = voters.up.filter((name) => votesFor(name) >= quorumSize(voters.all.length));
   const leaders = able.filter((name) => name === view.leader);
-  const [most = up] = (leaders.length > 0 ? leaders : able).map(leftBy).toSorted((a, b) => b.length - a.length);
+  const [most = up] = (leaders.length > 0 ? leaders : able).map(cutOffFrom).toSorted((a, b) => b.length - a.length);
   return {
     losing: most.map(({ name }) => name),
     someKeep: able.length > 0,
@@ -36,7 +36,7 @@ export function leaderlessWith(view: ClusterView, pairs: readonly Pair[]): Leade
  * Cut-off members that believe in the wrong leader: themselves, a deposed one, or one they can't hear (`deaf`). A member that can hear the leader
  * rightly keeps following it, even if its replies don't arrive.
  */
-export function followWrongly(
+export function findStaleFollowers(
   believes: Readonly<Record<string, string | null>>,
   leader: string | null,
   deaf: (name: string, leader: string) => boolean,

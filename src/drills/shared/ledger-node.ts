@@ -4,9 +4,9 @@ import { canaryNamespace } from "../../core/kube/canaries.ts";
 import type { Pod } from "../../core/kube/objects.ts";
 import { CANARY_NAMESPACE, type Permission } from "../../core/kube/permission.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf } from "./kube/kube.ts";
+import { requireKube } from "./kube/kube.ts";
 
-export const SEE_LEDGER_NODE: Permission = {
+export const READ_LEDGER_NODE: Permission = {
   verbs: ["get"],
   on: "pods",
   namespace: CANARY_NAMESPACE,
@@ -15,7 +15,7 @@ export const SEE_LEDGER_NODE: Permission = {
 
 /** The node of the ledger's pod; null if there is none. */
 export async function ledgerNode(context: ReadContext): Promise<string | null> {
-  const kube = kubeOf(context);
+  const kube = requireKube(context);
   const pod = await kube.get<Pod>("pods", LEDGER_POD, { namespace: canaryNamespace(kube, context.runId) }, context.signal);
   return pod?.spec?.nodeName ?? null;
 }

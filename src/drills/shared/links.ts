@@ -1,11 +1,11 @@
 // Peer links between two groups of members, in both directions, with their prior state.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { LinkState } from "../../core/operations/network.ts";
 import type { ClusterView, LinkView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
-import { pickUp } from "./pick.ts";
-import { namesOf } from "./processes.ts";
+import { pickRunning } from "./pick.ts";
+import { pluckNames } from "./processes.ts";
 
 export type Sides = {
   readonly picked: readonly string[];
@@ -13,14 +13,14 @@ export type Sides = {
 };
 
 /** The direction of the connections to cut, seen from the picked side. */
-export const OPENED = ["both", "outgoing", "incoming"] as const;
-export type Opened = (typeof OPENED)[number];
+export const CUT_DIRECTIONS = ["both", "outgoing", "incoming"] as const;
+export type CutDirection = (typeof CUT_DIRECTIONS)[number];
 
 /** Splits the members into the picked ones and the rest. Throws if none are left. */
-export function sidesOf(view: ClusterView, picked: readonly string[]): Sides {
-  const rest = namesOf(view.members).filter((name) => !picked.includes(name));
+export function splitSides(view: ClusterView, picked: readonly string[]): Sides {
+  const rest = pluckNames(view.members).filter((name) => !picked.includes(name));
   if (rest.length > 0) return { picked, rest };
-  throw errorOf(
+  throw createError(
     "NOTHING_PICKED",
     say`every member is picked, so none is left on the other side`,
     say`pick fewer members, for example follower or minority`,
@@ -32,15 +32,15 @@ export function sidesOf(view: ClusterView, picked: readonly string[]): Sides {
  * select none here.
  */
 export function sidesBetween(view: ClusterView, picked: readonly string[], from: string | undefined, random: () => number): Sides {
-  const { rest } = sidesOf(view, picked);
+  const { rest } = splitSides(view, picked);
   if (from === undefined) return { picked, rest };
   if (picked.includes(from)) {
-    throw errorOf("NOTHING_PICKED", say`"${from}" cannot be cut off from itself`, say`name one of the others: ${rest.join(", ")}`);
+    throw createError("NOTHING_PICKED", say`"${from}" cannot be cut off from itself`, say`name one of the others: ${rest.join(", ")}`);
   }
   const others = view.members.filter(({ name }) => rest.includes(name));
   // If the leader is on the picked side, every remaining member is a follower.
   const wanted = from === "follower" && view.leader !== null && picked.includes(view.leader) ? "one" : from;
-  return { picked, rest: namesOf(pickUp({ ...view, members: others }, wanted, random)) };
+  return { picked, rest: pluckNames(pickRunning({ ...view, members: others }, wanted, random)) };
 }
 
 /** Every directed link between the two sides, as it is now. */
@@ -49,7 +49,7 @@ export function linksBetween(view: ClusterView, sides: Sides): readonly LinkStat
     .filter((link) => crosses(link, sides))
     .map(({ from, to, cut, delayMs, jitterMs, rateBytes }) => ({ from, to, cut, delayMs, jitterMs, rateBytes }));
   if (found.length > 0) return found;
-  throw errorOf(
+  throw createError(
     "TARGET_LACKS_CAPABILITY",
     say`the target shows no peer links between the picked members and the others`,
     say`use a target with the peerNetwork capability`,
@@ -62,7 +62,11 @@ export function linkViews(view: ClusterView, links: readonly { readonly from: st
 }
 
 /** The links that carry connections opened in the given direction, seen from the picked members. */
-export function linksOpened<L extends { readonly from: string }>(links: readonly L[], { picked }: Sides, opened: Opened): readonly L[] {
+export function linksInDirection<L extends { readonly from: string }>(
+  links: readonly L[],
+  { picked }: Sides,
+  opened: CutDirection,
+): readonly L[] {
   return links.filter(({ from }) => opened === "both" || picked.includes(from) === (opened === "outgoing"));
 }
 

@@ -1,28 +1,28 @@
 // Picks nodes for a drill, records what runs on them, and waits for their recovery.
 
 import type { ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
-import { componentOf, isComponentUp, KUBE_ROLES, type KubeComponentView } from "../../core/kube/client.ts";
+import { createError } from "../../core/errors.ts";
+import { findComponent, isComponentUp, KUBE_ROLES, type KubeComponentView } from "../../core/kube/client.ts";
 import { isNodeReady, type Node } from "../../core/kube/objects.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { MachineReader } from "../../core/target/target.ts";
-import { type ClusterView, leadsOn, type MachineView, membersOn } from "../../core/target/view.ts";
-import { some } from "../../text/lists.ts";
+import { type ClusterView, hostsLeader, type MachineView, membersOn } from "../../core/target/view.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
-import { componentsOf, runs } from "./component-view.ts";
+import { componentsWithRole, isComponentRunning } from "./component-view.ts";
 import { waitReady } from "./components.ts";
-import { kubeOf, LIST_WITHIN_MS } from "./kube/kube.ts";
+import { LIST_WITHIN_MS, requireKube } from "./kube/kube.ts";
 import { findWatchedNodes } from "./kube/watched.ts";
 import { isUp } from "./pick.ts";
 import { waitFor } from "./processes.ts";
 import { sample } from "./sample.ts";
 
 /** Valid values of `node:`, for parameter descriptions. */
-export const NODE_WORDS = "one (a worker where there is one, preferably with watched pods), one-control-plane, etcd-leader, or a name";
+export const NODE_CHOICES = "one (a worker where there is one, preferably with watched pods), one-control-plane, etcd-leader, or a name";
 
 /** The members and components currently running on a set of nodes. */
-export type StandingTogether = {
+export type NodesInventory = {
   readonly nodes: readonly string[];
   /** Names of the etcd members that run there. */
   readonly members: readonly string[];
@@ -36,12 +36,12 @@ export type StandingTogether = {
 };
 
 /** The members and components currently running on one node. */
-export type Standing = Omit<StandingTogether, "nodes"> & { readonly node: string };
+export type NodeInventory = Omit<NodesInventory, "nodes"> & { readonly node: string };
 
 /** The target's machine reader. Throws if Firedrill can't reach the machines. */
-export function machinesOf({ target }: ReadContext): MachineReader {
+export function requireMachines({ target }: ReadContext): MachineReader {
   if (target.machines !== null) return target.machines;
-  throw errorOf(
+  throw createError(
     "TARGET_LACKS_CAPABILITY",
     say`the target "${target.name}" has no machines of nodes to look into`,
     say`use a target with real nodes, for example --target kind`,
@@ -53,7 +53,7 @@ export const PICK_NODE: Permission = { verbs: ["list"], on: "nodes", purpose: sa
 
 /** Names of the nodes that report Ready. */
 export async function readyNodes(context: ReadContext): Promise<ReadonlySet<string>> {
-  const { items } = await kubeOf(context).list<Node>("nodes", { deadlineMs: LIST_WITHIN_MS }, context.signal);
+  const { items } = await requireKube(context).list<Node>("nodes", { deadlineMs: LIST_WITHIN_MS }, context.signal);
   return new Set(items.filter(isNodeReady).map(({ metadata }) => metadata.name));
 }
 
@@ -65,11 +65,13 @@ async function nodesToPick(
 ): Promise<{ readonly single: readonly WithKubelet[]; readonly usable: readonly WithKubelet[]; readonly view: ClusterView }> {
   const ready = await readyNodes(context);
   const view = await context.target.readState(context.signal);
-  const single = componentsOf(view, "kubelet").flatMap((component) => {
+  const single = componentsWithRole(view, "kubelet").flatMap((component) => {
     const [node] = component.nodes;
     return node !== undefined && component.nodes.length === 1 ? [{ node, component }] : [];
   });
-  const usable = single.filter(({ node, component }) => runs(component) && ready.has(node) && machineOf(view, node)?.power !== "gone");
+  const usable = single.filter(
+    ({ node, component }) => isComponentRunning(component) && ready.has(node) && findNodeMachine(view, node)?.power !== "gone",
+  );
   return { single, usable, view };
 }
 
@@ -80,19 +82,19 @@ export async function pickNodes(
 ): Promise<{ readonly lost: readonly { readonly node: string; readonly kubelet: string }[]; readonly view: ClusterView }> {
   const { usable, view } = await nodesToPick(context);
   const query = { labelSelector: selector, deadlineMs: LIST_WITHIN_MS };
-  const { items } = await kubeOf(context).list<Node>("nodes", query, context.signal);
+  const { items } = await requireKube(context).list<Node>("nodes", query, context.signal);
   const fitting = items.map(({ metadata }) => metadata.name);
   if (fitting.length === 0)
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       say`no node has labels that fit "${selector}"`,
       say`see the labels that there are: kubectl get nodes --show-labels`,
     );
   const unfit = fitting.filter((name) => !usable.some(({ node }) => node === name));
   if (unfit.length > 0)
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
-      say`"${selector}" fits nodes that are not ready or have no kubelet of their own: ${some(unfit, 5)}`,
+      say`"${selector}" fits nodes that are not ready or have no kubelet of their own: ${abbreviateList(unfit, 5)}`,
       say`repair them first, or choose others`,
     );
   await context.target.machines?.enter?.(fitting, context.signal);
@@ -106,8 +108,8 @@ export async function pickNode(
   wanted: string,
 ): Promise<{ readonly node: string; readonly kubelet: string; readonly view: ClusterView }> {
   const { single, usable, view } = await nodesToPick(context);
-  const fitting = usable.filter(({ node }) => fits(view, node, wanted));
-  const [first] = isWord(wanted) ? sample(fitting, 1, context.random) : fitting;
+  const fitting = usable.filter(({ node }) => matchesNode(view, node, wanted));
+  const [first] = isNodeRole(wanted) ? sample(fitting, 1, context.random) : fitting;
   const watched = wanted === "one" ? await findWatchedNodes(context) : new Set<string>();
   const holding = fitting.filter(({ node }) => watched.has(node));
   // Keep the seeded first pick if it has watched pods, so that pods moving between nodes don't change the plan.
@@ -116,12 +118,12 @@ export async function pickNode(
     await context.target.machines?.enter?.([picked.node], context.signal);
     return { node: picked.node, kubelet: picked.component.name, view };
   }
-  const why = whyNot(single, wanted);
-  throw errorOf(
+  const why = unusableReason(single, wanted);
+  throw createError(
     "NOTHING_PICKED",
     why === null ? say`"${wanted}" fits no node now` : say`"${wanted}" fits no node now: ${why}`,
     say`nodes that are ready and have a kubelet of their own: ${
-      some(
+      abbreviateList(
         usable.map(({ node }) => node),
         5,
       ) || say`none`
@@ -130,25 +132,27 @@ export async function pickNode(
 }
 
 /** The machine of a node; undefined where nodes have none. */
-export function machineOf(view: ClusterView, node: string): MachineView | undefined {
+export function findNodeMachine(view: ClusterView, node: string): MachineView | undefined {
   return view.machines?.find(({ name }) => name === node);
 }
 
 /** With access through pods, Firedrill can only enter workers, and not all of them. */
 export function canEnter(view: ClusterView, node: string): boolean {
-  const machine = machineOf(view, node);
+  const machine = findNodeMachine(view, node);
   return view.hiddenApi === undefined || (machine !== undefined && machine.closed !== true);
 }
 
 /** Lists what runs on a node. */
-export function standingOn(view: ClusterView, node: string): Standing {
-  const { nodes: _node, ...standing } = standingOnAll(view, [node]);
+export function nodeInventory(view: ClusterView, node: string): NodeInventory {
+  const { nodes: _node, ...standing } = nodesInventory(view, [node]);
   return { node, ...standing };
 }
 
 /** Lists what runs on several nodes. Kubernetes components are named by role and node. */
-export function standingOnAll(view: ClusterView, nodes: readonly string[]): StandingTogether {
-  const on = nodes.flatMap((node) => KUBE_ROLES.flatMap((role) => componentOf(view.kube, `${role}-${node}`) ?? [])).filter(runs);
+export function nodesInventory(view: ClusterView, nodes: readonly string[]): NodesInventory {
+  const on = nodes
+    .flatMap((node) => KUBE_ROLES.flatMap((role) => findComponent(view.kube, `${role}-${node}`) ?? []))
+    .filter(isComponentRunning);
   const ready = (components: readonly KubeComponentView[]): readonly string[] =>
     components.filter((component) => component.role === "apiserver" && isComponentUp(component)).map(({ name }) => name);
   const own = ready(on);
@@ -163,12 +167,12 @@ export function standingOnAll(view: ClusterView, nodes: readonly string[]): Stan
 }
 
 /** Waits for everything that ran on the node to recover: etcd, then the API servers, then the node itself. */
-export function waitBack({ node, ...standing }: Standing): readonly Op[] {
-  return waitAllBack({ nodes: [node], ...standing });
+export function waitForRecovery({ node, ...standing }: NodeInventory): readonly Op[] {
+  return waitForAllRecovery({ nodes: [node], ...standing });
 }
 
 /** Like `waitForRecovery`, for several nodes. */
-export function waitAllBack({ nodes, members, ready, hadLeader }: StandingTogether): readonly Op[] {
+export function waitForAllRecovery({ nodes, members, ready, hadLeader }: NodesInventory): readonly Op[] {
   return [...waitFor(members, hadLeader, true), ...waitReady(ready), { op: "wait.nodesReady", nodes: [...nodes] }];
 }
 
@@ -176,7 +180,7 @@ export function waitAllBack({ nodes, members, ready, hadLeader }: StandingTogeth
 export function refuseSecondOff(view: ClusterView, ...going: readonly string[]): void {
   const off = (view.machines ?? []).filter(({ name, power }) => !going.includes(name) && power === "stopped").map(({ name }) => name);
   if (off.length === 0) return;
-  throw errorOf(
+  throw createError(
     "GUARD_REFUSED",
     say`${off.join(", ")} is off already: with two machines off, their addresses may be swapped when they start`,
     say`start it first, or use how: freeze, which keeps addresses`,
@@ -184,38 +188,41 @@ export function refuseSecondOff(view: ClusterView, ...going: readonly string[]):
 }
 
 /** Throws if the target can't freeze or power off machines, as `how` requires. */
-export function needPower({ target }: ReadContext, how: string): void {
+export function requirePowerControl({ target }: ReadContext, how: string): void {
   if (how === "freeze" && !target.capabilities.has("nodeFreeze"))
-    throw errorOf(
+    throw createError(
       "TARGET_LACKS_CAPABILITY",
       say`only the nodes of a kind target can be frozen`,
       say`use how: poweroff, or how: pause, which freezes only the kubelet`,
     );
   if (target.capabilities.has("nodePower")) return;
-  throw errorOf(
+  throw createError(
     "TARGET_LACKS_CAPABILITY",
     say`how: ${how} needs to switch machines off, which the ${target.type} target cannot`,
     say`use how: kill or how: pause, which take the kubelet alone`,
   );
 }
 
-function isWord(wanted: string): boolean {
+function isNodeRole(wanted: string): boolean {
   return wanted === "one" || wanted === "one-control-plane" || wanted === "etcd-leader";
 }
 
-function fits(view: ClusterView, node: string, wanted: string): boolean {
-  if (!isWord(wanted)) return node === wanted;
+function matchesNode(view: ClusterView, node: string, wanted: string): boolean {
+  if (!isNodeRole(wanted)) return node === wanted;
   if (!canEnter(view, node)) return false;
-  if (wanted === "etcd-leader") return leadsOn(view, node);
-  const controlPlane = machineOf(view, node)?.controlPlane;
+  if (wanted === "etcd-leader") return hostsLeader(view, node);
+  const controlPlane = findNodeMachine(view, node)?.controlPlane;
   if (wanted === "one-control-plane") return controlPlane === true;
   // Any node qualifies if machines are unknown, and a control plane node does if the cluster has no workers.
   return controlPlane !== true || (view.machines ?? []).every((machine) => machine.controlPlane || machine.isNode === false);
 }
 
-function whyNot(single: readonly { readonly node: string; readonly component: KubeComponentView }[], wanted: string): Message | null {
-  if (isWord(wanted)) return null;
+function unusableReason(
+  single: readonly { readonly node: string; readonly component: KubeComponentView }[],
+  wanted: string,
+): Message | null {
+  if (isNodeRole(wanted)) return null;
   const own = single.find(({ node }) => node === wanted);
   if (own === undefined) return say`it has no kubelet of its own`;
-  return runs(own.component) ? say`it is not ready` : say`its ${own.component.name} is already down`;
+  return isComponentRunning(own.component) ? say`it is not ready` : say`its ${own.component.name} is already down`;
 }

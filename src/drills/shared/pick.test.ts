@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { ClusterView, MemberView } from "../../core/target/view.ts";
-import { seeded } from "../../util/random.ts";
-import { pickOne, pickUp, spareVoters } from "./pick.ts";
+import { seededRandom } from "../../util/random.ts";
+import { pickOne, pickRunning, spareVoters } from "./pick.ts";
 
 function view(members: Readonly<Record<string, Partial<MemberView>>>, leader: string | null = "m1"): ClusterView {
   const base: Omit<MemberView, "name"> = {
@@ -36,32 +36,32 @@ const oneDown = view({ m1: {}, m2: {}, m3: { running: false } });
 const five = view({ m1: {}, m2: {}, m3: {}, m4: { paused: true }, m5: {} });
 
 test("a majority includes the leader and is minimal, counting members already down", () => {
-  expect(pickUp(three, "majority", seeded(1))).toHaveLength(2);
-  expect(names(pickUp(three, "majority", seeded(1)))).toContain("m1");
-  expect(names(pickUp(oneDown, "majority", seeded(1)))).toEqual(["m1"]);
-  expect(pickUp(five, "majority", seeded(1))).toHaveLength(2);
+  expect(pickRunning(three, "majority", seededRandom(1))).toHaveLength(2);
+  expect(names(pickRunning(three, "majority", seededRandom(1)))).toContain("m1");
+  expect(names(pickRunning(oneDown, "majority", seededRandom(1)))).toEqual(["m1"]);
+  expect(pickRunning(five, "majority", seededRandom(1))).toHaveLength(2);
 });
 
 test("a minority never includes the leader, and is refused if it would cost quorum", () => {
-  for (let seed = 0; seed < 20; seed++) expect(["m2", "m3"]).toContain(names(pickUp(three, "minority", seeded(seed)))[0]);
-  expect(pickUp(five, "minority", seeded(1))).toHaveLength(1);
-  expect(() => pickUp(oneDown, "minority", seeded(1))).toThrow('"minority" fits no member now: 2 voting members are up');
+  for (let seed = 0; seed < 20; seed++) expect(["m2", "m3"]).toContain(names(pickRunning(three, "minority", seededRandom(seed)))[0]);
+  expect(pickRunning(five, "minority", seededRandom(1))).toHaveLength(1);
+  expect(() => pickRunning(oneDown, "minority", seededRandom(1))).toThrow('"minority" fits no member now: 2 voting members are up');
 });
 
 test("a member that is down or frozen is never picked by role, and refused by name", () => {
   for (let seed = 0; seed < 20; seed++) {
-    expect(names(pickUp(oneDown, "follower", seeded(seed)))).toEqual(["m2"]);
-    expect(names(pickUp(five, "one", seeded(seed)))).not.toContain("m4");
+    expect(names(pickRunning(oneDown, "follower", seededRandom(seed)))).toEqual(["m2"]);
+    expect(names(pickRunning(five, "one", seededRandom(seed)))).not.toContain("m4");
   }
-  expect(names(pickUp(five, "all", seeded(1)))).toEqual(["m1", "m2", "m3", "m5"]);
-  expect(() => pickUp(oneDown, "m3", seeded(1))).toThrow('"m3" is already down');
-  expect(() => pickUp(five, "m4", seeded(1))).toThrow('"m4" is already down');
-  expect(() => pickUp(three, "m9", seeded(1))).toThrow('"m9" fits no member now');
+  expect(names(pickRunning(five, "all", seededRandom(1)))).toEqual(["m1", "m2", "m3", "m5"]);
+  expect(() => pickRunning(oneDown, "m3", seededRandom(1))).toThrow('"m3" is already down');
+  expect(() => pickRunning(five, "m4", seededRandom(1))).toThrow('"m4" is already down');
+  expect(() => pickRunning(three, "m9", seededRandom(1))).toThrow('"m9" fits no member now');
 });
 
 test("pickOne rejects a selector that matches several members", () => {
-  expect(pickOne(three, "leader", seeded(1)).name).toBe("m1");
-  expect(() => pickOne(three, "all", seeded(1))).toThrow('"all" stands for 3 members, this drill takes one');
+  expect(pickOne(three, "leader", seededRandom(1)).name).toBe("m1");
+  expect(() => pickOne(three, "all", seededRandom(1))).toThrow('"all" stands for 3 members, this drill takes one');
 });
 
 test("spare voters are those beyond quorum", () => {

@@ -1,9 +1,9 @@
 // Picks victims among the members that are up. A member that is already down stays down and counts against quorum.
 
-import { errorOf } from "../../core/errors.ts";
-import { electorateOf, missingVotes } from "../../core/etcd/voters.ts";
-import { isRole, pickMembers, quorumOf } from "../../core/kube/selector.ts";
-import { inOne } from "../../core/records/recorded.ts";
+import { createError } from "../../core/errors.ts";
+import { missingVotes, votingMembers } from "../../core/etcd/voters.ts";
+import { isRole, pickMembers, quorumSize } from "../../core/kube/selector.ts";
+import { joinClauses } from "../../core/records/recorded.ts";
 import type { ClusterView, MemberView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 
@@ -13,25 +13,25 @@ export function isUp(member: MemberView): boolean {
 }
 
 /** Voting members that a drill can act on, up or not. */
-export function votersOf(view: ClusterView): readonly MemberView[] {
+export function listVoters(view: ClusterView): readonly MemberView[] {
   return view.members.filter((member) => !member.learner && member.unlisted !== true);
 }
 
 /** How many voting members may still go down before quorum is lost; negative when it is lost already. */
 export function spareVoters(view: ClusterView): number {
-  const { all, up } = electorateOf(view);
-  return up.length - quorumOf(all.length);
+  const { all, up } = votingMembers(view);
+  return up.length - quorumSize(all.length);
 }
 
 /** Like `pickMembers`, but only among members that are up. `minority` and `majority` allow for those already down. */
-export function pickUp(view: ClusterView, selector: string, random: () => number): readonly MemberView[] {
+export function pickRunning(view: ClusterView, selector: string, random: () => number): readonly MemberView[] {
   const up: ClusterView = { ...view, members: view.members.filter(isUp) };
-  if (selector === "minority") return take(up, spareVoters(view), false, selector, random);
-  if (selector === "majority") return take(up, spareVoters(view) + 1, true, selector, random);
+  if (selector === "minority") return pickVoters(up, spareVoters(view), false, selector, random);
+  if (selector === "majority") return pickVoters(up, spareVoters(view) + 1, true, selector, random);
   if (isRole(selector)) return pickMembers(up, selector, random);
   const named = pickMembers(view, selector, random);
   if (named.every(isUp)) return named;
-  throw errorOf(
+  throw createError(
     "NOTHING_PICKED",
     say`"${selector}" is already down`,
     say`undo the step that took it down first, or use a role: roles pick only members that run`,
@@ -40,20 +40,20 @@ export function pickUp(view: ClusterView, selector: string, random: () => number
 
 /** The single member that a role or name selects. Throws if it selects several. */
 export function pickOne(view: ClusterView, selector: string, random: () => number): MemberView {
-  const picked = pickUp(view, selector, random);
+  const picked = pickRunning(view, selector, random);
   const [only] = picked;
   if (only !== undefined && picked.length === 1) return only;
-  throw errorOf(
+  throw createError(
     "NOTHING_PICKED",
     say`"${selector}" stands for ${picked.length} members, this drill takes one`,
     say`use leader, follower, one, learner or a member's name`,
   );
 }
 
-function take(up: ClusterView, count: number, leaderFirst: boolean, selector: string, random: () => number): readonly MemberView[] {
-  const leader = votersOf(up).find((member) => member.name === up.leader);
+function pickVoters(up: ClusterView, count: number, leaderFirst: boolean, selector: string, random: () => number): readonly MemberView[] {
+  const leader = listVoters(up).find((member) => member.name === up.leader);
   const picked: MemberView[] = leaderFirst && leader !== undefined && count > 0 ? [leader] : [];
-  let rest = votersOf(up).filter((member) => member !== leader);
+  let rest = listVoters(up).filter((member) => member !== leader);
   while (picked.length < count && rest.length > 0) {
     const [next] = pickMembers({ ...up, members: rest }, "one", random);
     if (next === undefined) break;
@@ -61,12 +61,12 @@ function take(up: ClusterView, count: number, leaderFirst: boolean, selector: st
     rest = rest.filter((member) => member !== next);
   }
   if (picked.length === 0 || picked.length < count) {
-    const running = votersOf(up).length;
+    const running = listVoters(up).length;
     const why = selector === "minority" ? say`losing one more would lose quorum` : say`quorum is lost already`;
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       say`"${selector}" fits no member now: ${running} voting members are up`,
-      inOne(why, ...missingVotes(up)),
+      joinClauses(why, ...missingVotes(up)),
     );
   }
   return picked.toSorted((a, b) => (a.name < b.name ? -1 : 1));

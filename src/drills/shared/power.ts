@@ -1,22 +1,22 @@
 import type { Proof } from "../../core/drill.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { POWER_TEXT } from "../../core/target/view.ts";
 import { say, type Text } from "../../text/say.ts";
 import { unproved } from "./unproved.ts";
 
-type PowerSeen = { readonly power: string | null };
+type PowerFingerprint = { readonly power: string | null };
 
 /** Proves that the machine was running and is now in the wanted power state. */
-export function provePower(was: PowerSeen, is: PowerSeen, node: string, wanted: "paused" | "stopped"): Proof {
+export function provePower(was: PowerFingerprint, is: PowerFingerprint, node: string, wanted: "paused" | "stopped"): Proof {
   if (is.power !== wanted) return unproved(say`the machine of ${node} is ${powerText(is.power)}, not ${powerText(wanted)}`);
   if (was.power !== "running") return unproved(say`the machine of ${node} was ${powerText(was.power)} before, so nothing changed`);
   return {
     proved: true,
-    ...recorded("because", wanted === "paused" ? say`the machine of ${node} is paused` : say`the machine of ${node} is stopped`),
+    ...recordField("because", wanted === "paused" ? say`the machine of ${node} is paused` : say`the machine of ${node} is stopped`),
   };
 }
 
-function powerText(power: PowerSeen["power"]): Text {
+function powerText(power: PowerFingerprint["power"]): Text {
   if (power === "running" || power === "paused" || power === "stopped") return POWER_TEXT[power];
   return power ?? say`not seen`;
 }

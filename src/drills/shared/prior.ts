@@ -2,11 +2,11 @@
 import type { StepPlan } from "../../core/drill.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { ClusterView } from "../../core/target/view.ts";
-import { type ControlPlane, controlPlaneOf, pauseAgain, startControlPlane, stopControlPlane } from "./control-plane.ts";
+import { type ControlPlane, pauseAgain, runningControlPlane, startControlPlane, stopControlPlane } from "./control-plane.ts";
 import { isUp } from "./pick.ts";
 import { waitFor } from "./processes.ts";
 
-export type Prior = {
+export type PriorState = {
   /** Every member the procedure touches. */
   readonly members: readonly string[];
   readonly ran: readonly string[];
@@ -18,7 +18,7 @@ export type Prior = {
 };
 
 /** Captures the state to restore for these members. */
-export function priorOf(view: ClusterView, members: readonly string[]): Prior {
+export function capturePrior(view: ClusterView, members: readonly string[]): PriorState {
   const touched = view.members.filter((member) => members.includes(member.name));
   const names = (which: (member: (typeof touched)[number]) => boolean): readonly string[] =>
     touched.filter((member) => which(member)).map((member) => member.name);
@@ -27,7 +27,7 @@ export function priorOf(view: ClusterView, members: readonly string[]): Prior {
     ran: names(isUp),
     paused: names((member) => member.running && member.paused),
     hadLeader: view.leader !== null,
-    controlPlane: controlPlaneOf(view),
+    controlPlane: runningControlPlane(view),
     ...(view.machines !== undefined && { onMachines: true }),
   };
 }
@@ -37,7 +37,7 @@ export function priorOf(view: ClusterView, members: readonly string[]): Prior {
  * aside is in etcd's synced log. The control plane always restarts, because its caches would not notice the revision going backwards. `withData`
  * restores whatever belongs with the old data.
  */
-export function bringAllBack(prior: Prior, tag: string, withData: readonly Op[] = []): readonly Op[] {
+export function restorePrior(prior: PriorState, tag: string, withData: readonly Op[] = []): readonly Op[] {
   const each = (op: (member: string) => Op, members = prior.members): readonly Op[] => members.map((member) => op(member));
   const { controlPlane } = prior;
   return [
@@ -57,7 +57,7 @@ export function bringAllBack(prior: Prior, tag: string, withData: readonly Op[] 
  * Timeout for `restorePrior`: the usual three minutes, plus one per member under a control plane. On kubeadm clusters (src/targets/README.md) a
  * kubelet may not restart a static pod until it is itself restarted after 45 s, and nodes recover in sequence.
  */
-function bringAllBackWithinMs({ members, controlPlane }: Prior): number {
+function restoreTimeoutMs({ members, controlPlane }: PriorState): number {
   return 180_000 + (controlPlane.servers.length === 0 ? 0 : 60_000 * members.length);
 }
 
@@ -65,13 +65,13 @@ function bringAllBackWithinMs({ members, controlPlane }: Prior): number {
  * On real machines the procedure restarts as much as its undo does. If its deadline cut it short, it would be undone after the new data had been
  * served.
  */
-export function timeToRebuild(prior: Prior): Pick<StepPlan, "undoWithinMs" | "recoverWithinMs"> {
-  const withinMs = bringAllBackWithinMs(prior);
+export function rebuildTimeouts(prior: PriorState): Pick<StepPlan, "undoWithinMs" | "recoverWithinMs"> {
+  const withinMs = restoreTimeoutMs(prior);
   return { undoWithinMs: withinMs, ...(prior.onMachines === true && { recoverWithinMs: withinMs }) };
 }
 
 /** Plan notes on the restarts that `restorePrior` leaves to the operator. */
-export function leftToRestart({ controlPlane }: Prior): readonly string[] {
+export function manualRestartNotes({ controlPlane }: PriorState): readonly string[] {
   if (controlPlane.servers.length === 0) return [];
   return [
     "if this is undone after the new etcd has served, restart every kubelet, then kube-proxy, the network add-on, DNS and your operators",

@@ -2,13 +2,13 @@
 
 import type { Proof, ReadContext } from "../../core/drill.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
-import { type ClusterView, memberOf, processIdentity } from "../../core/target/view.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
+import { type ClusterView, findMember, processIdentity } from "../../core/target/view.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
-import { serversWithout, stoppedWithMembers } from "./component-view.ts";
-import { own } from "./own.ts";
-import { pickUp } from "./pick.ts";
+import { componentsStoppedWithMembers, serversLosingEtcd } from "./component-view.ts";
+import { asFingerprint } from "./own.ts";
+import { pickRunning } from "./pick.ts";
 import { unproved } from "./unproved.ts";
 
 export type DownState = {
@@ -22,10 +22,10 @@ export type DownState = {
 /** Picks the members to take down. */
 export async function prepareDown(context: ReadContext, selector: string, how: "stop" | "pause" = "stop"): Promise<DownState> {
   const view = await context.target.readState(context.signal);
-  const members = namesOf(pickUp(view, selector, context.random));
+  const members = pluckNames(pickRunning(view, selector, context.random));
   // Freezing only affects components that share etcd's process.
-  const along = how === "stop" || view.stopsTogether?.includes("etcd") === true ? stoppedWithMembers(view, members) : [];
-  return { members, servers: [...new Set([...serversWithout(view, members), ...along])], hadLeader: view.leader !== null };
+  const along = how === "stop" || view.stopsTogether?.includes("etcd") === true ? componentsStoppedWithMembers(view, members) : [];
+  return { members, servers: [...new Set([...serversLosingEtcd(view, members), ...along])], hadLeader: view.leader !== null };
 }
 
 /** Restarts the members, and waits until they answer if there was a leader before. */
@@ -40,7 +40,7 @@ export function waitFor(members: readonly string[], hadLeader: boolean, withLead
 
 /** Process identity by member. */
 export function identities(view: ClusterView, members: readonly string[]): { readonly [member: string]: string } {
-  return Object.fromEntries(members.map((name) => [name, processIdentity(memberOf(view, name))]));
+  return Object.fromEntries(members.map((name) => [name, processIdentity(findMember(view, name))]));
 }
 
 /** The fingerprint of drills that take processes down: pid and start time of each victim. */
@@ -50,17 +50,17 @@ export async function fingerprintDown(context: ReadContext, state: DownState): P
 
 /** Proves that every victim's process is gone and not replaced. */
 export function proveDown(before: Json, after: Json, state: Pick<DownState, "members">): Proof {
-  const was = own<{ readonly [member: string]: string }>(before);
-  const is = own<{ readonly [member: string]: string }>(after);
+  const was = asFingerprint<{ readonly [member: string]: string }>(before);
+  const is = asFingerprint<{ readonly [member: string]: string }>(after);
   const running = state.members.filter((name) => is[name] !== "down");
   const [first, ...others] = running.map((name) => {
     const process = processText(is[name]);
     return is[name] === was[name] ? say`${name} still runs (${process})` : say`${name} runs again (${process})`;
   });
-  if (first !== undefined) return unproved(say`not down: ${inOne(first, ...others)}`);
+  if (first !== undefined) return unproved(say`not down: ${joinClauses(first, ...others)}`);
   const never = state.members.filter((name) => was[name] === undefined || was[name] === "down");
   if (never.length > 0) return unproved(say`${never.join(", ")} did not run before, so nothing changed`);
-  return { proved: true, ...recorded("because", goneText(state.members)) };
+  return { proved: true, ...recordField("because", goneText(state.members)) };
 }
 
 /** Names the processes that are gone. Pids and start times are in the fingerprints. */
@@ -74,7 +74,7 @@ export function processText(process: string | undefined): Text {
   return process === undefined || process === "down" ? say`down` : process;
 }
 
-export function namesOf(members: readonly { readonly name: string }[]): readonly string[] {
+export function pluckNames(members: readonly { readonly name: string }[]): readonly string[] {
   return members.map((member) => member.name);
 }
 

@@ -1,7 +1,7 @@
 import type { EtcdReader } from "../../core/target/target.ts";
 
 /** Whether a quorum read succeeds. The drill expects a failure, so it is not thrown. */
-export async function readsWork(etcd: EtcdReader, signal: AbortSignal): Promise<boolean> {
+export async function canReadWithQuorum(etcd: EtcdReader, signal: AbortSignal): Promise<boolean> {
   try {
     await etcd.revision(signal);
     return true;

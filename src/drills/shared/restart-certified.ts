@@ -1,7 +1,7 @@
 import type { Op } from "../../core/operations/index.ts";
 import type { RenewalState } from "./certified-node.ts";
 import { waitReady } from "./components.ts";
-import { apart } from "./control-plane.ts";
+import { standaloneComponents } from "./control-plane.ts";
 import { waitFor } from "./processes.ts";
 
 /**
@@ -15,7 +15,7 @@ export function restart(
   how: "term" | "kill",
 ): readonly Op[] {
   const { etcd, hadLeader, ready } = state;
-  const [servers, controllers] = [apart(state, state.servers), apart(state, state.controllers)];
+  const [servers, controllers] = [standaloneComponents(state, state.servers), standaloneComponents(state, state.controllers)];
   const members = etcd === null ? [] : [etcd];
   const start = (component: string): Op => ({ op: "component.start", component });
   return [

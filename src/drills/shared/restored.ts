@@ -1,9 +1,9 @@
 // Shared code for drills that restore the user's own data.
 import type { z } from "zod";
-import { restoredEvidence, restoredText, thingsThatAre } from "../../core/backup/restored.ts";
+import { itemsWithState, restoredEvidence, restoredText } from "../../core/backup/restored.ts";
 import type { Proof } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
@@ -16,21 +16,21 @@ export const withinField: z.ZodPrefault<ReturnType<typeof duration>> = duration(
   .describe("Longest until everything is back. What isn't by then is missing, and fails the run.");
 
 /** Splits "shop, billing" into a list. */
-export function namesIn(text: string): readonly string[] {
+export function splitNameList(text: string): readonly string[] {
   return [...new Set(text.split(/[\s,]+/).filter((name) => name !== ""))];
 }
 
-export function proveAllBack(evidence: readonly Json[]): Proof {
+export function proveAllRestored(evidence: readonly Json[]): Proof {
   const found = evidence.map(restoredEvidence).find((each) => each !== null);
   if (found === undefined) return unproved(say`nothing was restored`);
-  const missing = thingsThatAre("missing", found);
-  if (missing.length === 0) return { proved: true, ...recorded("because", restoredText(found)) };
-  const told = joinTexts(
+  const missing = itemsWithState("missing", found);
+  if (missing.length === 0) return { proved: true, ...recordField("because", restoredText(found)) };
+  const summary = joinTexts(
     missing.slice(0, MAX_NAMED_ITEMS).map(({ what, note, message }) => say`${what}: ${message ?? note}`),
     ";",
   );
   return {
-    ...unproved(missing.length > MAX_NAMED_ITEMS ? say`${told}; and ${missing.length - MAX_NAMED_ITEMS} more` : say`${told}`),
+    ...unproved(missing.length > MAX_NAMED_ITEMS ? say`${summary}; and ${missing.length - MAX_NAMED_ITEMS} more` : say`${summary}`),
     failed: true,
   };
 }

@@ -1,17 +1,17 @@
 // The cluster's view of a node that has stopped reporting.
 
 import type { Proof, ReadContext } from "../../core/drill.ts";
-import { conditionOf, type Node } from "../../core/kube/objects.ts";
+import { findCondition, type Node } from "../../core/kube/objects.ts";
 import type { Permission } from "../../core/kube/permission.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf } from "./kube/kube.ts";
+import { requireKube } from "./kube/kube.ts";
 import { unproved } from "./unproved.ts";
 
-export type NodeSaid = { readonly ready: string; readonly taints: readonly string[] };
+export type NodeReadiness = { readonly ready: string; readonly taints: readonly string[] };
 
 /** The permission that `readNodeReadiness` needs. */
-export const SEE_NODE: Permission = { verbs: ["get"], on: "nodes", purpose: say`see that a node is no longer ready` };
+export const READ_NODE: Permission = { verbs: ["get"], on: "nodes", purpose: say`see that a node is no longer ready` };
 
 const TAINTS: ReadonlySet<string> = new Set(["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]);
 
@@ -19,22 +19,22 @@ const TAINTS: ReadonlySet<string> = new Set(["node.kubernetes.io/not-ready", "no
 export const NOTICED_WITHIN_MS = 120_000;
 
 /** Reads a node's Ready condition and its not-ready and unreachable taints. */
-export async function seeNode(context: ReadContext, node: string): Promise<NodeSaid> {
-  const found = await kubeOf(context).get<Node>("nodes", node, {}, context.signal);
+export async function readNodeReadiness(context: ReadContext, node: string): Promise<NodeReadiness> {
+  const found = await requireKube(context).get<Node>("nodes", node, {}, context.signal);
   const taints = (found?.spec?.taints ?? []).filter(({ key }) => TAINTS.has(key));
   return {
-    ready: found === null ? "gone" : (conditionOf(found, "Ready")?.status ?? "missing"),
+    ready: found === null ? "gone" : (findCondition(found, "Ready")?.status ?? "missing"),
     taints: taints.map(({ key, effect }) => `${key}:${effect}`),
   };
 }
 
 /** Proves that the node was ready, no longer is, and is tainted accordingly. */
-export function proveUnheard(was: NodeSaid, is: NodeSaid, node: string): Proof {
+export function proveNodeNotReady(was: NodeReadiness, is: NodeReadiness, node: string): Proof {
   if (is.ready === "True") return unproved(say`${node} still counts as ready`);
   if (is.taints.length === 0) return unproved(say`${node} is not ready (${is.ready}), and has no taint for it yet`);
   if (was.ready !== "True") return unproved(say`${node} was not ready before (${was.ready}), so nothing changed`);
   return {
     proved: true,
-    ...recorded("because", say`${node} Ready ${was.ready} to ${is.ready}, tainted ${is.taints.join(", ")}`),
+    ...recordField("because", say`${node} Ready ${was.ready} to ${is.ready}, tainted ${is.taints.join(", ")}`),
   };
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { formatAge } from "../../core/backup/age.ts";
 import type { ReadContext } from "../../core/drill.ts";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import { snapshotSources } from "../../core/fields.ts";
 import type { Packing } from "../../core/operations/snapshots.ts";
 import type { BackupDate } from "../../core/target/target.ts";
@@ -35,7 +35,7 @@ export const snapshotSource: z.ZodString = z
 /** Resolves the snapshot to restore: an earlier step's output, or a backup file, which is read in full. */
 export async function snapshotFile(context: ReadContext, from: string, options: RestoreOptions): Promise<SnapshotFile> {
   if (options.bumpRevision > 0 && !options.markCompacted) {
-    throw errorOf(
+    throw createError(
       "PLAYBOOK_INVALID",
       say`etcd raises the revision of a restore only together with markCompacted`,
       say`leave markCompacted at true, or set bumpRevision: 0`,
@@ -44,10 +44,10 @@ export async function snapshotFile(context: ReadContext, from: string, options: 
   const output = context.output(from);
   if (isObject(output) && typeof output["file"] === "string") return { file: output["file"], packing: null, sizeBytes: 0 };
   if (output !== undefined && output !== null) {
-    throw errorOf("PLAYBOOK_INVALID", say`step "${from}" takes no snapshot`, say`name a step with the drill etcd-snapshot`);
+    throw createError("PLAYBOOK_INVALID", say`step "${from}" takes no snapshot`, say`name a step with the drill etcd-snapshot`);
   }
   if (!from.includes("/")) {
-    throw errorOf(
+    throw createError(
       "PLAYBOOK_INVALID",
       say`"${from}" is neither an earlier step nor a path`,
       say`name the step that takes the snapshot, or give a path with a slash in it`,

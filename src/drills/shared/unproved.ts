@@ -1,8 +1,8 @@
 import type { Proof } from "../../core/drill.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { Message } from "../../text/say.ts";
 
 /** A proof stating that the fault's effect was not demonstrated. */
 export function unproved(because: Message): Proof {
-  return { proved: false, ...recorded("because", because) };
+  return { proved: false, ...recordField("because", because) };
 }

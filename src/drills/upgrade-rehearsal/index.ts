@@ -3,8 +3,8 @@ import { defineDrill, type StepPlan } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
-import { own } from "../shared/own.ts";
-import { seeVersions, type UpgradeSeen } from "./look.ts";
+import { asFingerprint } from "../shared/own.ts";
+import { readVersions, type UpgradeFingerprint } from "./look.ts";
 import { preflight } from "./preflight.ts";
 import { proveUpgraded } from "./prove.ts";
 import { type NodeOptions, planNode, rollBackOps, rollBackWithinMs, upgradeNode } from "./steps.ts";
@@ -76,7 +76,7 @@ export const upgradeRehearsal = defineDrill({
   effectWithinMs: 60_000,
   prepare: (context, { version, nodes }) => preflight(context, version, nodes),
   plan: (state, params): StepPlan => {
-    const options = optionsOf(params);
+    const options = toNodeOptions(params);
     const { snapshot, nodes, controlPlanes, tag } = state;
     const [first = ""] = controlPlanes;
     const rollBack = rollBackOps(state);
@@ -98,12 +98,12 @@ export const upgradeRehearsal = defineDrill({
       output: { order: nodes, from: state.from, to: params.version, warnings: state.warnings, snapshot },
     };
   },
-  fingerprint: (context) => seeVersions(context),
+  fingerprint: (context) => readVersions(context),
   prove: (before, after, state, evidence, params) =>
-    proveUpgraded(own<UpgradeSeen>(before), own<UpgradeSeen>(after), state, evidence, params),
+    proveUpgraded(asFingerprint<UpgradeFingerprint>(before), asFingerprint<UpgradeFingerprint>(after), state, evidence, params),
 });
 
-function optionsOf(params: {
+function toNodeOptions(params: {
   readonly version: string;
   readonly binaries?: string | undefined;
   readonly drainTimeout: number;

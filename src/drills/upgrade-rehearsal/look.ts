@@ -1,10 +1,10 @@
 import type { ReadContext } from "../../core/drill.ts";
 import { isNodeReady, type Node } from "../../core/kube/objects.ts";
 import { isObject, parseJson } from "../../util/json.ts";
-import { componentsOf } from "../shared/component-view.ts";
-import { kubeOf, LIST_WITHIN_MS } from "../shared/kube/kube.ts";
+import { componentsWithRole } from "../shared/component-view.ts";
+import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
 
-export type UpgradeSeen = {
+export type UpgradeFingerprint = {
   readonly nodes: { readonly [name: string]: { readonly kubelet: string | null; readonly ready: boolean; readonly cordoned: boolean } };
   /** Version reported by each API server; null if it reports none. */
   readonly servers: { readonly [name: string]: string | null };
@@ -14,16 +14,16 @@ export type UpgradeSeen = {
 };
 
 /** Reads the version of every component, and node readiness. */
-export async function seeVersions(context: ReadContext): Promise<UpgradeSeen> {
-  const kube = kubeOf(context);
+export async function readVersions(context: ReadContext): Promise<UpgradeFingerprint> {
+  const kube = requireKube(context);
   const view = await context.target.readState(context.signal);
   const { items } = await kube.list<Node>("nodes", { deadlineMs: LIST_WITHIN_MS }, context.signal);
   const servers = await Promise.all(
-    componentsOf(view, "apiserver").map(async ({ name }) => {
+    componentsWithRole(view, "apiserver").map(async ({ name }) => {
       const asked = await kube.raw("/version", { server: name }, context.signal).catch(() => null);
       context.signal.throwIfAborted();
-      const said = parseJson(asked?.body ?? "");
-      const version = isObject(said) ? said["gitVersion"] : null;
+      const body = parseJson(asked?.body ?? "");
+      const version = isObject(body) ? body["gitVersion"] : null;
       return [name, typeof version === "string" ? version : null] as const;
     }),
   );

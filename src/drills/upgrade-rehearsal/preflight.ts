@@ -1,13 +1,13 @@
 // Checks whether the cluster may be upgraded now, and determines the node order.
 
 import type { ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { strayText } from "../../core/etcd/voters.ts";
-import { type ClusterView, leadsOn } from "../../core/target/view.ts";
-import { joinTexts, some } from "../../text/lists.ts";
+import { type ClusterView, hostsLeader } from "../../core/target/view.ts";
+import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { isUp } from "../shared/pick.ts";
-import { seeVersions, type UpgradeSeen } from "./look.ts";
+import { readVersions, type UpgradeFingerprint } from "./look.ts";
 import { checkSkew } from "./skew.ts";
 
 export type UpgradeState = {
@@ -25,12 +25,12 @@ export type UpgradeState = {
   readonly warnings: readonly string[];
 };
 
-export type Which = "first" | "control-planes" | "all";
+export type UpgradeScope = "first" | "control-planes" | "all";
 
 /** Checks every precondition of an upgrade. Throws GUARD_REFUSED if one is not met. */
-export async function preflight(context: ReadContext, version: string, which: Which): Promise<UpgradeState> {
+export async function preflight(context: ReadContext, version: string, which: UpgradeScope): Promise<UpgradeState> {
   const view = await context.target.readState(context.signal);
-  const seen = await seeVersions(context);
+  const seen = await readVersions(context);
   const machines = (view.machines ?? []).filter(({ isNode }) => isNode !== false);
   const { problems, warnings } = checkSkew({
     target: version,
@@ -38,18 +38,18 @@ export async function preflight(context: ReadContext, version: string, which: Wh
     kubelets: Object.entries(seen.nodes).map(([name, { kubelet }]) => ({ name, version: kubelet })),
     etcd: Object.entries(seen.etcd).map(([name, is]) => ({ name, version: is })),
   });
-  const against = [...problems, ...unhealthy(view, seen)];
-  if (against.length > 0) {
-    const why = joinTexts(against, ";");
-    throw errorOf("GUARD_REFUSED", say`the cluster cannot be upgraded to ${version} now: ${why}`, say`nothing was touched`);
+  const blockers = [...problems, ...findHealthProblems(view, seen)];
+  if (blockers.length > 0) {
+    const why = joinTexts(blockers, ";");
+    throw createError("GUARD_REFUSED", say`the cluster cannot be upgraded to ${version} now: ${why}`, say`nothing was touched`);
   }
   const planes = machines.filter(({ controlPlane }) => controlPlane).map(({ name }) => name);
   const workers = machines.filter(({ controlPlane }) => !controlPlane).map(({ name }) => name);
   // Upgrade etcd's leader last, so that leadership moves once rather than once per node.
-  const controlPlanes = [...planes.filter((name) => !leadsOn(view, name)), ...planes.filter((name) => leadsOn(view, name))];
+  const controlPlanes = [...planes.filter((name) => !hostsLeader(view, name)), ...planes.filter((name) => hostsLeader(view, name))];
   const [first] = controlPlanes;
   if (first === undefined) {
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       say`the target has no control plane node that Firedrill can reach`,
       say`use a kind target: --target kind`,
@@ -67,20 +67,20 @@ export async function preflight(context: ReadContext, version: string, which: Wh
   };
 }
 
-function unhealthy(view: ClusterView, seen: UpgradeSeen): readonly Message[] {
+function findHealthProblems(view: ClusterView, seen: UpgradeFingerprint): readonly Message[] {
   const notReady = Object.keys(seen.nodes).filter((name) => seen.nodes[name]?.ready !== true);
   const off = (view.machines ?? []).filter(({ power }) => power !== "running").map(({ name }) => name);
   const silent = view.members.filter((member) => !isUp(member) || !member.answers).map(({ name }) => name);
   const learners = view.members.filter(({ learner }) => learner).map(({ name }) => name);
   const alarms = view.members.flatMap(({ name, alarms: raised }) => raised.map((alarm) => `${name} ${alarm}`));
-  const listed = (names: readonly string[], what: Message): readonly Message[] =>
-    names.length === 0 ? [] : [say`${what}: ${some(names, 5)}`];
+  const listProblem = (names: readonly string[], what: Message): readonly Message[] =>
+    names.length === 0 ? [] : [say`${what}: ${abbreviateList(names, 5)}`];
   return [
-    ...listed(notReady, say`nodes that are not ready`),
-    ...listed(off, say`machines that do not run`),
-    ...listed(silent, say`etcd members that do not answer`),
-    ...listed(learners, say`etcd members that are learners`),
-    ...listed(alarms, say`alarms of etcd`),
+    ...listProblem(notReady, say`nodes that are not ready`),
+    ...listProblem(off, say`machines that do not run`),
+    ...listProblem(silent, say`etcd members that do not answer`),
+    ...listProblem(learners, say`etcd members that are learners`),
+    ...listProblem(alarms, say`alarms of etcd`),
     ...(view.strays ?? []).map(strayText),
     ...(view.leader === null ? [say`etcd has no leader`] : []),
   ];

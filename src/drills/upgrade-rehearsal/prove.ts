@@ -1,49 +1,52 @@
 import type { Proof } from "../../core/drill.ts";
-import { recorded } from "../../core/records/recorded.ts";
-import { joinTexts, some } from "../../text/lists.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { unproved } from "../shared/unproved.ts";
-import type { UpgradeSeen } from "./look.ts";
+import type { UpgradeFingerprint } from "./look.ts";
 import type { UpgradeState } from "./preflight.ts";
 
 /** Proves that every node passed its gate and runs the expected version: the new one, or the old one after a rollback. */
 export function proveUpgraded(
-  was: UpgradeSeen,
-  is: UpgradeSeen,
+  was: UpgradeFingerprint,
+  is: UpgradeFingerprint,
   state: UpgradeState,
   evidence: readonly Json[],
   params: { readonly version: string; readonly afterwards: "keep" | "rollBack" },
 ): Proof {
   const { version, afterwards } = params;
-  const passed = new Set(gatesIn(evidence, version));
-  const shut = state.nodes.filter((node) => !passed.has(node));
-  if (shut.length > 0) return unproved(say`not upgraded to ${version}: ${some(shut, 5)}`);
+  const passed = new Set(nodesPastGate(evidence, version));
+  const notPassed = state.nodes.filter((node) => !passed.has(node));
+  if (notPassed.length > 0) return unproved(say`not upgraded to ${version}: ${abbreviateList(notPassed, 5)}`);
   if (is.leader === null) return unproved(say`etcd has no leader`);
   const wanted = (node: string): string | null => (afterwards === "keep" ? version : (state.from[node] ?? null));
   const other = state.nodes.filter((node) => is.nodes[node]?.kubelet !== wanted(node));
   if (other.length > 0) return versionsUnproved(other, (node) => is.nodes[node]?.kubelet ?? say`gone{@version}`);
   const unready = state.nodes.filter((node) => is.nodes[node]?.ready !== true);
-  if (unready.length > 0) return unproved(say`not ready: ${some(unready, 5)}`);
+  if (unready.length > 0) return unproved(say`not ready: ${abbreviateList(unready, 5)}`);
   const servers = state.nodes.filter((node) => state.controlPlanes.includes(node)).map((node) => `apiserver-${node}`);
   const behind = servers.filter((name) => is.servers[name] !== (afterwards === "keep" ? version : was.servers[name]));
   if (behind.length > 0) return versionsUnproved(behind, (name) => is.servers[name] ?? say`silent{@version}`);
   const same = state.nodes.filter((node) => was.nodes[node]?.kubelet === version);
-  if (same.length === state.nodes.length) return unproved(say`${some(same, 5)} were of ${version} before, so nothing changed`);
+  if (same.length === state.nodes.length) return unproved(say`${abbreviateList(same, 5)} were of ${version} before, so nothing changed`);
   const etcd = [...new Set(Object.values(is.etcd))].join(", ");
   const before = [...new Set(Object.values(was.etcd))].join(", ");
-  const upgraded: Message = say`${some(state.nodes, 5)}: ${[...new Set(Object.values(state.from))].join(", ")} to ${version}, etcd ${before} to ${afterwards === "keep" ? etcd : say`newer`}`;
-  return { proved: true, ...recorded("because", afterwards === "keep" ? upgraded : say`${upgraded}, and all of it back to what it was`) };
+  const upgraded: Message = say`${abbreviateList(state.nodes, 5)}: ${[...new Set(Object.values(state.from))].join(", ")} to ${version}, etcd ${before} to ${afterwards === "keep" ? etcd : say`newer`}`;
+  return {
+    proved: true,
+    ...recordField("because", afterwards === "keep" ? upgraded : say`${upgraded}, and all of it back to what it was`),
+  };
 }
 
 /** A failed proof that names each component with an unexpected version. */
 function versionsUnproved(names: readonly string[], versionOf: (name: string) => Text): Proof {
-  const told = names.map((name) => say`${name} is ${versionOf(name)}`);
-  return { proved: false, ...recorded("because", joinTexts(told)) };
+  const parts = names.map((name) => say`${name} is ${versionOf(name)}`);
+  return { proved: false, ...recordField("because", joinTexts(parts)) };
 }
 
 /** Nodes that passed the gate in this version. */
-function gatesIn(evidence: readonly Json[], version: string): readonly string[] {
+function nodesPastGate(evidence: readonly Json[], version: string): readonly string[] {
   return evidence.flatMap((one) =>
     isObject(one) && one["version"] === version && typeof one["node"] === "string" && one["passed"] === true ? [one["node"]] : [],
   );

@@ -16,13 +16,13 @@ export interface Skew {
   readonly warnings: readonly string[];
 }
 
-type Parsed = { readonly major: number; readonly minor: number; readonly patch: number };
+type SemVer = { readonly major: number; readonly minor: number; readonly patch: number };
 
 /** A kubelet may be this many minor versions older than its API server; two before 1.28. */
 const KUBELET_BEHIND = 3;
 const KUBELET_BEHIND_BEFORE_28 = 2;
 /** etcd's 3.6 upgrade guide requires at least this release first. */
-const ETCD_35_FIT_FOR_36: Parsed = { major: 3, minor: 5, patch: 32 };
+const ETCD_35_FIT_FOR_36: SemVer = { major: 3, minor: 5, patch: 32 };
 /** kubeadm's etcd is 3.6 from this minor version on. */
 const ETCD_36_SINCE = 34;
 
@@ -38,7 +38,7 @@ export function checkSkew(versions: Versions): Skew {
   };
 }
 
-function serverProblems(target: Parsed, { target: wanted, servers }: Versions): readonly Message[] {
+function serverProblems(target: SemVer, { target: wanted, servers }: Versions): readonly Message[] {
   const problems: Message[] = [];
   const minors = servers.map(({ version }) => parse(version)?.minor ?? 0);
   if (Math.max(...minors) - Math.min(...minors) > 1) {
@@ -57,7 +57,7 @@ function serverProblems(target: Parsed, { target: wanted, servers }: Versions): 
   return problems;
 }
 
-function kubeletProblems(target: Parsed, { target: wanted, servers, kubelets }: Versions): readonly Message[] {
+function kubeletProblems(target: SemVer, { target: wanted, servers, kubelets }: Versions): readonly Message[] {
   const behind = target.minor >= 28 ? KUBELET_BEHIND : KUBELET_BEHIND_BEFORE_28;
   const oldest = Math.min(...servers.map(({ version }) => parse(version)?.minor ?? 0));
   return kubelets.flatMap(({ name, version }): readonly Message[] => {
@@ -70,7 +70,7 @@ function kubeletProblems(target: Parsed, { target: wanted, servers, kubelets }: 
   });
 }
 
-function etcdWarnings(target: Parsed, { etcd }: Versions): readonly string[] {
+function etcdWarnings(target: SemVer, { etcd }: Versions): readonly string[] {
   if (target.minor < ETCD_36_SINCE) return [];
   return etcd.flatMap(({ name, version }) => {
     const is = parse(version);
@@ -81,11 +81,11 @@ function etcdWarnings(target: Parsed, { etcd }: Versions): readonly string[] {
   });
 }
 
-function parse(version: string | null): Parsed | null {
+function parse(version: string | null): SemVer | null {
   const found = /^v?(\d+)\.(\d+)\.(\d+)/.exec(version ?? "");
   return found === null ? null : { major: Number(found[1]), minor: Number(found[2]), patch: Number(found[3]) };
 }
 
-function compare(a: Parsed, b: Parsed): number {
+function compare(a: SemVer, b: SemVer): number {
   return a.major - b.major || a.minor - b.minor || a.patch - b.patch;
 }

@@ -2,16 +2,16 @@ import { z } from "zod";
 import { backupSubject } from "../../core/backup/subject.ts";
 import { COPY_MODES, findVeleroBackup, VELERO_ADDRESS } from "../../core/backup/velero.ts";
 import { defineDrill } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { NODE_POD_DEFAULTS } from "../../core/kube/node-pods.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
-import { givenOnly, proveBackup, verdictFields } from "../shared/backup.ts";
-import { kubeOf } from "../shared/kube/kube.ts";
-import { namesIn, withinField } from "../shared/restored.ts";
+import { omitEmpty, proveBackup, verdictFields } from "../shared/backup.ts";
+import { requireKube } from "../shared/kube/kube.ts";
+import { splitNameList, withinField } from "../shared/restored.ts";
 
 /** Extra time for verifying the isolation, fetching Velero's lists and cancelling an overdue restore. */
-const AROUND_MS = 420_000;
+const OVERHEAD_MS = 420_000;
 
 export const veleroRestore = defineDrill({
   id: "velero-restore",
@@ -23,7 +23,7 @@ export const veleroRestore = defineDrill({
   blastRadius: "none",
   restoresBackup: true,
   backupOf: "objects",
-  backupSubject: ({ from, namespaces }) => [backupSubject(from), ...namesIn(namespaces).toSorted()].join(" "),
+  backupSubject: ({ from, namespaces }) => [backupSubject(from), ...splitNameList(namespaces).toSorted()].join(" "),
   addsObjects: true,
   params: z.strictObject({
     from: z
@@ -60,17 +60,24 @@ export const veleroRestore = defineDrill({
   ],
   prepare: async (context, { from, velero, workloads }) => {
     if (workloads === "open" && context.target.environment === "production")
-      throw errorOf("GUARD_REFUSED", say`with workloads: open, the copy could act on production`, say`use idle or isolated`);
-    return { tag: context.tag, backup: (await findVeleroBackup(kubeOf(context), velero, from, context.signal)).metadata.name };
+      throw createError("GUARD_REFUSED", say`with workloads: open, the copy could act on production`, say`use idle or isolated`);
+    return { tag: context.tag, backup: (await findVeleroBackup(requireKube(context), velero, from, context.signal)).metadata.name };
   },
   // The operation selects the backup again, so that an approved plan still applies to the next night's backup.
   plan: ({ tag, backup }, { namespaces, within, maxAge: _maxAge, storageClass, ...rest }) => ({
     breaks: [
-      { op: "kube.restoreVelero", tag, ...rest, ...givenOnly({ storageClass }), namespaces: [...namesIn(namespaces)], timeoutMs: within },
+      {
+        op: "kube.restoreVelero",
+        tag,
+        ...rest,
+        ...omitEmpty({ storageClass }),
+        namespaces: [...splitNameList(namespaces)],
+        timeoutMs: within,
+      },
     ],
     recovers: [],
     undo: [{ op: "kube.discardVeleroCopy", tag, velero: rest.velero }],
-    recoverWithinMs: within + AROUND_MS,
+    recoverWithinMs: within + OVERHEAD_MS,
     undoWithinMs: 300_000,
     cleanup: [],
     membersDown: [],

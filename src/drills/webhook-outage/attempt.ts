@@ -3,10 +3,10 @@
 import type { Proof, ReadContext } from "../../core/drill.ts";
 import { canaryMeta, canaryPodSpec } from "../../core/kube/canaries.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
-import { kubeStatusOf } from "../../core/kube/status.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { kubeErrorStatus } from "../../core/kube/status.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf } from "../shared/kube/kube.ts";
+import { requireKube } from "../shared/kube/kube.ts";
 import { unproved } from "../shared/unproved.ts";
 
 export type Attempt = {
@@ -23,14 +23,14 @@ const NOT_CALLED = /failed calling (?:admission )?webhook "([^"]+)"/;
 
 /** Asks for a pod, by a dry run. */
 export async function attemptPod(context: ReadContext, namespace: string): Promise<Attempt> {
-  const kube = kubeOf(context);
+  const kube = requireKube(context);
   const pod = { metadata: canaryMeta(kube, "firedrill-admission", context.runId), spec: canaryPodSpec(kube) } as KubeObject;
   try {
     await kube.create("pods", pod, { namespace, dryRun: true, deadlineMs: REFUSED_WITHIN_MS }, context.signal);
     return { accepted: true, webhook: null, said: "" };
   } catch (error) {
     context.signal.throwIfAborted();
-    const status = kubeStatusOf(error);
+    const status = kubeErrorStatus(error);
     // No response is not a refusal.
     if (status === undefined || status.code === 0) throw error;
     return { accepted: false, webhook: NOT_CALLED.exec(status.message)?.[1] ?? null, said: status.message };
@@ -45,14 +45,14 @@ export function proveRefused(was: Attempt, is: Attempt, namespace: string, webho
   if (!webhooks.includes(is.webhook)) return unproved(say`a pod is refused in ${namespace} for another webhook, ${is.webhook}`);
   return {
     proved: true,
-    ...recorded(
+    ...recordField(
       "because",
-      say`no pod can be created in ${namespace}: the API server cannot call ${is.webhook}, which fails closed (${causeIn(is.said)})`,
+      say`no pod can be created in ${namespace}: the API server cannot call ${is.webhook}, which fails closed (${extractCause(is.said)})`,
     ),
   };
 }
 
 /** The cause of the failed call, without the URL. */
-function causeIn(said: string): string {
+function extractCause(said: string): string {
   return said.replace(/^.*\bPost "[^"]*": /, "");
 }

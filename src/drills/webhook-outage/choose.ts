@@ -1,12 +1,12 @@
 // Chooses the webhooks whose backend is taken down.
 
 import type { ReadContext } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { STEP_LABEL } from "../../core/kube/client.ts";
 import type { Workload } from "../../core/kube/objects.ts";
-import { type FailClosed, failClosedWithout } from "../../core/kube/webhooks.ts";
+import { type FailClosed, findFailClosedWebhooks } from "../../core/kube/webhooks.ts";
 import { say } from "../../text/say.ts";
-import { kubeOf } from "../shared/kube/kube.ts";
+import { requireKube } from "../shared/kube/kube.ts";
 
 export type WebhookState = {
   readonly tag: string;
@@ -25,37 +25,37 @@ export async function chooseWebhooks(context: ReadContext, engine: string | unde
   if (engine === undefined || engine === "") {
     if (target.environment === "disposable") return { tag, engine: null };
     const ownWebhook = say`"${target.name}" is a ${target.environment} cluster: a webhook of Firedrill's own is only for disposable ones`;
-    throw errorOf(
+    throw createError(
       "GUARD_REFUSED",
       ownWebhook,
       say`name your policy engine's Deployment: --set engine=NAMESPACE/NAME, or with.engine in a playbook of your own`,
     );
   }
-  const kube = kubeOf(context);
+  const kube = requireKube(context);
   const [namespace = "", name = ""] = engine.split("/");
   const found = await kube.get<Workload>("deployments", name, { namespace }, signal);
   if (found === null) {
     const command = `kubectl get deployments -n ${namespace}`;
-    throw errorOf("NOTHING_PICKED", say`there is no Deployment "${engine}"`, say`see what there is: ${command}`);
+    throw createError("NOTHING_PICKED", say`there is no Deployment "${engine}"`, say`see what there is: ${command}`);
   }
   const held = found.metadata.labels?.[STEP_LABEL];
   if (held !== undefined) {
-    throw errorOf(
+    throw createError(
       "NOT_STEADY",
       say`Deployment "${engine}" is still scaled by a drill (${held})`,
       say`undo that step first: \`firedrill status\` names the command`,
     );
   }
   if ((found.status?.readyReplicas ?? 0) === 0) {
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       say`Deployment "${engine}" has no ready pod that could be taken away`,
       say`bring it up first: its webhooks may be refusing requests already`,
     );
   }
-  const failClosed = await failClosedWithout(found, kube, signal);
+  const failClosed = await findFailClosedWebhooks(found, kube, signal);
   if (failClosed.length === 0) {
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       say`no webhook that fails closed is answered by "${engine}"`,
       say`name the Deployment behind the webhook's Service; webhooks with failurePolicy Ignore refuse nothing when it is gone`,

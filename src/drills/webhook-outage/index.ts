@@ -2,10 +2,10 @@ import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import { DEAD_WEBHOOK, WEBHOOK_CONFIGURATIONS } from "../../core/kube/webhooks.ts";
-import { throughWebhooks } from "../../core/operations/builders.ts";
+import { withWebhooksOpen } from "../../core/operations/builders.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
-import { own } from "../shared/own.ts";
+import { asFingerprint } from "../shared/own.ts";
 import { type Attempt, attemptPod, proveRefused } from "./attempt.ts";
 import { chooseWebhooks } from "./choose.ts";
 
@@ -56,7 +56,7 @@ export const webhookOutage = defineDrill({
     return {
       ...none,
       breaks: [scale(0, tag)],
-      undo: throughWebhooks(failClosed, scale(replicas, null), tag),
+      undo: withWebhooksOpen(failClosed, scale(replicas, null), tag),
       // The engine's images are pulled and its pods started, and each configuration waits until they answer.
       undoWithinMs: 600_000,
       output: { failClosed },
@@ -65,7 +65,7 @@ export const webhookOutage = defineDrill({
   fingerprint: (context, _state, { namespace }) => attemptPod(context, namespace),
   prove: (before, after, { engine }, _evidence, { namespace }) => {
     const webhooks = engine === null ? [DEAD_WEBHOOK] : engine.failClosed.flatMap((each) => each.webhooks);
-    return proveRefused(own<Attempt>(before), own<Attempt>(after), namespace, webhooks);
+    return proveRefused(asFingerprint<Attempt>(before), asFingerprint<Attempt>(after), namespace, webhooks);
   },
 });
 

@@ -1,7 +1,7 @@
 // An approval file holds the approved plan and the approver's signature over it. docs/approvals.md shows how to check one without Firedrill.
 import { readFileSync, statSync } from "node:fs";
 import { z } from "zod";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import type { ApprovedPlan } from "../../core/records/approval.ts";
 import { say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
@@ -38,7 +38,7 @@ export function signedText(approved: ApprovedPlan): string {
 }
 
 /** The approval for `plan.json` is `plan.approval.json`. */
-export function approvalFileOf(planFile: string): string {
+export function approvalFilePath(planFile: string): string {
   return `${planFile.replace(/\.json$/i, "")}.approval.json`;
 }
 
@@ -51,15 +51,15 @@ export function readApproval(path: string, shown: string): SignedPlan {
   const hint = "make one with: firedrill approve plan.json";
   let bytes: Buffer;
   try {
-    if (statSync(path).size > MAX_BYTES) throw errorOf("USAGE", say`"${shown}" is too large to be an approval`, hint);
+    if (statSync(path).size > MAX_BYTES) throw createError("USAGE", say`"${shown}" is too large to be an approval`, hint);
     bytes = readFileSync(path);
   } catch (error) {
     if (error instanceof FiredrillError) throw error;
-    throw errorOf("USAGE", say`the approval "${shown}" cannot be read (${systemCode(error) ?? "unknown"})`, hint, error);
+    throw createError("USAGE", say`the approval "${shown}" cannot be read (${systemCode(error) ?? "unknown"})`, hint, error);
   }
   const decoded = decodeText(bytes);
   const parsed = fileSchema.safeParse("text" in decoded ? parseJson(decoded.text.replace(/^\ufeff/, "")) : undefined);
   if (parsed.success) return parsed.data;
   const at = parsed.error.issues[0]?.path.join(".") ?? "";
-  throw errorOf("USAGE", say`"${shown}" is not an approval${at === "" ? "" : say`: "${at}" is wrong or missing`}`, hint);
+  throw createError("USAGE", say`"${shown}" is not an approval${at === "" ? "" : say`: "${at}" is wrong or missing`}`, hint);
 }

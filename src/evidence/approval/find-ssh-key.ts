@@ -2,12 +2,12 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { runTool } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
 
 export const SSH_KEY_VARIABLE = "FIREDRILL_SSH_KEY";
-const USUAL = ["id_ed25519", "id_ed25519_sk", "id_ecdsa", "id_ecdsa_sk", "id_rsa"];
+const DEFAULT_KEY_NAMES = ["id_ed25519", "id_ed25519_sk", "id_ecdsa", "id_ecdsa_sk", "id_rsa"];
 
 export interface SshKeyRequest {
   /** Value of the option that names a key. */
@@ -30,14 +30,15 @@ export async function findSshKey({ named, option, cwd, env }: SshKeyRequest, sig
   if (asked !== undefined) {
     const file = asked.startsWith("~/") ? join(env["HOME"] ?? "", asked.slice(2)) : resolve(cwd, asked);
     if (existsSync(file) || existsSync(`${file}.pub`)) return { file, [Symbol.dispose]: () => undefined };
-    throw errorOf("KEY_UNUSABLE", say`there is no SSH key "${asked}"`, hint);
+    throw createError("KEY_UNUSABLE", say`there is no SSH key "${asked}"`, hint);
   }
   const folder = join(env["HOME"] ?? "", ".ssh");
-  const usual = USUAL.map((name) => join(folder, name)).find((file) => existsSync(file) || existsSync(`${file}.pub`));
+  const usual = DEFAULT_KEY_NAMES.map((name) => join(folder, name)).find((file) => existsSync(file) || existsSync(`${file}.pub`));
   if (usual !== undefined) return { file: usual, [Symbol.dispose]: () => undefined };
   const [key, ...more] = await agentKeys(signal);
-  if (key === undefined) throw errorOf("KEY_UNUSABLE", say`there is no SSH key in "${folder}", and no agent has one`, hint);
-  if (more.length > 0) throw errorOf("KEY_UNUSABLE", say`the SSH agent has ${more.length + 1} keys`, say`${hint}: the public half will do`);
+  if (key === undefined) throw createError("KEY_UNUSABLE", say`there is no SSH key in "${folder}", and no agent has one`, hint);
+  if (more.length > 0)
+    throw createError("KEY_UNUSABLE", say`the SSH agent has ${more.length + 1} keys`, say`${hint}: the public half will do`);
   const dir = mkdtempSync(join(tmpdir(), "firedrill-key-"));
   const file = join(dir, "agent.pub");
   writeFileSync(file, `${key}\n`, { mode: 0o600 });

@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { errorOf, errorText } from "../../core/errors.ts";
+import { createError, errorText } from "../../core/errors.ts";
 import { runTool, type ToolResult } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
 import { savedBytes } from "../../util/files/decode-text.ts";
@@ -36,7 +36,12 @@ export function openSignature(text: string, signature: string, role: SignerRole,
       try {
         writeFileSync(copy, savedBytes(readFileSync(list)), { mode: 0o600 });
       } catch (error) {
-        throw errorOf("KEY_UNUSABLE", say`"${list}" cannot be read: ${errorText(error)}`, say`check the path and its permissions`, error);
+        throw createError(
+          "KEY_UNUSABLE",
+          say`"${list}" cannot be read: ${errorText(error)}`,
+          say`check the path and its permissions`,
+          error,
+        );
       }
       return copy;
     },

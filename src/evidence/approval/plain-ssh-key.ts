@@ -8,7 +8,7 @@ import type { SshKey } from "./find-ssh-key.ts";
 const MAX_KEY_BYTES = 65_536;
 const LF = 0x0a;
 
-interface Half {
+interface KeyFile {
   readonly name: string;
   readonly bytes: Buffer;
   readonly mode: number;
@@ -16,9 +16,9 @@ interface Half {
 }
 
 /** The key itself if ssh-keygen can read it, else a normalized private copy of the key pair. */
-export function plainSshKey(file: string): SshKey {
+export function normalizeSshKey(file: string): SshKey {
   const stem = file.replace(/(-cert)?\.pub$/, "");
-  const halves = [...new Set([file, stem, `${stem}.pub`])].flatMap(readHalf);
+  const halves = [...new Set([file, stem, `${stem}.pub`])].flatMap(readKeyPart);
   if (halves.every(({ isPlain }) => isPlain)) return { file, [Symbol.dispose]: () => undefined };
   const dir = mkdtempSync(join(tmpdir(), "firedrill-key-"));
   // Each keeps its mode, so that ssh-keygen still refuses a key that others can read.
@@ -26,7 +26,7 @@ export function plainSshKey(file: string): SshKey {
   return { file: join(dir, basename(file)), [Symbol.dispose]: () => rmSync(dir, { recursive: true, force: true }) };
 }
 
-function readHalf(file: string): readonly Half[] {
+function readKeyPart(file: string): readonly KeyFile[] {
   try {
     const stats = statSync(file);
     if (!stats.isFile() || stats.size > MAX_KEY_BYTES) return [];

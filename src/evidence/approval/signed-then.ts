@@ -7,16 +7,16 @@ import { readJournal } from "../../journal/journal.ts";
 import { signedText, usedApprovalSchema } from "./approval-file.ts";
 import { NAMESPACES, openSignature, type SignerRole } from "./open-signature.ts";
 
-export interface SignedThen {
+export interface SignatureCheck {
   /** The key that signed the approved plan; null if the signature is invalid. */
   readonly key: string | null;
   /** Whether the allowed signers let that key sign under the recorded name; null if none were given. */
   readonly allowed: boolean | null;
 }
 
-export type ApprovalSignatures = Readonly<Record<SignerRole, SignedThen>>;
+export type ApprovalSignatures = Readonly<Record<SignerRole, SignatureCheck>>;
 
-const UNSIGNED: SignedThen = { key: null, allowed: null };
+const UNSIGNED: SignatureCheck = { key: null, allowed: null };
 
 /** Null if there is no approval, or no ssh-keygen to check it. A missing ssh-keygen throws if allowed signers were given. */
 export async function readSignatures(dir: string, allowedSigners: string | null, signal: AbortSignal): Promise<ApprovalSignatures | null> {
@@ -26,7 +26,7 @@ export async function readSignatures(dir: string, allowedSigners: string | null,
   const { data } = usedApprovalSchema.safeParse(event.data);
   if (data === undefined) return { approver: UNSIGNED, operator: UNSIGNED };
   const text = signedText(data.approved);
-  const read = (role: SignerRole): Promise<SignedThen> => readOne(text, data[role], role, { allowedSigners, at: event.ts }, signal);
+  const read = (role: SignerRole): Promise<SignatureCheck> => readOne(text, data[role], role, { allowedSigners, at: event.ts }, signal);
   try {
     const [approver, operator] = await Promise.all([read("approver"), read("operator")]);
     return { approver, operator };
@@ -42,7 +42,7 @@ async function readOne(
   role: SignerRole,
   { allowedSigners, at }: { readonly allowedSigners: string | null; readonly at: string },
   signal: AbortSignal,
-): Promise<SignedThen> {
+): Promise<SignatureCheck> {
   using opened = openSignature(text, signature, role, signal);
   const key = await opened.key();
   if (key === null || allowedSigners === null) return { key, allowed: null };

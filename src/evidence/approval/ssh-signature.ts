@@ -1,17 +1,17 @@
 // Signs and verifies with users' SSH keys through ssh-keygen, which also handles agents, hardware keys and passphrase prompts.
 import { existsSync } from "node:fs";
-import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, errorLine, FiredrillError } from "../../core/errors.ts";
 import type { Approvers, KnownSigner, SignatureProblem } from "../../core/records/approval.ts";
-import { inOne } from "../../core/records/recorded.ts";
+import { joinClauses } from "../../core/records/recorded.ts";
 import { runTool, type ToolResult } from "../../system/exec.ts";
 import { type Message, say } from "../../text/say.ts";
 import { NAMESPACES, openSignature, type SignerRole } from "./open-signature.ts";
-import { plainSshKey } from "./plain-ssh-key.ts";
+import { normalizeSshKey } from "./plain-ssh-key.ts";
 
 /** A person may have to find their hardware key. */
 const SIGN_WITHIN_MS = 120_000;
 /** Prompts that ssh-keygen prints while it waits for the user. */
-const FOR_THE_PERSON = /presence|touch|\bPIN\b/i;
+const USER_PROMPT = /presence|touch|\bPIN\b/i;
 
 /** Signs with a private key, or through the agent if `key` is a public key. Throws KEY_UNUSABLE. */
 export async function signWithSsh(
@@ -19,9 +19,9 @@ export async function signWithSsh(
   { key, role, tell }: { readonly key: string; readonly role: SignerRole; readonly tell: (line: string) => void },
   signal: AbortSignal,
 ): Promise<string> {
-  const onLine = (line: string): void => void (FOR_THE_PERSON.test(line) && tell(line));
+  const onLine = (line: string): void => void (USER_PROMPT.test(line) && tell(line));
   const options = { timeoutMs: SIGN_WITHIN_MS, input: text, allowFailure: true, onLine };
-  using plain = plainSshKey(key);
+  using plain = normalizeSshKey(key);
   const { exitCode, stdout, stderrTail } = await runTool(
     "ssh-keygen",
     ["-Y", "sign", "-n", NAMESPACES[role], "-f", plain.file],
@@ -29,7 +29,7 @@ export async function signWithSsh(
     signal,
   );
   if (exitCode === 0) return stdout.trim();
-  throw errorOf(
+  throw createError(
     "KEY_UNUSABLE",
     say`ssh-keygen does not sign with "${key}": ${lastLine(stderrTail.replaceAll(plain.file, key))}`,
     say`name your SSH key, or its public half when an agent has it`,
@@ -37,7 +37,7 @@ export async function signWithSsh(
 }
 
 /** Identifies the signer of a text by the current allowed signers file. */
-export async function whoSigned(
+export async function identifySigner(
   text: string,
   { signature, role }: { readonly signature: string; readonly role: SignerRole },
   { allowedSigners, revokedKeys }: Approvers,
@@ -57,7 +57,7 @@ export async function whoSigned(
     const name = found.stdout.split("\n")[0]?.trim() ?? "";
     if (found.exitCode !== 0 || name === "") {
       const unknown = withReason(say`"${allowedSigners}" does not allow the key ${key}`, found);
-      return { problem: inOne(unknown, say`add the key there, or use another one`) };
+      return { problem: joinClauses(unknown, say`add the key there, or use another one`) };
     }
     const verify = ["verify", "-n", NAMESPACES[role], "-I", name, "-f", signers];
     const revocation = revokedKeys === null ? [] : ["-r", opened.plainCopy(revokedKeys)];
@@ -66,7 +66,7 @@ export async function whoSigned(
     if (allowed.exitCode === 0)
       return { problem: say`the key of "${name}" (${key}) was revoked in "${revokedKeys ?? ""}"; use another key` };
     const notAllowed = withReason(say`"${allowedSigners}" does not allow the key of "${name}" for this`, allowed);
-    return { problem: inOne(notAllowed, say`change its entry, or use another key`) };
+    return { problem: joinClauses(notAllowed, say`change its entry, or use another key`) };
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError)) throw error;

@@ -5,7 +5,7 @@ import type { Approval, ApprovedPlan, Approvers, SignatureProblem } from "../../
 import { type SignedPlan, signedText } from "./approval-file.ts";
 import { findSshKey, type SshKeyRequest } from "./find-ssh-key.ts";
 import type { SignerRole } from "./open-signature.ts";
-import { signWithSsh, whoSigned } from "./ssh-signature.ts";
+import { identifySigner, signWithSsh } from "./ssh-signature.ts";
 
 export interface CountersignedPlan extends SignedPlan {
   /** The signature, or the reason it is missing, which matters only if the cluster requires one. */
@@ -46,10 +46,10 @@ export async function readSigners(signed: CountersignedPlan, approvers: Approver
   const text = signedText(approved);
   return {
     approved,
-    approver: await whoSigned(text, { signature, role: "approver" }, approvers, signal),
+    approver: await identifySigner(text, { signature, role: "approver" }, approvers, signal),
     operator:
       typeof operatorSignature === "string"
-        ? await whoSigned(text, { signature: operatorSignature, role: "operator" }, approvers, signal)
+        ? await identifySigner(text, { signature: operatorSignature, role: "operator" }, approvers, signal)
         : operatorSignature,
   };
 }

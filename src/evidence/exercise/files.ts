@@ -1,11 +1,11 @@
 // Files of an exercise folder. All but exercise.jsonl and the review are derived from exercise.jsonl and the journals in the sibling run folders.
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { ExerciseEvents, ExercisePlan, ExerciseResult } from "../../core/records/exercise.ts";
 import type { ExerciseRecord } from "../../core/records/exercise-record.ts";
 import type { RunRecord } from "../../core/records/record.ts";
-import { EXERCISE_JOURNAL, exercisesIn, readExercise } from "../../journal/exercise-journal.ts";
+import { EXERCISE_JOURNAL, listExercises, readExercise } from "../../journal/exercise-journal.ts";
 import { readJournal } from "../../journal/journal.ts";
 import { type Death, findDeath } from "../../measure/exercise/death.ts";
 import { foldExercise } from "../../measure/exercise/fold.ts";
@@ -39,7 +39,7 @@ const FORMATS: readonly { readonly format: string; readonly file?: string; reado
 type FoldedRuns = Map<string, RunRecord<Text>>;
 
 /** Path of one of the exercise's runs. The name comes from a file, so it must not escape the reports folder. */
-export function runBeside(dir: string, run: string): string {
+export function siblingRunDir(dir: string, run: string): string {
   return join(dirname(dir), basename(run));
 }
 
@@ -47,7 +47,7 @@ export function runBeside(dir: string, run: string): string {
 function foldRuns(dir: string, events: ExerciseEvents, folded: FoldedRuns, deaths: Map<string, Death>): void {
   for (const { type, data } of events) {
     if (type !== "drill.ended" || folded.has(data.run)) continue;
-    const file = join(runBeside(dir, data.run), "events.jsonl");
+    const file = join(siblingRunDir(dir, data.run), "events.jsonl");
     const read = existsSync(file) ? readJournal(file) : null;
     if (read === null || (read.events[data.events]?.prev ?? read.head) !== data.head) continue;
     const pinned = read.events.slice(0, data.events);
@@ -72,7 +72,7 @@ export function exerciseReader(dir: string): (language: Language) => ShownExerci
 export function renderExercise(dir: string, wanted: string, language: Language): string {
   const found = FORMATS.find(({ format }) => format === wanted);
   if (found === undefined)
-    throw errorOf("USAGE", say`there is no format "${wanted}"`, say`use ${FORMATS.map(({ format }) => format).join(", ")}`);
+    throw createError("USAGE", say`there is no format "${wanted}"`, say`use ${FORMATS.map(({ format }) => format).join(", ")}`);
   return found.render(exerciseReader(dir)(found.file === undefined ? language : ENGLISH));
 }
 
@@ -100,14 +100,14 @@ export function writeExercise(dir: string, signer: Signer | null, language: Lang
   const lost = shown.record.drills.find(({ run }) => run !== null && !shown.runs.has(run));
   // Keep the sealed reports rather than replace them with incomplete ones.
   if (lost !== undefined && existsSync(join(dir, SUMS_FILE)))
-    throw errorOf(
+    throw createError(
       "RUN_UNKNOWN",
       say`The journal of run ${lost.run ?? ""} is missing or was changed.`,
       say`put the run's folder back beside the exercise's`,
     );
   for (const [name, text] of exerciseFiles(dir, language, read)) writeFileAtomic(join(dir, name), text, 0o644);
   for (const run of shown.runs.keys())
-    if (!existsSync(join(runBeside(dir, run), reportPage(language)))) writeTranslated(runBeside(dir, run), language);
+    if (!existsSync(join(siblingRunDir(dir, run), reportPage(language)))) writeTranslated(siblingRunDir(dir, run), language);
   if (shown.record.state !== "open")
     for (const warning of sealFiles(dir, signer, (digests, keyId) => exerciseStatement(shown.record, digests, keyId)).warnings)
       warn(warning);
@@ -124,14 +124,14 @@ export function writeReviewedPages(dir: string, language: Language): void {
 export function unsealExercise(dir: string, signer: Signer | null): void {
   requireUnedited(dir);
   if (signer === null && existsSync(join(dir, SUMS_SIGNATURE_FILE)))
-    throw errorOf("USAGE", say`exercise ${basename(dir)} was signed until now`, say`give its key with --key`);
+    throw createError("USAGE", say`exercise ${basename(dir)} was signed until now`, say`give its key with --key`);
   for (const name of [BUNDLE_FILE, SUMS_SIGNATURE_FILE, SUMS_FILE]) rmSync(join(dir, name), { force: true });
 }
 
 /** An edited journal must not get fresh digests. */
 function requireUnedited(dir: string): void {
   if (!isAsSealed(dir, EXERCISE_JOURNAL))
-    throw errorOf(
+    throw createError(
       "GUARD_REFUSED",
       say`files changed after SHA256SUMS was written: ${join(basename(dir), EXERCISE_JOURNAL)}`,
       say`see what changed with: firedrill report verify`,
@@ -153,7 +153,7 @@ export function storedExercise(dir: string): ExerciseRecord | null {
 /** The newest exercise on the same cluster that has a result for one of the plan's playbooks; one of the same name comes first. */
 export function previousExercise(reportsDir: string, plan: ExercisePlan): ExerciseResult | null {
   const names = new Set(plan.drills.map((drill) => drill.plan.playbook.name));
-  const comparable = exercisesIn(reportsDir)
+  const comparable = listExercises(reportsDir)
     .flatMap((dir) => storedExercise(dir) ?? [])
     .filter(({ target }) => target.fingerprint === plan.target.fingerprint)
     .filter(({ drills }) => drills.some(({ playbook, status }) => names.has(playbook) && (status === "passed" || status === "failed")));

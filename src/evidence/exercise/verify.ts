@@ -1,28 +1,28 @@
 // Verifies an exercise: its own files, the approved plan, and every run in its journal.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { errorWhat } from "../../core/errors.ts";
-import { type ExerciseEvents, progressOf } from "../../core/records/exercise.ts";
+import { errorSummary } from "../../core/errors.ts";
+import { drillProgress, type ExerciseEvents } from "../../core/records/exercise.ts";
 import { readExercise } from "../../journal/exercise-journal.ts";
 import type { Runs } from "../../measure/exercise/fold.ts";
-import { digestsOf, exerciseDigest } from "../../runner/exercise/rule.ts";
-import { distinct } from "../../text/lists.ts";
+import { computeDigests, exerciseDigest } from "../../runner/exercise/rule.ts";
+import { distinctTexts } from "../../text/lists.ts";
 import { counted, ENGLISH, say, type Text } from "../../text/say.ts";
 import { version } from "../../util/version.ts";
 import type { KnownKey } from "../known-keys.ts";
 import { NOT_REVIEWED, verifyReview } from "../review/verify.ts";
-import { exerciseStatement, resultOf } from "../statement.ts";
-import type { Check, Checked } from "../verify/check.ts";
+import { attestedResult, exerciseStatement } from "../statement.ts";
+import type { Check, CheckResults } from "../verify/check.ts";
 import { checkFiles, checkRebuilt } from "../verify/files.ts";
 import { withLineEnds } from "../verify/folder.ts";
 import { checkSignatures } from "../verify/signatures.ts";
 import { LIMITS, type VerifyResult } from "../verify/verify.ts";
-import { exerciseFiles, exerciseReader, runBeside } from "./files.ts";
+import { exerciseFiles, exerciseReader, siblingRunDir } from "./files.ts";
 
 /** The folders of an exercise's runs; empty if its journal is damaged. */
-export function runFoldersOf(dir: string): readonly string[] {
+export function exerciseRunFolders(dir: string): readonly string[] {
   try {
-    const folders = progressOf(readExercise(dir).events).flatMap(({ runs }) => runs.map((run) => runBeside(dir, run)));
+    const folders = drillProgress(readExercise(dir).events).flatMap(({ runs }) => runs.map((run) => siblingRunDir(dir, run)));
     return folders.filter((folder) => existsSync(join(folder, "events.jsonl")));
   } catch {
     return [];
@@ -32,18 +32,18 @@ export function runFoldersOf(dir: string): readonly string[] {
 /** `verified` holds the `verifyFolder` result for each of `exerciseRunFolders`. */
 export function verifyExercise(dir: string, keys: readonly KnownKey[], verified: readonly VerifyResult[]): VerifyResult {
   let run: string | null = null;
-  let parts: readonly Checked[];
+  let parts: readonly CheckResults[];
   try {
     const { events } = readExercise(dir);
     run = events[0].data.id;
     parts = checkExercise(dir, events, keys, verified);
   } catch (error) {
     // A journal with an intact hash chain can still contain invalid data.
-    parts = [{ checks: [{ name: "journal", ok: false, detail: errorWhat(error) }], notChecked: [] }];
+    parts = [{ checks: [{ name: "journal", ok: false, detail: errorSummary(error) }], notChecked: [] }];
   }
   const checks = parts.flatMap((part) => part.checks);
   const firstProblem = checks.find(({ ok }) => !ok)?.detail ?? null;
-  const notChecked = distinct([
+  const notChecked = distinctTexts([
     ...parts.flatMap((part) => part.notChecked),
     say`notes, answers and the scenario (people stated them)`,
     ...LIMITS,
@@ -56,7 +56,7 @@ function checkExercise(
   events: ExerciseEvents,
   keys: readonly KnownKey[],
   verified: readonly VerifyResult[],
-): readonly Checked[] {
+): readonly CheckResults[] {
   const read = exerciseReader(dir);
   const { record, runs } = read(ENGLISH);
   const rebuilt = exerciseFiles(dir, ENGLISH, read);
@@ -80,14 +80,14 @@ function checkExercise(
       finishedAt: Date.parse(record.endedAt),
       listed: files.listed,
       statement: versions.ran === versions.now ? (keyId) => exerciseStatement(record, files.listed, keyId) : null,
-      result: resultOf(record),
+      result: attestedResult(record),
     }),
     verifyReview(dir, keys),
   ];
 }
 
-function checkPlan([{ data }]: ExerciseEvents): Checked {
-  const ok = exerciseDigest(digestsOf(data.plan)) === data.digest;
+function checkPlan([{ data }]: ExerciseEvents): CheckResults {
+  const ok = exerciseDigest(computeDigests(data.plan)) === data.digest;
   if (!ok && JSON.stringify(data.plan).includes("[redacted"))
     return { checks: [], notChecked: [say`whether the journal's plan is the approved one, word for word (secrets were taken out of it)`] };
   const detail = ok ? say`matches digest ${data.digest}` : say`the plan in exercise.jsonl does not match its digest`;
@@ -96,7 +96,7 @@ function checkPlan([{ data }]: ExerciseEvents): Checked {
 
 function checkRuns(events: ExerciseEvents, runs: Runs, verified: readonly VerifyResult[]): readonly Check[] {
   const { id, digest } = events[0].data;
-  const problemOf = (run: string, drill: number): Text | null => {
+  const findProblem = (run: string, drill: number): Text | null => {
     const [record, result] = [runs.get(run), verified.find((each) => each.run === run)];
     if (record === undefined || result === undefined) return say`The journal of run ${run} is missing or was changed.`;
     const part = record.run.exercise;
@@ -104,13 +104,13 @@ function checkRuns(events: ExerciseEvents, runs: Runs, verified: readonly Verify
       return say`run ${run} is not drill ${drill} of this exercise`;
     return result.firstProblem && say`${run}: ${result.firstProblem}`;
   };
-  const ofRuns = progressOf(events).flatMap(({ drill, runs: ids }) =>
+  const runChecks = drillProgress(events).flatMap(({ drill, runs: ids }) =>
     ids.map((run): Check => {
-      const problem = problemOf(run, drill);
+      const problem = findProblem(run, drill);
       return { name: "run", ok: problem === null, detail: problem ?? run };
     }),
   );
   // Each run holds the approval; equal results are shown once.
   const approvals = verified.flatMap(({ checks }) => checks.filter(({ name }) => ["approval", "approver", "operator"].includes(name)));
-  return [...ofRuns, ...new Map(approvals.map((check) => [JSON.stringify(check), check])).values()];
+  return [...runChecks, ...new Map(approvals.map((check) => [JSON.stringify(check), check])).values()];
 }

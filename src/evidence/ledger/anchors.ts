@@ -4,7 +4,7 @@
 import { closeSync, existsSync, fstatSync, openSync, readdirSync, readSync } from "node:fs";
 import { join } from "node:path";
 import { hasCrlf, withLf } from "../../core/line-ends.ts";
-import { markOf } from "../../core/records/redaction-mark.ts";
+import { readRedactionMark } from "../../core/records/redaction-mark.ts";
 import type { LedgerEntry } from "../../journal/ledger-chain.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
@@ -46,15 +46,15 @@ export function readAnchors(reportsDir: string, redacted = false): Anchors {
   for (const folder of existsSync(reportsDir) ? readdirSync(reportsDir).toSorted() : []) {
     const file = join(reportsDir, folder, "events.jsonl");
     if (!existsSync(file)) continue;
-    const anchor = anchorOf(folder, file, redacted);
+    const anchor = readAnchor(folder, file, redacted);
     if (anchor === null) problems.push(say`the journal in ${folder} does not name a ledger entry`);
     else runs.push(anchor);
   }
   return { runs, problems };
 }
 
-function anchorOf(folder: string, file: string, redacted: boolean): RunAnchor | null {
-  const { first, last } = endsOf(file);
+function readAnchor(folder: string, file: string, redacted: boolean): RunAnchor | null {
+  const { first, last } = readEnds(file);
   const started = parseJson(first);
   const data = isObject(started) && started["type"] === "run.started" ? started["data"] : undefined;
   if (!isObject(data) || typeof data["run"] !== "string" || typeof data["ledgerHead"] !== "string") return null;
@@ -64,11 +64,11 @@ function anchorOf(folder: string, file: string, redacted: boolean): RunAnchor | 
   const sealed = isObject(seal) && seal["type"] === "run.sealed";
   const ending = isObject(finished) && finished["type"] === "run.finished" ? finished["data"] : undefined;
   const outcome = isObject(ending) && typeof ending["outcome"] === "string" ? ending["outcome"] : null;
-  const head = (redacted && isObject(seal) ? markOf(seal)?.line : undefined) ?? sha256(sealText);
+  const head = (redacted && isObject(seal) ? readRedactionMark(seal)?.line : undefined) ?? sha256(sealText);
   return { folder, run: data["run"], ledgerHead: data["ledgerHead"], sealedHead: sealed ? head : null, outcome };
 }
 
-function endsOf(file: string): { readonly first: string; readonly last: readonly string[] } {
+function readEnds(file: string): { readonly first: string; readonly last: readonly string[] } {
   const handle = openSync(file, "r");
   try {
     const { size } = fstatSync(handle);

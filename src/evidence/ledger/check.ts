@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import { CRLF_PROBLEM } from "../../core/line-ends.ts";
 import type { LedgerChecked } from "../../report/history/ledger-text.ts";
 import { counted, type Message, say } from "../../text/say.ts";
-import { notShown } from "../verify/ledger.ts";
+import { redactionCaveats } from "../verify/ledger.ts";
 import { checkAgainstRuns, readAnchors } from "./anchors.ts";
 import { isRedactedLedger, type LedgerRead, readLedgerFile } from "./read.ts";
 
@@ -24,7 +24,7 @@ export function checkLedger(file: string, reportsDir: string, head: string | und
     head: ledger.head,
     problems: all,
     open,
-    notChecked: [...notShown(basename(file), ledger.redactedLines), ...notChecked(anchors.runs.length, withoutFolder, head)],
+    notChecked: [...redactionCaveats(basename(file), ledger.redactedLines), ...listUnchecked(anchors.runs.length, withoutFolder, head)],
   };
 }
 
@@ -35,7 +35,7 @@ function headProblem(ledger: LedgerRead, head: string | undefined): readonly Mes
   return [say`no entry has the digest ${head}: lines were removed or edited since, or this is another ledger`];
 }
 
-function notChecked(runs: number, withoutFolder: readonly string[], head: string | undefined): readonly Message[] {
+function listUnchecked(runs: number, withoutFolder: readonly string[], head: string | undefined): readonly Message[] {
   const [first] = withoutFolder;
   const none: readonly Message[] = [];
   return [

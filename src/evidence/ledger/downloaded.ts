@@ -18,7 +18,7 @@ export function downloadedLedgers(reportsDir: string): readonly string[] {
 }
 
 /** Every plain ledger of a folder: its own, and those from a bucket. */
-export function ledgerFilesIn(reportsDir: string): readonly string[] {
+export function listLedgerFiles(reportsDir: string): readonly string[] {
   return [...[ledgerFile(reportsDir)].filter((file) => existsSync(file)), ...downloadedLedgers(reportsDir)];
 }
 
@@ -27,7 +27,7 @@ export function ledgerFilesIn(reportsDir: string): readonly string[] {
  * throws.
  */
 export function mergeDownloaded(folder: string): { readonly text: string; readonly problems: readonly Message[] } {
-  const stored = ledgerFilesIn(basename(folder) === LEDGERS_FOLDER ? dirname(folder) : folder).map((file) => ({
+  const stored = listLedgerFiles(basename(folder) === LEDGERS_FOLDER ? dirname(folder) : folder).map((file) => ({
     name: basename(file),
     text: readFileSync(file, "utf8"),
   }));

@@ -2,7 +2,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { cliIn } from "../../../test/support/run-cli.ts";
+import { invokeCli } from "../../../test/support/run-cli.ts";
 import { appendLedger, type LedgerInput } from "../../journal/ledger.ts";
 import { isMerged } from "../../journal/ledger-chain.ts";
 import { type Message, messageText } from "../../text/say.ts";
@@ -299,7 +299,7 @@ describe("a copy of a bucket", () => {
 
   test("is read as one ledger, together with the folder's own", async () => {
     expect([readLedger(dir).entries.length, problems()]).toEqual([8, []]);
-    for (const name of [".", "ledgers"]) expect((await cliIn(dir, "ledger", "verify", name)).code).toBe(0);
+    for (const name of [".", "ledgers"]) expect((await invokeCli(dir, "ledger", "verify", name)).code).toBe(0);
     attempts("own");
     expect([readLedger(dir).entries.length, problems()]).toEqual([10, []]);
   });
@@ -318,5 +318,5 @@ describe("a copy of a bucket", () => {
 
 test("an empty ledger file fails verification", async () => {
   write([]);
-  expect((await cliIn(dir, "ledger", "verify", ".")).code).toBe(2);
+  expect((await invokeCli(dir, "ledger", "verify", ".")).code).toBe(2);
 });

@@ -1,9 +1,9 @@
 // Merges the ledgers of several runners into one file. Each line of the merged hash chain wraps one source line verbatim, so the source chains can
 // still be verified. The output does not depend on the order of the sources.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { CHAIN_START } from "../../journal/journal.ts";
-import { type Chain, followChain, isMerged, type Linked, lineMark, type ReadLine, readChain } from "../../journal/ledger-chain.ts";
+import { type Chain, type ChainLink, followChain, isMerged, lineMark, type ReadLine, readChain } from "../../journal/ledger-chain.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { groupBy } from "../../util/group-by.ts";
@@ -24,7 +24,7 @@ export interface LedgerText {
   readonly text: string;
 }
 
-export interface Merged {
+export interface MergedLedger {
   readonly text: string;
   readonly sources: number;
   readonly lines: number;
@@ -37,7 +37,7 @@ export function readMerged(text: string, redacted = false): Pick<Chain, "lines" 
   const { merged, problems, head, redactedLines } = unwrap(text, redacted);
   const bySource = groupBy(merged, ({ source }) => source);
   const chains = [...bySource].map(([source, merged]) =>
-    chainOf(
+    readSourceChain(
       source,
       merged.map(({ line }) => line),
       redacted,
@@ -46,7 +46,12 @@ export function readMerged(text: string, redacted = false): Pick<Chain, "lines" 
   const known = new Map(chains.flatMap(({ lines }) => lines).map((each): readonly [string, ReadLine] => [each.digest, each]));
   // Keep the merged file's chronological order.
   const lines = merged.flatMap(({ line }) => known.get(statedDigest(line, redacted) ?? sha256(line)) ?? []);
-  return { lines, head, problems: [...problems, ...chains.flatMap((chain) => chain.problems), ...twice(chains)], redactedLines };
+  return {
+    lines,
+    head,
+    problems: [...problems, ...chains.flatMap((chain) => chain.problems), ...findDuplicateRuns(chains)],
+    redactedLines,
+  };
 }
 
 function statedDigest(line: string, redacted: boolean): string | null {
@@ -55,7 +60,7 @@ function statedDigest(line: string, redacted: boolean): string | null {
 }
 
 /** A run ID has the start second and 24 random bits, so a duplicate across runners is not a coincidence. */
-function twice(chains: readonly Chain[]): readonly Message[] {
+function findDuplicateRuns(chains: readonly Chain[]): readonly Message[] {
   const owner = new Map<string, number>();
   const found = new Set<string>();
   for (const [index, { lines }] of chains.entries()) {
@@ -71,16 +76,16 @@ function twice(chains: readonly Chain[]): readonly Message[] {
  * Merges ledgers, including already merged ones. The longest copy of a source wins; the others must be prefixes of it, or this throws
  * JOURNAL_DAMAGED. Damage within a source is kept and reported, because dropping it would hide it.
  */
-export function mergeLedgers(inputs: readonly LedgerText[]): Merged {
+export function mergeLedgers(inputs: readonly LedgerText[]): MergedLedger {
   const problems: Message[] = [];
   const sources = new Map<string, readonly string[]>();
   for (const input of inputs) {
-    for (const [source, lines] of sourcesOf(input, problems)) {
+    for (const [source, lines] of splitSources(input, problems)) {
       const known = sources.get(source) ?? [];
       const [short, long] = known.length < lines.length ? [known, lines] : [lines, known];
       const at = short.findIndex((line, index) => line !== long[index]);
       if (at >= 0) {
-        throw errorOf(
+        throw createError(
           "JOURNAL_DAMAGED",
           say`"${input.name}": source ${source} differs from another copy of it in line ${at + 1}`,
           say`one of the two was changed: find out which, and merge without it`,
@@ -89,9 +94,9 @@ export function mergeLedgers(inputs: readonly LedgerText[]): Merged {
       sources.set(source, long);
     }
   }
-  for (const [source, lines] of sources) problems.push(...chainOf(source, lines, false).problems);
+  for (const [source, lines] of sources) problems.push(...readSourceChain(source, lines, false).problems);
   let head = CHAIN_START;
-  const out = inOrder(sources).map(({ source, line }, seq) => {
+  const out = sortByTime(sources).map(({ source, line }, seq) => {
     const text = JSON.stringify({ seq, source, line, prev: head } satisfies MergedLine);
     head = sha256(text);
     return `${text}\n`;
@@ -99,7 +104,7 @@ export function mergeLedgers(inputs: readonly LedgerText[]): Merged {
   return { text: out.join(""), sources: sources.size, lines: out.length, problems };
 }
 
-function sourcesOf(input: LedgerText, problems: Message[]): readonly (readonly [source: string, lines: readonly string[]])[] {
+function splitSources(input: LedgerText, problems: Message[]): readonly (readonly [source: string, lines: readonly string[]])[] {
   if (isMerged(input.text)) {
     const { merged, problems: found } = unwrap(input.text);
     problems.push(...found.map((what): Message => say`${input.name}: ${what}`));
@@ -109,7 +114,7 @@ function sourcesOf(input: LedgerText, problems: Message[]): readonly (readonly [
   if (end + 1 < input.text.length) problems.push(say`${input.name}: ${say`the last line is cut off and was left out`}`);
   const lines = end < 0 ? [] : input.text.slice(0, end).split("\n");
   if (readChain(input.text).lines.length === 0 && lines.length > 0) {
-    throw errorOf(
+    throw createError(
       "JOURNAL_DAMAGED",
       say`"${input.name}" is not a ledger: none of its lines is a ledger line`,
       say`name the ledger.jsonl of a reports folder`,
@@ -119,7 +124,7 @@ function sourcesOf(input: LedgerText, problems: Message[]): readonly (readonly [
 }
 
 /** Reads one source's chain and prefixes its problems with the source ID. */
-function chainOf(source: string, lines: readonly string[], redacted: boolean): Chain {
+function readSourceChain(source: string, lines: readonly string[], redacted: boolean): Chain {
   const chain = readChain(lines.map((line) => `${line}\n`).join(""), redacted);
   return { ...chain, problems: chain.problems.map((what) => say`source ${source}: ${what}`) };
 }
@@ -140,7 +145,7 @@ function unwrap(
   return { merged: followed.lines.map(({ value }) => value), problems: [...followed.problems, ...half], head, redactedLines };
 }
 
-function mergedLine(text: string, redacted: boolean): Linked<MergedLine> | undefined {
+function mergedLine(text: string, redacted: boolean): ChainLink<MergedLine> | undefined {
   const value = parseJson(text);
   if (!isObject(value)) return undefined;
   const { seq, source, line, prev } = value;
@@ -149,7 +154,7 @@ function mergedLine(text: string, redacted: boolean): Linked<MergedLine> | undef
 }
 
 /** Sorts all lines by time. Lines of one source keep their order even if its clock went back. */
-function inOrder(sources: ReadonlyMap<string, readonly string[]>): readonly { readonly source: string; readonly line: string }[] {
+function sortByTime(sources: ReadonlyMap<string, readonly string[]>): readonly { readonly source: string; readonly line: string }[] {
   const all = [...sources].flatMap(([source, lines]) => {
     let latest = "";
     return lines.map((line, index) => {

@@ -51,13 +51,13 @@ export function readLedgerText(file: string): { readonly text: string; readonly 
 
 /** Reads a ledger by its path, as `readLedger` does. */
 export function readLedgerFile(file: string): LedgerRead {
-  const { text: stored, problems: ofSources } = readLedgerText(file);
+  const { text: stored, problems: sourceProblems } = readLedgerText(file);
   // Undo CRLF conversion, so that a real edit is still detected and reported first.
   const text = hasCrlf(stored) ? withLf(stored) : stored;
   const redacted = isRedactedLedger(file);
   const { lines, head, problems: found, redactedLines } = isMerged(text) ? readMerged(text, redacted) : readChain(text, redacted);
-  const all = [...found, ...ofSources, ...(text === stored ? [] : [CRLF_PROBLEM])];
+  const all = [...found, ...sourceProblems, ...(text === stored ? [] : [CRLF_PROBLEM])];
   // Merging and reading both check each source's chain, so remove duplicates.
-  const problems = ofSources.length === 0 ? all : [...new Map(all.map((problem) => [messageText(problem), problem])).values()];
+  const problems = sourceProblems.length === 0 ? all : [...new Map(all.map((problem) => [messageText(problem), problem])).values()];
   return { entries: lines.map(({ entry }) => entry), lines, head, problems, problem: problems[0] ?? null, redactedLines };
 }

@@ -11,16 +11,16 @@ import { controlsHtml, controlsMarkdown } from "../../report/controls/page.ts";
 import { isWithin, type Period } from "../../report/history/quarter.ts";
 import { isMessage, type Message, say, type Text } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
-import { runFoldersOf, verifyExercise } from "../exercise/verify.ts";
+import { exerciseRunFolders, verifyExercise } from "../exercise/verify.ts";
 import type { KnownKey } from "../known-keys.ts";
 import { isRedactedLedger, type LedgerRead, ledgerToRead, REDACTED_LEDGER, readLedger, readLedgerText } from "../ledger/read.ts";
 import { collectNames, type Redaction, redactLedger, redactRun } from "../redact/run.ts";
-import { recordOf } from "../reports.ts";
+import { foldRunFolder } from "../reports.ts";
 import { buildIndex, writeIndex } from "../reports-index.ts";
 import { digestFile, SUMS_FILE, sha256Sums } from "../sums.ts";
 import { verifyFolder } from "../verify/folder.ts";
 import { copyFiles } from "./files.ts";
-import type { Packed, PackedFolder, PackedRun } from "./packed.ts";
+import type { PackedFolder, PackedRun, PackResult } from "./packed.ts";
 import { packReadme } from "./readme.ts";
 import type { SelectedRun, Selection } from "./select.ts";
 import { verifyRecord } from "./verify-record.ts";
@@ -40,7 +40,7 @@ export interface PackRequest {
 }
 
 /** Writes the pack. Throws on disk errors; an unreadable run is skipped and reported. */
-export function buildPack(request: PackRequest): Packed {
+export function buildPack(request: PackRequest): PackResult {
   const { reportsDir, period, selection, staging } = request;
   const ledger = readLedger(reportsDir);
   const redaction = withNames(request, ledger);
@@ -104,18 +104,18 @@ function packRun(run: SelectedRun, { reportsDir, staging, keys }: PackRequest, r
   if (redaction === null) {
     const verified = verifyFolder(from, { keys, ledger: null });
     copyFiles(from, to);
-    return { ...run, verified, record: recordOf(to) };
+    return { ...run, verified, record: foldRunFolder(to) };
   }
-  const { problem } = recordOf(from).journal;
+  const { problem } = foldRunFolder(from).journal;
   // Redacting a broken chain would make a gap look like a redaction.
   if (problem !== null) return say`its journal is damaged and cannot be redacted: ${problem}`;
   redactRun(from, to, redaction);
-  return { ...run, verified: verifyFolder(to, { keys, ledger: null }), record: recordOf(to) };
+  return { ...run, verified: verifyFolder(to, { keys, ledger: null }), record: foldRunFolder(to) };
 }
 
 function packExercise(folder: string, { reportsDir, staging, keys }: PackRequest, runs: readonly PackedRun[]): PackedFolder {
   const from = join(reportsDir, folder);
-  const own = new Set(runFoldersOf(from).map((dir) => basename(dir)));
+  const own = new Set(exerciseRunFolders(from).map((dir) => basename(dir)));
   const results = runs.filter((run) => own.has(run.folder)).map(({ verified }) => verified);
   copyFiles(from, join(staging, folder));
   return { folder, verified: verifyExercise(from, keys, results) };
@@ -130,8 +130,8 @@ function writeLedger({ reportsDir, staging }: PackRequest, redaction: Redaction 
     if (text !== "") writeFileSync(isCopy ? join(staging, REDACTED_LEDGER) : ledgerFile(staging), text);
     return;
   }
-  const whole = text.split("\n").filter((line) => isObject(parseJson(line)));
-  const redacted = redactLedger(whole.map((line) => `${line}\n`).join(""), redaction);
+  const validLines = text.split("\n").filter((line) => isObject(parseJson(line)));
+  const redacted = redactLedger(validLines.map((line) => `${line}\n`).join(""), redaction);
   if (redacted !== "") writeFileSync(join(staging, REDACTED_LEDGER), redacted);
 }
 

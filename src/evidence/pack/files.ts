@@ -2,7 +2,7 @@ import { copyFileSync, mkdirSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 
 /** Hidden files, locks, and leftovers of interrupted writes. */
-const NOT_FOR_OTHERS = /(^|\/)\.|\.lock$|\.part-\d+$/;
+const EXCLUDED_FILES = /(^|\/)\.|\.lock$|\.part-\d+$/;
 
 /** Regular files below a folder, relative, with "/", in code-point order. Links, hidden files, locks and parts are left out. */
 export function filesBelow(folder: string): readonly string[] {
@@ -10,7 +10,7 @@ export function filesBelow(folder: string): readonly string[] {
   const walk = (prefix: string): void => {
     for (const entry of readdirSync(join(folder, prefix), { withFileTypes: true })) {
       const name = prefix === "" ? entry.name : `${prefix}/${entry.name}`;
-      if (NOT_FOR_OTHERS.test(name)) continue;
+      if (EXCLUDED_FILES.test(name)) continue;
       if (entry.isDirectory()) walk(name);
       else if (entry.isFile()) found.push(name);
     }

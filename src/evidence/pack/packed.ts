@@ -14,7 +14,7 @@ export interface PackedRun extends SelectedRun, PackedFolder {
   readonly record: RunRecord;
 }
 
-export interface Packed {
+export interface PackResult {
   /** Oldest first. */
   readonly runs: readonly PackedRun[];
   readonly exercises: readonly PackedFolder[];

@@ -1,14 +1,14 @@
 // Selects the runs and exercises of a reports folder for a pack.
 import { closeSync, existsSync, openSync, readdirSync, readSync } from "node:fs";
 import { basename, join } from "node:path";
-import { errorOf } from "../../core/errors.ts";
-import { EXERCISE_JOURNAL, exercisesIn } from "../../journal/exercise-journal.ts";
-import { quarterOf } from "../../report/history/due.ts";
+import { createError } from "../../core/errors.ts";
+import { EXERCISE_JOURNAL, listExercises } from "../../journal/exercise-journal.ts";
+import { quarterName } from "../../report/history/due.ts";
 import { isWithin, type Period } from "../../report/history/quarter.ts";
 import { say } from "../../text/say.ts";
 import { isFolder } from "../../util/files/is-folder.ts";
 import { isObject, parseJson } from "../../util/json.ts";
-import { runFoldersOf } from "../exercise/verify.ts";
+import { exerciseRunFolders } from "../exercise/verify.ts";
 
 export interface SelectedRun {
   /** Name of its folder. */
@@ -42,21 +42,21 @@ export function selectRuns(reportsDir: string, period: Period, wholeExercises: b
   const all = folders.toSorted().map((folder) => ({ folder, startedAt: startedAt(join(reportsDir, folder, "events.jsonl")) }));
   const known = all.flatMap(({ folder, startedAt: at }) => (at === null ? [] : [{ folder, startedAt: at }]));
   const inPeriod = new Set(known.filter((run) => isWithin(period, run.startedAt)).map(({ folder }) => folder));
-  const everyExercise = exercisesIn(reportsDir)
+  const everyExercise = listExercises(reportsDir)
     .toReversed()
     .map((dir) => ({
       folder: basename(dir),
       startedAt: startedAt(join(dir, EXERCISE_JOURNAL)),
-      runs: runFoldersOf(dir).map((run) => basename(run)),
+      runs: exerciseRunFolders(dir).map((run) => basename(run)),
     }));
   const exercises = everyExercise.filter((each) => isWithin(period, each.startedAt ?? "") || each.runs.some((run) => inPeriod.has(run)));
-  const along = new Set(wholeExercises ? exercises.flatMap((each) => each.runs) : []);
+  const exerciseRuns = new Set(wholeExercises ? exercises.flatMap((each) => each.runs) : []);
   const runs = known
-    .filter(({ folder }) => inPeriod.has(folder) || along.has(folder))
+    .filter(({ folder }) => inPeriod.has(folder) || exerciseRuns.has(folder))
     .sort((a, b) => (a.startedAt < b.startedAt ? -1 : a.startedAt > b.startedAt ? 1 : a.folder < b.folder ? -1 : 1));
   if (runs.length === 0) {
-    const others = [...new Set(known.map((run) => quarterOf(run.startedAt)))].sort();
-    throw errorOf(
+    const others = [...new Set(known.map((run) => quarterName(run.startedAt)))].sort();
+    throw createError(
       "RUN_UNKNOWN",
       say`no run started in ${period.name} (UTC) in "${reportsDir}"`,
       others.length === 0 ? say`name the folder with --reports` : say`there are runs in ${others.join(", ")}`,

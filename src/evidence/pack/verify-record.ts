@@ -4,11 +4,11 @@ import { clip, oneLine } from "../../report/html/escape.ts";
 import { plural } from "../../text/count.ts";
 import { messageJson, messageText } from "../../text/say.ts";
 import { version } from "../../util/version.ts";
-import type { Packed } from "./packed.ts";
+import type { PackResult } from "./packed.ts";
 
 /** verify.json and verify.txt. */
 export function verifyRecord(
-  { runs, exercises }: Pick<Packed, "runs" | "exercises">,
+  { runs, exercises }: Pick<PackResult, "runs" | "exercises">,
   withKeys: boolean,
   redacted: boolean,
 ): { readonly json: string; readonly text: string } {

@@ -2,9 +2,9 @@
 
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, renameSync, rmSync } from "node:fs";
 import { basename, dirname } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { KnownDrill } from "../../report/controls/coverage.ts";
-import { lastDayOf, type Period } from "../../report/history/quarter.ts";
+import { type Period, periodLastDay } from "../../report/history/quarter.ts";
 import { messageText, say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { fsyncFolder } from "../../util/files/atomic-file.ts";
@@ -12,10 +12,10 @@ import { makeFolder } from "../../util/files/make-folder.ts";
 import { systemCode, writeHint } from "../../util/files/write-error.ts";
 import type { KnownKey } from "../known-keys.ts";
 import type { RedactField } from "../redact/rules.ts";
-import { secretIn, writeSalts } from "../redact/salts.ts";
+import { loadSaltSecret, writeSalts } from "../redact/salts.ts";
 import { makeTokens } from "../redact/tokens.ts";
 import { buildPack } from "./build.ts";
-import type { Packed } from "./packed.ts";
+import type { PackResult } from "./packed.ts";
 import { selectRuns } from "./select.ts";
 import { writeTarball } from "./tarball.ts";
 
@@ -30,7 +30,7 @@ export interface WriteRequest {
   readonly redact: { readonly fields: ReadonlySet<RedactField>; readonly words: readonly string[]; readonly salts: string | null } | null;
 }
 
-export interface WrittenPack extends Packed {
+export interface WrittenPack extends PackResult {
   readonly out: string;
   /** Path of the private salts file; null without redaction. */
   readonly salts: string | null;
@@ -40,13 +40,13 @@ const TARBALL = /\.(?:tar\.gz|tgz)$/;
 
 /** Writes a pack. Throws RUN_UNKNOWN for an empty period, USAGE if the path exists, DATA_DIR_UNUSABLE if it cannot be written. */
 export function writePack({ reportsDir, period, out, keys, drills, redact }: WriteRequest): WrittenPack {
-  if (existsSync(out)) throw errorOf("USAGE", say`"${out}" already exists`, say`name another path with --out`);
+  if (existsSync(out)) throw createError("USAGE", say`"${out}" already exists`, say`name another path with --out`);
   const selection = selectRuns(reportsDir, period, redact === null);
   const stem = out.replace(TARBALL, "");
   const salts = redact === null ? null : (redact.salts ?? `${stem}.salts.json`);
   if (salts?.startsWith(`${out}/`) === true)
-    throw errorOf("USAGE", say`"${salts}" would be in the pack`, say`the salts are for the owner alone: name a file elsewhere`);
-  const secret = salts === null ? "" : secretIn(salts);
+    throw createError("USAGE", say`"${salts}" would be in the pack`, say`the salts are for the owner alone: name a file elsewhere`);
+  const secret = salts === null ? "" : loadSaltSecret(salts);
   const tokens = makeTokens(secret);
   const staging = `${out}.part-${process.pid}`;
   try {
@@ -60,10 +60,10 @@ export function writePack({ reportsDir, period, out, keys, drills, redact }: Wri
       keys,
       drills,
       redaction: redact === null ? null : { fields: redact.fields, words: redact.words, tokens },
-      asOf: asOf(period),
+      asOf: referenceDay(period),
     });
     if (packed.runs.length === 0)
-      throw errorOf("RUN_UNKNOWN", say`no run of ${period.name} can be packed: ${messageText(packed.leftOut[0]?.why ?? "")}`);
+      throw createError("RUN_UNKNOWN", say`no run of ${period.name} can be packed: ${messageText(packed.leftOut[0]?.why ?? "")}`);
     // Write the salts first: without them, redacted values could never be disclosed.
     if (salts !== null) writeSalts(salts, secret, tokens.disclosures());
     finish(staging, out, basename(stem), packed);
@@ -71,7 +71,7 @@ export function writePack({ reportsDir, period, out, keys, drills, redact }: Wri
   } catch (error) {
     const code = systemCode(error);
     if (code === null || !(error instanceof Error)) throw error;
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
       say`the pack "${out}" could not be written: ${error.message}`,
       say`${writeHint(code, say`another path with --out`)}; nothing is left of it`,
@@ -88,7 +88,7 @@ function discard(path: string): void {
   if (existsSync(path)) rmSync(path, { recursive: true, force: true });
 }
 
-function finish(staging: string, out: string, top: string, { runs }: Packed): void {
+function finish(staging: string, out: string, top: string, { runs }: PackResult): void {
   if (!TARBALL.test(out)) {
     renameSync(staging, out);
     fsyncFolder(dirname(out));
@@ -108,7 +108,7 @@ function finish(staging: string, out: string, top: string, { runs }: Packed): vo
 }
 
 /** The last day of a past period, so that repacking gives the same bytes; otherwise today. */
-function asOf(period: Period): string {
+function referenceDay(period: Period): string {
   const today = wallNow().toISOString();
-  return today < period.until ? today.slice(0, 10) : lastDayOf(period);
+  return today < period.until ? today.slice(0, 10) : periodLastDay(period);
 }

@@ -14,14 +14,14 @@ export interface RedactedLines {
 }
 
 export interface LineRedaction {
-  readonly replace: (text: string, tokenOf: (value: string) => string) => string;
+  readonly replace: (text: string, tokenFor: (value: string) => string) => string;
   readonly tokenOf: (value: string) => string;
   /** Examples of lost keys are numbers, so they are dropped instead of replaced. */
   readonly dropLostExamples: boolean;
 }
 
 /** Keys whose values the code compares with constants. Replacing one would change the event's meaning. */
-const OURS: ReadonlySet<string> = new Set([
+const RESERVED_KEYS: ReadonlySet<string> = new Set([
   "seq",
   "ts",
   "prev",
@@ -45,7 +45,7 @@ const OURS: ReadonlySet<string> = new Set([
   "schema",
 ]);
 /** Keys where only these values are constants; in other events they hold a sentence or a name. */
-const OURS_AMONG: Readonly<Record<string, ReadonlySet<string>>> = {
+const RESERVED_VALUES: Readonly<Record<string, ReadonlySet<string>>> = {
   what: new Set(["dataVerified", "redundancyRestored", "normalRestored", "redundancyLost"]),
   by: new Set(["signal", "stop", "guard", "error"]),
   connection: new Set(["new", "kept"]),
@@ -87,12 +87,12 @@ function redactLine(line: string, digest: string, redaction: LineRedaction): { r
   const value = parseJson(line);
   if (!isObject(value)) throw new Error("a line of a chained file is no JSON object");
   let values = 0;
-  const tokenOf = (found: string): string => {
+  const tokenFor = (found: string): string => {
     values += 1;
     return redaction.tokenOf(found);
   };
-  const text = (plain: string): string => redaction.replace(plain, tokenOf);
-  const carried = (inner: string): string => {
+  const text = (plain: string): string => redaction.replace(plain, tokenFor);
+  const redactSourceLine = (inner: string): string => {
     if (!isObject(parseJson(inner))) return text(inner);
     const redacted = redactLine(inner, sha256(inner), redaction);
     values += redacted?.values ?? 0;
@@ -101,7 +101,7 @@ function redactLine(line: string, digest: string, redaction: LineRedaction): { r
   const walk = (inner: Json, key: string, open: boolean): Json => {
     // "customers@shop.example.org" is not an e-mail address, and objectives find the probe by its first part.
     if (typeof inner === "string" && key === "probe" && !open) return inner.split("@").map(text).join("@");
-    if (typeof inner === "string") return !open && isOurs(key, inner) ? inner : text(inner);
+    if (typeof inner === "string") return !open && isReserved(key, inner) ? inner : text(inner);
     if (Array.isArray(inner)) {
       if (key !== "lostExamples" || !redaction.dropLostExamples || inner.length === 0)
         return inner.map((each: Json) => walk(each, key, open));
@@ -116,7 +116,7 @@ function redactLine(line: string, digest: string, redaction: LineRedaction): { r
   // A merged ledger's line wraps a source line, which needs its own redaction mark to keep the source's chain verifiable.
   const copy =
     typeof value["source"] === "string" && typeof value["line"] === "string"
-      ? { ...value, line: carried(value["line"]) }
+      ? { ...value, line: redactSourceLine(value["line"]) }
       : walk(value as Json, "", false);
   if (values === 0) return null;
   // Drop the line's salt: with it, a recipient could guess the original from its digest.
@@ -124,6 +124,6 @@ function redactLine(line: string, digest: string, redaction: LineRedaction): { r
   return { text: JSON.stringify({ ...rest, redacted: { line: digest, values } satisfies RedactionMark }), values };
 }
 
-function isOurs(key: string, value: string): boolean {
-  return OURS.has(key) || OURS_AMONG[key]?.has(value) === true;
+function isReserved(key: string, value: string): boolean {
+  return RESERVED_KEYS.has(key) || RESERVED_VALUES[key]?.has(value) === true;
 }

@@ -1,6 +1,6 @@
 // Reads a redacted journal and checks each line against the original line digests, which the run's signed SHA256SUMS covers.
 import type { RunEvent } from "../../core/records/event.ts";
-import { isMarked, markOf } from "../../core/records/redaction-mark.ts";
+import { isMarked, readRedactionMark } from "../../core/records/redaction-mark.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { isObject, parseJson } from "../../util/json.ts";
@@ -46,7 +46,7 @@ export function readRedactedJournal(text: string, digests: readonly string[]): R
       problem = found;
       break;
     }
-    if (markOf(value) !== null) redactedLines += 1;
+    if (readRedactionMark(value) !== null) redactedLines += 1;
     events.push(value as unknown as RunEvent);
   }
   if (problem === null && lines.length !== digests.length)
@@ -59,7 +59,7 @@ export function readRedactedJournal(text: string, digests: readonly string[]): R
 function lineProblem(value: unknown, text: string, index: number, digests: readonly string[]): Message | null {
   const line = index + 1;
   if (!isObject(value)) return say`line ${line} is not an event`;
-  const mark = markOf(value);
+  const mark = readRedactionMark(value);
   if (mark === null && isMarked(value)) return say`line ${line} has an invalid redaction mark`;
   if (mark !== null && mark.line !== digests[index]) return say`line ${line} is redacted, but states another digest than the original's`;
   if (mark === null && sha256(text) !== digests[index]) return say`line ${line} was changed without a redaction mark`;

@@ -9,7 +9,7 @@ import { makeTokens } from "./tokens.ts";
 const NAMES = { operator: ["ana"], host: ["runner-1"], target: ["lab"], key: ["/firedrill/x/s/"], address: ["shop.example.org"] };
 const ALL = new Set(Object.keys(REDACT_FIELDS) as RedactField[]);
 
-function replaced(text: string, over: Partial<RedactRules> = {}): string {
+function redactWithHashes(text: string, over: Partial<RedactRules> = {}): string {
   return redactText({ fields: ALL, words: [], names: NAMES, ...over })(text, () => "#");
 }
 
@@ -27,13 +27,13 @@ test.each([
   ["key /firedrill/x/s/00012", "key #00012"],
   ["at 12:30:45, version 3.6.16, +1:02", "at 12:30:45, version 3.6.16, +1:02"],
 ])("%s", (text, expected) => {
-  expect(replaced(text)).toBe(expected);
+  expect(redactWithHashes(text)).toBe(expected);
 });
 
 test("only the selected fields are redacted, and custom words match anywhere", () => {
-  expect(replaced("ana at 10.2.3.4", { fields: new Set<RedactField>(["address"]) })).toBe("ana at #");
-  expect(replaced("AcmeCorp (a.b*)", { fields: new Set(), words: ["Acme", "a.b*"] })).toBe("#Corp (#)");
-  expect(replaced("ana", { fields: new Set() })).toBe("ana");
+  expect(redactWithHashes("ana at 10.2.3.4", { fields: new Set<RedactField>(["address"]) })).toBe("ana at #");
+  expect(redactWithHashes("AcmeCorp (a.b*)", { fields: new Set(), words: ["Acme", "a.b*"] })).toBe("#Corp (#)");
+  expect(redactWithHashes("ana", { fields: new Set() })).toBe("ana");
 });
 
 test("a token is a digest of salt and value, and depends on the secret", () => {
@@ -46,7 +46,7 @@ test("a token is a digest of salt and value, and depends on the secret", () => {
   expect(`redacted:sha256:${sha256(`${disclosed?.salt ?? ""}${disclosed?.value ?? ""}`)}`).toBe(token);
 });
 
-function chained(bodies: readonly object[]): string {
+function buildChain(bodies: readonly object[]): string {
   let prev = "0".repeat(64);
   return bodies
     .map((body, seq) => {
@@ -57,7 +57,7 @@ function chained(bodies: readonly object[]): string {
     .join("");
 }
 
-const JOURNAL = chained([
+const JOURNAL = buildChain([
   {
     type: "run.started",
     salt: "c2FsdA",
@@ -148,7 +148,7 @@ test("a URL probe loses its host but keeps the ID that objectives use", () => {
     request: "GET https://shop.example.org/",
     connection: "new",
   };
-  const journal = chained([
+  const journal = buildChain([
     { type: "probe.placed", data: { ...placed, node: "lab-w1" } },
     { type: "probe.skipped", data: { probe: "more", why: "10.1.2.3:80 refused" } },
     { type: "step.intent", data: { reach: { lost: [{ name: "ana/cart", pods: 1 }], watchedNodes: ["lab-w2"] } } },

@@ -33,7 +33,7 @@ export interface RedactRules {
 /** API paths identify a request, not a file location. */
 const API_PATH = /^\/(?:api|apis|livez|readyz|healthz|metrics|v2|v3)(?:\/|$)/;
 /** Standards and algorithms look like tickets. */
-const NO_TICKET = /^(?:SHA|UTF|ISO|RFC|SOC|NIST|CP|AU|AES|TLS|RSA|EC|IP|X|HTTP)-/;
+const TICKET_LOOKALIKE = /^(?:SHA|UTF|ISO|RFC|SOC|NIST|CP|AU|AES|TLS|RSA|EC|IP|X|HTTP)-/;
 const LOOPBACK = /^(?:127\.|0\.0\.0\.0|\[?::1?\]?(?::\d+)?$|localhost(?::\d+)?$)/;
 
 const PATTERNS: Readonly<Record<"address" | "path" | "ticket" | "operator", readonly RegExp[]>> = {
@@ -70,9 +70,10 @@ export function redactText(rules: RedactRules): (text: string, tokenOf: (value: 
   ];
   if (sources.length === 0) return (text) => text;
   const pattern = new RegExp(sources.map((source) => `(?:${source})`).join("|"), "gu");
-  const asked = new Set([...words, ...literals]);
-  const kept = (value: string): boolean => !asked.has(value) && (API_PATH.test(value) || NO_TICKET.test(value) || LOOPBACK.test(value));
-  return (text, tokenOf) => text.replace(pattern, (value) => (kept(value) ? value : tokenOf(value)));
+  const requested = new Set([...words, ...literals]);
+  const isExempt = (value: string): boolean =>
+    !requested.has(value) && (API_PATH.test(value) || TICKET_LOOKALIKE.test(value) || LOOPBACK.test(value));
+  return (text, tokenOf) => text.replace(pattern, (value) => (isExempt(value) ? value : tokenOf(value)));
 }
 
 function longestFirst(values: readonly string[]): readonly string[] {

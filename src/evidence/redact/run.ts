@@ -36,7 +36,7 @@ export function collectNames(folders: readonly string[], ledger: readonly Ledger
       if (event.type === "approval.used") names.operator.add(event.data.approver.name).add(event.data.operator.name);
       if (event.type === "alarm.seen" && event.data.by !== undefined) names.operator.add(event.data.by);
       if (event.type === "recover.started") names.operator.add(event.data.by);
-      if (event.type === "probe.placed") addresses.add(askedHost(event.data.request));
+      if (event.type === "probe.placed") addresses.add(requestHost(event.data.request));
       if (event.type === "probes.started" && event.data.sentinel !== null) names.key.add(event.data.sentinel.prefix);
     }
   }
@@ -49,7 +49,7 @@ export function collectNames(folders: readonly string[], ledger: readonly Ledger
 }
 
 /** The host in "GET https://web:8443/healthz" or "TCP web:80". */
-function askedHost(request: string): string {
+function requestHost(request: string): string {
   return /^\S+ (?:\w+:\/\/)?([^/]+)/.exec(request)?.[1] ?? "";
 }
 

@@ -7,9 +7,9 @@ import { version } from "../../util/version.ts";
 import { judgeKey, type KnownKey } from "../known-keys.ts";
 import { DIGESTS_FILE, derivedFiles, REDACTION_FILE } from "../reports.ts";
 import { parseSums } from "../sums.ts";
-import type { Check, Checked } from "../verify/check.ts";
+import type { Check, CheckResults } from "../verify/check.ts";
 import { checkFiles, checkRebuilt } from "../verify/files.ts";
-import { checkLedger, type LedgerView, notShown } from "../verify/ledger.ts";
+import { checkLedger, type LedgerView, redactionCaveats } from "../verify/ledger.ts";
 import { LIMITS, type VerifyResult } from "../verify/verify.ts";
 import { parseDigests, type RedactedJournal, readRedactedJournal } from "./read.ts";
 import { ORIGINAL_SIGNATURE, ORIGINAL_SUMS } from "./run.ts";
@@ -22,14 +22,14 @@ export interface RedactedOptions {
 
 /** Checks a redacted copy of a run's folder. */
 export function verifyRedacted(dir: string, { keys, ledger }: RedactedOptions): VerifyResult {
-  const digests = parseDigests(textOf(dir, DIGESTS_FILE) ?? "none");
-  const journal = readRedactedJournal(textOf(dir, "events.jsonl") ?? "", digests ?? []);
+  const digests = parseDigests(readTextFile(dir, DIGESTS_FILE) ?? "none");
+  const journal = readRedactedJournal(readTextFile(dir, "events.jsonl") ?? "", digests ?? []);
   const started = journal.events.find((event) => event.type === "run.started");
   const finished = journal.events.findLast((event) => event.type === "run.finished");
   const rebuilt = journal.problem === null && started !== undefined ? derivedFiles(dir) : null;
-  const versions = { ran: madeBy(dir) ?? started?.data.tool.version ?? null, now: version() };
+  const versions = { ran: redactorVersion(dir) ?? started?.data.tool.version ?? null, now: version() };
   const files = checkFiles(dir, rebuilt, true, versions);
-  const compared: Checked = rebuilt === null ? { checks: [], notChecked: [] } : checkRebuilt(dir, rebuilt, versions);
+  const compared: CheckResults = rebuilt === null ? { checks: [], notChecked: [] } : checkRebuilt(dir, rebuilt, versions);
   const attempts = checkLedger(ledger, {
     run: started?.data.run ?? null,
     ledgerHead: started?.data.ledgerHead ?? null,
@@ -51,7 +51,7 @@ export function verifyRedacted(dir: string, { keys, ledger }: RedactedOptions): 
     checks,
     firstProblem: failed?.detail ?? null,
     notChecked: [
-      ...notShown("events.jsonl", journal.redactedLines),
+      ...redactionCaveats("events.jsonl", journal.redactedLines),
       say`the original run's other files (${ORIGINAL_SUMS} lists their digests, but a redacted copy leaves them out)`,
       ...files.notChecked,
       ...compared.notChecked,
@@ -67,14 +67,14 @@ export function verifyRedacted(dir: string, { keys, ledger }: RedactedOptions): 
 }
 
 /** The version that wrote the copy's reports. Null if unrecorded, as in 0.1.0; it was then at least the version that ran the drill. */
-function madeBy(dir: string): string | null {
-  const marker = textOf(dir, REDACTION_FILE);
+function redactorVersion(dir: string): string | null {
+  const marker = readTextFile(dir, REDACTION_FILE);
   return marker === null ? null : (/^ "version": "([^"]*)",?$/m.exec(marker)?.[1] ?? null);
 }
 
 /** The original's file list must match this exact list of line digests. */
 function checkOriginal(dir: string, wellFormed: boolean): Check {
-  const sums = textOf(dir, ORIGINAL_SUMS);
+  const sums = readTextFile(dir, ORIGINAL_SUMS);
   const name = "original";
   if (sums === null)
     return { name, ok: false, detail: say`${ORIGINAL_SUMS} is missing: the original run was never sealed, or the file was left out` };
@@ -109,7 +109,7 @@ function journalChecks({ problem, events, redactedLines, sealed }: RedactedJourn
   ];
 }
 
-function checkSignature(dir: string, keys: readonly KnownKey[], finishedAt: number | null): Checked {
+function checkSignature(dir: string, keys: readonly KnownKey[], finishedAt: number | null): CheckResults {
   const isSigned = existsSync(join(dir, ORIGINAL_SIGNATURE));
   if (keys.length === 0)
     return {
@@ -118,7 +118,7 @@ function checkSignature(dir: string, keys: readonly KnownKey[], finishedAt: numb
         isSigned ? say`who signed the run (no public key was given: use --key or --keys)` : say`who signed the run (it is not signed)`,
       ],
     };
-  const check = (ok: boolean, detail: Message): Checked => ({ checks: [{ name: "signature", ok, detail }], notChecked: [] });
+  const check = (ok: boolean, detail: Message): CheckResults => ({ checks: [{ name: "signature", ok, detail }], notChecked: [] });
   if (!isSigned) return check(false, say`${ORIGINAL_SIGNATURE} is missing: the run is not signed`);
   const sums = existsSync(join(dir, ORIGINAL_SUMS)) ? readFileSync(join(dir, ORIGINAL_SUMS)) : Buffer.alloc(0);
   const signature = readFileSync(join(dir, ORIGINAL_SIGNATURE));
@@ -132,7 +132,7 @@ function checkSignature(dir: string, keys: readonly KnownKey[], finishedAt: numb
   return check(problem === null, problem ?? say`"${signedBy.name}" signed ${ORIGINAL_SUMS} (key ${signedBy.keyId})`);
 }
 
-function textOf(dir: string, name: string): string | null {
+function readTextFile(dir: string, name: string): string | null {
   const file = join(dir, name);
   return existsSync(file) ? readFileSync(file, "utf8") : null;
 }

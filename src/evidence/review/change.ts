@@ -1,14 +1,14 @@
 // Computes the next revision of a review. Pure, and never removes anything that was recorded.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import {
-  digestOfReview,
   type FindingStatus,
   MAX_COUNT,
   openFindings,
   type Review,
   type ReviewDecision,
   type ReviewFinding,
+  reviewDigest,
 } from "../../core/records/review.ts";
 import { say } from "../../text/say.ts";
 
@@ -43,7 +43,7 @@ export interface ReviewChange {
 }
 
 /** Identifies the reviewed run. */
-export type Reviewed = Pick<Review, "run" | "runDigest" | "sums">;
+export type ReviewedIdentity = Pick<Review, "run" | "runDigest" | "sums">;
 
 /** The latest review, and base64 of its signature. */
 export interface SignedReview {
@@ -54,26 +54,26 @@ export interface SignedReview {
 /** The next revision, at `at` (ISO time). Throws USAGE for an invalid change. */
 export function nextRevision(
   before: SignedReview | null,
-  of: Reviewed,
+  of: ReviewedIdentity,
   change: ReviewChange,
   signing: Pick<Review, "keyId" | "sameKey">,
   at: string,
 ): Review {
   const last = before?.review ?? null;
   const decision = change.decision ?? last?.decision;
-  if (decision === undefined) throw errorOf("USAGE", say`the decision is missing`, say`add --decision, or decision: to the file`);
+  if (decision === undefined) throw createError("USAGE", say`the decision is missing`, say`add --decision, or decision: to the file`);
   const findings = move(merge(last?.findings ?? [], change.findings, at), change, at);
   refuseContradiction(decision, findings);
-  const history = last === null || before === null ? [] : [...last.history, { ...revisionOf(last), signature: before.signature }];
+  const history = last === null || before === null ? [] : [...last.history, { ...toHistoryEntry(last), signature: before.signature }];
   if (findings.length > MAX_COUNT || history.length > MAX_COUNT)
-    throw errorOf("USAGE", say`a review has at most ${MAX_COUNT} findings and as many revisions before the latest`);
+    throw createError("USAGE", say`a review has at most ${MAX_COUNT} findings and as many revisions before the latest`);
   return {
     schema: "firedrill.dev/review/v1",
     run: of.run,
     runDigest: of.runDigest,
     sums: of.sums,
     revision: (last?.revision ?? 0) + 1,
-    previous: digestOfReview(last),
+    previous: reviewDigest(last),
     reviewer: change.reviewer,
     decision,
     reviewedAt: at,
@@ -86,7 +86,7 @@ export function nextRevision(
   };
 }
 
-function revisionOf(review: Review): Omit<Review["history"][number], "signature"> {
+function toHistoryEntry(review: Review): Omit<Review["history"][number], "signature"> {
   const { schema: _schema, run: _run, runDigest: _runDigest, sums: _sums, history: _history, ...fields } = review;
   return fields;
 }
@@ -124,14 +124,14 @@ function freeId(taken: ReadonlySet<string>): string {
 
 function move(findings: readonly ReviewFinding[], change: ReviewChange, at: string): readonly ReviewFinding[] {
   const moves = new Map(change.moves.map((one) => [one.id, one]));
-  if (moves.size < change.moves.length) throw errorOf("USAGE", say`a finding is named twice`, say`close, accept or reopen each once`);
+  if (moves.size < change.moves.length) throw createError("USAGE", say`a finding is named twice`, say`close, accept or reopen each once`);
   for (const { id, to } of moves.values()) {
     const finding = findings.find((one) => one.id === id);
     if (finding === undefined) {
       const hint = findings.length === 0 ? "the review has none" : `there are ${findings.map((one) => one.id).join(", ")}`;
-      throw errorOf("USAGE", say`there is no finding "${id}"`, hint);
+      throw createError("USAGE", say`there is no finding "${id}"`, hint);
     }
-    if (finding.status === to) throw errorOf("USAGE", say`finding "${id}" is ${to} already`);
+    if (finding.status === to) throw createError("USAGE", say`finding "${id}" is ${to} already`);
   }
   return findings.map((finding) => {
     const to = moves.get(finding.id);
@@ -152,11 +152,11 @@ function move(findings: readonly ReviewFinding[], change: ReviewChange, at: stri
 function refuseContradiction(decision: ReviewDecision, findings: readonly ReviewFinding[]): void {
   const open = openFindings({ findings: [...findings] }).map(({ id }) => id);
   if (decision === "accepted" && open.length > 0)
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`the decision is "accepted", but findings are open: ${open.join(", ")}`,
       say`decide accepted-with-findings, or close or accept the findings`,
     );
   if (decision === "accepted-with-findings" && findings.length === 0)
-    throw errorOf("USAGE", say`"accepted-with-findings" without a finding`, say`name them in a file: --file review.yaml`);
+    throw createError("USAGE", say`"accepted-with-findings" without a finding`, say`name them in a file: --file review.yaml`);
 }

@@ -1,7 +1,7 @@
 // review.json and review.json.sig beside a run.
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { digestOfReview, type Review, renderReview, reviewAt, reviewSchema } from "../../core/records/review.ts";
+import { type Review, renderReview, reviewDigest, reviewRevision, reviewSchema } from "../../core/records/review.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { fsyncFolder, writeFileAtomic } from "../../util/files/atomic-file.ts";
@@ -10,7 +10,7 @@ import { parseJson } from "../../util/json.ts";
 const REVIEW_FILE = "review.json";
 const SIGNATURE_FILE = "review.json.sig";
 /** Name prefix of a pending signature. The rest of the name is the digest of its review.json. */
-const WAITING = ".review.json.sig.";
+const PENDING_PREFIX = ".review.json.sig.";
 /** Enough in practice for 200 findings in 200 revisions. Keeps a hostile file from crashing the index. */
 const MAX_BYTES = 4 * 1024 * 1024;
 /** Other users may read reports. */
@@ -28,10 +28,10 @@ export interface ReadReview {
 /** Reads the review in a run's folder. Bad content never throws. */
 export function readReview(dir: string): ReadReview {
   const file = join(dir, REVIEW_FILE);
-  const signature = bytesOf(join(dir, SIGNATURE_FILE));
+  const signature = readBytes(join(dir, SIGNATURE_FILE));
   if (!existsSync(file))
     return { review: null, signature, problem: signature === null ? null : say`review.json is missing, although its signature is here` };
-  const bytes = bytesOf(file);
+  const bytes = readBytes(file);
   if (bytes === null) return { review: null, signature, problem: say`review.json cannot be read, or is larger than 4 MiB` };
   const text = bytes.toString("utf8");
   const parsed = reviewSchema.safeParse(parseJson(text));
@@ -56,9 +56,9 @@ export function readReview(dir: string): ReadReview {
 function chainProblem(review: Review): Message | null {
   let before: Review | null = null;
   for (let revision = 1; revision <= review.history.length + 1; revision++) {
-    const { review: now } = reviewAt(review, revision);
+    const { review: now } = reviewRevision(review, revision);
     if (now.revision !== revision) return say`revision ${revision} calls itself ${now.revision}`;
-    if (now.previous !== digestOfReview(before)) return say`revision ${revision} does not follow the one before it`;
+    if (now.previous !== reviewDigest(before)) return say`revision ${revision} does not follow the one before it`;
     const ids = now.findings.map(({ id }) => id);
     if (new Set(ids).size !== ids.length) return say`revision ${revision} has two findings with the same id`;
     const gone = before?.findings.find(({ id, openedAt }) => !now.findings.some((one) => one.id === id && one.openedAt === openedAt));
@@ -68,7 +68,7 @@ function chainProblem(review: Review): Message | null {
   return null;
 }
 
-function bytesOf(file: string): Buffer | null {
+function readBytes(file: string): Buffer | null {
   try {
     return statSync(file).size > MAX_BYTES ? null : readFileSync(file);
   } catch {
@@ -78,7 +78,7 @@ function bytesOf(file: string): Buffer | null {
 
 /** Writes a review and its signature. A full disk leaves both unchanged; after a power cut between the two, `settleReview` completes the write. */
 export function writeReview(dir: string, text: string, signature: Uint8Array | null): void {
-  const waiting = join(dir, `${WAITING}${sha256(text)}`);
+  const waiting = join(dir, `${PENDING_PREFIX}${sha256(text)}`);
   if (signature !== null) writeFileAtomic(waiting, signature, MODE);
   writeFileAtomic(join(dir, REVIEW_FILE), text, MODE);
   if (signature !== null) renameSync(waiting, join(dir, SIGNATURE_FILE));
@@ -87,9 +87,9 @@ export function writeReview(dir: string, text: string, signature: Uint8Array | n
 
 /** Renames a pending signature into place if its review.json was written, else deletes it. Call with the lock held, before changing a review. */
 export function settleReview(dir: string): void {
-  for (const name of readdirSync(dir).filter((one) => one.startsWith(WAITING))) {
-    const text = bytesOf(join(dir, REVIEW_FILE));
-    if (text !== null && name === `${WAITING}${sha256(text)}`) renameSync(join(dir, name), join(dir, SIGNATURE_FILE));
+  for (const name of readdirSync(dir).filter((one) => one.startsWith(PENDING_PREFIX))) {
+    const text = readBytes(join(dir, REVIEW_FILE));
+    if (text !== null && name === `${PENDING_PREFIX}${sha256(text)}`) renameSync(join(dir, name), join(dir, SIGNATURE_FILE));
     else rmSync(join(dir, name), { force: true });
   }
 }

@@ -1,7 +1,7 @@
 // Adds a revision to the review beside a run. The run's own files are read and never written.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { type Review, renderReview } from "../../core/records/review.ts";
 import { isExercise } from "../../journal/exercise-journal.ts";
 import { withFileLock } from "../../journal/file-lock.ts";
@@ -10,14 +10,14 @@ import { sha256 } from "../../util/digest.ts";
 import { systemCode, writeHint } from "../../util/files/write-error.ts";
 import type { Signer } from "../keys.ts";
 import { SUMS_FILE } from "../sums.ts";
-import { nextRevision, type ReviewChange, type Reviewed } from "./change.ts";
+import { nextRevision, type ReviewChange, type ReviewedIdentity } from "./change.ts";
 import { readReview, settleReview, writeReview } from "./file.ts";
-import { type ReviewSubject, recordFileOf, reviewSubject } from "./subject.ts";
-import { signedRun } from "./verify.ts";
+import { type ReviewSubject, recordFileName, reviewSubject } from "./subject.ts";
+import { hasSignedRun } from "./verify.ts";
 
 /** A run under review, with the digests that identify it. */
 export interface ReviewedRun {
-  readonly of: Reviewed;
+  readonly of: ReviewedIdentity;
   readonly record: ReviewSubject;
 }
 
@@ -26,11 +26,15 @@ export function reviewedRun(dir: string): ReviewedRun {
   const record = reviewSubject(dir);
   const sums = join(dir, SUMS_FILE);
   if (isExercise(dir) && !existsSync(sums))
-    throw errorOf("RUN_UNKNOWN", say`The exercise is still running, or its runner died.`, say`continue it with: firedrill run --plan FILE`);
-  if (record === null)
-    throw errorOf(
+    throw createError(
       "RUN_UNKNOWN",
-      say`"${dir}" holds no ${recordFileOf(dir)} to review`,
+      say`The exercise is still running, or its runner died.`,
+      say`continue it with: firedrill run --plan FILE`,
+    );
+  if (record === null)
+    throw createError(
+      "RUN_UNKNOWN",
+      say`"${dir}" holds no ${recordFileName(dir)} to review`,
       say`write it from the journal with: firedrill report render`,
     );
   return { of: { run: record.id, runDigest: record.digest, sums: existsSync(sums) ? sha256(readFileSync(sums)) : null }, record };
@@ -62,15 +66,15 @@ export interface RecordOptions {
 /** Writes the next revision. Throws REVIEW_REFUSED if the review or the run was changed, or the key may not sign. */
 export function recordReview(dir: string, run: ReviewedRun, change: ReviewChange, options: RecordOptions): Review {
   const { signer } = options;
-  const sameKey = signer !== null && signedRun(dir, signer.keyId, signer.publicPem);
+  const sameKey = signer !== null && hasSignedRun(dir, signer.keyId, signer.publicPem);
   if (sameKey) refuseSameKey(run.record, options.allowSameKey);
-  return writing(dir, () => {
+  return withReviewLock(dir, () => {
     settleReview(dir);
     const { review: last, signature, problem } = readReview(dir);
-    if (problem !== null) throw errorOf("REVIEW_REFUSED", problem, say`put back review.json and review.json.sig as they were`);
-    if (last !== null) refuseOtherThan(last, run.of);
+    if (problem !== null) throw createError("REVIEW_REFUSED", problem, say`put back review.json and review.json.sig as they were`);
+    if (last !== null) requireSameRun(last, run.of);
     if (last?.keyId != null && signer === null)
-      throw errorOf("REVIEW_REFUSED", say`the review was signed until now`, say`sign this revision, too: --key FILE`);
+      throw createError("REVIEW_REFUSED", say`the review was signed until now`, say`sign this revision, too: --key FILE`);
     const before = last === null ? null : { review: last, signature: signature?.toString("base64") ?? null };
     const next = nextRevision(before, run.of, change, { keyId: signer?.keyId ?? null, sameKey }, options.now.toISOString());
     const text = renderReview(next);
@@ -80,13 +84,13 @@ export function recordReview(dir: string, run: ReviewedRun, change: ReviewChange
 }
 
 /** Runs `work` under the review lock. An unwritable folder is reported as a user error. */
-function writing(dir: string, work: () => Review): Review {
+function withReviewLock(dir: string, work: () => Review): Review {
   try {
     return withFileLock(join(dir, "review.json.lock"), work);
   } catch (error) {
     const code = systemCode(error);
     if (code === null) throw error;
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
       say`review.json cannot be written in "${dir}" (${code})`,
       writeHint(code, say`another folder`),
@@ -97,7 +101,7 @@ function writing(dir: string, work: () => Review): Review {
 
 function refuseSameKey({ isDisposable }: ReviewSubject, allowed: boolean): void {
   if (allowed && isDisposable) return;
-  throw errorOf(
+  throw createError(
     "REVIEW_REFUSED",
     say`the key that signed the run cannot sign its review`,
     isDisposable
@@ -106,9 +110,13 @@ function refuseSameKey({ isDisposable }: ReviewSubject, allowed: boolean): void 
   );
 }
 
-function refuseOtherThan(last: Review, of: Reviewed): void {
+function requireSameRun(last: Review, of: ReviewedIdentity): void {
   const differs =
     last.run !== of.run || last.runDigest !== of.runDigest ? "run.json" : last.sums !== of.sums && last.sums !== null ? SUMS_FILE : null;
   if (differs !== null)
-    throw errorOf("REVIEW_REFUSED", say`${differs} is not the one that was reviewed`, say`see what changed with: firedrill report verify`);
+    throw createError(
+      "REVIEW_REFUSED",
+      say`${differs} is not the one that was reviewed`,
+      say`see what changed with: firedrill report verify`,
+    );
 }

@@ -17,13 +17,13 @@ export interface ReviewSubject extends Pick<RunRecord, "outcome" | "startedAt"> 
   readonly proposals: readonly Proposal[];
 }
 
-export function recordFileOf(dir: string): string {
+export function recordFileName(dir: string): string {
   return isExercise(dir) ? "exercise.json" : "run.json";
 }
 
 /** Null if the folder has no readable record. */
 export function reviewSubject(dir: string): ReviewSubject | null {
-  const file = join(dir, recordFileOf(dir));
+  const file = join(dir, recordFileName(dir));
   const bytes = existsSync(file) ? readFileSync(file) : null;
   const value = bytes === null ? undefined : parseJson(bytes.toString("utf8"));
   if (bytes === null || !isObject(value)) return null;

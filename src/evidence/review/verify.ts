@@ -1,21 +1,21 @@
 // Verifies a review: it belongs to this run, no revision was changed or lost, its signer is trusted, and a different key signed the run.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Review, renderReview, reviewAt } from "../../core/records/review.ts";
+import { type Review, renderReview, reviewRevision } from "../../core/records/review.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { parsePublicKey } from "../keys.ts";
 import { judgeKey, type KnownKey } from "../known-keys.ts";
 import { BUNDLE_FILE, SUMS_FILE, SUMS_SIGNATURE_FILE } from "../sums.ts";
-import type { Check, Checked } from "../verify/check.ts";
+import type { Check, CheckResults } from "../verify/check.ts";
 import { type ReadReview, readReview } from "./file.ts";
-import { recordFileOf, reviewSubject } from "./subject.ts";
+import { recordFileName, reviewSubject } from "./subject.ts";
 
 export const NOT_REVIEWED: Message = say`whether the run was reviewed (there is no review.json)`;
 
 /** Checks review.json in a run's folder. Only `keys` with the review role count; without one, the signer is not checked. Bad content never throws. */
-export function verifyReview(dir: string, keys: readonly KnownKey[]): Checked {
+export function verifyReview(dir: string, keys: readonly KnownKey[]): CheckResults {
   const read = readReview(dir);
   if (read.review === null && read.problem === null) return { checks: [], notChecked: [NOT_REVIEWED] };
   if (read.review === null || read.problem !== null)
@@ -24,24 +24,24 @@ export function verifyReview(dir: string, keys: readonly KnownKey[]): Checked {
   const notChecked: Text[] = [say`whether later revisions of review.json were removed together with their signature`];
   const checks: Check[] = [
     { name: "review", ok: true, detail: say`review.json: ${counted(review.revision, "revision")}, hash chain intact` },
-    subject(dir, review, notChecked),
+    checkSubject(dir, review, notChecked),
   ];
   if (!keys.some(({ roles }) => roles.includes("review"))) notChecked.push(unknownSigner(read));
-  else checks.push(signatures(read, review, keys));
-  checks.push(secondKey(dir, review, keys));
+  else checks.push(checkRevisionSignatures(read, review, keys));
+  checks.push(checkDistinctKey(dir, review, keys));
   return { checks, notChecked };
 }
 
-function subject(dir: string, review: Review, notChecked: Text[]): Check {
+function checkSubject(dir: string, review: Review, notChecked: Text[]): Check {
   const name = "reviewed run";
-  const [file, reviewed] = [recordFileOf(dir), reviewSubject(dir)];
+  const [file, reviewed] = [recordFileName(dir), reviewSubject(dir)];
   if (reviewed?.digest !== review.runDigest) return { name, ok: false, detail: say`${file} changed after the review` };
   if (reviewed.id !== review.run) return { name, ok: false, detail: say`review.json is about another run` };
   if (review.sums === null) {
     notChecked.push(say`whether other files than run.json changed since the review (there was no SHA256SUMS yet)`);
     return { name, ok: true, detail: say`run.json has not changed since the review` };
   }
-  const sums = textOf(dir, SUMS_FILE);
+  const sums = readBytes(dir, SUMS_FILE);
   if (sums === null || sha256(sums) !== review.sums) return { name, ok: false, detail: say`${SUMS_FILE} changed after the review` };
   return { name, ok: true, detail: say`${file} and SHA256SUMS have not changed since the review` };
 }
@@ -52,11 +52,11 @@ function unknownSigner({ review, signature }: ReadReview): Message {
   return say`who signed review.json, and whether its latest revision was edited (it names key ${review.keyId}, but no public key for reviews was given)`;
 }
 
-function signatures(read: ReadReview, review: Review, keys: readonly KnownKey[]): Check {
+function checkRevisionSignatures(read: ReadReview, review: Review, keys: readonly KnownKey[]): Check {
   const name = "review signature";
   let signer = "";
   for (let revision = 1; revision <= review.revision; revision++) {
-    const { review: then, signature: kept } = reviewAt(review, revision);
+    const { review: then, signature: kept } = reviewRevision(review, revision);
     const signature = revision === review.revision ? read.signature : kept === null ? null : Buffer.from(kept, "base64");
     const bad = (what: Message): Check => ({ name, ok: false, detail: say`review.json, revision ${revision}: ${what}` });
     if (then.keyId === null || signature === null) return bad(say`not signed`);
@@ -70,12 +70,12 @@ function signatures(read: ReadReview, review: Review, keys: readonly KnownKey[])
   return { name, ok: true, detail: say`"${signer}" signed it at ${review.reviewedAt} by the reviewer's clock (key ${review.keyId ?? ""})` };
 }
 
-function secondKey(dir: string, review: Review, keys: readonly KnownKey[]): Check {
+function checkDistinctKey(dir: string, review: Review, keys: readonly KnownKey[]): Check {
   const name = "review key";
   const revisions = [...review.history, review];
   for (const { keyId, sameKey, revision } of revisions) {
     if (keyId === null || (sameKey && reviewSubject(dir)?.isDisposable === true)) continue;
-    if (signedRun(dir, keyId, keys.find((key) => key.keyId === keyId)?.publicKey.pem ?? null))
+    if (hasSignedRun(dir, keyId, keys.find((key) => key.keyId === keyId)?.publicKey.pem ?? null))
       return { name, ok: false, detail: say`review.json, revision ${revision}: ${say`the run's own key signed the review`}` };
   }
   const same = revisions.filter(({ sameKey }) => sameKey).map(({ revision }) => revision);
@@ -88,18 +88,18 @@ function secondKey(dir: string, review: Review, keys: readonly KnownKey[]): Chec
  * Whether a key signed the run: its ID is in the bundle, or its public key (PEM, if given) verifies SHA256SUMS.sig. The ID alone is not enough,
  * because it can be edited.
  */
-export function signedRun(dir: string, keyId: string, publicPem: string | null): boolean {
-  const bundle = parseJson(textOf(dir, BUNDLE_FILE)?.toString("utf8") ?? "");
+export function hasSignedRun(dir: string, keyId: string, publicPem: string | null): boolean {
+  const bundle = parseJson(readBytes(dir, BUNDLE_FILE)?.toString("utf8") ?? "");
   const material = isObject(bundle) ? bundle["verificationMaterial"] : undefined;
   const publicKey = isObject(material) ? material["publicKey"] : undefined;
   if (isObject(publicKey) && publicKey["hint"] === keyId) return true;
-  const sums = textOf(dir, SUMS_FILE);
-  const signature = textOf(dir, SUMS_SIGNATURE_FILE);
+  const sums = readBytes(dir, SUMS_FILE);
+  const signature = readBytes(dir, SUMS_SIGNATURE_FILE);
   if (publicPem === null || sums === null || signature === null) return false;
   return parsePublicKey(publicPem, "the review's key").verify(sums, signature);
 }
 
-function textOf(dir: string, name: string): Buffer | null {
+function readBytes(dir: string, name: string): Buffer | null {
   const file = join(dir, name);
   return existsSync(file) ? readFileSync(file) : null;
 }

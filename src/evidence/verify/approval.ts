@@ -5,8 +5,8 @@ import { exerciseDigest, ruleDigest } from "../../runner/exercise/rule.ts";
 import { planDigest } from "../../runner/plan/plan.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { SignerRole } from "../approval/open-signature.ts";
-import type { ApprovalSignatures, SignedThen } from "../approval/signed-then.ts";
-import type { Check, Checked } from "./check.ts";
+import type { ApprovalSignatures, SignatureCheck } from "../approval/signed-then.ts";
+import type { Check, CheckResults } from "./check.ts";
 
 export interface ApprovalRequest {
   /** Null if they were not checked. */
@@ -18,10 +18,10 @@ export interface ApprovalRequest {
 const NOT_READ: ApprovalRequest = { signatures: null, allowedSigners: null };
 
 /** A run without an approval gets no checks, unless allowed signers were given and it injected a fault in production. */
-export function checkApproval(record: RunRecord, { signatures, allowedSigners } = NOT_READ): Checked {
+export function checkApproval(record: RunRecord, { signatures, allowedSigners } = NOT_READ): CheckResults {
   const { approval, run } = record;
   if (approval === undefined) {
-    const wanted = allowedSigners !== null && run.target.environment === "production" && firstFaultAt(record) !== null;
+    const wanted = allowedSigners !== null && run.target.environment === "production" && firstFaultTime(record) !== null;
     return {
       checks: wanted
         ? [{ name: "approval", ok: false, detail: say`this run was not approved, although it broke something in production` }]
@@ -29,11 +29,11 @@ export function checkApproval(record: RunRecord, { signatures, allowedSigners } 
       notChecked: [],
     };
   }
-  const problem = problemOf(record, approval);
+  const problem = approvalProblem(record, approval);
   const holds: Message = say`${approval.approver.name} approved this plan for this cluster, and ${approval.operator.name} ran it`;
   const plan: Check = { name: "approval", ok: problem === null, detail: problem ?? holds };
   const unread: readonly Message[] =
-    problem === null && planHolds(record) === null
+    problem === null && planMatchesDigest(record) === null
       ? [say`whether the journal's plan is the approved one, word for word (secrets were taken out of it)`]
       : [];
   if (signatures === null)
@@ -49,7 +49,7 @@ export function checkApproval(record: RunRecord, { signatures, allowedSigners } 
 }
 
 /** Whether the journal's plan matches its recorded digest; null if unknown because secrets were redacted from the plan. */
-function planHolds({ plan, planDigest: digest }: RunRecord): boolean | null {
+function planMatchesDigest({ plan, planDigest: digest }: RunRecord): boolean | null {
   if (plan !== null && planDigest(plan) === digest) return true;
   return JSON.stringify(plan).includes("[redacted") ? null : false;
 }
@@ -59,26 +59,27 @@ function isCovered(record: RunRecord, digest: string): boolean {
   const { exercise } = record.run;
   if (exercise === undefined) return record.planDigest === digest;
   if (exerciseDigest(exercise) !== digest || record.plan === null) return false;
-  return planHolds(record) === null || exercise.rules[exercise.drill - 1] === ruleDigest(record.plan);
+  return planMatchesDigest(record) === null || exercise.rules[exercise.drill - 1] === ruleDigest(record.plan);
 }
 
-function problemOf(record: RunRecord, { approved, approver, operator }: UsedApproval): Message | null {
-  if (!isCovered(record, approved.plan) || planHolds(record) === false) return say`the approval is for another plan than the one that ran`;
+function approvalProblem(record: RunRecord, { approved, approver, operator }: UsedApproval): Message | null {
+  if (!isCovered(record, approved.plan) || planMatchesDigest(record) === false)
+    return say`the approval is for another plan than the one that ran`;
   if (record.run.target.fingerprint !== approved.cluster) return say`the approval is for another cluster`;
   if (isOnePerson(approver, operator)) return say`${approver.name} approved this run and ran it`;
   const { notBefore, notAfter } = approved;
-  const at = firstFaultAt(record);
+  const at = firstFaultTime(record);
   if (at === null || (at >= Date.parse(notBefore) && at <= Date.parse(notAfter))) return null;
   return say`the approval was valid from ${notBefore} until ${notAfter}, but the first fault was at ${new Date(at).toISOString()}`;
 }
 
 /** Unix ms by the runner's clock; null if no fault was injected. */
-function firstFaultAt({ startedAt, steps }: RunRecord): number | null {
+function firstFaultTime({ startedAt, steps }: RunRecord): number | null {
   const faults = steps.flatMap(({ faultAtMs }) => (faultAtMs === null ? [] : [faultAtMs]));
   return faults.length === 0 ? null : Date.parse(startedAt) + Math.min(...faults);
 }
 
-function signerCheck(role: SignerRole, approval: UsedApproval, { key, allowed }: SignedThen, file: string | null): Check {
+function signerCheck(role: SignerRole, approval: UsedApproval, { key, allowed }: SignatureCheck, file: string | null): Check {
   const { name, key: named } = approval[role];
   const check = (ok: boolean, detail: Message): Check => ({ name: role, ok, detail });
   if (key === null) return check(false, say`the signature does not fit what was approved: one of them was changed`);

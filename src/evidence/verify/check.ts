@@ -34,7 +34,7 @@ export interface Check {
 }
 
 /** Checks made, and what could not be checked. */
-export interface Checked {
+export interface CheckResults {
   readonly checks: readonly Check[];
   readonly notChecked: readonly Text[];
 }

@@ -1,10 +1,10 @@
 // Verifies that a run's files are present and unchanged, that none were added, and that derived files match the journal.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
-import { digestFile, filesOf, parseSums, SUMS_FILE, SUMS_SIGNATURE_FILE } from "../sums.ts";
-import type { Check, Checked } from "./check.ts";
+import { classifyFiles, digestFile, parseSums, SUMS_FILE, SUMS_SIGNATURE_FILE } from "../sums.ts";
+import type { Check, CheckResults } from "./check.ts";
 
 /** Files that Explorer leaves behind, and a download's Zone.Identifier once it is copied to Linux. */
 const WINDOWS_FILE = /(^|\/)(thumbs\.db|ehthumbs\.db|desktop\.ini)$|[:\uf03a]Zone\.Identifier$/i;
@@ -35,7 +35,7 @@ export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | n
     };
   }
   const { digests, problem } = parseSums(readFileSync(join(dir, SUMS_FILE), "utf8"));
-  const files = filesOf(dir);
+  const files = classifyFiles(dir);
   const missing = [...digests.keys()].filter((name) => !files.listed.includes(name));
   const differing = [...digests].filter(([name, digest]) => files.listed.includes(name) && digestFile(join(dir, name)) !== digest);
   const foreign = files.later.filter((name) => isForeign(dir, name, rebuilt));
@@ -53,7 +53,8 @@ export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | n
       {
         name: "files present",
         ok: missing.length === 0,
-        detail: missing.length === 0 ? say`all listed files are here` : say`SHA256SUMS lists files that are missing: ${some(missing)}`,
+        detail:
+          missing.length === 0 ? say`all listed files are here` : say`SHA256SUMS lists files that are missing: ${abbreviateList(missing)}`,
       },
       {
         name: "files unchanged",
@@ -61,12 +62,12 @@ export function checkFiles(dir: string, rebuilt: ReadonlyMap<string, string> | n
         detail:
           differing.length === 0
             ? say`all listed files match their digests`
-            : say`files changed after SHA256SUMS was written: ${some(differing.map(([name]) => name))}`,
+            : say`files changed after SHA256SUMS was written: ${abbreviateList(differing.map(([name]) => name))}`,
       },
       {
         name: "nothing added",
         ok: added.length === 0,
-        detail: added.length === 0 ? say`no other files` : say`files that SHA256SUMS does not list: ${some(added)}`,
+        detail: added.length === 0 ? say`no other files` : say`files that SHA256SUMS does not list: ${abbreviateList(added)}`,
       },
     ],
     notChecked: [
@@ -89,10 +90,10 @@ function isForeign(dir: string, name: string, rebuilt: ReadonlyMap<string, strin
 }
 
 /** Compares each derived file byte for byte. If another version made the run, a difference is reported but does not fail. */
-export function checkRebuilt(dir: string, rebuilt: ReadonlyMap<string, string>, versions: Versions): Checked {
+export function checkRebuilt(dir: string, rebuilt: ReadonlyMap<string, string>, versions: Versions): CheckResults {
   const differences = [...rebuilt].flatMap(([name, text]) => {
-    const there = existsSync(join(dir, name));
-    const place: Message | null = there ? firstDifference(readFileSync(join(dir, name)), Buffer.from(text)) : say`missing`;
+    const exists = existsSync(join(dir, name));
+    const place: Message | null = exists ? firstDifference(readFileSync(join(dir, name)), Buffer.from(text)) : say`missing`;
     return place === null ? [] : [{ name, place }];
   });
   const record = differences.filter(({ name }) => name === "run.json");

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { CRLF_PROBLEM, hasCrlf, withLf } from "../../core/line-ends.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { version } from "../../util/version.ts";
@@ -10,7 +10,7 @@ import type { KnownKey } from "../known-keys.ts";
 import { ledgerToRead, readLedgerFile } from "../ledger/read.ts";
 import { verifyRedacted } from "../redact/verify.ts";
 import { derivedFiles, REDACTION_FILE } from "../reports.ts";
-import { digestFile, filesOf, parseSums, SUMS_FILE } from "../sums.ts";
+import { classifyFiles, digestFile, parseSums, SUMS_FILE } from "../sums.ts";
 import type { ApprovalRequest } from "./approval.ts";
 import type { Check } from "./check.ts";
 import type { LedgerView } from "./ledger.ts";
@@ -27,13 +27,13 @@ export interface VerifyRequest {
 /** Checks a run's folder. Throws only when it cannot be read. */
 export function verifyFolder(dir: string, { keys, ledger, approval }: VerifyRequest): VerifyResult {
   const file = ledger ?? ledgerToRead(dirname(dir));
-  const view = ledger === null && !existsSync(file) ? null : viewOf(file);
+  const view = ledger === null && !existsSync(file) ? null : readLedgerView(file);
   const isLedgerConverted = view?.problem === CRLF_PROBLEM;
   const options = { keys, ledger: isLedgerConverted ? { ...view, problem: null } : view };
   const result = existsSync(join(dir, REDACTION_FILE))
     ? verifyRedacted(dir, options)
     : verifyRun(dir, { ...options, approval, rebuild: derivedFiles, version: version() });
-  return result.ok && isLedgerConverted ? unreadable(result, "ledger") : withLineEnds(dir, result);
+  return result.ok && isLedgerConverted ? unreadableResult(result, "ledger") : withLineEnds(dir, result);
 }
 
 /** A failure that comes from converted line endings alone is "could not check". */
@@ -41,11 +41,11 @@ export function withLineEnds(dir: string, result: VerifyResult): VerifyResult {
   const edited = result.ok ? null : editedBesidesLineEnds(dir);
   if (edited === null) return result;
   return edited.length === 0
-    ? unreadable(result, "files unchanged")
-    : { ...result, firstProblem: say`files changed after SHA256SUMS was written: ${some(edited)}` };
+    ? unreadableResult(result, "files unchanged")
+    : { ...result, firstProblem: say`files changed after SHA256SUMS was written: ${abbreviateList(edited)}` };
 }
 
-function unreadable({ run }: VerifyResult, name: Check["name"]): VerifyResult {
+function unreadableResult({ run }: VerifyResult, name: Check["name"]): VerifyResult {
   const checks = [{ name, ok: false, detail: CRLF_PROBLEM }];
   return {
     run,
@@ -59,7 +59,7 @@ function unreadable({ run }: VerifyResult, name: Check["name"]): VerifyResult {
 
 /** Listed files that are missing, or differ even with their line endings restored. Null if no file was converted. */
 function editedBesidesLineEnds(dir: string): readonly string[] | null {
-  const { listed, later } = filesOf(dir);
+  const { listed, later } = classifyFiles(dir);
   if (!later.includes(SUMS_FILE)) return null;
   const sums = readFileSync(join(dir, SUMS_FILE), "utf8");
   const { digests, problem } = parseSums(withLf(sums));
@@ -70,7 +70,7 @@ function editedBesidesLineEnds(dir: string): readonly string[] | null {
   return problem === null && (hasCrlf(sums) || edited.length < differing.length) ? edited : null;
 }
 
-function viewOf(file: string): LedgerView {
+function readLedgerView(file: string): LedgerView {
   const { problem, lines, redactedLines } = readLedgerFile(file);
   return { file: basename(file), problem, lines, redactedLines };
 }

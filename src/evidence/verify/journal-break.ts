@@ -17,7 +17,7 @@ export interface ChainLine {
 const SAME_START_MS = 2000;
 
 /** The problem with the line at `index`, given the previous line's digest; null if it continues the chain. */
-export function breakAt(lines: readonly ChainLine[], index: number, head: string): Message | null {
+export function diagnoseBreak(lines: readonly ChainLine[], index: number, head: string): Message | null {
   const found = lines[index];
   if (found === undefined) return null;
   const line = index + 1;
@@ -26,8 +26,8 @@ export function breakAt(lines: readonly ChainLine[], index: number, head: string
   if (event === null) return say`line ${line} was edited: it is not a JSON object (from byte ${found.from})`;
   const { seq, prev } = event;
   if (prev === head && seq === index) return null;
-  const says = String(seq);
-  if (prev === head) return say`line ${line} was edited: it says number ${says} instead of ${index}`;
+  const statedSeq = String(seq);
+  if (prev === head) return say`line ${line} was edited: it says number ${statedSeq} instead of ${index}`;
   const twin = lines.findIndex((other, position) => position < index && other.digest === found.digest);
   if (twin >= 0) return say`line ${line} repeats line ${twin + 1}`;
   const follows = lines.findIndex((other) => other.digest === prev);
@@ -37,19 +37,19 @@ export function breakAt(lines: readonly ChainLine[], index: number, head: string
   if (first !== undefined && before !== undefined && startsApart(first, found) && startsApart(before, found))
     return say`line ${line} comes from another run, which started at ${startText(found)}; this one started at ${startText(first)}`;
   if (typeof seq === "number" && seq > index) return say`${counted(seq - index, "line was", "lines were")} removed before line ${line}`;
-  if (seq !== index) return say`line ${line} is out of order: it says number ${says} instead of ${index}`;
+  if (seq !== index) return say`line ${line} is out of order: it says number ${statedSeq} instead of ${index}`;
   return index === 0
     ? say`line 1 was edited: it does not begin a hash chain`
     : say`line ${index} was edited or line ${line} was replaced: the hash chain breaks between them`;
 }
 
 function startsApart(one: ChainLine, other: ChainLine): boolean {
-  const [a, b] = [startOf(one), startOf(other)];
+  const [a, b] = [runStartMs(one), runStartMs(other)];
   return a !== null && b !== null && Math.abs(a - b) > SAME_START_MS;
 }
 
 /** Start of the line's run in Unix ms: its wall-clock time minus its elapsed time. */
-function startOf({ event }: ChainLine): number | null {
+function runStartMs({ event }: ChainLine): number | null {
   const ts = event?.["ts"];
   const atMs = event?.["atMs"];
   if (typeof ts !== "string" || typeof atMs !== "number") return null;
@@ -58,6 +58,6 @@ function startOf({ event }: ChainLine): number | null {
 }
 
 function startText(line: ChainLine): Text {
-  const ms = startOf(line);
+  const ms = runStartMs(line);
   return ms === null ? say`unknown` : new Date(ms).toISOString();
 }

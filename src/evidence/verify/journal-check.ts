@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { isObject, parseJson } from "../../util/json.ts";
-import { breakAt, type ChainLine } from "./journal-break.ts";
+import { type ChainLine, diagnoseBreak } from "./journal-break.ts";
 
 /** `prev` of a journal's first line. */
 const START = "0".repeat(64);
@@ -31,37 +31,37 @@ export interface JournalCheck {
 /** Checks a journal for complete lines, sequence numbers, the hash chain, a single run and correctly placed seals. Bad content never throws. */
 export function checkJournal(bytes: Buffer): JournalCheck {
   const lines = chainLines(bytes);
-  const whole = createHash("sha256");
+  const fileHash = createHash("sha256");
   const seals: { line: number; digest: string }[] = [];
   let head = START;
   let problem: Message | null = lines.length === 0 ? say`the journal is empty` : null;
-  let held = 0;
+  let intactLines = 0;
   for (const [index, line] of lines.entries()) {
-    problem = breakAt(lines, index, head) ?? outOfPlace(lines, index);
+    problem = diagnoseBreak(lines, index, head) ?? orderProblem(lines, index);
     if (problem !== null) break;
-    whole.update(bytes.subarray(line.from, line.to + 1));
+    fileHash.update(bytes.subarray(line.from, line.to + 1));
     head = line.digest;
-    held = index + 1;
-    if (typeOf(line) !== "run.sealed") continue;
-    if (dataOf(line)["events"] !== index) {
-      problem = say`line ${index + 1} seals ${String(dataOf(line)["events"])} lines, but ${index} come before it`;
+    intactLines = index + 1;
+    if (eventType(line) !== "run.sealed") continue;
+    if (eventData(line)["events"] !== index) {
+      problem = say`line ${index + 1} seals ${String(eventData(line)["events"])} lines, but ${index} come before it`;
       break;
     }
-    seals.push({ line: index + 1, digest: whole.copy().digest("hex") });
+    seals.push({ line: index + 1, digest: fileHash.copy().digest("hex") });
   }
   const last = lines.at(-1);
   const first = lines[0];
-  const data = first === undefined ? {} : dataOf(first);
+  const data = first === undefined ? {} : eventData(first);
   return {
-    lines: held,
+    lines: intactLines,
     head,
     problem,
-    sealed: problem === null && last !== undefined && typeOf(last) === "run.sealed",
+    sealed: problem === null && last !== undefined && eventType(last) === "run.sealed",
     seals,
-    run: textIn(data, "run"),
-    ledgerHead: textIn(data, "ledgerHead"),
-    toolVersion: isObject(data["tool"]) ? textIn(data["tool"], "version") : null,
-    finishedAt: finishedAt(lines.slice(0, held)),
+    run: stringField(data, "run"),
+    ledgerHead: stringField(data, "ledgerHead"),
+    toolVersion: isObject(data["tool"]) ? stringField(data["tool"], "version") : null,
+    finishedAt: finishedAt(lines.slice(0, intactLines)),
   };
 }
 
@@ -79,34 +79,34 @@ function chainLines(bytes: Buffer): readonly ChainLine[] {
 }
 
 /** A journal starts exactly one run, in its first line, and only a recovery may follow a seal. */
-function outOfPlace(lines: readonly ChainLine[], index: number): Message | null {
+function orderProblem(lines: readonly ChainLine[], index: number): Message | null {
   const line = lines[index];
   const before = lines[index - 1];
   if (line === undefined) return null;
-  if (index === 0 && typeOf(line) !== "run.started") return say`line 1 does not start a run`;
-  if (index > 0 && typeOf(line) === "run.started")
-    return say`line ${index + 1} starts another run (${textIn(dataOf(line), "run") ?? say`unknown`})`;
-  if (before !== undefined && typeOf(before) === "run.sealed" && typeOf(line) !== "recover.started")
+  if (index === 0 && eventType(line) !== "run.started") return say`line 1 does not start a run`;
+  if (index > 0 && eventType(line) === "run.started")
+    return say`line ${index + 1} starts another run (${stringField(eventData(line), "run") ?? say`unknown`})`;
+  if (before !== undefined && eventType(before) === "run.sealed" && eventType(line) !== "recover.started")
     return say`line ${index + 1} comes after the seal in line ${index}`;
   return null;
 }
 
 function finishedAt(lines: readonly ChainLine[]): number | null {
-  const ts = lines.findLast((line) => typeOf(line) === "run.finished")?.event?.["ts"];
+  const ts = lines.findLast((line) => eventType(line) === "run.finished")?.event?.["ts"];
   const ms = typeof ts === "string" ? Date.parse(ts) : Number.NaN;
   return Number.isNaN(ms) ? null : ms;
 }
 
-function typeOf(line: ChainLine): unknown {
+function eventType(line: ChainLine): unknown {
   return line.event?.["type"];
 }
 
-function dataOf(line: ChainLine): Readonly<Record<string, unknown>> {
+function eventData(line: ChainLine): Readonly<Record<string, unknown>> {
   const data = line.event?.["data"];
   return isObject(data) ? data : {};
 }
 
-function textIn(object: Readonly<Record<string, unknown>>, key: string): string | null {
+function stringField(object: Readonly<Record<string, unknown>>, key: string): string | null {
   const value = object[key];
   return typeof value === "string" ? value : null;
 }

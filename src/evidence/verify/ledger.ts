@@ -1,7 +1,7 @@
 // Verifies that the ledger opened the run before it began and closed it with this journal.
 
 import { counted, type Message, say, type Text } from "../../text/say.ts";
-import type { Checked } from "./check.ts";
+import type { CheckResults } from "./check.ts";
 import type { JournalCheck } from "./journal-check.ts";
 
 /** A ledger that the caller has already parsed and checked. */
@@ -22,20 +22,20 @@ export interface LedgerView {
 export type LedgerClaim = Pick<JournalCheck, "run" | "ledgerHead" | "head">;
 
 /** Notes that the original text of redacted lines can't be checked; empty if no line is redacted. */
-export function notShown(file: string, redactedLines: number): readonly Message[] {
+export function redactionCaveats(file: string, redactedLines: number): readonly Message[] {
   return redactedLines === 0
     ? []
     : [say`the original text of ${counted(redactedLines, "redacted line")} in ${file} (only digests are known)`];
 }
 
 /** Checks the run's ledger entries. Without a ledger, reports them as not checked. */
-export function checkLedger(ledger: LedgerView | null, journal: LedgerClaim): Checked {
+export function checkLedger(ledger: LedgerView | null, journal: LedgerClaim): CheckResults {
   if (ledger === null)
     return { checks: [], notChecked: [say`the ledger of attempts (none was given, and none lies beside the run's folder)`] };
   const problem = ledgerProblem(ledger, journal);
   return {
     checks: [{ name: "ledger", ok: problem === null, detail: problem ?? say`lists the run from its start to its end` }],
-    notChecked: notShown(ledger.file, ledger.redactedLines),
+    notChecked: redactionCaveats(ledger.file, ledger.redactedLines),
   };
 }
 

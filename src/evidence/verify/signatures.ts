@@ -1,14 +1,14 @@
 // Verifies SHA256SUMS.sig and the attestation against the keys that the verifier supplied.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { isMessage, type Message, say } from "../../text/say.ts";
 import { isObject, parseJson } from "../../util/json.ts";
 import { type OpenedBundle, openBundle, PAYLOAD_TYPE, preAuthEncoding } from "../bundle.ts";
 import { judgeKey, type KnownKey } from "../known-keys.ts";
-import { PREDICATE_TYPE, resultOf, STATEMENT_TYPE, type Statement } from "../statement.ts";
+import { attestedResult, PREDICATE_TYPE, STATEMENT_TYPE, type Statement } from "../statement.ts";
 import { BUNDLE_FILE, SUMS_FILE, SUMS_SIGNATURE_FILE } from "../sums.ts";
-import type { Check, Checked } from "./check.ts";
+import type { Check, CheckResults } from "./check.ts";
 
 export interface SignatureRequest {
   readonly keys: readonly KnownKey[];
@@ -18,30 +18,30 @@ export interface SignatureRequest {
   readonly listed: ReadonlyMap<string, string>;
   /** Builds the expected statement; null if the run cannot be rebuilt or another version made it. */
   readonly statement: ((keyId: string) => Statement) | null;
-  readonly result: ReturnType<typeof resultOf> | null;
+  readonly result: ReturnType<typeof attestedResult> | null;
 }
 
 /** Checks signature, key and attestation. Without keys, the attestation is compared with the files but its signer is not checked. */
-export function checkSignatures(dir: string, request: SignatureRequest): Checked {
-  const there = [SUMS_SIGNATURE_FILE, BUNDLE_FILE].filter((name) => existsSync(join(dir, name)));
-  if (there.length === 0) {
+export function checkSignatures(dir: string, request: SignatureRequest): CheckResults {
+  const present = [SUMS_SIGNATURE_FILE, BUNDLE_FILE].filter((name) => existsSync(join(dir, name)));
+  if (present.length === 0) {
     if (request.keys.length === 0) return { checks: [], notChecked: [say`who signed the run (it is not signed)`] };
     return {
       checks: [{ name: "signature", ok: false, detail: say`${SUMS_SIGNATURE_FILE} is missing: the run is not signed` }],
       notChecked: [say`the key, the envelope and the attestation (${BUNDLE_FILE} is missing)`],
     };
   }
-  if (there.length === 1) {
-    const missing = there[0] === BUNDLE_FILE ? SUMS_SIGNATURE_FILE : BUNDLE_FILE;
+  if (present.length === 1) {
+    const missing = present[0] === BUNDLE_FILE ? SUMS_SIGNATURE_FILE : BUNDLE_FILE;
     return {
-      checks: [{ name: "signature", ok: false, detail: say`${missing} is missing, although ${there[0] ?? ""} is here` }],
+      checks: [{ name: "signature", ok: false, detail: say`${missing} is missing, although ${present[0] ?? ""} is here` }],
       notChecked: [say`the key, the envelope and the attestation (${missing} is missing)`],
     };
   }
   const opened = openBundle(readFileSync(join(dir, BUNDLE_FILE), "utf8"));
   const attested: Check = {
     name: "attestation",
-    ...verdict(isMessage(opened) ? inBundle(opened) : contentProblem(opened, request), say`describes these files and this result`),
+    ...verdict(isMessage(opened) ? bundleProblem(opened) : contentProblem(opened, request), say`describes these files and this result`),
   };
   if (request.keys.length === 0) {
     const unknown: Message = isMessage(opened)
@@ -57,11 +57,11 @@ function verdict(problem: Message | null, fine: Message): Pick<Check, "ok" | "de
   return { ok: problem === null, detail: problem ?? fine };
 }
 
-function inBundle(what: Message): Message {
+function bundleProblem(what: Message): Message {
   return say`${BUNDLE_FILE}: ${what}`;
 }
 
-function keyChecks(dir: string, opened: OpenedBundle | Message, request: SignatureRequest): Checked {
+function keyChecks(dir: string, opened: OpenedBundle | Message, request: SignatureRequest): CheckResults {
   const sums = existsSync(join(dir, SUMS_FILE)) ? readFileSync(join(dir, SUMS_FILE)) : Buffer.alloc(0);
   const signature = readFileSync(join(dir, SUMS_SIGNATURE_FILE));
   const signedBy = request.keys.find(({ publicKey }) => publicKey.verify(sums, signature));
@@ -90,7 +90,7 @@ function keyChecks(dir: string, opened: OpenedBundle | Message, request: Signatu
 }
 
 function envelopeProblem(opened: OpenedBundle | Message, key: KnownKey): Message | null {
-  if (isMessage(opened)) return inBundle(opened);
+  if (isMessage(opened)) return bundleProblem(opened);
   if (opened.keyId !== key.keyId) return say`${BUNDLE_FILE} names key ${opened.keyId}, but another key made ${SUMS_SIGNATURE_FILE}`;
   const holds = key.publicKey.verify(preAuthEncoding(PAYLOAD_TYPE, opened.payload), opened.signature);
   return holds ? null : say`${BUNDLE_FILE}: the signature does not fit its payload`;
@@ -99,22 +99,22 @@ function envelopeProblem(opened: OpenedBundle | Message, key: KnownKey): Message
 /** Compares the statement with the folder. Also checks the predicate type, which cosign doesn't do on every path. */
 function contentProblem({ payload, keyId }: OpenedBundle, { listed, statement, result }: SignatureRequest): Message | null {
   const stated = parseJson(payload.toString("utf8"));
-  if (!isObject(stated)) return inBundle(say`${"payload"} is missing or malformed`);
-  if (stated["_type"] !== STATEMENT_TYPE) return inBundle(say`${"_type"} is not ${STATEMENT_TYPE}`);
-  if (stated["predicateType"] !== PREDICATE_TYPE) return inBundle(say`${"predicateType"} is not ${PREDICATE_TYPE}`);
-  const subjects = subjectsOf(stated["subject"]);
-  if (subjects === null) return inBundle(say`${"subject"} is missing or malformed`);
+  if (!isObject(stated)) return bundleProblem(say`${"payload"} is missing or malformed`);
+  if (stated["_type"] !== STATEMENT_TYPE) return bundleProblem(say`${"_type"} is not ${STATEMENT_TYPE}`);
+  if (stated["predicateType"] !== PREDICATE_TYPE) return bundleProblem(say`${"predicateType"} is not ${PREDICATE_TYPE}`);
+  const subjects = parseSubjects(stated["subject"]);
+  if (subjects === null) return bundleProblem(say`${"subject"} is missing or malformed`);
   const differing = [...new Set([...subjects.keys(), ...listed.keys()])].filter((name) => subjects.get(name) !== listed.get(name));
-  if (differing.length > 0) return say`${BUNDLE_FILE} and SHA256SUMS disagree about ${some(differing)}`;
+  if (differing.length > 0) return say`${BUNDLE_FILE} and SHA256SUMS disagree about ${abbreviateList(differing)}`;
   const predicate = stated["predicate"];
-  const says = isObject(predicate) ? predicate["result"] : undefined;
-  if (result !== null && says !== result) return say`${BUNDLE_FILE} says ${String(says)}, but run.json says ${result}`;
+  const statedResult = isObject(predicate) ? predicate["result"] : undefined;
+  if (result !== null && statedResult !== result) return say`${BUNDLE_FILE} says ${String(statedResult)}, but run.json says ${result}`;
   if (statement !== null && JSON.stringify(statement(keyId)) !== payload.toString("utf8"))
     return say`${BUNDLE_FILE} does not describe this run`;
   return null;
 }
 
-function subjectsOf(value: unknown): ReadonlyMap<string, string> | null {
+function parseSubjects(value: unknown): ReadonlyMap<string, string> | null {
   if (!Array.isArray(value)) return null;
   const subjects = new Map<string, string>();
   for (const subject of value as readonly unknown[]) {

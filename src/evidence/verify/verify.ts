@@ -6,9 +6,9 @@ import type { RunRecord } from "../../core/records/record.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 import type { KnownKey } from "../known-keys.ts";
 import { verifyReview } from "../review/verify.ts";
-import { resultOf, statementOf } from "../statement.ts";
+import { attestedResult, runStatement } from "../statement.ts";
 import { type ApprovalRequest, checkApproval } from "./approval.ts";
-import type { Check, Checked } from "./check.ts";
+import type { Check, CheckResults } from "./check.ts";
 import { checkFiles, checkRebuilt } from "./files.ts";
 import { checkJournal, type JournalCheck } from "./journal-check.ts";
 import { checkLedger, type LedgerView } from "./ledger.ts";
@@ -51,28 +51,28 @@ export function verifyRun(dir: string, options: VerifyOptions): VerifyResult {
   const journal: JournalCheck = existsSync(journalFile)
     ? checkJournal(readFileSync(journalFile))
     : { ...checkJournal(Buffer.alloc(0)), problem: say`missing` };
-  const made = journal.problem === null ? rebuiltOf(dir, options) : null;
+  const made = journal.problem === null ? tryRebuild(dir, options) : null;
   const rebuilt = made !== null && typeof made !== "string" ? made : null;
   const versions = { ran: journal.toolVersion, now: options.version };
   const files = checkFiles(dir, rebuilt, journal.sealed || !existsSync(journalFile), versions);
   const same = versions.ran === versions.now;
   const compared = rebuilt === null ? { checks: [], notChecked: [] } : checkRebuilt(dir, rebuilt, versions);
-  const record = rebuilt === null ? null : recordIn(rebuilt);
-  const identity = identityOf(dir, journal);
+  const record = rebuilt === null ? null : parseRebuiltRecord(rebuilt);
+  const identity = checkIdentity(dir, journal);
   const ledger = checkLedger(options.ledger, journal);
   const signatures = checkSignatures(dir, {
     keys: options.keys,
     finishedAt: journal.finishedAt,
     listed: files.listed,
-    statement: record !== null && same ? (keyId) => statementOf(record, files.listed, keyId) : null,
-    result: record === null ? null : resultOf(record),
+    statement: record !== null && same ? (keyId) => runStatement(record, files.listed, keyId) : null,
+    result: record === null ? null : attestedResult(record),
   });
   const approval = record === null ? { checks: [], notChecked: [] } : checkApproval(record, options.approval);
-  const review = reviewOf(dir, options);
+  const review = checkReview(dir, options);
   const checks = [
     ...files.checks,
     ...journalChecks(journal),
-    ...(typeof made === "string" ? [notRebuilt(made)] : []),
+    ...(typeof made === "string" ? [rebuildFailure(made)] : []),
     ...compared.checks,
     ...identity.checks,
     ...ledger.checks,
@@ -100,7 +100,7 @@ export function verifyRun(dir: string, options: VerifyOptions): VerifyResult {
   };
 }
 
-function rebuiltOf(dir: string, { rebuild }: VerifyOptions): ReadonlyMap<string, string> | string {
+function tryRebuild(dir: string, { rebuild }: VerifyOptions): ReadonlyMap<string, string> | string {
   try {
     return rebuild(dir);
   } catch (error) {
@@ -109,11 +109,11 @@ function rebuiltOf(dir: string, { rebuild }: VerifyOptions): ReadonlyMap<string,
   }
 }
 
-function notRebuilt(why: string): Check {
+function rebuildFailure(why: string): Check {
   return { name: "run.json", ok: false, detail: say`the journal cannot be turned into a report: ${why}` };
 }
 
-function recordIn(rebuilt: ReadonlyMap<string, string>): RunRecord | null {
+function parseRebuiltRecord(rebuilt: ReadonlyMap<string, string>): RunRecord | null {
   const text = rebuilt.get("run.json");
   // We just generated it, so it needs no validation.
   return text === undefined ? null : (JSON.parse(text) as RunRecord);
@@ -141,7 +141,7 @@ function sealText(lines: number, earlier: readonly number[]): Message {
 }
 
 /** Compares the journal's run ID with the folder name, if that name is an ID. */
-function identityOf(dir: string, { run }: JournalCheck): Checked {
+function checkIdentity(dir: string, { run }: JournalCheck): CheckResults {
   const folder = basename(dir);
   if (run === null) return { checks: [], notChecked: [] };
   if (!/^\d{8}T\d{6}Z-/.test(folder))
@@ -151,7 +151,7 @@ function identityOf(dir: string, { run }: JournalCheck): Checked {
   return { checks: [{ name: "identity", ok: folder === run, detail }], notChecked: [] };
 }
 
-function reviewOf(dir: string, { keys }: VerifyOptions): Checked {
+function checkReview(dir: string, { keys }: VerifyOptions): CheckResults {
   if (existsSync(join(dir, "review.json")) || !existsSync(join(dir, "review.json.sig"))) return verifyReview(dir, keys);
   return { checks: [{ name: "review", ok: false, detail: say`review.json is missing, although its signature is here` }], notChecked: [] };
 }

@@ -2,7 +2,7 @@
 
 import type { RunEvent } from "../../core/records/event.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
-import { known } from "../../text/layout.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { joinNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -45,7 +45,7 @@ export function findDeath(events: readonly RunEvent[]): Death | null {
         .flatMap(({ type, data, seq }) => (type === "recover.started" && seq < (verified?.seq ?? 0) ? [data.by] : []))
         .slice(-1);
       return {
-        what: victims.length === 0 ? say`"${known(name)}"` : say`"${known(name)}" (${joinNames(victims)})`,
+        what: victims.length === 0 ? say`"${storedEnglish(name)}"` : say`"${storedEnglish(name)}" (${joinNames(victims)})`,
         since: (began ?? last).ts,
         plannedMs: planned.find(({ id }) => id === step)?.holdMs ?? 0,
         undone: verified === undefined ? null : firedAt === null ? { at: verified.ts, by } : { at: firedAt, by: null },

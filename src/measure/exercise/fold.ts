@@ -2,16 +2,16 @@
 import { lostWrites } from "../../core/data/data-ledger.ts";
 import { isExampleSource } from "../../core/example-source.ts";
 import { exitCode, type Outcome } from "../../core/outcome.ts";
-import { type DrillProgress, type ExerciseEvents, lastStep, type PauseCause, progressOf } from "../../core/records/exercise.ts";
+import { type DrillProgress, drillProgress, type ExerciseEvents, lastStep, type PauseCause } from "../../core/records/exercise.ts";
 import type { DrillRecord, FoldedExercise } from "../../core/records/exercise-record.ts";
 import type { RunRecord } from "../../core/records/record.ts";
-import { known, sentence } from "../../text/layout.ts";
+import { sentence, storedEnglish } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { type Deaths, describeFault } from "./death.ts";
-import { proposalsOf } from "./proposals.ts";
-import { STATUS_TEXT, timelineOf } from "./timeline.ts";
+import { proposeFindings } from "./proposals.ts";
+import { exerciseTimeline, STATUS_TEXT } from "./timeline.ts";
 
 /** Run records by id, each up to the point pinned in the exercise's journal. */
 export type Runs = ReadonlyMap<string, RunRecord>;
@@ -21,29 +21,29 @@ export function foldExercise(events: ExerciseEvents, journalHead: string, runs: 
   const { id, plan, previous } = started;
   const { name, brief, target, plannedBy, plannedAt } = plan;
   const earlier = new Map([...groupBy(previous?.drills ?? [], ({ playbook }) => playbook)].map(([key, same]) => [key, [...same]]));
-  const drills = progressOf(events).map((each) => ({
-    ...drillOf(each, runs),
+  const drills = drillProgress(events).map((each) => ({
+    ...foldDrill(each, runs),
     before: earlier.get(each.planned.plan.playbook.name)?.shift() ?? null,
   }));
   const last = lastStep(events);
   const pause = last.type === "exercise.paused" ? last.data : null;
   const state = last.type === "exercise.finished" ? "finished" : pause === null ? "open" : "paused";
-  const outcome = state === "open" ? "inconclusive" : outcomeOf(drills, pause?.cause ?? null);
+  const outcome = state === "open" ? "inconclusive" : exerciseOutcome(drills, pause?.cause ?? null);
   const leftBroken = pause?.cause === "broken";
   const sessions = events.flatMap(({ data }) => ("approval" in data ? [data] : []));
-  const leftOut = plan.leftOut.map((each) => ({ ...each, title: known(each.title) }));
+  const leftOut = plan.leftOut.map((each) => ({ ...each, title: storedEnglish(each.title) }));
   const ending = state === "open" ? say`The exercise is still running, or its runner died.` : pause && PAUSE_TEXT[pause.cause](pause.why);
   const tally = [...deaths.values()]
     .flatMap(({ faults }) => faults)
     .reduce(
       (text, fault) => say`${text} ${sentence(say`the runner died, and ${describeFault(fault)}`)}{@sentences}`,
-      tallyOf(drills, leftOut.length),
+      tallyDrills(drills, leftOut.length),
     );
   return {
     schema: "firedrill.dev/exercise/v1",
     id,
     name,
-    title: known(plan.title),
+    title: storedEnglish(plan.title),
     brief,
     target,
     plannedBy,
@@ -62,8 +62,8 @@ export function foldExercise(events: ExerciseEvents, journalHead: string, runs: 
     drills,
     leftOut,
     previous,
-    proposals: proposalsOf({ drills, leftOut, brief }, events, runs, deaths),
-    timeline: timelineOf(events, runs, deaths),
+    proposals: proposeFindings({ drills, leftOut, brief }, events, runs, deaths),
+    timeline: exerciseTimeline(events, runs, deaths),
   };
 }
 
@@ -75,11 +75,11 @@ const PAUSE_TEXT: Readonly<Record<PauseCause, (why: Text) => Text>> = {
   error: (why) => say`the exercise stopped: ${why}`,
 };
 
-function drillOf({ drill, planned, state, runs: ids }: DrillProgress, runs: Runs): Omit<DrillRecord<Text>, "before"> {
+function foldDrill({ drill, planned, state, runs: ids }: DrillProgress, runs: Runs): Omit<DrillRecord<Text>, "before"> {
   const run = state === "done" ? (ids.at(-1) ?? null) : null;
   const record = runs.get(run ?? "");
   const objectives = record === undefined || record.outcome === "refused" ? [] : record.objectives;
-  const victimsIn = (steps: readonly { readonly victims: readonly string[] }[]): readonly string[] => [
+  const listVictims = (steps: readonly { readonly victims: readonly string[] }[]): readonly string[] => [
     ...new Set(steps.flatMap(({ victims }) => victims)),
   ];
   const exampleLimits = objectives.length === 0 ? 0 : (record?.run.objectives.filter(({ source }) => isExampleSource(source)).length ?? 0);
@@ -87,12 +87,12 @@ function drillOf({ drill, planned, state, runs: ids }: DrillProgress, runs: Runs
   return {
     drill,
     playbook: planned.plan.playbook.name,
-    title: known(planned.title),
+    title: storedEnglish(planned.title),
     status: record?.outcome ?? unjudged[state],
     run,
     attempts: ids.filter((id) => id !== run),
-    victims: victimsIn(record?.steps.filter(({ acts }) => acts.length > 0) ?? []),
-    plannedVictims: victimsIn(planned.plan.steps),
+    victims: listVictims(record?.steps.filter(({ acts }) => acts.length > 0) ?? []),
+    plannedVictims: listVictims(planned.plan.steps),
     objectives,
     ...(exampleLimits > 0 && { exampleLimits }),
     recoveriesMs: Object.fromEntries(
@@ -107,7 +107,7 @@ function drillOf({ drill, planned, state, runs: ids }: DrillProgress, runs: Runs
 }
 
 /** A skipped drill is an operator's decision, shown in the report, and doesn't fail the exercise. */
-function outcomeOf(drills: readonly DrillRecord<Text>[], cause: PauseCause | null): Outcome {
+function exerciseOutcome(drills: readonly DrillRecord<Text>[], cause: PauseCause | null): Outcome {
   if (cause !== null) return cause === "broken" ? "failed" : cause === "error" ? "error" : "aborted";
   const statuses = drills.map(({ status }) => status).filter((status) => status !== "skipped");
   if (statuses.includes("failed")) return "failed";
@@ -115,7 +115,7 @@ function outcomeOf(drills: readonly DrillRecord<Text>[], cause: PauseCause | nul
   return (["passed", "refused"] as const).find((outcome) => statuses.every((status) => status === outcome)) ?? "inconclusive";
 }
 
-function tallyOf(drills: readonly DrillRecord<Text>[], leftOut: number): Text {
+function tallyDrills(drills: readonly DrillRecord<Text>[], leftOut: number): Text {
   const others = drills.filter(({ status }) => status !== "passed");
   const passed = say`${drills.length - others.length} of ${counted(drills.length, "drill")} passed`;
   const rest = [

@@ -18,10 +18,10 @@ const SLOWER = { times: 2, byMs: 10_000 };
 /** Threshold for restoring redundancy when no objective limits it, counted from the start of the repair. */
 const LATE_MS = 60_000;
 
-type Found = readonly [severity: Proposal["severity"], what: Text];
+type DraftProposal = readonly [severity: Proposal["severity"], what: Text];
 
 /** Most severe first. */
-export function proposalsOf(
+export function proposeFindings(
   { drills, leftOut, brief }: Pick<FoldedExercise, "drills" | "leftOut" | "brief">,
   events: ExerciseEvents,
   runs: ReadonlyMap<string, RunRecord>,
@@ -31,14 +31,14 @@ export function proposalsOf(
     const run = runs.get(drill.run ?? "");
     if (run === undefined) return [];
     const owner = brief?.owner ?? run.run.playbook.owner;
-    return [...problemsOf(run), ...proposeSpreading(run), ...lateIn(drill, run)].map(([severity, what]) => ({
+    return [...findProblems(run), ...proposeSpreading(run), ...findSlowRecoveries(drill, run)].map(([severity, what]) => ({
       severity,
       title: say`${drill.title}: ${what}`,
       owner,
     }));
   });
   const notRun = drills.filter(({ run }) => run === null).map(({ playbook }) => playbook);
-  const general = events.flatMap(({ type, data }): Found[] =>
+  const general = events.flatMap(({ type, data }): DraftProposal[] =>
     type === "exercise.paused" && (data.cause === "broken" || data.cause === "incident")
       ? [[data.cause === "broken" ? "critical" : "high", sentence(say`find the cause: ${data.why}`)]]
       : [],
@@ -52,32 +52,32 @@ export function proposalsOf(
   const orphaned = drills.flatMap(({ title, attempts }) =>
     attempts
       .flatMap((run) => deaths.get(run)?.faults ?? [])
-      .map((fault): Found => ["high", say`${title}: ${sentence(say`find out why the runner died: ${describeFault(fault)}`)}`]),
+      .map((fault): DraftProposal => ["high", say`${title}: ${sentence(say`find out why the runner died: ${describeFault(fault)}`)}`]),
   );
-  const owned = ([severity, title]: Found): Omit<Proposal<Text>, "id"> => ({ severity, title, owner: brief?.owner ?? null });
+  const assignOwner = ([severity, title]: DraftProposal): Omit<Proposal<Text>, "id"> => ({ severity, title, owner: brief?.owner ?? null });
   // Deaths are numbered last, so that the ids in reviews of 0.3.0 still mean the same proposals.
-  return [...[...ofDrills, ...general.map(owned)].toSorted(gravestFirst), ...orphaned.map(owned)]
+  return [...[...ofDrills, ...general.map(assignOwner)].toSorted(compareSeverity), ...orphaned.map(assignOwner)]
     .map((proposal, index) => ({ id: `P${index + 1}`, ...proposal }))
-    .toSorted(gravestFirst);
+    .toSorted(compareSeverity);
 }
 
-function gravestFirst(a: Pick<Proposal, "severity">, b: Pick<Proposal, "severity">): number {
+function compareSeverity(a: Pick<Proposal, "severity">, b: Pick<Proposal, "severity">): number {
   return SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
 }
 
-function problemsOf({ outcome, objectives, assertions, reasons, verdict }: RunRecord): readonly Found[] {
+function findProblems({ outcome, objectives, assertions, reasons, verdict }: RunRecord): readonly DraftProposal[] {
   const reason = reasons[0] ?? verdict;
   if (outcome === "refused") return [["medium", reason]];
-  const missed = objectives.filter((each) => each.verdict === "missed").map(({ because }): Found => ["high", because]);
+  const missed = objectives.filter((each) => each.verdict === "missed").map(({ because }): DraftProposal => ["high", because]);
   const blind = assertions
     .filter(({ unclear, phase }) => unclear === true && phase !== "before")
-    .map(({ title, observed }): Found => ["medium", sentence(say`check "${title}" could not be judged: ${observed}`)]);
+    .map(({ title, observed }): DraftProposal => ["medium", sentence(say`check "${title}" could not be judged: ${observed}`)]);
   const isExplained = outcome === "passed" || missed.length > 0 || (outcome === "inconclusive" && blind.length > 0);
   return isExplained ? [...missed, ...blind] : [[outcome === "failed" ? "high" : "medium", reason], ...blind];
 }
 
-function lateIn({ objectives, recoveriesMs, before }: DrillRecord<Text>, { steps }: RunRecord): readonly Found[] {
-  const slow = objectives.flatMap(({ spec: { id, promise }, verdict }): Found[] => {
+function findSlowRecoveries({ objectives, recoveriesMs, before }: DrillRecord<Text>, { steps }: RunRecord): readonly DraftProposal[] {
+  const slow = objectives.flatMap(({ spec: { id, promise }, verdict }): DraftProposal[] => {
     const [nowMs = 0, thenMs] = [recoveriesMs[id], before?.recoveriesMs[id]];
     if (promise.kind !== "rto" || verdict !== "met") return [];
     const took = formatDuration(nowMs);

@@ -2,7 +2,7 @@
 import type { Answer, DrillResult, ExerciseEvent, ExerciseEvents } from "../../core/records/exercise.ts";
 import type { TimelineEntry } from "../../core/records/exercise-record.ts";
 import type { RunRecord } from "../../core/records/record.ts";
-import { known } from "../../text/layout.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { type Deaths, describeFault } from "./death.ts";
 
@@ -36,9 +36,13 @@ export function describeAnswer({
   return reason === undefined ? ANSWER_TEXT[answer](drill) : say`${ANSWER_TEXT[answer](drill)}: ${reason}`;
 }
 
-export function timelineOf(events: ExerciseEvents, runs: ReadonlyMap<string, RunRecord>, deaths: Deaths): readonly TimelineEntry<Text>[] {
+export function exerciseTimeline(
+  events: ExerciseEvents,
+  runs: ReadonlyMap<string, RunRecord>,
+  deaths: Deaths,
+): readonly TimelineEntry<Text>[] {
   const { drills } = events[0].data.plan;
-  const entryOf = ({ type, data }: ExerciseEvent): (Partial<TimelineEntry<Text>> & { readonly text: Text }) | null => {
+  const toEntry = ({ type, data }: ExerciseEvent): (Partial<TimelineEntry<Text>> & { readonly text: Text }) | null => {
     switch (type) {
       case "exercise.started":
         return { text: say`Exercise started on ${data.host}`, by: data.approval?.operator.name ?? data.by };
@@ -49,7 +53,7 @@ export function timelineOf(events: ExerciseEvents, runs: ReadonlyMap<string, Run
       case "drill.answered":
         return { kind: data.answer === "go" ? "event" : "decision", text: describeAnswer(data), by: data.by };
       case "drill.started":
-        return { text: say`Drill ${data.drill} started: ${known(drills[data.drill - 1]?.title ?? "")}` };
+        return { text: say`Drill ${data.drill} started: ${storedEnglish(drills[data.drill - 1]?.title ?? "")}` };
       case "drill.ended": {
         const run = runs.get(data.run);
         if (run?.recoveredLater === true && !run.leftBroken)
@@ -66,7 +70,7 @@ export function timelineOf(events: ExerciseEvents, runs: ReadonlyMap<string, Run
   };
   return events
     .flatMap((event) =>
-      [...deathEntries(event, events, deaths), entryOf(event)].flatMap((entry): readonly TimelineEntry<Text>[] =>
+      [...deathEntries(event, events, deaths), toEntry(event)].flatMap((entry): readonly TimelineEntry<Text>[] =>
         entry === null ? [] : [{ at: event.ts, kind: "event", by: null, ...entry }],
       ),
     )

@@ -1,9 +1,9 @@
 // Finds cluster settings that explain a slow recovery. A setting is named only if the measured time fits it.
-import { partOf } from "../../core/operations/index.ts";
+import { drilledPart } from "../../core/operations/index.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration, parseDuration } from "../../util/duration.ts";
-import { windowOf } from "../objectives.ts";
+import { objectiveWindow } from "../objectives.ts";
 import type { FaultWindow } from "../recovery.ts";
 import type { Collected } from "./collect.ts";
 
@@ -25,27 +25,27 @@ export function likelyCauses(
 ): readonly Text[] {
   return objectives.flatMap(({ spec, verdict, measuredValue: tookMs }) => {
     const { promise } = spec;
-    const window = windowOf(spec, windows);
+    const window = objectiveWindow(spec, windows);
     if (verdict !== "missed" || promise.kind !== "rto" || promise.of !== "serviceRestored" || tookMs === null || window === undefined)
       return [];
     // A recovery after the repair began may have been waiting for the repair.
     if (window.repairsAtMs.some((atMs) => atMs < window.faultAtMs + tookMs)) return [];
     const fits = ({ leastMs, mostMs }: Wait): boolean =>
       promise.limitMs < mostMs && tookMs >= leastMs * FIT.below && tookMs <= mostMs * FIT.above;
-    return [...election(collected, window), ...leases(collected, window), ...eviction(collected, window)]
+    return [...electionWaits(collected, window), ...leaseWaits(collected, window), ...evictionWaits(collected, window)]
       .filter(fits)
       .map(({ cause }) => cause);
   });
 }
 
-function election(collected: Collected, window: FaultWindow): readonly Wait[] {
+function electionWaits(collected: Collected, window: FaultWindow): readonly Wait[] {
   const ms = settingMs(collected, "etcd election timeout");
   if (ms === undefined || !leaderChanged(collected, "etcd", window)) return [];
   const cause = say`Likely cause: etcd's election timeout is ${formatDuration(ms)}, so a new leader usually takes up to ${formatDuration(2 * ms)}. Lower --election-timeout, or raise the limit.`;
   return [{ leastMs: ms, mostMs: 2 * ms, cause }];
 }
 
-function leases(collected: Collected, window: FaultWindow): readonly Wait[] {
+function leaseWaits(collected: Collected, window: FaultWindow): readonly Wait[] {
   return ["controller-manager", "scheduler"].flatMap((role) => {
     const [ms, retryMs = 0] = ["lease duration", "retry period"].map((name) => settingMs(collected, `${role.replace("-", " ")} ${name}`));
     if (ms === undefined || !leaderChanged(collected, role, window)) return [];
@@ -54,10 +54,10 @@ function leases(collected: Collected, window: FaultWindow): readonly Wait[] {
   });
 }
 
-function eviction(collected: Collected, { breaks }: FaultWindow): readonly Wait[] {
+function evictionWaits(collected: Collected, { breaks }: FaultWindow): readonly Wait[] {
   const graceMs = settingMs(collected, "node monitor grace period");
   const tolerationMs = settingMs(collected, "default unreachable toleration");
-  const losesNode = breaks.map(partOf).some((part) => part === "machine" || part === "kubelet");
+  const losesNode = breaks.map(drilledPart).some((part) => part === "machine" || part === "kubelet");
   if (graceMs === undefined || tolerationMs === undefined || !losesNode) return [];
   const cause = say`Likely cause: Kubernetes waits ${formatDuration(graceMs)} for a silent node, and ${formatDuration(tolerationMs)} more before it evicts its pods. Lower their tolerationSeconds, or raise the limit.`;
   return [{ leastMs: graceMs + tolerationMs, mostMs: graceMs + tolerationMs, cause }];

@@ -6,34 +6,34 @@ import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { undeliveredSamples } from "../elsewhere.ts";
-import { reachedApplication, timelinesOf } from "../layers.ts";
+import { layerTimelines, reachedApplication } from "../layers.ts";
 import { tooFewRequests } from "../objectives.ts";
 import { type Evidence, pickTimelines } from "../recovery.ts";
 
 /** A sentence for each measurement that shows less than "passed" suggests. */
-export function caveatsOf(evidence: Evidence, objectives: readonly ObjectiveResult<Text>[]): readonly Text[] {
+export function listCaveats(evidence: Evidence, objectives: readonly ObjectiveResult<Text>[]): readonly Text[] {
   const dead = pickTimelines(evidence, []).timelines.filter(({ acksMs, failedDueMs }) => acksMs.length === 0 && failedDueMs.length > 0);
   const few = objectives.flatMap(({ spec, verdict }) => (verdict === "met" ? (tooFewRequests(spec, evidence) ?? []) : []));
   return [
     ...dead.map(({ series }) => say`Probe "${series.probe}" never succeeded, so it measured nothing.`),
     ...few.map(({ why }) => sentence(why)),
     ...undeliveredSamples(evidence),
-    ...unaskedApplication(evidence),
+    ...noRequestsCaveat(evidence),
   ];
 }
 
-function unaskedApplication(evidence: Evidence): readonly Text[] {
+function noRequestsCaveat(evidence: Evidence): readonly Text[] {
   const [skipped] = evidence.skipped;
   if (reachedApplication(evidence) || !evidence.windows.some(({ isFault }) => isFault)) return [];
   if (skipped !== undefined) return [sentence(say`no request was sent to your application: ${recordedText(skipped.why, skipped.message)}`)];
-  return timelinesOf(evidence, "replicas").length > 0 ? [say`No request was sent to your application.`] : [];
+  return layerTimelines(evidence, "replicas").length > 0 ? [say`No request was sent to your application.`] : [];
 }
 
 /** Probes and the runner reach the cluster by different routes, so the chart can show a recovery that the runner never saw. */
-export function unconfirmedReturn({ observed, timelines, windows, recoveredForMs }: Evidence): readonly Text[] {
-  const lastLook = observed.findLast(({ what }) => what === "redundancyLost" || what === "redundancyRestored");
+export function unconfirmedRecoveries({ observed, timelines, windows, recoveredForMs }: Evidence): readonly Text[] {
+  const lastCheck = observed.findLast(({ what }) => what === "redundancyLost" || what === "redundancyRestored");
   const fault = windows.findLast(({ isFault }) => isFault);
-  if (lastLook?.ok !== false || fault === undefined) return [];
+  if (lastCheck?.ok !== false || fault === undefined) return [];
   return [...timelines.values()].flatMap(({ series, outages, untilMs }) => {
     const backMs = outages.at(-1)?.toMs ?? null;
     if (series.type !== "etcd-redundancy" || backMs === null || backMs < fault.faultAtMs || untilMs - backMs < recoveredForMs) return [];

@@ -2,7 +2,7 @@
 
 import { readVerdict } from "../../core/backup/verdict.ts";
 import type { LedgerCheck } from "../../core/data/data-ledger.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import type { AlarmSeen } from "../../core/records/alarm.ts";
 import { declaredProbe, type ProbeClock, type ProbePlaced, type ProbeSkipped } from "../../core/records/customers.ts";
@@ -88,7 +88,7 @@ export function collect(events: Iterable<RunEvent>): Collected {
   const iterator = events[Symbol.iterator]();
   const first = iterator.next();
   if (first.done === true || first.value.type !== "run.started") {
-    throw errorOf("JOURNAL_DAMAGED", say`the journal does not begin with "run.started"`, say`nothing can be said about this run`);
+    throw createError("JOURNAL_DAMAGED", say`the journal does not begin with "run.started"`, say`nothing can be said about this run`);
   }
   const run = first.value.data;
   const steps = new Map<string, DraftStep>();
@@ -148,7 +148,7 @@ export function collect(events: Iterable<RunEvent>): Collected {
     single.sealed = false;
     if (event.type !== "run.sealed") single.endMs = Math.max(single.endMs, event.atMs);
     if (isStepEvent(event)) {
-      noteStep(stepOf(steps, event.data.step), event);
+      noteStep(ensureStep(steps, event.data.step), event);
       if (event.type === "step.undone" && single.recoverStarted !== null) single.undoneLater = true;
       // A clean data check from before a fault proves nothing about the data after it.
       if (event.type === "act" && event.data.phase === "break" && single.data?.lost === 0) single.data = null;
@@ -271,7 +271,7 @@ function isStepEvent(event: RunEvent): event is StepEvent {
   );
 }
 
-function stepOf(steps: Map<string, DraftStep>, id: string): DraftStep {
+function ensureStep(steps: Map<string, DraftStep>, id: string): DraftStep {
   const known = steps.get(id);
   if (known !== undefined) return known;
   const step: DraftStep = {

@@ -1,8 +1,8 @@
 // Describes a fault in on-call terms ("etcd leader m1 was killed"), based on the journaled operations.
 
 import { type CutPath, HARMS, type Hit } from "../../core/operations/harms.ts";
-import { factsOf, type Op } from "../../core/operations/index.ts";
-import { known } from "../../text/layout.ts";
+import { type Op, opFacts } from "../../core/operations/index.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { joinNames } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 
@@ -24,7 +24,7 @@ export function faultText(fault: Fault): Message {
   const victims = withoutComponents(fault.victims);
   return (
     faultInWords(fault) ??
-    (victims.length === 0 ? say`step "${known(stepName)}"{@fault}` : say`step "${known(stepName)}" (${joinNames(victims)})`)
+    (victims.length === 0 ? say`step "${storedEnglish(stepName)}"{@fault}` : say`step "${storedEnglish(stepName)}" (${joinNames(victims)})`)
   );
 }
 
@@ -38,12 +38,12 @@ export function faultInWords(fault: Fault): Message | null {
   const described = describe(fault);
   const hits = described.filter((each) => "harm" in each);
   const sentence = described.find((each) => "say" in each);
-  const isProcedure = fault.breaks.map(factsOf).some(({ role, procedure }) => role === "wait" || procedure === true);
-  return cutBetweenTwo(hits.flatMap(({ cuts = [] }) => cuts)) ?? sentence ?? (isProcedure ? null : gravestHarm(hits, fault));
+  const isProcedure = fault.breaks.map(opFacts).some(({ role, procedure }) => role === "wait" || procedure === true);
+  return cutBetweenTwo(hits.flatMap(({ cuts = [] }) => cuts)) ?? sentence ?? (isProcedure ? null : worstHarm(hits, fault));
 }
 
 function describe({ breaks }: Fault): readonly (Hit | Message)[] {
-  return breaks.flatMap((op) => factsOf(op).fault?.(op) ?? []);
+  return breaks.flatMap((op) => opFacts(op).fault?.(op) ?? []);
 }
 
 export function destroysAllData(fault: Fault): boolean {
@@ -61,7 +61,7 @@ function cutBetweenTwo(cuts: readonly CutPath[]): Message | null {
   return isOneWay ? say`connections from ${from} to ${to} were cut` : say`the network between ${from} and ${to} was cut`;
 }
 
-function gravestHarm(hits: readonly Hit[], fault: Fault): Message | null {
+function worstHarm(hits: readonly Hit[], fault: Fault): Message | null {
   const { victims, leader } = fault;
   const [gravest] = Object.keys(HARMS).flatMap((harm) => hits.filter((hit) => hit.harm === harm));
   if (gravest === undefined) return null;

@@ -5,7 +5,7 @@ import {
   type CrashOptions,
   crashRun,
   down,
-  held,
+  heldRequests,
   intent,
   journal,
   row,
@@ -16,10 +16,10 @@ import type { RunEvent } from "../../core/records/event.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { judge } from "./fold.ts";
 
-const WHOLE = { head: "h".repeat(64), problem: null };
+const INTACT = { head: "h".repeat(64), problem: null };
 
 function fold(options: CrashOptions = {}): RunRecord {
-  return printedRun(crashRun(options), WHOLE);
+  return printedRun(crashRun(options), INTACT);
 }
 
 test("a leader crash with held requests passes, with the number in the verdict", () => {
@@ -52,7 +52,7 @@ test("judge and fold give the same verdict", () => {
     { data: { ...SENTINEL_OK, mismatched: 1 } },
   ]) {
     const events = crashRun(options);
-    const { outcome, leftBroken, reasons, objectives } = printedRun(events, WHOLE);
+    const { outcome, leftBroken, reasons, objectives } = printedRun(events, INTACT);
     const verdicts = Object.fromEntries(objectives.map(({ spec, verdict }) => [spec.id, verdict]));
     expect(judge(events.slice(0, -2))).toMatchObject({ outcome, leftBroken, reasons, verdicts });
   }
@@ -60,7 +60,7 @@ test("judge and fold give the same verdict", () => {
 
 test("a runner killed between intent and act leaves the run broken, incomplete and not passed", () => {
   const events = crashRun().filter((event) => event.atMs < 9997);
-  expect(printedRun(events, WHOLE)).toMatchObject({
+  expect(printedRun(events, INTACT)).toMatchObject({
     complete: false,
     outcome: "inconclusive",
     leftBroken: true,
@@ -72,7 +72,7 @@ test("a runner killed between intent and act leaves the run broken, incomplete a
 
 test("if the runner is killed during injection, the fault starts at the first act", () => {
   const events = crashRun().filter((event) => event.atMs < 10_105);
-  expect(printedRun(events, WHOLE)).toMatchObject({
+  expect(printedRun(events, INTACT)).toMatchObject({
     outcome: "inconclusive",
     leftBroken: true,
     steps: [{ faultAtMs: 10_000, effect: null }],
@@ -82,7 +82,7 @@ test("if the runner is killed during injection, the fault starts at the first ac
 test("every prefix of a good journal folds, and none of them passes", () => {
   const events = crashRun();
   for (let length = 1; length < events.length; length++) {
-    const record = printedRun(events.slice(0, length), WHOLE);
+    const record = printedRun(events.slice(0, length), INTACT);
     expect([length, record.complete, record.outcome]).not.toEqual([length, false, "passed"]);
     expect(record.complete).toBe(false);
   }
@@ -96,14 +96,14 @@ test("a run that died and was recovered by another process is not left broken, a
     [51_000, { type: "step.undone", data: { step: "s1", verified: true, because: "looked", startedAtMs: 50_100 } }],
     [52_000, { type: "residue.scanned", data: { found: [] } }],
   ]);
-  expect(printedRun(later, WHOLE)).toMatchObject({
+  expect(printedRun(later, INTACT)).toMatchObject({
     complete: true,
     outcome: "inconclusive",
     leftBroken: false,
     exitCode: 3,
     recoveredLater: true,
   });
-  expect(printedRun(later, WHOLE).reasons[0]).toBe("The firedrill process died during the drill, and a later one undid the faults.");
+  expect(printedRun(later, INTACT).reasons[0]).toBe("The firedrill process died during the drill, and a later one undid the faults.");
 });
 
 test("a runner killed after its undo is credited with the undo and gets no busy-machine advice", () => {
@@ -113,7 +113,7 @@ test("a runner killed after its undo is credited with the undo and gets no busy-
     [50_000, { type: "recover.started", data: { by: "bob", reason: "the runner ended before its run did" } }],
     [52_000, { type: "residue.scanned", data: { found: [] } }],
   ]);
-  const { reasons } = printedRun(later, WHOLE);
+  const { reasons } = printedRun(later, INTACT);
   expect(reasons[0]).toBe("The firedrill process died with no fault still in, and a later one closed the run.");
   expect(reasons.join(" ")).not.toContain("busy");
 });
@@ -133,7 +133,7 @@ test("an abandoned cluster is never reported as repaired", () => {
     ...crashRun({ undoVerified: false }).map((event) => [event.atMs, event] as const),
     [50_000, { type: "recover.started", data: { by: "bob", reason: "forgotten by bob" } }],
   ]);
-  const record = printedRun(events, WHOLE);
+  const record = printedRun(events, INTACT);
   expect(record.leftBroken).toBe(true);
   expect([record.verdict, ...record.reasons].join(" ")).not.toContain("repaired");
 });
@@ -144,7 +144,7 @@ test("repairing the cluster after the run finished does not make the run pass", 
     [50_000, { type: "recover.started", data: { by: "bob", reason: "left broken" } }],
     [51_000, { type: "step.undone", data: { step: "s1", verified: true, because: "looked", startedAtMs: 50_100 } }],
   ]);
-  expect(printedRun(events, WHOLE)).toMatchObject({ outcome: "failed", leftBroken: false, exitCode: 1 });
+  expect(printedRun(events, INTACT)).toMatchObject({ outcome: "failed", leftBroken: false, exitCode: 1 });
 });
 
 test("a damaged chain is not complete and cannot pass", () => {
@@ -154,47 +154,49 @@ test("a damaged chain is not complete and cannot pass", () => {
     outcome: "inconclusive",
     reasons: ["The journal is damaged or incomplete: line 7 does not follow from the line before it.", expect.anything()],
   });
-  expect(printedRun(crashRun().slice(0, -1), WHOLE)).toMatchObject({ complete: false, outcome: "inconclusive" });
+  expect(printedRun(crashRun().slice(0, -1), INTACT)).toMatchObject({ complete: false, outcome: "inconclusive" });
 });
 
 test("journal damage is reported before the findings from the readable part", () => {
   const problem = "line 7 does not follow from the line before it";
   const chain = `the journal is damaged or incomplete: ${problem}`;
-  const said = (events: readonly RunEvent[]): readonly string[] => {
+  const reportedLines = (events: readonly RunEvent[]): readonly string[] => {
     const { verdict, reasons } = printedRun(events, { head: "x", problem });
     return [verdict, ...reasons.slice(0, 2)];
   };
   const sentence = `The journal is damaged or incomplete: ${problem}.`;
   // The journal is read up to the damage, where nothing had been undone yet.
-  expect(said(crashRun().filter(({ type }) => type !== "step.undone" && type !== "run.finished" && type !== "run.sealed"))).toEqual([
+  expect(
+    reportedLines(crashRun().filter(({ type }) => type !== "step.undone" && type !== "run.finished" && type !== "run.sealed")),
+  ).toEqual([
     `Still broken: etcd member m2 was killed, and no undo was recorded. ${sentence}`,
     sentence,
     "etcd member m2 was killed, and no undo was recorded.",
   ]);
-  expect(said(crashRun({ behave: down(10_000, 17_000) }))).toEqual([
+  expect(reportedLines(crashRun({ behave: down(10_000, 17_000) }))).toEqual([
     expect.stringMatching(
       /^Failed: the journal is damaged or incomplete: line 7 .*\. What is left of it says: writes recovered 7 s after /,
     ),
     sentence,
     expect.stringContaining("Writes recovered 7 s"),
   ]);
-  expect(said(crashRun())[0]).toBe(`Inconclusive: ${chain}.`);
+  expect(reportedLines(crashRun())[0]).toBe(`Inconclusive: ${chain}.`);
 });
 
 test("a seal with the wrong event count is invalid", () => {
   const events = crashRun().map((event): RunEvent => (event.type === "run.sealed" ? { ...event, data: { events: 3 } } : event));
-  expect(printedRun(events, WHOLE)).toMatchObject({ complete: false, outcome: "inconclusive" });
+  expect(printedRun(events, INTACT)).toMatchObject({ complete: false, outcome: "inconclusive" });
 });
 
 test("a journal without its first line throws", () => {
-  expect(() => printedRun([], WHOLE)).toThrow('does not begin with "run.started"');
+  expect(() => printedRun([], INTACT)).toThrow('does not begin with "run.started"');
 });
 
 test('the "any" row comes first, and one dead endpoint does not fail it', () => {
   const dead = row({ row: 1, endpoint: "m2" });
   const record = fold({
     rows: [
-      { row: row({ endpoint: "m1" }), behave: held(10_000, 11_000) },
+      { row: row({ endpoint: "m1" }), behave: heldRequests(10_000, 11_000) },
       { row: dead, behave: down(10_000, 26_000) },
     ],
   });
@@ -209,7 +211,7 @@ test('the "any" row comes first, and one dead endpoint does not fail it', () => 
 
 test("the redundancy probe takes precedence over polling, unless its hold window was cut short", () => {
   const redundancy = row({ row: 1, probe: "redundancy", type: "etcd-redundancy", everyMs: 200 });
-  const write = { row: row(), behave: held(10_000, 11_000) };
+  const write = { row: row(), behave: heldRequests(10_000, 11_000) };
   const recovery = (behave: ReturnType<typeof down>): unknown =>
     fold({ rows: [write, { row: redundancy, behave }] }).steps[0]?.recoveries[2];
   expect(recovery(down(10_000, 26_200))).toMatchObject({ measured: { valueMs: 16_202, resolutionMs: 200 }, sinceRepairMs: 1202 });
@@ -220,16 +222,16 @@ test("the redundancy probe takes precedence over polling, unless its hold window
 test("redundancy is bounded by the first poll if never seen lost, and null with a reason if never restored", () => {
   const without = (...what: readonly string[]): readonly RunEvent[] =>
     crashRun().filter((event) => event.type !== "observed" || !what.includes(event.data.what));
-  expect(printedRun(without("redundancyLost"), WHOLE).steps[0]?.recoveries[2]).toMatchObject({
+  expect(printedRun(without("redundancyLost"), INTACT).steps[0]?.recoveries[2]).toMatchObject({
     neverLost: true,
     measured: { valueMs: 16_500, lowMs: 0 },
     sinceRepairMs: null,
   });
-  expect(printedRun(without("redundancyRestored"), WHOLE).steps[0]?.recoveries[2]).toMatchObject({
+  expect(printedRun(without("redundancyRestored"), INTACT).steps[0]?.recoveries[2]).toMatchObject({
     measured: null,
     why: expect.stringContaining("2 of 3 voters") as string,
   });
-  expect(printedRun(without("redundancyLost", "redundancyRestored"), WHOLE).steps[0]?.recoveries[2]).toMatchObject({
+  expect(printedRun(without("redundancyLost", "redundancyRestored"), INTACT).steps[0]?.recoveries[2]).toMatchObject({
     measured: null,
     why: "it was not sampled after the fault",
   });
@@ -264,7 +266,7 @@ test("a snapshot-only step is not a fault: objectives bind to the step that stop
 });
 
 test("an outage caused by undoing a completed procedure does not count against its recovery", () => {
-  const behave = all(held(10_000, 11_240), held(25_000, 33_000));
+  const behave = all(heldRequests(10_000, 11_240), heldRequests(25_000, 33_000));
   const settled = [12_000, { type: "step.settled", data: { step: "s1" } }] as const;
   const reopened = [24_900, { type: "step.reopened", data: { step: "s1" } }] as const;
   expect(fold({ behave, more: [settled] }).objectives[0]).toMatchObject({ verdict: "missed" });
@@ -295,12 +297,12 @@ test("the record lists what the run does not show", () => {
       expect.stringContaining("an interruption only above 500 ms"),
     ]),
   );
-  expect(printedRun(journal([[0, { type: "run.started", data: runStarted() }]]), WHOLE).notShown.join("\n")).toContain("No probe ran");
+  expect(printedRun(journal([[0, { type: "run.started", data: runStarted() }]]), INTACT).notShown.join("\n")).toContain("No probe ran");
 });
 
 test("a million samples fold", () => {
   const rows = [0, 1, 2].map((index) => row({ row: index, endpoint: `m${index + 1}` }));
-  const record = fold({ rows: rows.map((each) => ({ row: each, behave: held(10_000, 11_000) })), untilMs: 333_334 * 20 });
+  const record = fold({ rows: rows.map((each) => ({ row: each, behave: heldRequests(10_000, 11_000) })), untilMs: 333_334 * 20 });
   expect(record.probes.map(({ shots: samples }) => samples)).toEqual([333_334, 333_334, 333_334, 333_334]);
   expect(record.objectives[0]).toMatchObject({ measuredValue: 1002 });
 });

@@ -1,16 +1,16 @@
 // Folds a journal's events into the record behind every report, and into the verdict that the runner journals.
 
-import { factsOf } from "../../core/operations/index.ts";
+import { opFacts } from "../../core/operations/index.ts";
 import { exitCode, type Outcome, type Verdict } from "../../core/outcome.ts";
 import type { RunEvent } from "../../core/records/event.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { summarizeCustomers, viewCustomers } from "../customers.ts";
-import { sampledHere } from "../elsewhere.ts";
+import { runnerTimelines } from "../elsewhere.ts";
 import { summarizeProbe } from "../gaps.ts";
 import { apiDetours } from "../layers.ts";
-import { downedBy, leaderLines } from "../leaders.ts";
-import { ledgersOf, lostRows } from "../ledgers.ts";
+import { downedMembers, leaderLines } from "../leaders.ts";
+import { ledgersByProbe, lostRows } from "../ledgers.ts";
 import { lifelineReasons } from "../lifelines.ts";
 import { judgeObjective } from "../objectives.ts";
 import { reachCaveats, reachRemarks, requireWatchedPods } from "../reach.ts";
@@ -18,10 +18,10 @@ import { pickTimelines } from "../recovery.ts";
 import { restoredAge } from "../restored-age.ts";
 import { lossCaveats } from "../rpo.ts";
 import { lostTime } from "../timeline.ts";
-import { caveatsOf, unconfirmedReturn } from "./caveats.ts";
+import { listCaveats, unconfirmedRecoveries } from "./caveats.ts";
 import { type Collected, collect } from "./collect.ts";
 import { voidIfLapsed } from "./lapsed-timer.ts";
-import { notShown } from "./not-shown.ts";
+import { listLimitations } from "./not-shown.ts";
 import { type Closing, decide } from "./outcome.ts";
 import { foldSteps, type MeasuredRun, measureRun } from "./steps.ts";
 import { verdictSentence } from "./verdict.ts";
@@ -56,7 +56,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
   const ending = decide(collected, objectives, {
     finished,
     problem: journal.problem ?? (finished && !collected.sealed ? say`its seal is missing` : null),
-    ...findingsOf(collected, measured, objectives),
+    ...gatherFindings(collected, measured, objectives),
   });
   const customers = viewCustomers(measured.evidence);
   const news = summarizeCustomers(customers, measured.evidence);
@@ -91,7 +91,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     steps: foldSteps(collected, measured.evidence),
     probes,
     ...(customers.length === 0 ? {} : { customers }),
-    leaders: leaderLines(collected.sightings, downedBy(collected.steps.flatMap(({ acts }) => acts))),
+    leaders: leaderLines(collected.sightings, downedMembers(collected.steps.flatMap(({ acts }) => acts))),
     ...(collected.alarms.length === 0 ? {} : { alarms: collected.alarms.toSorted((a, b) => a.atMs - b.atMs) }),
     sentinelPrefix: collected.sentinel?.prefix ?? null,
     data: collected.data,
@@ -101,7 +101,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     aborted: collected.aborted,
     recoveredLater: collected.recoverStarted !== null,
     notes: collected.notes,
-    notShown: notShown(collected, measured.rows, probes, objectives),
+    notShown: listLimitations(collected, measured.rows, probes, objectives),
   };
 }
 
@@ -110,7 +110,7 @@ export function judge(events: Iterable<RunEvent>): Judgement {
   const collected = collect(events);
   const measured = measureRun(collected);
   const objectives = judgeAll(collected, measured);
-  const closing = { finished: true, problem: null, ...findingsOf(collected, measured, objectives) };
+  const closing = { finished: true, problem: null, ...gatherFindings(collected, measured, objectives) };
   const { outcome, leftBroken, byGuard, reasons } = decide(collected, objectives, closing);
   return {
     outcome,
@@ -124,18 +124,18 @@ export function judge(events: Iterable<RunEvent>): Judgement {
 function judgeAll(collected: Collected, { evidence }: MeasuredRun): readonly ObjectiveResult<Text>[] {
   const proofs = collected.steps.flatMap(({ acts }) =>
     acts.flatMap(({ op, startedAtMs, tookMs }) =>
-      factsOf(op).snapshot === "verified" ? [{ fromMs: startedAtMs, toMs: startedAtMs + tookMs }] : [],
+      opFacts(op).snapshot === "verified" ? [{ fromMs: startedAtMs, toMs: startedAtMs + tookMs }] : [],
     ),
   );
   const restored = collected.run.rules.lossBounds === true && { restored: restoredAge(collected) };
   const sentinel = { check: collected.data, everyMs: collected.sentinel?.everyMs ?? null, proofs, ...restored };
-  const ledgers = ledgersOf(collected);
+  const ledgers = ledgersByProbe(collected);
   return collected.objectives.map((spec) =>
     voidIfLapsed(requireWatchedPods(judgeObjective(spec, evidence, sentinel, ledgers), collected, evidence), collected),
   );
 }
 
-function findingsOf(
+function gatherFindings(
   collected: Collected,
   measured: MeasuredRun,
   objectives: readonly ObjectiveResult<Text>[],
@@ -145,8 +145,17 @@ function findingsOf(
     lost: lostSinceFault(measured),
     faults: evidence.windows,
     customers: summarizeCustomers(viewCustomers(evidence), evidence).sentences,
-    remarks: [...apiDetours(evidence), ...reachRemarks(collected, evidence), ...unconfirmedReturn(evidence), ...lifelineReasons(evidence)],
-    caveats: [...lossCaveats(collected, objectives), ...reachCaveats(collected, evidence, objectives), ...caveatsOf(evidence, objectives)],
+    remarks: [
+      ...apiDetours(evidence),
+      ...reachRemarks(collected, evidence),
+      ...unconfirmedRecoveries(evidence),
+      ...lifelineReasons(evidence),
+    ],
+    caveats: [
+      ...lossCaveats(collected, objectives),
+      ...reachCaveats(collected, evidence, objectives),
+      ...listCaveats(evidence, objectives),
+    ],
   };
 }
 
@@ -154,6 +163,6 @@ function lostSinceFault({ evidence }: MeasuredRun): Closing["lost"] {
   const { timelines } = pickTimelines(evidence, []);
   const fromMs = evidence.windows[0]?.faultAtMs ?? 0;
   const untilMs = Math.max(fromMs, ...timelines.map((timeline) => timeline.untilMs));
-  const ms = lostTime(sampledHere(timelines), fromMs, untilMs);
+  const ms = lostTime(runnerTimelines(timelines), fromMs, untilMs);
   return { ms, share: ms / Math.max(1, untilMs - fromMs) };
 }

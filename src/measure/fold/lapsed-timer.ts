@@ -1,17 +1,17 @@
 // An undo timer that fires while the runner is alive changes the cluster at an unrecorded time, so the run neither passes nor fails.
 import type { ObjectiveResult } from "../../core/records/record.ts";
-import { known } from "../../text/layout.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { unmeasured } from "../judged.ts";
 import type { Collected } from "./collect.ts";
-import { nameOf } from "./steps.ts";
+import { resolveStepName } from "./steps.ts";
 
 export function lapseReasons(collected: Collected): readonly Text[] {
   return collected.steps
     .filter(({ timerLapsed }) => timerLapsed === true)
     .map(
       (step) =>
-        say`The fault of "${known(nameOf(step, collected))}" may have ended early, because its auto-undo timer stopped waiting for Firedrill. Check that Firedrill wasn't paused, overloaded or cut off from the nodes, and run the drill again.`,
+        say`The fault of "${storedEnglish(resolveStepName(step, collected))}" may have ended early, because its auto-undo timer stopped waiting for Firedrill. Check that Firedrill wasn't paused, overloaded or cut off from the nodes, and run the drill again.`,
     );
 }
 

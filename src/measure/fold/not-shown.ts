@@ -4,21 +4,21 @@ import { declaredProbe } from "../../core/records/customers.ts";
 import { measuresCluster } from "../../core/records/event.ts";
 import type { ObjectiveResult, ProbeSummary } from "../../core/records/record.ts";
 import { recordedProblem } from "../../core/records/recorded.ts";
-import { known } from "../../text/layout.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { sampledHere } from "../elsewhere.ts";
+import { runnerTimelines } from "../elsewhere.ts";
 import { overlapMs } from "../spans.ts";
 import { outageThresholdMs } from "../threshold.ts";
 import type { Timeline } from "../timeline.ts";
 import type { Collected } from "./collect.ts";
-import { injectedAt, nameOf } from "./steps.ts";
+import { injectionTime, resolveStepName } from "./steps.ts";
 import { quotedList, shareText } from "./words.ts";
 
 /** One sentence for each limit of this run, most important first. */
-export function notShown(
+export function listLimitations(
   collected: Collected,
   rows: readonly Timeline[],
   probes: readonly ProbeSummary[],
@@ -28,12 +28,12 @@ export function notShown(
     ...(collected.run.copyOnly === true
       ? rehearsalLimits(collected)
       : [
-          ...effects(collected),
+          ...effectLimits(collected),
           ...requestLimits(collected),
           ...probeLimits(probes, objectives),
-          ...sampling(sampledHere(rows)),
+          ...samplingLimits(runnerTimelines(rows)),
           ...dataLimits(collected),
-          ...surroundings(collected),
+          ...environmentLimits(collected),
         ]),
     say`All durations come from one monotonic clock on the runner; dates and times are those of its wall clock, which was not checked against another.`,
     collected.approval === null
@@ -53,11 +53,12 @@ function rehearsalLimits({ steps }: Collected): readonly Text[] {
   ];
 }
 
-function effects(collected: Collected): readonly Text[] {
+function effectLimits(collected: Collected): readonly Text[] {
   return collected.steps
-    .filter((step) => injectedAt(step) !== null && step.effect?.proved !== true)
+    .filter((step) => injectionTime(step) !== null && step.effect?.proved !== true)
     .map(
-      (step) => say`Whether "${known(nameOf(step, collected))}" had its effect: it was not proved, so what followed may have other causes.`,
+      (step) =>
+        say`Whether "${storedEnglish(resolveStepName(step, collected))}" had its effect: it was not proved, so what followed may have other causes.`,
     );
 }
 
@@ -71,15 +72,15 @@ function requestLimits({ placed }: Collected): readonly Text[] {
 
 function probeLimits(probes: readonly ProbeSummary[], objectives: readonly ObjectiveResult<Text>[]): readonly Text[] {
   const limits: Text[] = [];
-  const whole = [...groupBy(probes, ({ probe }) => probe).values()];
-  if (whole.length === 0) limits.push(say`No probe ran: nothing is known about service during the drill.`);
+  const byProbe = [...groupBy(probes, ({ probe }) => probe).values()];
+  if (byProbe.length === 0) limits.push(say`No probe ran: nothing is known about service during the drill.`);
   const wanted = new Set(objectives.flatMap(({ spec }) => spec.probes));
   const absent = [...wanted].filter(
     (probe) => !probes.some((summary) => declaredProbe(summary.probe) === probe && summary.ok + summary.failed > 0),
   );
   if (absent.length > 0) limits.push(say`Nothing was sampled by probe ${quotedList(absent)}.`);
   // Probes with the same limits share a sentence.
-  for (const alike of groupBy(whole, ([row]) => `${row?.everyMs} ${row?.deadlineMs}`).values()) {
+  for (const alike of groupBy(byProbe, ([row]) => `${row?.everyMs} ${row?.deadlineMs}`).values()) {
     const row = alike[0]?.[0];
     if (row === undefined) continue;
     const names = alike.flatMap(([each]) => each?.probe ?? []);
@@ -88,7 +89,7 @@ function probeLimits(probes: readonly ProbeSummary[], objectives: readonly Objec
       say`Every pause between answers is measured, but counts as an interruption only above ${formatDuration(outageThresholdMs(everyMs))} or with a failed request: asked every ${formatDuration(everyMs)}, waited up to ${formatDuration(deadlineMs)} (${quotedList(names)}).`,
     );
   }
-  const many = whole
+  const many = byProbe
     .map((rows) => ({
       probe: rows[0]?.probe ?? "",
       endpoints: rows.map(({ endpoint }) => endpoint).filter((endpoint) => endpoint !== "any"),
@@ -104,7 +105,7 @@ function probeLimits(probes: readonly ProbeSummary[], objectives: readonly Objec
   return limits;
 }
 
-function sampling(rows: readonly Timeline[]): readonly Text[] {
+function samplingLimits(rows: readonly Timeline[]): readonly Text[] {
   let worst = 0;
   let probe: Text = "";
   for (const { series, unsampled, untilMs } of rows) {
@@ -138,7 +139,7 @@ function dataLimits(collected: Collected): readonly Text[] {
   return limits;
 }
 
-function surroundings(collected: Collected): readonly Text[] {
+function environmentLimits(collected: Collected): readonly Text[] {
   const { target, repeat } = collected.run;
   const limits: Text[] = [];
   if (target.type === "local")

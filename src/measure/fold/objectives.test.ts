@@ -5,7 +5,7 @@ import {
   type CrashOptions,
   crashRun,
   down,
-  held,
+  heldRequests,
   NOT_SAMPLED,
   RPO_0,
   RTO_5S,
@@ -275,7 +275,7 @@ test.each<{ name: string; options: CrashOptions; verdict: string; says: string }
     name: "not sampled just before it was back",
     options: {
       ...withObjectives(rto(20_000)),
-      behave: (dueMs) => (dueMs >= 12_000 && dueMs < 13_000 ? NOT_SAMPLED : held(10_000, 15_000)(dueMs)),
+      behave: (dueMs) => (dueMs >= 12_000 && dueMs < 13_000 ? NOT_SAMPLED : heldRequests(10_000, 15_000)(dueMs)),
     },
     verdict: "met",
     says: "Writes recovered 5 s after",
@@ -297,7 +297,7 @@ test.each<{ name: string; options: CrashOptions; verdict: string; says: string }
 test("redundancy lost again during the undo is timed to its last return, from both the fault and the repair", () => {
   const behave = all(down(10_000, 15_000), down(26_000, 30_000));
   const rows = [
-    { row: row(), behave: held(10_000, 11_240) },
+    { row: row(), behave: heldRequests(10_000, 11_240) },
     { row: row({ row: 1, probe: "redundancy", type: "etcd-redundancy", everyMs: 200 }), behave },
   ];
   const recovery = fold({ rows }).steps[0]?.recoveries.find(({ kind }) => kind === "redundancyRestored");
@@ -307,7 +307,7 @@ test("redundancy lost again during the undo is timed to its last return, from bo
 
 test("redundancy is restored only when the runner and the probes both see it", () => {
   const rows = [
-    { row: row(), behave: held(10_000, 11_240) },
+    { row: row(), behave: heldRequests(10_000, 11_240) },
     { row: row({ row: 1, probe: "redundancy", type: "kube-redundancy", everyMs: 200 }), behave: down(20_000, 30_000) },
   ];
   const spec = { ...RTO_5S, promise: { kind: "rto", limitMs: 18_000, of: "redundancyRestored" } } as const;

@@ -5,10 +5,10 @@ import type { PlannedStep } from "../../core/plan.ts";
 import type { RunEvent } from "../../core/records/event.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 
-const WHOLE = { head: "h".repeat(64), problem: null };
+const INTACT = { head: "h".repeat(64), problem: null };
 
 function fold(options: CrashOptions = {}): RunRecord {
-  return printedRun(crashRun(options), WHOLE);
+  return printedRun(crashRun(options), INTACT);
 }
 
 test.each<{ name: string; options: CrashOptions; outcome: string; exitCode: number; says: string }>([
@@ -232,7 +232,7 @@ test.each<{ name: string; events: readonly RunEvent[]; outcome: string; exitCode
     reason: "etcd member m2 was killed, and no undo was recorded.",
   },
 ])("ended by an event: $name", ({ events, outcome, exitCode, reason }) => {
-  const record = printedRun(events, WHOLE);
+  const record = printedRun(events, INTACT);
   expect({ outcome: record.outcome, exitCode: record.exitCode, reason: record.reasons[0] }).toEqual({ outcome, exitCode, reason });
 });
 

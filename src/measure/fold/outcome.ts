@@ -3,15 +3,15 @@
 import { backupHeadline } from "../../core/backup/headline.ts";
 import { restoredEvidence, restoredText } from "../../core/backup/restored.ts";
 import { blockingAnswers } from "../../core/backup/verdict.ts";
-import { factsOf } from "../../core/operations/index.ts";
+import { opFacts } from "../../core/operations/index.ts";
 import { rehearsalEvidence } from "../../core/operations/results.ts";
 import type { Outcome } from "../../core/outcome.ts";
 import type { AssertionChecked } from "../../core/records/event.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { checkTitle, recordedProblem, recordedText } from "../../core/records/recorded.ts";
-import { damageIn } from "../../core/target/target.ts";
-import { known, reword, sentence } from "../../text/layout.ts";
-import { distinct, joinTexts, listNames } from "../../text/lists.ts";
+import { harmfulResidue } from "../../core/target/target.ts";
+import { reword, sentence, storedEnglish } from "../../text/layout.ts";
+import { distinctTexts, joinTexts, listNames } from "../../text/lists.ts";
 import { counted, oneOrMany, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { healingReasons } from "../healing.ts";
@@ -23,8 +23,8 @@ import type { Collected, StepFacts } from "./collect.ts";
 import { faultInWords } from "./fault-text.ts";
 import { undoneByTimerAt } from "./fired-timer.ts";
 import { lapseReasons } from "./lapsed-timer.ts";
-import { injectedAt, nameOf, undoOf } from "./steps.ts";
-import { quotedList, wentBackwards } from "./words.ts";
+import { findUndoStep, injectionTime, resolveStepName } from "./steps.ts";
+import { describeRevisionRegression, quotedList } from "./words.ts";
 
 export interface Ending {
   readonly outcome: Outcome;
@@ -73,9 +73,9 @@ export function decide(collected: Collected, objectives: readonly ObjectiveResul
     lapses.length > 0 ? "inconclusive" : failures.length > 0 ? "failed" : doubts.length > 0 ? "inconclusive" : "passed";
   // Undoing the fault is part of the drill.
   const outcome = ended?.outcome ?? (judged === "passed" && broken.length > 0 ? "failed" : judged);
-  const told = objectives.some(({ lostMs = 0 }) => lostMs > 0);
+  const isLossReported = objectives.some(({ lostMs = 0 }) => lostMs > 0);
   const busy =
-    outcome === "passed" || told || collected.diedBeforeFinish || closing.lost.share < BUSY_SHARE
+    outcome === "passed" || isLossReported || collected.diedBeforeFinish || closing.lost.share < BUSY_SHARE
       ? []
       : [
           say`This machine was busy: ${formatDuration(closing.lost.ms)} were not sampled, which may be why something took too long. Close other programs and run it again.`,
@@ -108,7 +108,7 @@ export function decide(collected: Collected, objectives: readonly ObjectiveResul
     found: outcome === "passed" ? (reached[0] ?? null) : null,
     caveats: outcome === "passed" ? closing.caveats : [],
     // Journal damage comes first, because every other reason is read from the journal.
-    reasons: distinct([...notWhole(closing), ...broken, ...(ended?.reasons ?? []), ...reasons]),
+    reasons: distinctTexts([...journalDamageReasons(closing), ...broken, ...(ended?.reasons ?? []), ...reasons]),
   };
 }
 
@@ -118,11 +118,11 @@ function firstClause(text: Text): Text {
 
 /** Headline of a run without faults: its snapshot and the last check of its method. */
 function verifiedSnapshot(collected: Collected, faults: readonly FaultWindow[]): readonly Text[] {
-  const step = collected.steps.find(({ acts }) => acts.some(({ op, ok }) => ok && factsOf(op).snapshot === "verified"));
+  const step = collected.steps.find(({ acts }) => acts.some(({ op, ok }) => ok && opFacts(op).snapshot === "verified"));
   if (step === undefined || faults.some(({ isFault }) => isFault)) return [];
   const isDeleted = step.acts.some(({ phase, ok }) => phase === "undo" && ok);
   const snapshot = isDeleted ? say`A test snapshot was verified, then deleted.` : say`A snapshot was verified.`;
-  const check = checksOf(collected).findLast(({ phase }) => phase === "during");
+  const check = listChecks(collected).findLast(({ phase }) => phase === "during");
   return [check === undefined ? snapshot : say`${snapshot} ${sentence(say`checked: ${firstClause(check.observed)}`)}{@sentences}`];
 }
 
@@ -162,7 +162,7 @@ function endedByEvent(
     const guards = collected.guards
       .filter(({ ok }) => !ok)
       .map(({ detail, message }) => sentence(say`the drill did not start: ${recordedText(detail, message)}`));
-    const before = checksOf(collected)
+    const before = listChecks(collected)
       .filter(({ phase, ok }) => phase === "before" && !ok)
       .map(({ title, observed }) => sentence(say`the cluster was unhealthy before the drill: check "${title}" failed: ${observed}`));
     if (guards.length + before.length > 0) return { outcome: "refused", byGuard: true, reasons: [...guards, ...before] };
@@ -181,7 +181,7 @@ function isSettled({ settledAtMs, reopenedAtMs }: StepFacts): boolean {
 /** Whether a step's intent is recorded but not known to be undone or settled. An intent with an empty undo is never open. */
 export function isOpen(step: StepFacts, collected: Collected): boolean {
   if (step.intent === null || step.intent.undo.length === 0 || isSettled(step)) return false;
-  return undoOf(step, collected)?.undone?.verified !== true;
+  return findUndoStep(step, collected)?.undone?.verified !== true;
 }
 
 /** Most severe first: failed undos, then open faults (latest first), then steps that only started. */
@@ -190,7 +190,7 @@ function brokenReasons(collected: Collected, closing: Closing): readonly Text[] 
   const faults: Text[] = [];
   const begun: Text[] = [];
   for (const step of collected.steps.toReversed()) {
-    const undone = undoOf(step, collected)?.undone;
+    const undone = findUndoStep(step, collected)?.undone;
     const window = closing.faults.find(({ stepId, isFault }) => stepId === step.id && isFault);
     const fault = window === undefined ? null : faultInWords(window);
     if (undone?.verified === false && !isSettled(step) && step.intent !== null) {
@@ -198,20 +198,23 @@ function brokenReasons(collected: Collected, closing: Closing): readonly Text[] 
       const why = firstClause(recordedText(undone.because, undone.message));
       failed.push(
         sentence(
-          fault === null ? say`"${known(nameOf(step, collected))}" was not undone: ${why}` : say`${fault}, and the undo failed: ${why}`,
+          fault === null
+            ? say`"${storedEnglish(resolveStepName(step, collected))}" was not undone: ${why}`
+            : say`${fault}, and the undo failed: ${why}`,
         ),
       );
     } else if (isOpen(step, collected)) {
-      if (fault === null) begun.push(sentence(say`"${known(nameOf(step, collected))}" was started, and no undo was recorded`));
+      if (fault === null)
+        begun.push(sentence(say`"${storedEnglish(resolveStepName(step, collected))}" was started, and no undo was recorded`));
       else faults.push(sentence(say`${fault}, and no undo was recorded`));
     }
   }
   // A failed undo already reports its own residue.
-  return [...failed, ...faults, ...begun, ...(failed.length > 0 ? [] : leftBehind(collected))];
+  return [...failed, ...faults, ...begun, ...(failed.length > 0 ? [] : residueReasons(collected))];
 }
 
-function leftBehind(collected: Collected): readonly Text[] {
-  const residue = damageIn(collected.residue ?? []);
+function residueReasons(collected: Collected): readonly Text[] {
+  const residue = harmfulResidue(collected.residue ?? []);
   if (residue.length === 0) return [];
   const shown = residue.slice(0, 3).map(({ what, message }) => recordedText(what, message));
   const more = residue.length - shown.length;
@@ -226,7 +229,7 @@ function failureReasons(collected: Collected, objectives: readonly ObjectiveResu
   const reasons = objectives.filter(({ verdict }) => verdict === "missed").map(({ because }) => because);
   reasons.push(...healingReasons(collected, "missed"), ...ledgerFailures(collected));
   if (data?.wentBackwards === true) {
-    reasons.push(sentence(wentBackwards(data)));
+    reasons.push(sentence(describeRevisionRegression(data)));
   }
   if (data !== null && data.mismatched > 0) {
     reasons.push(sentence(say`${counted(data.mismatched, "acknowledged write")} came back with another value or a lower revision`));
@@ -239,7 +242,7 @@ function failureReasons(collected: Collected, objectives: readonly ObjectiveResu
   const isUndone = collected.steps.every((step) => !isOpen(step, collected));
   if (collected.recoverStarted !== null && !collected.diedBeforeFinish && isUndone)
     reasons.push(say`The cluster was still broken when the run ended. Another process repaired it later.`);
-  const left = finished ? redundancyAtTheEnd(collected) : null;
+  const left = finished ? missingRedundancy(collected) : null;
   // Reduced redundancy is expected while a fault is still in place.
   if (left !== null && isUndone) reasons.push(sentence(say`full redundancy was not back when the run ended: ${left}`));
   for (const step of collected.steps) {
@@ -248,10 +251,10 @@ function failureReasons(collected: Collected, objectives: readonly ObjectiveResu
     reasons.push(
       backup !== undefined && blockingAnswers(backup).some(({ answer }) => answer === "no")
         ? backupHeadline(backup)
-        : sentence(say`"${known(nameOf(step, collected))}" could not be completed: ${recordedText(because, message)}`),
+        : sentence(say`"${storedEnglish(resolveStepName(step, collected))}" could not be completed: ${recordedText(because, message)}`),
     );
   }
-  for (const { phase, title, observed, ok, unclear } of checksOf(collected)) {
+  for (const { phase, title, observed, ok, unclear } of listChecks(collected)) {
     if (phase !== "before" && !ok && unclear !== true)
       reasons.push(
         sentence(
@@ -265,13 +268,13 @@ function failureReasons(collected: Collected, objectives: readonly ObjectiveResu
 }
 
 /** Redundancy still missing at the last check after all undos; null if none was, or if the run did not wait for it. */
-function redundancyAtTheEnd({ observed, aborted, recoverStarted }: Collected): Text | null {
+function missingRedundancy({ observed, aborted, recoverStarted }: Collected): Text | null {
   if (aborted !== null || recoverStarted !== null) return null;
   const last = observed.findLast(({ what }) => what === "redundancyLost" || what === "redundancyRestored");
   return last === undefined || last.ok ? null : recordedText(last.detail, last.message);
 }
 
-function notWhole({ problem }: Closing): readonly Text[] {
+function journalDamageReasons({ problem }: Closing): readonly Text[] {
   return problem === null ? [] : [sentence(say`the journal is damaged or incomplete: ${problem}`)];
 }
 
@@ -288,16 +291,16 @@ function describeDeath(collected: Collected): Text {
 }
 
 function doubtReasons(collected: Collected, objectives: readonly ObjectiveResult<Text>[], closing: Closing): readonly Text[] {
-  const reasons = [...notWhole(closing), ...healingReasons(collected, "inconclusive")];
+  const reasons = [...journalDamageReasons(closing), ...healingReasons(collected, "inconclusive")];
   if (collected.diedBeforeFinish) reasons.push(sentence(describeDeath(collected)));
   else if (!closing.finished) reasons.push(say`The run did not finish: its journal stops in the middle.`);
-  const faults = collected.steps.filter((step) => injectedAt(step) !== null);
+  const faults = collected.steps.filter((step) => injectionTime(step) !== null);
   for (const step of faults) {
     if (step.endedEarly !== undefined && step.endedEarly.expected !== true) {
       const { atMs, because, message } = step.endedEarly;
-      const lasted = formatDuration(atMs - (injectedAt(step) ?? 0));
+      const lasted = formatDuration(atMs - (injectionTime(step) ?? 0));
       reasons.push(
-        say`The fault of "${known(nameOf(step, collected))}" ended early, after ${lasted}: ${recordedText(because, message)}. Pause whatever did that (an autoscaler, GitOps, a person) and run the drill again, or set healsWithin in the step to test that repair.`,
+        say`The fault of "${storedEnglish(resolveStepName(step, collected))}" ended early, after ${lasted}: ${recordedText(because, message)}. Pause whatever did that (an autoscaler, GitOps, a person) and run the drill again, or set healsWithin in the step to test that repair.`,
       );
     }
     if (step.effect?.proved === true || step.effect?.failed === true) continue;
@@ -305,7 +308,7 @@ function doubtReasons(collected: Collected, objectives: readonly ObjectiveResult
       reasons.push(backupHeadline(step.effect.backup));
       continue;
     }
-    const name = known(nameOf(step, collected));
+    const name = storedEnglish(resolveStepName(step, collected));
     reasons.push(
       sentence(
         step.effect === null
@@ -314,7 +317,7 @@ function doubtReasons(collected: Collected, objectives: readonly ObjectiveResult
       ),
     );
   }
-  for (const { phase, title, observed, unclear } of checksOf(collected)) {
+  for (const { phase, title, observed, unclear } of listChecks(collected)) {
     if (phase !== "before" && unclear === true) reasons.push(sentence(say`check "${title}" could not be judged: ${observed}`));
   }
   const planned = collected.plan?.steps ?? [];
@@ -322,11 +325,13 @@ function doubtReasons(collected: Collected, objectives: readonly ObjectiveResult
     // An incomplete step is already reported as a failure.
     if (step.finished?.ok === false && step.effect?.failed !== true)
       reasons.push(
-        sentence(say`step "${known(nameOf(step, collected))}" failed: ${recordedProblem(step.finished) ?? say`no reason given`}`),
+        sentence(
+          say`step "${storedEnglish(resolveStepName(step, collected))}" failed: ${recordedProblem(step.finished) ?? say`no reason given`}`,
+        ),
       );
   }
   const begun = new Set(collected.steps.filter(({ started }) => started !== null).map(({ id }) => id));
-  const never = planned.filter(({ id }) => !begun.has(id)).map(({ name }) => known(name));
+  const never = planned.filter(({ id }) => !begun.has(id)).map(({ name }) => storedEnglish(name));
   if (never.length > 0) reasons.push(say`Never ran: ${quotedList(never)}.`);
   else if (faults.length === 0 && (collected.plan === null || planned.some(({ kind }) => kind === "drill")))
     reasons.push(say`Nothing was broken, so this run shows nothing.`);
@@ -345,7 +350,7 @@ function doubtReasons(collected: Collected, objectives: readonly ObjectiveResult
   return reasons;
 }
 
-function checksOf({
+function listChecks({
   assertions,
 }: Collected): readonly (Omit<AssertionChecked, "title" | "observed"> & Record<"title" | "observed", Text>)[] {
   return assertions.map((check) => ({ ...check, title: checkTitle(check), observed: recordedText(check.observed, check.message) }));

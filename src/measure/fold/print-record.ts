@@ -5,7 +5,7 @@ import type { Plan } from "../../core/plan.ts";
 import type { ObjectiveResult, RunRecord, StepResult } from "../../core/records/record.ts";
 import { checkTitle, type FromMessage, recordedText } from "../../core/records/recorded.ts";
 import type { TargetFacts } from "../../core/target/target.ts";
-import { known } from "../../text/layout.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { ENGLISH, type Language, messageText, say, type Text, translate } from "../../text/say.ts";
 
 /** The record as reports show it; in English it is run.json. */
@@ -75,7 +75,7 @@ function printFacts({ limitTexts, ...facts }: TargetFacts, language: Language): 
 function printObjective(objective: ObjectiveResult<Text>, name: StepName, language: Language): ObjectiveResult {
   const { fault, ...judged } = objective;
   const { spec, promise, measured, because } = judged;
-  const source = isExampleSource(spec.source) ? say`example value, not an agreed limit` : spec.source && known(spec.source);
+  const source = isExampleSource(spec.source) ? say`example value, not an agreed limit` : spec.source && storedEnglish(spec.source);
   return {
     ...judged,
     ...(fault === undefined ? {} : { fault: messageText(fault, language) }),

@@ -1,6 +1,6 @@
 // Rewords misleading sentences that released versions journaled.
 import type { GuardChecked } from "../../core/records/event.ts";
-import { type FromMessage, recorded } from "../../core/records/recorded.ts";
+import { type FromMessage, recordField } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
 
 /** Up to 0.2 any saved plan was called approved. */
@@ -8,12 +8,12 @@ export function rewordedGuard(guard: GuardChecked): GuardChecked {
   const [, where, environment = ""] = /^(.+) is a (\w+) cluster, and the plan was approved$/.exec(guard.detail) ?? [];
   return where === undefined
     ? guard
-    : { ...guard, ...recorded("detail", say`${where} is a ${environment} cluster, and the run follows a saved plan`) };
+    : { ...guard, ...recordField("detail", say`${where} is a ${environment} cluster, and the run follows a saved plan`) };
 }
 
 /** Version 0.1 reported an effect that never appeared as a failed check. */
 export function rewordedEffect(journaled: string): FromMessage & { readonly because: string } {
   const because = journaled.replace(/^could not look: /, "");
   const time = /^proving the effect took longer than (.+)$/.exec(because)?.[1];
-  return time === undefined ? { because } : recorded("because", say`no change was seen within ${time}`);
+  return time === undefined ? { because } : recordField("because", say`no change was seen within ${time}`);
 }

@@ -1,7 +1,7 @@
 // Assigns time windows to faults and finds each step's recoveries.
 
 import { RECOVERY_KINDS, type RecoveryKind } from "../../core/fields.ts";
-import { factsOf, type Op } from "../../core/operations/index.ts";
+import { type Op, opFacts } from "../../core/operations/index.ts";
 import { measuresCluster } from "../../core/records/event.ts";
 import type { Recovery, StepResult } from "../../core/records/record.ts";
 import { recordedProblem, recordedText } from "../../core/records/recorded.ts";
@@ -10,7 +10,7 @@ import { groupBy } from "../../util/group-by.ts";
 import { discardApiFailures, findApiOutages } from "../api-detour.ts";
 import { trustedSeries } from "../elsewhere.ts";
 import { applicationTimelines, findMeasurer } from "../layers.ts";
-import { windowOf } from "../objectives.ts";
+import { objectiveWindow } from "../objectives.ts";
 import { type Evidence, type FaultWindow, findRecovery } from "../recovery.ts";
 import { anySeries, type Series } from "../series.ts";
 import { makeTimeline, type Timeline } from "../timeline.ts";
@@ -30,7 +30,7 @@ export function measureRun(collected: Collected): MeasuredRun {
   const trusted = collected.series.map((series) => trustedSeries(series, collected, windows));
   const byProbe = new Map([...groupBy(trusted, ({ probe }) => probe)].map(([probe, own]) => [probe, probeRows(own, collected)]));
   const apiOutages = findApiOutages(
-    [...byProbe.values()].flatMap(([whole]) => whole ?? []),
+    [...byProbe.values()].flatMap(([combined]) => combined ?? []),
     windows,
   );
   for (const [probe, taken] of byProbe) {
@@ -48,7 +48,7 @@ export function measureRun(collected: Collected): MeasuredRun {
       skipped,
       observed,
       alarms,
-      wholeAtEnd: wholeAtEnd(collected),
+      wholeAtEnd: finalDataCheck(collected),
       recoveredForMs: run.rules.recoveredForMs,
       enoughRequests: run.rules.enoughRequests,
       requestTime: run.rules.requestTime,
@@ -65,41 +65,41 @@ function probeRows(endpoints: readonly Series[], { stalls }: Collected): readonl
   return [...(any === null ? [] : [any]), ...endpoints].map((series) => makeTimeline(series, stalls));
 }
 
-function wholeAtEnd({ data, dataAtMs, plan }: Collected): Evidence["wholeAtEnd"] {
+function finalDataCheck({ data, dataAtMs, plan }: Collected): Evidence["wholeAtEnd"] {
   if (data === null || !data.complete || data.wentBackwards || data.mismatched > 0 || !data.hashesAgree) return null;
   // On Kubernetes, verifying the data also covers the API servers' caches.
   return { atMs: dataAtMs, acked: data.acked, lost: data.lost, isAll: plan?.target.components === undefined };
 }
 
 /** Start time of a drill's operations; taken from the first act if the runner died before recording it. */
-export function injectedAt(step: StepFacts): number | null {
+export function injectionTime(step: StepFacts): number | null {
   return step.injectedAtMs ?? step.acts.find(({ phase }) => phase === "break")?.startedAtMs ?? null;
 }
 
 /** Start time of the fault; null for a step that broke nothing, such as one that takes a snapshot. */
-function faultAt(step: StepFacts, collected: Collected): number | null {
-  return breaks(step, collected) ? injectedAt(step) : null;
+function faultTime(step: StepFacts, collected: Collected): number | null {
+  return breaks(step, collected) ? injectionTime(step) : null;
 }
 
-function opsOf(step: StepFacts): readonly Op[] {
+function faultOps(step: StepFacts): readonly Op[] {
   return step.intent?.breaks ?? step.acts.filter(({ phase }) => phase === "break").map(({ op }) => op);
 }
 
 /** Whether any of the step's operations changes the cluster. */
 function breaks(step: StepFacts, { run }: Collected): boolean {
-  return run.copyOnly !== true && (step.intent === null || changesCluster(opsOf(step), step.intent.victims));
+  return run.copyOnly !== true && (step.intent === null || changesCluster(faultOps(step), step.intent.victims));
 }
 
 export function changesCluster(ops: readonly Op[], victims: readonly string[]): boolean {
   return ops
-    .map((op) => factsOf(op).role)
+    .map((op) => opFacts(op).role)
     .some((role) => role !== "offline" && role !== "wait" && (role !== "prompt" || victims.length > 0));
 }
 
 function faultWindows(collected: Collected): readonly FaultWindow[] {
   const injected = collected.steps
     .flatMap((step) => {
-      const atMs = injectedAt(step);
+      const atMs = injectionTime(step);
       return atMs === null ? [] : [{ step, atMs }];
     })
     .toSorted((a, b) => a.atMs - b.atMs);
@@ -108,15 +108,15 @@ function faultWindows(collected: Collected): readonly FaultWindow[] {
   return injected.map(({ step, atMs }, index) => {
     const next = injected.slice(index + 1).find((later) => breaks(later.step, collected))?.atMs ?? Number.POSITIVE_INFINITY;
     const healedAtMs = step.endedEarly?.expected === true ? step.endedEarly.atMs : null;
-    const repairs = [healedAtMs, step.recoverStartedAtMs, undoOf(step, collected)?.undone?.startedAtMs ?? null];
+    const repairs = [healedAtMs, step.recoverStartedAtMs, findUndoStep(step, collected)?.undone?.startedAtMs ?? null];
     return {
       stepId: step.id,
-      stepName: nameOf(step, collected),
-      victims: victimsOf(step, collected),
+      stepName: resolveStepName(step, collected),
+      victims: stepVictims(step, collected),
       faultAtMs: atMs,
       untilMs: Math.min(next, ...reopened.filter((reopenedAtMs) => reopenedAtMs > atMs)),
       isFault: breaks(step, collected),
-      breaks: opsOf(step),
+      breaks: faultOps(step),
       leader:
         collected.sightings.findLast(({ of, holder, atMs: seenAtMs }) => of === "etcd" && holder !== null && seenAtMs <= atMs)?.holder ??
         null,
@@ -130,15 +130,15 @@ function faultWindows(collected: Collected): readonly FaultWindow[] {
 }
 
 /** The step that holds this step's `step.undone`: itself, or the method's undo step that names it. */
-export function undoOf(step: StepFacts, collected: Collected): StepFacts | undefined {
+export function findUndoStep(step: StepFacts, collected: Collected): StepFacts | undefined {
   if (step.undone !== null) return step;
-  const name = nameOf(step, collected);
+  const name = resolveStepName(step, collected);
   const planned = collected.plan?.steps.find(({ undoes }) => undoes === name && name !== "");
   return collected.steps.find(({ id, undone }) => id === planned?.id && undone !== null);
 }
 
-export function nameOf(step: StepFacts, collected: Collected): string {
-  return step.started?.name ?? step.intent?.name ?? plannedOf(step, collected)?.name ?? step.id;
+export function resolveStepName(step: StepFacts, collected: Collected): string {
+  return step.started?.name ?? step.intent?.name ?? findPlannedStep(step, collected)?.name ?? step.id;
 }
 
 /** Results of all started steps, in order, with their recoveries. */
@@ -147,19 +147,19 @@ export function foldSteps(collected: Collected, evidence: Evidence): readonly St
   const kinds = measuresCluster(collected.run) ? RECOVERY_KINDS : (["serviceRestored", "normalRestored"] as const);
   return collected.steps.map((step) => {
     const window = evidence.windows.find(({ stepId }) => stepId === step.id);
-    const planned = plannedOf(step, collected);
-    const undone = undoOf(step, collected)?.undone ?? null;
+    const planned = findPlannedStep(step, collected);
+    const undone = findUndoStep(step, collected)?.undone ?? null;
     const repairedAtMs = step.settledAtMs ?? (undone?.verified === true ? undone.atMs : null);
     return {
       id: step.id,
-      name: nameOf(step, collected),
+      name: resolveStepName(step, collected),
       kind: step.started?.kind ?? planned?.kind ?? "drill",
       drill: step.started?.drill ?? step.intent?.drill ?? planned?.drill ?? null,
-      victims: victimsOf(step, collected),
+      victims: stepVictims(step, collected),
       ...(step.intent?.reach !== undefined && { reach: step.intent.reach }),
-      startedAtMs: step.started?.atMs ?? injectedAt(step) ?? step.acts[0]?.startedAtMs ?? 0,
+      startedAtMs: step.started?.atMs ?? injectionTime(step) ?? step.acts[0]?.startedAtMs ?? 0,
       endedAtMs: step.finished?.atMs ?? null,
-      faultAtMs: faultAt(step, collected),
+      faultAtMs: faultTime(step, collected),
       repairStartedAtMs: window?.repairsAtMs[0] ?? undone?.startedAtMs ?? null,
       repairedAtMs,
       ...(step.endedEarly === undefined ? {} : { endedEarlyAtMs: step.endedEarly.atMs }),
@@ -197,15 +197,15 @@ function serviceProbes(window: FaultWindow, collected: Collected, evidence: Evid
   const application = applicationTimelines(evidence);
   if (application.length > 0) return application.map(({ series }) => series.probe);
   const bound = collected.objectives.filter(
-    (spec) => spec.promise.kind === "rto" && spec.promise.of === "serviceRestored" && windowOf(spec, evidence.windows) === window,
+    (spec) => spec.promise.kind === "rto" && spec.promise.of === "serviceRestored" && objectiveWindow(spec, evidence.windows) === window,
   );
   return bound.some(({ probes }) => probes.length === 0) ? [] : [...new Set(bound.flatMap(({ probes }) => probes))];
 }
 
-function victimsOf(step: StepFacts, collected: Collected): readonly string[] {
-  return step.intent?.victims ?? plannedOf(step, collected)?.victims ?? [];
+function stepVictims(step: StepFacts, collected: Collected): readonly string[] {
+  return step.intent?.victims ?? findPlannedStep(step, collected)?.victims ?? [];
 }
 
-function plannedOf(step: StepFacts, collected: Collected): NonNullable<Collected["plan"]>["steps"][number] | undefined {
+function findPlannedStep(step: StepFacts, collected: Collected): NonNullable<Collected["plan"]>["steps"][number] | undefined {
   return collected.plan?.steps.find(({ id }) => id === step.id);
 }

@@ -1,8 +1,8 @@
 import { countsRequests } from "../../core/objective.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
-import { continued, sentence } from "../../text/layout.ts";
+import { asClause, sentence } from "../../text/layout.ts";
 import { counted, messageText, oneOrMany, say, type Text } from "../../text/say.ts";
-import type { CustomerNews } from "../customers.ts";
+import type { CustomerSummary } from "../customers.ts";
 import { lossScope } from "../objectives.ts";
 import type { FaultWindow } from "../recovery.ts";
 import type { Ending } from "./outcome.ts";
@@ -25,20 +25,20 @@ export function verdictSentence(
   objectives: readonly ObjectiveResult<Text>[],
   lost: number,
   faults: readonly FaultWindow[],
-  customers: CustomerNews,
+  customers: CustomerSummary,
 ): Text {
   const { outcome, leftBroken, problem } = ending;
   const first = ending.reasons[problem === null ? 0 : 1] ?? say`no reason was recorded.`;
   const journal = problem === null ? null : sentence(say`the journal is damaged or incomplete: ${problem}`);
   if (leftBroken) {
-    const broken = say`Still broken: ${continued(first)}`;
+    const broken = say`Still broken: ${asClause(first)}`;
     return journal === null ? broken : say`${broken} ${journal}{@sentences}`;
   }
   const word = OUTCOME_WORD[outcome];
   // A damaged journal is reason enough for an inconclusive run.
-  if (journal !== null && outcome === "inconclusive") return say`${word}: ${continued(journal)}`;
+  if (journal !== null && outcome === "inconclusive") return say`${word}: ${asClause(journal)}`;
   const wanted = outcome === "failed" ? "missed" : outcome === "passed" ? "met" : null;
-  const ranked = objectives.filter(({ verdict }) => verdict === wanted).toSorted((a, b) => strain(b) - strain(a));
+  const ranked = objectives.filter(({ verdict }) => verdict === wanted).toSorted((a, b) => limitUsage(b) - limitUsage(a));
   const scope = lost === 0 ? null : lossScope(faults, lost);
   const lostTheWrites = (one: ObjectiveResult<Text> | undefined): boolean =>
     scope !== null && one?.fault !== undefined && !isLoss(one) && messageText(one.fault) === messageText(scope);
@@ -48,26 +48,28 @@ export function verdictSentence(
   // The drill's own result is more informative than an absence of outages.
   const calm = worst === undefined || !isOutage(worst);
   const headline = (calm ? ending.found : null) ?? worst?.because ?? first;
-  const loss = outcome === "refused" ? null : lossIn(objectives, lost);
+  const loss = outcome === "refused" ? null : describeLoss(objectives, lost);
   const more: Text[] = [];
   // A loss that follows another fault's sentence would read as that fault's.
   if (loss !== null && messageText(loss) !== messageText(headline))
     more.push(
-      scope === null || (headline === worst?.because && lostTheWrites(worst)) ? loss : sentence(say`${scope}, ${continued(loss)}{@scope}`),
+      scope === null || (headline === worst?.because && lostTheWrites(worst)) ? loss : sentence(say`${scope}, ${asClause(loss)}{@scope}`),
     );
-  if (outages[0] !== undefined && outages[0] !== worst) more.push(say`In a separate fault, ${continued(outages[0].because)}`);
+  if (outages[0] !== undefined && outages[0] !== worst) more.push(say`In a separate fault, ${asClause(outages[0].because)}`);
   const seen = outcome === "refused" ? [] : customers.sentences.slice(0, 1).filter((each) => messageText(each) !== messageText(headline));
   // The reason for an inconclusive run or an unrelated failure comes before customer impact.
   const isLead = outcome === "passed" || (customers.hasFailures && worst !== undefined && isService(worst));
   const [lead = headline, ...rest] = [...(isLead ? [...seen, headline, ...more] : [headline, ...more, ...seen]), ...ending.caveats];
-  const most = rest.reduce((said, next) => say`${said} ${next}{@sentences}`, continued(lead));
+  const most = rest.reduce((joined, next) => say`${joined} ${next}{@sentences}`, asClause(lead));
   return say`${word}: ${problem === null ? most : say`${say`the journal is damaged or incomplete: ${problem}`}. What is left of it says: ${most}`}`;
 }
 
 /** Describes the data loss against its most strained limit; null if nothing was lost. */
-function lossIn(objectives: readonly ObjectiveResult<Text>[], lost: number): Text | null {
+function describeLoss(objectives: readonly ObjectiveResult<Text>[], lost: number): Text | null {
   if (lost === 0) return null;
-  const [judged] = objectives.filter((one) => isLoss(one) && (one.measuredValue ?? 0) > 0).toSorted((a, b) => strain(b) - strain(a));
+  const [judged] = objectives
+    .filter((one) => isLoss(one) && (one.measuredValue ?? 0) > 0)
+    .toSorted((a, b) => limitUsage(b) - limitUsage(a));
   return (
     judged?.because ??
     sentence(say`${counted(lost, "acknowledged write")} ${oneOrMany(lost, "was", "were")} lost, and no objective sets a limit`)
@@ -88,7 +90,7 @@ function isLoss({ spec: { promise } }: ObjectiveResult<Text>): boolean {
 }
 
 /** Share of an objective's limit that was used: 1 is exactly at the limit. */
-function strain({ spec: { promise }, measuredValue, verdict }: ObjectiveResult<Text>): number {
+function limitUsage({ spec: { promise }, measuredValue, verdict }: ObjectiveResult<Text>): number {
   if (measuredValue === null) return verdict === "missed" ? Number.POSITIVE_INFINITY : 0;
   switch (promise.kind) {
     case "rto":

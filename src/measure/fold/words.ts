@@ -63,7 +63,7 @@ export function promiseText(promise: ObjectiveSpec["promise"]): Text {
 type Subject = "writes" | "reads" | "service" | "data" | "redundancy" | "normal";
 
 /** Subject of a recovery: writes, reads, or service for other probe types. */
-export function subjectOf(kind: RecoveryKind, probeTypes: readonly string[]): Subject {
+export function recoverySubject(kind: RecoveryKind, probeTypes: readonly string[]): Subject {
   switch (kind) {
     case "serviceRestored": {
       const types = new Set(probeTypes);
@@ -86,7 +86,7 @@ export function quotedList(names: readonly Text[]): Text {
 }
 
 /** Explains a revision that went backwards, without a full stop. A cluster restored without a revision bump soon passes the old revision again. */
-export function wentBackwards({ highestAckedRevision: highest, revisionNow: now }: Revisions): Message {
+export function describeRevisionRegression({ highestAckedRevision: highest, revisionNow: now }: Revisions): Message {
   return now < highest
     ? say`the revision went back: ${String(highest)} had been acknowledged, the cluster is at ${String(now)}; watchers cannot notice what they missed`
     : say`the revision went back, and numbers that had been acknowledged were given a second time (the cluster is at ${String(now)}); watchers cannot notice what they missed`;

@@ -3,7 +3,7 @@
 import { readScript } from "../../system/read-script.ts";
 import { say } from "../../text/say.ts";
 import { randomHex } from "../../util/random.ts";
-import { fileTrouble } from "./file-trouble.ts";
+import { fileError } from "./file-trouble.ts";
 import type { NodeAccess, NodeTools } from "./node-access.ts";
 import { findTools } from "./node-tools.ts";
 
@@ -16,7 +16,7 @@ export function execScript(argv: readonly string[], input: string | Uint8Array |
   return ['fd_in=$1; shift; printf %s "$fd_in" | base64 -d | "$@"', [Buffer.from(input).toString("base64"), ...argv]];
 }
 
-export function byScript(
+export function accessFromScript(
   node: string,
   script: NodeAccess["script"],
   filter: "kube-proxy" | "own",
@@ -26,7 +26,7 @@ export function byScript(
     script,
     readFile: async (path, signal) => {
       const { exitCode, stdout, stderr } = await script('base64 -- "$1"', [path], {}, signal);
-      if (exitCode !== 0) throw fileTrouble(say`reading "${path}" on node "${node}"`, stderr, say`exit code ${exitCode}`);
+      if (exitCode !== 0) throw fileError(say`reading "${path}" on node "${node}"`, stderr, say`exit code ${exitCode}`);
       return Buffer.from(stdout, "base64");
     },
     writeFile: async (path, bytes, mode, signal) => {
@@ -37,7 +37,7 @@ export function byScript(
         {},
         signal,
       );
-      if (exitCode !== 0) throw fileTrouble(say`writing "${path}" on node "${node}"`, stderr, say`exit code ${exitCode}`);
+      if (exitCode !== 0) throw fileError(say`writing "${path}" on node "${node}"`, stderr, say`exit code ${exitCode}`);
     },
     tools: async (signal) => {
       tools ??= findTools(script, filter, signal).catch((error: unknown) => {

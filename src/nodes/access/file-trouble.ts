@@ -1,16 +1,16 @@
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import { type Message, say } from "../../text/say.ts";
 
 const DISK_FULL = /No space left on device|Disk quota exceeded/;
 
 /** Error for a failed file read or write on a node. `otherwise` is used when stderr is empty. */
-export function fileTrouble(what: Message, stderr: string, otherwise: Message): FiredrillError {
-  const said = stderr.trim().split("\n").at(-1) ?? "";
+export function fileError(what: Message, stderr: string, otherwise: Message): FiredrillError {
+  const lastLine = stderr.trim().split("\n").at(-1) ?? "";
   if (DISK_FULL.test(stderr))
-    return errorOf(
+    return createError(
       "DATA_DIR_UNUSABLE",
-      say`${what} failed because the disk there is full: ${said}`,
+      say`${what} failed because the disk there is full: ${lastLine}`,
       say`free some space on the node, then try again`,
     );
-  return errorOf("TOOL_FAILED", say`${what} failed: ${said === "" ? otherwise : said}`);
+  return createError("TOOL_FAILED", say`${what} failed: ${lastLine === "" ? otherwise : lastLine}`);
 }

@@ -101,13 +101,13 @@ export interface ControlPlaneSettings {
 /** "outside": Firedrill has nothing on the node. "replaced": it had, and the node was deleted. */
 export type Presence = "outside" | "inside" | "replaced";
 
-export function presenceOn({ access }: NodeMachine): Presence {
+export function nodePresence({ access }: NodeMachine): Presence {
   return access.onDemand?.presence() ?? "inside";
 }
 
 /** Machines that can be queried without starting a pod. */
-export function entered(machines: readonly NodeMachine[]): readonly NodeMachine[] {
-  return machines.filter((machine) => presenceOn(machine) === "inside");
+export function enteredMachines(machines: readonly NodeMachine[]): readonly NodeMachine[] {
+  return machines.filter((machine) => nodePresence(machine) === "inside");
 }
 
 /** Workers accessed on demand, in a cluster whose control plane machines are hidden. */

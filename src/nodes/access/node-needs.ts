@@ -1,6 +1,6 @@
 // Read-only checks of what operations require on a node.
 
-import { allOf, type Found, type NeedCheck, type Space } from "../../operations/need-checks.ts";
+import { type Found, joinWithAnd, type NeedCheck, type Space } from "../../operations/need-checks.ts";
 import { readScript } from "../../system/read-script.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { NodeMachine } from "./node-access.ts";
@@ -15,12 +15,12 @@ export function needsPrograms(machine: NodeMachine, names: readonly string[], pu
     what: names.join(", "),
     purpose,
     find: async (signal) => {
-      const missing = await missingOf(machine, names, signal);
+      const missing = await missingPrograms(machine, names, signal);
       if (missing.length === 0) return { ok: true, found: "found" };
       return {
         ok: false,
-        found: say`there is no ${noneOf(missing)}`,
-        cure: say`install ${allOf(missing)} on the node`,
+        found: say`there is no ${joinMissing(missing)}`,
+        cure: say`install ${joinWithAnd(missing)} on the node`,
       };
     },
   };
@@ -35,9 +35,9 @@ export function needsPacketFilter(machine: NodeMachine): NeedCheck {
     find: async (signal): Promise<Found> => {
       const { packetFilter } = await machine.access.tools(signal);
       if (packetFilter === null) return { ok: false, found: say`there is neither`, cure: say`install one of them on the node` };
-      const missing = packetFilter === "nft" ? [] : await missingOf(machine, ["iptables-save", "iptables-restore"], signal);
+      const missing = packetFilter === "nft" ? [] : await missingPrograms(machine, ["iptables-save", "iptables-restore"], signal);
       if (missing.length === 0) return { ok: true, found: packetFilter };
-      const programs = allOf(missing);
+      const programs = joinWithAnd(missing);
       return { ok: false, found: say`iptables comes without ${programs}`, cure: say`install ${programs} on the node` };
     },
   };
@@ -50,8 +50,8 @@ export function needsByteSearch(machine: NodeMachine): NeedCheck {
     what: "GNU grep",
     purpose: say`find what to damage in etcd's database`,
     find: async (signal): Promise<Found> => {
-      const told = await ask(machine, "printf xab | grep -aboF -e ab 2>/dev/null || true", [], signal);
-      if (told === "1:ab") return { ok: true, found: "found" };
+      const output = await ask(machine, "printf xab | grep -aboF -e ab 2>/dev/null || true", [], signal);
+      if (output === "1:ab") return { ok: true, found: "found" };
       return { ok: false, found: say`the one there does not know -a, -b and -o`, cure: say`install GNU grep on the node` };
     },
   };
@@ -79,7 +79,7 @@ export function needsNodeSpace(
 /** $1 folder, $2… paths or program names to measure. Prints the free KiB, the mount point and the KiB of each item that exists, one per line. */
 const MEASURE = readScript(import.meta.url, "measure-space.sh");
 
-async function missingOf(machine: NodeMachine, names: readonly string[], signal: AbortSignal): Promise<readonly string[]> {
+async function missingPrograms(machine: NodeMachine, names: readonly string[], signal: AbortSignal): Promise<readonly string[]> {
   const script = 'for name in "$@"; do command -v "$name" >/dev/null || echo "$name"; done';
   return (await ask(machine, script, names, signal)).split("\n").filter((name) => name !== "");
 }
@@ -89,6 +89,6 @@ async function ask(machine: NodeMachine, text: string, args: readonly string[], 
 }
 
 /** Joins names to follow "no": "perl and no python3". */
-export function noneOf([first = "", ...others]: readonly string[]): Text {
+export function joinMissing([first = "", ...others]: readonly string[]): Text {
   return others.reduce<Text>((one, other) => say`${one} and no ${other}`, first);
 }

@@ -1,6 +1,6 @@
 // Power control through user-configured commands, since a shell can't switch a machine on.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { runTool } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
@@ -12,7 +12,7 @@ const COMMAND_MS = 120_000;
 const OFF_MS = 180_000;
 const ON_MS = 600_000;
 
-export interface PowerWay {
+export interface PowerOptions {
   /** The Kubernetes node name, or the host's own name. */
   readonly node: string;
   /** Local commands that power the machine off and on, and one that succeeds only when it is off. "{node}" expands to the node name. */
@@ -26,7 +26,7 @@ export interface PowerWay {
 type SetPower = NonNullable<NodeAccess["setPower"]>;
 
 /** Switches power and waits for the new state; null without commands. `ask` reads the state; `drop` closes connections that a stop leaves hanging. */
-export function powerByCommands({ node, power }: PowerWay, ask: NodeAccess["power"], drop: () => Promise<void>): SetPower | null {
+export function powerByCommands({ node, power }: PowerOptions, ask: NodeAccess["power"], drop: () => Promise<void>): SetPower | null {
   if (power === null) return null;
   const run = async (argv: readonly string[], signal: AbortSignal): Promise<void> => {
     const [program = "", ...args] = argv.map((word) => word.replaceAll("{node}", node));
@@ -43,7 +43,7 @@ export function powerByCommands({ node, power }: PowerWay, ask: NodeAccess["powe
     // Nothing can have paused it, and the undo of a pause that was refused has to succeed.
     if (how === "unpause") return;
     if (how === "pause") {
-      throw errorOf(
+      throw createError(
         "TARGET_LACKS_CAPABILITY",
         say`node "${node}" is a machine of its own and cannot be paused`,
         say`stop it instead, or use a target whose machines can be paused: kind`,
@@ -60,7 +60,7 @@ export function powerByCommands({ node, power }: PowerWay, ask: NodeAccess["powe
 }
 
 /** Returns a function that runs the `isOff` command; null if none is configured. */
-export function offCommand({ node, power }: PowerWay): ((signal: AbortSignal) => Promise<boolean>) | null {
+export function offCommand({ node, power }: PowerOptions): ((signal: AbortSignal) => Promise<boolean>) | null {
   const [program, ...args] = (power?.isOff ?? []).map((word) => word.replaceAll("{node}", node));
   if (program === undefined) return null;
   return async (signal) => {

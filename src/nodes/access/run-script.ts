@@ -1,4 +1,4 @@
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { NodeMachine } from "./node-access.ts";
 
@@ -23,17 +23,17 @@ export async function runScript(
   const node = machine.name;
   const { exitCode, stdout, stderr } = await machine.access.script(text, args, { timeoutMs }, signal);
   if (exitCode === 0) return stdout.trim();
-  const told = stderr.trim().slice(-STDERR_TAIL_CHARS);
+  const stderrTail = stderr.trim().slice(-STDERR_TAIL_CHARS);
   if (DISK_FULL.test(stderr)) {
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
-      say`${what} on node "${node}" failed because its disk is full: ${told}`,
+      say`${what} on node "${node}" failed because its disk is full: ${stderrTail}`,
       say`free some space on "${node}", then run firedrill recover`,
     );
   }
   const failed: Message = say`${what} on node "${node}" ended with exit code ${exitCode}`;
-  const lookAtIt: Message = say`look at the node: ${`${machine.access.via} sh`}`;
-  throw errorOf("TOOL_FAILED", told === "" ? failed : say`${failed}: ${told}`, lookAtIt);
+  const hint: Message = say`look at the node: ${`${machine.access.via} sh`}`;
+  throw createError("TOOL_FAILED", stderrTail === "" ? failed : say`${failed}: ${stderrTail}`, hint);
 }
 
 /** The last non-empty line of output, or a note that there was none. */

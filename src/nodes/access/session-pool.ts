@@ -16,7 +16,7 @@ export interface ShellSource {
   readonly end: (group: number, signal: AbortSignal) => Promise<void>;
 }
 
-const DOUBT_MS = 3_000;
+const PING_MS = 3_000;
 
 /** Shells are opened when first needed, and dropped when one hangs or dies. */
 export class SessionPool {
@@ -85,8 +85,7 @@ export class SessionPool {
     { session, sinceMs }: { readonly session: ShellSession; readonly sinceMs: number },
     signal: AbortSignal,
   ): Promise<boolean> {
-    if (session.alive && monoMs() - sinceMs > this.#source.doubtAfterMs)
-      await session.run(":", [], DOUBT_MS, signal).catch(() => undefined);
+    if (session.alive && monoMs() - sinceMs > this.#source.doubtAfterMs) await session.run(":", [], PING_MS, signal).catch(() => undefined);
     return session.alive;
   }
 

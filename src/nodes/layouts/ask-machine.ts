@@ -1,4 +1,4 @@
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 
@@ -14,6 +14,6 @@ export async function askMachine({ access, name }: NodeMachine, script: string, 
     () => asked,
   );
   const answer = await Promise.race([asked, off]);
-  if (answer === null) throw errorOf("TARGET_UNREACHABLE", say`the machine of "${name}" is paused`, say`let it go on`);
+  if (answer === null) throw createError("TARGET_UNREACHABLE", say`the machine of "${name}" is paused`, say`let it go on`);
   return answer.stdout;
 }

@@ -1,5 +1,5 @@
-import { textAt } from "../../core/kube/api-signs.ts";
-import { flagOf } from "../../system/flag-of.ts";
+import { getString } from "../../core/kube/api-signs.ts";
+import { flagValue } from "../../system/flag-of.ts";
 import { parseJson } from "../../util/json.ts";
 import { k3s } from "./k3s/index.ts";
 import { kubeadm } from "./kubeadm/index.ts";
@@ -15,18 +15,18 @@ export type LayoutChoice = { readonly name: "kubeadm" } | { readonly name: "k3s"
 /** The folder is interpolated into scripts, so it must contain no shell metacharacters. */
 export const PLAIN_FOLDER: RegExp = /^(\/[\w.-]+)+$/;
 
-export function layoutOf(choice: LayoutChoice): Layout {
+export function resolveLayout(choice: LayoutChoice): Layout {
   return choice.name === "kubeadm" ? LAYOUTS.kubeadm : LAYOUTS[choice.name](choice.dataDir);
 }
 
 /** Picks the layout from the cluster's first Node object. */
 export function chooseLayout([node]: readonly unknown[]): LayoutChoice {
-  const version = textAt(node, "status", "nodeInfo", "kubeletVersion");
+  const version = getString(node, "status", "nodeInfo", "kubeletVersion");
   const name = (["k3s", "rke2"] as const).find((each) => version.includes(`+${each}`));
   if (name === undefined) return { name: "kubeadm" };
   // The annotation also includes settings from the configuration file.
-  const listed = parseJson(textAt(node, "metadata", "annotations", `${name}.io/node-args`));
+  const listed = parseJson(getString(node, "metadata", "annotations", `${name}.io/node-args`));
   const args = (Array.isArray(listed) ? listed : []).map((each) => (each === "-d" ? "--data-dir" : typeof each === "string" ? each : ""));
-  const given = flagOf(args, "data-dir")?.replace(/\/+$/, "") ?? "";
+  const given = flagValue(args, "data-dir")?.replace(/\/+$/, "") ?? "";
   return { name, dataDir: PLAIN_FOLDER.test(given) ? given : `/var/lib/rancher/${name}` };
 }

@@ -1,6 +1,6 @@
 // The processes that drills act on, regardless of their supervisor.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { readScript } from "../../system/read-script.ts";
 import { say } from "../../text/say.ts";
 import type { NodeMachine } from "../access/node-access.ts";
@@ -42,16 +42,16 @@ export function componentName(role: Exclude<Role, "etcd">, node: string): string
 }
 
 /** Scans the node for the component's processes. */
-export async function processesOf(component: Component, context: Scanner, signal: AbortSignal): Promise<readonly NodeProcess[]> {
-  return ofRole(component, await context.scan(component.machine, signal));
+export async function scanProcesses(component: Component, context: Scanner, signal: AbortSignal): Promise<readonly NodeProcess[]> {
+  return filterByRole(component, await context.scan(component.machine, signal));
 }
 
 /** The component's processes in a scan, oldest first. */
-export function ofRole({ role }: Component, scan: ProcessScan): readonly NodeProcess[] {
+export function filterByRole({ role }: Component, scan: ProcessScan): readonly NodeProcess[] {
   return scan.processes.filter((process) => process.role === role);
 }
 
-export function named({ machine, role }: Component): { readonly node: string; readonly role: string } {
+export function componentFields({ machine, role }: Component): { readonly node: string; readonly role: string } {
   return { node: machine.name, role };
 }
 
@@ -66,9 +66,9 @@ export async function signalOnNode(
   signal: AbortSignal,
 ): Promise<boolean> {
   const result = await machine.access.script(SIGNAL_SCRIPT, [`${process.pid}`, process.startTime, name], {}, signal);
-  const said = result.stdout.trim();
-  if (result.exitCode === 0 && (said === "sent" || said === "gone")) return said === "sent";
-  throw errorOf(
+  const output = result.stdout.trim();
+  if (result.exitCode === 0 && (output === "sent" || output === "gone")) return output === "sent";
+  throw createError(
     "TOOL_FAILED",
     say`${`SIG${name}`} could not be sent to process ${process.pid} on "${machine.name}": ${lastLine(result.stderr)}`,
     say`a process that Firedrill may not signal needs root on the node`,
@@ -76,7 +76,7 @@ export async function signalOnNode(
 }
 
 /** A process's identity for evidence: "412@8123". */
-export function identityOf({ pid, startTime }: Pick<NodeProcess, "pid" | "startTime">): string {
+export function processIdentity({ pid, startTime }: Pick<NodeProcess, "pid" | "startTime">): string {
   return `${pid}@${startTime}`;
 }
 

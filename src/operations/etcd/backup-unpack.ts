@@ -2,7 +2,7 @@
 import { open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type EtcdLogins, requireLogins } from "../../clients/etcd/auth.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { OpOf } from "../../core/operations/index.ts";
 import type { Backup, BackupDate } from "../../core/target/target.ts";
 import { printArgv } from "../../system/exec.ts";
@@ -10,7 +10,7 @@ import { openScratchFolder } from "../../system/scratch-folder.ts";
 import { type Message, say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
-import { packingAt, readBackup } from "./backup.ts";
+import { readBackup, readPacking } from "./backup.ts";
 import { readSnapshotTime } from "./snapshot/time.ts";
 
 type UnpackOp = OpOf<"snapshot.unpack">;
@@ -19,7 +19,7 @@ const PROGRAMS = { gzip: ["gzip", "-dc"], zip: ["unzip", "-p"], zstd: ["zstd", "
 
 /** Checks that a backup can be restored, fits in `scratchDir` when unpacked, and accepts all required logins. */
 export async function backupFor(logins: EtcdLogins, scratchDir: string, file: string, signal: AbortSignal): Promise<Backup> {
-  if ((await packingAt(file)) === null) {
+  if ((await readPacking(file)) === null) {
     const backup = await readBackup(file, signal);
     await requireLogins(file, file, logins);
     return { ...backup, dated: await dateBackup(file, file) };
@@ -60,7 +60,7 @@ async function unpackTo(file: string, backup: string, signal: AbortSignal): Prom
   } catch (error) {
     if (!(error instanceof Error && "code" in error && error.code === "ENOSPC")) throw error;
     const noRoom: Message = say`"${dirname(file)}" has no room to unpack "${backup}"`;
-    throw errorOf("DATA_DIR_UNUSABLE", noRoom, say`free some space on that file system, or use a home folder on another one`, error);
+    throw createError("DATA_DIR_UNUSABLE", noRoom, say`free some space on that file system, or use a home folder on another one`, error);
   } finally {
     await rm(part, { force: true });
   }

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as zlib from "node:zlib";
 import { afterAll, expect, test } from "vitest";
-import { databaseFile, snapshotOf, zipOf } from "../../../test/support/backup-files.ts";
+import { databaseFile, snapshotBytes, zipBytes } from "../../../test/support/backup-files.ts";
 import type { Packing } from "../../core/operations/snapshots.ts";
 import { readBackup } from "./backup.ts";
 import { unpackBackup } from "./backup-unpack.ts";
@@ -13,11 +13,11 @@ afterAll(() => rmSync(dir, { recursive: true }));
 const never = new AbortController().signal;
 
 const database = databaseFile();
-const snapshot = snapshotOf(database);
+const snapshot = snapshotBytes(database);
 // Not in the types of Node 20.
 const { zstdCompressSync } = zlib as unknown as { readonly zstdCompressSync: (bytes: Buffer) => Buffer };
 
-function fileOf(name: string, bytes: Buffer): string {
+function writeBackup(name: string, bytes: Buffer): string {
   const file = join(dir, name);
   writeFileSync(file, bytes);
   return file;
@@ -27,13 +27,13 @@ function fileOf(name: string, bytes: Buffer): string {
 const packed: readonly (readonly [name: string, bytes: Buffer, packing: Packing])[] = [
   ["nightly", zlib.gzipSync(snapshot), "gzip"],
   ["two-members.zip", Buffer.concat([zlib.gzipSync(snapshot.subarray(0, 5000)), zlib.gzipSync(snapshot.subarray(5000))]), "gzip"],
-  ["k3s.db", zipOf({ "etcd-snapshot-1": snapshot }), "zip"],
-  ["stored.zip", zipOf({ "etcd-snapshot-1": snapshot }, { stored: true }), "zip"],
+  ["k3s.db", zipBytes({ "etcd-snapshot-1": snapshot }), "zip"],
+  ["stored.zip", zipBytes({ "etcd-snapshot-1": snapshot }, { stored: true }), "zip"],
   ["a.gz", zstdCompressSync(snapshot), "zstd"],
 ];
 
 test.each(packed)("a compressed backup is read, whatever it is called: %s", async (name, bytes, packing) => {
-  const backup = fileOf(name, bytes);
+  const backup = writeBackup(name, bytes);
   expect(await readBackup(backup, never)).toEqual({ packing, sizeBytes: snapshot.length });
   const file = join(dir, `${name}-unpacked.db`);
   expect(await unpackBackup({ op: "snapshot.unpack", backup, packing, file }, never)).toMatchObject({ file, sizeBytes: snapshot.length });
@@ -42,7 +42,7 @@ test.each(packed)("a compressed backup is read, whatever it is called: %s", asyn
 });
 
 test("an uncompressed snapshot is read as it is", async () => {
-  expect(await readBackup(fileOf("plain.gz", snapshot), never)).toEqual({ packing: null, sizeBytes: snapshot.length });
+  expect(await readBackup(writeBackup("plain.gz", snapshot), never)).toEqual({ packing: null, sizeBytes: snapshot.length });
 });
 
 const flipped = Buffer.from(snapshot);
@@ -59,14 +59,14 @@ test.each([
   ["cut to whole pages and 32 bytes", snapshot.subarray(0, 4096 * 3 + 32), /is damaged: its trailer says/],
   ["flipped", flipped, /is damaged: its trailer says/],
   ["cut.gz", zlib.gzipSync(snapshot).subarray(0, -20), /is compressed \(gzip\) and cannot be unpacked: unexpected end of file/],
-  ["cut.zip", zipOf({ a: snapshot }).subarray(0, -30), /the zip file ".*" is cut short/],
-  ["two.zip", zipOf({ a: snapshot, b: snapshot }), /holds 2 files, not one snapshot/],
+  ["cut.zip", zipBytes({ a: snapshot }).subarray(0, -30), /the zip file ".*" is cut short/],
+  ["two.zip", zipBytes({ a: snapshot, b: snapshot }), /holds 2 files, not one snapshot/],
   ["notes.txt", Buffer.from("to restore, ask the team that owns the cluster\n"), /is not a snapshot of etcd$/],
   ["short.txt", Buffer.from("moved\n"), /is not a snapshot of etcd$/],
   ["backup.tar", tar, /is not a snapshot of etcd: it is a tar archive/],
   ["backup.tgz", zlib.gzipSync(tar), /what ".*" \(gzip\) holds is not a snapshot of etcd: it is a tar archive/],
 ])("an invalid backup is refused with a reason and a hint: %s", async (name, bytes, message) => {
-  await expect(readBackup(fileOf(name, bytes), never)).rejects.toMatchObject({
+  await expect(readBackup(writeBackup(name, bytes), never)).rejects.toMatchObject({
     code: "SNAPSHOT_INVALID",
     message: expect.stringMatching(message) as string,
     hint: expect.stringMatching(/^(name|unpack) /) as string,
@@ -79,7 +79,7 @@ test("a missing file and a folder are told apart", async () => {
 });
 
 test("a backup that unpacks to more than the limit is refused", async () => {
-  const backup = fileOf("large", zlib.gzipSync(snapshot));
+  const backup = writeBackup("large", zlib.gzipSync(snapshot));
   await expect(readBackup(backup, never, { maxBytes: 20_000 })).rejects.toMatchObject({
     code: "BACKUP_UNREACHABLE",
     message: expect.stringMatching(/unpacks to more than .*, the most that is unpacked here/) as string,
@@ -87,7 +87,7 @@ test("a backup that unpacks to more than the limit is refused", async () => {
 });
 
 test("a file that is not a snapshot is not unpacked, and leaves nothing behind", async () => {
-  const backup = fileOf("replaced", zlib.gzipSync(database));
+  const backup = writeBackup("replaced", zlib.gzipSync(database));
   const file = join(dir, "never.db");
   await expect(unpackBackup({ op: "snapshot.unpack", backup, packing: "gzip", file }, never)).rejects.toThrow(/checksum .* is missing/);
   expect(readdirSync(dir).filter((name) => name.startsWith("never"))).toEqual([]);

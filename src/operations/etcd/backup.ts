@@ -2,10 +2,10 @@
 import { createReadStream } from "node:fs";
 import { open, stat } from "node:fs/promises";
 import { beginsLikeDatabase, DATABASE_HEAD_BYTES, declaredBytes } from "../../clients/etcd/database.ts";
-import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
+import { createError, errorText, FiredrillError } from "../../core/errors.ts";
 import type { Packing } from "../../core/operations/snapshots.ts";
 import type { Backup } from "../../core/target/target.ts";
-import { openPacked, packingOf } from "../../system/sandbox/unpack.ts";
+import { detectPacking, openPacked } from "../../system/sandbox/unpack.ts";
 import { type Message, say } from "../../text/say.ts";
 import { formatSize } from "../../util/size.ts";
 import { trailerTally } from "./snapshot/trailer.ts";
@@ -32,36 +32,39 @@ export async function readBackup(
   signal: AbortSignal,
   { keep, maxBytes = MAX_UNPACKED_BYTES, name: file = path }: ReadOptions = {},
 ): Promise<Backup> {
-  const packing = await packingAt(path);
+  const packing = await readPacking(path);
   const tally = trailerTally();
   let head: Buffer = Buffer.alloc(0);
-  for await (const piece of snapshotIn(path, packing, signal, maxBytes)) {
+  for await (const piece of streamSnapshot(path, packing, signal, maxBytes)) {
     if (head.length < DATABASE_HEAD_BYTES) {
       head = Buffer.concat([head, piece.subarray(0, HEAD_BYTES)]);
       // Fail early, since it may be a huge disk image.
-      if (head.length >= DATABASE_HEAD_BYTES && !beginsLikeDatabase(head)) throw foreign(file, packing, head);
+      if (head.length >= DATABASE_HEAD_BYTES && !beginsLikeDatabase(head)) throw notSnapshotError(file, packing, head);
     }
     tally.add(piece);
     await keep?.(piece);
   }
   const { sizeBytes, ok, detail } = tally.end();
   if (sizeBytes === 0)
-    throw unusable(packing === null ? say`"${file}" is empty` : say`"${file}" is empty once it is unpacked (${packing})`, NAME_ANOTHER);
-  if (head.length < DATABASE_HEAD_BYTES) throw foreign(file, packing, head);
+    throw invalidSnapshot(
+      packing === null ? say`"${file}" is empty` : say`"${file}" is empty once it is unpacked (${packing})`,
+      NAME_ANOTHER,
+    );
+  if (head.length < DATABASE_HEAD_BYTES) throw notSnapshotError(file, packing, head);
   if (ok) return { packing, sizeBytes };
   if (sizeBytes % SMALLEST_PAGE === 0) {
     // With all its pages present it may well restore, but only the checksum could prove that.
-    throw errorOf(
+    throw createError(
       sizeBytes >= declaredBytes(head) ? "BACKUP_UNREACHABLE" : "SNAPSHOT_INVALID",
       say`"${file}" is a member's database, or was cut short: the checksum that \`etcdctl snapshot save\` puts behind a snapshot is missing`,
       say`name a file that was written by: etcdctl snapshot save FILE`,
     );
   }
-  throw unusable(say`the snapshot "${file}" is damaged: ${detail}`, NAME_ANOTHER);
+  throw invalidSnapshot(say`the snapshot "${file}" is damaged: ${detail}`, NAME_ANOTHER);
 }
 
 /** Streams the snapshot in a backup, whatever its compression. */
-async function* snapshotIn(
+async function* streamSnapshot(
   file: string,
   packing: Packing | null,
   signal: AbortSignal,
@@ -76,7 +79,7 @@ async function* snapshotIn(
     for await (const piece of await openPacked(file, packing, signal)) {
       sizeBytes += piece.length;
       if (sizeBytes > maxBytes) {
-        throw errorOf(
+        throw createError(
           "BACKUP_UNREACHABLE",
           say`"${file}" (${packing}) unpacks to more than ${formatSize(maxBytes)}, the most that is unpacked here`,
           say`unpack it yourself, and name the result`,
@@ -87,7 +90,7 @@ async function* snapshotIn(
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof FiredrillError) throw error;
-    throw unusable(say`"${file}" is compressed (${packing}) and cannot be unpacked: ${errorText(error)}`, NAME_ANOTHER);
+    throw invalidSnapshot(say`"${file}" is compressed (${packing}) and cannot be unpacked: ${errorText(error)}`, NAME_ANOTHER);
   }
 }
 
@@ -95,19 +98,20 @@ const SMALLEST_PAGE = 512;
 const HEAD_BYTES = 512;
 
 /** Checks that a file is readable and detects its compression. */
-export async function packingAt(file: string): Promise<Packing | null> {
+export async function readPacking(file: string): Promise<Packing | null> {
   try {
     const info = await stat(file);
-    if (info.isDirectory()) throw unusable(say`"${file}" is a folder, not a snapshot`, say`name the snapshot in it`);
-    if (info.size === 0) throw unusable(say`"${file}" is empty`, NAME_ANOTHER);
+    if (info.isDirectory()) throw invalidSnapshot(say`"${file}" is a folder, not a snapshot`, say`name the snapshot in it`);
+    if (info.size === 0) throw invalidSnapshot(say`"${file}" is empty`, NAME_ANOTHER);
     await using handle = await open(file, "r");
     const { buffer, bytesRead } = await handle.read(Buffer.alloc(8), 0, 8, 0);
-    return packingOf(buffer.subarray(0, bytesRead));
+    return detectPacking(buffer.subarray(0, bytesRead));
   } catch (error) {
     if (error instanceof FiredrillError) throw error;
     const isMissing = error instanceof Error && "code" in error && (error.code === "ENOENT" || error.code === "ENOTDIR");
-    if (isMissing) throw unusable(say`there is no such file: "${file}"`, say`check the path, and whether the backup was rotated away`);
-    throw unusable(say`"${file}" cannot be read: ${errorText(error)}`, say`run Firedrill as a user that may read it`);
+    if (isMissing)
+      throw invalidSnapshot(say`there is no such file: "${file}"`, say`check the path, and whether the backup was rotated away`);
+    throw invalidSnapshot(say`"${file}" cannot be read: ${errorText(error)}`, say`run Firedrill as a user that may read it`);
   }
 }
 
@@ -142,20 +146,23 @@ const OTHERS: readonly (readonly [magic: string, at: number, kind: Message])[] =
 const OPENPGP = /^((8c|c3)..0[456]|(84|c1)..0[36]|(85|c1)....0[36])/;
 
 /** The format of a file that begins like this, as in "it is …". */
-export function otherFormatOf(head: Buffer): Message | undefined {
+export function detectOtherFormat(head: Buffer): Message | undefined {
   if (OPENPGP.test(head.toString("hex", 0, 4))) return say`encrypted with ${"gpg"}`;
   const text = head.toString("latin1", 0, HEAD_BYTES);
   return OTHERS.find(([magic, at]) => text.startsWith(magic, at))?.[2];
 }
 
-function foreign(file: string, packing: Packing | null, head: Buffer): FiredrillError {
-  const kind = otherFormatOf(head);
+function notSnapshotError(file: string, packing: Packing | null, head: Buffer): FiredrillError {
+  const kind = detectOtherFormat(head);
   const where: Message = packing === null ? say`"${file}"` : say`what "${file}" (${packing}) holds`;
   if (kind === undefined)
-    return unusable(say`${where} is not a snapshot of etcd`, say`name a file that was written by: etcdctl snapshot save FILE`);
-  return unusable(say`${where} is not a snapshot of etcd: it is ${kind}`, say`unpack or decrypt it, and name the snapshot that was in it`);
+    return invalidSnapshot(say`${where} is not a snapshot of etcd`, say`name a file that was written by: etcdctl snapshot save FILE`);
+  return invalidSnapshot(
+    say`${where} is not a snapshot of etcd: it is ${kind}`,
+    say`unpack or decrypt it, and name the snapshot that was in it`,
+  );
 }
 
-function unusable(what: Message, cure: Message): FiredrillError {
-  return errorOf("SNAPSHOT_INVALID", what, cure);
+function invalidSnapshot(what: Message, cure: Message): FiredrillError {
+  return createError("SNAPSHOT_INVALID", what, cure);
 }

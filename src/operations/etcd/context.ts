@@ -2,7 +2,7 @@
 
 import type { EtcdClients, EtcdMember, MemberClient, MemberStatus } from "../../clients/etcd/client.ts";
 import { EtcdCallError, GRPC } from "../../clients/etcd/errors.ts";
-import { errorOf, errorText } from "../../core/errors.ts";
+import { createError, errorText } from "../../core/errors.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
@@ -25,7 +25,7 @@ export const CALL_DEADLINE_MS = 8000;
 const OP_BUDGET_MS = 120_000;
 const RETRY_EVERY_MS = 100;
 
-export interface Standing {
+export interface MemberState {
   readonly name: string;
   readonly client: MemberClient;
   /** Null if the member didn't respond. */
@@ -33,7 +33,7 @@ export interface Standing {
 }
 
 /** Queries every member's status concurrently. */
-export async function standings(context: EtcdOpContext): Promise<readonly Standing[]> {
+export async function readMemberStates(context: EtcdOpContext): Promise<readonly MemberState[]> {
   return Promise.all(
     context.clients.names.map(async (name) => {
       const client = context.clients.of(name);
@@ -44,8 +44,8 @@ export async function standings(context: EtcdOpContext): Promise<readonly Standi
 }
 
 /** Finds the leader by querying all members. Throws a retryable error while no leader responds. */
-export async function leaderOf(context: EtcdOpContext): Promise<Standing & { readonly status: MemberStatus }> {
-  const all = await standings(context);
+export async function findEtcdLeader(context: EtcdOpContext): Promise<MemberState & { readonly status: MemberStatus }> {
+  const all = await readMemberStates(context);
   for (const { name, client, status } of all) {
     if (status !== null && status.leaderId === status.memberId) return { name, client, status };
   }
@@ -59,11 +59,11 @@ export async function leaderOf(context: EtcdOpContext): Promise<Standing & { rea
 }
 
 /** A member's entry in the leader's list. One that never started has no name there, and is matched by its peer URL. */
-export async function entryOf(
+export async function findMemberEntry(
   context: EtcdOpContext,
   member: string,
 ): Promise<{ readonly leader: MemberClient; readonly entry: EtcdMember | undefined; readonly members: readonly EtcdMember[] }> {
-  const leader = (await leaderOf(context)).client;
+  const leader = (await findEtcdLeader(context)).client;
   const { members } = await leader.memberList(STATUS_DEADLINE_MS);
   const url = context.peerUrl(member);
   const entry = members.find((each) => each.name === member || (each.name === "" && each.peerUrls.includes(url)));
@@ -88,7 +88,7 @@ export async function retrying<T>(
         const value = await attempt(limit.signal);
         if (value !== undefined) return value;
       } catch (error) {
-        if (!passesByItself(error)) throw error;
+        if (!isTransient(error)) throw error;
         last = errorText(error);
       }
       await sleep(RETRY_EVERY_MS, limit.signal);
@@ -98,7 +98,7 @@ export async function retrying<T>(
     // The caller's abort reason (a step's deadline, an abort) passes through; our own timeout gets the last error added.
     if (!limit.expired()) throw limit.signal.reason;
     const time = `${OP_BUDGET_MS / 1000} s`;
-    throw errorOf(
+    throw createError(
       "TIMED_OUT",
       say`${what} was given up after ${time}; last: ${last}`,
       say`see the members' logs; \`firedrill status\` shows who answers`,
@@ -111,7 +111,7 @@ const TRANSIENT_CODES: ReadonlySet<number> = new Set([GRPC.unavailable, GRPC.dea
 /** FAILED_PRECONDITION and UNKNOWN messages that are transient. */
 const TRANSIENT_TEXTS = ["not leader", "in sync with leader", "not enough started members", "raft proposal dropped", "leader changed"];
 
-function passesByItself(error: unknown): boolean {
+function isTransient(error: unknown): boolean {
   if (!(error instanceof EtcdCallError)) return false;
   return TRANSIENT_CODES.has(error.grpcCode) || TRANSIENT_TEXTS.some((text) => error.details.includes(text));
 }

@@ -1,15 +1,15 @@
 import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
-import { CALL_DEADLINE_MS, type EtcdOpContext, leaderOf, retrying, STATUS_DEADLINE_MS, standings } from "./context.ts";
+import { CALL_DEADLINE_MS, type EtcdOpContext, findEtcdLeader, readMemberStates, retrying, STATUS_DEADLINE_MS } from "./context.ts";
 
 /** Moves leadership to `to` and waits until all responding members agree. Succeeds if it already leads. */
 export async function moveLeader(to: string, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   let from: string | null = null;
   return retrying(say`moving the leader to "${to}"`, signal, async () => {
-    const leader = await leaderOf(context);
+    const leader = await findEtcdLeader(context);
     from ??= leader.name;
     if (leader.name === to) {
-      const answering = (await standings(context)).filter((each) => each.status !== null && !each.status.learner);
+      const answering = (await readMemberStates(context)).filter((each) => each.status !== null && !each.status.learner);
       const agreed = answering.every((each) => each.status?.leaderId === leader.status.memberId);
       return agreed ? { from, to, term: leader.status.raftTerm, agreedBy: answering.map((each) => each.name) } : undefined;
     }
@@ -36,7 +36,7 @@ export async function waitAnswers(
       const [leaderId] = leaders;
       if (leaders.size !== 1 || leaderId === null || leaderId === undefined) return undefined;
       await Promise.all(members.map((name) => context.clients.of(name).get("/firedrill/", { serializable: false }, STATUS_DEADLINE_MS)));
-      const leader = await leaderOf(context);
+      const leader = await findEtcdLeader(context);
       return { members: [...members], leader: leader.name, term: leader.status.raftTerm };
     },
   );

@@ -4,8 +4,8 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { type OneEtcd, startOneEtcd, toolsOnPath } from "../../../test/support/one-etcd.ts";
 import { connectEtcd, type EtcdClients } from "../../clients/etcd/client.ts";
 import type { EtcdOpContext } from "./context.ts";
-import { compareObjects, inOrder } from "./namespace.ts";
-import { placeIn } from "./namespace-objects.ts";
+import { compareObjects, sortForRestore } from "./namespace.ts";
+import { parseObjectKey } from "./namespace-objects.ts";
 import { performEtcdOp } from "./ops.ts";
 import { readStored } from "./stored-object.ts";
 
@@ -91,7 +91,7 @@ test("a namespace is restored byte for byte from a snapshot, and the rest from t
 
 test("owners are restored first, and objects that controllers recreate are skipped", () => {
   const objects = OBJECTS.map(([key, value], index) => ({ key, value, created: 10 - index }));
-  expect(inOrder("demo", objects).map(({ key }) => placeIn("demo", key)?.resource)).toEqual([
+  expect(sortForRestore("demo", objects).map(({ key }) => parseObjectKey("demo", key)?.resource)).toEqual([
     "serviceaccounts",
     "namespaces",
     "example.com/shops",
@@ -108,7 +108,7 @@ test.each([
   ["/registry/minions/demo", null],
   ["/firedrill/pods/demo/a", null],
 ])("parses the key %s for namespace demo", (key, place) => {
-  expect(placeIn("demo", key)).toEqual(place);
+  expect(parseObjectKey("demo", key)).toEqual(place);
 });
 
 test("object comparison ignores status but not a Secret's type", () => {

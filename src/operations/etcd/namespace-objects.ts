@@ -4,7 +4,7 @@ import { openDatabase } from "../../clients/etcd/database.ts";
 import type { MemberClient } from "../../clients/etcd/member.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { isObject, parseJson } from "../../util/json.ts";
-import { fieldsOf } from "./stored-object.ts";
+import { protobufFields } from "./stored-object.ts";
 
 /** etcd prefixes of Kubernetes objects: kube-apiserver's default, and OpenShift's. */
 export const KUBE_PREFIXES = ["/registry", "/kubernetes.io"] as const;
@@ -23,7 +23,7 @@ const READ_MS = 8000;
 const REVISION_BYTES = 17;
 
 /** A key's resource ("deployments" or "apps.example.com/shops") and name; null if it is in another namespace. The namespace's own object counts too. */
-export function placeIn(namespace: string, key: string): { readonly resource: string; readonly name: string } | null {
+export function parseObjectKey(namespace: string, key: string): { readonly resource: string; readonly name: string } | null {
   const prefix = KUBE_PREFIXES.find((each) => key.startsWith(`${each}/`));
   if (prefix === undefined) return null;
   const parts = key.slice(prefix.length + 1).split("/");
@@ -49,7 +49,7 @@ export async function objectsInCluster(client: MemberClient, namespace: string, 
         READ_MS,
       );
       if (revision === 0) ({ revision } = page);
-      found.push(...page.kvs.map(({ key }) => key).filter((key) => placeIn(namespace, key) !== null));
+      found.push(...page.kvs.map(({ key }) => key).filter((key) => parseObjectKey(namespace, key) !== null));
       fromKey = page.nextKey;
     }
   }
@@ -73,12 +73,12 @@ export async function objectsInSnapshot(file: string, namespace: string, signal:
   for await (const { key: revision, value: record } of database.records(records)) {
     signal.throwIfAborted();
     let [key, value, created]: [string, Buffer, number] = ["", Buffer.alloc(0), 0];
-    for (const field of fieldsOf(record)) {
+    for (const field of protobufFields(record)) {
       if (field.number === 1) key = field.bytes.toString("utf8");
       if (field.number === 2) created = field.value;
       if (field.number === 5) value = field.bytes;
     }
-    if (placeIn(namespace, key) === null) continue;
+    if (parseObjectKey(namespace, key) === null) continue;
     if (revision.length > REVISION_BYTES) found.delete(key);
     // Copy it, since its page also holds other objects.
     else found.set(key, { key, value: Buffer.from(value), created });

@@ -1,17 +1,17 @@
 // Restores a deleted namespace, object by object.
 import { rm } from "node:fs/promises";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
-import { CALL_DEADLINE_MS, type EtcdOpContext, leaderOf, retrying } from "./context.ts";
+import { CALL_DEADLINE_MS, type EtcdOpContext, findEtcdLeader, retrying } from "./context.ts";
 import {
   KUBE_PREFIXES,
   keepObjects,
   type NamespaceObject,
   objectsInCluster,
   objectsInSnapshot,
-  placeIn,
+  parseObjectKey,
   readKept,
 } from "./namespace-objects.ts";
 import { readStored } from "./stored-object.ts";
@@ -21,14 +21,14 @@ interface InNamespace {
 }
 
 /** Deletion stops pods gracefully, which can take a while. */
-const GOING_MS = 300_000;
+const TERMINATING_MS = 300_000;
 const POLL_EVERY_MS = 250;
 /** Short-lived resources, obsolete long before a backup is restored. */
-const PASSING: ReadonlySet<string> = new Set(["events", "leases"]);
+const EPHEMERAL: ReadonlySet<string> = new Set(["events", "leases"]);
 /** Recreated by controllers for the current nodes and addresses. */
-const MADE_ANEW: ReadonlySet<string> = new Set(["pods", "endpointslices"]);
+const RECREATED: ReadonlySet<string> = new Set(["pods", "endpointslices"]);
 /** Resources whose content is derived from others. */
-const FOLLOWING: ReadonlySet<string> = new Set([...PASSING, ...MADE_ANEW, "services/endpoints"]);
+const DERIVED: ReadonlySet<string> = new Set([...EPHEMERAL, ...RECREATED, "services/endpoints"]);
 /** Controllers create these in every new namespace, so restore them first to keep them from being recreated. */
 const MADE_FOR_NAMESPACES: ReadonlySet<string> = new Set(["serviceaccounts/default", "configmaps/kube-root-ca.crt"]);
 const MAX_NAMED = 20;
@@ -39,7 +39,7 @@ export async function keepNamespace(
   signal: AbortSignal,
 ): Promise<Json> {
   return retrying(say`reading the objects of namespace "${op.namespace}"`, signal, async (limit) => {
-    const objects = await objectsInCluster((await leaderOf(context)).client, op.namespace, limit);
+    const objects = await objectsInCluster((await findEtcdLeader(context)).client, op.namespace, limit);
     keepObjects(op.file, objects);
     return { file: op.file, objects: objects.length };
   });
@@ -64,9 +64,9 @@ export async function restoreNamespace(
 ): Promise<Json> {
   const startedMs = monoMs();
   const saved = await objectsInSnapshot(op.snapshot, op.namespace, signal);
-  if (!saved.some(({ key }) => placeIn(op.namespace, key)?.resource === "namespaces")) {
+  if (!saved.some(({ key }) => parseObjectKey(op.namespace, key)?.resource === "namespaces")) {
     const { namespace, snapshot } = op;
-    throw errorOf(
+    throw createError(
       "NOT_ACCOMPLISHED",
       say`snapshot "${snapshot}" has no namespace "${namespace}"`,
       say`use a backup that was made after the namespace`,
@@ -87,32 +87,32 @@ export function compareObjects(
   const [older, missing]: [string[], string[]] = [[], []];
   let same = 0;
   for (const { key, value } of before) {
-    const place = placeIn(namespace, key);
+    const place = parseObjectKey(namespace, key);
     const was = readStored(value);
-    if (place === null || (FOLLOWING.has(place.resource) && (place.resource !== "pods" || was.controlled))) continue;
+    if (place === null || (DERIVED.has(place.resource) && (place.resource !== "pods" || was.controlled))) continue;
     const is = found.get(key);
     if (is === undefined) missing.push(`${place.resource}/${place.name}`);
     else if (readStored(is.value).content === was.content) same += 1;
     else older.push(`${place.resource}/${place.name}`);
   }
-  return { same, older: shortened(older), missing: shortened(missing) };
+  return { same, older: truncateNames(older), missing: truncateNames(missing) };
 }
 
-function shortened(names: readonly string[]): readonly string[] {
+function truncateNames(names: readonly string[]): readonly string[] {
   return names.length <= MAX_NAMED ? names : [...names.slice(0, MAX_NAMED), `… ${names.length - MAX_NAMED} more`];
 }
 
 /** The objects to restore, owners first. No side effects. */
-export function inOrder(namespace: string, objects: readonly NamespaceObject[]): readonly NamespaceObject[] {
+export function sortForRestore(namespace: string, objects: readonly NamespaceObject[]): readonly NamespaceObject[] {
   const rank = ({ key }: NamespaceObject): number => {
-    const place = placeIn(namespace, key);
+    const place = parseObjectKey(namespace, key);
     if (place !== null && MADE_FOR_NAMESPACES.has(`${place.resource}/${place.name}`)) return 0;
     return place?.resource === "namespaces" ? 1 : 2;
   };
   return objects
     .filter(({ key, value }) => {
-      const { resource } = placeIn(namespace, key) ?? { resource: "events" };
-      return !PASSING.has(resource) && !(MADE_ANEW.has(resource) && readStored(value).controlled);
+      const { resource } = parseObjectKey(namespace, key) ?? { resource: "events" };
+      return !EPHEMERAL.has(resource) && !(RECREATED.has(resource) && readStored(value).controlled);
     })
     .toSorted((a, b) => rank(a) - rank(b) || a.created - b.created);
 }
@@ -123,11 +123,11 @@ async function putMissing(
   context: EtcdOpContext,
   signal: AbortSignal,
 ): Promise<number> {
-  await untilNotGoing(namespace, context, signal);
-  const waiting = [...inOrder(namespace, objects)];
+  await waitWhileTerminating(namespace, context, signal);
+  const waiting = [...sortForRestore(namespace, objects)];
   let put = 0;
   return retrying(say`restoring the objects of namespace "${namespace}"`, signal, async (limit) => {
-    const { client } = await leaderOf(context);
+    const { client } = await findEtcdLeader(context);
     for (let next = waiting[0]; next !== undefined; next = waiting[0]) {
       limit.throwIfAborted();
       if (await client.create(next.key, next.value, CALL_DEADLINE_MS)) put += 1;
@@ -138,12 +138,12 @@ async function putMissing(
 }
 
 /** Objects written to a terminating namespace would be deleted with it. */
-async function untilNotGoing(namespace: string, context: EtcdOpContext, signal: AbortSignal): Promise<void> {
-  using limit = deadline(say`the namespace being gone`, GOING_MS, signal);
-  while (await isGoing(namespace, context, limit.signal)) {
+async function waitWhileTerminating(namespace: string, context: EtcdOpContext, signal: AbortSignal): Promise<void> {
+  using limit = deadline(say`the namespace being gone`, TERMINATING_MS, signal);
+  while (await isTerminating(namespace, context, limit.signal)) {
     await sleep(POLL_EVERY_MS, limit.signal).catch((error: unknown) => {
       if (!limit.expired()) throw error;
-      throw errorOf(
+      throw createError(
         "TIMED_OUT",
         say`namespace "${namespace}" is still being deleted, so nothing can be put back into it`,
         say`see what holds it: kubectl get namespace ${namespace} -o yaml; then run: firedrill recover`,
@@ -152,9 +152,9 @@ async function untilNotGoing(namespace: string, context: EtcdOpContext, signal: 
   }
 }
 
-async function isGoing(namespace: string, context: EtcdOpContext, signal: AbortSignal): Promise<boolean> {
+async function isTerminating(namespace: string, context: EtcdOpContext, signal: AbortSignal): Promise<boolean> {
   return retrying(say`looking at namespace "${namespace}"`, signal, async () => {
-    const { client } = await leaderOf(context);
+    const { client } = await findEtcdLeader(context);
     const found = await Promise.all(KUBE_PREFIXES.map((prefix) => client.read(`${prefix}/namespaces/${namespace}`, 0, CALL_DEADLINE_MS)));
     return found.some((object) => object !== null && readStored(object.value).going);
   });

@@ -4,7 +4,7 @@ import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { formatSize } from "../../util/size.ts";
 import { type ApiCall, type ApiCalls, needsNothing, type OpTable, sameEntry } from "../op-table.ts";
-import { CALL_DEADLINE_MS, type EtcdOpContext, leaderOf, retrying } from "./context.ts";
+import { CALL_DEADLINE_MS, type EtcdOpContext, findEtcdLeader, retrying } from "./context.ts";
 import { moveLeader, waitAnswers } from "./leader.ts";
 import { addMember, promoteMember, removeMember } from "./membership.ts";
 import { bringNamespaceBack, keepNamespace, restoreNamespace } from "./namespace.ts";
@@ -23,7 +23,7 @@ const CALLS: ApiCalls<EtcdOp["op"], EtcdOpContext> = {
   "etcd.put": {
     perform: (op, context, signal) =>
       retrying(say`putting "${op.key}"`, signal, async () => {
-        const { revision } = await (await leaderOf(context)).client.put(op.key, op.value, CALL_DEADLINE_MS);
+        const { revision } = await (await findEtcdLeader(context)).client.put(op.key, op.value, CALL_DEADLINE_MS);
         return { key: op.key, revision };
       }),
     describe: (op) => `KV.Put("${op.key}", ${formatSize(Buffer.byteLength(op.value))}) at the leader`,

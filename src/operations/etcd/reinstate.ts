@@ -1,7 +1,7 @@
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
-import { type EtcdOpContext, entryOf, retrying, STATUS_DEADLINE_MS } from "./context.ts";
+import { type EtcdOpContext, findMemberEntry, retrying, STATUS_DEADLINE_MS } from "./context.ts";
 import { waitAnswers } from "./leader.ts";
 import { addMember, promoteMember, removeMember } from "./membership.ts";
 
@@ -21,15 +21,15 @@ export async function reinstate(
   signal: AbortSignal,
 ): Promise<Json> {
   const { member, oldId, tag } = op;
-  const answersAs = async (): Promise<string | null> => {
+  const readMemberId = async (): Promise<string | null> => {
     const status = await context.clients
       .of(member)
       .status(STATUS_DEADLINE_MS)
       .catch(() => null);
     return status?.memberId ?? null;
   };
-  const listed = await retrying(say`reading the member list`, signal, () => entryOf(context, member));
-  const answering = await answersAs();
+  const listed = await retrying(say`reading the member list`, signal, () => findMemberEntry(context, member));
+  const answering = await readMemberId();
   if (listed.members.some((each) => each.id === oldId)) {
     if (answering === oldId) {
       await startPlainly(member, context, signal);
@@ -46,12 +46,12 @@ export async function reinstate(
   if (joined) await startPlainly(member, context, signal);
   // With an empty folder it may answer as a cluster of its own.
   else if (entry !== undefined && entry.name !== "")
-    joined = (await startsWithOwnData(member, context, signal)) && (await answersAs()) === entry.id;
-  if (!joined) await joinAnew(op, context, signal);
+    joined = (await startsWithOwnData(member, context, signal)) && (await readMemberId()) === entry.id;
+  if (!joined) await rejoinAsLearner(op, context, signal);
   await promoteMember(member, context, signal);
   await waitAnswers([member], true, context, signal);
   await context.perform({ op: "data.discardAside", member, tag }, signal);
-  return { member, id: await answersAs(), way: joined ? "new id, own data" : "joined anew" };
+  return { member, id: await readMemberId(), way: joined ? "new id, own data" : "joined anew" };
 }
 
 /** A responding member may still have a hold or join settings from an interrupted attempt. A plain start removes both. */
@@ -75,7 +75,11 @@ async function startsWithOwnData(member: string, context: EtcdOpContext, signal:
   }
 }
 
-async function joinAnew(op: { readonly member: string; readonly tag: string }, context: EtcdOpContext, signal: AbortSignal): Promise<void> {
+async function rejoinAsLearner(
+  op: { readonly member: string; readonly tag: string },
+  context: EtcdOpContext,
+  signal: AbortSignal,
+): Promise<void> {
   const { member } = op;
   await context.perform({ op: "member.stop", member, how: "kill" }, signal);
   // A used id can't be reused with an empty folder, or etcd would vote twice. An id without a name may have been used too.

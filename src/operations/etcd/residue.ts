@@ -2,7 +2,7 @@
 
 import { repairCorrupted } from "../../core/operations/builders.ts";
 import type { Op } from "../../core/operations/index.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { Residue, UndoTimerState } from "../../core/target/target.ts";
 import type { ClusterView, LinkView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
@@ -15,18 +15,18 @@ export interface AsideFound {
 }
 
 /** Whether a tag belongs to something that a run in progress still needs. */
-export function ignoring(ignoreTags: readonly string[]): (tag: string) => boolean {
+export function ignoreFilter(ignoreTags: readonly string[]): (tag: string) => boolean {
   return (tag) => ignoreTags.some((ignore) => tag === ignore || tag.startsWith(`${ignore}-`));
 }
 
 /** Undo timers that are armed, or that fired and did not complete. */
 export function undoTimersResidue(undoTimers: readonly UndoTimerState[], ignoreTags: readonly string[]): readonly Residue[] {
-  const ignored = ignoring(ignoreTags);
-  return undoTimers.filter(({ id }) => !ignored(tagOf(id))).flatMap(undoTimerResidue);
+  const ignored = ignoreFilter(ignoreTags);
+  return undoTimers.filter(({ id }) => !ignored(timerTag(id))).flatMap(undoTimerResidue);
 }
 
 /** An undo timer's id is `<run>/<step>`, and the tag of that step's set-aside data is `fd-<run>-<step>`. */
-function tagOf(id: string): string {
+function timerTag(id: string): string {
   return `fd-${id.replace("/", "-")}`;
 }
 
@@ -38,7 +38,7 @@ function undoTimerResidue(undoTimer: UndoTimerState): readonly Residue[] {
   return [
     {
       kind: "dead-man",
-      ...recorded("what", state === "failed" ? say`the auto-undo timer ${id} fired and failed: ${did}` : pending),
+      ...recordField("what", state === "failed" ? say`the auto-undo timer ${id} fired and failed: ${did}` : pending),
       fix,
     },
   ];
@@ -50,7 +50,7 @@ export function asidesResidue(
   isRunning: (member: string) => boolean,
   ignoreTags: readonly string[],
 ): readonly Residue[] {
-  const ignored = ignoring(ignoreTags);
+  const ignored = ignoreFilter(ignoreTags);
   return asides.filter(({ tag }) => !ignored(tag)).map((aside) => asideResidue(aside, isRunning(aside.member)));
 }
 
@@ -62,7 +62,7 @@ function asideResidue({ member, tag, path }: AsideFound, running: boolean): Resi
         { op: "data.bringBack", member, tag },
         { op: "member.start", member },
       ];
-  return { kind: "data-aside", ...recorded("what", say`data of ${member} set aside as ${tag}: ${path}`), fix };
+  return { kind: "data-aside", ...recordField("what", say`data of ${member} set aside as ${tag}: ${path}`), fix };
 }
 
 /** The operation that repairs a process. */
@@ -78,7 +78,7 @@ export function linkResidue(
     .filter((link) => link.cut || link.delayMs > 0 || link.jitterMs > 0 || link.rateBytes > 0)
     .map(({ from, to, cut, delayMs }) => ({
       kind: cut ? "link-cut" : "link-slow",
-      ...recorded("what", cut ? say`the link ${from}→${to} is cut` : say`the link ${from}→${to} is slowed (delay ${`${delayMs} ms`})`),
+      ...recordField("what", cut ? say`the link ${from}→${to} is cut` : say`the link ${from}→${to} is slowed (delay ${`${delayMs} ms`})`),
       fix: [{ op: "links.set", links: [{ from, to, cut: false, delayMs: 0, jitterMs: 0, rateBytes: 0 }] }],
     }));
 }
@@ -90,17 +90,18 @@ export function memberResidue(view: ClusterView): readonly Residue[] {
     if (learner && answers)
       found.push({
         kind: "learner",
-        ...recorded("what", say`${name} is a learner, not a voter`),
+        ...recordField("what", say`${name} is a learner, not a voter`),
         fix: [{ op: "etcd.memberPromote", member: name }],
       });
   }
-  const alarmed = (alarm: string): readonly string[] => view.members.filter(({ alarms }) => alarms.includes(alarm)).map(({ name }) => name);
-  const full = alarmed("NOSPACE");
+  const membersWithAlarm = (alarm: string): readonly string[] =>
+    view.members.filter(({ alarms }) => alarms.includes(alarm)).map(({ name }) => name);
+  const full = membersWithAlarm("NOSPACE");
   if (full.length > 0) {
     const defrag = view.members.map(({ name }): Op => ({ op: "etcd.defrag", member: name }));
     found.push({
       kind: "alarm",
-      ...recorded("what", say`${"NOSPACE"} is raised for ${full.join(", ")}`),
+      ...recordField("what", say`${"NOSPACE"} is raised for ${full.join(", ")}`),
       fix: [
         { op: "etcd.deletePrefix", prefix: KEY_PREFIX },
         { op: "etcd.compact", physical: true },
@@ -109,21 +110,21 @@ export function memberResidue(view: ClusterView): readonly Residue[] {
       ],
     });
   }
-  const corrupt = alarmed("CORRUPT");
+  const corrupt = membersWithAlarm("CORRUPT");
   // An operator must decide which copy is right; disarming the alarm would only hide the problem.
   if (corrupt.length > 0)
-    found.push({ kind: "alarm", ...recorded("what", say`${"CORRUPT"} is raised for ${corrupt.join(", ")}`), fix: [] });
+    found.push({ kind: "alarm", ...recordField("what", say`${"CORRUPT"} is raised for ${corrupt.join(", ")}`), fix: [] });
   return found;
 }
 
 /** Namespaces that drills deleted, found by their saved files: `<tag>.<namespace>.objects`. */
 export function namespacesResidue(snapshotDir: string, files: readonly string[], ignoreTags: readonly string[]): readonly Residue[] {
-  const ignored = ignoring(ignoreTags);
+  const ignored = ignoreFilter(ignoreTags);
   return files.flatMap((name): readonly Residue[] => {
     const [, step = "", namespace = ""] = /^(fd-[a-z0-9-]+)\.([a-z0-9-]+)\.objects$/.exec(name) ?? [];
     if (step === "" || ignored(step)) return [];
     const file = `${snapshotDir}/${name}`;
-    const what = recorded("what", say`objects of namespace ${namespace}, kept by the step ${step} before it deleted them: ${file}`);
+    const what = recordField("what", say`objects of namespace ${namespace}, kept by the step ${step} before it deleted them: ${file}`);
     return [{ kind: "namespace-deleted", ...what, fix: [{ op: "etcd.bringNamespaceBack", namespace, file }] }];
   });
 }
@@ -137,12 +138,12 @@ export function keysResidue(keys: readonly RunKeys[], ignoreTags: readonly strin
       corrupted === null
         ? {
             kind: "filler-keys",
-            ...recorded("what", say`${count} keys of a drill under ${prefix}`),
+            ...recordField("what", say`${count} keys of a drill under ${prefix}`),
             fix: [{ op: "etcd.deletePrefix", prefix }],
           }
         : {
             kind: "member-corrupt",
-            ...recorded("what", say`the database of ${corrupted.member} was changed by a drill, as ${corrupted.prefix} says`),
+            ...recordField("what", say`the database of ${corrupted.member} was changed by a drill, as ${corrupted.prefix} says`),
             fix: [...repairCorrupted(corrupted, []), { op: "etcd.deletePrefix", prefix }],
           },
     );

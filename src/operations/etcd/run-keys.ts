@@ -1,5 +1,5 @@
 import type { EtcdClients, MemberClient } from "../../clients/etcd/client.ts";
-import { type CorruptedMember, corruptedFolder, corruptedMemberOf } from "../../core/etcd/corrupted-member.ts";
+import { type CorruptedMember, corruptedFolder, parseMarkerKey } from "../../core/etcd/corrupted-member.ts";
 
 /** Everything Firedrill writes is below this. */
 export const KEY_PREFIX = "/firedrill/";
@@ -20,7 +20,7 @@ export async function findRunKeys(clients: EtcdClients, answering: readonly stri
   for (const name of answering) {
     signal.throwIfAborted();
     try {
-      return await runKeysAt(clients.of(name), signal);
+      return await listRunKeys(clients.of(name), signal);
     } catch {
       // Keys can't be read without quorum, and the members that are down are reported as residue anyway.
     }
@@ -28,7 +28,7 @@ export async function findRunKeys(clients: EtcdClients, answering: readonly stri
   return [];
 }
 
-async function runKeysAt(client: MemberClient, signal: AbortSignal): Promise<readonly RunKeys[]> {
+async function listRunKeys(client: MemberClient, signal: AbortSignal): Promise<readonly RunKeys[]> {
   const found: RunKeys[] = [];
   let fromKey: Uint8Array | undefined;
   for (;;) {
@@ -40,7 +40,7 @@ async function runKeysAt(client: MemberClient, signal: AbortSignal): Promise<rea
     const prefix = slash < 0 ? key : key.slice(0, slash + 1);
     const { kvs } = await client.rangePage(corruptedFolder(prefix), { limit: 1, revision: 0, keysOnly: true }, KEYS_DEADLINE_MS);
     const marker = kvs[0]?.key;
-    const corrupted = marker === undefined ? null : corruptedMemberOf(marker);
+    const corrupted = marker === undefined ? null : parseMarkerKey(marker);
     if (key !== CLAIM_KEY) found.push({ prefix, count: (await client.count(prefix, KEYS_DEADLINE_MS)).count, corrupted });
     // The first key after the prefix: increment its last character, "/" or another.
     const next = Buffer.from(prefix);

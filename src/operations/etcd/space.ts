@@ -1,18 +1,18 @@
 import { randomBytes } from "node:crypto";
 import { EtcdCallError, GRPC } from "../../clients/etcd/errors.ts";
 import type { AlarmName } from "../../clients/etcd/wire.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { formatSize } from "../../util/size.ts";
-import { CALL_DEADLINE_MS, type EtcdOpContext, leaderOf, retrying, STATUS_DEADLINE_MS, standings } from "./context.ts";
+import { CALL_DEADLINE_MS, type EtcdOpContext, findEtcdLeader, readMemberStates, retrying, STATUS_DEADLINE_MS } from "./context.ts";
 
 /** Defragmenting copies the entire database, and the member serves nothing meanwhile. */
 const DEFRAG_DEADLINE_MS = 110_000;
 const COMPACT_DEADLINE_MS = 60_000;
 const PAGE_KEYS = 500;
 /** Concurrent filler writes, which etcd syncs to disk together. */
-const FILL_AT_ONCE = 8;
+const FILL_CONCURRENCY = 8;
 
 /** Writes random values under `prefix` until etcd raises NOSPACE. Writes nothing if the alarm is already raised. */
 export async function fill(
@@ -23,20 +23,23 @@ export async function fill(
   let [bytes, keys] = [0, 0];
   const start = randomBytes(4).toString("hex");
   return retrying(say`filling etcd to its quota under "${op.prefix}"`, signal, async (limit) => {
-    const leader = (await leaderOf(context)).client;
+    const leader = (await findEtcdLeader(context)).client;
     for (;;) {
       limit.throwIfAborted();
       const alarmed = await alarmedMembers("NOSPACE", context);
       if (alarmed.length > 0) return { bytes, keys, alarmed };
       if (bytes >= op.maxBytes) {
-        throw errorOf(
+        throw createError(
           "ETCD_CALL_FAILED",
           say`etcd raised no NOSPACE alarm after ${formatSize(bytes)} of filler`,
           say`raise the filler's size, or lower the quota (--quota-backend-bytes) of the target`,
         );
       }
       const room = Math.ceil((op.maxBytes - bytes) / op.valueBytes);
-      const names = Array.from({ length: Math.min(FILL_AT_ONCE, room) }, (_, next) => `${start}-${String(keys + next).padStart(6, "0")}`);
+      const names = Array.from(
+        { length: Math.min(FILL_CONCURRENCY, room) },
+        (_, next) => `${start}-${String(keys + next).padStart(6, "0")}`,
+      );
       const put = await Promise.allSettled(
         names.map((name) => leader.put(`${op.prefix}${name}`, randomBytes(op.valueBytes), CALL_DEADLINE_MS)),
       );
@@ -54,7 +57,7 @@ export async function fill(
 /** Compacts to the newest revision. Succeeds if that was already done. */
 export async function compact(physical: boolean, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   return retrying(say`compacting`, signal, async () => {
-    const leader = (await leaderOf(context)).client;
+    const leader = (await findEtcdLeader(context)).client;
     const { revision } = await leader.count("/firedrill/", CALL_DEADLINE_MS);
     try {
       await leader.compact(revision, physical, COMPACT_DEADLINE_MS);
@@ -80,7 +83,7 @@ export async function defrag(member: string, context: EtcdOpContext, signal: Abo
 export async function disarm(alarm: AlarmName, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   const disarmed = new Set<string>();
   return retrying(say`disarming ${alarm}`, signal, async () => {
-    const leader = (await leaderOf(context)).client;
+    const leader = (await findEtcdLeader(context)).client;
     const raised = (await leader.alarms(CALL_DEADLINE_MS)).filter((each) => each.alarm === alarm);
     if (raised.length === 0) return { alarm, disarmed: [...disarmed].toSorted() };
     const names = await namesById(context);
@@ -96,7 +99,7 @@ export async function disarm(alarm: AlarmName, context: EtcdOpContext, signal: A
 export async function deletePrefix(prefix: string, context: EtcdOpContext, signal: AbortSignal): Promise<Json> {
   let deleted = 0;
   return retrying(say`deleting the keys under "${prefix}"`, signal, async (limit) => {
-    const leader = (await leaderOf(context)).client;
+    const leader = (await findEtcdLeader(context)).client;
     for (;;) {
       limit.throwIfAborted();
       const page = await leader.rangePage(prefix, { limit: PAGE_KEYS, revision: 0, keysOnly: true }, CALL_DEADLINE_MS);
@@ -111,7 +114,7 @@ export async function deletePrefix(prefix: string, context: EtcdOpContext, signa
 }
 
 async function alarmedMembers(alarm: AlarmName, context: EtcdOpContext): Promise<readonly string[]> {
-  const leader = (await leaderOf(context)).client;
+  const leader = (await findEtcdLeader(context)).client;
   const raised = (await leader.alarms(CALL_DEADLINE_MS)).filter((each) => each.alarm === alarm);
   if (raised.length === 0) return [];
   const names = await namesById(context);
@@ -119,7 +122,7 @@ async function alarmedMembers(alarm: AlarmName, context: EtcdOpContext): Promise
 }
 
 async function namesById(context: EtcdOpContext): Promise<ReadonlyMap<string, string>> {
-  const answering = (await standings(context)).flatMap((each) =>
+  const answering = (await readMemberStates(context)).flatMap((each) =>
     each.status === null ? [] : [[each.status.memberId, each.name] as const],
   );
   return new Map(answering);

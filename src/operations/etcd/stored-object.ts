@@ -29,28 +29,28 @@ export function readStored(value: Buffer): StoredObject {
 }
 
 function fromProtobuf(unknown: Buffer): StoredObject {
-  const envelope = [...fieldsOf(unknown)];
+  const envelope = [...protobufFields(unknown)];
   const type = envelope.find(({ number }) => number === 1)?.bytes ?? Buffer.alloc(0);
-  const object = [...fieldsOf(envelope.find(({ number }) => number === 2)?.bytes ?? Buffer.alloc(0))];
-  const kind = [...fieldsOf(type)].find(({ number }) => number === 2)?.bytes.toString("utf8") ?? "";
-  const metadata = object.filter(({ number }) => number === METADATA).flatMap(({ bytes }) => [...fieldsOf(bytes)]);
+  const object = [...protobufFields(envelope.find(({ number }) => number === 2)?.bytes ?? Buffer.alloc(0))];
+  const kind = [...protobufFields(type)].find(({ number }) => number === 2)?.bytes.toString("utf8") ?? "";
+  const metadata = object.filter(({ number }) => number === METADATA).flatMap(({ bytes }) => [...protobufFields(bytes)]);
   const owners = metadata.filter(({ number }) => number === OWNER_REFERENCES);
-  const said = object.filter(({ number }) => number !== METADATA && (number !== STATUS || WITHOUT_STATUS.has(kind)));
+  const content = object.filter(({ number }) => number !== METADATA && (number !== STATUS || WITHOUT_STATUS.has(kind)));
   return {
-    controlled: owners.some(({ bytes }) => [...fieldsOf(bytes)].some(({ number, value }) => number === IS_CONTROLLER && value === 1)),
+    controlled: owners.some(({ bytes }) => [...protobufFields(bytes)].some(({ number, value }) => number === IS_CONTROLLER && value === 1)),
     going: metadata.some(({ number }) => number === DELETION_TIMESTAMP),
-    content: sha256(Buffer.concat(said.flatMap(({ number, value, bytes }) => [Buffer.from(`${number}:${value}:`), bytes]))),
+    content: sha256(Buffer.concat(content.flatMap(({ number, value, bytes }) => [Buffer.from(`${number}:${value}:`), bytes]))),
   };
 }
 
 function fromJson(object: Readonly<Record<string, unknown>>): StoredObject {
-  const { metadata, status: _status, ...said } = object;
+  const { metadata, status: _status, ...content } = object;
   const meta = isObject(metadata) ? metadata : {};
   const owners = meta["ownerReferences"];
   return {
     controlled: Array.isArray(owners) && owners.some((owner) => isObject(owner) && owner["controller"] === true),
     going: meta["deletionTimestamp"] !== undefined,
-    content: sha256(JSON.stringify(said)),
+    content: sha256(JSON.stringify(content)),
   };
 }
 
@@ -62,7 +62,7 @@ interface Field {
 }
 
 /** The fields of a protobuf message. */
-export function* fieldsOf(message: Buffer): Generator<Field> {
+export function* protobufFields(message: Buffer): Generator<Field> {
   let at = 0;
   const varint = (): number => {
     let value = 0;
@@ -83,6 +83,9 @@ export function* fieldsOf(message: Buffer): Generator<Field> {
 }
 
 /** The bytes at a path of field numbers, or an empty buffer. */
-export function bytesAt(message: Buffer, path: readonly number[]): Buffer {
-  return path.reduce((outer, wanted) => [...fieldsOf(outer)].find(({ number }) => number === wanted)?.bytes ?? Buffer.alloc(0), message);
+export function protobufBytes(message: Buffer, path: readonly number[]): Buffer {
+  return path.reduce(
+    (outer, wanted) => [...protobufFields(outer)].find(({ number }) => number === wanted)?.bytes ?? Buffer.alloc(0),
+    message,
+  );
 }

@@ -1,11 +1,11 @@
 // Finds and removes a run's canaries by label, in a namespace that the playbook names and that must stay.
 
-import { passesByItself, retryingCall } from "../../clients/kube/retry.ts";
+import { retryingCall, transientStatus } from "../../clients/kube/retry.ts";
 import { type KubeClient, RUN_LABEL } from "../../core/kube/client.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
 import { PROBES_NAMESPACE } from "../../core/kube/permission.ts";
 import type { OpOf } from "../../core/operations/index.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { Residue } from "../../core/target/target.ts";
 import { counted, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
@@ -37,7 +37,7 @@ export async function findStrayCanaries(kube: KubeClient, signal: AbortSignal): 
         return (await kube.list(resource, { labelSelector: RUN_LABEL }, signal)).items;
       } catch (error) {
         signal.throwIfAborted();
-        if (passesByItself(error) !== undefined) throw error;
+        if (transientStatus(error) !== undefined) throw error;
         return [];
       }
     }),
@@ -46,18 +46,18 @@ export async function findStrayCanaries(kube: KubeClient, signal: AbortSignal): 
     .flat()
     .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
     .filter(({ metadata: { namespace } }) => namespace === PROBES_NAMESPACE || !namespace?.startsWith("firedrill-"));
-  return [...groupBy(strays, placeOf)].map(([place, items]) => {
+  return [...groupBy(strays, namespaceRunKey)].map(([place, items]) => {
     const [namespace = "", run = ""] = place.split("/");
     return [namespace, run, items.length] as const;
   });
 }
 
-function placeOf({ metadata }: KubeObject): string {
+function namespaceRunKey({ metadata }: KubeObject): string {
   return `${metadata.namespace ?? ""}/${metadata.labels?.[RUN_LABEL] ?? ""}`;
 }
 
 /** Stray canaries are harmless, and the next sweep removes them. */
 export function strayResidue([namespace, run, count]: readonly [string, string, number]): Residue {
-  const what = recorded("what", say`${counted(count, "canary", "canaries")} of the run ${run} in namespace ${namespace}`);
+  const what = recordField("what", say`${counted(count, "canary", "canaries")} of the run ${run} in namespace ${namespace}`);
   return { kind: "canaries", ...what, fix: [{ op: "kube.deleteCanaries", namespace, run }], harmless: true };
 }

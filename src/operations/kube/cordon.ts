@@ -1,8 +1,8 @@
 import { retryingCall } from "../../clients/kube/retry.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { type KubeClient, STEP_LABEL } from "../../core/kube/client.ts";
 import type { Node } from "../../core/kube/objects.ts";
-import { kubeStatusOf } from "../../core/kube/status.ts";
+import { kubeErrorStatus } from "../../core/kube/status.ts";
 import type { OpOf } from "../../core/operations/index.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
@@ -16,14 +16,14 @@ type CordonOp = OpOf<"kube.cordon">;
 export async function cordon(op: CordonOp, kube: KubeClient, signal: AbortSignal): Promise<Json> {
   return retryingCall(op.unschedulable ? say`cordoning node ${op.node}` : say`uncordoning node ${op.node}`, signal, async (limit) => {
     const node = await kube.get<Node>("nodes", op.node, {}, limit);
-    if (node === null) return vanished(op);
+    if (node === null) return handleMissingNode(op);
     const held = node.metadata.labels?.[STEP_LABEL];
     const unschedulable = node.spec?.unschedulable === true;
     const seen = { node: op.node, unschedulable };
     if (held !== undefined && held !== op.tag) {
       if (!op.unschedulable) return { ...seen, heldBy: held };
       const name: Message = say`node "${op.node}"`;
-      throw errorOf(
+      throw createError(
         "KUBE_CALL_FAILED",
         say`${name} is held by another step, "${held}"`,
         say`undo that step first: \`firedrill status\` names the command`,
@@ -35,16 +35,16 @@ export async function cordon(op: CordonOp, kube: KubeClient, signal: AbortSignal
     try {
       await kube.patch<Node>("nodes", op.node, { metadata, spec: { unschedulable: op.unschedulable ? true : null } }, {}, limit);
     } catch (error) {
-      if (kubeStatusOf(error)?.code === 404) return vanished(op);
+      if (kubeErrorStatus(error)?.code === 404) return handleMissingNode(op);
       throw error;
     }
     return { node: op.node, unschedulable: op.unschedulable, before: unschedulable };
   });
 }
 
-function vanished(op: CordonOp): Json {
+function handleMissingNode(op: CordonOp): Json {
   if (!op.unschedulable) return { node: op.node, gone: true };
-  throw errorOf(
+  throw createError(
     "KUBE_CALL_FAILED",
     say`node "${op.node}" cannot be cordoned: it does not exist`,
     say`see which nodes there are: kubectl get nodes`,

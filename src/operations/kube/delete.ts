@@ -4,7 +4,7 @@ import type { OpOf } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 
-const AT_ONCE = 32;
+const CONCURRENCY = 32;
 
 /** Deletes pods, each only if its uid still matches. */
 export async function deletePods(op: OpOf<"kube.deletePods">, kube: KubeClient, signal: AbortSignal): Promise<Json> {
@@ -21,6 +21,6 @@ export async function deletePods(op: OpOf<"kube.deletePods">, kube: KubeClient, 
       seen[index] = { pod: `${namespace}/${name}`, uid, deleted };
     }
   };
-  await Promise.all(Array.from({ length: Math.min(AT_ONCE, op.pods.length) }, work));
+  await Promise.all(Array.from({ length: Math.min(CONCURRENCY, op.pods.length) }, work));
   return { pods: seen };
 }

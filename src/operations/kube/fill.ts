@@ -1,7 +1,7 @@
 // Populates a new cluster and waits for its objects to become ready.
 import type { KubeClient } from "../../core/kube/client.ts";
 import { type DaemonSet, isNodeReady, type Node, type Workload } from "../../core/kube/objects.ts";
-import { kubeStatusOf } from "../../core/kube/status.ts";
+import { kubeErrorStatus } from "../../core/kube/status.ts";
 import { poll } from "../../util/poll.ts";
 import type { Manifest } from "./sample-workloads.ts";
 
@@ -21,7 +21,7 @@ export async function createObject(kube: KubeClient, { resource, object }: Manif
         return true;
       } catch (error) {
         signal.throwIfAborted();
-        const code = kubeStatusOf(error)?.code;
+        const code = kubeErrorStatus(error)?.code;
         if (code === 409) return true;
         // All transient here: no response, permissions or namespace not there yet, throttling, server errors.
         if (code === 0 || code === 403 || code === 404 || code === 429 || (code !== undefined && code >= 500)) return undefined;
@@ -42,7 +42,7 @@ export async function untilNodesReady(
 ): Promise<void> {
   await poll(
     async () => {
-      const nodes = await orNothing(kube.list<Node>("nodes", { deadlineMs: CALL_MS, cached: true }, signal), signal);
+      const nodes = await nullOnApiError(kube.list<Node>("nodes", { deadlineMs: CALL_MS, cached: true }, signal), signal);
       const ready = nodes?.items.filter(isNodeReady).length ?? 0;
       if (ready >= count) return true;
       onStage(`nodes becoming ready (${ready} of ${count})`);
@@ -63,11 +63,11 @@ export async function untilAvailable(
   const missing = async ({ resource, object }: Manifest): Promise<boolean> => {
     const { name, namespace = "" } = object.metadata;
     if (resource === "deployments") {
-      const found = await orNothing(kube.get<Workload>(resource, name, { ...call, namespace }, signal), signal);
+      const found = await nullOnApiError(kube.get<Workload>(resource, name, { ...call, namespace }, signal), signal);
       return found?.spec?.replicas === undefined || found.status?.availableReplicas !== found.spec.replicas;
     }
     if (resource !== "daemonsets") return false;
-    const found = await orNothing(kube.get<DaemonSet>(resource, name, { ...call, namespace }, signal), signal);
+    const found = await nullOnApiError(kube.get<DaemonSet>(resource, name, { ...call, namespace }, signal), signal);
     const { desiredNumberScheduled, numberAvailable = 0, observedGeneration } = found?.status ?? {};
     return observedGeneration === undefined || desiredNumberScheduled !== numberAvailable;
   };
@@ -84,12 +84,12 @@ export async function untilAvailable(
 }
 
 /** Turns an API error into null, so that the next poll retries. */
-async function orNothing<T>(call: Promise<T>, signal: AbortSignal): Promise<T | null> {
+async function nullOnApiError<T>(call: Promise<T>, signal: AbortSignal): Promise<T | null> {
   try {
     return await call;
   } catch (error) {
     signal.throwIfAborted();
-    if (kubeStatusOf(error) === undefined) throw error;
+    if (kubeErrorStatus(error) === undefined) throw error;
     return null;
   }
 }

@@ -1,7 +1,7 @@
 // Explains what blocks a namespace's deletion, in the cluster's own words.
-import { conditionOf, type Namespace } from "../../core/kube/objects.ts";
+import { findCondition, type Namespace } from "../../core/kube/objects.ts";
 
-export interface Held {
+export interface DeletionBlocker {
   readonly why: string;
   /** Time to wait for it to clear, ms. The namespace controller rechecks finalizers after up to 8 s. */
   readonly patienceMs: number;
@@ -16,15 +16,15 @@ const CAUSES = [
 ] as const;
 
 /** Null if no blocker is known. */
-export function heldBy(namespace: Namespace): Held | null {
+export function findDeletionBlocker(namespace: Namespace): DeletionBlocker | null {
   const found = CAUSES.flatMap(({ type, patienceMs }) => {
-    const condition = conditionOf(namespace, type);
+    const condition = findCondition(namespace, type);
     return condition?.status === "True" ? [{ why: condition.message ?? condition.reason ?? type, patienceMs }] : [];
   });
   if (found.length > 0)
     return { why: found.map(({ why }) => why).join("; "), patienceMs: Math.max(...found.map((each) => each.patienceMs)) };
   // Content that is merely slow to delete.
-  const remaining = conditionOf(namespace, "NamespaceContentRemaining");
+  const remaining = findCondition(namespace, "NamespaceContentRemaining");
   if (remaining?.status === "True") return { why: remaining.message ?? "it still has content", patienceMs: 40_000 };
   // No condition reports the namespace's own finalizers. The controller only reports that all content is gone.
   const { finalizers = [] } = namespace.metadata;

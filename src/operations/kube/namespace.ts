@@ -1,12 +1,12 @@
 import { retryingCall } from "../../clients/kube/retry.ts";
-import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, errorLine, FiredrillError } from "../../core/errors.ts";
 import { KEPT_ANNOTATION, type KubeClient, RUN_LABEL } from "../../core/kube/client.ts";
 import type { Namespace } from "../../core/kube/objects.ts";
-import { kubeStatusOf } from "../../core/kube/status.ts";
+import { kubeErrorStatus } from "../../core/kube/status.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
-import { heldBy } from "./namespace-held.ts";
+import { findDeletionBlocker } from "./namespace-held.ts";
 
 /** Timeout for a namespace's deletion. The controller manager starts 5 s after the request (namespaceDeletionGracePeriod). */
 const NAMESPACE_BUDGET_MS = 60_000;
@@ -28,7 +28,7 @@ export async function deleteNamespace(name: string, kube: KubeClient, signal: Ab
       last = await retryingCall(say`deleting namespace ${name}`, limit.signal, async (inner) => {
         const found = await kube.get<Namespace>("namespaces", name, {}, inner);
         if (found === null || found.metadata.uid === asked) return found;
-        if (found.metadata.labels?.[RUN_LABEL] === undefined) throw notOurs(name);
+        if (found.metadata.labels?.[RUN_LABEL] === undefined) throw foreignNamespaceError(name);
         if (found.metadata.deletionTimestamp === undefined) {
           await kube.remove("namespaces", name, found.metadata.uid === undefined ? {} : { uid: found.metadata.uid }, inner);
         }
@@ -36,7 +36,7 @@ export async function deleteNamespace(name: string, kube: KubeClient, signal: Ab
         return found;
       });
       if (last === null) return { namespace: name, ...(asked === undefined ? { already: true } : { tookMs: took() }) };
-      const held = heldBy(last);
+      const held = findDeletionBlocker(last);
       heldSinceMs = held === null ? null : (heldSinceMs ?? monoMs());
       if (held !== null && heldSinceMs !== null && monoMs() - heldSinceMs >= held.patienceMs) {
         return { namespace: name, left: held.why, tookMs: took() };
@@ -46,11 +46,11 @@ export async function deleteNamespace(name: string, kube: KubeClient, signal: Ab
   } catch (error) {
     signal.throwIfAborted();
     if (limit.expired() && last !== null) {
-      return { namespace: name, left: heldBy(last)?.why ?? "no controller manager has looked at it", tookMs: took() };
+      return { namespace: name, left: findDeletionBlocker(last)?.why ?? "no controller manager has looked at it", tookMs: took() };
     }
-    const refused = kubeStatusOf(error) ?? kubeStatusOf(error instanceof FiredrillError ? error.cause : undefined);
+    const refused = kubeErrorStatus(error) ?? kubeErrorStatus(error instanceof FiredrillError ? error.cause : undefined);
     const why = refused?.message || errorLine(error);
-    if (asked === undefined && (refused?.code ?? 0) > 0 && (await noteKept(name, kube, why, signal))) {
+    if (asked === undefined && (refused?.code ?? 0) > 0 && (await annotateRefusal(name, kube, why, signal))) {
       return { namespace: name, left: why, tookMs: took() };
     }
     throw error;
@@ -58,7 +58,7 @@ export async function deleteNamespace(name: string, kube: KubeClient, signal: Ab
 }
 
 /** Annotates the namespace with the cluster's refusal, so that it is not mistaken for the leftover of a crashed run. */
-async function noteKept(name: string, kube: KubeClient, why: string, signal: AbortSignal): Promise<boolean> {
+async function annotateRefusal(name: string, kube: KubeClient, why: string, signal: AbortSignal): Promise<boolean> {
   try {
     await kube.patch("namespaces", name, { metadata: { annotations: { [KEPT_ANNOTATION]: why } } }, {}, signal);
     return true;
@@ -67,8 +67,8 @@ async function noteKept(name: string, kube: KubeClient, why: string, signal: Abo
   }
 }
 
-function notOurs(name: string): FiredrillError {
-  return errorOf(
+function foreignNamespaceError(name: string): FiredrillError {
+  return createError(
     "KUBE_CALL_FAILED",
     say`namespace "${name}" is not deleted: it has no label ${RUN_LABEL}`,
     say`it was not made by Firedrill, or its label was removed; delete it yourself if it is of no use`,

@@ -1,5 +1,5 @@
 import { retryingCall } from "../../clients/kube/retry.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { type KubeClient, LABELS_ANNOTATION, UNLABELLED_LABEL } from "../../core/kube/client.ts";
 import type { Node } from "../../core/kube/objects.ts";
 import type { OpOf } from "../../core/operations/index.ts";
@@ -26,7 +26,7 @@ export async function labelNode(op: LabelOp, kube: KubeClient, signal: AbortSign
     if (value === null) {
       if (was === undefined) return { node: name, already: true };
       if (held !== undefined && held !== tag)
-        throw errorOf(
+        throw createError(
           "KUBE_CALL_FAILED",
           say`node "${name}" is held by another step, "${held}"`,
           say`undo that step first: \`firedrill status\` names the command`,

@@ -1,4 +1,4 @@
-import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
+import { createError, errorText, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -14,7 +14,7 @@ export async function waitApiReady(components: readonly string[], kube: KubeClie
   const unknown = components.filter((name) => !kube.servers.includes(name));
   if (unknown.length > 0) {
     const names = kube.servers.join(", ");
-    throw errorOf("USAGE", say`there is no API server "${unknown.join('", "')}"`, say`API servers are ${names}`);
+    throw createError("USAGE", say`there is no API server "${unknown.join('", "')}"`, say`API servers are ${names}`);
   }
   const startedMs = monoMs();
   using limit = deadline(say`waiting for the API servers`, READY_BUDGET_MS, signal);
@@ -22,7 +22,7 @@ export async function waitApiReady(components: readonly string[], kube: KubeClie
   const readyMs: Record<string, number> = {};
   const ask = async (name: string): Promise<void> => {
     for (;;) {
-      const why = await notReady(name, kube, limit.signal);
+      const why = await notReadyReason(name, kube, limit.signal);
       if (why === null) break;
       missing.set(name, why);
       await sleep(ASK_EVERY_MS, limit.signal);
@@ -35,7 +35,7 @@ export async function waitApiReady(components: readonly string[], kube: KubeClie
   } catch (error) {
     if (!limit.expired()) throw error;
     const servers = joinTexts([...missing].map(([name, why]) => say`${name} (${why})`));
-    throw errorOf(
+    throw createError(
       "TIMED_OUT",
       say`not ready after ${`${READY_BUDGET_MS / 1000} s`}: ${servers}`,
       say`see the API servers' logs; one without its etcd is never ready`,
@@ -45,7 +45,7 @@ export async function waitApiReady(components: readonly string[], kube: KubeClie
 }
 
 /** The reason a server is not ready, or null if it is. */
-async function notReady(name: string, kube: KubeClient, signal: AbortSignal): Promise<Text | null> {
+async function notReadyReason(name: string, kube: KubeClient, signal: AbortSignal): Promise<Text | null> {
   try {
     const { status, body } = await kube.raw("/readyz", { server: name, deadlineMs: ANSWER_DEADLINE_MS }, signal);
     if (status === 200) return null;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
-import { circleIn, refusedPods } from "./refused-pods.ts";
+import { findCycle, refusedPods } from "./refused-pods.ts";
 
 const { signal } = new AbortController();
 
@@ -27,5 +27,5 @@ test.each([
   ["nobody known to answer", { a: "v" }, {}, null],
 ])("cycle detection: %s", (_, refused, answers, path) => {
   const webhooks = Object.entries(answers).map(([name, answeredBy]) => ({ name, answeredBy }));
-  expect(circleIn(new Map(Object.entries(refused)), webhooks)).toEqual(path);
+  expect(findCycle(new Map(Object.entries(refused)), webhooks)).toEqual(path);
 });

@@ -26,7 +26,7 @@ export async function refusedPods(
  * Finds workloads whose pods are refused by a webhook that depends on them, as in "policy/engine → webhook → policy/engine". Null if there is no
  * cycle. Pure.
  */
-export function circleIn(
+export function findCycle(
   refused: ReadonlyMap<string, string>,
   webhooks: readonly { readonly name: string; readonly answeredBy: string }[],
 ): readonly string[] | null {

@@ -11,7 +11,7 @@ export interface Manifest {
 
 const NAMESPACE = "demo";
 /** Toleration for a lost node. Kubernetes' default of 300 s would make every lost-node drill take six minutes. */
-const STAY_S = 30;
+const TOLERATION_S = 30;
 
 /** Namespace demo, followed by Deployment web and DaemonSet agent. `anywhere` also allows control planes, for a cluster with no other nodes. */
 export const demoWorkloads = (image: string, anywhere = false): readonly Manifest[] => [
@@ -58,15 +58,15 @@ export function deployment(
 }
 
 function podTemplate(name: string, labels: Readonly<Record<string, string>>, image: string, anywhere: boolean): object {
-  const stays = (key: string): object => ({ key, operator: "Exists", effect: "NoExecute", tolerationSeconds: STAY_S });
+  const tolerate = (key: string): object => ({ key, operator: "Exists", effect: "NoExecute", tolerationSeconds: TOLERATION_S });
   return {
     metadata: { labels },
     spec: {
       ...restrictedPod(name, image),
       terminationGracePeriodSeconds: 5,
       tolerations: [
-        stays("node.kubernetes.io/not-ready"),
-        stays("node.kubernetes.io/unreachable"),
+        tolerate("node.kubernetes.io/not-ready"),
+        tolerate("node.kubernetes.io/unreachable"),
         ...(anywhere ? [{ key: "node-role.kubernetes.io/control-plane", operator: "Exists", effect: "NoSchedule" }] : []),
       ],
     },

@@ -1,5 +1,5 @@
 import { retryingCall } from "../../clients/kube/retry.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { type KubeClient, REPLICAS_ANNOTATION, STEP_LABEL } from "../../core/kube/client.ts";
 import type { Workload } from "../../core/kube/objects.ts";
 import type { OpOf } from "../../core/operations/index.ts";
@@ -20,14 +20,14 @@ export async function scale(op: ScaleOp, kube: KubeClient, signal: AbortSignal):
       // A deleted workload needs no undo.
       if (op.tag === null) return { gone: true };
       const command = `kubectl get ${op.resource} -n ${op.namespace}`;
-      throw errorOf("KUBE_CALL_FAILED", say`${name} cannot be scaled: it does not exist`, say`see what there is: ${command}`);
+      throw createError("KUBE_CALL_FAILED", say`${name} cannot be scaled: it does not exist`, say`see what there is: ${command}`);
     }
     const held = workload.metadata.labels?.[STEP_LABEL];
     const noted = workload.metadata.annotations?.[REPLICAS_ANNOTATION];
     const before = workload.spec?.replicas ?? 1;
     if (op.tag === null && held === undefined && noted === undefined) return { replicas: before, already: true };
     if (op.tag !== null && held !== undefined && held !== op.tag) {
-      throw errorOf(
+      throw createError(
         "KUBE_CALL_FAILED",
         say`${name} is held by another step, "${held}"`,
         say`undo that step first: \`firedrill status\` names the command`,

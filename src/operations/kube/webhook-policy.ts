@@ -1,7 +1,7 @@
 // Temporarily opens third-party webhooks that fail closed while their backends are down, and restores them afterwards.
 
 import { retryingCall } from "../../clients/kube/retry.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { type KubeClient, STEP_LABEL, WEBHOOKS_ANNOTATION } from "../../core/kube/client.ts";
 import type { EndpointSlice } from "../../core/kube/objects.ts";
 import { type AdmissionWebhook, WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../core/kube/webhooks.ts";
@@ -17,8 +17,8 @@ type CloseOp = OpOf<"kube.closeWebhooks">;
  * Time for the backend's pods to become ready. A webhook that also checks leases has stopped the controller managers, which must recover first to
  * create the pods.
  */
-const ANSWERED_MS = 240_000;
-const ASK_EVERY_MS = 500;
+const ENDPOINT_WAIT_MS = 240_000;
+const POLL_EVERY_MS = 500;
 /** At the default of 10 s each, several unresponsive webhooks would exceed a client's timeout. */
 const OPEN = { failurePolicy: "Ignore", timeoutSeconds: 1 } as const;
 const DEFAULT_TIMEOUT_S = 10;
@@ -33,7 +33,7 @@ export async function openWebhooks(op: OpenOp, kube: KubeClient, signal: AbortSi
     if (wanted.length === 0) return { already: true };
     const timeouts = Object.fromEntries(wanted.map((webhook) => [webhook.name, webhook.timeoutSeconds ?? DEFAULT_TIMEOUT_S]));
     const webhooks = (found.webhooks ?? []).map((webhook) => (wanted.includes(webhook) ? { ...webhook, ...OPEN } : webhook));
-    const noted = JSON.stringify({ ...timeoutsOf(found), ...timeouts });
+    const noted = JSON.stringify({ ...recordedTimeouts(found), ...timeouts });
     await kube.patch(resource, name, { metadata: marks(found, tag, noted), webhooks }, {}, limit);
     return { opened: wanted.map((webhook) => webhook.name) };
   });
@@ -47,7 +47,7 @@ export async function openUnanswered(tag: string, kube: KubeClient, signal: Abor
       const silent: string[] = [];
       for (const { name, failurePolicy, clientConfig } of webhooks) {
         const service = failurePolicy === "Ignore" ? undefined : clientConfig?.service;
-        if (service !== undefined && !(await isAnswered(service.namespace, service.name, kube, signal))) silent.push(name);
+        if (service !== undefined && !(await hasReadyEndpoint(service.namespace, service.name, kube, signal))) silent.push(name);
       }
       if (silent.length === 0) continue;
       await openWebhooks({ op: "kube.openWebhooks", resource, name: metadata.name, webhooks: silent, tag }, kube, signal);
@@ -88,12 +88,12 @@ export async function closeWebhooks({ resource, name }: CloseOp, kube: KubeClien
   );
   if (opened === null) return { gone: true };
   if (opened.metadata.annotations?.[WEBHOOKS_ANNOTATION] === undefined) return { already: true };
-  await waitAnswered(opened, kube, signal);
+  await waitForEndpoints(opened, kube, signal);
   return retryingCall(say`closing the webhooks of ${name}`, signal, async (limit) => {
     const found = await kube.get<WebhookConfiguration>(resource, name, {}, limit);
     if (found === null) return { gone: true };
-    const isOurs = isOpenedIn(found);
-    const timeouts = timeoutsOf(found);
+    const isOurs = isOpenedByUs(found);
+    const timeouts = recordedTimeouts(found);
     const webhooks = (found.webhooks ?? []).map((webhook) =>
       isOurs(webhook) ? { ...webhook, failurePolicy: "Fail", timeoutSeconds: timeouts[webhook.name] } : webhook,
     );
@@ -108,41 +108,41 @@ function marks({ metadata }: WebhookConfiguration, tag: string | null, noted: st
 }
 
 /** The original timeouts in seconds by webhook, as recorded when they were opened. */
-function timeoutsOf({ metadata }: WebhookConfiguration): Readonly<Record<string, number>> {
+function recordedTimeouts({ metadata }: WebhookConfiguration): Readonly<Record<string, number>> {
   const noted = parseJson(metadata.annotations?.[WEBHOOKS_ANNOTATION] ?? "");
   if (!isObject(noted)) return {};
   return Object.fromEntries(Object.entries(noted).filter((entry): entry is [string, number] => typeof entry[1] === "number"));
 }
 
-function isOpenedIn(configuration: WebhookConfiguration): (webhook: AdmissionWebhook) => boolean {
-  const timeouts = timeoutsOf(configuration);
+function isOpenedByUs(configuration: WebhookConfiguration): (webhook: AdmissionWebhook) => boolean {
+  const timeouts = recordedTimeouts(configuration);
   return ({ name, failurePolicy, timeoutSeconds }) =>
     Object.hasOwn(timeouts, name) && failurePolicy === OPEN.failurePolicy && timeoutSeconds === OPEN.timeoutSeconds;
 }
 
 /** If closed too early, they would reject their own backend's pods. */
-async function waitAnswered(configuration: WebhookConfiguration, kube: KubeClient, signal: AbortSignal): Promise<void> {
+async function waitForEndpoints(configuration: WebhookConfiguration, kube: KubeClient, signal: AbortSignal): Promise<void> {
   const services = (configuration.webhooks ?? [])
-    .filter(isOpenedIn(configuration))
+    .filter(isOpenedByUs(configuration))
     .flatMap(({ clientConfig }) => clientConfig?.service ?? []);
-  using limit = deadline(say`waiting for a ready endpoint of ${configuration.metadata.name}`, ANSWERED_MS, signal);
+  using limit = deadline(say`waiting for a ready endpoint of ${configuration.metadata.name}`, ENDPOINT_WAIT_MS, signal);
   for (const { namespace, name } of services) {
-    while (!(await isAnswered(namespace, name, kube, limit.signal).catch(() => false))) {
+    while (!(await hasReadyEndpoint(namespace, name, kube, limit.signal).catch(() => false))) {
       signal.throwIfAborted();
       if (limit.expired()) {
-        const of = { name: configuration.metadata.name, time: `${ANSWERED_MS / 1000} s`, service: `${namespace}/${name}` };
-        throw errorOf(
+        const of = { name: configuration.metadata.name, time: `${ENDPOINT_WAIT_MS / 1000} s`, service: `${namespace}/${name}` };
+        throw createError(
           "TIMED_OUT",
           say`the webhooks of "${of.name}" are still down after ${of.time}: service "${of.service}" has no ready endpoint`,
           say`see why its pods are not ready, then run: firedrill recover. Until then these webhooks check nothing`,
         );
       }
-      await sleep(ASK_EVERY_MS, limit.signal).catch(() => undefined);
+      await sleep(POLL_EVERY_MS, limit.signal).catch(() => undefined);
     }
   }
 }
 
-async function isAnswered(namespace: string, service: string, kube: KubeClient, signal: AbortSignal): Promise<boolean> {
+async function hasReadyEndpoint(namespace: string, service: string, kube: KubeClient, signal: AbortSignal): Promise<boolean> {
   const query = { namespace, labelSelector: `kubernetes.io/service-name=${service}` };
   const { items } = await kube.list<EndpointSlice>("endpointslices", query, signal);
   return items.some(({ endpoints }) => (endpoints ?? []).some(({ conditions }) => conditions?.ready !== false));

@@ -3,7 +3,7 @@
 import { retryingCall } from "../../clients/kube/retry.ts";
 import { type KubeClient, STEP_LABEL } from "../../core/kube/client.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
-import { kubeStatusOf } from "../../core/kube/status.ts";
+import { kubeErrorStatus } from "../../core/kube/status.ts";
 import { DEAD_WEBHOOK, deadWebhookName } from "../../core/kube/webhooks.ts";
 import { say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
@@ -15,9 +15,9 @@ export async function addWebhook(tag: string, kube: KubeClient, signal: AbortSig
   const name = deadWebhookName(tag);
   return retryingCall(say`adding the webhook ${name}`, signal, async (limit) => {
     try {
-      await kube.create(RESOURCE, configurationOf(name, tag), {}, limit);
+      await kube.create(RESOURCE, webhookManifest(name, tag), {}, limit);
     } catch (error) {
-      if (kubeStatusOf(error)?.reason !== "AlreadyExists") throw error;
+      if (kubeErrorStatus(error)?.reason !== "AlreadyExists") throw error;
       return { name, already: true };
     }
     return { name, webhook: DEAD_WEBHOOK };
@@ -32,7 +32,7 @@ export async function removeWebhook(tag: string, kube: KubeClient, signal: Abort
   }));
 }
 
-function configurationOf(name: string, tag: string): KubeObject {
+function webhookManifest(name: string, tag: string): KubeObject {
   const webhook = {
     name: DEAD_WEBHOOK,
     admissionReviewVersions: ["v1"],

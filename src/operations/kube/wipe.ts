@@ -1,11 +1,11 @@
 import { retryingCall } from "../../clients/kube/retry.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { Namespace } from "../../core/kube/objects.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
-import { heldBy } from "./namespace-held.ts";
+import { findDeletionBlocker } from "./namespace-held.ts";
 
 /** Pods terminate gracefully, and some are slow. */
 const GONE_WITHIN_MS = 240_000;
@@ -32,8 +32,8 @@ export async function wipeNamespace(
       await sleep(POLL_EVERY_MS, limit.signal);
     } catch (error) {
       if (!limit.expired()) throw error;
-      const why = heldBy(last)?.why ?? say`no controller manager says why`;
-      throw errorOf(
+      const why = findDeletionBlocker(last)?.why ?? say`no controller manager says why`;
+      throw createError(
         "TIMED_OUT",
         say`namespace "${name}" isn't deleted: ${why}`,
         say`see what holds it: kubectl get namespace ${name} -o yaml; then run: firedrill recover`,

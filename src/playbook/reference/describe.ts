@@ -1,7 +1,7 @@
 // Turns a zod schema's fields into readable rows.
 import type { z } from "zod";
 import { isObject } from "../../util/json.ts";
-import { type JsonSchema, schemaOf } from "../schema/json-schema.ts";
+import { type JsonSchema, toJsonSchema } from "../schema/json-schema.ts";
 
 export interface FieldRow {
   readonly name: string;
@@ -16,12 +16,12 @@ export interface FieldRow {
 
 /** One row per field, in definition order; a map's subfields follow it as `map.field`. */
 export function fieldRows(schema: z.ZodObject): readonly FieldRow[] {
-  return withNested(schemaOf(schema));
+  return withNested(toJsonSchema(schema));
 }
 
 function withNested(schema: JsonSchema): readonly FieldRow[] {
   const properties = isObject(schema["properties"]) ? schema["properties"] : {};
-  return rowsOf(schema).flatMap((row) => {
+  return propertyRows(schema).flatMap((row) => {
     const inner = properties[row.name];
     const below = isObject(inner) && isObject(inner["properties"]) ? withNested(inner) : [];
     return [row, ...below.map((field) => ({ ...field, name: `${row.name}.${field.name}` }))];
@@ -29,7 +29,7 @@ function withNested(schema: JsonSchema): readonly FieldRow[] {
 }
 
 /** One row per top-level property of a JSON Schema. */
-export function rowsOf(schema: JsonSchema): readonly FieldRow[] {
+export function propertyRows(schema: JsonSchema): readonly FieldRow[] {
   const required = Array.isArray(schema["required"]) ? (schema["required"] as readonly unknown[]) : [];
   const properties = isObject(schema["properties"]) ? schema["properties"] : {};
   return Object.entries(properties).map(([name, raw]) => {
@@ -38,7 +38,7 @@ export function rowsOf(schema: JsonSchema): readonly FieldRow[] {
     const first = examples[0];
     return {
       name,
-      type: typeOf(field),
+      type: describeType(field),
       required: required.includes(name),
       byDefault: field["default"] === undefined ? null : inline(field["default"]),
       example: first === undefined ? null : inline(first),
@@ -47,10 +47,10 @@ export function rowsOf(schema: JsonSchema): readonly FieldRow[] {
   });
 }
 
-function typeOf(field: JsonSchema): string {
+function describeType(field: JsonSchema): string {
   const reference = field["$ref"];
   if (typeof reference === "string") return referenceName(reference);
-  if (Array.isArray(field["allOf"])) return [...new Set(field["allOf"].filter(isObject).map((part) => typeOf(part)))].join(", ");
+  if (Array.isArray(field["allOf"])) return [...new Set(field["allOf"].filter(isObject).map((part) => describeType(part)))].join(", ");
   const union = field["anyOf"] ?? field["oneOf"];
   if (typeof field["title"] === "string") return field["title"];
   if (Array.isArray(union))
@@ -59,16 +59,16 @@ function typeOf(field: JsonSchema): string {
         union
           .filter(isObject)
           .filter(notExpression)
-          .map((part) => typeOf(part)),
+          .map((part) => describeType(part)),
       ),
     ].join(" | ");
   if ("const" in field) return inline(field["const"]);
   if (Array.isArray(field["enum"])) return field["enum"].map((value) => inline(value)).join(" | ");
   switch (field["type"]) {
     case "array":
-      return isObject(field["items"]) && Object.keys(field["items"]).length > 0 ? `list of ${typeOf(field["items"])}` : "list";
+      return isObject(field["items"]) && Object.keys(field["items"]).length > 0 ? `list of ${describeType(field["items"])}` : "list";
     case "object":
-      return isObject(field["additionalProperties"]) ? `map of ${typeOf(field["additionalProperties"])}` : "map";
+      return isObject(field["additionalProperties"]) ? `map of ${describeType(field["additionalProperties"])}` : "map";
     case "integer":
       return `whole number${bounds(field)}`;
     case "number":
@@ -117,7 +117,7 @@ export function inline(value: unknown): string {
 }
 
 /** A sample value for a field: its example, its default, or a placeholder of its type. */
-export function sampleOf(row: FieldRow): string {
+export function sampleValue(row: FieldRow): string {
   if (row.example !== null) return row.example;
   if (row.byDefault !== null) return row.byDefault;
   if (row.type === "URL") return "http://127.0.0.1:8080/";

@@ -20,7 +20,7 @@ export interface DrillFiles {
 }
 
 /** docs/generated/drills.md */
-export function drillsPage(registry: Registry, filesOf: (id: string) => DrillFiles): string {
+export function drillsPage(registry: Registry, readFiles: (id: string) => DrillFiles): string {
   const table = [
     "| drill | breaks | needs | does |",
     "|---|---|---|---|",
@@ -29,10 +29,10 @@ export function drillsPage(registry: Registry, filesOf: (id: string) => DrillFil
     ),
   ];
   const sections = registry.drills.map((drill) => {
-    const { notes, example } = filesOf(drill.id);
+    const { notes, example } = readFiles(drill.id);
     return [
       explanationMarkdown(explainDrill(drill), 2),
-      ...(notes === null ? [] : [demoted(notes)]),
+      ...(notes === null ? [] : [demoteHeadings(notes)]),
       ...(example === null ? [] : [`A whole playbook:\n\n\`\`\`yaml\n${example.trim()}\n\`\`\``]),
     ].join("\n\n");
   });
@@ -108,7 +108,7 @@ function page(title: string, parts: readonly string[]): string {
 }
 
 // Demotes the headings of a drill's notes to fit below the drill's own heading.
-function demoted(markdown: string): string {
+function demoteHeadings(markdown: string): string {
   const lines = markdown.trim().split("\n");
   const shallowest = Math.min(...lines.map((line) => /^(#+) /.exec(line)?.[1]?.length ?? 9));
   return lines.map((line) => (/^#+ /.test(line) ? `${"#".repeat(Math.max(0, 3 - shallowest))}${line}` : line)).join("\n");

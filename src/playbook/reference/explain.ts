@@ -6,10 +6,10 @@ import type { ProbeKind } from "../../core/probe.ts";
 import { CAPABILITIES, type Capability } from "../../core/target/target.ts";
 import { messageText } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
-import { fieldAt } from "../fields.ts";
+import { findField } from "../fields.ts";
 import { probeShape } from "../schema/measuring.ts";
 import { assertionParams, drillStep } from "../schema/method.ts";
-import { type FieldRow, fieldRows, inline, sampleOf } from "./describe.ts";
+import { type FieldRow, fieldRows, inline, sampleValue } from "./describe.ts";
 
 /** An explanation that can be rendered as text or Markdown. */
 export interface Explanation {
@@ -34,7 +34,7 @@ export function explain(subject: string, registry: Registry): readonly Explanati
   if (assertion !== undefined) found.push(explainAssertion(assertion));
   const probe = registry.probes.find((entry) => entry.id === subject);
   if (probe !== undefined) found.push(explainProbe(probe));
-  const field = found.length === 0 ? fieldAt(subject, registry) : undefined;
+  const field = found.length === 0 ? findField(subject, registry) : undefined;
   if (field !== undefined) found.push({ ...field, kind: "field", facts: [], example: null });
   return found;
 }
@@ -57,7 +57,7 @@ export function explainDrill(drill: Drill): Explanation {
     title: drill.title,
     summary: drill.summary,
     facts: [
-      ["needs", needs(drill.needs)],
+      ["needs", describeNeeds(drill.needs)],
       ["blast radius", drill.blastRadius],
       ["counts as done", drill.effect],
       ["is put back by", drill.undoes],
@@ -80,7 +80,7 @@ export function explainAssertion(assertion: Assertion): Explanation {
     kind: "assertion",
     title: assertion.title,
     summary: assertion.summary,
-    facts: [["needs", needs(assertion.needs)]],
+    facts: [["needs", describeNeeds(assertion.needs)]],
     rows,
     rowsTitle: "parameters",
     example: `- ${assertion.id}: ${shown.length === 0 ? "{}" : `{ ${shown.join(", ")} }`}\n  within: 30s`,
@@ -96,7 +96,7 @@ export function explainProbe(kind: ProbeKind): Explanation {
     title: kind.title,
     summary: kind.summary,
     facts: [
-      ["needs", needs(kind.needs)],
+      ["needs", describeNeeds(kind.needs)],
       ["rows", kind.rows === "per-member" ? "one for each member, and one that is up when any is" : "one"],
     ],
     rows: [...own, ...rows.filter((row) => !own.includes(row))],
@@ -105,7 +105,7 @@ export function explainProbe(kind: ProbeKind): Explanation {
   };
 }
 
-function needs(capabilities: readonly Capability[]): string {
+function describeNeeds(capabilities: readonly Capability[]): string {
   return capabilities.length === 0 ? "nothing" : capabilities.map((name) => `${name} (${messageText(CAPABILITIES[name])})`).join("; ");
 }
 
@@ -113,7 +113,7 @@ function needs(capabilities: readonly Capability[]): string {
 function samples(rows: readonly FieldRow[]): readonly string[] {
   const own = rows.filter((row) => !row.name.includes("."));
   const required = own.filter((row) => row.required);
-  return (required.length > 0 ? required : own.slice(0, 1)).map((row) => `${row.name}: ${sampleOf(row)}`);
+  return (required.length > 0 ? required : own.slice(0, 1)).map((row) => `${row.name}: ${sampleValue(row)}`);
 }
 
 function block(key: string, rows: readonly FieldRow[], indent: string): readonly string[] {

@@ -11,10 +11,10 @@ const server = () =>
 const listen = z
   .string({ error: 'an address to listen on is written "127.0.0.1:9099"' })
   .regex(LISTEN, { error: 'an address to listen on is written "127.0.0.1:9099"' })
-  .refine((text) => portOf(text) >= 1 && portOf(text) <= 65_535, { error: "a port is a number from 1 to 65535" })
-  .transform((text) => ({ host: (LISTEN.exec(text)?.[1] ?? "").replace(/^\[|\]$/g, ""), port: portOf(text) }));
+  .refine((text) => parsePort(text) >= 1 && parsePort(text) <= 65_535, { error: "a port is a number from 1 to 65535" })
+  .transform((text) => ({ host: (LISTEN.exec(text)?.[1] ?? "").replace(/^\[|\]$/g, ""), port: parsePort(text) }));
 
-function portOf(text: string): number {
+function parsePort(text: string): number {
   return Number(LISTEN.exec(text)?.[2]);
 }
 
@@ -36,7 +36,7 @@ export const alerting = z.strictObject({
 });
 
 /** Null if the playbook tracks no alarm. */
-export function alertingOf(given: z.output<typeof alerting> | undefined): Alerting | null {
+export function toAlerting(given: z.output<typeof alerting> | undefined): Alerting | null {
   if (given === undefined) return null;
   const { prometheus, alertmanager = null, receiver = null, tokenFile = null, caFile = null } = given;
   return { prometheus, alertmanager, receiver, tokenFile, caFile };

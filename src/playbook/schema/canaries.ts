@@ -65,7 +65,7 @@ export const canaries = z.strictObject({
     .meta({ description: "Taints that canary pods tolerate, as in a pod's spec.", examples: [[{ key: "team", operator: "Exists" }]] }),
 });
 
-export function canariesOf({ namespace, image, labels, annotations, resources, tolerations }: z.output<typeof canaries>): CanarySpec {
+export function toCanarySpec({ namespace, image, labels, annotations, resources, tolerations }: z.output<typeof canaries>): CanarySpec {
   return {
     namespace: namespace ?? null,
     image: image ?? null,

@@ -31,12 +31,12 @@ export const slots = {
 } as const;
 
 /** The same schema, refusing keys it does not know. */
-export function strictly<T extends z.ZodObject>(schema: T): z.ZodObject<T["shape"], z.core.$strict> {
+export function makeStrict<T extends z.ZodObject>(schema: T): z.ZodObject<T["shape"], z.core.$strict> {
   return schema.strict();
 }
 
 /** Memoizes a schema factory, since building a schema takes far longer than using it. */
-export function madeOnce<Key extends object, Made>(make: (key: Key) => Made): (key: Key) => Made {
+export function memoizeSchema<Key extends object, Made>(make: (key: Key) => Made): (key: Key) => Made {
   const known = new WeakMap<Key, Made>();
   return (key) => {
     const made = known.get(key) ?? make(key);

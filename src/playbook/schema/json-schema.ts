@@ -14,7 +14,7 @@ import { playbookShape } from "./schema.ts";
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
 export function suiteJsonSchema(): JsonSchema {
-  return { $schema: "http://json-schema.org/draft-07/schema#", title: "Firedrill suite", ...schemaOf(suiteShape) };
+  return { $schema: "http://json-schema.org/draft-07/schema#", title: "Firedrill suite", ...toJsonSchema(suiteShape) };
 }
 
 /** JSON Schema for editors. It matches `firedrill validate`, except that it doesn't check cross-references. */
@@ -37,7 +37,7 @@ export function playbookJsonSchema(registry: Registry): JsonSchema {
   );
   const definitions: Record<string, JsonSchema> = {
     expression: { type: "string", pattern: EXPRESSION_PATTERN, description: "${{ parameters.name }}" },
-    parameter: { anyOf: parameterTypes.map((type) => schemaOf(parameterSchema(type))) },
+    parameter: { anyOf: parameterTypes.map((type) => toJsonSchema(parameterSchema(type))) },
     objective: { anyOf: Object.values(objectiveShapes).map((shape) => own(shape)) },
     sentinel: { anyOf: [{ const: false, description: "Turns the sentinel writer off." }, own(sentinelShape)] },
     probe: { anyOf: probeDefinitions.map(([name]) => ref(name)) },
@@ -85,11 +85,11 @@ function stopEntry(id: string, title: string): JsonSchema {
 
 /** A schema's input as JSON Schema, with references in the slots, and expressions wherever a scalar is restricted. */
 function own(schema: z.ZodType): JsonSchema {
-  return allowExpressions(schemaOf(schema)) as JsonSchema;
+  return allowExpressions(toJsonSchema(schema)) as JsonSchema;
 }
 
 /** A schema's input as JSON Schema. Slots become references. */
-export function schemaOf(schema: z.ZodType): JsonSchema {
+export function toJsonSchema(schema: z.ZodType): JsonSchema {
   const converted = z.toJSONSchema(schema, {
     target: "draft-7",
     io: "input",

@@ -4,7 +4,7 @@ import { RECOVERY_KINDS } from "../../core/fields.ts";
 import type { ProbeKind } from "../../core/probe.ts";
 import { ALARM_STAGES, parseAlarm } from "../../core/records/alarm.ts";
 import { DURATION_PATTERN, parseDuration } from "../../util/duration.ts";
-import { id, madeOnce, span, strictly, text } from "./fields.ts";
+import { id, makeStrict, memoizeSchema, span, text } from "./fields.ts";
 
 /** The sentinel writer's settings; `false` turns it off. */
 export const sentinelShape = z.strictObject({
@@ -17,8 +17,8 @@ export const sentinelShape = z.strictObject({
 });
 
 /** A probe of one kind: type, rate, deadline and the kind's own parameters side by side. */
-export const probeShape = madeOnce((kind: ProbeKind) => {
-  return strictly(
+export const probeShape = memoizeSchema((kind: ProbeKind) => {
+  return makeStrict(
     kind.params.extend({
       type: z.literal(kind.id).meta({ description: kind.title }),
       every: span()
@@ -32,8 +32,8 @@ export const probeShape = madeOnce((kind: ProbeKind) => {
 });
 
 /** A lifeline probes a shared system, so its rate is low. */
-export const lifelineShape = madeOnce((kind: ProbeKind) => {
-  return strictly(
+export const lifelineShape = memoizeSchema((kind: ProbeKind) => {
+  return makeStrict(
     probeShape(kind).extend({
       every: span()
         .refine((ms) => ms >= 1000, { error: "a lifeline is asked once a second at most" })
@@ -51,13 +51,13 @@ export function lifelineKinds(kinds: readonly ProbeKind[]): readonly ProbeKind[]
   return kinds.filter(({ needs, writes }) => needs.length === 0 && writes === undefined);
 }
 
-const ofAlarms = {
+const objectiveBase = {
   id: id("an objective's id").meta({ description: "Names the objective in reports." }),
   step: text().optional().meta({ description: "Name of the drill step it binds to. Without it: the first fault." }),
   source: text().optional().meta({ description: "Where the promise comes from." }),
 };
 const objectiveCommon = {
-  ...ofAlarms,
+  ...objectiveBase,
   probes: z.array(text()).default([]).meta({ description: "Ids of the probes it is judged by. Without it: those that stand for clients." }),
   optional: z.boolean().optional().meta({ description: "Leave it out when all its probes found nothing to ask." }),
 };
@@ -96,7 +96,7 @@ export const objectiveShapes = {
       .meta({ description: "Most acknowledged writes, or the longest stretch of them, that may be lost.", examples: ["0 writes"] }),
   }),
   detection: z.strictObject({
-    ...ofAlarms,
+    ...objectiveBase,
     detection: span().meta({ description: "Longest time from the fault until the alarm got that far.", examples: ["5m"] }),
     alert,
     of: z.enum(ALARM_STAGES).default("received").meta({

@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { Assertion } from "../../core/assertion.ts";
 import type { Drill } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
-import { madeOnce, slots, span, strictly, text } from "./fields.ts";
+import { makeStrict, memoizeSchema, slots, span, text } from "./fields.ts";
 
 const stepName = z
   .string()
@@ -13,8 +13,8 @@ const stepName = z
   .meta({ description: "What the step is called; unique." });
 
 /** A step that carries out a drill. */
-export const drillStep = madeOnce((drill: Drill) => {
-  const own = strictly(drill.params);
+export const drillStep = memoizeSchema((drill: Drill) => {
+  const own = makeStrict(drill.params);
   const given = own.meta({ description: `Parameters of ${drill.id}.` });
   return z.strictObject({
     name: stepName,
@@ -61,5 +61,5 @@ export const withinField = duration().meta({
 
 /** Parameters of an assertion, unknown keys refused. */
 export function assertionParams(assertion: Assertion): z.ZodObject {
-  return strictly(assertion.params);
+  return makeStrict(assertion.params);
 }

@@ -1,5 +1,5 @@
 // The `command` probe turns a program's output into samples. Problems with the program count as "not sampled", never as failed requests.
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { deadline, every, monoMs, sleep, wallNow } from "../../util/clock.ts";
@@ -56,19 +56,19 @@ export function commandFeed(context: SampleContext): Feed {
   const totals = { unreadable: 0, dropped: 0, overdue: 0 };
   let hasWarnedOfSilence = false;
 
-  const intervalAt = (atMs: number): number => (running === null ? -1 : Math.floor((atMs - running.t0Ms) / everyMs));
+  const intervalIndex = (atMs: number): number => (running === null ? -1 : Math.floor((atMs - running.t0Ms) / everyMs));
   const count = (sentMs: number, code: SampleCode, latencyMs: number): boolean => {
-    const isMeasured = intervalAt(sentMs) >= 0 && sentMs < stoppedMs;
-    if (isMeasured) intervals.add(intervalAt(sentMs), code, latencyMs);
+    const isMeasured = intervalIndex(sentMs) >= 0 && sentMs < stoppedMs;
+    if (isMeasured) intervals.add(intervalIndex(sentMs), code, latencyMs);
     return isMeasured;
   };
-  const tellLost = (): void => {
+  const reportLost = (): void => {
     if (ended !== null && stoppedMs === Number.POSITIVE_INFINITY) running?.sink.lost(say`${ended.what}; ${ended.cure}`);
   };
   const onEnd = (what: Message, cure: Text): void => {
     ended = { what, cure };
     program?.[Symbol.dispose]();
-    tellLost();
+    reportLost();
   };
   const onProblem = (problem: Text): void => {
     lastProblem = say`line ${lines} of "${name}" is unreadable: ${problem}`;
@@ -105,9 +105,9 @@ export function commandFeed(context: SampleContext): Feed {
     else onRequest(reading);
   };
   const deliver = (reportedMs: number): void => {
-    intervals.extendTo(intervalAt(reportedMs));
+    intervals.extendTo(intervalIndex(reportedMs));
     for (const sample of intervals.takeChanged()) running?.sink.sample(sample);
-    intervals.forgetBefore(intervalAt(monoMs() - deadlineMs - MAX_LATE_MS) - 1);
+    intervals.forgetBefore(intervalIndex(monoMs() - deadlineMs - MAX_LATE_MS) - 1);
   };
   let tickedMs = monoMs();
   const tick = (): void => {
@@ -125,7 +125,7 @@ export function commandFeed(context: SampleContext): Feed {
     else if (!hasWarnedOfSilence) running?.sink.warn(say`${silence}; ${cure}`);
     hasWarnedOfSilence = true;
   };
-  const whyUnsteady = (): { readonly what: Message; readonly cure: Text } => {
+  const explainUnsteady = (): { readonly what: Message; readonly cure: Text } => {
     if (lastGapMs !== null && (lastProblem === null || steady !== null))
       return {
         what: say`"${name}" pauses for ${formatDuration(Math.round(lastGapMs))} between requests, but every is ${formatDuration(everyMs)}`,
@@ -142,13 +142,13 @@ export function commandFeed(context: SampleContext): Feed {
       program = startProgram(argv, context, { onLine, onEnd });
       using patience = deadline(say`starting "${name}"`, startWithin + STEADY_INTERVALS * everyMs);
       while (!isSteady() && !hasEnded() && !patience.expired()) await sleep(TICK_MS, signal);
-      const trouble = ended ?? (isSteady() ? null : whyUnsteady());
-      if (trouble !== null) throw errorOf("TOOL_FAILED", trouble.what, trouble.cure);
+      const trouble = ended ?? (isSteady() ? null : explainUnsteady());
+      if (trouble !== null) throw createError("TOOL_FAILED", trouble.what, trouble.cure);
     },
     start: ({ t0Ms, nowMs }, sink) => {
       tickedMs = monoMs();
       running = { t0Ms: t0Ms + monoMs() - nowMs(), sink, ticks: every(TICK_MS, tick) };
-      tellLost();
+      reportLost();
     },
     end: async () => {
       stoppedMs = monoMs();

@@ -7,7 +7,7 @@ import { through } from "./through.ts";
 const SERVICE = /^(?<namespace>[a-z0-9-]+)\/(?<name>[a-z0-9-]+:[a-z0-9-]+)$/;
 
 /** The API server proxy path for a page on a service's pods. */
-export function proxied(params: Readonly<Record<string, unknown>>): {
+export function serviceProxyTarget(params: Readonly<Record<string, unknown>>): {
   readonly namespace: string;
   readonly name: string;
   readonly path: string;
@@ -25,7 +25,7 @@ export const podNetwork: ProbeKind = defineProbe({
   needs: ["kube", "container"],
   rows: "per-server",
   permissions: (params) => {
-    const { namespace, name } = proxied(params);
+    const { namespace, name } = serviceProxyTarget(params);
     return [{ verbs: ["get"], on: "services/proxy", namespace, name, purpose: say`reach a pod through the API server` }];
   },
   params: z.strictObject({

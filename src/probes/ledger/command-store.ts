@@ -2,12 +2,12 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { commandPlace } from "../../system/command-surroundings.ts";
 import { runTool } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
 import { unlessAborted } from "../../util/deferred.ts";
-import { opened } from "../../util/opened.ts";
+import { resourceStack } from "../../util/opened.ts";
 import { commandLedgerParams } from "../kinds/ledgers.ts";
 import type { SampleContext } from "../probers/prober.ts";
 import type { Store } from "./shots.ts";
@@ -17,7 +17,7 @@ const TIMEOUT_MS = 60_000;
 
 export async function commandStore({ params, connection, shell }: SampleContext, signal: AbortSignal): Promise<Store> {
   const { write, list: listing, clean, ordered } = commandLedgerParams.parse(params);
-  await using opening = opened();
+  await using opening = resourceStack();
   const dir = mkdtempSync(join(tmpdir(), "firedrill-ledger-"));
   opening.use({ [Symbol.dispose]: () => rmSync(dir, { recursive: true, force: true }) });
   const run = async (argv: readonly string[], within: AbortSignal): Promise<string> => {
@@ -30,7 +30,11 @@ export async function commandStore({ params, connection, shell }: SampleContext,
     const odd = lines.findIndex((line) => !/^\d{0,15}$/.test(line));
     // Don't quote the line, which may contain user data.
     if (odd >= 0)
-      throw errorOf("TOOL_FAILED", say`line ${odd + 1} of what list prints is not a number`, say`print one number a line, and no header`);
+      throw createError(
+        "TOOL_FAILED",
+        say`line ${odd + 1} of what list prints is not a number`,
+        say`print one number a line, and no header`,
+      );
     return lines.filter((line) => line !== "").map(Number);
   };
   const last = (await list(signal)).reduce((a, b) => Math.max(a, b), 0);

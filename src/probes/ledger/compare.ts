@@ -24,7 +24,7 @@ export function compareLedger(
   const acked = writes.filter(({ code }) => code === WRITE.acked);
   const lost = found === null ? [] : acked.filter(({ n }) => !copies.has(n));
   const doubled = writes.filter(({ n }) => (copies.get(n) ?? 0) > 1);
-  const reordered = isOrdered ? overtaking(acked, found ?? []) : [];
+  const reordered = isOrdered ? findReordered(acked, found ?? []) : [];
   const lostAtMs = lost.map(({ doneMs }) => doneMs).toSorted((a, b) => a - b);
   return {
     acked: acked.length,
@@ -36,12 +36,12 @@ export function compareLedger(
     doubled: doubled.length,
     reordered: reordered.length,
     stale: acked.filter(({ n, wasUnseen }) => wasUnseen && copies.has(n)).length,
-    numbers: { acked: ranges(acked), lost: ranges(lost), doubled: ranges(doubled), reordered: ranges(reordered) },
+    numbers: { acked: formatRanges(acked), lost: formatRanges(lost), doubled: formatRanges(doubled), reordered: formatRanges(reordered) },
   };
 }
 
 /** Writes that overlap in time may be stored in either order. */
-function overtaking(acked: readonly LedgerWrite[], found: readonly number[]): readonly LedgerWrite[] {
+function findReordered(acked: readonly LedgerWrite[], found: readonly number[]): readonly LedgerWrite[] {
   const byNumber = new Map(acked.map((write) => [write.n, write]));
   const early = new Set<LedgerWrite>();
   let firstDoneMs = Number.POSITIVE_INFINITY;
@@ -52,7 +52,7 @@ function overtaking(acked: readonly LedgerWrite[], found: readonly number[]): re
   return acked.filter((write) => early.has(write));
 }
 
-function ranges(writes: readonly LedgerWrite[]): string {
+function formatRanges(writes: readonly LedgerWrite[]): string {
   const runs: [number, number][] = [];
   for (const { n } of writes) {
     const last = runs.at(-1);

@@ -2,7 +2,7 @@
 import type { Replication } from "../../core/data/data-ledger.ts";
 import type { Text } from "../../text/say.ts";
 
-export type Ask = (sql: string) => Promise<readonly (readonly unknown[])[]>;
+export type RunSql = (sql: string) => Promise<readonly (readonly unknown[])[]>;
 
 /** Followed by the table's creation time in epoch seconds and a random suffix. */
 export const TABLE_PREFIX = "firedrill_ledger_";
@@ -15,7 +15,7 @@ export interface SideEffect {
 }
 
 /** The table that receives the rows. */
-export interface Place {
+export interface LedgerTable {
   /** Quoted and schema-qualified, so that it resolves the same on every connection. */
   readonly table: string;
   /** Quoted. */
@@ -29,9 +29,9 @@ export interface Dialect {
   readonly columns: string;
   /** Adds the options that a statement relies on, where the connection doesn't carry them. */
   readonly withOptions: (sql: string) => string;
-  readonly replication: (ask: Ask) => Promise<Replication>;
+  readonly replication: (ask: RunSql) => Promise<Replication>;
   /** Reads only the catalog. `exists` means that the user supplied the table, so it is neither created nor dropped. */
-  readonly inspect: (ask: Ask, table: string, exists: boolean) => Promise<Place>;
+  readonly inspect: (ask: RunSql, table: string, exists: boolean) => Promise<LedgerTable>;
   /** SQL that lists a schema's plain tables with the ledger prefix and exactly the ledger's columns. */
   readonly listLedgers: (schema: string) => string;
 }

@@ -1,6 +1,6 @@
 // A ledger in MySQL or MariaDB. Its session options are set at login, in clients/sql/mysql.ts.
 import { say } from "../../text/say.ts";
-import { type Ask, type Dialect, type SideEffect, TABLE_PREFIX } from "./dialect.ts";
+import { type Dialect, type RunSql, type SideEffect, TABLE_PREFIX } from "./dialect.ts";
 
 export const mysqlDialect: Dialect = {
   columns: "(id bigint AUTO_INCREMENT PRIMARY KEY, run varchar(40) NOT NULL, n bigint NOT NULL, KEY (n)) ENGINE=InnoDB",
@@ -38,7 +38,7 @@ export const mysqlDialect: Dialect = {
 };
 
 /** read_only doesn't stop an administrator, whose writes would make a replica diverge from its source. */
-async function findFence(ask: Ask): Promise<readonly SideEffect[]> {
+async function findFence(ask: RunSql): Promise<readonly SideEffect[]> {
   const [[, readOnly = "OFF"] = []] = await ask("SHOW GLOBAL VARIABLES WHERE Variable_name = 'read_only'");
   return readOnly === "OFF"
     ? []

@@ -1,6 +1,6 @@
 // A ledger in PostgreSQL 10 or newer. Any user may read these catalogs.
 import { say, type Text } from "../../text/say.ts";
-import { type Ask, type Dialect, type Place, type SideEffect, TABLE_PREFIX } from "./dialect.ts";
+import { type Dialect, type LedgerTable, type RunSql, type SideEffect, TABLE_PREFIX } from "./dialect.ts";
 
 /**
  * Scoped to one message (one transaction), because session options would leak to a pooler's next client. We leave synchronous_commit alone because
@@ -25,7 +25,7 @@ export const postgresDialect: Dialect = {
        AND (SELECT string_agg(attname, ',' ORDER BY attnum) FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0) = 'id,run,n'`,
 };
 
-async function inspectNew(ask: Ask, name: string): Promise<Place> {
+async function inspectNew(ask: RunSql, name: string): Promise<LedgerTable> {
   const [[schema, version] = []] = await ask("SELECT quote_ident(current_schema()), current_setting('server_version_num')");
   if (typeof schema !== "string") return { table: name, schema: "", effects: [], unfit: say`the user's search_path has no schema` };
   const ofSchema = `OR oid IN (SELECT pnpubid FROM pg_publication_namespace WHERE pnnspid = ${literal(schema)}::regnamespace)`;
@@ -48,7 +48,7 @@ async function inspectNew(ask: Ask, name: string): Promise<Place> {
   return { table: `${schema}.${name}`, schema, effects, unfit: null };
 }
 
-async function inspectNamed(ask: Ask, name: string): Promise<Place> {
+async function inspectNamed(ask: RunSql, name: string): Promise<LedgerTable> {
   const [[oid, schema, table] = []] = await ask(
     `SELECT c.oid, quote_ident(nspname), format('%I.%I', nspname, relname) FROM pg_class c JOIN pg_namespace s ON s.oid = relnamespace
        WHERE c.oid = '${name}'::regclass`,
@@ -81,12 +81,12 @@ async function inspectNamed(ask: Ask, name: string): Promise<Place> {
 }
 
 /** pgoutput sends only what a publication names. Other plugins get every table. */
-function findSlots(ask: Ask): Promise<readonly SideEffect[]> {
+function findSlots(ask: RunSql): Promise<readonly SideEffect[]> {
   const sql = "SELECT slot_name FROM pg_replication_slots WHERE database = current_database() AND plugin <> 'pgoutput'";
   return find(ask, "slot", sql, say`it captures the changes of every table`);
 }
 
-async function find(ask: Ask, kind: string, sql: string, harm: Text): Promise<readonly SideEffect[]> {
+async function find(ask: RunSql, kind: string, sql: string, harm: Text): Promise<readonly SideEffect[]> {
   const names = new Set((await ask(sql)).map(([name]) => `${kind} ${String(name)}`));
   return [...names].toSorted().map((name) => ({ name, harm }));
 }

@@ -4,7 +4,7 @@ import { NotExecuted } from "../../clients/sql/pool.ts";
 import type { LedgerCheck, Replication } from "../../core/data/data-ledger.ts";
 import { errorText } from "../../core/errors.ts";
 import { SAMPLE, WRITE } from "../../core/probe.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import { networkCode } from "../probers/network-code.ts";
@@ -16,7 +16,7 @@ const READ_BACK_MS = 15_000;
 const CLEAN_MS = 5_000;
 /** Time to wait for the final marker write before trying another. */
 const LAST_WRITE_MS = 6_000;
-const AGAIN_MS = 250;
+const RETRY_MS = 250;
 
 /** Storage for the ledger's numbers. */
 export interface Store extends AsyncDisposable {
@@ -35,7 +35,7 @@ export function ledgerProber(context: SampleContext, open: (context: SampleConte
   const writes: LedgerWrite[] = [];
   let store: Store | null = null;
   let last = 0;
-  const lookFor = async (write: LedgerWrite): Promise<void> => {
+  const checkVisible = async (write: LedgerWrite): Promise<void> => {
     using limit = deadline("a read", context.deadlineMs);
     write.wasUnseen = (await store?.has?.(write.n, limit.signal).catch(() => true)) === false;
   };
@@ -58,7 +58,7 @@ export function ledgerProber(context: SampleContext, open: (context: SampleConte
       }
       write.code = WRITE.acked;
       write.doneMs = monoMs();
-      void lookFor(write);
+      void checkVisible(write);
       return SAMPLE.ok;
     },
     end: async (probe, everyMs, warn) => {
@@ -69,7 +69,7 @@ export function ledgerProber(context: SampleContext, open: (context: SampleConte
       await ending.clean(limit.signal).catch((error: unknown) => warn(say`the rows of "${probe}" were not removed: ${errorText(error)}`));
       const isRead = "found" in read;
       const counts = compareLedger(writes, isRead ? read.found : null, ending.isOrdered, everyMs);
-      const problem = isRead ? { problem: null } : recorded("problem", read.why);
+      const problem = isRead ? { problem: null } : recordField("problem", read.why);
       return { probe, everyMs, replication: ending.replication, complete: isRead, ...problem, ...counts } satisfies LedgerCheck;
     },
     [Symbol.dispose]: () => undefined,
@@ -87,13 +87,13 @@ async function readBack(store: Store, next: () => number): Promise<{ readonly fo
       const n = next();
       lastWrites.add(n);
       await store.write(n, attempt.signal);
-      for (; !attempt.expired(); await sleep(AGAIN_MS, budget.signal)) {
+      for (; !attempt.expired(); await sleep(RETRY_MS, budget.signal)) {
         const found = await store.list(budget.signal);
         if (found.some((each) => lastWrites.has(each))) return { found };
       }
     } catch (error) {
       if (!budget.expired()) why = errorText(error);
-      await sleep(AGAIN_MS, budget.signal).catch(() => undefined);
+      await sleep(RETRY_MS, budget.signal).catch(() => undefined);
     }
   }
   return { why };

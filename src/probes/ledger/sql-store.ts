@@ -2,15 +2,15 @@
 
 import { NotExecuted, openPool } from "../../clients/sql/pool.ts";
 import type { Engine } from "../../core/data/database.ts";
-import { errorOf, errorText } from "../../core/errors.ts";
+import { createError, errorText } from "../../core/errors.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
-import { opened } from "../../util/opened.ts";
+import { resourceStack } from "../../util/opened.ts";
 import { randomHex } from "../../util/random.ts";
 import { sqlLedgerParams } from "../kinds/ledgers.ts";
 import type { SampleContext } from "../probers/prober.ts";
-import { type Ask, type Dialect, type Place, TABLE_PREFIX } from "./dialect.ts";
+import { type Dialect, type LedgerTable, type RunSql, TABLE_PREFIX } from "./dialect.ts";
 import { mysqlDialect } from "./mysql-dialect.ts";
 import { postgresDialect } from "./postgres-dialect.ts";
 import type { Store } from "./shots.ts";
@@ -25,20 +25,20 @@ export async function sqlStore(engine: Engine, context: SampleContext, signal: A
   const { readHost, readService, table: given, accept = [], ...database } = sqlLedgerParams.parse(context.params);
   const around = { kube: context.connection.kube, env: context.shell?.env ?? {}, folder: context.shell?.surroundings.folder ?? "." };
   const dialect = DIALECTS[engine];
-  await using opening = opened();
+  await using opening = resourceStack();
   const pool = opening.use(await openPool(engine, database, around, signal));
   const reading = (readHost ?? readService) === undefined ? database : { ...database, host: readHost, service: readService };
   const reads = opening.use(await openPool(engine, reading, around, signal));
-  const asking =
-    (within: AbortSignal): Ask =>
+  const sqlRunner =
+    (within: AbortSignal): RunSql =>
     (sql) =>
       pool.query(dialect.withOptions(sql), within);
   const nowS = Math.floor(wallNow().getTime() / 1000);
   const run = `${nowS}_${randomHex(3)}`;
 
-  const [replication] = await Promise.all([dialect.replication(asking(signal)), reads.query("SELECT 1", signal)]).catch(
+  const [replication] = await Promise.all([dialect.replication(sqlRunner(signal)), reads.query("SELECT 1", signal)]).catch(
     (error: unknown) => {
-      throw errorOf(
+      throw createError(
         "TARGET_UNREACHABLE",
         say`database "${database.database}" can't be reached: ${errorText(error)}`,
         say`check its host or service, the user, the password and tls`,
@@ -46,20 +46,20 @@ export async function sqlStore(engine: Engine, context: SampleContext, signal: A
     },
   );
   const refused = (error: unknown): never => {
-    throw errorOf(
+    throw createError(
       "TARGET_UNREACHABLE",
       say`database "${database.database}" refuses the ledger's table: ${errorText(error)}`,
       say`let the user create tables, or name one with table: ${`CREATE TABLE drill_rows ${dialect.columns}`}`,
     );
   };
-  const moveIn = async (ask: Ask): Promise<Place> => {
+  const prepareTable = async (ask: RunSql): Promise<LedgerTable> => {
     const place = await dialect.inspect(ask, given ?? `${TABLE_PREFIX}${run}`, given !== undefined).catch(refused);
     refuseSideEffects(database.database, place, accept, dialect);
     const first = given === undefined ? `CREATE TABLE IF NOT EXISTS ${place.table} ${dialect.columns}` : selectRows(place.table, run);
     await ask(first).catch(refused);
     return place;
   };
-  const { table, schema } = await moveIn(asking(signal));
+  const { table, schema } = await prepareTable(sqlRunner(signal));
   const close = opening.keep();
   return {
     replication,
@@ -67,19 +67,19 @@ export async function sqlStore(engine: Engine, context: SampleContext, signal: A
     last: 0,
     write: async (n, within) => {
       try {
-        await asking(within)(`INSERT INTO ${table} (run, n) VALUES ('${run}', ${n})`);
+        await sqlRunner(within)(`INSERT INTO ${table} (run, n) VALUES ('${run}', ${n})`);
       } catch (error) {
         if (given !== undefined || pool.meaning(error) !== "noTable") throw error;
         // The database was rolled back to before the run, or replaced. Earlier rows count as lost, and writing continues.
-        await moveIn(asking(within));
+        await prepareTable(sqlRunner(within));
         throw new NotExecuted("the table was gone");
       }
     },
     // A bare SELECT, because a pooler sends anything else to the primary, where no row is stale.
     has: async (n, within) => (await reads.query(`SELECT 1 FROM ${table} WHERE n = ${n} AND run = '${run}'`, within)).length > 0,
-    list: async (within) => (await asking(within)(selectRows(table, run))).map(([n]) => Number(n)),
+    list: async (within) => (await sqlRunner(within)(selectRows(table, run))).map(([n]) => Number(n)),
     clean: async (within) => {
-      const ask = asking(within);
+      const ask = sqlRunner(within);
       if (given !== undefined) return void (await ask(`DELETE FROM ${table} WHERE run = '${run}'`));
       await ask(`DROP TABLE IF EXISTS ${table}`);
       // This run's rows are gone, so failing to drop an old table needs no warning.
@@ -93,9 +93,9 @@ function selectRows(table: string, run: string): string {
   return `SELECT n FROM ${table} WHERE run = '${run}' ORDER BY id`;
 }
 
-function refuseSideEffects(database: string, { effects, unfit }: Place, accept: readonly string[], { columns }: Dialect): void {
+function refuseSideEffects(database: string, { effects, unfit }: LedgerTable, accept: readonly string[], { columns }: Dialect): void {
   if (unfit !== null)
-    throw errorOf(
+    throw createError(
       "GUARD_REFUSED",
       say`database "${database}" has no place for the ledger: ${unfit}`,
       say`name an ordinary table with table: ${`CREATE TABLE drill_rows ${columns}`}`,
@@ -107,7 +107,7 @@ function refuseSideEffects(database: string, { effects, unfit }: Place, accept: 
     ";",
   );
   const accepted = `accept: ${JSON.stringify(effects.map(({ name }) => name))}`;
-  throw errorOf(
+  throw createError(
     "GUARD_REFUSED",
     say`the ledger wrote nothing, because its rows would reach beyond their table in database "${database}": ${harms}`,
     say`name another database of the same server, or a table that sets nothing off; if it does no harm, add to the probe: ${accepted}`,
@@ -115,7 +115,7 @@ function refuseSideEffects(database: string, { effects, unfit }: Place, accept: 
 }
 
 /** A table is Firedrill's when it has a ledger's name and columns, and holds only rows of the run in its name. */
-async function dropAbandoned(ask: Ask, dialect: Dialect, schema: string, nowS: number): Promise<void> {
+async function dropAbandoned(ask: RunSql, dialect: Dialect, schema: string, nowS: number): Promise<void> {
   for (const [found] of await ask(dialect.listLedgers(schema))) {
     const [name, run, createdS] = OWN_TABLE.exec(String(found)) ?? [];
     if (name === undefined || nowS - Number(createdS) <= ABANDONED_S) continue;

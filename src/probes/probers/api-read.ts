@@ -1,6 +1,6 @@
 import { openKube } from "../../clients/kube/client.ts";
 import { SAMPLE } from "../../core/probe.ts";
-import { kubeOf, type OpenKube, sampleWithin, serverOf } from "./kube-sample.ts";
+import { type OpenKube, requireKubeConnection, sampleWithin, serverOption } from "./kube-sample.ts";
 import { httpSample, type Prober, type SampleContext } from "./prober.ts";
 
 /** Readable by every authenticated user (role system:discovery). */
@@ -8,13 +8,13 @@ const OPEN_TO_ALL = "/api";
 
 /** Reads one small object that every cluster has. */
 export function apiReadProber(context: SampleContext, open: OpenKube = openKube): Prober {
-  const kube = open(kubeOf(context));
+  const kube = open(requireKubeConnection(context));
   const cached = context.params["cached"] === true;
   const { as } = context.params;
   return {
     fire: async () =>
       await sampleWithin("reading a namespace", context, async ({ signal, leftMs }) => {
-        const call = { ...serverOf(context.endpoint), deadlineMs: leftMs() };
+        const call = { ...serverOption(context.endpoint), deadlineMs: leftMs() };
         if (typeof as === "string") return httpSample(context, OPEN_TO_ALL, (await kube.raw(OPEN_TO_ALL, { ...call, as }, signal)).status);
         const found = await kube.get("namespaces", "default", { ...call, cached }, signal);
         return found === null ? SAMPLE.other : SAMPLE.ok;

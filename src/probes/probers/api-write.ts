@@ -1,16 +1,16 @@
 import { openKube } from "../../clients/kube/client.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { counterCanary, patchCanary } from "./canary.ts";
-import { kubeOf, type OpenKube, sampleWithin, serverOf } from "./kube-sample.ts";
+import { type OpenKube, requireKubeConnection, sampleWithin, serverOption } from "./kube-sample.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 
 /** Writes the row's own ConfigMap. */
 export function apiWriteProber(context: SampleContext, open: OpenKube = openKube): Prober {
-  const kube = open(kubeOf(context));
+  const kube = open(requireKubeConnection(context));
   return {
     fire: async (n) =>
       await sampleWithin("writing a ConfigMap", context, async (time) => {
-        await patchCanary(kube, counterCanary(kube, context, n), serverOf(context.endpoint), time);
+        await patchCanary(kube, counterCanary(kube, context, n), serverOption(context.endpoint), time);
         return SAMPLE.ok;
       }),
     [Symbol.dispose]: () => kube[Symbol.dispose](),

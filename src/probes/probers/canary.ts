@@ -2,7 +2,7 @@
 import { canaryMeta, canaryNamespace } from "../../core/kube/canaries.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject, KubeResource } from "../../core/kube/objects.ts";
-import { kubeStatusOf } from "../../core/kube/status.ts";
+import { kubeErrorStatus } from "../../core/kube/status.ts";
 
 export interface Canary<T extends KubeObject> {
   readonly resource: KubeResource;
@@ -24,13 +24,13 @@ export async function patchCanary<T extends KubeObject>(
   try {
     return await kube.patch<T>(resource, whole.metadata.name, patch, query(), signal);
   } catch (error) {
-    if (kubeStatusOf(error)?.code !== 404) throw error;
+    if (kubeErrorStatus(error)?.code !== 404) throw error;
   }
   try {
     return await kube.create<T>(resource, whole, query(), signal);
   } catch (error) {
     // A concurrent sample created it first.
-    if (kubeStatusOf(error)?.reason !== "AlreadyExists") throw error;
+    if (kubeErrorStatus(error)?.reason !== "AlreadyExists") throw error;
     return await kube.patch<T>(resource, whole.metadata.name, patch, query(), signal);
   }
 }

@@ -5,7 +5,7 @@ import type { KubeObject, Workload } from "../../core/kube/objects.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { deferred } from "../../util/deferred.ts";
 import { type Canary, type CanaryOwner, patchCanary } from "./canary.ts";
-import { kubeOf, type OpenKube, sampleWithin } from "./kube-sample.ts";
+import { type OpenKube, requireKubeConnection, sampleWithin } from "./kube-sample.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 
 /** The generation that a sample waits for, and the highest one observed since it began. */
@@ -16,20 +16,20 @@ interface Waiter {
 }
 
 /** Range of revisionHistoryLimit, which each sample changes to get a new generation without a pod. */
-const LIMITS = 1000;
+const HISTORY_LIMIT_RANGE = 1000;
 
 /**
  * Changes its own Deployment and waits for the controller to observe the change. Only updates after the sample began count, so a watch stuck at an
  * older, higher generation cannot satisfy it.
  */
 export function controllerReconcileProber(context: SampleContext, open: OpenKube = openKube): Prober {
-  const kube = open(kubeOf(context));
+  const kube = open(requireKubeConnection(context));
   const namespace = canaryNamespace(kube, context.runId);
   const waiting = new Set<Waiter>();
   const settle = (waiter: Waiter): void => {
     if (waiter.observed >= waiter.generation) waiter.done();
   };
-  const look = (deployment: Workload): void => {
+  const observe = (deployment: Workload): void => {
     for (const waiter of waiting) {
       waiter.observed = Math.max(waiter.observed, deployment.status?.observedGeneration ?? 0);
       settle(waiter);
@@ -39,9 +39,9 @@ export function controllerReconcileProber(context: SampleContext, open: OpenKube
     "deployments",
     { namespace, fieldSelector: `metadata.name=${context.name}` },
     {
-      onSync: ({ items }) => items.forEach(look),
+      onSync: ({ items }) => items.forEach(observe),
       onEvent: (type, deployment) => {
-        if (type !== "DELETED") look(deployment);
+        if (type !== "DELETED") observe(deployment);
       },
     },
   );
@@ -77,7 +77,7 @@ export function canaryDeployment(
 ): Canary<KubeObject & Readonly<Record<string, unknown>>> {
   const labels = { app: name };
   const meta = canaryMeta(kube, name, runId);
-  const revisionHistoryLimit = 1 + ((n + LIMITS) % LIMITS);
+  const revisionHistoryLimit = 1 + ((n + HISTORY_LIMIT_RANGE) % HISTORY_LIMIT_RANGE);
   return {
     resource: "deployments",
     namespace: canaryNamespace(kube, runId),

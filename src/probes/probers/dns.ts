@@ -21,7 +21,7 @@ export function dnsProber(context: SampleContext): Prober {
         () => SAMPLE.ok,
         (error: unknown) => {
           context.onFailure?.(rootCause(error));
-          return codeOf(error);
+          return classifyDnsError(error);
         },
       );
       try {
@@ -34,7 +34,7 @@ export function dnsProber(context: SampleContext): Prober {
   };
 }
 
-function codeOf(error: unknown): SampleCode {
+function classifyDnsError(error: unknown): SampleCode {
   const first: unknown = error instanceof AggregateError ? error.errors[0] : error;
   const code = first instanceof Error && "code" in first ? first.code : undefined;
   if (code === "ECONNREFUSED") return SAMPLE.refused;

@@ -1,5 +1,5 @@
 import { connectEtcd } from "../../clients/etcd/client.ts";
-import { alarmsOf } from "../../clients/etcd/view.ts";
+import { parseAlarms } from "../../clients/etcd/view.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { CAUGHT_UP_ENTRIES } from "../../core/target/view.ts";
 import { monoMs } from "../../util/clock.ts";
@@ -28,9 +28,9 @@ export function etcdRedundancyProber(context: SampleContext): Prober {
         return status !== undefined && furthest - (status.raftAppliedIndex ?? status.raftIndex) <= CAUGHT_UP_ENTRIES;
       };
       // Avoid the Alarm call, which goes through the raft log and makes every member write.
-      const alarmed = alarmsOf(statuses.flatMap(({ errors }) => errors)).size > 0;
-      const whole = voters.length === context.expectedVoters && voters.every((voter) => caughtUp(voter.id)) && !alarmed;
-      return whole ? SAMPLE.ok : SAMPLE.other;
+      const alarmed = parseAlarms(statuses.flatMap(({ errors }) => errors)).size > 0;
+      const isHealthy = voters.length === context.expectedVoters && voters.every((voter) => caughtUp(voter.id)) && !alarmed;
+      return isHealthy ? SAMPLE.ok : SAMPLE.other;
     },
     [Symbol.dispose]: () => clients[Symbol.dispose](),
   };

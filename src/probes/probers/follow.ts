@@ -40,14 +40,14 @@ export function follow<O extends KubeObject, T>(kube: KubeClient, options: Follo
           [current, next] = [watch, null];
         }
         if (!isCurrent()) return;
-        state = new Map(items.flatMap((object) => entryOf(object, options.keep)));
+        state = new Map(items.flatMap((object) => toEntries(object, options.keep)));
         [lostAtMs, heardAtMs] = [null, monoMs()];
         first.resolve();
       },
       onEvent: (type, object) => {
         if (!isCurrent()) return;
         heardAtMs = monoMs();
-        const [entry] = type === "DELETED" ? [] : entryOf(object, options.keep);
+        const [entry] = type === "DELETED" ? [] : toEntries(object, options.keep);
         if (entry === undefined) state.delete(objectName(object));
         else state.set(...entry);
       },
@@ -78,7 +78,7 @@ export function follow<O extends KubeObject, T>(kube: KubeClient, options: Follo
   };
 }
 
-function entryOf<O extends KubeObject, T>(object: O, keep: (object: O) => T | undefined): (readonly [string, T])[] {
+function toEntries<O extends KubeObject, T>(object: O, keep: (object: O) => T | undefined): (readonly [string, T])[] {
   const kept = keep(object);
   return kept === undefined ? [] : [[objectName(object), kept]];
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { KubeError } from "../../core/kube/status.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
@@ -45,10 +45,10 @@ it.each([
   ["starting", answered(503, "ServiceUnavailable", "connection refused by a webhook"), SAMPLE.other],
   [
     "a credential plugin that is not done",
-    errorOf("KUBE_UNAUTHORIZED", say`no credentials yet`, undefined, new DeadlineError(say`GET`, 100)),
+    createError("KUBE_UNAUTHORIZED", say`no credentials yet`, undefined, new DeadlineError(say`GET`, 100)),
     SAMPLE.notSampled,
   ],
-  ["no permission", errorOf("KUBE_FORBIDDEN", say`may not`), SAMPLE.other],
+  ["no permission", createError("KUBE_FORBIDDEN", say`may not`), SAMPLE.other],
   ["a bug", new TypeError("x is not a function"), SAMPLE.other],
 ])("%s", (_what, error, expected) => {
   expect(classifyKubeError(error)).toBe(expected);

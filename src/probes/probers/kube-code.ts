@@ -1,5 +1,5 @@
 import { FiredrillError } from "../../core/errors.ts";
-import { kubeStatusOf } from "../../core/kube/status.ts";
+import { kubeErrorStatus } from "../../core/kube/status.ts";
 import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { networkCode } from "./network-code.ts";
@@ -14,10 +14,10 @@ const DEADLINE_TEXT = /did not answer within|no answer within|took longer than|t
 
 /** Classifies a Kubernetes call error as refused, timed out, no etcd leader or another failure. */
 export function classifyKubeError(error: unknown): SampleCode {
-  const status = kubeStatusOf(error);
+  const status = kubeErrorStatus(error);
   // Without credentials no request was sent, so the API's state is unknown.
   if (status === undefined && error instanceof FiredrillError && error.code === "KUBE_UNAUTHORIZED") return SAMPLE.notSampled;
-  const chain = causesOf(error);
+  const chain = causeChain(error);
   if (chain.some((each) => each instanceof DeadlineError)) return SAMPLE.deadline;
   if (status !== undefined && status.code !== 0) {
     if (NO_LEADER.test(status.message)) return SAMPLE.noLeader;
@@ -30,7 +30,7 @@ export function classifyKubeError(error: unknown): SampleCode {
   return REFUSED_TEXT.test(`${text} ${status?.message ?? ""}`) ? SAMPLE.refused : SAMPLE.other;
 }
 
-function causesOf(error: unknown): readonly Error[] {
+function causeChain(error: unknown): readonly Error[] {
   const chain: Error[] = [];
   for (let each: unknown = error; each instanceof Error && chain.length < 8; each = each.cause) chain.push(each);
   return chain;

@@ -1,21 +1,21 @@
 import { openKube } from "../../clients/kube/client.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
-import { findLeaderLeases, type LeasePlace } from "../../core/kube/leader-leases.ts";
+import { findLeaderLeases, type LeaseLocation } from "../../core/kube/leader-leases.ts";
 import { isNodeReady, type Lease, type Node } from "../../core/kube/objects.ts";
 import { WORKLOAD_KINDS } from "../../core/kube/workload-status.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { monoMs } from "../../util/clock.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { type Following, follow } from "./follow.ts";
-import { kubeOf, type OpenKube, sampleWithin } from "./kube-sample.ts";
-import { isLeaseHeld, type LeaseSeen, noteLease } from "./lease-clock.ts";
+import { type OpenKube, requireKubeConnection, sampleWithin } from "./kube-sample.ts";
+import { isLeaseHeld, noteLease, type ObservedLease } from "./lease-clock.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 import { followWorkloads } from "./workloads.ts";
 
 const HTTP_OK = 200;
 
 /** The result of one check of the Kubernetes layer. */
-export interface RedundancySeen {
+export interface RedundancyState {
   /** Readiness of each API server. */
   readonly serversReady: readonly boolean[];
   readonly leasesHeld: readonly boolean[];
@@ -27,7 +27,7 @@ export interface RedundancySeen {
 }
 
 /** Only the number of ready nodes matters. New nodes need not be ready, and may replace lost ones. */
-export function isRedundant(seen: RedundancySeen): boolean {
+export function isRedundant(seen: RedundancyState): boolean {
   return (
     seen.serversReady.every(Boolean) &&
     seen.leasesHeld.every(Boolean) &&
@@ -38,7 +38,7 @@ export function isRedundant(seen: RedundancySeen): boolean {
 
 /** Queries every API server on each sample. Leases, nodes and workloads come from watches. */
 export function kubeRedundancyProber(context: SampleContext, open: OpenKube = openKube): Prober {
-  const kube = open(kubeOf(context));
+  const kube = open(requireKubeConnection(context));
   let leases: readonly FollowedLeases[] | undefined;
   const nodes = follow<Node, boolean>(kube, { resource: "nodes", query: {}, keep: isNodeReady, silentMs: null });
   const workloads = followWorkloads(kube, {
@@ -79,13 +79,13 @@ export function kubeRedundancyProber(context: SampleContext, open: OpenKube = op
   };
 }
 
-interface FollowedLeases extends Following<LeaseSeen> {
+interface FollowedLeases extends Following<ObservedLease> {
   readonly held: (nowMs: number) => readonly boolean[];
 }
 
-function followLeases(kube: KubeClient, namespace: string, places: readonly LeasePlace[], context: SampleContext): FollowedLeases {
-  const seenLeases = new Map<string, LeaseSeen>();
-  const leases = follow<Lease, LeaseSeen>(kube, {
+function followLeases(kube: KubeClient, namespace: string, places: readonly LeaseLocation[], context: SampleContext): FollowedLeases {
+  const seenLeases = new Map<string, ObservedLease>();
+  const leases = follow<Lease, ObservedLease>(kube, {
     resource: "leases",
     query: { namespace },
     keep: (lease) => {

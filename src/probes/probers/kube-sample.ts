@@ -1,7 +1,7 @@
 // Shared by all Kubernetes probes: one client per row, and a deadline enforced independently of the client.
 
 import { setMaxListeners } from "node:events";
-import { errorOf, errorText } from "../../core/errors.ts";
+import { createError, errorText } from "../../core/errors.ts";
 import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
 import { SAMPLE, type SampleCode } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
@@ -15,10 +15,10 @@ import type { SampleContext } from "./prober.ts";
 export type OpenKube = (connection: KubeConnection) => KubeClient & Disposable;
 
 /** The target's Kubernetes connection. Throws if it has none. */
-export function kubeOf(context: Pick<SampleContext, "connection">): KubeConnection {
+export function requireKubeConnection(context: Pick<SampleContext, "connection">): KubeConnection {
   const { kube } = context.connection;
   if (kube === null)
-    throw errorOf(
+    throw createError(
       "TARGET_LACKS_CAPABILITY",
       say`the target has no Kubernetes to probe`,
       say`take a target with Kubernetes, or leave the probe out`,
@@ -27,7 +27,7 @@ export function kubeOf(context: Pick<SampleContext, "connection">): KubeConnecti
 }
 
 /** Routes an endpoint's calls to that API server, or through the front. */
-export function serverOf(endpoint: string): { readonly server?: string } {
+export function serverOption(endpoint: string): { readonly server?: string } {
   return endpoint === FRONT || endpoint === NO_ENDPOINT ? {} : { server: endpoint };
 }
 

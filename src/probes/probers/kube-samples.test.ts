@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import { type FakeKube, fakeKube } from "../../../test/support/fake-kube.ts";
-import { opens, opensWatched, RUN_NAMESPACE, sampleContext } from "../../../test/support/kube-shots.ts";
+import { fakeOpener, RUN_NAMESPACE, sampleContext, watchedOpener } from "../../../test/support/kube-shots.ts";
 import type { Pod, Workload } from "../../core/kube/objects.ts";
 import { KubeError } from "../../core/kube/status.ts";
 import { SAMPLE } from "../../core/probe.ts";
@@ -16,7 +16,7 @@ import { watchDeliveryProber } from "./watch-delivery.ts";
 const SHORT_MS = 60;
 
 /** Makes the fake bump the generation on each spec patch, as a real API does. */
-function counting(fake: FakeKube): FakeKube {
+function withGenerations(fake: FakeKube): FakeKube {
   return {
     ...fake,
     patch: async (resource, name, patch, query, signal) => {
@@ -32,7 +32,7 @@ describe("pod-network", () => {
     const fake = fakeKube();
     const raw = vi.spyOn(fake, "raw");
     const params = { service: "kube-system/kube-dns:metrics", path: "/metrics" };
-    using samples = podNetworkProber(sampleContext({ endpoint: "apiserver-1", params }), opens(fake));
+    using samples = podNetworkProber(sampleContext({ endpoint: "apiserver-1", params }), fakeOpener(fake));
     expect(await samples.fire(0)).toBe(SAMPLE.ok);
     expect(raw.mock.calls[0]?.[0]).toBe("/api/v1/namespaces/kube-system/services/kube-dns:metrics/proxy/metrics");
     raw.mockResolvedValueOnce({ status: 503, body: "no route to host" });
@@ -46,8 +46,8 @@ describe("api-read", () => {
   it("queries only its row's server", async () => {
     const fake = fakeKube();
     fake.put("namespaces", { metadata: { name: "default" } });
-    using one = apiReadProber(sampleContext({ endpoint: "apiserver-1" }), opens(fake));
-    using front = apiReadProber(sampleContext(), opens(fake));
+    using one = apiReadProber(sampleContext({ endpoint: "apiserver-1" }), fakeOpener(fake));
+    using front = apiReadProber(sampleContext(), fakeOpener(fake));
     fake.down.add("apiserver-1");
     expect(await one.fire(0)).toBe(SAMPLE.refused);
     expect(await front.fire(0)).toBe(SAMPLE.ok);
@@ -57,8 +57,8 @@ describe("api-read", () => {
     const fake = fakeKube();
     fake.put("namespaces", { metadata: { name: "default" } });
     const get = vi.spyOn(fake, "get");
-    using quorum = apiReadProber(sampleContext({ params: { cached: false } }), opens(fake));
-    using cached = apiReadProber(sampleContext({ params: { cached: true } }), opens(fake));
+    using quorum = apiReadProber(sampleContext({ params: { cached: false } }), fakeOpener(fake));
+    using cached = apiReadProber(sampleContext({ params: { cached: true } }), fakeOpener(fake));
     await quorum.fire(0);
     await cached.fire(0);
     expect(get.mock.calls.map(([, , query]) => query.cached)).toEqual([false, true]);
@@ -67,7 +67,7 @@ describe("api-read", () => {
   it("impersonates a user to read a path open to all users", async () => {
     const fake = fakeKube();
     const raw = vi.spyOn(fake, "raw");
-    using samples = apiReadProber(sampleContext({ params: { as: "somebody" } }), opens(fake));
+    using samples = apiReadProber(sampleContext({ params: { as: "somebody" } }), fakeOpener(fake));
     expect(await samples.fire(0)).toBe(SAMPLE.ok);
     expect(raw.mock.calls.map(([path, { as }]) => [path, as])).toEqual([["/api", "somebody"]]);
     raw.mockResolvedValue({ status: 429, body: "" });
@@ -77,12 +77,12 @@ describe("api-read", () => {
   it("settles at its deadline even if the client does not", async () => {
     const fake = fakeKube();
     const get = async (): Promise<never> => await new Promise(() => undefined);
-    using samples = apiReadProber(sampleContext({ deadlineMs: SHORT_MS }), opens({ ...fake, get }));
+    using samples = apiReadProber(sampleContext({ deadlineMs: SHORT_MS }), fakeOpener({ ...fake, get }));
     expect(await samples.fire(0)).toBe(SAMPLE.deadline);
   });
 
   it("is refused on a target without Kubernetes", () => {
-    expect(() => apiReadProber(sampleContext({ connection: { members: [], tls: null, kube: null } }), opens(fakeKube()))).toThrow(
+    expect(() => apiReadProber(sampleContext({ connection: { members: [], tls: null, kube: null } }), fakeOpener(fakeKube()))).toThrow(
       /has no Kubernetes/,
     );
   });
@@ -91,7 +91,7 @@ describe("api-read", () => {
 describe("api-write", () => {
   it("creates its ConfigMap on the first sample, and again when it is gone", async () => {
     const fake = fakeKube();
-    using samples = apiWriteProber(sampleContext(), opens(fake));
+    using samples = apiWriteProber(sampleContext(), fakeOpener(fake));
     expect(await samples.fire(-1)).toBe(SAMPLE.ok);
     expect(await samples.fire(0)).toBe(SAMPLE.ok);
     expect(fake.all("configmaps")).toMatchObject([{ metadata: { name: "probe-0", namespace: RUN_NAMESPACE }, data: { n: "0" } }]);
@@ -102,7 +102,7 @@ describe("api-write", () => {
 
   it("counts a write that was refused as failed, and does not repeat it", async () => {
     const fake = fakeKube();
-    using samples = apiWriteProber(sampleContext(), opens(fake));
+    using samples = apiWriteProber(sampleContext(), fakeOpener(fake));
     await samples.fire(-1);
     fake.down.add("apiserver-1").add("apiserver-2").add("apiserver-3");
     const before = fake.calls.length;
@@ -112,7 +112,7 @@ describe("api-write", () => {
 
   it("still writes after losing the race to create the ConfigMap", async () => {
     const fake = fakeKube();
-    using samples = apiWriteProber(sampleContext(), opens(fake));
+    using samples = apiWriteProber(sampleContext(), fakeOpener(fake));
     expect(await Promise.all([samples.fire(0), samples.fire(1), samples.fire(2)])).toEqual([SAMPLE.ok, SAMPLE.ok, SAMPLE.ok]);
   });
 });
@@ -120,8 +120,8 @@ describe("api-write", () => {
 describe("watch-delivery", () => {
   it("succeeds when the row's server delivers, and times out when its watch is stale", async () => {
     const fake = fakeKube();
-    using live = watchDeliveryProber(sampleContext({ endpoint: "apiserver-1", name: "probe-1", deadlineMs: SHORT_MS }), opens(fake));
-    using stale = watchDeliveryProber(sampleContext({ endpoint: "apiserver-2", name: "probe-2", deadlineMs: SHORT_MS }), opens(fake));
+    using live = watchDeliveryProber(sampleContext({ endpoint: "apiserver-1", name: "probe-1", deadlineMs: SHORT_MS }), fakeOpener(fake));
+    using stale = watchDeliveryProber(sampleContext({ endpoint: "apiserver-2", name: "probe-2", deadlineMs: SHORT_MS }), fakeOpener(fake));
     expect(await Promise.all([live.fire(-1), stale.fire(-1)])).toEqual([SAMPLE.ok, SAMPLE.ok]);
     fake.deaf.add("apiserver-2");
     expect(await Promise.all([live.fire(0), stale.fire(0)])).toEqual([SAMPLE.ok, SAMPLE.deadline]);
@@ -131,7 +131,7 @@ describe("watch-delivery", () => {
 
   it("does not count a list as a delivery", async () => {
     const fake = fakeKube();
-    const { open, watches } = opensWatched(fake);
+    const { open, watches } = watchedOpener(fake);
     using samples = watchDeliveryProber(sampleContext({ endpoint: "apiserver-1", deadlineMs: SHORT_MS }), open);
     await samples.fire(-1);
     fake.deaf.add("apiserver-1");
@@ -143,7 +143,7 @@ describe("watch-delivery", () => {
 
   it("runs samples concurrently and keeps their results apart", async () => {
     const fake = fakeKube();
-    using samples = watchDeliveryProber(sampleContext({ endpoint: "apiserver-1", deadlineMs: SHORT_MS }), opens(fake));
+    using samples = watchDeliveryProber(sampleContext({ endpoint: "apiserver-1", deadlineMs: SHORT_MS }), fakeOpener(fake));
     await samples.fire(-1);
     fake.deaf.add("apiserver-1");
     const lost = samples.fire(0);
@@ -156,11 +156,11 @@ describe("watch-delivery", () => {
   it("writes through the configured server, and fails when the write does", async () => {
     const fake = fakeKube();
     const params = { writer: "apiserver-3" };
-    using samples = watchDeliveryProber(sampleContext({ endpoint: "apiserver-1", params }), opens(fake));
+    using samples = watchDeliveryProber(sampleContext({ endpoint: "apiserver-1", params }), fakeOpener(fake));
     await samples.fire(-1);
     fake.down.add("apiserver-3");
     expect(await samples.fire(0)).toBe(SAMPLE.refused);
-    expect(() => watchDeliveryProber(sampleContext({ params: { writer: "m1" } }), opens(fake))).toThrow(/no API server "m1"/);
+    expect(() => watchDeliveryProber(sampleContext({ params: { writer: "m1" } }), fakeOpener(fake))).toThrow(/no API server "m1"/);
   });
 });
 
@@ -182,7 +182,7 @@ describe("pod-schedulable", () => {
   it("succeeds when a pod gets a node, times out otherwise, and leaves no pod behind", async () => {
     const fake = fakeKube();
     const scheduler = withScheduler(fake);
-    using samples = podSchedulableProber(sampleContext({ endpoint: "-", deadlineMs: SHORT_MS }), opens(fake));
+    using samples = podSchedulableProber(sampleContext({ endpoint: "-", deadlineMs: SHORT_MS }), fakeOpener(fake));
     expect(await samples.fire(-1)).toBe(SAMPLE.ok);
     expect(await Promise.all([samples.fire(0), samples.fire(1)])).toEqual([SAMPLE.ok, SAMPLE.ok]);
     scheduler.on = false;
@@ -199,7 +199,7 @@ describe("pod-schedulable", () => {
       await sleep(20, signal);
       return await fake.remove(resource, name, query, signal);
     };
-    using samples = podSchedulableProber(sampleContext({ endpoint: "-" }), opens({ ...fake, remove }));
+    using samples = podSchedulableProber(sampleContext({ endpoint: "-" }), fakeOpener({ ...fake, remove }));
     expect(await samples.fire(0)).toBe(SAMPLE.ok);
     await samples.end?.("pods", 1000, () => undefined);
     expect(fake.all("pods")).toEqual([]);
@@ -207,7 +207,7 @@ describe("pod-schedulable", () => {
 
   it("removes a pod whose creation was never acknowledged", async () => {
     const fake = fakeKube();
-    using samples = podSchedulableProber(sampleContext({ endpoint: "-", deadlineMs: SHORT_MS }), opens(fake));
+    using samples = podSchedulableProber(sampleContext({ endpoint: "-", deadlineMs: SHORT_MS }), fakeOpener(fake));
     expect(await samples.fire(0)).toBe(SAMPLE.deadline);
     fake.put("pods", { metadata: { name: "probe-0-0", namespace: RUN_NAMESPACE, labels: { "firedrill.dev/probe": "probe-0" } } });
     await vi.waitFor(() => expect(fake.all("pods")).toEqual([]));
@@ -219,7 +219,7 @@ describe("pod-schedulable", () => {
       const message = "no service account";
       throw new KubeError("KUBE_FORBIDDEN", say`${message}`, { code: 403, reason: "Forbidden", message, retryAfterS: null, causes: [] });
     };
-    using samples = podSchedulableProber(sampleContext({ endpoint: "-" }), opens({ ...fake, create }));
+    using samples = podSchedulableProber(sampleContext({ endpoint: "-" }), fakeOpener({ ...fake, create }));
     expect(await samples.fire(0)).toBe(SAMPLE.other);
   });
 });
@@ -240,7 +240,7 @@ describe("controller-reconcile", () => {
   it("succeeds when the controller observes the change, and times out when it only holds its lease", async () => {
     const fake = fakeKube();
     const controller = withController(fake);
-    using samples = controllerReconcileProber(sampleContext({ endpoint: "-", deadlineMs: SHORT_MS }), opens(counting(fake)));
+    using samples = controllerReconcileProber(sampleContext({ endpoint: "-", deadlineMs: SHORT_MS }), fakeOpener(withGenerations(fake)));
     expect(await samples.fire(-1)).toBe(SAMPLE.ok);
     expect(await Promise.all([samples.fire(0), samples.fire(1)])).toEqual([SAMPLE.ok, SAMPLE.ok]);
     controller.on = false;
@@ -249,7 +249,7 @@ describe("controller-reconcile", () => {
 
   it("changes the spec on every sample", async () => {
     const fake = fakeKube();
-    using samples = controllerReconcileProber(sampleContext({ endpoint: "-", deadlineMs: 20 }), opens(fake));
+    using samples = controllerReconcileProber(sampleContext({ endpoint: "-", deadlineMs: 20 }), fakeOpener(fake));
     const limits: unknown[] = [];
     for (const n of [-1, 0, 1, 999, 1000]) {
       await samples.fire(n);
@@ -263,7 +263,7 @@ describe("controller-reconcile", () => {
 
   it("does not accept an older, higher generation as an answer", async () => {
     const fake = fakeKube();
-    const { open, watches } = opensWatched(fake);
+    const { open, watches } = watchedOpener(fake);
     const metadata = { name: "probe-0", namespace: RUN_NAMESPACE, generation: 500 };
     const ancient = { metadata, status: { observedGeneration: 500 } };
     fake.put("deployments", ancient);

@@ -1,9 +1,9 @@
 // Tests of probes that watch cluster state, including how they handle stale data.
 import { describe, expect, it, vi } from "vitest";
 import { type FakeKube, fakeKube } from "../../../test/support/fake-kube.ts";
-import { opens, opensWatched, RUN_NAMESPACE, sampleContext } from "../../../test/support/kube-shots.ts";
+import { fakeOpener, RUN_NAMESPACE, sampleContext, watchedOpener } from "../../../test/support/kube-shots.ts";
 import type { Lease } from "../../core/kube/objects.ts";
-import { isWhole, standingOf } from "../../core/kube/workload-status.ts";
+import { isFullyAvailable, readWorkloadStatus } from "../../core/kube/workload-status.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { monoMs, sleep } from "../../util/clock.ts";
 import { isRedundant, kubeRedundancyProber } from "./kube-redundancy.ts";
@@ -45,7 +45,7 @@ describe("isWhole", () => {
     ],
     ["a pod on each node", "daemonsets", { metadata: { name: "agent" }, status: { desiredNumberScheduled: 3, numberAvailable: 3 } }, true],
   ] as const)("%s", (_what, kind, object, expected) => {
-    expect(isWhole(standingOf(kind, object))).toBe(expected);
+    expect(isFullyAvailable(readWorkloadStatus(kind, object))).toBe(expected);
   });
 });
 
@@ -54,8 +54,8 @@ describe("workload-ready", () => {
     const fake = fakeKube();
     fake.put("deployments", deployment("web", 2));
     fake.put("deployments", deployment("probe-3", 0, { namespace: RUN_NAMESPACE }));
-    using all = workloadReadyProber(sampleContext(), opens(fake));
-    using web = workloadReadyProber(sampleContext({ params: { namespace: "demo", name: "web", kind: "deployments" } }), opens(fake));
+    using all = workloadReadyProber(sampleContext(), fakeOpener(fake));
+    using web = workloadReadyProber(sampleContext({ params: { namespace: "demo", name: "web", kind: "deployments" } }), fakeOpener(fake));
     expect(await Promise.all([all.fire(0), web.fire(0)])).toEqual([SAMPLE.ok, SAMPLE.ok]);
     fake.put("deployments", deployment("api", 1));
     expect(await Promise.all([all.fire(1), web.fire(1)])).toEqual([SAMPLE.other, SAMPLE.ok]);
@@ -67,14 +67,14 @@ describe("workload-ready", () => {
   });
 
   it("fails when nothing is selected", async () => {
-    using samples = workloadReadyProber(sampleContext({ params: { kind: "all" } }), opens(fakeKube()));
+    using samples = workloadReadyProber(sampleContext({ params: { kind: "all" } }), fakeOpener(fakeKube()));
     expect(await samples.fire(0)).toBe(SAMPLE.other);
   });
 
   it("replaces its state with each new list", async () => {
     const fake = fakeKube();
     fake.put("deployments", deployment("web", 2));
-    const { open, watches } = opensWatched(fake);
+    const { open, watches } = watchedOpener(fake);
     using samples = workloadReadyProber(sampleContext({ params: { kind: "deployments" } }), open);
     fake.put("deployments", deployment("gone", 1));
     expect(await samples.fire(0)).toBe(SAMPLE.other);
@@ -85,7 +85,7 @@ describe("workload-ready", () => {
   it("fails once a watch has been lost for longer than the deadline, and not before", async () => {
     const fake = fakeKube();
     fake.put("deployments", deployment("web", 2));
-    const { open, watches } = opensWatched(fake);
+    const { open, watches } = watchedOpener(fake);
     using samples = workloadReadyProber(sampleContext({ params: { kind: "deployments" }, deadlineMs: 200 }), open);
     expect(await samples.fire(0)).toBe(SAMPLE.ok);
     watches[0]?.handlers.onState?.("lost", "connection reset");
@@ -99,14 +99,14 @@ describe("workload-ready", () => {
   it("waits for its first list until the deadline", async () => {
     const fake = fakeKube();
     const watch = (): Disposable => ({ [Symbol.dispose]: () => undefined });
-    using samples = workloadReadyProber(sampleContext({ deadlineMs: SHORT_MS }), opens({ ...fake, watch }));
+    using samples = workloadReadyProber(sampleContext({ deadlineMs: SHORT_MS }), fakeOpener({ ...fake, watch }));
     expect(await samples.fire(0)).toBe(SAMPLE.deadline);
   });
 
   it("replaces a silent watch, and fails until the new one is ready", async () => {
     const fake = fakeKube();
     fake.put("deployments", deployment("web", 2));
-    const { open, watches } = opensWatched(fake);
+    const { open, watches } = watchedOpener(fake);
     const context = sampleContext({ params: { kind: "deployments" }, deadlineMs: 20 });
     using samples = workloadReadyProber(context, open, 40);
     expect(await samples.fire(0)).toBe(SAMPLE.ok);
@@ -204,7 +204,7 @@ describe("kube-redundancy", () => {
 
   it("times out when a watch is lost for longer than the deadline", async () => {
     const fake = healthy();
-    const { open, watches } = opensWatched(fake);
+    const { open, watches } = watchedOpener(fake);
     using samples = kubeRedundancyProber(sampleContext({ endpoint: "-", deadlineMs: 100 }), open);
     expect(await samples.fire(-1)).toBe(SAMPLE.ok);
     const lostAtMs = monoMs();

@@ -4,7 +4,7 @@ import { type OpenKube, sampleWithin } from "./kube-sample.ts";
 import { httpSample, type Prober, type SampleContext } from "./prober.ts";
 
 /** Readable only by authenticated users (role system:discovery). */
-const KNOWN_ONLY = "/api";
+const AUTHENTICATED_PATH = "/api";
 
 /** Logs in with a kubeconfig other than the target's. */
 export function kubeconfigProber(sample: SampleContext, open: OpenKube = openKube): Prober {
@@ -13,11 +13,11 @@ export function kubeconfigProber(sample: SampleContext, open: OpenKube = openKub
   let kube: ReturnType<OpenKube> | null = null;
   return {
     fire: () =>
-      sampleWithin(`GET ${KNOWN_ONLY}`, sample, async ({ leftMs, signal }) => {
+      sampleWithin(`GET ${AUTHENTICATED_PATH}`, sample, async ({ leftMs, signal }) => {
         const { server } = await readKubeconfig(named);
         kube ??= open({ ...named, servers: [], front: server });
-        const { status } = await kube.raw(KNOWN_ONLY, { deadlineMs: leftMs() }, signal);
-        return httpSample(sample, KNOWN_ONLY, status);
+        const { status } = await kube.raw(AUTHENTICATED_PATH, { deadlineMs: leftMs() }, signal);
+        return httpSample(sample, AUTHENTICATED_PATH, status);
       }),
     [Symbol.dispose]: () => kube?.[Symbol.dispose](),
   };

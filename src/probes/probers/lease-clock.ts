@@ -4,7 +4,7 @@ import type { Lease } from "../../core/kube/objects.ts";
 const DEFAULT_DURATION_S = 15;
 
 /** A lease as last seen, and the time of its last change on our clock. */
-export interface LeaseSeen {
+export interface ObservedLease {
   readonly renewTime: string;
   readonly holder: string;
   readonly durationMs: number;
@@ -15,7 +15,7 @@ export interface LeaseSeen {
  * Records a lease. Its timestamps use the holder's clock, so we only detect changes and time them on our own. A lease seen for the first time counts
  * as just renewed.
  */
-export function noteLease(before: LeaseSeen | undefined, lease: Lease, nowMs: number): LeaseSeen {
+export function noteLease(before: ObservedLease | undefined, lease: Lease, nowMs: number): ObservedLease {
   const renewTime = lease.spec?.renewTime ?? "";
   const holder = lease.spec?.holderIdentity ?? "";
   const same = before !== undefined && before.renewTime === renewTime && before.holder === holder;
@@ -28,6 +28,6 @@ export function noteLease(before: LeaseSeen | undefined, lease: Lease, nowMs: nu
 }
 
 /** Whether the lease has a holder and was renewed within its duration. */
-export function isLeaseHeld(lease: LeaseSeen | undefined, nowMs: number): boolean {
+export function isLeaseHeld(lease: ObservedLease | undefined, nowMs: number): boolean {
   return lease !== undefined && lease.holder !== "" && nowMs - lease.changedAtMs <= lease.durationMs;
 }

@@ -1,10 +1,10 @@
 import { openKube } from "../../clients/kube/client.ts";
 import { canaryMeta, canaryNamespace, canaryPodSpec } from "../../core/kube/canaries.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
-import { conditionOf, type KubeObject, type Pod } from "../../core/kube/objects.ts";
+import { findCondition, type KubeObject, type Pod } from "../../core/kube/objects.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { deferred } from "../../util/deferred.ts";
-import { kubeOf, type OpenKube, sampleWithin } from "./kube-sample.ts";
+import { type OpenKube, requireKubeConnection, sampleWithin } from "./kube-sample.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 
 /** Labels a pod with its row, so that each row watches only its own. */
@@ -14,7 +14,7 @@ const REMOVE_MS = 5000;
 
 /** Each sample creates a pod, and several may be in flight. */
 export function podSchedulableProber(context: SampleContext, open: OpenKube = openKube): Prober {
-  const kube = open(kubeOf(context));
+  const kube = open(requireKubeConnection(context));
   const namespace = canaryNamespace(kube, context.runId);
   const ending = new AbortController();
   const waiting = new Map<string, () => void>();
@@ -26,9 +26,9 @@ export function podSchedulableProber(context: SampleContext, open: OpenKube = op
       .finally(() => removals.delete(removal));
     removals.add(removal);
   };
-  const look = (pod: Pod): void => {
+  const observe = (pod: Pod): void => {
     if (pod.spec?.nodeName !== undefined && pod.spec.nodeName !== "") waiting.get(pod.metadata.name)?.();
-    const why = conditionOf(pod, "PodScheduled")?.message;
+    const why = findCondition(pod, "PodScheduled")?.message;
     if (why !== undefined) context.onFailure?.(why);
   };
   // Removes a pod whose creation was acknowledged too late, or whose deletion failed.
@@ -40,11 +40,11 @@ export function podSchedulableProber(context: SampleContext, open: OpenKube = op
     { namespace, labelSelector: `${PROBE_LABEL}=${context.name}` },
     {
       onSync: ({ items }) => {
-        items.forEach(look);
+        items.forEach(observe);
         items.forEach(removeStray);
       },
       onEvent: (type, pod) => {
-        if (type !== "DELETED") look(pod);
+        if (type !== "DELETED") observe(pod);
         if (type === "ADDED") removeStray(pod);
       },
     },

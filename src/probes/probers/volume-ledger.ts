@@ -2,17 +2,17 @@
 
 import { openKube } from "../../clients/kube/client.ts";
 import { followLedger, LEDGER, LEDGER_FILE, LEDGER_MOUNT, LEDGER_SYNCED } from "../../core/data/volume-ledger.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { canaryMeta, canaryNamespace, restrictedPod } from "../../core/kube/canaries.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeEvent, KubeObject, Toleration } from "../../core/kube/objects.ts";
-import { namespaceForPods, refusedByRules } from "../../core/kube/run-namespace.ts";
+import { namespaceForPods, policyRejection } from "../../core/kube/run-namespace.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { readScript } from "../../system/read-script.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { deferred } from "../../util/deferred.ts";
-import { kubeOf, type OpenKube, sampleWithin } from "./kube-sample.ts";
+import { type OpenKube, requireKubeConnection, sampleWithin } from "./kube-sample.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 
 /** Provisioning a volume or pulling an image can take a minute or two. */
@@ -30,7 +30,7 @@ const WRITE = readScript(import.meta.url, "volume-writer.sh", { LEDGER_FILE, LED
 
 /** Each sample waits for the next line. */
 export function volumeLedgerProber(context: SampleContext, open: OpenKube = openKube): Prober {
-  const kube = open(kubeOf(context));
+  const kube = open(requireKubeConnection(context));
   const waiting = new Set<() => void>();
   const lines = followLedger(kube, canaryNamespace(kube, context.runId), () => {
     for (const tell of waiting) tell();
@@ -61,7 +61,7 @@ export async function startLedger(
   const namespace = await namespaceForPods(kube, runId, limit.signal);
   const create = async <T extends KubeObject>(resource: "configmaps" | "statefulsets", object: T): Promise<T> =>
     kube.create(resource, object, { namespace }, limit.signal).catch((error: unknown) => {
-      throw refusedByRules("volume ledger", error) ?? error;
+      throw policyRejection("volume ledger", error) ?? error;
     });
   // In a persistent namespace, canaries are removed by label. Claims have none, so they are deleted with the StatefulSet, which this ConfigMap owns.
   const { metadata } = await create("configmaps", { metadata: canaryMeta(kube, LEDGER, runId) });
@@ -78,7 +78,7 @@ export async function startLedger(
   } catch (error) {
     if (!limit.expired()) throw error;
     const why = await lastWarning(kube, namespace, signal);
-    throw errorOf(
+    throw createError(
       "TIMED_OUT",
       say`no pod wrote to a volume within ${STARTS_WITHIN_MS / 1000} s: ${why}; set storageClass, size or image of the probe`,
     );

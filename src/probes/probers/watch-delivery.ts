@@ -1,12 +1,12 @@
 import { openKube } from "../../clients/kube/client.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { canaryNamespace } from "../../core/kube/canaries.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deferred } from "../../util/deferred.ts";
 import { FRONT } from "../rows.ts";
 import { type Counter, counterCanary, patchCanary } from "./canary.ts";
-import { kubeOf, type OpenKube, sampleWithin, serverOf } from "./kube-sample.ts";
+import { type OpenKube, requireKubeConnection, sampleWithin, serverOption } from "./kube-sample.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 
 /**
@@ -14,16 +14,16 @@ import type { Prober, SampleContext } from "./prober.ts";
  * correctly, and a watch that keeps relisting delivers nothing.
  */
 export function watchDeliveryProber(context: SampleContext, open: OpenKube = openKube): Prober {
-  const writer = writerOf(context);
-  const kube = open(kubeOf(context));
+  const writer = resolveWriter(context);
+  const kube = open(requireKubeConnection(context));
   const namespace = canaryNamespace(kube, context.runId);
   const waiting = new Map<string, () => void>();
-  const standing = deferred<void>();
+  const synced = deferred<void>();
   const watch = kube.watch<Counter>(
     "configmaps",
-    { namespace, fieldSelector: `metadata.name=${context.name}`, ...serverOf(context.endpoint) },
+    { namespace, fieldSelector: `metadata.name=${context.name}`, ...serverOption(context.endpoint) },
     {
-      onSync: () => standing.resolve(),
+      onSync: () => synced.resolve(),
       onEvent: (_type, counter) => waiting.get(counter.data?.n ?? "")?.(),
     },
   );
@@ -37,7 +37,7 @@ export function watchDeliveryProber(context: SampleContext, open: OpenKube = ope
         time.over.addEventListener("abort", () => waiting.delete(value), { once: true });
         try {
           // Wait for the first list. An earlier change would never arrive as an event, and the target would be blamed.
-          await standing.promise;
+          await synced.promise;
           if (time.over.aborted) return SAMPLE.deadline;
           await patchCanary(kube, counterCanary(kube, context, n), writer, time);
           await delivered.promise;
@@ -53,11 +53,11 @@ export function watchDeliveryProber(context: SampleContext, open: OpenKube = ope
   };
 }
 
-function writerOf(context: SampleContext): { readonly server?: string } {
+function resolveWriter(context: SampleContext): { readonly server?: string } {
   const { writer } = context.params;
   if (typeof writer !== "string" || writer === FRONT) return {};
-  const names = kubeOf(context).servers.map(({ name }) => name);
+  const names = requireKubeConnection(context).servers.map(({ name }) => name);
   if (names.includes(writer)) return { server: writer };
   const others = [FRONT, ...names].join(", ");
-  throw errorOf("NOTHING_PICKED", say`there is no API server "${writer}" to write through`, say`name one of ${others}`);
+  throw createError("NOTHING_PICKED", say`there is no API server "${writer}" to write through`, say`name one of ${others}`);
 }

@@ -1,10 +1,10 @@
 import { openKube } from "../../clients/kube/client.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { placeText } from "../../core/target/obstacles.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { workloadQuery } from "../kinds/workload-ready.ts";
-import { kubeOf, type OpenKube, sampleWithin } from "./kube-sample.ts";
+import { type OpenKube, requireKubeConnection, sampleWithin } from "./kube-sample.ts";
 import { failedSample, type Prober, type SampleContext } from "./prober.ts";
 import { followWorkloads } from "./workloads.ts";
 
@@ -14,7 +14,7 @@ const SILENT_MS = 5000;
 /** Samples the watched state. The sample fails if that state has been stale for longer than the deadline. */
 export function workloadReadyProber(context: SampleContext, open: OpenKube = openKube, silentMs: number = SILENT_MS): Prober {
   const query = workloadQuery(context.params);
-  const kube = open(kubeOf(context));
+  const kube = open(requireKubeConnection(context));
   const workloads = followWorkloads(kube, { ...query, silentMs });
   return {
     fire: async () =>
@@ -24,7 +24,7 @@ export function workloadReadyProber(context: SampleContext, open: OpenKube = ope
         const whole = workloads.whole();
         if (whole.length === 0) return failedSample(context, say`there are no ${query.kinds.join(", ")} ${placeText(query)}`);
         const lacking = whole.filter(({ isWhole }) => !isWhole).map(({ name }) => name);
-        return lacking.length === 0 ? SAMPLE.ok : failedSample(context, say`not ready: ${some(lacking, 5)}`);
+        return lacking.length === 0 ? SAMPLE.ok : failedSample(context, say`not ready: ${abbreviateList(lacking, 5)}`);
       }),
     [Symbol.dispose]: () => {
       workloads[Symbol.dispose]();

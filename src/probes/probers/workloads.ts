@@ -1,14 +1,14 @@
 // Tracks which workloads have their desired pods.
 import type { KubeClient } from "../../core/kube/client.ts";
 import { isPodHealthy, type Pod, type Workload } from "../../core/kube/objects.ts";
-import { isOurs } from "../../core/kube/run-namespace.ts";
+import { isFiredrillObject } from "../../core/kube/run-namespace.ts";
 import {
-  cappedByPods,
+  capByReadyPods,
   countReadyPods,
-  isWhole,
+  isFullyAvailable,
   type Labels,
   type ReadyPods,
-  standingOf,
+  readWorkloadStatus,
   type WorkloadQuery,
   type WorkloadStatus,
 } from "../../core/kube/workload-status.ts";
@@ -36,7 +36,7 @@ export function followWorkloads(kube: KubeClient, selection: WorkloadSelection):
     follow<Workload, WorkloadStatus>(kube, {
       resource,
       query,
-      keep: (object) => (isOurs(object) ? undefined : standingOf(resource, object)),
+      keep: (object) => (isFiredrillObject(object) ? undefined : readWorkloadStatus(resource, object)),
       silentMs,
     }),
   );
@@ -46,7 +46,7 @@ export function followWorkloads(kube: KubeClient, selection: WorkloadSelection):
     whole: () => {
       const ready = pods?.ready() ?? null;
       return followed.flatMap(({ state }) =>
-        [...state()].map(([name, standing]) => ({ name, isWhole: isWhole(cappedByPods(standing, ready)) })),
+        [...state()].map(([name, standing]) => ({ name, isWhole: isFullyAvailable(capByReadyPods(standing, ready)) })),
       );
     },
     unknownMs: () => Math.max(0, ...followed.map(({ unknownMs }) => unknownMs())),

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { createSecureContext } from "node:tls";
-import { errorOf, errorWhat } from "../../core/errors.ts";
+import { createError, errorSummary } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
 import { SAMPLE } from "../../core/probe.ts";
@@ -29,7 +29,11 @@ export async function buildRequest(settings: RequestSettings, sources: Sources, 
   if (body !== undefined) headers["content-length"] = String(Buffer.byteLength(body));
   const [broken] = Object.entries(headers).find(([, value]) => /[^\t\x20-\x7e\x80-\xff]/.test(value)) ?? [];
   if (broken !== undefined)
-    throw errorOf("GUARD_REFUSED", say`the header "${broken}" holds a line break or another character that HTTP forbids`, say`remove it`);
+    throw createError(
+      "GUARD_REFUSED",
+      say`the header "${broken}" holds a line break or another character that HTTP forbids`,
+      say`remove it`,
+    );
   const tls = {
     ...(settings.ca !== undefined && { ca: await read(settings.ca) }),
     ...(clientCertificate !== undefined && { cert: await read(clientCertificate.cert), key: await read(clientCertificate.key) }),
@@ -38,7 +42,11 @@ export async function buildRequest(settings: RequestSettings, sources: Sources, 
   try {
     createSecureContext(tls);
   } catch (error) {
-    throw errorOf("GUARD_REFUSED", say`the client certificate can't be used: ${errorWhat(error)}`, say`give it and its own key, in PEM`);
+    throw createError(
+      "GUARD_REFUSED",
+      say`the client certificate can't be used: ${errorSummary(error)}`,
+      say`give it and its own key, in PEM`,
+    );
   }
   return { url, method, headers, body, status, expectText, tls, connection: settings.connection ?? "new" };
 }
@@ -47,29 +55,34 @@ export async function buildRequest(settings: RequestSettings, sources: Sources, 
 async function readSource(from: Source, { kube, shell }: Sources, signal: AbortSignal): Promise<string> {
   if ("env" in from) {
     const value = shell?.env[from.env]?.trim() ?? "";
-    if (value === "") throw errorOf("GUARD_REFUSED", say`the variable "${from.env}" is empty or not set`, say`export it before the run`);
+    if (value === "")
+      throw createError("GUARD_REFUSED", say`the variable "${from.env}" is empty or not set`, say`export it before the run`);
     return value;
   }
   if ("file" in from) {
     const text = await readFile(resolve(shell?.surroundings.folder ?? "", from.file), "utf8").catch((error: unknown) => {
-      throw errorOf("GUARD_REFUSED", say`"${from.file}" can't be read: ${errorWhat(error)}`, say`correct the path`);
+      throw createError("GUARD_REFUSED", say`"${from.file}" can't be read: ${errorSummary(error)}`, say`correct the path`);
     });
     return text.trim();
   }
-  if (kube === null) throw errorOf("GUARD_REFUSED", say`a Secret needs a target with Kubernetes`, say`use env or file`);
+  if (kube === null) throw createError("GUARD_REFUSED", say`a Secret needs a target with Kubernetes`, say`use env or file`);
   const [namespace = "", name = ""] = from.secret.split("/");
   const secret = await kube.get<KubeObject & { data?: Record<string, string> }>("secrets", name, { namespace }, signal);
   const value = secret?.data?.[from.key];
   if (typeof value !== "string")
-    throw errorOf("GUARD_REFUSED", say`the Secret "${from.secret}" is missing, or lacks the key "${from.key}"`, say`correct secret or key`);
+    throw createError(
+      "GUARD_REFUSED",
+      say`the Secret "${from.secret}" is missing, or lacks the key "${from.key}"`,
+      say`correct secret or key`,
+    );
   return Buffer.from(value, "base64").toString().trim();
 }
 
 export function describeFailure(request: Request, { code, detail }: Answer, deadlineMs: number): Text {
-  const asked = describeRequest(request);
-  if (code === SAMPLE.deadline) return say`${asked} got no answer within ${formatDuration(deadlineMs)}`;
-  if (code === SAMPLE.dns) return say`${asked}: the name was not resolved (${detail || say`timed out`})`;
-  if (code === SAMPLE.wrongBody) return say`${asked} returned a page without the expected text`;
-  if (code >= SAMPLE.otherStatus) return say`${asked} returned ${detail} instead of ${String(request.status ?? "200–399")}`;
-  return `${asked}: ${detail}`;
+  const label = describeRequest(request);
+  if (code === SAMPLE.deadline) return say`${label} got no answer within ${formatDuration(deadlineMs)}`;
+  if (code === SAMPLE.dns) return say`${label}: the name was not resolved (${detail || say`timed out`})`;
+  if (code === SAMPLE.wrongBody) return say`${label} returned a page without the expected text`;
+  if (code >= SAMPLE.otherStatus) return say`${label} returned ${detail} instead of ${String(request.status ?? "200–399")}`;
+  return `${label}: ${detail}`;
 }

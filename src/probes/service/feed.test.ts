@@ -8,7 +8,7 @@ import { SAMPLE } from "../../core/probe.ts";
 import type { Sample } from "../../core/records/event.ts";
 import { monoMs } from "../../util/clock.ts";
 import { sha256 } from "../../util/digest.ts";
-import { opened } from "../../util/opened.ts";
+import { resourceStack } from "../../util/opened.ts";
 import { serviceFeed } from "./feed.ts";
 import { openLink } from "./link.ts";
 import { createAgent } from "./serve.ts";
@@ -18,7 +18,7 @@ const POD = { namespace: "firedrill-1", name: "client", token: "t0ken" };
 const PATIENTLY = { timeout: 20_000 };
 
 async function startFeed(maxBuffered?: number) {
-  await using starting = opened();
+  await using starting = resourceStack();
   const state = { requests: 0, isApiUp: true, shots: [] as Sample[], lost: [] as unknown[], clocks: [] as number[] };
   const web = starting.use(await webServer((_request, response) => void response.end(String(++state.requests))));
   const agent = createAgent({

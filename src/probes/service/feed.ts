@@ -2,12 +2,12 @@
 
 import { openKube } from "../../clients/kube/client.ts";
 import { openForwarder } from "../../clients/kube/port-forward.ts";
-import { errorWhat } from "../../core/errors.ts";
+import { errorSummary } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { Pod } from "../../core/kube/objects.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
-import { kubeOf } from "../probers/kube-sample.ts";
+import { requireKubeConnection } from "../probers/kube-sample.ts";
 import type { Feed, FeedSchedule, FeedSink, SampleContext } from "../probers/prober.ts";
 import { buildRequest, describeFailure } from "../request/build.ts";
 import { requestSettings } from "../request/fields.ts";
@@ -34,8 +34,8 @@ export interface PodAccess extends Disposable {
 }
 
 function reachPod(context: SampleContext, pod: AgentPod): PodAccess {
-  const kube = openKube(kubeOf(context));
-  const forwarder = openForwarder(kubeOf(context), kube);
+  const kube = openKube(requireKubeConnection(context));
+  const forwarder = openForwarder(requireKubeConnection(context), kube);
   return {
     kube,
     dial: (signal) => forwarder.dialPod(pod.namespace, pod.name, AGENT_PORT, signal),
@@ -89,8 +89,8 @@ export function serviceFeed(context: SampleContext, reach = reachPod): Feed {
         await sleep(READ_EVERY_MS, signal);
       } catch (error) {
         if (signal.aborted) break;
-        problem = errorWhat(error);
-        const gone = await whyGone(access.kube, pod, signal);
+        problem = errorSummary(error);
+        const gone = await podGoneReason(access.kube, pod, signal);
         if (gone !== null) return sink.lost(gone);
         await sleep(REDIAL_MS, signal).catch(() => undefined);
       }
@@ -121,7 +121,7 @@ export function serviceFeed(context: SampleContext, reach = reachPod): Feed {
 }
 
 /** The reason the pod is gone. Null if it is running or the API is unavailable. */
-async function whyGone(kube: PodAccess["kube"], { namespace, name }: AgentPod, signal: AbortSignal): Promise<Text | null> {
+async function podGoneReason(kube: PodAccess["kube"], { namespace, name }: AgentPod, signal: AbortSignal): Promise<Text | null> {
   const pod = await kube.get<Pod>("pods", name, { namespace }, signal).catch(() => undefined);
   if (pod === null) return say`its pod was deleted or evicted`;
   const { phase, reason, containerStatuses } = pod?.status ?? {};

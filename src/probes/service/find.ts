@@ -1,12 +1,12 @@
 // Chooses the requests of a `service` probe. Unless the playbook names a page, it uses a readiness page or a bare connection, which have no side
 // effects.
-import { errorOf, type FiredrillError } from "../../core/errors.ts";
+import { createError, type FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { isMeshed } from "../../core/kube/mesh.ts";
 import { type HttpCheck, isPodHealthy, objectName, type Pod, type Service } from "../../core/kube/objects.ts";
-import { isOurs } from "../../core/kube/run-namespace.ts";
+import { isFiredrillObject } from "../../core/kube/run-namespace.ts";
 import { isSystemNamespace } from "../../core/kube/workload-status.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { mapAtOnce } from "../../util/at-once.ts";
 import { SERVICE_NAME, type ServiceParams } from "../kinds/service.ts";
@@ -51,13 +51,14 @@ export async function findDestinations(
   if (params.url !== "") return { asked: [{ subject: new URL(params.url).host, settings: params }], unasked: [], objections: [] };
   const pageSetting = PAGE_SETTINGS.find((name) => params[name] !== undefined);
   if (params.path === undefined ? pageSetting !== undefined : params.service === "")
-    throw errorOf("GUARD_REFUSED", say`"${pageSetting ?? "path"}" needs a page to ask`, say`give service and path, or url`);
+    throw createError("GUARD_REFUSED", say`"${pageSetting ?? "path"}" needs a page to ask`, say`give service and path, or url`);
   if (params.service !== "") return { asked: [await findNamed(kube, params, signal)], unasked: [], objections: [] };
   const { namespace } = params;
   const { items } = await kube.list<Service>("services", namespace === undefined ? {} : { namespace }, signal);
   const services = items
     .filter(
-      (each) => selectorText(each) !== "" && !isOurs(each) && (namespace !== undefined || !isSystemNamespace(each.metadata.namespace)),
+      (each) =>
+        selectorText(each) !== "" && !isFiredrillObject(each) && (namespace !== undefined || !isSystemNamespace(each.metadata.namespace)),
     )
     .toSorted((a, b) => (objectName(a) < objectName(b) ? -1 : 1));
   const examined = await mapAtOnce(services.slice(0, MAX_EXAMINED), 4, async (service) => {
@@ -75,7 +76,7 @@ export async function findDestinations(
     const where = namespace === undefined ? say`in any namespace` : say`in namespace "${namespace}"`;
     throw (
       objections[0] ??
-      errorOf(
+      createError(
         "NOTHING_PICKED",
         say`no Service with a ClusterIP and ready pods was found ${where}`,
         say`name what to ask with service or url`,
@@ -88,25 +89,26 @@ export async function findDestinations(
 
 async function findNamed(kube: Lister, params: ServiceParams, signal: AbortSignal): Promise<Destination> {
   const { namespace = params.namespace, name = "", port } = SERVICE_NAME.exec(params.service)?.groups ?? {};
-  if (namespace === undefined) throw errorOf("GUARD_REFUSED", say`"${params.service}" names no namespace`, say`write NAMESPACE/NAME`);
+  if (namespace === undefined) throw createError("GUARD_REFUSED", say`"${params.service}" names no namespace`, say`write NAMESPACE/NAME`);
   const { items } = await kube.list<Service>("services", { namespace }, signal);
   const service = items.find(({ metadata }) => metadata.name === name);
   const subject = `${namespace}/${name}`;
   const seeAll = say`see what there is: ${`kubectl get services -n ${namespace}`}`;
-  if (service === undefined) throw errorOf("NOTHING_PICKED", say`there is no Service "${subject}"`, seeAll);
+  if (service === undefined) throw createError("NOTHING_PICKED", say`there is no Service "${subject}"`, seeAll);
   const ports = tcpPorts(service).filter((each) =>
     port === undefined ? isForClients(each) : port === each.name || port === String(each.port),
   );
   const hasSelector = selectorText(service) !== "";
   const pods = hasSelector ? await readyPods(kube, service, undefined, signal) : [];
-  if (hasSelector && pods.length === 0) throw errorOf("NOTHING_PICKED", say`Service "${subject}" has no ready pod`, say`repair it first`);
+  if (hasSelector && pods.length === 0)
+    throw createError("NOTHING_PICKED", say`Service "${subject}" has no ready pod`, say`repair it first`);
   const destination = harmlessRequest(service, ports, pods, params);
   if (destination === null) {
     const known = tcpPorts(service).map((each) => String(each.port));
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       say`"${params.service}" fits no TCP port of that Service`,
-      known.length === 0 ? seeAll : say`use ${some(known)}`,
+      known.length === 0 ? seeAll : say`use ${abbreviateList(known)}`,
     );
   }
   const page = { ...params, url: `${params.scheme}://${address(service, ports[0], pods)}${params.path}` };
@@ -126,21 +128,21 @@ function findObjection(
   const { sessionAffinity, internalTrafficPolicy, trafficDistribution } = service.spec ?? {};
   const isPinned = sessionAffinity === "ClientIP" || internalTrafficPolicy === "Local" || trafficDistribution === "PreferSameNode";
   if (isPinned && pods.length > 1)
-    return errorOf(
+    return createError(
       "NOTHING_PICKED",
       say`Service "${subject}" keeps each client on one pod or node, so the probe would miss the loss of the others`,
       say`ask your ingress with url, or a Service for the same pods without affinity`,
     );
   if (!settings.url.startsWith("tcp:")) return null;
   if (pods.some(isMeshed))
-    return errorOf(
+    return createError(
       "NOTHING_PICKED",
       say`a mesh's proxy accepts connections to "${subject}" even when the application is down`,
       say`name a page with url`,
     );
   const names = ports.flatMap(({ port, name, targetPort = port }) => [port, name, targetPort, portNumber(targetPort, pods[0])]);
   return names.some((each) => COUNTS_CONNECTIONS.test(String(each)))
-    ? errorOf("NOTHING_PICKED", say`"${subject}" may block a host after many bare connections`, say`use a ledger or command probe`)
+    ? createError("NOTHING_PICKED", say`"${subject}" may block a host after many bare connections`, say`use a ledger or command probe`)
     : null;
 }
 

@@ -1,7 +1,7 @@
 // The runner's connection to a probing pod. It redials after any failure, since the drill may break the API in between.
 import { createInterface } from "node:readline";
 import type { Duplex } from "node:stream";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { unlessAborted } from "../../util/deferred.ts";
@@ -35,7 +35,7 @@ export function openLink(dial: Dial, token: string): AgentLink {
         }
         open.stream.write(`${JSON.stringify({ ...question, token })}\n`);
         const { value } = await unlessAborted(open.lines.next(), limit.signal);
-        if (value === undefined) throw errorOf("KUBE_UNREACHABLE", say`the connection to the pod ended early`);
+        if (value === undefined) throw createError("KUBE_UNREACHABLE", say`the connection to the pod ended early`);
         return JSON.parse(value) as Reply;
       } catch (error) {
         close();

@@ -1,7 +1,7 @@
 // Starts a `service` probe's pods and tries each request before any fault, so that an existing failure is not mistaken for an outage.
 
 import { openForwarder } from "../../clients/kube/port-forward.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { KubeClient, KubeConnection } from "../../core/kube/client.ts";
 import { isMeshed } from "../../core/kube/mesh.ts";
 import { type ProbeSpec, SAMPLE } from "../../core/probe.ts";
@@ -100,7 +100,7 @@ export async function tryRequest(link: Pick<AgentLink, "ask">, request: Request,
   let successes: readonly string[] = [];
   for (let failures = 0; successes.length < SUCCESSES_IN_A_ROW; ) {
     const { answer } = await link.ask({ op: "try", request, deadlineMs }, signal);
-    if (answer === undefined) throw errorOf("CANARY_REFUSED", say`the connection to the pod ended early`);
+    if (answer === undefined) throw createError("CANARY_REFUSED", say`the connection to the pod ended early`);
     successes = answer.code === SAMPLE.ok ? [...successes, answer.detail] : [];
     if (successes.length > 0) continue;
     if (++failures === MAX_TRIES) return { failure: explainFailure(request, answer, deadlineMs) };

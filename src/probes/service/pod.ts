@@ -1,21 +1,21 @@
 // Placement, manifest and start-up diagnosis of the probing pod.
 import { readFileSync } from "node:fs";
-import { errorOf, errorWhat } from "../../core/errors.ts";
-import { canariesOf, canaryMeta, restrictedPod } from "../../core/kube/canaries.ts";
+import { createError, errorSummary } from "../../core/errors.ts";
+import { canaryMeta, canarySettings, restrictedPod } from "../../core/kube/canaries.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import {
-  conditionOf,
+  findCondition,
   isNodeReady,
   type KubeObject,
   type Node,
   objectName,
   type Pod,
   type Service,
-  selectorFits,
+  selectorMatches,
 } from "../../core/kube/objects.ts";
 import { PROBES_NAMESPACE } from "../../core/kube/permission.ts";
-import { namespaceForPods, refusedByRules } from "../../core/kube/run-namespace.ts";
-import { kubeStatusOf } from "../../core/kube/status.ts";
+import { namespaceForPods, policyRejection } from "../../core/kube/run-namespace.ts";
+import { kubeErrorStatus } from "../../core/kube/status.ts";
 import { repellingTaints } from "../../core/target/obstacles.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
@@ -32,7 +32,7 @@ const ZONE_LABEL = "topology.kubernetes.io/zone";
 /** Maximum number of candidate nodes offered to the scheduler. */
 const MAX_NODES = 50;
 const STARTS_WITHIN_MS = 120_000;
-const UNSCHEDULABLE_AFTER_LOOKS = 20;
+const UNSCHEDULABLE_AFTER_POLLS = 20;
 const RESOURCES = { requests: { cpu: "20m", memory: "64Mi" }, limits: { cpu: "500m", memory: "192Mi" } };
 const NEVER_STARTS = /^(ErrImage|ImagePullBackOff|InvalidImageName|CreateContainer|RunContainerError)/;
 
@@ -48,7 +48,7 @@ export async function findPlaces(
   hit: ReadonlySet<string>,
   signal: AbortSignal,
 ): Promise<readonly Place[]> {
-  const { tolerations = [] } = canariesOf(kube);
+  const { tolerations = [] } = canarySettings(kube);
   const { items } = await kube.list<Node>("nodes", { cached: true }, signal);
   const spared = items.filter(
     (node) =>
@@ -59,7 +59,7 @@ export async function findPlaces(
       repellingTaints(node, tolerations).length === 0,
   );
   if (spared.length === 0)
-    throw errorOf(
+    throw createError(
       "NOTHING_PICKED",
       say`the drill spares no node that takes a probing pod`,
       say`add a node, or tolerate one's taints in spec.canaries`,
@@ -72,14 +72,14 @@ export async function findPlaces(
 export async function refuseTraffic(kube: KubeClient, { labels }: ServiceParams, signal: AbortSignal): Promise<void> {
   const namespace = kube.canaries?.namespace;
   if (labels === undefined || namespace == null) return;
-  const all = { ...canariesOf(kube).labels, ...labels };
+  const all = { ...canarySettings(kube).labels, ...labels };
   const { items } = await kube.list<Service>("services", { namespace }, signal);
   const service = items.find(
     ({ spec }) =>
-      spec?.publishNotReadyAddresses === true && spec.selector !== undefined && selectorFits({ matchLabels: spec.selector }, all),
+      spec?.publishNotReadyAddresses === true && spec.selector !== undefined && selectorMatches({ matchLabels: spec.selector }, all),
   );
   if (service !== undefined)
-    throw errorOf(
+    throw createError(
       "GUARD_REFUSED",
       say`Service "${objectName(service)}" would send real requests to a pod with these labels`,
       say`leave out one that it selects by`,
@@ -108,11 +108,11 @@ export async function createPod(kube: KubeClient, request: PodRequest, signal: A
   await create(true)
     // OpenShift refuses a user outside the namespace's range, and picks one itself.
     .catch((error: unknown) => {
-      if (kubeStatusOf(error)?.message.includes("runAsUser") !== true) throw error;
+      if (kubeErrorStatus(error)?.message.includes("runAsUser") !== true) throw error;
       return create(false);
     })
     .catch((error: unknown) => {
-      throw refusedByRules("probing pod", error) ?? error;
+      throw policyRejection("probing pod", error) ?? error;
     });
   return pod;
 }
@@ -142,7 +142,7 @@ function podManifest(
     // Never ready, because a client's labels may match a Service's selector and real requests must not come here.
     readinessGates: [{ conditionType: "firedrill.dev/serves-nothing" }],
     affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } },
-    tolerations: [...staysOn, ...(canariesOf(kube).tolerations ?? [])],
+    tolerations: [...staysOn, ...(canarySettings(kube).tolerations ?? [])],
     ...(params.pullSecret !== undefined && { imagePullSecrets: [{ name: params.pullSecret }] }),
     containers: [{ ...containers[0], command, terminationMessagePolicy: "FallbackToLogsOnError" }],
   };
@@ -163,28 +163,29 @@ export async function awaitPod(
   const useImage = say`set the probe's image to one with Node that your nodes can pull`;
   let last: Text = say`no reason given`;
   let unschedulable = 0;
-  const look = async (): Promise<Pod | undefined> => {
+  const checkPod = async (): Promise<Pod | undefined> => {
     const pod = await kube.get<Pod>("pods", name, { namespace }, limit.signal);
     if (pod === null)
-      throw errorOf("CANARY_REFUSED", say`the probing pod was deleted as it started`, say`see the events of namespace "${namespace}"`);
+      throw createError("CANARY_REFUSED", say`the probing pod was deleted as it started`, say`see the events of namespace "${namespace}"`);
     const { waiting, terminated, running } = pod.status?.containerStatuses?.find((each) => each.name === "client")?.state ?? {};
     const stuck = NEVER_STARTS.test(waiting?.reason ?? "") ? waiting : terminated;
-    if (stuck !== undefined) throw errorOf("CANARY_REFUSED", say`the probing pod can't run "${image}" (${stuck.reason ?? ""})`, useImage);
-    const scheduled = conditionOf(pod, "PodScheduled");
+    if (stuck !== undefined)
+      throw createError("CANARY_REFUSED", say`the probing pod can't run "${image}" (${stuck.reason ?? ""})`, useImage);
+    const scheduled = findCondition(pod, "PodScheduled");
     last = pod.status?.message ?? scheduled?.message ?? waiting?.reason ?? last;
-    if (pod.status?.phase === "Failed" || (scheduled?.status === "False" && ++unschedulable > UNSCHEDULABLE_AFTER_LOOKS))
-      throw errorOf("CANARY_REFUSED", say`no spared node has room for the probing pod: ${last}`, say`make room for 20m CPU and 64 MiB`);
+    if (pod.status?.phase === "Failed" || (scheduled?.status === "False" && ++unschedulable > UNSCHEDULABLE_AFTER_POLLS))
+      throw createError("CANARY_REFUSED", say`no spared node has room for the probing pod: ${last}`, say`make room for 20m CPU and 64 MiB`);
     if (running === undefined) return undefined;
     try {
       await answers(limit.signal);
       return pod;
     } catch (error) {
-      last = errorWhat(error);
+      last = errorSummary(error);
       return undefined;
     }
   };
-  return await poll(look, { everyMs: 500, signal: limit.signal }).catch((error: unknown) => {
+  return await poll(checkPod, { everyMs: 500, signal: limit.signal }).catch((error: unknown) => {
     if (!limit.expired()) throw error;
-    throw errorOf("TIMED_OUT", say`the probing pod did not answer within ${formatDuration(STARTS_WITHIN_MS)}: ${last}`);
+    throw createError("TIMED_OUT", say`the probing pod did not answer within ${formatDuration(STARTS_WITHIN_MS)}: ${last}`);
   });
 }

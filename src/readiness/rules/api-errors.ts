@@ -3,10 +3,10 @@ import { growth } from "../counted.ts";
 import { eachProcess } from "../each-process.ts";
 import { defineRule } from "../rule.ts";
 
-const MAX_COUNT = 0.01;
+const MAX_ERROR_RATIO = 0.01;
 /** A single error in a hundred requests may be noise. */
-const FEWEST_FAILED = 3;
-const FEWEST = 100;
+const MIN_FAILED = 3;
+const MIN_REQUESTS = 100;
 
 export const apiErrors = defineRule({
   id: "api-errors",
@@ -21,11 +21,11 @@ export const apiErrors = defineRule({
       // Errors proxied from a node or pod are not the API server's.
       const all = growth(counts, 'apiserver_request_total{subresource!="proxy"}');
       const failed = growth(counts, 'apiserver_request_total{subresource!="proxy",code=~"5.."}');
-      if (failed >= FEWEST_FAILED && failed / all >= MAX_COUNT)
+      if (failed >= MIN_FAILED && failed / all >= MAX_ERROR_RATIO)
         return {
           subject: counts.process,
           what: say`${counts.process} answered ${failed} of ${counted(all, "request")} with a server error.`,
         };
-      return all < FEWEST ? { unchecked: say`too little happened in the sample to judge it: --sample 1m looks for longer` } : null;
+      return all < MIN_REQUESTS ? { unchecked: say`too little happened in the sample to judge it: --sample 1m looks for longer` } : null;
     }),
 });

@@ -1,6 +1,6 @@
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { defineRule, type Found, type Unchecked } from "../rule.ts";
+import { defineRule, type RuleFinding, type Unchecked } from "../rule.ts";
 
 const HOUR_MS = 3_600_000;
 /** Allows for a daily job plus its run time. */
@@ -33,7 +33,7 @@ export const backupAge = defineRule({
     const [newest] = byAge;
     if (newest?.problem !== undefined) return [{ subject: "", what: newest.problem }];
     if (newest === undefined || newest.newestAt === null) return [{ subject: "", what: say`${newest?.where ?? ""} has never succeeded.` }];
-    const found: (Found | Unchecked)[] = [];
+    const found: (RuleFinding | Unchecked)[] = [];
     const ageMs = nowMs - Date.parse(newest.newestAt);
     if (ageMs > OLD_MS)
       found.push({

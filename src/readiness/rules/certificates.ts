@@ -1,5 +1,5 @@
 import { counted, say } from "../../text/say.ts";
-import { defineRule, type Found } from "../rule.ts";
+import { defineRule, type RuleFinding } from "../rule.ts";
 
 const DAY_MS = 86_400_000;
 /** kubeadm's certificates last a year; a month leaves time to renew them during working hours. */
@@ -17,7 +17,7 @@ export const certificates = defineRule({
   needs: ["certificates"],
   source: "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/",
   judge: ({ certificates: held }, nowMs) =>
-    held.flatMap(({ name, node, file, notAfter, authority, serial, servedSerial, servedNotAfter }): readonly Found[] => {
+    held.flatMap(({ name, node, file, notAfter, authority, serial, servedSerial, servedNotAfter }): readonly RuleFinding[] => {
       const days = Math.floor((Date.parse(notAfter) - nowMs) / DAY_MS);
       const subject = `${node}/${name}`;
       const evidence = [`${file}: ${notAfter}`];

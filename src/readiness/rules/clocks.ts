@@ -2,7 +2,7 @@ import { say } from "../../text/say.ts";
 import { defineRule } from "../rule.ts";
 
 /** etcd warns when peers are a second apart: server/etcdserver/api/rafthttp/probing_status.go. */
-const APART_MS = 1000;
+const MAX_SKEW_MS = 1000;
 
 export const clocks = defineRule({
   id: "clocks",
@@ -18,7 +18,7 @@ export const clocks = defineRule({
     const middle = sorted[Math.floor(sorted.length / 2)] ?? 0;
     return offsets.flatMap(({ node, offsetMs, withinMs }) => {
       const apart = Math.abs(offsetMs - middle);
-      return apart - withinMs > APART_MS
+      return apart - withinMs > MAX_SKEW_MS
         ? [{ subject: node, what: say`The clock of ${node} is ${(apart / 1000).toFixed(1)} s off the others.` }]
         : [];
     });

@@ -2,8 +2,8 @@ import { objectName } from "../../core/kube/objects.ts";
 import { say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { budgetManager, isMovedByOperator } from "../managed-budgets.ts";
-import { defineRule, type Found } from "../rule.ts";
-import { ownerKey, selecting, staysOnNode } from "../workloads.ts";
+import { defineRule, type RuleFinding } from "../rule.ts";
+import { indexBySelector, ownerKey, staysOnNode } from "../workloads.ts";
 
 export const disruptionBudgets = defineRule({
   id: "disruption-budgets",
@@ -14,21 +14,21 @@ export const disruptionBudgets = defineRule({
   needs: ["budgets", "pods"],
   source: "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
   judge: ({ budgets, pods }) => {
-    const covering = selecting(budgets, ({ spec }) => spec?.selector);
+    const covering = indexBySelector(budgets, ({ spec }) => spec?.selector);
     const coverage = pods.map((pod) => ({ pod, by: covering(pod) })).filter(({ by }) => by.length > 0);
     const coveredBy = groupBy(
       coverage.flatMap(({ pod, by }) => by.map((budget) => ({ budget, pod }))),
       ({ budget }) => budget,
     );
-    const podsOf = groupBy(pods, ownerKey);
-    const blocking = budgets.flatMap((budget): readonly Found[] => {
+    const podsByOwner = groupBy(pods, ownerKey);
+    const blocking = budgets.flatMap((budget): readonly RuleFinding[] => {
       const { expectedPods = 0, desiredHealthy = 0, currentHealthy = 0, disruptionsAllowed = 0 } = budget.status ?? {};
       const name = objectName(budget);
       if (expectedPods === 0 || disruptionsAllowed > 0) return [];
       const covered = (coveredBy.get(budget) ?? []).map(({ pod }) => pod);
       if (covered.length > 0 && covered.every(staysOnNode)) return [];
       if (desiredHealthy >= expectedPods) {
-        if (isMovedByOperator(budget, covered, podsOf))
+        if (isMovedByOperator(budget, covered, podsByOwner))
           return [
             {
               subject: name,
@@ -59,7 +59,7 @@ export const disruptionBudgets = defineRule({
         : [];
     });
     const seen = new Set<string>();
-    const overlapping = coverage.flatMap(({ pod, by }): readonly Found[] => {
+    const overlapping = coverage.flatMap(({ pod, by }): readonly RuleFinding[] => {
       const names = by.map(({ metadata }) => metadata.name);
       const subject = `${pod.namespace}/${names.join("+")}`;
       if (names.length < 2 || staysOnNode(pod) || seen.has(subject)) return [];

@@ -1,7 +1,7 @@
 import { say } from "../../text/say.ts";
 import { defineRule } from "../rule.ts";
 
-const MIN_COUNT = 0.1;
+const MIN_FREE_RATIO = 0.1;
 
 export const freeMemory = defineRule({
   id: "free-memory",
@@ -14,7 +14,7 @@ export const freeMemory = defineRule({
   judge: ({ memory }) =>
     memory.flatMap(({ node, usedBytes, capacityBytes }) => {
       const free = 1 - usedBytes / capacityBytes;
-      return free >= MIN_COUNT
+      return free >= MIN_FREE_RATIO
         ? []
         : [{ subject: node, what: say`${node} has ${Math.max(0, Math.round(free * 100))} % of its memory free.` }];
     }),

@@ -1,5 +1,5 @@
 import { say } from "../../text/say.ts";
-import { defineRule, type Found, type Unchecked } from "../rule.ts";
+import { defineRule, type RuleFinding, type Unchecked } from "../rule.ts";
 
 /** Four times the default lease duration of 15 s, since clocks may differ and a takeover takes up to 22 s. */
 const STALE_MS = 60_000;
@@ -17,7 +17,7 @@ export const leaderElection = defineRule({
       return [{ unchecked: say`a single server of this distribution runs without leader election` }];
     const off = pods.filter(({ isStatic, args }) => isStatic && args.some((arg) => /^--leader-elect=false$/.test(arg)));
     const withoutElection = new Set(off.map(({ labels }) => labels["component"]));
-    const held = Object.values(conventions.leases).flatMap(({ name }): readonly (Found | Unchecked)[] => {
+    const held = Object.values(conventions.leases).flatMap(({ name }): readonly (RuleFinding | Unchecked)[] => {
       if (withoutElection.has(name)) return [];
       const spec = leases.find(({ metadata }) => metadata.name === name)?.spec;
       if (spec === undefined && datastore === "provider") return [{ unchecked: say`your provider does not show the lease ${name}` }];

@@ -1,7 +1,7 @@
-import { conditionOf, isNodeReady } from "../../core/kube/objects.ts";
+import { findCondition, isNodeReady } from "../../core/kube/objects.ts";
 import { say } from "../../text/say.ts";
 import { isControlPlane } from "../collect-machines.ts";
-import { defineRule, type Found } from "../rule.ts";
+import { defineRule, type RuleFinding } from "../rule.ts";
 
 const PRESSURE = ["MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable"] as const;
 
@@ -14,10 +14,10 @@ export const nodes = defineRule({
   needs: ["nodes"],
   source: "https://kubernetes.io/docs/reference/node/node-status/#condition",
   judge: ({ nodes: all }) =>
-    all.flatMap((node): readonly Found[] => {
+    all.flatMap((node): readonly RuleFinding[] => {
       const { name } = node.metadata;
       if (!isNodeReady(node)) {
-        const why = (conditionOf(node, "Ready")?.message ?? "").replace(/\.$/, "");
+        const why = (findCondition(node, "Ready")?.message ?? "").replace(/\.$/, "");
         return [
           {
             subject: name,
@@ -27,10 +27,10 @@ export const nodes = defineRule({
         ];
       }
       return [
-        ...PRESSURE.filter((type) => conditionOf(node, type)?.status === "True").map((type) => ({
+        ...PRESSURE.filter((type) => findCondition(node, type)?.status === "True").map((type) => ({
           subject: `${name}/${type}`,
           what: say`${name} reports ${type}.`,
-          evidence: [conditionOf(node, type)?.message ?? ""],
+          evidence: [findCondition(node, type)?.message ?? ""],
         })),
         ...(node.spec?.unschedulable === true
           ? [

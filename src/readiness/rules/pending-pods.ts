@@ -6,7 +6,7 @@ import { isPlaceholder, ownerKey } from "../workloads.ts";
 
 const MINUTE_MS = 60_000;
 /** An autoscaler needs a few minutes to add a node. */
-const LONG_MIN = 5;
+const PENDING_MINUTES = 5;
 
 export const pendingPods = defineRule({
   id: "pending-pods",
@@ -17,13 +17,14 @@ export const pendingPods = defineRule({
   needs: ["pods"],
   source: "https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/#my-pod-stays-pending",
   judge: ({ pods }, nowMs) => {
-    const minutesOf = ({ createdAt }: { readonly createdAt: string }): number => Math.floor((nowMs - Date.parse(createdAt)) / MINUTE_MS);
+    const ageMinutes = ({ createdAt }: { readonly createdAt: string }): number => Math.floor((nowMs - Date.parse(createdAt)) / MINUTE_MS);
     const stuck = pods.filter(
-      (pod) => pod.phase === "Pending" && pod.unschedulable !== null && !pod.leaving && !isPlaceholder(pod) && minutesOf(pod) >= LONG_MIN,
+      (pod) =>
+        pod.phase === "Pending" && pod.unschedulable !== null && !pod.leaving && !isPlaceholder(pod) && ageMinutes(pod) >= PENDING_MINUTES,
     );
     return [...groupBy(stuck, ownerKey)].map(([owner, of]) => ({
       subject: owner,
-      what: say`${counted(of.length, "pod")} of ${owner} found no node for ${formatDuration(Math.max(...of.map(minutesOf)) * MINUTE_MS)}.`,
+      what: say`${counted(of.length, "pod")} of ${owner} found no node for ${formatDuration(Math.max(...of.map(ageMinutes)) * MINUTE_MS)}.`,
       // A batch scheduler queues work as unscheduled pods.
       ...(of.every(({ runsToEnd, hasOwnScheduler }) => runsToEnd && hasOwnScheduler) && { severity: "low" as const }),
       evidence: [...new Set(of.map(({ unschedulable }) => unschedulable ?? ""))],

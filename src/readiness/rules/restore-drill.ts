@@ -1,5 +1,5 @@
 import { counted, say, type Text } from "../../text/say.ts";
-import { defineRule, type Found } from "../rule.ts";
+import { defineRule, type RuleFinding } from "../rule.ts";
 import type { RestoreResult } from "../seen.ts";
 
 const DAY_MS = 86_400_000;
@@ -28,8 +28,8 @@ export const restoreDrill = defineRule({
         !failures.some(({ backup }) => backup === pass.backup),
     );
     const others = [
-      ...failures.map((each) => aboutBackup(each, say`The last restore of ${nameBackup(each)} failed: ${each.failure ?? ""}`)),
-      ...forgotten.map((each) => aboutBackup(each, say`${nameBackup(each)} was last restored ${counted(daysSince(each), "day")} ago.`)),
+      ...failures.map((each) => backupFinding(each, say`The last restore of ${nameBackup(each)} failed: ${each.failure ?? ""}`)),
+      ...forgotten.map((each) => backupFinding(each, say`${nameBackup(each)} was last restored ${counted(daysSince(each), "day")} ago.`)),
     ];
     if (datastore !== "etcd" && last === undefined)
       return [
@@ -58,7 +58,7 @@ function nameBackup({ backup, playbook }: RestoreResult): string {
   return backup ?? playbook;
 }
 
-function aboutBackup(result: RestoreResult, what: Text): Found {
+function backupFinding(result: RestoreResult, what: Text): RuleFinding {
   return {
     subject: nameBackup(result),
     what,

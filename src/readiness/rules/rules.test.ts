@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ago, checkReady, foundIn, histogram, pod, type ReadyCluster, readyCluster } from "../../../test/support/ready-cluster.ts";
+import { ago, checkReady, findingIds, histogram, pod, type ReadyCluster, readyCluster } from "../../../test/support/ready-cluster.ts";
 import { CHINESE } from "../../text/languages.ts";
 import { rules } from "./index.ts";
 
@@ -52,7 +52,7 @@ const FAULTS: readonly (readonly [name: string, fault: (cluster: ReadyCluster) =
   [
     "a scheduler without election",
     ({ api }) => {
-      podOf(api, "kube-scheduler-cp-1").spec.containers[0].command = ["kube-scheduler", "--leader-elect=false"];
+      findPod(api, "kube-scheduler-cp-1").spec.containers[0].command = ["kube-scheduler", "--leader-elect=false"];
       api[LEASES].pop();
     },
     ["medium leader-election/kube-scheduler-cp-1"],
@@ -72,7 +72,7 @@ const FAULTS: readonly (readonly [name: string, fault: (cluster: ReadyCluster) =
   ],
   [
     "etcd without requests",
-    ({ api }) => void (podOf(api, "etcd-cp-2").spec.containers[0].resources = {}),
+    ({ api }) => void (findPod(api, "etcd-cp-2").spec.containers[0].resources = {}),
     ["medium control-plane-requests/etcd-cp-2"],
   ],
   ["a clock 3 s off", ({ clocks }) => void clocks.splice(1, 1, { node: "cp-2", offsetMs: 3000, withinMs: 5 }), ["medium clocks/cp-2"]],
@@ -99,7 +99,11 @@ const FAULTS: readonly (readonly [name: string, fault: (cluster: ReadyCluster) =
     },
     ["medium single-replica/shop/deployment/cart"],
   ],
-  ["replicas on one node", ({ api }) => void (podOf(api, "cart-7d9c-1").spec.nodeName = "w-1"), ["medium same-node/shop/deployment/cart"]],
+  [
+    "replicas on one node",
+    ({ api }) => void (findPod(api, "cart-7d9c-1").spec.nodeName = "w-1"),
+    ["medium same-node/shop/deployment/cart"],
+  ],
   [
     "pods that find no node",
     ({ api }) => {
@@ -241,7 +245,7 @@ test("a healthy cluster has no findings and passes every rule", async () => {
 test.each(FAULTS)("%s", async (_name, fault, found) => {
   const cluster = readyCluster();
   fault(cluster);
-  expect(await foundIn(cluster)).toEqual(found);
+  expect(await findingIds(cluster)).toEqual(found);
 });
 
 test("every rule is triggered by some fault and has a Chinese translation", async () => {
@@ -263,12 +267,12 @@ function pick<T>(list: readonly T[]): T {
   return first;
 }
 
-function podOf(api: ReadyCluster["api"], name: string) {
+function findPod(api: ReadyCluster["api"], name: string) {
   return api[PODS].find((each: { readonly metadata: { readonly name: string } }) => each.metadata.name === name);
 }
 
 function drop(api: ReadyCluster["api"], name: string): void {
-  api[PODS].splice(api[PODS].indexOf(podOf(api, name)), 1);
+  api[PODS].splice(api[PODS].indexOf(findPod(api, name)), 1);
 }
 
 function expire({ certificates }: ReadyCluster, index: number, days: number): void {

@@ -3,7 +3,7 @@ import { say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { findReplicas, type Replicas } from "../replicas.ts";
 import { defineRule } from "../rule.ts";
-import { servicesOf } from "../workloads.ts";
+import { indexServices } from "../workloads.ts";
 
 export const singleReplica = defineRule({
   id: "single-replica",
@@ -14,21 +14,21 @@ export const singleReplica = defineRule({
   needs: ["workloads", "pods", "services"],
   source: "https://kubernetes.io/docs/reference/node/node-status/",
   judge: ({ workloads, pods, services }) => {
-    const sendingTo = servicesOf(services);
+    const sendingTo = indexServices(services);
     const replicas = findReplicas(workloads, pods);
     // Canary and blue-green deployments put several workloads behind one Service.
     const behind = groupBy(
-      replicas.flatMap((each) => servicesBefore(each, sendingTo)),
+      replicas.flatMap((each) => frontingServices(each, sendingTo)),
       (service) => service,
     );
     return replicas.flatMap((each) => {
-      const alone = each.wanted === 1 ? servicesBefore(each, sendingTo).filter((service) => behind.get(service)?.length === 1) : [];
+      const alone = each.wanted === 1 ? frontingServices(each, sendingTo).filter((service) => behind.get(service)?.length === 1) : [];
       const names = alone.map(({ metadata }) => `service ${metadata.name}`);
       return names.length === 0 ? [] : [{ subject: each.key, what: say`${each.key} has 1 replica behind ${names.join(", ")}.` }];
     });
   },
 });
 
-function servicesBefore({ pods: [pod], wanted }: Replicas, sendingTo: ReturnType<typeof servicesOf>): readonly Service[] {
+function frontingServices({ pods: [pod], wanted }: Replicas, sendingTo: ReturnType<typeof indexServices>): readonly Service[] {
   return pod === undefined || wanted === 0 ? [] : sendingTo(pod);
 }

@@ -1,5 +1,5 @@
 import { counted, say } from "../../text/say.ts";
-import { capped } from "../../util/capped.ts";
+import { capNames } from "../../util/capped.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { defineRule } from "../rule.ts";
 import { parseVersion } from "../versions.ts";
@@ -25,7 +25,7 @@ export const versionSkew = defineRule({
       const minor = version.startsWith("v") ? parseVersion(version)?.minor : undefined;
       if (minor === undefined) return [];
       const most = minor < 25 ? MAX_BEHIND_BEFORE_25 : MAX_BEHIND;
-      const evidence = [capped(on.map(({ metadata }) => metadata.name))];
+      const evidence = [capNames(on.map(({ metadata }) => metadata.name))];
       if (minor > serverMinor)
         return [
           { subject: version, what: say`${counted(on.length, "kubelet")} at ${version}, newer than the API server (${server}).`, evidence },

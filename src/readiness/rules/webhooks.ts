@@ -1,8 +1,8 @@
 import { say } from "../../text/say.ts";
 import { defineRule } from "../rule.ts";
-import { isServing, servicesOf } from "../workloads.ts";
+import { indexServices, isServing } from "../workloads.ts";
 
-const ENOUGH = 2;
+const MIN_READY_PODS = 2;
 
 export const webhooks = defineRule({
   id: "webhooks",
@@ -17,9 +17,9 @@ export const webhooks = defineRule({
       const own = services.filter(({ metadata }) => metadata.namespace === service?.namespace && metadata.name === service?.name);
       // Without a selector, the endpoints are managed externally.
       if (!failClosed || service === null || own.some(({ spec }) => spec?.selector === undefined)) return [];
-      const sendingTo = servicesOf(own);
+      const sendingTo = indexServices(own);
       const ready = pods.filter((pod) => isServing(pod) && sendingTo(pod).length > 0).length;
-      if (ready >= ENOUGH) return [];
+      if (ready >= MIN_READY_PODS) return [];
       const target = `${service.namespace}/${service.name}`;
       return [
         {

@@ -3,7 +3,7 @@ import { gauge } from "../counted.ts";
 import { eachProcess } from "../each-process.ts";
 import { defineRule } from "../rule.ts";
 
-const MANY = 100;
+const BACKLOG_DEPTH = 100;
 
 export const workQueues = defineRule({
   id: "work-queues",
@@ -20,7 +20,7 @@ export const workQueues = defineRule({
         const queue = labels.get("name") ?? "";
         const was = before.get(queue) ?? 0;
         // A shrinking queue is being worked off.
-        return was < MANY || value < was
+        return was < BACKLOG_DEPTH || value < was
           ? []
           : [
               {

@@ -2,14 +2,14 @@
 
 import { formatAmount, rowName } from "../../core/backup/contents.ts";
 import { type BackupEvidence, type Comparison, comparisonSchema, differences } from "../../core/backup/evidence.ts";
-import { type Restored, restoredEvidence, thingsThatAre } from "../../core/backup/restored.ts";
+import { itemsWithState, type RestoreSummary, restoredEvidence } from "../../core/backup/restored.ts";
 import type { BackupVerdict } from "../../core/backup/verdict.ts";
 import { backupOperations } from "../../core/operations/backups.ts";
 import { rehearsalEvidence } from "../../core/operations/results.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import { formatCount } from "../../text/count.ts";
-import { listNames, some } from "../../text/lists.ts";
+import { abbreviateList, listNames } from "../../text/lists.ts";
 import { counted, oneOrMany, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { formatSize } from "../../util/size.ts";
@@ -21,13 +21,13 @@ type Fact = readonly [name: Text, value: Text];
 const MAX_NOTED = 20;
 const MAX_CONTENTS = 12;
 
-export interface Rehearsed {
+export interface RehearsedBackup {
   readonly found: BackupEvidence;
   readonly comparedWith: Comparison | null;
 }
 
 /** Every backup that a run rehearsed. */
-export function rehearsedIn({ steps }: Pick<RunRecord, "steps">): readonly Rehearsed[] {
+export function rehearsedBackups({ steps }: Pick<RunRecord, "steps">): readonly RehearsedBackup[] {
   return steps.flatMap(({ acts }) =>
     acts.flatMap(({ op, evidence }) => {
       const found = rehearsalEvidence(op, evidence);
@@ -41,7 +41,7 @@ export function rehearsedIn({ steps }: Pick<RunRecord, "steps">): readonly Rehea
 }
 
 /** Whether the run only rehearsed backups. Samples taken meanwhile are then irrelevant. */
-export function onlyRehearsed({ run, steps }: Pick<RunRecord, "run" | "steps">): boolean {
+export function isRehearsalOnly({ run, steps }: Pick<RunRecord, "run" | "steps">): boolean {
   if (run.copyOnly === true) return true;
   const acts = steps.flatMap(({ acts }) => acts).filter(({ phase }) => phase !== "undo");
   const isRehearsal = ({ op, evidence }: (typeof acts)[number]): boolean =>
@@ -49,16 +49,16 @@ export function onlyRehearsed({ run, steps }: Pick<RunRecord, "run" | "steps">):
   return acts.length > 0 && acts.every(isRehearsal);
 }
 
-export function restoredIn({ steps }: Pick<RunRecord, "steps">): readonly Restored[] {
+export function restoredCopies({ steps }: Pick<RunRecord, "steps">): readonly RestoreSummary[] {
   return steps.flatMap(({ acts }) => acts.flatMap(({ evidence }) => restoredEvidence(evidence) ?? []));
 }
 
-export function itemCounts(found: Restored): Text {
-  const [missing, leftOut] = [thingsThatAre("missing", found).length, thingsThatAre("leftOut", found).length];
+export function itemCounts(found: RestoreSummary): Text {
+  const [missing, leftOut] = [itemsWithState("missing", found).length, itemsWithState("leftOut", found).length];
   return say`${found.back} back, ${missing} missing, ${leftOut} left out`;
 }
 
-export function restoredFacts(found: Restored): readonly Fact[] {
+export function restoredFacts(found: RestoreSummary): readonly Fact[] {
   return [
     [found.of === "git" ? say`Applied by` : say`Backup{@file}`, found.source],
     ...(found.takenAt === null ? [] : [[say`Written`, formatInstant(found.takenAt)] as const]),
@@ -72,12 +72,15 @@ export function allBackupFacts(record: Pick<RunRecord, "steps">): readonly Fact[
   const verdicts = backupVerdicts(record);
   if (verdicts.length > 0)
     return [...verdicts.flatMap((each) => [...verdictFacts(each), ...largestContents(each)]), ...restoreFacts(record)];
-  const noted = ({ things }: Restored): readonly Fact[] =>
+  const noteFacts = ({ things }: RestoreSummary): readonly Fact[] =>
     things
       .filter(({ state, note }) => state !== "leftOut" && note !== "")
       .slice(0, MAX_NOTED)
       .map(({ what, note, message }) => [what, recordedText(note, message)]);
-  return [...rehearsedIn(record).flatMap(backupFacts), ...restoredIn(record).flatMap((each) => [...restoredFacts(each), ...noted(each)])];
+  return [
+    ...rehearsedBackups(record).flatMap(backupFacts),
+    ...restoredCopies(record).flatMap((each) => [...restoredFacts(each), ...noteFacts(each)]),
+  ];
 }
 
 function largestContents({ contents }: BackupVerdict): readonly Fact[] {
@@ -90,18 +93,18 @@ function largestContents({ contents }: BackupVerdict): readonly Fact[] {
 
 /** The details that the five answers leave out. */
 function restoreFacts(record: Pick<RunRecord, "steps">): readonly Fact[] {
-  const snapshots = rehearsedIn(record).flatMap(snapshotFacts);
-  const copies = restoredIn(record).flatMap((found): readonly Fact[] => {
-    const leftOut = thingsThatAre("leftOut", found).map(({ what }) => what);
+  const snapshots = rehearsedBackups(record).flatMap(snapshotFacts);
+  const copies = restoredCopies(record).flatMap((found): readonly Fact[] => {
+    const leftOut = itemsWithState("leftOut", found).map(({ what }) => what);
     return [
       [say`Took`, formatDuration(found.tookMs)],
-      ...(leftOut.length === 0 ? [] : [[say`Left out`, some(leftOut, MAX_NOTED)] as const]),
+      ...(leftOut.length === 0 ? [] : [[say`Left out`, abbreviateList(leftOut, MAX_NOTED)] as const]),
     ];
   });
   return [...snapshots, ...copies];
 }
 
-export function backupFacts(rehearsed: Rehearsed): readonly Fact[] {
+export function backupFacts(rehearsed: RehearsedBackup): readonly Fact[] {
   const { source, takenAt } = rehearsed.found;
   return [
     [say`Backup{@file}`, source],
@@ -110,7 +113,7 @@ export function backupFacts(rehearsed: Rehearsed): readonly Fact[] {
   ];
 }
 
-function snapshotFacts({ found, comparedWith }: Rehearsed): readonly Fact[] {
+function snapshotFacts({ found, comparedWith }: RehearsedBackup): readonly Fact[] {
   const { revision, keys, servedInMs, kubernetes } = found;
   const facts: (readonly [Text, Text | null])[] = [
     [say`Size`, found.sizeBytes === 0 ? null : formatSize(found.sizeBytes)],
@@ -151,7 +154,7 @@ function kubernetesFacts(
             say`Compared with ${comparedWith.what}`,
             apart.length === 0
               ? say`no difference`
-              : say`${counted(apart.length, "kind")} ${oneOrMany(apart.length, "differs", "differ")}: ${some(apart)}`,
+              : say`${counted(apart.length, "kind")} ${oneOrMany(apart.length, "differs", "differ")}: ${abbreviateList(apart)}`,
           ] as const,
         ]),
   ];

@@ -1,6 +1,6 @@
 // Output formats of a check, rendered from a complete report.
 import { expect, test } from "vitest";
-import { all, parseMarkup, textOf, unsafeCharacters } from "../../../test/support/markup-check.ts";
+import { all, parseMarkup, textContent, unsafeCharacters } from "../../../test/support/markup-check.ts";
 import { checkReady, pod, readyCluster } from "../../../test/support/ready-cluster.ts";
 import { CHINESE } from "../../text/languages.ts";
 import { ENGLISH } from "../../text/say.ts";
@@ -13,7 +13,7 @@ import { renderCheckText } from "./text.ts";
 const HOSTILE = '<img src=x onerror=alert(1)>"\u001b[31m\u202e';
 
 /** Two serious findings, one minor, one accepted, and one that could not be checked. */
-function broken() {
+function brokenCluster() {
   const cluster = readyCluster();
   cluster.members.pop();
   cluster.api["/api/v1/nodes"][4].spec.unschedulable = true;
@@ -32,11 +32,11 @@ const accepted = [{ finding: "pending-pods/*", until: "2027-01-31", by: "shop te
 const plain = { width: 100, all: false, paint: (_style: string, text: string) => text };
 
 /** Masks the rule count, so that adding a rule doesn't break snapshots. */
-const uncounted = (text: string): string => text.replace(/\d+ of \d+ rules/, "N of N rules");
+const maskRuleCount = (text: string): string => text.replace(/\d+ of \d+ rules/, "N of N rules");
 
 test("the terminal lists the worst findings first, with reason and fix, then what was not checked", async () => {
-  const text = renderCheckText(await checkReady(broken(), { accepted }), ENGLISH, plain);
-  expect(uncounted(text)).toMatchInlineSnapshot(`
+  const text = renderCheckText(await checkReady(brokenCluster(), { accepted }), ENGLISH, plain);
+  expect(maskRuleCount(text)).toMatchInlineSnapshot(`
     "cluster:prod  Kubernetes v1.34.4
     ✗ 3 findings: 1 high, 1 medium, 1 low
       N of N rules found nothing. 1 could not be checked in full.
@@ -72,7 +72,7 @@ test("the terminal lists the worst findings first, with reason and fix, then wha
 });
 
 test("a clean cluster reports no findings, in Chinese too", async () => {
-  expect(uncounted(renderCheckText(await checkReady(readyCluster()), ENGLISH, plain))).toMatchInlineSnapshot(`
+  expect(maskRuleCount(renderCheckText(await checkReady(readyCluster()), ENGLISH, plain))).toMatchInlineSnapshot(`
     "cluster:prod  Kubernetes v1.34.4
     ✓ No findings
       N of N rules found nothing.
@@ -92,12 +92,12 @@ test("a rule's excess findings are counted unless all are requested", async () =
 
 test("the page shows every finding and escapes cluster-supplied text", async () => {
   for (const text of [ENGLISH, CHINESE]) {
-    const page = renderCheckHtml(await checkReady(broken(), { accepted, language: text }), text);
+    const page = renderCheckHtml(await checkReady(brokenCluster(), { accepted, language: text }), text);
     const root = parseMarkup(page, true);
     expect(all(root, "img")).toEqual([]);
     expect(all(root, "script")).toEqual([]);
     expect(unsafeCharacters(page)).toEqual([]);
-    const shown = textOf(root);
+    const shown = textContent(root);
     for (const id of ["etcd-members", "nodes/w-2/cordoned", "pending-pods/shop/statefulset/big"]) expect(shown).toContain(id);
     const headline = all(root, "span").find(({ attributes }) => attributes["class"] === "meaning");
     expect(headline?.children).toEqual([expect.stringContaining("etcd")]);
@@ -105,7 +105,7 @@ test("the page shows every finding and escapes cluster-supplied text", async () 
 });
 
 test("JUnit fails findings at or above the threshold and reports the rest", async () => {
-  const report = await checkReady(broken(), { accepted });
+  const report = await checkReady(brokenCluster(), { accepted });
   const root = parseMarkup(renderCheckJunit(report, "medium"), false);
   expect(all(root, "testcase")).toHaveLength(report.rules.length);
   expect(all(root, "failure").map(({ attributes }) => attributes["type"])).toEqual(["high", "medium"]);
@@ -114,7 +114,7 @@ test("JUnit fails findings at or above the threshold and reports the rest", asyn
 });
 
 test("SARIF fingerprints are stable across languages and dates", async () => {
-  const log = JSON.parse(renderCheckSarif(await checkReady(broken(), { accepted })));
+  const log = JSON.parse(renderCheckSarif(await checkReady(brokenCluster(), { accepted })));
   const [run] = log.runs;
   expect(
     run.results.map(({ ruleId, level, suppressions }: Record<string, unknown>) => [ruleId, level, suppressions !== undefined]),

@@ -25,12 +25,12 @@ export function groupFindings({ rules, findings }: Pick<ReadinessReport, "rules"
 }
 
 /** "3 findings: 1 high, 2 low" */
-export function headlineOf(findings: readonly ReadinessFinding[]): Text {
+export function findingsHeadline(findings: readonly ReadinessFinding[]): Text {
   return findings.length === 0 ? say`No findings` : say`${say`${counted(findings.length, "finding")}`}: ${countsText(findings)}`;
 }
 
 /** Counts the rules that passed and those that could not be fully checked. */
-export function scopeOf({ passed, rules, notChecked }: ReadinessReport): Text {
+export function describeScope({ passed, rules, notChecked }: ReadinessReport): Text {
   const clean = say`${passed.length} of ${counted(rules.length, "rule")} found nothing.`;
   return notChecked.length === 0 ? clean : joinWith([clean, say`${notChecked.length} could not be checked in full.`], " ");
 }
@@ -50,7 +50,7 @@ export function isReady(findings: readonly ReadinessFinding[]): boolean {
 }
 
 /** Distinct fixes for a group. A finding's own fix overrides its rule's. */
-export function fixesOf({ rule, findings }: FindingGroup): readonly string[] {
+export function groupFixes({ rule, findings }: FindingGroup): readonly string[] {
   return [...new Set(findings.map(({ fix }) => fix ?? rule.fix))];
 }
 
@@ -59,6 +59,6 @@ export function checkedTarget({ target: { type, name } }: Pick<ReadinessReport, 
   return `${type}:${name}`;
 }
 
-export function titleOf({ rules }: Pick<ReadinessReport, "rules">, id: string): string {
+export function ruleTitle({ rules }: Pick<ReadinessReport, "rules">, id: string): string {
   return rules.find((rule) => rule.id === id)?.title ?? id;
 }

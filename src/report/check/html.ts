@@ -7,7 +7,16 @@ import { type Markup, markup } from "../html/markup.ts";
 import { htmlPage } from "../html/page.ts";
 import { type Cell, code, facts, foldedPart, list, paragraph, section, table, unfold, withNote } from "../html/parts.ts";
 import { ENVIRONMENT_TEXT, SEVERITY_TEXT } from "../terms.ts";
-import { checkedTarget, type FindingGroup, fixesOf, groupFindings, headlineOf, isReady, scopeOf, titleOf } from "./groups.ts";
+import {
+  checkedTarget,
+  describeScope,
+  type FindingGroup,
+  findingsHeadline,
+  groupFindings,
+  groupFixes,
+  isReady,
+  ruleTitle,
+} from "./groups.ts";
 
 const SEVERITY_MEANING_TEXT = {
   high: say`the next ordinary failure takes service or data`,
@@ -19,17 +28,17 @@ const SIGN: Readonly<Record<Severity, string>> = { high: "✗", medium: "!", low
 /** CSS classes, which add colour to the icon and label. */
 const CLASS: Readonly<Record<Severity, string>> = { high: "missed", medium: "inconclusive", low: "refused" };
 /** Longer tables are collapsed. */
-const MANY = 12;
+const MAX_OPEN_ROWS = 12;
 
 export function renderCheckHtml(report: ReadinessReport, language: Language): string {
   const target = checkedTarget(report);
   const { kubernetes, environment } = report.target;
   const body = markup`<header id="top">
 <p class="top"><span>${say`Readiness of ${target}`}</span> <span class="tag${environment === "production" && " live"}">${environment === "disposable" ? say`disposable` : ENVIRONMENT_TEXT[environment]}</span></p>
-${verdict(report)}<p class="when">${formatInstant(report.checkedAt)}${kubernetes !== null && ` · Kubernetes ${kubernetes}`}${report.findings.length > 0 && concat` · ${scopeOf(report)}`}</p>
+${verdict(report)}<p class="when">${formatInstant(report.checkedAt)}${kubernetes !== null && ` · Kubernetes ${kubernetes}`}${report.findings.length > 0 && concat` · ${describeScope(report)}`}</p>
 </header>
 <main id="main">
-${groupFindings(report).map(groupSection)}${rest(report)}</main>
+${groupFindings(report).map(groupSection)}${collapsedSections(report)}</main>
 `;
   return htmlPage(say`Readiness of ${target}`, body, language);
 }
@@ -38,8 +47,8 @@ ${groupFindings(report).map(groupSection)}${rest(report)}</main>
 function verdict(report: ReadinessReport): Markup {
   const { findings } = report;
   const ready = isReady(findings);
-  const headline = headlineOf(findings);
-  const meaning = findings[0]?.what ?? scopeOf(report);
+  const headline = findingsHeadline(findings);
+  const meaning = findings[0]?.what ?? describeScope(report);
   return markup`<div class="verdict ${ready ? "passed" : "failed"}"><span class="sign" aria-hidden="true">${ready ? "✓" : "✗"}</span><div><span class="sentence">${headline}</span><span class="meaning">${meaning}</span></div></div>
 `;
 }
@@ -51,11 +60,11 @@ function groupSection(group: FindingGroup): Markup {
     caption: title,
     captionHidden: true,
     columns: [{ title: say`Finding{@rule}` }, { title: say`Id` }],
-    rows: findings.map(rowOf),
+    rows: findings.map(findingRow),
   });
   return section(rule.id, title, [
     markup`<p><span class="badge ${CLASS[severity]}"><span aria-hidden="true">${SIGN[severity]}</span> ${SEVERITY_TEXT[severity]}</span> <span class="soft">${SEVERITY_MEANING_TEXT[severity]}</span></p>\n`,
-    findings.length > MANY ? unfold(say`${counted(findings.length, "finding")}`, rows) : rows,
+    findings.length > MAX_OPEN_ROWS ? unfold(say`${counted(findings.length, "finding")}`, rows) : rows,
     facts([
       [say`Why it matters`, why],
       [say`What to do`, fixes(group)],
@@ -65,11 +74,11 @@ function groupSection(group: FindingGroup): Markup {
 }
 
 function fixes(group: FindingGroup): Cell {
-  const all = fixesOf(group);
+  const all = groupFixes(group);
   return all.length === 1 ? (all[0] ?? "") : markup`${list(all)}`;
 }
 
-function rowOf({ what, evidence, id, expired }: ReadinessFinding): readonly Cell[] {
+function findingRow({ what, evidence, id, expired }: ReadinessFinding): readonly Cell[] {
   const notes = [
     ...evidence,
     ...(expired === undefined ? [] : [say`accepted by ${expired.by} until ${expired.until}: that day has passed`]),
@@ -78,7 +87,7 @@ function rowOf({ what, evidence, id, expired }: ReadinessFinding): readonly Cell
 }
 
 /** The collapsed sections, which contain no active findings. */
-function rest(report: ReadinessReport): readonly (Markup | false)[] {
+function collapsedSections(report: ReadinessReport): readonly (Markup | false)[] {
   const { notChecked, accepted, unmatched, passed } = report;
   const part = (id: string, title: Text, count: number, body: readonly (Markup | false)[]): Markup | false =>
     count > 0 && foldedPart({ id, title, finding: String(count), body });
@@ -86,7 +95,7 @@ function rest(report: ReadinessReport): readonly (Markup | false)[] {
     caption: say`Not checked`,
     captionHidden: true,
     columns: [{ title: say`Rule` }, { title: say`Reason` }],
-    rows: notChecked.map(({ rule, why }) => [titleOf(report, rule), why]),
+    rows: notChecked.map(({ rule, why }) => [ruleTitle(report, rule), why]),
   });
   const agreed = accepted.map(({ what, id, acceptance: { by, until, why } }) =>
     withNote(markup`${what} ${code(id)}`, say`accepted until ${until} by ${by}: ${why}`),
@@ -98,6 +107,6 @@ function rest(report: ReadinessReport): readonly (Markup | false)[] {
       paragraph(say`Nothing matches these entries any more: remove them, or correct their names.`),
       list(unmatched.map(({ finding }) => code(finding))),
     ]),
-    part("passed", say`Checked, nothing found`, passed.length, [list(passed.map((id) => titleOf(report, id)))]),
+    part("passed", say`Checked, nothing found`, passed.length, [list(passed.map((id) => ruleTitle(report, id)))]),
   ];
 }

@@ -10,17 +10,21 @@ export function renderCheckJunit(report: ReadinessReport, failOn: Severity): str
   const cases = report.rules.map(({ id, title, fix }) => {
     const findings = byRule.get(id) ?? [];
     const failing = findings.filter(({ severity }) => isAtLeast(severity, failOn));
-    const untold = report.notChecked.filter(({ rule }) => rule === id).map(({ why }) => why);
-    const told = findings.map((finding) => `${finding.severity}: ${finding.what} [${finding.id}]`).join("\n");
+    const skipReasons = report.notChecked.filter(({ rule }) => rule === id).map(({ why }) => why);
+    const findingLines = findings.map((finding) => `${finding.severity}: ${finding.what} [${finding.id}]`).join("\n");
     const head = `    <testcase classname="check.${escapeXml(id)}" name="${escapeXml(title)}" time="0"`;
     if (failing.length > 0) {
       const message = oneLine(failing[0]?.what ?? "");
-      const body = `<failure type="${failing[0]?.severity ?? ""}" message="${escapeXml(message)}">${escapeXml(`${told}\n${fix}`)}</failure>`;
+      const body = `<failure type="${failing[0]?.severity ?? ""}" message="${escapeXml(message)}">${escapeXml(`${findingLines}\n${fix}`)}</failure>`;
       return { kind: "failure", xml: `${head}>\n      ${body}\n    </testcase>` };
     }
-    if (findings.length > 0) return { kind: "passed", xml: `${head}>\n      <system-out>${escapeXml(told)}</system-out>\n    </testcase>` };
-    if (untold.length > 0)
-      return { kind: "skipped", xml: `${head}>\n      <skipped message="${escapeXml(oneLine(untold.join("; ")))}"/>\n    </testcase>` };
+    if (findings.length > 0)
+      return { kind: "passed", xml: `${head}>\n      <system-out>${escapeXml(findingLines)}</system-out>\n    </testcase>` };
+    if (skipReasons.length > 0)
+      return {
+        kind: "skipped",
+        xml: `${head}>\n      <skipped message="${escapeXml(oneLine(skipReasons.join("; ")))}"/>\n    </testcase>`,
+      };
     return { kind: "passed", xml: `${head}/>` };
   });
   const count = (kind: string): number => cases.filter((one) => one.kind === kind).length;

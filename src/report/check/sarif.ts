@@ -18,7 +18,7 @@ export function renderCheckSarif(report: ReadinessReport): string {
     locations: [
       {
         // Viewers expect a file, so the cluster object serves as its path.
-        physicalLocation: { artifactLocation: { uri: uriOf([target, finding.subject]) }, region: { startLine: 1 } },
+        physicalLocation: { artifactLocation: { uri: buildUri([target, finding.subject]) }, region: { startLine: 1 } },
         logicalLocations: [{ fullyQualifiedName: plainText(finding.subject === "" ? target : finding.subject), kind: "resource" }],
       },
     ],
@@ -72,7 +72,7 @@ export function renderCheckSarif(report: ReadinessReport): string {
   return `${JSON.stringify(sarif, null, 2)}\n`;
 }
 
-function uriOf(parts: readonly string[]): string {
+function buildUri(parts: readonly string[]): string {
   return parts
     .flatMap((part) => part.split("/"))
     .filter((part) => part !== "")

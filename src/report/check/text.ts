@@ -7,7 +7,7 @@ import { groupBy } from "../../util/group-by.ts";
 import { wrapper } from "../columns.ts";
 import { oneLine } from "../html/escape.ts";
 import { SEVERITY_TEXT } from "../terms.ts";
-import { checkedTarget, type FindingGroup, fixesOf, groupFindings, headlineOf, isReady, scopeOf } from "./groups.ts";
+import { checkedTarget, describeScope, type FindingGroup, findingsHeadline, groupFindings, groupFixes, isReady } from "./groups.ts";
 
 export interface CheckTextOptions {
   readonly width: number;
@@ -16,7 +16,7 @@ export interface CheckTextOptions {
   readonly paint: (style: "bold" | "dim" | "red" | "green" | "yellow", text: string) => string;
 }
 
-const FEW = 5;
+const MAX_PER_RULE = 5;
 const COLOUR: Readonly<Record<Severity, "red" | "yellow" | "dim">> = { high: "red", medium: "yellow", low: "dim" };
 
 export function renderCheckText(report: ReadinessReport, language: Language, options: CheckTextOptions): string {
@@ -24,12 +24,12 @@ export function renderCheckText(report: ReadinessReport, language: Language, opt
   const wrap = wrapper(options.width, language);
   const { findings, notChecked, accepted, unmatched } = report;
   const ready = isReady(findings);
-  const headline = headlineOf(findings);
+  const headline = findingsHeadline(findings);
   const print = (text: Text): string => messageText(text, language);
   const lines = [
     `${paint("bold", checkedTarget(report))}${report.target.kubernetes === null ? "" : `  Kubernetes ${oneLine(report.target.kubernetes)}`}`,
     paint(ready ? "green" : "red", `${ready ? "✓" : "✗"} ${print(headline)}`),
-    ...wrap(scopeOf(report), "  "),
+    ...wrap(describeScope(report), "  "),
     ...groupFindings(report).flatMap((group) => ["", ...groupLines(group, language, options)]),
     ...section(
       say`Not checked`,
@@ -63,7 +63,7 @@ export function renderCheckText(report: ReadinessReport, language: Language, opt
 function groupLines(group: FindingGroup, language: Language, { all, paint, width }: CheckTextOptions): readonly string[] {
   const { rule, severity, findings } = group;
   const wrap = wrapper(width, language);
-  const shown = all ? findings : findings.slice(0, FEW);
+  const shown = all ? findings : findings.slice(0, MAX_PER_RULE);
   const word = messageText(SEVERITY_TEXT[severity], language).toUpperCase();
   return [
     `${paint(COLOUR[severity], word)}  ${paint("bold", rule.title)}  ${paint("dim", rule.id)}`,
@@ -76,6 +76,6 @@ function groupLines(group: FindingGroup, language: Language, { all, paint, width
     ),
     ...(findings.length > shown.length ? wrap(say`and ${findings.length - shown.length} more: --all lists them`, "  ") : []),
     ...wrap(say`${say`Why it matters`}: ${rule.why}`, "  ").map((line) => paint("dim", line)),
-    ...wrap(say`${say`What to do`}: ${fixesOf({ ...group, findings: shown }).join(" ")}`, "  "),
+    ...wrap(say`${say`What to do`}: ${groupFixes({ ...group, findings: shown }).join(" ")}`, "  "),
   ];
 }

@@ -4,9 +4,9 @@ import { all, parseMarkup, unsafeCharacters } from "../../../test/support/markup
 import type { RunRecord, StepResult } from "../../core/records/record.ts";
 import { CONTROLS, controlEvidence, namedWithoutEvidence } from "./controls.ts";
 import { controlsHtml, controlsMarkdown } from "./page.ts";
-import { traitsOf } from "./traits.ts";
+import { runTraits } from "./traits.ts";
 
-function tagsOf(record: RunRecord): readonly string[] {
+function controlTags(record: RunRecord): readonly string[] {
   return controlEvidence(record).map(({ control }) => control.tag);
 }
 
@@ -25,7 +25,7 @@ function restoreRecord(ok = true): RunRecord {
 }
 
 test("a crash is evidence for recovery controls, not backup controls", () => {
-  const tags = tagsOf(passedRecord());
+  const tags = controlTags(passedRecord());
   expect(tags).toEqual(
     expect.arrayContaining(["soc2:A1.3", "nist-800-53:CP-4", "nist-800-53:CP-4(5)", "iso27001:A.5.30", "iso22301:8.5", "dora:11(6)"]),
   );
@@ -43,24 +43,24 @@ test("a crash is evidence for recovery controls, not backup controls", () => {
 });
 
 test("only a successful restore is evidence for backup controls", () => {
-  expect(tagsOf(restoreRecord())).toEqual(
+  expect(controlTags(restoreRecord())).toEqual(
     expect.arrayContaining(["soc2:A1.2", "nist-800-53:CP-9(1)", "nist-800-53:CP-9(2)", "iso27001:A.8.13", "dora:12(7)", "pci-dss:12.10.2"]),
   );
-  expect(tagsOf(restoreRecord(false))).not.toContain("nist-800-53:CP-9(2)");
+  expect(controlTags(restoreRecord(false))).not.toContain("nist-800-53:CP-9(2)");
 });
 
 test("a failed injection is not evidence of a fault, although it has a timestamp", () => {
   const base = passedRecord();
   const steps = base.steps.map((step) => ({ ...step, acts: step.acts.map((act) => ({ ...act, ok: false })) }));
-  expect([steps.some(({ faultAtMs }) => faultAtMs !== null), traitsOf(base).has("faultInjected")]).toEqual([true, true]);
-  const traits = traitsOf({ ...base, steps });
+  expect([steps.some(({ faultAtMs }) => faultAtMs !== null), runTraits(base).has("faultInjected")]).toEqual([true, true]);
+  const traits = runTraits({ ...base, steps });
   expect([traits.has("faultInjected"), traits.has("objectiveMeasured")]).toEqual([false, false]);
 });
 
 test("failed runs are evidence, refused runs only for audit records, and unsealed runs not at all", () => {
-  expect(tagsOf(failedRecord())).toContain("nist-800-53:CP-4");
-  expect(tagsOf(refusedRecord())).toEqual(["nist-800-53:AU-3", "nist-800-53:AU-8", "nist-800-53:AU-9(3)"]);
-  expect(tagsOf({ ...refusedRecord(), complete: false })).toEqual([]);
+  expect(controlTags(failedRecord())).toContain("nist-800-53:CP-4");
+  expect(controlTags(refusedRecord())).toEqual(["nist-800-53:AU-3", "nist-800-53:AU-8", "nist-800-53:AU-9(3)"]);
+  expect(controlTags({ ...refusedRecord(), complete: false })).toEqual([]);
 });
 
 test("controls that a playbook names without evidence are reported", () => {

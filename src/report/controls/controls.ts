@@ -2,7 +2,7 @@
 // original. Sources: SOC 2 trust services criteria 2017 with points of focus 2022, NIST SP 800-53 rev. 5, ISO/IEC 27001:2022 annex A and ISO
 // 22301:2019 (number and subject only), Regulation (EU) 2022/2554 (DORA), PCI DSS 4.0.
 import type { RunRecord } from "../../core/records/record.ts";
-import { type RunTrait, TRAIT_TEXT, traitsOf } from "./traits.ts";
+import { type RunTrait, runTraits, TRAIT_TEXT } from "./traits.ts";
 
 export interface Control {
   readonly framework: "SOC 2" | "NIST SP 800-53" | "ISO/IEC 27001" | "ISO 22301" | "DORA" | "PCI DSS";
@@ -226,7 +226,7 @@ export const CONTROLS: readonly Control[] = [
 
 /** The controls that a run has evidence for, in table order. */
 export function controlEvidence(record: RunRecord): readonly ControlEvidence[] {
-  const traits = traitsOf(record);
+  const traits = runTraits(record);
   return CONTROLS.flatMap((each) => {
     const found = each.relevant.filter((trait) => traits.has(trait));
     return found.length === 0 ? [] : [{ control: each, evidence: found.map((trait) => TRAIT_TEXT[trait]) }];

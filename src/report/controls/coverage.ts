@@ -69,7 +69,7 @@ export interface Coverage {
 }
 
 /** Coverage over all runs, regardless of outcome. A drill that missed its objectives still counts. */
-export function coverageOf(runs: readonly RunSummary[], drills: readonly KnownDrill[]): Coverage {
+export function computeCoverage(runs: readonly RunSummary[], drills: readonly KnownDrill[]): Coverage {
   const byDrill = new Counter();
   const byComponent = new Counter();
   const byPromise = new Counter();

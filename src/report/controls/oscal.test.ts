@@ -12,7 +12,7 @@ formats.default(ajv);
 const schema = new URL("../../../test/schemas/oscal-ar-1.2.1-fields.schema.json", import.meta.url);
 const validate = ajv.compile(JSON.parse(readFileSync(schema, "utf8")) as object);
 
-function errorsOf(text: string): readonly unknown[] {
+function schemaErrors(text: string): readonly unknown[] {
   validate(JSON.parse(text));
   return validate.errors ?? [];
 }
@@ -22,7 +22,7 @@ const FILES: OscalRun["files"] = [{ name: "run.json", href: "RUN/run.json", sha2
 describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
   test("matches the OSCAL schema and is reproducible", () => {
     const text = renderOscal([{ record: make(), files: FILES }], null);
-    expect(errorsOf(text)).toEqual([]);
+    expect(schemaErrors(text)).toEqual([]);
     expect(renderOscal([{ record: make(), files: FILES }], null)).toBe(text);
   });
 });
@@ -35,8 +35,8 @@ test("the document has observations but no findings or control status", () => {
 });
 
 test("controls follow from what the run did, and a refused run has only audit controls", () => {
-  const idsOf = (text: string): readonly string[] => [...text.matchAll(/"control-id": "([^"]+)"/g)].map((match) => match[1] ?? "");
-  expect(idsOf(renderOscal([{ record: passedRecord(), files: [] }], null))).toEqual([
+  const controlIds = (text: string): readonly string[] => [...text.matchAll(/"control-id": "([^"]+)"/g)].map((match) => match[1] ?? "");
+  expect(controlIds(renderOscal([{ record: passedRecord(), files: [] }], null))).toEqual([
     "cp-4",
     "cp-4.4",
     "cp-4.5",
@@ -45,10 +45,10 @@ test("controls follow from what the run did, and a refused run has only audit co
     "au-8",
     "au-9.3",
   ]);
-  expect(idsOf(renderOscal([{ record: refusedRecord(), files: [] }], null))).toEqual(["au-3", "au-8", "au-9.3"]);
+  expect(controlIds(renderOscal([{ record: refusedRecord(), files: [] }], null))).toEqual(["au-3", "au-8", "au-9.3"]);
   const nothing = renderOscal([{ record: { ...refusedRecord(), complete: false }, files: [] }], null);
-  expect(idsOf(nothing)).toEqual([]);
-  expect(errorsOf(nothing)).toEqual([]);
+  expect(controlIds(nothing)).toEqual([]);
+  expect(schemaErrors(nothing)).toEqual([]);
 });
 
 test("UUIDs are unique and every reference resolves", () => {
@@ -60,7 +60,7 @@ test("UUIDs are unique and every reference resolves", () => {
     ],
     "2026Q4",
   );
-  expect(errorsOf(text)).toEqual([]);
+  expect(schemaErrors(text)).toEqual([]);
   const uuids = [...text.matchAll(/"uuid": "([^"]+)"/g)].map((match) => match[1] ?? "");
   expect(new Set(uuids).size).toBe(uuids.length);
   for (const [, id] of text.matchAll(/"href": "#([^"]+)"/g)) expect(uuids).toContain(id);
@@ -69,13 +69,13 @@ test("UUIDs are unique and every reference resolves", () => {
 test("hostile names are sanitized, also in URIs and tokens", () => {
   for (const name of ["<script>\u001b[31m\u202e]]>\n\u0000", " ", "", "W".repeat(10_000), "../../ä#x?y z%"]) {
     const text = renderOscal([{ record: { ...hostileRecord(name), startedAt: "2026-11-21T09:00:00.000Z" }, files: [] }], "2026Q4");
-    expect(errorsOf(text)).toEqual([]);
+    expect(schemaErrors(text)).toEqual([]);
     expect(unsafeCharacters(text)).toEqual([]);
   }
 });
 
 test("the test schema rejects a bad date and an unknown key", () => {
   const text = renderOscal([{ record: passedRecord(), files: FILES }], null);
-  expect(errorsOf(text.replace('"end": "2026-11-21T09:00:41.310Z"', '"end": "2026-11-21"'))).not.toEqual([]);
-  expect(errorsOf(text.replace('"import-ap"', '"import-app"'))).not.toEqual([]);
+  expect(schemaErrors(text.replace('"end": "2026-11-21T09:00:41.310Z"', '"end": "2026-11-21"'))).not.toEqual([]);
+  expect(schemaErrors(text.replace('"import-ap"', '"import-app"'))).not.toEqual([]);
 });

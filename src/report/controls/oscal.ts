@@ -2,7 +2,7 @@
 // conclusion. UUIDs derive from the run ID and times come from the run, so exports are reproducible.
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import { messageText } from "../../text/say.ts";
-import { uuidOf } from "../../util/uuid.ts";
+import { nameToUuid } from "../../util/uuid.ts";
 import { NO_VALUE, promiseLimit } from "../format.ts";
 import { oneLine } from "../html/escape.ts";
 import { dataFinding } from "../run/data-finding.ts";
@@ -23,12 +23,12 @@ export function renderOscal(runs: readonly OscalRun[], period: string | null): s
   const [first] = runs;
   if (first === undefined) throw new RangeError("an OSCAL document needs a run");
   const id = period === null ? `oscal/${first.record.run.run}` : `oscal/${period}/${runs.map(({ record }) => record.run.run).join("/")}`;
-  const plans = uuidOf(`${id}/playbooks`);
-  const ends = runs.map(({ record }) => endOf(record)).sort();
+  const plans = nameToUuid(`${id}/playbooks`);
+  const ends = runs.map(({ record }) => endTime(record)).sort();
   return `${JSON.stringify(
     {
       "assessment-results": {
-        uuid: uuidOf(id),
+        uuid: nameToUuid(id),
         metadata: {
           title: period === null ? text(`Firedrill: ${first.record.run.playbook.title}`) : text(`Firedrill: drills of ${period}`),
           "last-modified": ends.at(-1),
@@ -37,7 +37,7 @@ export function renderOscal(runs: readonly OscalRun[], period: string | null): s
           remarks: "Evidence relevant to the controls named. It holds observations only; no statement is made about any control.",
         },
         "import-ap": { href: `#${plans}`, remarks: "The playbook serves as the assessment plan: its digest was recorded before the run." },
-        results: runs.map(resultOf),
+        results: runs.map(buildResult),
         "back-matter": { resources: [playbooks(plans, runs), ...runs.flatMap(resources)] },
       },
     },
@@ -64,19 +64,19 @@ function resources({ record, files }: OscalRun): readonly object[] {
 }
 
 function resourceId(record: RunRecord, name: string): string {
-  return uuidOf(`run/${record.run.run}/file/${name}`);
+  return nameToUuid(`run/${record.run.run}/file/${name}`);
 }
 
-function resultOf({ record, files }: OscalRun): object {
+function buildResult({ record, files }: OscalRun): object {
   const { run } = record;
   const controls = controlEvidence(record).flatMap(({ control }) => (control.oscalId === null ? [] : [control.oscalId]));
   const evidence = files.map(({ name }) => ({ href: `#${resourceId(record, name)}`, description: name }));
   return {
-    uuid: uuidOf(`run/${run.run}/result`),
+    uuid: nameToUuid(`run/${run.run}/result`),
     title: text(run.playbook.title),
     description: text(`${record.verdict} ${run.playbook.description ?? ""}`),
     start: record.startedAt,
-    end: endOf(record),
+    end: endTime(record),
     props: [
       prop("run", run.run),
       prop("outcome", record.outcome),
@@ -107,13 +107,13 @@ type Evidence = readonly { readonly href: string; readonly description: string }
 
 function observations(record: RunRecord, evidence: Evidence): readonly object[] {
   const observation = (key: string, title: string, description: string, props: readonly object[]): object => ({
-    uuid: uuidOf(`run/${record.run.run}/observation/${key}`),
+    uuid: nameToUuid(`run/${record.run.run}/observation/${key}`),
     title: text(title),
     description: text(description),
     props,
     methods: ["TEST"],
     ...(evidence.length === 0 ? {} : { "relevant-evidence": evidence }),
-    collected: endOf(record),
+    collected: endTime(record),
   });
   return [
     observation("outcome", "Outcome of the drill", record.verdict, [prop("outcome", record.outcome)]),
@@ -164,6 +164,6 @@ function text(value: string): string {
   return oneLine(value) || NO_VALUE;
 }
 
-function endOf(record: RunRecord): string {
+function endTime(record: RunRecord): string {
   return record.finishedAt ?? new Date(Date.parse(record.startedAt) + Math.max(0, record.durationMs)).toISOString();
 }

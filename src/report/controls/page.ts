@@ -37,7 +37,7 @@ interface Row {
   readonly runs: readonly { readonly run: string; readonly outcome: RunRecord["outcome"]; readonly evidence: readonly string[] }[];
 }
 
-function rowsOf(records: readonly RunRecord[]): readonly Row[] {
+function controlRows(records: readonly RunRecord[]): readonly Row[] {
   const perRun = records.map((record) => ({ record, found: controlEvidence(record) }));
   return CONTROLS.flatMap((control) => {
     const runs = perRun.flatMap(({ record, found }) => {
@@ -50,7 +50,7 @@ function rowsOf(records: readonly RunRecord[]): readonly Row[] {
 }
 
 /** Controls that a playbook names but its run has no evidence for. */
-function unfound(records: readonly RunRecord[]): readonly string[] {
+function unsupportedControls(records: readonly RunRecord[]): readonly string[] {
   return [
     ...new Set(records.flatMap((record) => namedWithoutEvidence(record).map((tag) => `${tag}, named by ${record.run.playbook.name}`))),
   ];
@@ -58,14 +58,14 @@ function unfound(records: readonly RunRecord[]): readonly string[] {
 
 /** The mapping as Markdown. `period`: e.g. "2026Q4". */
 export function controlsMarkdown(records: readonly RunRecord[], period: string): string {
-  const rows = rowsOf(records).map(({ control, runs }) => {
+  const rows = controlRows(records).map(({ control, runs }) => {
     const evidence = runs.map(
       ({ run, outcome, evidence: found }) =>
         `${OUTCOME_SIGN[outcome]} ${outcome}, ${escapeMarkdown(run)}: ${found.map(escapeMarkdown).join("; ")}`,
     );
     return `| ${control.framework} ${control.id} | ${escapeMarkdown(control.gist)} | ${evidence.join("<br>")} | ${escapeMarkdown(control.notShown)} |\n`;
   });
-  const none = unfound(records).map((line) => `- ${escapeMarkdown(line)}\n`);
+  const none = unsupportedControls(records).map((line) => `- ${escapeMarkdown(line)}\n`);
   return [
     `# Evidence relevant to controls, ${escapeMarkdown(period)}\n\n${INTRODUCTION.join("\n\n")}\n\n`,
     rows.length === 0
@@ -77,7 +77,7 @@ export function controlsMarkdown(records: readonly RunRecord[], period: string):
 
 /** The mapping as a self-contained page with no scripts or requests. */
 export function controlsHtml(records: readonly RunRecord[], period: string): string {
-  const rows = rowsOf(records).map(({ control, runs }) => [
+  const rows = controlRows(records).map(({ control, runs }) => [
     `${control.framework} ${control.id}`,
     control.gist,
     markup`${runs.map(
@@ -87,7 +87,7 @@ export function controlsHtml(records: readonly RunRecord[], period: string): str
     )}`,
     control.notShown,
   ]);
-  const none = unfound(records);
+  const none = unsupportedControls(records);
   const body: readonly Markup[] = [
     ...INTRODUCTION.map(paragraph),
     rows.length === 0

@@ -1,10 +1,10 @@
 // Kinds of evidence in a run, derived from its operations and measurements, never from a drill's name.
 
-import { thingsThatAre } from "../../core/backup/restored.ts";
+import { itemsWithState } from "../../core/backup/restored.ts";
 import type { RecoveryKind } from "../../core/fields.ts";
-import { factsOf } from "../../core/operations/index.ts";
+import { opFacts } from "../../core/operations/index.ts";
 import type { RunRecord } from "../../core/records/record.ts";
-import { rehearsedIn, restoredIn } from "../backup/facts.ts";
+import { rehearsedBackups, restoredCopies } from "../backup/facts.ts";
 
 /** Description of each trait, and its location in the run's folder. */
 export const TRAIT_TEXT = {
@@ -34,17 +34,17 @@ export const TRAIT_TEXT = {
 export type RunTrait = keyof typeof TRAIT_TEXT;
 
 /** A run's traits. A refused run has only its sealed journal. */
-export function traitsOf(record: Pick<RunRecord, "steps" | "objectives" | "data" | "complete">): ReadonlySet<RunTrait> {
+export function runTraits(record: Pick<RunRecord, "steps" | "objectives" | "data" | "complete">): ReadonlySet<RunTrait> {
   const { steps, objectives, data } = record;
   // A failed injection also has a timestamp, so require a successful act.
   const injected = steps.some(
     (step) => step.kind === "drill" && step.faultAtMs !== null && step.acts.some(({ phase, ok }) => phase === "break" && ok),
   );
-  const snapshots = new Set(steps.flatMap(({ acts }) => acts.filter(({ ok }) => ok).map(({ op }) => factsOf(op).snapshot)));
+  const snapshots = new Set(steps.flatMap(({ acts }) => acts.filter(({ ok }) => ok).map(({ op }) => opFacts(op).snapshot)));
   const rehearsed = steps.some(({ effect }) => effect?.backup !== undefined)
     ? steps.some(({ effect }) => effect?.backup !== undefined && effect.proved)
-    : rehearsedIn(record).some(({ found }) => found.problem === null) ||
-      restoredIn(record).some((found) => found.of === "backup" && thingsThatAre("missing", found).length === 0);
+    : rehearsedBackups(record).some(({ found }) => found.problem === null) ||
+      restoredCopies(record).some((found) => found.of === "backup" && itemsWithState("missing", found).length === 0);
   const recovered = (kind: RecoveryKind): boolean =>
     steps.some((step) => step.recoveries.some((one) => one.kind === kind && one.measured !== null && !one.neverLost));
   const has: Readonly<Record<RunTrait, boolean>> = {

@@ -3,7 +3,7 @@ import type { RunEvent } from "../../core/records/event.ts";
 import type { FoldedExercise } from "../../core/records/exercise-record.ts";
 import { STATUS_TEXT } from "../../measure/exercise/timeline.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
-import { concat, known } from "../../text/layout.ts";
+import { concat, storedEnglish } from "../../text/layout.ts";
 import { joinNames } from "../../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -11,7 +11,7 @@ import { cutColumns } from "../columns.ts";
 import { plainText } from "../html/escape.ts";
 import { progressLine } from "../progress/progress.ts";
 import { liveStrips } from "../run/strips.ts";
-import { clockTime, environmentOf, STATUS_SIGN } from "./summary.ts";
+import { clockTime, exerciseEnvironment, STATUS_SIGN } from "./summary.ts";
 
 /** Keeps the board within 24 lines. */
 const MAX_DRILLS = 7;
@@ -26,7 +26,7 @@ export interface Board {
 
 type Line = readonly [style: keyof typeof STYLE, text: Text];
 
-export function howToStop(hasLease: boolean): readonly Text[] {
+export function stopInstructions(hasLease: boolean): readonly Text[] {
   return [
     say`To stop and undo: Ctrl-C, or firedrill stop`,
     ...(hasLease ? [say`Remotely: ${"kubectl -n kube-system annotate lease firedrill firedrill.dev/stop="}`] : []),
@@ -60,7 +60,7 @@ export function exerciseBoard(language: Language, hasLease: boolean): Board {
       doing = progressLine(event, language)?.text ?? doing;
       if (type === "run.started") running = data.exercise?.drill ?? null;
       if (type === "step.intent" && changesCluster([...data.breaks, ...data.recovers], data.victims)) {
-        const name = known(data.name);
+        const name = storedEnglish(data.name);
         faults.set(data.step, { what: data.victims.length === 0 ? name : say`${name} (${joinNames(data.victims)})`, since: ts });
         isRecovering = true;
       }
@@ -73,7 +73,7 @@ export function exerciseBoard(language: Language, hasLease: boolean): Board {
       const from = Math.max(0, Math.min((running ?? next?.drill ?? drills.length) - 4, drills.length - MAX_DRILLS));
       const notes = record.timeline.filter(({ kind }) => kind !== "event").slice(-1);
       const lines: readonly Line[] = [
-        ["title", concat`${target.type}:${target.name} (${environmentOf(target)}) · ${record.title}`],
+        ["title", concat`${target.type}:${target.name} (${exerciseEnvironment(target)}) · ${record.title}`],
         ["plain", ""],
         ...drills.slice(from, from + MAX_DRILLS).map(({ drill, title, status }): Line => {
           const name = concat`${drill}/${drills.length} ${title}`;
@@ -89,7 +89,7 @@ export function exerciseBoard(language: Language, hasLease: boolean): Board {
         ["plain", ""],
         ["plain", say`Next: ${next?.title ?? say`the report`}`],
         ...notes.map(({ at, by, text }): Line => ["plain", concat`${clockTime(at, record)} ${say`${by ?? ""}: ${text}`}`]),
-        ...howToStop(hasLease).map((text): Line => ["soft", text]),
+        ...stopInstructions(hasLease).map((text): Line => ["soft", text]),
       ];
       return lines.map(([style, text]) => {
         const line = cutColumns(plainText(messageText(text, language)).replace(/[\n\t]/g, " "), columns);

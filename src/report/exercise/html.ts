@@ -5,7 +5,7 @@ import { STATUS_TEXT } from "../../measure/exercise/timeline.ts";
 import { joinWith } from "../../text/layout.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
-import { formatInstant, NO_VALUE, OUTCOME_SIGN, unbroken } from "../format.ts";
+import { formatInstant, NO_VALUE, nonBreaking, OUTCOME_SIGN } from "../format.ts";
 import { type Markup, markup, sayMarkup } from "../html/markup.ts";
 import { htmlPage } from "../html/page.ts";
 import { type Cell, code, list, paragraph, section, table, unfold, verdictBadge, withNote } from "../html/parts.ts";
@@ -16,20 +16,20 @@ import { timeline } from "../svg/timeline.ts";
 import { SEVERITY_TEXT } from "../terms.ts";
 import {
   type Action,
-  actionsOf,
   adoptCommand,
   briefFacts,
   clockTime,
   drillRemarks,
   drillSentence,
   ENTRY_TEXT,
-  environmentOf,
+  exerciseActions,
+  exerciseByline,
+  exerciseEnvironment,
   type Figure,
-  figuresOf,
+  keyFigures,
   outcomeWord,
   type ShownExercise,
   STATUS_SIGN,
-  whenAndWho,
 } from "./summary.ts";
 
 /** More would push the drills off the first sheet. */
@@ -55,7 +55,7 @@ export function exerciseHtml(shown: ShownExercise): string {
   const { record, language } = shown;
   const stated = briefFacts(record.brief, record.drills);
   const body = markup`${textures()}${head(shown)}<main id="main">
-${section("promises", say`Did we keep our promises?`, [markup`<ul class="goals" role="list">${figuresOf(record).map(card)}</ul>\n`])}${nextSection(shown)}${drillsSection(shown)}${
+${section("promises", say`Did we keep our promises?`, [markup`<ul class="goals" role="list">${keyFigures(record).map(card)}</ul>\n`])}${nextSection(shown)}${drillsSection(shown)}${
   record.leftOut.length > 0 &&
   section("left-out", say`Can't run on this cluster`, [
     list(record.leftOut.map(({ title, reasons }) => say`${title}: ${joinTexts(reasons, ";")}`)),
@@ -69,26 +69,26 @@ function head({ record, review }: ShownExercise): Markup {
   const { id, target, outcome, leftBroken, brief } = record;
   const repair = leftBroken && markup` <span class="repair">${sayMarkup`Repair it now: ${code("firedrill recover")}`}</span>`;
   return markup`<header id="top">
-<p class="top"><span>${say`Firedrill exercise`}</span> <span class="tag${target.environment !== "disposable" && " live"}">${environmentOf(target)}</span> <strong>${target.type}:${target.name}</strong> <span class="id">${code(id)}</span></p>
+<p class="top"><span>${say`Firedrill exercise`}</span> <span class="tag${target.environment !== "disposable" && " live"}">${exerciseEnvironment(target)}</span> <strong>${target.type}:${target.name}</strong> <span class="id">${code(id)}</span></p>
 <h1>${record.title}</h1>${brief?.scenario !== undefined && markup`<p class="lead">${brief.scenario}</p>`}
 <div class="verdict ${leftBroken ? "broken" : outcome}"><span class="sign" aria-hidden="true">${OUTCOME_SIGN[outcome]}</span><div><strong class="word">${outcomeWord(record)}</strong>
 <span class="sentence">${record.verdict}</span>${repair}</div></div>
-<p class="when">${whenAndWho(record)}${review !== null && markup` · ${say`reviewed by ${review.reviewer} on ${review.reviewedAt.slice(0, 10)}`}`}</p>
+<p class="when">${exerciseByline(record)}${review !== null && markup` · ${say`reviewed by ${review.reviewer} on ${review.reviewedAt.slice(0, 10)}`}`}</p>
 </header>
 `;
 }
 
 function card({ name, value, verdict, about, before }: Figure): Markup {
   return markup`<li><span class="goal">${name}</span>
-<span><span class="measured">${unbroken(value)}</span> ${verdict !== null && verdictBadge(verdict)}</span> <span>${[about, before].map((text) => text !== null && markup`<small>${text}</small> `)}</span></li>
+<span><span class="measured">${nonBreaking(value)}</span> ${verdict !== null && verdictBadge(verdict)}</span> <span>${[about, before].map((text) => text !== null && markup`<small>${text}</small> `)}</span></li>
 `;
 }
 
 function nextSection(shown: ShownExercise): Markup {
   const title = say`What to do next`;
-  const actions = actionsOf(shown);
+  const actions = exerciseActions(shown);
   if (actions.length === 0) return section("next", title, [paragraph(say`The measurements suggest no findings.`)]);
-  const tableOf = (some: readonly Action[]): Markup =>
+  const actionTable = (some: readonly Action[]): Markup =>
     table({
       caption: title,
       captionHidden: true,
@@ -97,8 +97,8 @@ function nextSection(shown: ShownExercise): Markup {
     });
   const more = actions.slice(FIRST_ACTIONS);
   return section("next", title, [
-    tableOf(actions.slice(0, FIRST_ACTIONS)),
-    more.length > 0 && unfold(say`${counted(more.length, "more finding")}`, tableOf(more)),
+    actionTable(actions.slice(0, FIRST_ACTIONS)),
+    more.length > 0 && unfold(say`${counted(more.length, "more finding")}`, actionTable(more)),
     shown.review === null &&
       markup`<p class="when">${sayMarkup`To accept a proposal: ${code(adoptCommand(shown.record))}. This page is sealed, so owners and dates go into ${code("report.reviewed.html")} beside it.`}</p>\n`,
   ]);
@@ -120,7 +120,7 @@ function drillItem(drill: DrillRecord<Text>, shown: ShownExercise): Markup {
   const sentence = drillSentence(drill, shown);
   const record = shown.runs.get(run ?? "");
   return markup`<li><div><h3>${drill.drill}. ${run === null ? title : link(run, title)} <span class="badge ${run === null ? "none" : status}"><span aria-hidden="true">${STATUS_SIGN[status]}</span> ${STATUS_TEXT[status]}</span></h3>
-${sentence !== null && paragraph(unbroken(sentence))}<small>${joinWith(drillRemarks(drill), " · ")}</small>${attempts.map((id) => markup`<small>${link(id, say`Interrupted attempt ${id.slice(-6)}, not counted`)}</small>`)}</div>
+${sentence !== null && paragraph(nonBreaking(sentence))}<small>${joinWith(drillRemarks(drill), " · ")}</small>${attempts.map((id) => markup`<small>${link(id, say`Interrupted attempt ${id.slice(-6)}, not counted`)}</small>`)}</div>
 ${record !== undefined && picture(drill, record)}</li>
 `;
 }

@@ -1,6 +1,6 @@
 // An exercise as JUnit XML: one suite per counted run, and one for the exercise itself.
 import { messageText } from "../../text/say.ts";
-import { type JunitSuite, junitXml, suiteOf } from "../run/junit.ts";
+import { type JunitSuite, junitSuite, junitXml } from "../run/junit.ts";
 import type { TestCase } from "../run/test-cases.ts";
 import type { ShownExercise } from "./summary.ts";
 
@@ -8,12 +8,12 @@ export function exerciseJunit({ record, runs }: ShownExercise): string {
   const { name, drills, outcome, leftBroken, state } = record;
   const suites = drills.flatMap(({ run, drill, playbook }) => {
     const ran = runs.get(run ?? "");
-    return ran === undefined ? [] : [{ ...suiteOf(ran), name: `${drill}-${playbook}` }];
+    return ran === undefined ? [] : [{ ...junitSuite(ran), name: `${drill}-${playbook}` }];
   });
   const message = messageText(record.verdict);
-  const isTold =
+  const isReported =
     outcome === "passed" || (state === "finished" && suites.some(({ cases }) => cases.some(({ problem }) => problem !== null)));
-  const problem: TestCase["problem"] = isTold
+  const problem: TestCase["problem"] = isReported
     ? null
     : { element: leftBroken ? "failure" : "error", type: leftBroken ? "left-broken" : outcome, message, detail: message };
   const own: JunitSuite = {

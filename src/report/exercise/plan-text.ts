@@ -3,7 +3,7 @@
 import type { PlannedStep } from "../../core/plan.ts";
 import { approvalTarget } from "../../core/records/approval.ts";
 import type { Danger, ExercisePlan, PlannedDrill } from "../../core/records/exercise.ts";
-import { some } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { messageText } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { isObject } from "../../util/json.ts";
@@ -14,7 +14,7 @@ import { briefFacts } from "./summary.ts";
 
 const DANGER_TEXT: Readonly<Record<Danger, string>> = { data: "DISCARDS WRITES", quorum: "LOSES QUORUM", api: "STOPS EVERY API SERVER" };
 
-export function longestMsOf(drills: readonly PlannedDrill[]): number {
+export function totalLongestMs(drills: readonly PlannedDrill[]): number {
   return drills.reduce((sum, { longestMs }) => sum + longestMs, 0);
 }
 
@@ -28,11 +28,11 @@ export function renderExercisePlan(exercise: ExercisePlan, digest: string, verbo
     `Planned by ${JSON.stringify(exercise.plannedBy)} at ${formatInstant(exercise.plannedAt)} (not verified)`,
     ...briefFacts(exercise.brief).map(([name, value]) => `${messageText(name)}: ${messageText(oneLine(value))}`),
     "",
-    ...drills.flatMap((drill, index) => drillLines(drill, index, longestMsOf(drills.slice(0, index)), verbose)),
+    ...drills.flatMap((drill, index) => drillLines(drill, index, totalLongestMs(drills.slice(0, index)), verbose)),
     ...(leftOut.length === 0 ? [] : ["Can't run on this cluster, and left out:"]),
     ...leftOut.flatMap(({ playbook, reasons }) => [`  ${playbook}`, ...reasons.map((reason) => `    - ${messageText(reason)}`), ""]),
     ...worstMoment(drills),
-    `${drills.length} of ${drills.length + leftOut.length} playbooks planned; ${formatDuration(longestMsOf(drills))} if every step and undo ran to its deadline.`,
+    `${drills.length} of ${drills.length + leftOut.length} playbooks planned; ${formatDuration(totalLongestMs(drills))} if every step and undo ran to its deadline.`,
     "Victims are today's. Each drill picks again by the same rule, and is refused if that hits more of them.",
     `Plan digest ${digest}`,
   ];
@@ -76,7 +76,7 @@ function faultLines(step: PlannedStep): readonly string[] {
   const { name, drill, victims, blastRadius, holdMs, notes = [] } = step;
   return [
     `- ${name}: ${drill ?? ""} ${pairs(step.with)}`,
-    ...(victims.length === 0 ? [] : [`  today ${messageText(some(victims))}: ${blastRadius}`]),
+    ...(victims.length === 0 ? [] : [`  today ${messageText(abbreviateList(victims))}: ${blastRadius}`]),
     `  ${holdMs === 0 ? "" : `holds ${formatDuration(holdMs)}; `}${undoText(step)}`,
     ...notes.map((note) => `  ${note}`),
   ];

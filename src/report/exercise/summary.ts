@@ -11,7 +11,7 @@ import { concat, joinWith } from "../../text/layout.ts";
 import { joinNames, joinTexts, listNames } from "../../text/lists.ts";
 import { counted, type Language, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { formatInstant, OUTCOME_SIGN, promiseLimit, sentenceAlone } from "../format.ts";
+import { bareVerdict, formatInstant, OUTCOME_SIGN, promiseLimit } from "../format.ts";
 import { ENVIRONMENT_TEXT, OUTCOME_TEXT } from "../terms.ts";
 
 export interface ShownExercise {
@@ -29,7 +29,7 @@ export const STATUS_SIGN: Readonly<Record<DrillResult["status"], string>> = {
   "not run": "·",
 };
 
-export function environmentOf({ environment }: FoldedExercise["target"]): Text {
+export function exerciseEnvironment({ environment }: FoldedExercise["target"]): Text {
   return environment === "disposable" ? say`disposable` : ENVIRONMENT_TEXT[environment];
 }
 
@@ -37,7 +37,7 @@ export function outcomeWord({ outcome, leftBroken }: FoldedExercise): Text {
   return leftBroken ? say`Still broken · ${OUTCOME_TEXT[outcome]}` : OUTCOME_TEXT[outcome];
 }
 
-export function whenAndWho({ startedAt, endedAt, operators, approvers }: FoldedExercise): Text {
+export function exerciseByline({ startedAt, endedAt, operators, approvers }: FoldedExercise): Text {
   const took = formatDuration(Math.max(0, Date.parse(endedAt) - Date.parse(startedAt)));
   const approved = approvers.length === 0 ? [] : [say`approved by ${listNames(approvers)}`];
   return joinWith([say`${formatInstant(startedAt)} · took ${took} · run by ${listNames(operators)}`, ...approved], " · ");
@@ -54,7 +54,7 @@ export interface Figure {
 }
 
 /** The three numbers that a manager asks for. */
-export function figuresOf({ drills, previous }: FoldedExercise): readonly Figure[] {
+export function keyFigures({ drills, previous }: FoldedExercise): readonly Figure[] {
   const all = drills.flatMap(({ objectives }) => objectives);
   const count = (wanted: Verdict): number => all.filter(({ verdict }) => verdict === wanted).length;
   const passed = previous?.drills.filter(({ status }) => status === "passed").length ?? 0;
@@ -86,7 +86,7 @@ interface Worst {
 }
 
 /** Ranks missed objectives first, then by the share of the limit used. */
-function worstOf(drills: readonly DrillRecord<Text>[], kind: "rto" | "rpo"): Worst | undefined {
+function worstObjective(drills: readonly DrillRecord<Text>[], kind: "rto" | "rpo"): Worst | undefined {
   const used = ({ objective: { measuredValue, unseen, spec } }: Worst): number =>
     unseen === true ? 0 : (measuredValue ?? Number.MAX_VALUE) / Math.max(1, promiseLimit(spec.promise));
   const missed = ({ objective }: Worst): number => Number(objective.verdict === "missed");
@@ -96,7 +96,7 @@ function worstOf(drills: readonly DrillRecord<Text>[], kind: "rto" | "rpo"): Wor
     .toSorted((a, b) => missed(b) - missed(a) || used(b) - used(a))[0];
 }
 
-function measuredIn(worst: Worst | undefined): Pick<Figure, "value" | "verdict" | "about"> {
+function measuredFigure(worst: Worst | undefined): Pick<Figure, "value" | "verdict" | "about"> {
   if (worst === undefined) return { value: say`not measured`, verdict: null, about: null };
   const { measured, verdict, promise } = worst.objective;
   return { value: measured, verdict, about: joinWith([promise, worst.drill.title], " · ") };
@@ -108,9 +108,9 @@ function recoveryBefore(worst: Worst | undefined): Text | null {
 }
 
 function recoveryFigure(drills: readonly DrillRecord<Text>[]): Figure {
-  const worst = worstOf(drills, "rto");
+  const worst = worstObjective(drills, "rto");
   const before = recoveryBefore(worst);
-  return { name: say`Worst recovery against its limit`, ...measuredIn(worst), before: before && say`Last time: ${before}` };
+  return { name: say`Worst recovery against its limit`, ...measuredFigure(worst), before: before && say`Last time: ${before}` };
 }
 
 function lossFigure(drills: readonly DrillRecord<Text>[]): Figure {
@@ -122,8 +122,8 @@ function lossFigure(drills: readonly DrillRecord<Text>[]): Figure {
   };
   const checked = drills.filter(({ lostWrites }) => lostWrites !== null).toSorted((a, b) => (b.lostWrites ?? 0) - (a.lostWrites ?? 0));
   const [most] = checked;
-  const worst = worstOf(drills, "rpo");
-  if (most === undefined || worst?.objective.verdict === "missed") return { ...of(worst ? [worst.drill] : []), ...measuredIn(worst) };
+  const worst = worstObjective(drills, "rpo");
+  if (most === undefined || worst?.objective.verdict === "missed") return { ...of(worst ? [worst.drill] : []), ...measuredFigure(worst) };
   if (most.lostWrites === 0)
     return {
       ...of(checked),
@@ -132,8 +132,8 @@ function lossFigure(drills: readonly DrillRecord<Text>[]): Figure {
       about: say`checked in ${counted(checked.length, "drill")}`,
     };
   // A loss that no objective judged must not hide behind a smaller one that was within its limit.
-  const judged = worstOf([most], "rpo");
-  if (judged !== undefined) return { ...of([most]), ...measuredIn(judged) };
+  const judged = worstObjective([most], "rpo");
+  if (judged !== undefined) return { ...of([most]), ...measuredFigure(judged) };
   return { ...of([most]), value: writes(most.lostWrites ?? 0), verdict: "inconclusive", about: most.title };
 }
 
@@ -141,7 +141,7 @@ function lossFigure(drills: readonly DrillRecord<Text>[]): Figure {
 export function drillSentence({ run }: DrillRecord<Text>, { runs, language }: ShownExercise): Text | null {
   if (run === null) return null;
   const record = runs.get(run);
-  return record === undefined ? say`The journal of run ${run} is missing or was changed.` : sentenceAlone(record, language);
+  return record === undefined ? say`The journal of run ${run} is missing or was changed.` : bareVerdict(record, language);
 }
 
 /** The drill's victims, and its previous result. */
@@ -151,7 +151,7 @@ export function drillRemarks(drill: DrillRecord<Text>): readonly Text[] {
   const hit = isAsPlanned
     ? say`Hit ${joinNames(victims)}`
     : say`Hit ${joinNames(victims)}; the same rule picked ${joinNames(plannedVictims)} when it was planned`;
-  const worst = worstOf([drill], "rto");
+  const worst = worstObjective([drill], "rto");
   const time = recoveryBefore(worst);
   const times = worst === undefined || time === null ? [] : [say`${worst.objective.spec.id} ${time} (now ${worst.objective.measured})`];
   return [
@@ -167,7 +167,7 @@ export interface Action extends Pick<ReviewFinding, "id" | "severity" | "owner">
 }
 
 /** The review's findings, then the proposals that it has not adopted. */
-export function actionsOf({ record, review }: ShownExercise): readonly Action[] {
+export function exerciseActions({ record, review }: ShownExercise): readonly Action[] {
   const findings = (review?.findings ?? []).map(({ id, severity, owner, title, status, due }) => ({
     id,
     severity,

@@ -9,22 +9,22 @@ import { escapeMarkdown, markdownCode } from "../html/escape.ts";
 import { markdownTable } from "../run/markdown.ts";
 import { SEVERITY_TEXT, VERDICT_TEXT } from "../terms.ts";
 import {
-  actionsOf,
   briefFacts,
   clockTime,
   drillRemarks,
   drillSentence,
   ENTRY_TEXT,
-  environmentOf,
+  exerciseActions,
+  exerciseByline,
+  exerciseEnvironment,
   type Figure,
-  figuresOf,
+  keyFigures,
   outcomeWord,
   type ShownExercise,
   STATUS_SIGN,
-  whenAndWho,
 } from "./summary.ts";
 
-function dotted(...parts: readonly (Text | null)[]): Text {
+function joinWithDots(...parts: readonly (Text | null)[]): Text {
   return joinWith(
     parts.filter((part) => part !== null),
     " · ",
@@ -32,7 +32,7 @@ function dotted(...parts: readonly (Text | null)[]): Text {
 }
 
 function figureLine({ name, value, verdict, about, before }: Figure): Text {
-  return say`${name}: ${dotted(value, verdict && VERDICT_TEXT[verdict], about, before)}`;
+  return say`${name}: ${joinWithDots(value, verdict && VERDICT_TEXT[verdict], about, before)}`;
 }
 
 export function exerciseMarkdown(shown: ShownExercise): string {
@@ -43,9 +43,9 @@ export function exerciseMarkdown(shown: ShownExercise): string {
       items.map((item) => concat`- ${escapeMarkdown(item)}\n`),
       "",
     );
-  const listed = (title: Text, items: readonly Text[]): readonly Text[] =>
+  const listSection = (title: Text, items: readonly Text[]): readonly Text[] =>
     items.length === 0 ? [] : [concat`## ${title}\n`, bullets(items)];
-  const tabled = (title: Text, columns: readonly Text[], rows: readonly (readonly Text[])[]): readonly Text[] =>
+  const tableSection = (title: Text, columns: readonly Text[], rows: readonly (readonly Text[])[]): readonly Text[] =>
     rows.length === 0
       ? []
       : [
@@ -58,39 +58,39 @@ export function exerciseMarkdown(shown: ShownExercise): string {
   const lines = [
     concat`# ${OUTCOME_SIGN[record.outcome]} ${say`${outcomeWord(record)}: ${escapeMarkdown(record.title)}`}\n`,
     concat`**${escapeMarkdown(record.verdict)}**\n`,
-    concat`${escapeMarkdown(dotted(`${target.type}:${target.name}`, environmentOf(target), whenAndWho(record)))}\n`,
-    bullets(figuresOf(record).map(figureLine)),
-    ...tabled(
+    concat`${escapeMarkdown(joinWithDots(`${target.type}:${target.name}`, exerciseEnvironment(target), exerciseByline(record)))}\n`,
+    bullets(keyFigures(record).map(figureLine)),
+    ...tableSection(
       say`What to do next`,
       [say`Finding`, say`Description`, say`Owner`, say`Status`],
-      actionsOf(shown).map(({ id, severity, title, owner, standing }) => [
-        dotted(id, SEVERITY_TEXT[severity]),
+      exerciseActions(shown).map(({ id, severity, title, owner, standing }) => [
+        joinWithDots(id, SEVERITY_TEXT[severity]),
         title,
         owner ?? NO_VALUE,
         standing,
       ]),
     ),
-    ...tabled(
+    ...tableSection(
       say`Drills`,
       [say`Drill`, say`Result`, say`What happened{@picture}`, say`Run`],
       record.drills.map((drill) => [
         concat`${drill.drill}. ${drill.title}`,
         concat`${STATUS_SIGN[drill.status]} ${STATUS_TEXT[drill.status]}`,
-        dotted(drillSentence(drill, shown), ...drillRemarks(drill)),
+        joinWithDots(drillSentence(drill, shown), ...drillRemarks(drill)),
         drill.run?.slice(-6) ?? NO_VALUE,
       ]),
     ),
-    ...listed(
+    ...listSection(
       say`Can't run on this cluster`,
       record.leftOut.map(({ title, reasons }) => say`${title}: ${joinTexts(reasons, ";")}`),
     ),
-    ...listed(
+    ...listSection(
       say`Scenario and people, as stated by the team`,
       briefFacts(record.brief, record.drills).map(([name, value]) => say`${name}: ${value}`),
     ),
-    ...listed(
+    ...listSection(
       say`Timeline (UTC)`,
-      record.timeline.map(({ at, kind, text, by }) => dotted(clockTime(at, record), ENTRY_TEXT[kind], text, by)),
+      record.timeline.map(({ at, kind, text, by }) => joinWithDots(clockTime(at, record), ENTRY_TEXT[kind], text, by)),
     ),
     say`${say`Evidence`}: ${markdownCode(`firedrill report verify ${record.id}`)}`,
   ];
@@ -100,7 +100,9 @@ export function exerciseMarkdown(shown: ShownExercise): string {
 export function exerciseSummary(shown: ShownExercise, width: number): string {
   const { record, language } = shown;
   const wrap = wrapper(width, language);
-  const actions = actionsOf(shown).flatMap(({ id, severity, title }) => wrap(dotted(SEVERITY_TEXT[severity], title), "  ", `${id}  `));
+  const actions = exerciseActions(shown).flatMap(({ id, severity, title }) =>
+    wrap(joinWithDots(SEVERITY_TEXT[severity], title), "  ", `${id}  `),
+  );
   const lines = [
     ...record.drills.flatMap((drill) =>
       wrap(
@@ -112,7 +114,7 @@ export function exerciseSummary(shown: ShownExercise, width: number): string {
     ...(actions.length === 0 ? [] : ["", say`Proposed findings:`, ...actions]),
     "",
     ...wrap(say`${outcomeWord(record)}: ${record.verdict}`, "", `${OUTCOME_SIGN[record.outcome]} `),
-    ...figuresOf(record).flatMap((figure) => wrap(figureLine(figure), "  ", "- ")),
+    ...keyFigures(record).flatMap((figure) => wrap(figureLine(figure), "  ", "- ")),
   ];
   return printLines(lines, language);
 }

@@ -9,7 +9,7 @@ export function fleetMetrics({ clusters, nowMs }: FleetStatus): string {
   const byCluster = (value: (cluster: ClusterStatus) => number | null): Family["samples"] =>
     clusters.flatMap((cluster) => sample({ target: cluster.name }, value(cluster)));
   const byPlaybook = (value: (playbook: PlaybookStatus) => number | null): Family["samples"] =>
-    clusters.flatMap(({ name, playbooks }) => playbooks.flatMap((each) => sample(labelsOf(name, each), value(each))));
+    clusters.flatMap(({ name, playbooks }) => playbooks.flatMap((each) => sample(subjectLabels(name, each), value(each))));
   const has = (wanted: Finding["kind"]): Family["samples"] =>
     byCluster(({ findings }) => Number(findings.some(({ kind }) => kind === wanted)));
   return metricsText([
@@ -33,11 +33,11 @@ export function fleetMetrics({ clusters, nowMs }: FleetStatus): string {
     {
       name: "firedrill_backup_due_timestamp_seconds",
       help: "By when a backup has to be restored again.",
-      samples: clusters.flatMap(({ name, backups }) => backups.flatMap(({ of, dueMs }) => sample(labelsOf(name, of), seconds(dueMs)))),
+      samples: clusters.flatMap(({ name, backups }) => backups.flatMap(({ of, dueMs }) => sample(subjectLabels(name, of), seconds(dueMs)))),
     },
     ...backupFamilies(
       clusters.flatMap(({ name, playbooks }) =>
-        playbooks.flatMap((each) => (each.backup === null ? [] : [[labelsOf(name, each), each.backup] as const])),
+        playbooks.flatMap((each) => (each.backup === null ? [] : [[subjectLabels(name, each), each.backup] as const])),
       ),
     ),
     { name: "firedrill_cluster_left_broken", help: "1 when an undo failed.", samples: has("left-broken") },
@@ -47,7 +47,7 @@ export function fleetMetrics({ clusters, nowMs }: FleetStatus): string {
 }
 
 /** An empty subject is omitted, which keeps the series the same as in 0.3. */
-function labelsOf(cluster: string, of: SubjectKey | null): Labels {
+function subjectLabels(cluster: string, of: SubjectKey | null): Labels {
   if (of === null) return { target: cluster };
   const subject = subjectDetail(of);
   return { target: cluster, playbook: of.playbook, ...(subject !== "" && { subject }) };

@@ -21,9 +21,9 @@ const STYLE = `
 tbody th{min-width:8rem}`;
 
 /** `withPage`: the clusters that have a page of their own. */
-export function renderFleet(standing: FleetStatus, withPage: ReadonlySet<string>, language: Language = ENGLISH): string {
-  const { clusters, nowMs } = standing;
-  const findings = allFindings(standing);
+export function renderFleet(status: FleetStatus, withPage: ReadonlySet<string>, language: Language = ENGLISH): string {
+  const { clusters, nowMs } = status;
+  const findings = allFindings(status);
   const link = (name: string): Cell => (withPage.has(name) ? markup`<a href="${clusterPage(name)}">${name}</a>` : name);
   const attempts = clusters.reduce((sum, each) => sum + each.attempts, 0);
   const attention = section("attention", say`Needs attention`, [
@@ -53,7 +53,7 @@ export function renderFleet(standing: FleetStatus, withPage: ReadonlySet<string>
   const body = markup`<header>
 <div class="top"><span>${say`Firedrill index`}</span> <span>${say`as of ${formatInstant(new Date(nowMs).toISOString())}, from ${counted(attempts, "attempt")}`}</span></div>
 <h1>${say`Drills on all clusters`}</h1>
-<p class="headline">${fleetHeadline(standing)}</p>
+<p class="headline">${fleetHeadline(status)}</p>
 </header>
 <main id="main">
 ${findings.length > 0 && attention}${clusters.length > 0 && all}</main>
@@ -85,15 +85,15 @@ function legend(): Markup {
   return markup`<p class="soft key">${signs}<span class="keep"><b class="none">…</b> ${say`running or unfinished`}</span></p>`;
 }
 
-function playbookCells(standing: PlaybookStatus, nowMs: number): readonly Cell[] {
-  const { lastResult, isSecondTry, recent, dueMs } = standing;
+function playbookCells(status: PlaybookStatus, nowMs: number): readonly Cell[] {
+  const { lastResult, isSecondTry, recent, dueMs } = status;
   const signs = recent.map(({ outcome }) =>
     isOutcome(outcome) ? markup`<span class="${outcome}">${OUTCOME_SIGN[outcome]}</span>` : markup`<span class="none">…</span>`,
   );
   const day = dueMs === null ? NO_VALUE : new Date(dueMs).toISOString().slice(0, 10);
   const strip = markup`<span class="signs">${signs}</span>`;
   return [
-    subjectCell(standing),
+    subjectCell(status),
     lastResult !== null && isOutcome(lastResult.outcome)
       ? withNote(outcomeBadge(lastResult.outcome), dayLink(lastResult))
       : say`no result yet`,

@@ -4,7 +4,7 @@ import type { Attempt } from "../../core/records/bucket-records.ts";
 import { messageText } from "../../text/say.ts";
 import { fleetMetrics } from "./metrics.ts";
 import { renderFleet } from "./page.ts";
-import { clusterStatus, type Expected, standingExit } from "./standing.ts";
+import { clusterStatus, type Expected, fleetExitCode } from "./standing.ts";
 import { fleetHeadline } from "./text.ts";
 
 const DAY_MS = 86_400_000;
@@ -19,7 +19,7 @@ const FLEET: Expected = {
   roundMs: DAY_MS / 2,
 };
 
-function standing(attempts: readonly Attempt[], expected: Expected | null = FLEET) {
+function buildStatus(attempts: readonly Attempt[], expected: Expected | null = FLEET) {
   return { url: "s3://b", nowMs, clusters: [clusterStatus("shop", attempts, expected, { withinMs: null, backupWithinMs: null }, nowMs)] };
 }
 
@@ -49,23 +49,25 @@ test.each<[string, readonly Attempt[], Expected | null, readonly string[], numbe
   ["outside a fleet, the cadence", [attempt("2026-12-14", "passed")], null, ["overdue"], 1],
   ["outside a fleet, no cadence", [attempt("2026-01-05", "passed", { cadence: null })], null, [], 0],
 ])("%s", (_what, attempts, expected, kinds, exit) => {
-  const found = standing(attempts, expected);
-  expect([found.clusters[0]?.findings.map(({ kind }) => kind), standingExit(found)]).toEqual([kinds, exit]);
+  const found = buildStatus(attempts, expected);
+  expect([found.clusters[0]?.findings.map(({ kind }) => kind), fleetExitCode(found)]).toEqual([kinds, exit]);
 });
 
 test("an empty bucket is an alarm, and a broken cluster comes first", () => {
-  expect(standingExit({ url: "s3://b", nowMs, clusters: [] })).toBe(1);
-  expect(messageText(fleetHeadline(standing([passed, broken])))).toMatch(/^1 cluster may still be broken\. 0 of 1 cluster passed/);
+  expect(fleetExitCode({ url: "s3://b", nowMs, clusters: [] })).toBe(1);
+  expect(messageText(fleetHeadline(buildStatus([passed, broken])))).toMatch(/^1 cluster may still be broken\. 0 of 1 cluster passed/);
 });
 
 test("the due date is a timestamp, so it can expire without another push", () => {
   const due = Date.parse("2026-12-29T02:17:00Z") / 1000;
-  expect(fleetMetrics(standing([passed]))).toContain(`firedrill_drill_due_timestamp_seconds{target="shop",playbook="pod-kill"} ${due}\n`);
+  expect(fleetMetrics(buildStatus([passed]))).toContain(
+    `firedrill_drill_due_timestamp_seconds{target="shop",playbook="pod-kill"} ${due}\n`,
+  );
 });
 
 test("the page escapes text from a cluster and marks a second try", () => {
   const tries = ["2026-12-23", "2026-12-24"].map((day) => attempt(day, "error", { round: "r", text: "<script>x</script>" }));
-  const page = renderFleet(standing(tries), new Set());
+  const page = renderFleet(buildStatus(tries), new Set());
   expect(page).toContain("&lt;script&gt;x");
   expect(page).toContain("second try");
 });

@@ -89,7 +89,7 @@ export function clusterStatus(
   retirements: readonly Retirement[] = [],
 ): ClusterStatus {
   const attempts = all.filter(({ exercise }) => exercise === undefined);
-  const groups = subjectsOf(name, attempts, retirements).filter(({ retired }) => retired === null);
+  const groups = groupSubjects(name, attempts, retirements).filter(({ retired }) => retired === null);
   const planned = Object.keys(expected?.withinMs ?? {});
   const untried = planned
     .filter((playbook) => !groups.some((group) => group.playbook === playbook))
@@ -99,20 +99,20 @@ export function clusterStatus(
     .toSorted((a, b) => order.indexOf(a.playbook) - order.indexOf(b.playbook))
     .map((group) => playbookStatus(group, expected, limits));
   const backups = backupStatuses(groups, expected, limits);
-  const ofPlaybooks = playbooks.flatMap((each) =>
+  const playbookFindings = playbooks.flatMap((each) =>
     [scheduleFinding(each, expected?.isMissing === true, nowMs) ?? [], failureFinding(each) ?? []].flat(),
   );
   // If one cadence sets both due dates, report a missed rehearsal only once.
-  const isTold = ({ last }: BackupStatus): boolean =>
+  const isReported = ({ last }: BackupStatus): boolean =>
     expected === null &&
     limits.backupWithinMs === null &&
-    ofPlaybooks.some(({ kind, lastRun }) => kind === "overdue" && lastRun === last?.run);
+    playbookFindings.some(({ kind, lastRun }) => kind === "overdue" && lastRun === last?.run);
   const findings = [
     ...[...groupBy(attempts, (attempt) => otherTarget(name, attempt)).values()].flatMap((own) =>
       openFindings(name, own, expected?.roundMs ?? OPEN_FOR_MS, nowMs),
     ),
-    ...ofPlaybooks,
-    ...backups.filter((backup) => backup.dueMs < nowMs && !isTold(backup)).map(backupFinding),
+    ...playbookFindings,
+    ...backups.filter((backup) => backup.dueMs < nowMs && !isReported(backup)).map(backupFinding),
   ].map((finding) => ({ ...finding, cluster: name }));
   return { name, environment: expected?.environment ?? null, attempts: attempts.length, playbooks, backups, findings };
 }
@@ -125,7 +125,7 @@ export function unreadableCluster(name: string, why: Text): ClusterStatus {
 type Group = SubjectGroup<Attempt>;
 
 /** A fleet runs each playbook on one subject, so its attempts need not name it. */
-function subjectsOf(cluster: string, attempts: readonly Attempt[], retirements: readonly Retirement[]): readonly Group[] {
+function groupSubjects(cluster: string, attempts: readonly Attempt[], retirements: readonly Retirement[]): readonly Group[] {
   return groupBySubject(
     attempts,
     (attempt) => {
@@ -141,7 +141,7 @@ function otherTarget(cluster: string, { target = "" }: Attempt): string {
   return target === `cluster:${cluster}` || target === `standalone:${cluster}` ? "" : target;
 }
 
-function keyOf({ playbook, target, subject }: SubjectKey): SubjectKey {
+function pickSubjectKey({ playbook, target, subject }: SubjectKey): SubjectKey {
   return { playbook, target, subject };
 }
 
@@ -157,13 +157,13 @@ function playbookStatus(group: Group, expected: Expected | null, limits: Limits)
   const isExpected = !isUnknown && (expected === null || plannedMs !== null);
   const withinMs = limits.withinMs ?? plannedMs;
   return {
-    ...keyOf(group),
+    ...pickSubjectKey(group),
     recent: attempts.slice(-RECENT),
     lastResult,
     notDrilled: isExpected && last !== undefined && last.outcome !== null && !last.hasResult ? last : null,
     isSecondTry: last?.round !== undefined && attempts.at(-2)?.round === last.round,
     backup: attempts.findLast(({ backup }) => backup !== undefined)?.backup ?? null,
-    dueMs: isExpected ? dueOf(attempts, lastResult, withinMs, firstDue(expected)) : null,
+    dueMs: isExpected ? dueTime(attempts, lastResult, withinMs, firstDue(expected)) : null,
     withinMs,
   };
 }
@@ -181,8 +181,8 @@ function backupStatuses(groups: readonly Group[], expected: Expected | null, lim
   );
   const named = rehearsed.flatMap((group): readonly BackupStatus[] => {
     const restored = lastRestore(group.attempts);
-    const dueMs = dueOf(group.attempts, restored, withinMs, null);
-    return dueMs === null ? [] : [{ of: keyOf(group), restored, last: group.attempts.at(-1) ?? null, dueMs }];
+    const dueMs = dueTime(group.attempts, restored, withinMs, null);
+    return dueMs === null ? [] : [{ of: pickSubjectKey(group), restored, last: group.attempts.at(-1) ?? null, dueMs }];
   });
   // A fleet's `backup` rehearsal runs in its rounds but is not one of the planned playbooks.
   const isMissing =
@@ -195,7 +195,7 @@ function backupStatuses(groups: readonly Group[], expected: Expected | null, lim
   return dueMs === null ? named : [...named, { of: null, restored, last: null, dueMs }];
 }
 
-function dueOf(
+function dueTime(
   attempts: readonly Attempt[],
   lastResult: Attempt | null,
   withinMs: number | null,
@@ -226,9 +226,9 @@ function openFindings(cluster: string, attempts: readonly Attempt[], openForMs: 
   });
 }
 
-function scheduleFinding(standing: PlaybookStatus, isMissing: boolean, nowMs: number): OwnFinding | null {
-  const { lastResult, notDrilled, dueMs, recent } = standing;
-  const about = { of: keyOf(standing), lastRun: recent.at(-1)?.run };
+function scheduleFinding(status: PlaybookStatus, isMissing: boolean, nowMs: number): OwnFinding | null {
+  const { lastResult, notDrilled, dueMs, recent } = status;
+  const about = { of: pickSubjectKey(status), lastRun: recent.at(-1)?.run };
   const why = isMissing ? say`its Secret is gone; if that is intended, list the cluster under retired` : (notDrilled?.text ?? null);
   if (dueMs !== null && dueMs < nowMs) {
     const since = lastResult === null ? say`never drilled` : say`last drilled on ${lastResult.at.slice(0, 10)}`;
@@ -238,10 +238,10 @@ function scheduleFinding(standing: PlaybookStatus, isMissing: boolean, nowMs: nu
 }
 
 /** Only a pass clears a failure; a later attempt without a result doesn't. */
-function failureFinding(standing: PlaybookStatus): OwnFinding | null {
-  const { lastResult } = standing;
+function failureFinding(status: PlaybookStatus): OwnFinding | null {
+  const { lastResult } = status;
   if (lastResult?.outcome !== "failed") return null;
-  return { kind: "failed", of: keyOf(standing), lastRun: lastResult.run, attempt: lastResult, text: lastResult.text };
+  return { kind: "failed", of: pickSubjectKey(status), lastRun: lastResult.run, attempt: lastResult, text: lastResult.text };
 }
 
 function backupFinding({ of, restored, last }: BackupStatus): OwnFinding {
@@ -254,9 +254,9 @@ export function allFindings({ clusters }: FleetStatus): readonly Finding[] {
   return clusters.flatMap(({ findings }) => findings).toSorted((a, b) => FINDING_KINDS.indexOf(a.kind) - FINDING_KINDS.indexOf(b.kind));
 }
 
-export function standingExit(standing: FleetStatus): number {
-  const kinds = new Set(allFindings(standing).map(({ kind }) => kind));
+export function fleetExitCode(status: FleetStatus): number {
+  const kinds = new Set(allFindings(status).map(({ kind }) => kind));
   if (kinds.has("left-broken") || kinds.has("unfinished")) return EXIT.leftBroken;
-  if (standing.clusters.length === 0 || kinds.has("overdue") || kinds.has("backup") || kinds.has("not-drilled")) return EXIT.failed;
+  if (status.clusters.length === 0 || kinds.has("overdue") || kinds.has("backup") || kinds.has("not-drilled")) return EXIT.failed;
   return kinds.has("unreadable") ? EXIT.inconclusive : EXIT.passed;
 }

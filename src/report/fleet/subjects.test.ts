@@ -22,13 +22,13 @@ function rehearsal(day: number, outcome: string, subject: string, more: Partial<
   return attempt(`2026-12-${`${day}`.padStart(2, "0")}`, outcome, { ...fields, ...more });
 }
 
-function standing(attempts: readonly Attempt[], expected: Expected | null = null, retirements: readonly Retirement[] = []) {
+function buildStatus(attempts: readonly Attempt[], expected: Expected | null = null, retirements: readonly Retirement[] = []) {
   return clusterStatus("shop", attempts, expected, { withinMs: null, backupWithinMs: null }, nowMs, retirements);
 }
 
 /** Without the due dates of single backups, which have a test of their own. */
-function findings(...args: Parameters<typeof standing>): readonly string[] {
-  return standing(...args)
+function findings(...args: Parameters<typeof buildStatus>): readonly string[] {
+  return buildStatus(...args)
     .findings.filter(({ kind, of }) => kind !== "backup" || of === null)
     .map(({ kind, of }) => [kind, of?.target ?? "", of?.subject ?? ""].filter((part) => part !== "").join(" "));
 }
@@ -81,7 +81,7 @@ test.each([
 ])("each backup has a due date, an age and a size", (expected, due) => {
   const backup = { dataAt: "2026-12-22T00:00:00Z", ageMs: 7_200_000, limitMs: null, size: { rows: 12 } };
   const attempts = [rehearsal(1, "passed", "billing"), { ...failed, backup }, rehearsal(24, "passed", "shop")];
-  const text = fleetMetrics({ url: "", nowMs, clusters: [standing(attempts, expected)] });
+  const text = fleetMetrics({ url: "", nowMs, clusters: [buildStatus(attempts, expected)] });
   const labels = 'target="shop",playbook="restore",subject="billing"';
   expect(text).toContain(`firedrill_backup_due_timestamp_seconds{${labels}} ${Date.parse(due) / 1000}\n`);
   expect(text).toContain(`firedrill_drill_failed{${labels}} 1\n`);

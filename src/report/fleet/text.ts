@@ -17,20 +17,20 @@ export const FINDING_TEXT: Readonly<Record<Finding["kind"], Text>> = {
 
 export function fleetHeadline({ clusters }: FleetStatus): Text {
   if (clusters.length === 0) return say`No drill has ever reported to this bucket.`;
-  const having = (...kinds: readonly Finding["kind"][]): number =>
+  const countWith = (...kinds: readonly Finding["kind"][]): number =>
     clusters.filter(({ findings }) => findings.some(({ kind }) => kinds.includes(kind))).length;
   const [broken, late, undecided, failed, backups, unread] = [
-    having("left-broken", "unfinished"),
-    having("overdue"),
-    having("not-drilled"),
-    having("failed"),
-    having("backup"),
-    having("unreadable"),
+    countWith("left-broken", "unfinished"),
+    countWith("overdue"),
+    countWith("not-drilled"),
+    countWith("failed"),
+    countWith("backup"),
+    countWith("unreadable"),
   ];
   const waiting = clusters.filter(
     ({ findings, playbooks }) => findings.length === 0 && playbooks.every((each) => each.lastResult === null),
   );
-  const well = clusters.filter(({ findings }) => findings.length === 0).length - waiting.length;
+  const healthy = clusters.filter(({ findings }) => findings.length === 0).length - waiting.length;
   const sentences = [
     broken > 0 && say`${counted(broken, "cluster")} may still be broken.`,
     late > 0 && say`${counted(late, "cluster")} ${oneOrMany(late, "was", "were")} not drilled as planned.`,
@@ -39,7 +39,7 @@ export function fleetHeadline({ clusters }: FleetStatus): Text {
     backups > 0 && say`${counted(backups, "cluster")} went too long without a restored backup.`,
     unread > 0 && say`The records of ${counted(unread, "cluster")} can't be read.`,
     waiting.length > 0 && say`${counted(waiting.length, "cluster")} ${oneOrMany(waiting.length, "awaits", "await")} a first drill.`,
-    say`${well} of ${counted(clusters.length, "cluster")} passed and ${oneOrMany(well, "is", "are")} on schedule.`,
+    say`${healthy} of ${counted(clusters.length, "cluster")} passed and ${oneOrMany(healthy, "is", "are")} on schedule.`,
   ];
   return joinWith(
     sentences.filter((each) => each !== false),
@@ -47,24 +47,24 @@ export function fleetHeadline({ clusters }: FleetStatus): Text {
   );
 }
 
-export function fleetLines(standing: FleetStatus): readonly Text[] {
-  const findings = allFindings(standing);
+export function fleetLines(status: FleetStatus): readonly Text[] {
+  const findings = allFindings(status);
   const lines = findings.map(({ kind, cluster, of, lastRun, text }) => {
     const where = of === null ? cluster : `${cluster}, ${subjectName(of)}`;
     const run = lastRun === undefined ? "" : ` [${lastRun.slice(lastRun.lastIndexOf("-") + 1)}]`;
     return concat`  ✗ ${oneLine(say`${concat`${where} (${FINDING_TEXT[kind]})`}: ${text}`)}${run}`;
   });
-  const cure = say`If a backup, database or service is gone for good, retire it by the run in brackets: firedrill report retire --why TEXT --reports ${standing.url} RUN`;
-  return [fleetHeadline(standing), ...lines, ...(findings.some(({ lastRun }) => lastRun !== undefined) ? [cure] : [])];
+  const retireHint = say`If a backup, database or service is gone for good, retire it by the run in brackets: firedrill report retire --why TEXT --reports ${status.url} RUN`;
+  return [fleetHeadline(status), ...lines, ...(findings.some(({ lastRun }) => lastRun !== undefined) ? [retireHint] : [])];
 }
 
 function keyJson(key: SubjectKey | null): { readonly playbook: string | null; readonly subject: string } {
   return { playbook: key?.playbook ?? null, subject: key === null ? "" : subjectDetail(key) };
 }
 
-export function fleetJson(standing: FleetStatus): string {
+export function fleetJson(status: FleetStatus): string {
   const time = (ms: number | null): string | null => (ms === null ? null : new Date(ms).toISOString());
-  const clusters = standing.clusters.map(({ name, environment, attempts, backups, playbooks }) => ({
+  const clusters = status.clusters.map(({ name, environment, attempts, backups, playbooks }) => ({
     name,
     environment,
     attempts,
@@ -77,12 +77,12 @@ export function fleetJson(standing: FleetStatus): string {
       lastResult: lastResult && { run: lastResult.run, at: lastResult.at, outcome: lastResult.outcome },
     })),
   }));
-  const findings = allFindings(standing).map(({ kind, cluster, of, attempt, lastRun, text }) => ({
+  const findings = allFindings(status).map(({ kind, cluster, of, attempt, lastRun, text }) => ({
     kind,
     cluster,
     ...keyJson(of),
     text,
     run: attempt?.run ?? lastRun ?? null,
   }));
-  return `${messageJson({ schema: "firedrill.dev/fleet/v1", bucket: standing.url, asOf: time(standing.nowMs), findings, clusters })}\n`;
+  return `${messageJson({ schema: "firedrill.dev/fleet/v1", bucket: status.url, asOf: time(status.nowMs), findings, clusters })}\n`;
 }

@@ -41,7 +41,7 @@ export interface LedgerLine {
 }
 
 /** Pairs the ledger's lines: one attempt for each opened run, in the ledger's order. */
-export function attemptsOf(lines: readonly LedgerLine[]): readonly IndexAttempt[] {
+export function pairAttempts(lines: readonly LedgerLine[]): readonly IndexAttempt[] {
   const attempts = new Map<string, IndexAttempt>();
   for (const { ts, event, run, playbook, target, subject, operator, outcome, detail } of lines) {
     const known = attempts.get(run);
@@ -78,16 +78,16 @@ export function groupRuns(
   retirements: readonly Retirement[] = [],
 ): readonly IndexGroup[] {
   const known = new Set(runs.map((entry) => entry.record.run));
-  const ofRuns = runs.map((entry) => ({ ...subjectKey(entry.record), row: rowOfEntry(entry) }));
-  const ofLedger = attempts
+  const fromRuns = runs.map((entry) => ({ ...subjectKey(entry.record), row: entryRow(entry) }));
+  const fromLedger = attempts
     .filter(({ run }) => !known.has(run))
     .map((each) => ({
       playbook: each.playbook,
       target: lastingTarget(each.target),
       subject: each.subject ?? null,
-      row: rowOfAttempt(each),
+      row: attemptRow(each),
     }));
-  const all = [...ofRuns, ...ofLedger].sort(({ row: a }, { row: b }) => compare(a.startedAt, b.startedAt) || compare(a.run, b.run));
+  const all = [...fromRuns, ...fromLedger].sort(({ row: a }, { row: b }) => compare(a.startedAt, b.startedAt) || compare(a.run, b.run));
   return groupBySubject(
     all,
     ({ row: { run, startedAt, hasResult }, ...key }) => ({ ...key, run, startedAt, canJoin: !hasResult }),
@@ -101,12 +101,12 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-function rowOfEntry(entry: IndexEntry): IndexRow {
+function entryRow(entry: IndexEntry): IndexRow {
   const { run, outcome, startedAt, target, operator, text, hasResult } = entry.record;
   return { run, startedAt, target: target.name, operator, outcome, hasResult, text, unsaid: null, entry };
 }
 
-function rowOfAttempt(attempt: IndexAttempt): IndexRow {
+function attemptRow(attempt: IndexAttempt): IndexRow {
   const { run, target, operator, outcome, openedAt: startedAt } = attempt;
   const unsaid =
     attempt.detail !== null

@@ -1,6 +1,6 @@
 // Index sections for open findings and drill coverage.
 
-import { known } from "../../text/layout.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import type { Coverage, CoverageRow } from "../controls/coverage.ts";
@@ -81,7 +81,7 @@ function group(words: typeof DRILLS_TEXT, rows: readonly CoverageRow[]): Markup 
   const never = rows.filter(({ runs }) => runs === 0);
   const seen = rows.filter(({ runs }) => runs > 0);
   const each = (shown: readonly CoverageRow[], note: (row: CoverageRow) => Text): readonly Markup[] =>
-    shown.map((row, index) => markup`${index > 0 && say`; `}${known(row.title)} <small>${note(row)}</small>`);
+    shown.map((row, index) => markup`${index > 0 && say`; `}${storedEnglish(row.title)} <small>${note(row)}</small>`);
   const unproved = ({ id, unproved: times }: CoverageRow): Text =>
     times > 0 ? say`(${id}, tried ${counted(times, "time")}, fault never confirmed)` : say`(${id})`;
   const run = ({ id, runs, last }: CoverageRow): Text => say`(${id}, ${counted(runs, "run")}, last ${last?.slice(0, 10) ?? NO_VALUE})`;

@@ -4,9 +4,9 @@ import { type Message, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { groupRuns, type IndexAttempt, type IndexEntry, type IndexGroup, type IndexRow } from "./attempts.ts";
 import { type Change, changeWord, compareRanges } from "./compare-values.ts";
-import { quarterOf } from "./due.ts";
+import { quarterName } from "./due.ts";
 import type { SubjectKey } from "./subjects.ts";
-import { environmentOf, type ObjectiveSummary, type RunSummary } from "./summary.ts";
+import { environmentClass, type ObjectiveSummary, type RunSummary } from "./summary.ts";
 
 export interface QuarterSide {
   /** Runs with a value. */
@@ -62,9 +62,9 @@ export function diffQuarters(input: Input, a: string, b: string): QuarterDiff {
 }
 
 function playbookDiff({ playbook, target, subject, rows }: IndexGroup, a: string, b: string): readonly QuarterPlaybook[] {
-  const [before, after] = [a, b].map((quarter) => rows.filter(({ startedAt }) => quarterOf(startedAt) === quarter));
+  const [before, after] = [a, b].map((quarter) => rows.filter(({ startedAt }) => quarterName(startedAt) === quarter));
   if (before === undefined || after === undefined || before.length + after.length === 0) return [];
-  const [left, right] = [recordsOf(before), recordsOf(after)];
+  const [left, right] = [rowRecords(before), rowRecords(after)];
   return [
     {
       playbook,
@@ -72,13 +72,13 @@ function playbookDiff({ playbook, target, subject, rows }: IndexGroup, a: string
       subject,
       a: outcomes(before),
       b: outcomes(after),
-      objectives: objectivesOf(left, right),
+      objectives: diffObjectives(left, right),
       differences: differences(left, right),
     },
   ];
 }
 
-function recordsOf(rows: readonly IndexRow[]): readonly RunSummary[] {
+function rowRecords(rows: readonly IndexRow[]): readonly RunSummary[] {
   return rows.flatMap(({ entry }) => (entry === null ? [] : [entry.record]));
 }
 
@@ -94,12 +94,12 @@ interface Measured {
 }
 
 /** Compares values only if objective, definition and class of environment all match. */
-function objectivesOf(a: readonly RunSummary[], b: readonly RunSummary[]): readonly QuarterObjective[] {
-  const keyOf = ({ objective, environment }: Measured): string => JSON.stringify([objective.id, objective.definition, environment]);
+function diffObjectives(a: readonly RunSummary[], b: readonly RunSummary[]): readonly QuarterObjective[] {
+  const groupKey = ({ objective, environment }: Measured): string => JSON.stringify([objective.id, objective.definition, environment]);
   const [before, after] = [a, b].map((runs) =>
     groupBy(
-      runs.flatMap((run) => run.objectives.map((objective): Measured => ({ objective, environment: environmentOf(run.target) }))),
-      keyOf,
+      runs.flatMap((run) => run.objectives.map((objective): Measured => ({ objective, environment: environmentClass(run.target) }))),
+      groupKey,
     ),
   );
   return [...new Set([...(before?.keys() ?? []), ...(after?.keys() ?? [])])].flatMap((key) => {
@@ -111,35 +111,35 @@ function objectivesOf(a: readonly RunSummary[], b: readonly RunSummary[]): reado
 
 function objectiveDiff({ objective, environment }: Measured, left: readonly Measured[], right: readonly Measured[]): QuarterObjective {
   const { id, kind } = objective;
-  const [a, b] = [sideOf(left), sideOf(right)];
+  const [a, b] = [summarizeSide(left), summarizeSide(right)];
   const base = { id, kind, environment, a, b };
   if (a.runs === 0 && b.runs > 0) return { ...base, change: "only-b", word: say`no value in the first` };
   if (b.runs === 0 && a.runs > 0) return { ...base, change: "only-a", word: say`no value in the second` };
-  const change = compareRanges(kind, rangeOf(a), rangeOf(b));
+  const change = compareRanges(kind, toRange(a), toRange(b));
   return { ...base, change, word: changeWord(kind, change) };
 }
 
-function sideOf(measured: readonly Measured[]): QuarterSide {
+function summarizeSide(measured: readonly Measured[]): QuarterSide {
   const known = measured.flatMap(({ objective }) => (objective.value === null ? [] : [objective]));
   const lows = known.flatMap(({ low }) => (low === null ? [] : [low]));
   const highs = known.flatMap(({ high }) => (high === null ? [] : [high]));
-  const whole = known.length > 0 && lows.length === known.length && highs.length === known.length;
+  const hasBounds = known.length > 0 && lows.length === known.length && highs.length === known.length;
   return {
     runs: known.length,
     values: known.flatMap(({ value }) => (value === null ? [] : [value])),
-    low: whole ? Math.min(...lows) : null,
-    high: whole ? Math.max(...highs) : null,
+    low: hasBounds ? Math.min(...lows) : null,
+    high: hasBounds ? Math.max(...highs) : null,
     missed: measured.filter(({ objective }) => objective.verdict === "missed").length,
   };
 }
 
-function rangeOf({ low, high }: QuarterSide): { readonly low: number; readonly high: number } | null {
+function toRange({ low, high }: QuarterSide): { readonly low: number; readonly high: number } | null {
   return low === null || high === null ? null : { low, high };
 }
 
 function differences(a: readonly RunSummary[], b: readonly RunSummary[]): QuarterPlaybook["differences"] {
   if (a.length === 0 || b.length === 0) return [];
-  const [before, after] = [seen(a), seen(b)];
+  const [before, after] = [collectSettings(a), collectSettings(b)];
   return [...new Set([...before.keys(), ...after.keys()])].flatMap((key) => {
     const [left, right] = [[...(before.get(key) ?? [])].sort(), [...(after.get(key) ?? [])].sort()];
     if (left.join("\n") === right.join("\n")) return [];
@@ -148,7 +148,7 @@ function differences(a: readonly RunSummary[], b: readonly RunSummary[]): Quarte
   });
 }
 
-function seen(runs: readonly RunSummary[]): ReadonlyMap<string, ReadonlySet<string>> {
+function collectSettings(runs: readonly RunSummary[]): ReadonlyMap<string, ReadonlySet<string>> {
   const found = new Map<string, Set<string>>();
   const add = (what: string, name: string, value: string): void => {
     const key = JSON.stringify([what, name]);

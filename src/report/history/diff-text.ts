@@ -1,6 +1,6 @@
 // Terminal output for a comparison of two runs or two quarters.
 
-import { concat, joinWith, printLines, wordOf } from "../../text/layout.ts";
+import { concat, joinWith, lookUpWord, printLines } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, ENGLISH, type Language, messageText, say, type Text } from "../../text/say.ts";
 import { formatInstant, NO_VALUE } from "../format.ts";
@@ -32,13 +32,13 @@ export function renderRunDiff(diff: RunDiff, language: Language = ENGLISH): stri
     index === 0 ? say`first` : say`second`,
     run,
     formatInstant(startedAt),
-    wordOf(OUTCOME_TEXT, outcome),
+    lookUpWord(OUTCOME_TEXT, outcome),
     environment,
   ]);
   const blocks = [
     textTable(runs),
     ...(diff.outcomeChanged
-      ? [concat`${say`The outcome changed: ${wordOf(OUTCOME_TEXT, a.outcome)}, then ${wordOf(OUTCOME_TEXT, b.outcome)}.`}\n`]
+      ? [concat`${say`The outcome changed: ${lookUpWord(OUTCOME_TEXT, a.outcome)}, then ${lookUpWord(OUTCOME_TEXT, b.outcome)}.`}\n`]
       : []),
     ...notComparable.map((why) => concat`${say`Not comparable: ${line(why)}.`}\n`),
     objectives.length === 0 ? "" : concat`\n${say`Objectives`}\n`,
@@ -77,7 +77,7 @@ export function renderQuarterDiff({ a, b, playbooks }: QuarterDiff, language: La
         textTable(objectives.map(quarterRow)),
         textTable(
           differences.map(({ what, name, a: one, b: other }) => [
-            concat`  ${wordOf(KIND_TEXT, what)}`,
+            concat`  ${lookUpWord(KIND_TEXT, what)}`,
             name,
             one.join(" | ") || NO_VALUE,
             other.join(" | ") || NO_VALUE,
@@ -93,7 +93,7 @@ export function renderQuarterDiff({ a, b, playbooks }: QuarterDiff, language: La
 function countsText(counts: Readonly<Record<string, number>>): Text {
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
   const each = Object.entries(counts).map(
-    ([outcome, count]) => say`${count} ${outcome === "unclosed" ? say`not closed` : wordOf(OUTCOME_TEXT, outcome)}{@runs}`,
+    ([outcome, count]) => say`${count} ${outcome === "unclosed" ? say`not closed` : lookUpWord(OUTCOME_TEXT, outcome)}{@runs}`,
   );
   return total === 0 ? say`no attempt` : say`${counted(total, "attempt")}: ${listNames(each)}`;
 }

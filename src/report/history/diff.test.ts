@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { failedRecord, hostileRecord, passedRecord } from "../../../test/fixtures/record.ts";
-import { entry, promising, restoredAfter, startedAs } from "../../../test/support/index-entries.ts";
+import { entry, restoredAfter, startedAs, withObjective } from "../../../test/support/index-entries.ts";
 import { unsafeCharacters } from "../../../test/support/markup-check.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { messageText, say } from "../../text/say.ts";
@@ -72,12 +72,12 @@ describe("two runs", () => {
       "different environments: local, disposable and local, not disposable",
     ]);
     expect(place.objectives.map(({ change }) => change)).toEqual(["not-comparable", "not-comparable", "not-comparable"]);
-    const defined = of(base, promising(base, "writes-back", { probes: ["etcd-read"] }));
+    const defined = of(base, withObjective(base, "writes-back", { probes: ["etcd-read"] }));
     expect(defined).toMatchObject({ change: "not-comparable", word: say`the objective's definition changed (kind, probes or step)` });
   });
 
   test("a changed limit is reported and the values are still compared", () => {
-    const stricter = promising(base, "writes-back", { promise: { kind: "rto", limitMs: 1000, of: "serviceRestored" } });
+    const stricter = withObjective(base, "writes-back", { promise: { kind: "rto", limitMs: 1000, of: "serviceRestored" } });
     expect(of(base, stricter)).toMatchObject({ change: "within", a: { limit: 5000 }, b: { limit: 1000 } });
   });
 

@@ -5,9 +5,9 @@ import { type Message, messageText, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { stableStringify } from "../../util/json.ts";
 import { promiseLimit } from "../format.ts";
-import { boundsOf } from "../run/objective-bounds.ts";
+import { objectiveBounds } from "../run/objective-bounds.ts";
 import { type Change, changeWord, compareRanges } from "./compare-values.ts";
-import { definitionOf, environmentOf, type ObjectiveSummary, type RunSummary, summaryOf } from "./summary.ts";
+import { definitionDigest, environmentClass, type ObjectiveSummary, type RunSummary, summarizeRecord } from "./summary.ts";
 
 export interface RunRef {
   readonly run: string;
@@ -58,12 +58,12 @@ export interface RunDiff {
 
 /** Compares run `b` with run `a`. Pure. Throws for a malformed record. */
 export function diffRuns(a: RunRecord, b: RunRecord): RunDiff {
-  const [before, after] = [summaryOf(a), summaryOf(b)];
+  const [before, after] = [summarizeRecord(a), summarizeRecord(b)];
   const notComparable = unlike(before, after);
   return {
     schema: "firedrill.dev/diff/v1",
-    a: refOf(before),
-    b: refOf(after),
+    a: runRef(before),
+    b: runRef(after),
     notComparable,
     outcomeChanged: before.outcome !== after.outcome,
     objectives: objectiveDiffs(a, b, notComparable),
@@ -72,15 +72,15 @@ export function diffRuns(a: RunRecord, b: RunRecord): RunDiff {
 }
 
 function unlike(one: RunSummary, other: RunSummary): readonly Message[] {
-  const [a, b] = [environmentOf(one.target), environmentOf(other.target)];
+  const [a, b] = [environmentClass(one.target), environmentClass(other.target)];
   const found: Message[] = [];
   if (one.playbook.name !== other.playbook.name) found.push(say`different playbooks: ${one.playbook.name} and ${other.playbook.name}`);
   if (messageText(a) !== messageText(b)) found.push(say`different environments: ${a} and ${b}`);
   return found;
 }
 
-function refOf({ run, playbook, startedAt, outcome, target }: RunSummary): RunRef {
-  return { run, playbook: playbook.name, startedAt, outcome, environment: environmentOf(target) };
+function runRef({ run, playbook, startedAt, outcome, target }: RunSummary): RunRef {
+  return { run, playbook: playbook.name, startedAt, outcome, environment: environmentClass(target) };
 }
 
 function objectiveDiffs(a: RunRecord, b: RunRecord, notComparable: readonly Message[]): readonly ObjectiveDiff[] {
@@ -90,54 +90,58 @@ function objectiveDiffs(a: RunRecord, b: RunRecord, notComparable: readonly Mess
     const one = a.objectives.find(({ spec }) => spec.id === id);
     const other = b.objectives.find(({ spec }) => spec.id === id);
     const kind = (other ?? one)?.spec.promise.kind ?? "rto";
-    const [left, right] = [one === undefined ? null : sideOf(one, a), other === undefined ? null : sideOf(other, b)];
+    const [left, right] = [one === undefined ? null : diffValue(one, a), other === undefined ? null : diffValue(other, b)];
     const both = { id, kind, a: left, b: right };
     if (one === undefined || left === null) return { ...both, change: "only-b", word: say`not an objective of the first` };
     if (other === undefined || right === null) return { ...both, change: "only-a", word: say`not an objective of the second` };
     if (unlike !== undefined) return { ...both, change: "not-comparable", word: more === undefined ? unlike : say`${unlike}; ${more}` };
-    if (definitionOf(one.spec) !== definitionOf(other.spec)) {
+    if (definitionDigest(one.spec) !== definitionDigest(other.spec)) {
       return { ...both, change: "not-comparable", word: say`the objective's definition changed (kind, probes or step)` };
     }
     if (left.value === null || right.value === null) return { ...both, change: "unknown", word: say`not measured in both` };
-    const change = compareRanges(kind, rangeOf(left), rangeOf(right));
+    const change = compareRanges(kind, toRange(left), toRange(right));
     return { ...both, change, word: changeWord(kind, change) };
   });
 }
 
-function sideOf(objective: ObjectiveResult, record: RunRecord): DiffValue {
+function diffValue(objective: ObjectiveResult, record: RunRecord): DiffValue {
   const { measuredValue, measured, verdict, spec } = objective;
-  const bounds = boundsOf(objective, record, lostWrites(record));
+  const bounds = objectiveBounds(objective, record, lostWrites(record));
   const limit = promiseLimit(spec.promise);
   return { value: measuredValue, low: bounds?.low ?? null, high: bounds?.high ?? null, limit, verdict, measured };
 }
 
-function rangeOf({ low, high }: DiffValue): { readonly low: number; readonly high: number } | null {
+function toRange({ low, high }: DiffValue): { readonly low: number; readonly high: number } | null {
   return low === null || high === null ? null : { low, high };
 }
 
 function differences(a: RunRecord, b: RunRecord): readonly Difference[] {
   return [
-    ...changed("playbook", { text: short(a.run.playbook.sha256) }, { text: short(b.run.playbook.sha256) }),
-    ...changed("parameter", texts(a.run.parameters), texts(b.run.parameters)),
-    ...changed("plan", planOf(a), planOf(b)),
-    ...changed("plan", promisesOf(a), promisesOf(b)),
-    ...changed("probe", probesOf(a), probesOf(b)),
-    ...changed("version", a.facts?.versions ?? {}, b.facts?.versions ?? {}),
-    ...changed("constant", a.facts?.constants ?? {}, b.facts?.constants ?? {}),
-    ...changed("rule", rulesOf(a), rulesOf(b)),
-    ...changed("tool", { firedrill: a.run.tool.version, node: a.run.tool.node }, { firedrill: b.run.tool.version, node: b.run.tool.node }),
+    ...diffTexts("playbook", { text: shortDigest(a.run.playbook.sha256) }, { text: shortDigest(b.run.playbook.sha256) }),
+    ...diffTexts("parameter", texts(a.run.parameters), texts(b.run.parameters)),
+    ...diffTexts("plan", planTexts(a), planTexts(b)),
+    ...diffTexts("plan", promiseTexts(a), promiseTexts(b)),
+    ...diffTexts("probe", probeTexts(a), probeTexts(b)),
+    ...diffTexts("version", a.facts?.versions ?? {}, b.facts?.versions ?? {}),
+    ...diffTexts("constant", a.facts?.constants ?? {}, b.facts?.constants ?? {}),
+    ...diffTexts("rule", ruleTexts(a), ruleTexts(b)),
+    ...diffTexts(
+      "tool",
+      { firedrill: a.run.tool.version, node: a.run.tool.node },
+      { firedrill: b.run.tool.version, node: b.run.tool.node },
+    ),
   ];
 }
 
 type Texts = Readonly<Record<string, string>>;
 
-function changed(what: Difference["what"], a: Texts, b: Texts): readonly Difference[] {
+function diffTexts(what: Difference["what"], a: Texts, b: Texts): readonly Difference[] {
   return [...new Set([...Object.keys(a), ...Object.keys(b)])]
-    .map((name): Difference => ({ what, name, a: own(a, name), b: own(b, name) }))
+    .map((name): Difference => ({ what, name, a: ownValue(a, name), b: ownValue(b, name) }))
     .filter((each) => each.a !== each.b);
 }
 
-function own(record: Texts, name: string): string | null {
+function ownValue(record: Texts, name: string): string | null {
   return Object.hasOwn(record, name) ? (record[name] ?? null) : null;
 }
 
@@ -147,12 +151,12 @@ function texts(values: Readonly<Record<string, unknown>>): Texts {
   );
 }
 
-function short(digest: string): string {
+function shortDigest(digest: string): string {
   return digest.slice(0, 12);
 }
 
 /** Describes the plan step by step, omitting the victims' names, which vary between runs. */
-function planOf({ plan }: RunRecord): Texts {
+function planTexts({ plan }: RunRecord): Texts {
   if (plan === null) return {};
   const steps = plan.steps.map(({ name, kind, drill, with: given, holdMs, victims }, index): readonly [string, string] => [
     `step ${index + 1}`,
@@ -170,11 +174,11 @@ function planOf({ plan }: RunRecord): Texts {
   };
 }
 
-function promisesOf(record: RunRecord): Texts {
+function promiseTexts(record: RunRecord): Texts {
   return Object.fromEntries(record.objectives.map(({ spec, promise }) => [`objective ${spec.id}`, promise]));
 }
 
-function probesOf(record: RunRecord): Texts {
+function probeTexts(record: RunRecord): Texts {
   return Object.fromEntries(
     record.probes.map(({ probe, type, everyMs, deadlineMs }) => [
       probe,
@@ -183,7 +187,7 @@ function probesOf(record: RunRecord): Texts {
   );
 }
 
-function rulesOf({ run: { rules } }: RunRecord): Texts {
+function ruleTexts({ run: { rules } }: RunRecord): Texts {
   return {
     "recovered for": formatDuration(rules.recoveredForMs),
     "recover within": formatDuration(rules.recoverWithinMs),

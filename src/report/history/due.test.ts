@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { daysBetween, nextDue, quarterOf } from "./due.ts";
+import { daysBetween, nextDue, quarterName } from "./due.ts";
 
 test.each([
   ["2026-11-30T00:00:00Z", "quarterly", "2027-02-28"],
@@ -26,7 +26,7 @@ test("daysBetween counts calendar days and is NaN for an invalid date", () => {
 });
 
 test("quarters are computed in UTC", () => {
-  expect(["2026-01-01T00:00:00Z", "2026-03-31T23:59:59Z", "2026-04-01T00:00:00Z", "2026-12-31T23:59:59Z"].map(quarterOf)).toEqual([
+  expect(["2026-01-01T00:00:00Z", "2026-03-31T23:59:59Z", "2026-04-01T00:00:00Z", "2026-12-31T23:59:59Z"].map(quarterName)).toEqual([
     "2026Q1",
     "2026Q1",
     "2026Q2",

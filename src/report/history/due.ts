@@ -13,7 +13,7 @@ const CADENCE_MONTHS: Readonly<Record<string, number>> = {
 const CADENCE_DAYS: Readonly<Record<string, number>> = { daily: 1, weekly: 7, fortnightly: 14 };
 const DAY_MS = 86_400_000;
 /** A hundred years. Longer cadences are never due. */
-const LONGEST_DAYS = 36_525;
+const MAX_DAYS = 36_525;
 
 /** The day (YYYY-MM-DD, UTC) by which a drill is due again; null unless the cadence is a known word or a duration such as "90d". */
 export function nextDue(lastPass: string, cadence: string | null): string | null {
@@ -22,8 +22,8 @@ export function nextDue(lastPass: string, cadence: string | null): string | null
   if (match === null) return null;
   const [year, month, day] = [Number(match[1]), Number(match[2]) - 1, Number(match[3])];
   const days = CADENCE_DAYS[word] ?? (parseDuration(word) ?? Number.NaN) / DAY_MS;
-  if (days > LONGEST_DAYS) return null;
-  if (Number.isFinite(days)) return dayOf(Date.UTC(year, month, day) + Math.ceil(days) * DAY_MS);
+  if (days > MAX_DAYS) return null;
+  if (Number.isFinite(days)) return isoDay(Date.UTC(year, month, day) + Math.ceil(days) * DAY_MS);
   const months = CADENCE_MONTHS[word];
   return months === undefined ? null : addMonths(year, month, day, months);
 }
@@ -34,7 +34,7 @@ export function daysBetween(from: string, to: string): number {
 }
 
 /** The quarter of an ISO time: "2026Q4". */
-export function quarterOf(iso: string): string {
+export function quarterName(iso: string): string {
   return `${iso.slice(0, 4)}Q${Math.floor((Number(iso.slice(5, 7)) - 1) / 3) + 1}`;
 }
 
@@ -43,9 +43,9 @@ function addMonths(year: number, month: number, day: number, months: number): st
   const [newYear, newMonth] = [Math.floor(at / 12), at % 12];
   // Clamp to the last day of a shorter month instead of rolling over into the next.
   const last = new Date(Date.UTC(newYear, newMonth + 1, 0)).getUTCDate();
-  return dayOf(Date.UTC(newYear, newMonth, Math.min(day, last)));
+  return isoDay(Date.UTC(newYear, newMonth, Math.min(day, last)));
 }
 
-function dayOf(ms: number): string {
+function isoDay(ms: number): string {
   return new Date(ms).toISOString().slice(0, 10);
 }

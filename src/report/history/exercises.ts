@@ -1,6 +1,6 @@
 // Exercises as the index and the clauses list them.
 import type { Outcome } from "../../core/outcome.ts";
-import { known } from "../../text/layout.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import type { Markup } from "../html/markup.ts";
 import { section, table, withNote } from "../html/parts.ts";
@@ -39,7 +39,7 @@ export function exercisesSection(exercises: readonly IndexExercise[]): Markup | 
       rows: exercises
         .toReversed()
         .map((each) => [
-          withNote(known(each.title), each.cluster),
+          withNote(storedEnglish(each.title), each.cluster),
           withNote(endingBadge(each.outcome, each.leftBroken), dayLink(each)),
           each.verdict,
           reviewText(each),

@@ -3,7 +3,7 @@ import type { Outcome } from "../../core/outcome.ts";
 import { groupRuns, type IndexAttempt, type IndexEntry, type IndexGroup, type IndexRow } from "./attempts.ts";
 import { daysBetween, nextDue } from "./due.ts";
 import { compareSubjects, type Retirement, type SubjectKey } from "./subjects.ts";
-import { BASES, type Basis, basisOf, type ObjectiveSummary } from "./summary.ts";
+import { BASES, type Basis, comparisonBasis, type ObjectiveSummary } from "./summary.ts";
 
 /** A playbook that should be run, whether or not it ever was. */
 export interface PlannedPlaybook {
@@ -75,7 +75,7 @@ export interface PlaybookHistory extends SubjectKey {
 }
 
 /** One history for each subject of each playbook, in alphabetical order; planned ones that were never tried have no rows. */
-export function historiesOf(input: HistoryInput): readonly PlaybookHistory[] {
+export function buildHistories(input: HistoryInput): readonly PlaybookHistory[] {
   const planned = new Map((input.planned ?? []).map((each) => [each.name, each]));
   const groups = groupRuns(input.runs, input.attempts, input.retirements);
   const tried = new Set(groups.map(({ playbook }) => playbook));
@@ -84,7 +84,7 @@ export function historiesOf(input: HistoryInput): readonly PlaybookHistory[] {
     .filter((playbook) => !tried.has(playbook))
     .map((playbook) => ({ playbook, target: "", subject: "", rows: [], retired: null, isUnknown: false }));
   return [...groups, ...never]
-    .map((group) => withFleetSchedule(historyOf(group, planned.get(group.playbook), input.asOf), input.cluster))
+    .map((group) => withFleetSchedule(buildHistory(group, planned.get(group.playbook), input.asOf), input.cluster))
     .sort(compareSubjects);
 }
 
@@ -98,7 +98,7 @@ function withFleetSchedule(history: PlaybookHistory, cluster: HistoryInput["clus
   return { ...history, cadence: schedule.cadence, nextDue: dueDay ?? null, overdue, overdueDays };
 }
 
-function historyOf(group: IndexGroup, planned: PlannedPlaybook | undefined, asOf: string): PlaybookHistory {
+function buildHistory(group: IndexGroup, planned: PlannedPlaybook | undefined, asOf: string): PlaybookHistory {
   const { playbook, target, subject, rows, retired, isUnknown } = group;
   const newest = rows.findLast(({ entry }) => entry !== null)?.entry?.record.playbook;
   const lastPassAt = rows.findLastIndex((row) => row.hasResult && row.outcome === "passed" && row.entry?.record.leftBroken !== true);
@@ -124,28 +124,28 @@ function historyOf(group: IndexGroup, planned: PlannedPlaybook | undefined, asOf
     overdue: cadence !== null && (lastPass === null || late > 0),
     overdueDays: late > 0 ? late : null,
     outcomes,
-    objectives: objectivesOf(rows),
+    objectives: objectiveHistories(rows),
   };
 }
 
 /** The runs that have a result, oldest first. */
-export function resultsOf({ rows }: PlaybookHistory): readonly IndexRow[] {
+export function resultRows({ rows }: PlaybookHistory): readonly IndexRow[] {
   return rows.filter(({ hasResult }) => hasResult);
 }
 
-export function objectivesOf(rows: readonly IndexRow[]): readonly ObjectiveHistory[] {
+export function objectiveHistories(rows: readonly IndexRow[]): readonly ObjectiveHistory[] {
   const ids = new Set(rows.flatMap(({ entry }) => entry?.record.objectives.map(({ id }) => id) ?? []));
-  return [...ids].map((id) => ({ id, points: pointsOf(rows, id) }));
+  return [...ids].map((id) => ({ id, points: objectivePoints(rows, id) }));
 }
 
-function pointsOf(rows: readonly IndexRow[], id: string): readonly ObjectivePoint[] {
+function objectivePoints(rows: readonly IndexRow[], id: string): readonly ObjectivePoint[] {
   let basis: Readonly<Record<Basis, string>> | null = null;
   return rows.map((row): ObjectivePoint => {
     const record = row.entry?.record;
     const objective = record?.objectives.find((each) => each.id === id);
     // An attempt without a folder or without the objective has no known basis, so it doesn't break the line.
     if (record === undefined || objective === undefined) return { row, objective, changed: [] };
-    const now = basisOf(record, objective);
+    const now = comparisonBasis(record, objective);
     const before = basis ?? now;
     basis = now;
     return { row, objective, changed: BASES.filter((name) => before[name] !== now[name]) };

@@ -40,10 +40,10 @@ export function renderLedgerCheck(file: string, checked: LedgerChecked, language
   ];
   return out
     .map((line) => messageText(line, language))
-    .map((line) => `${indentOf(line)}${oneLine(line)}\n`)
+    .map((line) => `${leadingIndent(line)}${oneLine(line)}\n`)
     .join("");
 }
 
-function indentOf(line: string): string {
+function leadingIndent(line: string): string {
   return line.startsWith("  ") ? "  " : "";
 }

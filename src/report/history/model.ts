@@ -2,10 +2,10 @@
 
 import { countText } from "../../text/count.ts";
 import type { Text } from "../../text/say.ts";
-import { type Coverage, coverageOf, type KnownDrill } from "../controls/coverage.ts";
+import { type Coverage, computeCoverage, type KnownDrill } from "../controls/coverage.ts";
 import type { IndexExercise } from "./exercises.ts";
 import { type OpenFinding, openFindings } from "./findings.ts";
-import { type HistoryInput, historiesOf, type PlaybookHistory } from "./history.ts";
+import { buildHistories, type HistoryInput, type PlaybookHistory } from "./history.ts";
 
 export interface IndexInput extends HistoryInput {
   /** Oldest first. */
@@ -43,13 +43,13 @@ export function indexModel(input: IndexInput): IndexModel {
     folders: runs.length,
     attempts: attempts.length,
     problems: input.problems ?? [],
-    histories: historiesOf(input),
+    histories: buildHistories(input),
     exercises,
     findings: openFindings(runs, exercises, asOf),
     coverage:
       drills === undefined
         ? null
-        : coverageOf(
+        : computeCoverage(
             runs.map(({ record }) => record),
             drills,
           ),

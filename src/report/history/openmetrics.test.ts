@@ -6,7 +6,7 @@ import { parseMetrics, type Sample } from "../../../test/support/metrics-check.t
 import type { IndexEntry } from "./attempts.ts";
 import type { IndexInput } from "./model.ts";
 import { renderMetrics } from "./openmetrics.ts";
-import { trendOf } from "./trend.ts";
+import { buildTrend } from "./trend.ts";
 import { renderTrend } from "./trend-text.ts";
 
 const RUNS: readonly IndexEntry[] = [
@@ -132,7 +132,7 @@ describe("trend", () => {
       },
     ],
   }).histories;
-  const trend = trendOf(histories, { asOf: "2026-11-21", problems: [] });
+  const trend = buildTrend(histories, { asOf: "2026-11-21", problems: [] });
 
   test("has one point per run and objective, oldest first, with changes that prevent comparison", () => {
     expect(trend.points).toHaveLength(9);
@@ -148,7 +148,7 @@ describe("trend", () => {
   });
 
   test("can be filtered by playbook", () => {
-    expect(trendOf(histories, { asOf: "2026-11-21", problems: [], playbook: "other" }).points).toEqual([]);
+    expect(buildTrend(histories, { asOf: "2026-11-21", problems: [], playbook: "other" }).points).toEqual([]);
   });
 
   test("renders as text with problems at the end", () => {
@@ -156,6 +156,6 @@ describe("trend", () => {
     expect(text).toMatch(/^etcd-leader-crash: writes-back\n {2}2026-05-31 09:00:00 UTC {2}✓ met/);
     expect(text).toContain("not comparable with the one above: playbook changed");
     expect(text.endsWith("✗ line 3 is missing\n")).toBe(true);
-    expect(renderTrend(trendOf([], { asOf: "", problems: [] }))).toBe("No run in this folder has an objective.\n");
+    expect(renderTrend(buildTrend([], { asOf: "", problems: [] }))).toBe("No run in this folder has an objective.\n");
   });
 });

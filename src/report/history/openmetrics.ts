@@ -12,7 +12,7 @@ import type { SubjectKey } from "./subjects.ts";
 import type { ObjectiveSummary } from "./summary.ts";
 
 /** In characters. Labels are keys, so longer values are of no use. */
-const LONGEST_LABEL = 120;
+const MAX_LABEL_LENGTH = 120;
 
 const OUTCOMES = [...(Object.keys(OUTCOME_SIGN) as Outcome[]), "unclosed"] as const;
 const SECONDS: ReadonlySet<ObjectiveSummary["kind"]> = new Set(["rto", "rpo-time", "detection", "latency"] as const);
@@ -26,7 +26,7 @@ export function renderMetrics(index: IndexModel): string {
       const found = value(history);
       return found === null ? [] : [[names.ofSubject(history), found]];
     });
-  const findingsOf = (isCounted: (finding: OpenFinding) => boolean): Family["samples"] =>
+  const countFindings = (isCounted: (finding: OpenFinding) => boolean): Family["samples"] =>
     [...new Set(index.histories.map(({ playbook }) => playbook))].map((playbook) => [
       { playbook: names.of("playbook", playbook) },
       model.findings.filter((finding) => finding.playbook === playbook && isCounted(finding)).length,
@@ -35,17 +35,17 @@ export function renderMetrics(index: IndexModel): string {
     {
       name: "firedrill_last_run_timestamp_seconds",
       help: "Start of the latest attempt, Unix time.",
-      samples: each(({ last }) => secondsOf(last?.startedAt)),
+      samples: each(({ last }) => unixSeconds(last?.startedAt)),
     },
     {
       name: "firedrill_last_pass_timestamp_seconds",
       help: "Start of the latest attempt that passed, Unix time.",
-      samples: each(({ lastPass }) => secondsOf(lastPass?.startedAt)),
+      samples: each(({ lastPass }) => unixSeconds(lastPass?.startedAt)),
     },
     {
       name: "firedrill_next_due_timestamp_seconds",
       help: "Start of the day by which the next pass is due, Unix time.",
-      samples: each(({ nextDue }) => secondsOf(nextDue === null ? undefined : `${nextDue}T00:00:00Z`)),
+      samples: each(({ nextDue }) => unixSeconds(nextDue === null ? undefined : `${nextDue}T00:00:00Z`)),
     },
     {
       name: "firedrill_overdue",
@@ -87,12 +87,12 @@ export function renderMetrics(index: IndexModel): string {
     {
       name: "firedrill_open_findings",
       help: "Open findings of reviews.",
-      samples: findingsOf(() => true),
+      samples: countFindings(() => true),
     },
     {
       name: "firedrill_overdue_findings",
       help: "Open findings of reviews past their due day.",
-      samples: findingsOf(({ overdueDays }) => overdueDays !== null),
+      samples: countFindings(({ overdueDays }) => overdueDays !== null),
     },
     { name: "firedrill_left_broken_runs", help: "Runs that ended with something still broken.", samples: [[{}, model.leftBroken.length]] },
     {
@@ -178,10 +178,10 @@ function objectiveFamilies({ histories }: IndexModel, names: Labeller): readonly
 /** The end of the day on which it is due. A backup that never restored has been due since its first rehearsal. */
 function backupDue({ rows, cadence, lastPass, nextDue }: PlaybookHistory): number | null {
   if (cadence === null || !rows.some(({ entry }) => entry?.record.isRehearsal === true)) return null;
-  return secondsOf(lastPass === null ? rows[0]?.startedAt : `${nextDue}T24:00:00Z`);
+  return unixSeconds(lastPass === null ? rows[0]?.startedAt : `${nextDue}T24:00:00Z`);
 }
 
-function secondsOf(iso: string | undefined): number | null {
+function unixSeconds(iso: string | undefined): number | null {
   const ms = iso === undefined ? Number.NaN : Date.parse(iso);
   return Number.isFinite(ms) ? ms / 1000 : null;
 }
@@ -200,7 +200,7 @@ class Labeller {
     };
   }
 
-  of(space: string, name: string, longest: number = LONGEST_LABEL): string {
+  of(space: string, name: string, longest: number = MAX_LABEL_LENGTH): string {
     const key = JSON.stringify([space, name]);
     const known = this.#given.get(key);
     if (known !== undefined) return known;

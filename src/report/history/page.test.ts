@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { failedRecord, hostileRecord, killedRecord, leftBrokenRecord, passedRecord } from "../../../test/fixtures/record.ts";
-import { entry, model, promising, startedAs } from "../../../test/support/index-entries.ts";
-import { all, type Element, parseMarkup, textOf, unsafeCharacters } from "../../../test/support/markup-check.ts";
+import { entry, model, startedAs, withObjective } from "../../../test/support/index-entries.ts";
+import { all, type Element, parseMarkup, textContent, unsafeCharacters } from "../../../test/support/markup-check.ts";
 import { CHINESE } from "../../text/languages.ts";
-import { attemptsOf, type IndexAttempt, type IndexEntry } from "./attempts.ts";
+import { type IndexAttempt, type IndexEntry, pairAttempts } from "./attempts.ts";
 import { indexJson } from "./json.ts";
 import type { IndexInput } from "./model.ts";
 import { renderMetrics } from "./openmetrics.ts";
 import { renderIndex } from "./page.ts";
-import { summaryOf } from "./summary.ts";
+import { summarizeRecord } from "./summary.ts";
 
 const RUNS: readonly IndexEntry[] = [
   entry(passedRecord(), "r1", "2026-02-01T09:00:00.000Z"),
@@ -31,8 +31,8 @@ function index(input: Partial<IndexInput>): Element {
 
 /** Rows of the attempts' table, newest first. */
 function attempts(root: Element, caption = "newest first"): readonly string[] {
-  const table = all(root, "table").find((each) => textOf(all(each, "caption")[0] as Element).includes(caption));
-  return table === undefined ? [] : all(table, "tr").slice(1).map(textOf);
+  const table = all(root, "table").find((each) => textContent(all(each, "caption")[0] as Element).includes(caption));
+  return table === undefined ? [] : all(table, "tr").slice(1).map(textContent);
 }
 
 describe("attempts", () => {
@@ -40,7 +40,7 @@ describe("attempts", () => {
     const root = index({ runs: RUNS, attempts: [REFUSED] });
     expect(attempts(root).map((row) => /passed|failed/.exec(row)?.[0])).toEqual(["failed", "passed", "passed"]);
     expect(attempts(root, "Refused")).toEqual([expect.stringMatching(/no readable folder.*quorum would be lost/)]);
-    expect(textOf(root)).toMatch(/3 drills of 1 playbook: 2 passed, 1 failed\..*Not counted: 1 attempt without a result/);
+    expect(textContent(root)).toMatch(/3 drills of 1 playbook: 2 passed, 1 failed\..*Not counted: 1 attempt without a result/);
   });
 
   const stopped = { outcome: "aborted", aborted: { by: "stop", reason: "" } } as const;
@@ -77,14 +77,14 @@ describe("attempts", () => {
     );
     const input = { runs };
     expect(attempts(index(input))).toHaveLength(100);
-    expect(textOf(index(input))).toContain("30 older runs in index.json");
+    expect(textContent(index(input))).toContain("30 older runs in index.json");
     const json = JSON.parse(indexJson(model(input))) as { readonly attempts: readonly unknown[] };
     expect(json.attempts).toHaveLength(130);
   });
 
   test("the ledger's lines pair up; an attempt never closed has no outcome", () => {
     const line = { playbook: "p", target: "t", operator: "o", detail: null, outcome: null };
-    const paired = attemptsOf([
+    const paired = pairAttempts([
       { ...line, ts: "1", event: "opened", run: "a" },
       { ...line, ts: "2", event: "opened", run: "b" },
       { ...line, ts: "3", event: "closed", run: "a", outcome: "aborted", detail: "SIGINT" },
@@ -98,7 +98,7 @@ describe("attempts", () => {
 
 describe("due dates", () => {
   const due = (input: Partial<IndexInput>): string =>
-    textOf(all(index(input), "section").find((each) => each.attributes["id"] === "due") as Element);
+    textContent(all(index(input), "section").find((each) => each.attributes["id"] === "due") as Element);
 
   test("a missed drill shows its days overdue", () => {
     const text = due({ runs: RUNS, attempts: [REFUSED] });
@@ -150,7 +150,7 @@ test("playbooks that need attention come first, and one with a single run has no
   const root = index({ runs });
   const rows = all(all(root, "table")[0] as Element, "tr")
     .slice(1)
-    .map(textOf);
+    .map(textContent);
   expect(rows.map((row) => /^[a-e]-[a-z]+?(?=[a-e]-)/.exec(row)?.[0])).toEqual(["e-broken", "d-failed", "c-late", "a-passed", "b-passed"]);
   expect(all(root, "section").map(({ attributes }) => attributes["id"])).toEqual(["due"]);
 });
@@ -160,8 +160,8 @@ describe("objectives over time", () => {
     const svg = all(index({ runs: RUNS, attempts: [REFUSED] }), "svg");
     expect(svg).toHaveLength(3);
     expect(all(svg[0] as Element, "circle")).toHaveLength(3);
-    expect(textOf(all(svg[0] as Element, "desc")[0] as Element)).toBe("3 runs, 3 measured, 1 missed; worst 20.9 s, limit 5 s.");
-    expect(textOf(all(svg[2] as Element, "desc")[0] as Element)).toContain("worst 98.1 %, limit 95 %");
+    expect(textContent(all(svg[0] as Element, "desc")[0] as Element)).toBe("3 runs, 3 measured, 1 missed; worst 20.9 s, limit 5 s.");
+    expect(textContent(all(svg[2] as Element, "desc")[0] as Element)).toContain("worst 98.1 %, limit 95 %");
   });
 
   test.each([
@@ -169,18 +169,18 @@ describe("objectives over time", () => {
     ["parameters", startedAs(passedRecord(), { parameters: { hold: "21s" } })],
     ["environment", startedAs(passedRecord(), { target: { disposable: false } })],
     ["environment", startedAs(passedRecord(), { target: { type: "kind" } })],
-    ["objective", promising(passedRecord(), "writes-back", { probes: ["etcd-read"] })],
+    ["objective", withObjective(passedRecord(), "writes-back", { probes: ["etcd-read"] })],
   ])("a changed %s breaks the line, and the caption names it", (what, record) => {
     const marks = (root: Element): number =>
       all(all(root, "svg")[0] as Element, "line").filter(({ attributes }) => attributes["class"] === "mark-line").length;
     expect(marks(index({ runs: RUNS }))).toBe(0);
     const changed = index({ runs: [...RUNS, entry(record, "r5", "2026-09-01T09:00:00.000Z")], attempts: [REFUSED] });
     expect(marks(changed)).toBe(1);
-    expect(textOf(all(changed, "figcaption")[0] as Element)).toContain(`${what} changed: don't compare across it`);
+    expect(textContent(all(changed, "figcaption")[0] as Element)).toContain(`${what} changed: don't compare across it`);
   });
 
   test("a changed limit moves the limit line without breaking the series", () => {
-    const stricter = promising(passedRecord(), "writes-back", { promise: { kind: "rto", limitMs: 1000, of: "serviceRestored" } });
+    const stricter = withObjective(passedRecord(), "writes-back", { promise: { kind: "rto", limitMs: 1000, of: "serviceRestored" } });
     const svg = all(index({ runs: [...RUNS, entry(stricter, "r5", "2026-09-01T09:00:00.000Z")] }), "svg")[0] as Element;
     const heights = all(svg, "line")
       .filter(({ attributes }) => attributes["class"] === "limit")
@@ -192,10 +192,10 @@ describe("objectives over time", () => {
   test("the chart shows the first and last day, and the caption the newest value and limit", () => {
     const svg = all(index({ runs: RUNS, attempts: [REFUSED] }), "svg")[0] as Element;
     const days = all(svg, "text")
-      .map(textOf)
+      .map(textContent)
       .filter((each) => each.startsWith("2026"));
     expect(days).toEqual(["2026-02-01", "2026-08-21"]);
-    const captions = all(index({ runs: RUNS }), "figcaption").map(textOf);
+    const captions = all(index({ runs: RUNS }), "figcaption").map(textContent);
     expect(captions[0]).toContain("writes-back: newest 20.9 s ± 20 ms on 2026-08-21, limit 5 s. Chart: the value of every run");
     expect(captions[1]).toContain("nothing-lost: newest 3 writes on 2026-08-21, limit 0 writes");
   });
@@ -203,8 +203,8 @@ describe("objectives over time", () => {
   test("the caption uses the newest measured value if the last run has none", () => {
     const unmeasured = { ...passedRecord(), objectives: passedRecord().objectives.map((each) => ({ ...each, measuredValue: null })) };
     const root = index({ runs: [...RUNS, entry(unmeasured, "r5", "2026-09-01T09:00:00.000Z")] });
-    expect(textOf(all(root, "figcaption")[0] as Element)).toContain("newest 20.9 s ± 20 ms on 2026-08-21");
-    expect(all(all(root, "svg")[0] as Element, "text").map(textOf)).toContain("2026-09-01");
+    expect(textContent(all(root, "figcaption")[0] as Element)).toContain("newest 20.9 s ± 20 ms on 2026-08-21");
+    expect(all(all(root, "svg")[0] as Element, "text").map(textContent)).toContain("2026-09-01");
   });
 
   test("when objectives don't all fit, data loss stays and the others are counted", () => {
@@ -215,14 +215,14 @@ describe("objectives over time", () => {
     const root = index({
       runs: ["r1", "r2"].map((id) => entry({ ...base, objectives: [...more, first, ...others] }, id, "2026-02-01T09:00:00.000Z")),
     });
-    const table = all(root, "table").find((each) => textOf(all(each, "caption")[0] as Element).includes("newest first")) as Element;
+    const table = all(root, "table").find((each) => textContent(all(each, "caption")[0] as Element).includes("newest first")) as Element;
     expect(
       all(all(table, "thead")[0] as Element, "th")
-        .map(textOf)
+        .map(textContent)
         .slice(2, -1),
     ).toEqual(["more-0", "more-1", "more-2", "nothing-lost"]);
-    expect(textOf(root)).toContain("4 more objectives in the report of each run: more-3, more-4, writes-back, mostly-up.");
-    expect(textOf(index({ runs: RUNS }))).not.toContain("more objective");
+    expect(textContent(root)).toContain("4 more objectives in the report of each run: more-3, more-4, writes-back, mostly-up.");
+    expect(textContent(index({ runs: RUNS }))).not.toContain("more objective");
   });
 
   test("no chart is drawn for fewer than two values", () => {
@@ -231,7 +231,7 @@ describe("objectives over time", () => {
 });
 
 test("the page names its data source and notes that signatures were not verified", () => {
-  expect(textOf(index({ runs: RUNS }))).toMatch(/Read from each run's run\.json .* To check signatures, run firedrill report verify/);
+  expect(textContent(index({ runs: RUNS }))).toMatch(/Read from each run's run\.json .* To check signatures, run firedrill report verify/);
 });
 
 test("a due date never wraps", () => {
@@ -242,7 +242,7 @@ test("a due date never wraps", () => {
 
 test("the Chinese page translates cadence, values and promises, and keeps unknown text", () => {
   const base = passedRecord();
-  const said = [
+  const texts = [
     "not measured",
     "more than 30 s",
     "at least 12 s",
@@ -250,7 +250,7 @@ test("the Chinese page translates cadence, values and promises, and keeps unknow
     "1.35 s (1.07 s to 1.37 s)",
     "else",
   ];
-  const runs = said.map((measured, at) => {
+  const runs = texts.map((measured, at) => {
     const objectives = base.objectives.map((each) => (each.spec.id === "writes-back" ? { ...each, measured } : each));
     return entry({ ...base, objectives }, `r${at}`, `2026-02-0${at + 1}T09:00:00.000Z`);
   });
@@ -258,14 +258,16 @@ test("the Chinese page translates cadence, values and promises, and keeps unknow
   const wanted = ["未测得", "超过 30 s", "至少 12 s", "未见中断（上限 363 ms）", "1.35 s（1.07 s 至 1.37 s）", "else"];
   expect(rows.toReversed().map((row, at) => row.replaceAll("\u00a0", " ").includes(wanted[at] ?? "?"))).toEqual(wanted.map(() => true));
   expect(rows[0]?.replaceAll("\u00a0", " ")).toContain("0 次写入");
-  const page = textOf(parseMarkup(renderIndex(model({ runs }), CHINESE), true)).replaceAll("\u00a0", " ");
+  const page = textContent(parseMarkup(renderIndex(model({ runs }), CHINESE), true)).replaceAll("\u00a0", " ");
   expect(page).toContain("每季度");
   expect(page).toContain("可用性 ≥ 95 %");
   expect(page).not.toMatch(/quarterly|0 writes|availability ≥/);
 });
 
 test("the page lists runs left broken and integrity problems", () => {
-  const text = textOf(index({ runs: [entry(leftBrokenRecord(), "r9", "2026-08-21T09:00:00.000Z")], problems: ["line 3 was removed"] }));
+  const text = textContent(
+    index({ runs: [entry(leftBrokenRecord(), "r9", "2026-08-21T09:00:00.000Z")], problems: ["line 3 was removed"] }),
+  );
   expect(text).toContain("Still broken");
   expect(text).toContain("line 3 was removed");
 });
@@ -279,7 +281,7 @@ test("open findings are listed with their age, overdue first, and closed ones ar
   ];
   const root = index({ runs: [{ ...(RUNS[2] as IndexEntry), findings }] });
   const section = all(root, "section").find(({ attributes }) => attributes["id"] === "findings") as Element;
-  const rows = all(section, "tr").slice(1).map(textOf);
+  const rows = all(section, "tr").slice(1).map(textContent);
   expect(rows).toHaveLength(2);
   expect(rows[0]).toContain("Runbook wrong");
   expect(rows[0]).toContain("✗ overdue by 52 days");
@@ -292,7 +294,7 @@ describe("coverage", () => {
     { id: "etcd-partition", title: "Cut members off" },
   ];
   const coverage = (input: Partial<IndexInput>): string =>
-    textOf(all(index({ drills: DRILLS, ...input }), "section").find((each) => each.attributes["id"] === "coverage") as Element);
+    textContent(all(index({ drills: DRILLS, ...input }), "section").find((each) => each.attributes["id"] === "coverage") as Element);
 
   test("lists drills, component kinds and kinds of objectives", () => {
     const text = coverage({ runs: RUNS });
@@ -322,7 +324,7 @@ describe("coverage", () => {
 });
 
 test("links stay below the index whatever the folder is called", () => {
-  const record = summaryOf(passedRecord());
+  const record = summarizeRecord(passedRecord());
   const link = (dir: string): string | undefined =>
     all(index({ runs: [{ dir, record }] }), "a").find(({ attributes }) => attributes["href"]?.startsWith("#") !== true)?.attributes["href"];
   expect(link("a/r 1#x")).toBe("a/r%201%23x/report.html");
@@ -332,7 +334,7 @@ test("links stay below the index whatever the folder is called", () => {
 });
 
 test("the page reports that no drill has a result when there are no runs", () => {
-  expect(textOf(index({}))).toContain("No drill has a result yet.");
+  expect(textContent(index({}))).toContain("No drill has a result yet.");
 });
 
 describe.each([
@@ -340,7 +342,7 @@ describe.each([
   ["escapes and direction marks", `\u001b[31m\u202e\u200f\u0007`],
   ["10,000 characters", "n".repeat(10_000)],
 ])("hostile names: %s", (_what, text) => {
-  const record = summaryOf({ ...hostileRecord(text), outcome: "failed" });
+  const record = summarizeRecord({ ...hostileRecord(text), outcome: "failed" });
   const finding = { id: text, title: text, severity: text, owner: text, due: "2026-01-01", ticket: text, status: "open", openedAt: text };
   const input = {
     runs: [
@@ -369,9 +371,9 @@ describe.each([
 
 test("a malformed record is rejected with a clear message", () => {
   const base = passedRecord();
-  expect(() => summaryOf({ ...base, outcome: "great" as "passed" })).toThrow('"great" is no outcome');
-  expect(() => summaryOf({ ...base, startedAt: "yesterday" })).toThrow('"yesterday" is no time');
-  expect(() => summaryOf(promising(base, "writes-back", { promise: { kind: "rto", limitMs: Number.NaN, of: "serviceRestored" } }))).toThrow(
-    'objective "writes-back" promises nothing that is known',
-  );
+  expect(() => summarizeRecord({ ...base, outcome: "great" as "passed" })).toThrow('"great" is no outcome');
+  expect(() => summarizeRecord({ ...base, startedAt: "yesterday" })).toThrow('"yesterday" is no time');
+  expect(() =>
+    summarizeRecord(withObjective(base, "writes-back", { promise: { kind: "rto", limitMs: Number.NaN, of: "serviceRestored" } })),
+  ).toThrow('objective "writes-back" promises nothing that is known');
 });

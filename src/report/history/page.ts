@@ -1,6 +1,6 @@
 // The index page: due dates, open findings, coverage, and each playbook's results over time.
 
-import { joinWith, known } from "../../text/layout.ts";
+import { joinWith, storedEnglish } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, ENGLISH, type Language, oneOrMany, say, type Text } from "../../text/say.ts";
 import { cadenceText, formatInstant, NO_VALUE } from "../format.ts";
@@ -10,13 +10,13 @@ import { type Cell, foldedPart, list, paragraph, section, table, withNote } from
 import type { IndexRow } from "./attempts.ts";
 import { coveragePart, findingsSection } from "./coverage.ts";
 import { exercisesSection } from "./exercises.ts";
-import { type PlaybookHistory, resultsOf } from "./history.ts";
+import { type PlaybookHistory, resultRows } from "./history.ts";
 import type { IndexModel } from "./model.ts";
 import {
   attemptLink,
   attemptSentence,
   dueCell,
-  happenedCell,
+  headlineCell,
   MAX_ROWS,
   outcomesText,
   playbookSection,
@@ -38,9 +38,9 @@ export function renderIndex(model: IndexModel, language: Language = ENGLISH): st
 <h1>${cluster === null ? say`Drills` : say`Drills on ${cluster}`}</h1>
 <p class="lead">${summary(histories)}</p>
 <p class="source soft">${sayMarkup`Read from each run's ${markup`<code>run.json</code>`} and compared with its SHA256SUMS. To check signatures, run ${markup`<code>firedrill report verify</code>`}.`}</p>
-${leftBroken.length > 0 && markup`<div class="alarm" role="note"><strong>${say`✗ Still broken`}</strong><p>${sayMarkup`The undo of these runs is incomplete: ${some(leftBroken)}. Run ${markup`<code>firedrill recover</code>`} to repair the cluster, unless it is already repaired.`}</p></div>\n`}${problemsNote(problems)}</header>
+${leftBroken.length > 0 && markup`<div class="alarm" role="note"><strong>${say`✗ Still broken`}</strong><p>${sayMarkup`The undo of these runs is incomplete: ${listNewest(leftBroken)}. Run ${markup`<code>firedrill recover</code>`} to repair the cluster, unless it is already repaired.`}</p></div>\n`}${problemsNote(problems)}</header>
 <main id="main">
-${exercisesSection(model.exercises)}${histories.length > 0 && dueSection(histories)}${findingsSection(model.findings)}${histories.flatMap((history, index) => (resultsOf(history).length > 1 ? playbookSection(history, sectionId(index)) : []))}${attemptsPart(histories)}${model.coverage !== null && histories.length > 0 && foldedPart(coveragePart(model.coverage))}</main>
+${exercisesSection(model.exercises)}${histories.length > 0 && dueSection(histories)}${findingsSection(model.findings)}${histories.flatMap((history, index) => (resultRows(history).length > 1 ? playbookSection(history, sectionId(index)) : []))}${attemptsPart(histories)}${model.coverage !== null && histories.length > 0 && foldedPart(coveragePart(model.coverage))}</main>
 `;
   return htmlPage(cluster === null ? say`Firedrill: all drills` : say`Drills on ${cluster}`, body, language, STYLE);
 }
@@ -48,7 +48,7 @@ ${exercisesSection(model.exercises)}${histories.length > 0 && dueSection(histori
 /** Limit on the names listed in one sentence. */
 const MAX_NAMES = 20;
 
-function some(names: readonly string[]): Text {
+function listNewest(names: readonly string[]): Text {
   const more = names.length - MAX_NAMES;
   const shown = listNames(names.slice(-MAX_NAMES));
   return more > 0 ? say`${shown} and ${more} older ones` : shown;
@@ -56,10 +56,10 @@ function some(names: readonly string[]): Text {
 
 export function problemsNote(problems: readonly Text[]): Markup | false {
   if (problems.length === 0) return false;
-  return markup`<div class="alarm" role="note"><strong>${say`✗ Some records are damaged or unreadable`}</strong>${list(cut(problems))}</div>\n`;
+  return markup`<div class="alarm" role="note"><strong>${say`✗ Some records are damaged or unreadable`}</strong>${list(limitProblems(problems))}</div>\n`;
 }
 
-function cut(problems: readonly Text[]): readonly Text[] {
+function limitProblems(problems: readonly Text[]): readonly Text[] {
   const more = problems.length - MAX_NAMES;
   const shown = problems.slice(0, MAX_NAMES);
   return more > 0 ? [...shown, say`and ${more} more; index.json has them all`] : shown;
@@ -70,7 +70,7 @@ function sectionId(index: number): string {
 }
 
 function summary(histories: readonly PlaybookHistory[]): Text {
-  const results = histories.flatMap(resultsOf);
+  const results = histories.flatMap(resultRows);
   const others = histories.flatMap(({ rows }) => rows).length - results.length;
   const overdue = histories.filter((history) => history.overdue).length;
   const judged = histories.filter(({ lastResult }) => lastResult !== null);
@@ -138,7 +138,7 @@ function attemptsPart(histories: readonly PlaybookHistory[]): Markup | false {
       table({
         caption: say`Refused, stopped by hand, or ended by an error or a dead runner, with no objective missed`,
         columns: [{ title: say`Started` }, { title: say`Playbook` }, { title: say`Outcome` }, { title: say`What happened` }],
-        rows: attempts.slice(0, MAX_ROWS).map(({ playbook, row }) => [startedCell(row), playbook, rowBadge(row), happenedCell(row)]),
+        rows: attempts.slice(0, MAX_ROWS).map(({ playbook, row }) => [startedCell(row), playbook, rowBadge(row), headlineCell(row)]),
       }),
       older > 0 && paragraph(say`${counted(older, "older run")} in index.json.`),
     ],
@@ -173,8 +173,8 @@ function scheduleNote({ retired, cadence }: PlaybookHistory): Text {
 }
 
 function titleCell(history: PlaybookHistory, index: number): Cell {
-  const name = known(history.title);
-  return resultsOf(history).length > 1 ? markup`<a href="#${sectionId(index)}">${name}</a>` : name;
+  const name = storedEnglish(history.title);
+  return resultRows(history).length > 1 ? markup`<a href="#${sectionId(index)}">${name}</a>` : name;
 }
 
 function day(iso: string): Markup {

@@ -1,16 +1,16 @@
 // One playbook's section of the index: its due date, each objective over time, and every result.
 
-import { known } from "../../text/layout.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
-import { cadenceText, formatInstant, NO_VALUE, unbroken, VERDICT_SIGN } from "../format.ts";
+import { cadenceText, formatInstant, NO_VALUE, nonBreaking, VERDICT_SIGN } from "../format.ts";
 import { type Markup, markup, sayMarkup } from "../html/markup.ts";
 import { type Cell, facts, outcomeBadge, paragraph, section, table, withNote } from "../html/parts.ts";
-import { measuredIn, promiseIn } from "../run/measured-in.ts";
+import { measuredMessage, promiseMessage } from "../run/measured-in.ts";
 import { historyPlot } from "../svg/history.ts";
 import { OUTCOME_TEXT, VERDICT_TEXT } from "../terms.ts";
 import type { IndexRow } from "./attempts.ts";
-import { type ObjectiveHistory, objectivesOf, type PlaybookHistory, resultsOf } from "./history.ts";
+import { type ObjectiveHistory, objectiveHistories, type PlaybookHistory, resultRows } from "./history.ts";
 import { subjectDetail } from "./subjects.ts";
 import type { ObjectiveSummary } from "./summary.ts";
 
@@ -23,15 +23,15 @@ export const MAX_ROWS = 100;
 /** The section of one playbook that was tried at least once. */
 export function playbookSection(history: PlaybookHistory, id: string): Markup {
   const { lastResult, lastPass } = history;
-  const rows = resultsOf(history);
-  const objectives = objectivesOf(rows);
-  const columns = chosen(objectives, MAX_COLUMNS);
-  const plotted = chosen(objectives, MAX_PLOTS);
+  const rows = resultRows(history);
+  const objectives = objectiveHistories(rows);
+  const columns = pickObjectives(objectives, MAX_COLUMNS);
+  const plotted = pickObjectives(objectives, MAX_PLOTS);
   const further = objectives.filter((objective) => !columns.includes(objective)).map((objective) => objective.id);
   const shown = rows.slice(-MAX_ROWS).toReversed();
   const plots = plotted.map((objective, at) => plot(objective, `${id}-plot-${at + 1}`));
   const detail = subjectDetail(history);
-  return section(id, detail === "" ? known(history.title) : say`${known(history.title)}: ${detail}`, [
+  return section(id, detail === "" ? storedEnglish(history.title) : say`${storedEnglish(history.title)}: ${detail}`, [
     facts([
       [say`Playbook`, history.playbook],
       [say`Last result`, lastResult === null ? NO_VALUE : rowBadge(lastResult)],
@@ -61,7 +61,7 @@ export function playbookSection(history: PlaybookHistory, id: string): Markup {
 }
 
 /** The objectives that fit, in playbook order. Data loss takes priority, because a restore has many timings but only one count of lost writes. */
-function chosen(objectives: readonly ObjectiveHistory[], most: number): readonly ObjectiveHistory[] {
+function pickObjectives(objectives: readonly ObjectiveHistory[], most: number): readonly ObjectiveHistory[] {
   const isRpo = ({ points }: ObjectiveHistory): boolean => points.some(({ objective }) => objective?.kind.startsWith("rpo") === true);
   const first = new Set([...objectives.filter(isRpo), ...objectives.filter((objective) => !isRpo(objective))].slice(0, most));
   return objectives.filter((objective) => first.has(objective));
@@ -121,7 +121,7 @@ function attemptRow(row: IndexRow, columns: readonly ObjectiveHistory[]): readon
     startedCell(row),
     rowBadge(row),
     ...columns.map(({ id }) => objectiveCell(objectives.find((objective) => objective.id === id))),
-    happenedCell(row),
+    headlineCell(row),
   ];
 }
 
@@ -130,15 +130,15 @@ export function startedCell(row: IndexRow): Markup {
   return withNote(attemptLink(row), row.entry === null ? say`${time}, no readable folder` : time);
 }
 
-export function happenedCell(row: IndexRow): Markup {
+export function headlineCell(row: IndexRow): Markup {
   const ended = row.entry === null || row.entry.record.complete;
   return markup`<span class="sentence">${attemptSentence(row)}${!ended && markup`<small>${say`the runner died, or is still running`}</small>`}<small>${say`on ${row.target}, by ${row.operator}`}</small></span>`;
 }
 
 function objectiveCell(objective: ObjectiveSummary | undefined): Cell {
   if (objective === undefined) return NO_VALUE;
-  const value = markup`<span class="keep ${objective.verdict}"><span aria-hidden="true">${VERDICT_SIGN[objective.verdict]}</span> ${unbroken(measuredIn(objective))}</span>`;
-  return markup`<span class="value">${withNote(value, say`${VERDICT_TEXT[objective.verdict]}: ${unbroken(promiseIn(objective))}`)}</span>`;
+  const value = markup`<span class="keep ${objective.verdict}"><span aria-hidden="true">${VERDICT_SIGN[objective.verdict]}</span> ${nonBreaking(measuredMessage(objective))}</span>`;
+  return markup`<span class="value">${withNote(value, say`${VERDICT_TEXT[objective.verdict]}: ${nonBreaking(promiseMessage(objective))}`)}</span>`;
 }
 
 /** Always a relative link below the index, never absolute or another scheme. */
@@ -157,7 +157,7 @@ function plot({ id: title, points }: ObjectiveHistory, id: string): Markup | fal
       // Another kind of promise under the same name has a different unit, so it can't share this chart.
       const own = objective?.kind === kind ? objective : undefined;
       const { value = null, low = null, high = null, limit = null, verdict = null } = own ?? {};
-      const shown = own === undefined || value === null ? null : measuredIn(own);
+      const shown = own === undefined || value === null ? null : measuredMessage(own);
       return { startedAt: row.startedAt, value, shown, low, high, limit, verdict: value === null ? null : verdict, changed };
     }),
   });

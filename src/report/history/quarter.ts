@@ -55,7 +55,7 @@ export function isWithin({ from, until }: Period, iso: string): boolean {
   return iso >= from && iso < until;
 }
 
-export function lastDayOf({ until }: Period): string {
+export function periodLastDay({ until }: Period): string {
   return new Date(Date.parse(until) - 1).toISOString().slice(0, 10);
 }
 

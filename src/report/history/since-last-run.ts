@@ -16,7 +16,7 @@ export function renderSinceLastRun(
   const wrap = wrapper(width, language);
   const changes = now.objectives.flatMap((objective) => {
     const old = before.objectives.find(({ id, definition }) => id === objective.id && definition === objective.definition);
-    return old === undefined ? [] : [changeOf(old, objective)];
+    return old === undefined ? [] : [describeChange(old, objective)];
   });
   const isSameDrill = before.playbook.sha256 === now.playbook.sha256 && before.parameters === now.parameters;
   const details = [
@@ -28,19 +28,19 @@ export function renderSinceLastRun(
   return `${[...wrap(head, ""), ...details.flatMap((line) => wrap(line, "  "))].join("\n")}\n`;
 }
 
-function changeOf(old: ObjectiveSummary, objective: ObjectiveSummary): Text {
+function describeChange(old: ObjectiveSummary, objective: ObjectiveSummary): Text {
   const { id, kind, value } = objective;
-  if (value !== null && value === old.value) return say`${id}: ${figureOf(objective)}, as before`;
-  const change = changeWord(kind, compareRanges(kind, rangeOf(old), rangeOf(objective)));
-  return say`${id}: ${figureOf(objective)}, was ${figureOf(old)} (${change})`;
+  if (value !== null && value === old.value) return say`${id}: ${formatFigure(objective)}, as before`;
+  const change = changeWord(kind, compareRanges(kind, toRange(old), toRange(objective)));
+  return say`${id}: ${formatFigure(objective)}, was ${formatFigure(old)} (${change})`;
 }
 
 /** An interruption that was never seen has only an upper bound. */
-function figureOf({ kind, value, low, high }: ObjectiveSummary): Text {
+function formatFigure({ kind, value, low, high }: ObjectiveSummary): Text {
   return kind === "rto" && low === 0 && high !== null ? concat`≤ ${valueText(kind, high)}` : valueText(kind, value);
 }
 
-function rangeOf({ low, high }: ObjectiveSummary): Range | null {
+function toRange({ low, high }: ObjectiveSummary): Range | null {
   return low === null || high === null ? null : { low, high };
 }
 

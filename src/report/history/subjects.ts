@@ -43,17 +43,19 @@ export function groupBySubject<T>(
   retirements: readonly Retirement[],
 ): readonly SubjectGroup<T>[] {
   const described = attempts.map((attempt) => ({ ...describe(attempt), attempt }));
-  const retirementOf = new Map(retirements.map((each) => [each.run, each]));
-  return [...groupBy(described, ({ playbook, target }) => JSON.stringify([playbook, target])).values()].flatMap((ofPlaybook) => {
-    const firstKnown = ofPlaybook.find(({ subject }) => subject !== null)?.subject ?? null;
+  const retirementByRun = new Map(retirements.map((each) => [each.run, each]));
+  return [...groupBy(described, ({ playbook, target }) => JSON.stringify([playbook, target])).values()].flatMap((playbookAttempts) => {
+    const firstKnown = playbookAttempts.find(({ subject }) => subject !== null)?.subject ?? null;
     let neighbour = firstKnown ?? "";
-    const groups = groupBy(ofPlaybook, ({ subject, canJoin }) => {
+    const groups = groupBy(playbookAttempts, ({ subject, canJoin }) => {
       neighbour = subject ?? neighbour;
       return subject ?? (canJoin ? neighbour : "");
     });
     return [...groups].map(([subject, members]): SubjectGroup<T> => {
       const { playbook = "", target = "", startedAt = "" } = members.at(-1) ?? {};
-      const retired = members.flatMap(({ run }) => retirementOf.get(run) ?? []).find(({ at }) => Date.parse(at) >= Date.parse(startedAt));
+      const retired = members
+        .flatMap(({ run }) => retirementByRun.get(run) ?? [])
+        .find(({ at }) => Date.parse(at) >= Date.parse(startedAt));
       return {
         playbook,
         target,

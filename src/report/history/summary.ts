@@ -4,7 +4,7 @@ import { type BackupFigures, backupFigures } from "../../core/backup/figures.ts"
 import { lostWrites } from "../../core/data/data-ledger.ts";
 import type { RecoveryKind } from "../../core/fields.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
-import { partOf } from "../../core/operations/index.ts";
+import { drilledPart } from "../../core/operations/index.ts";
 import type { Outcome, Verdict } from "../../core/outcome.ts";
 import type { AlarmStage } from "../../core/records/alarm.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
@@ -12,9 +12,9 @@ import { isRehearsal, runSubject, runTarget } from "../../core/records/subject.t
 import { ENGLISH, type Message, messageText, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { stableStringify } from "../../util/json.ts";
-import { type RunTrait, traitsOf } from "../controls/traits.ts";
-import { OUTCOME_SIGN, promiseLimit, sentenceAlone, VERDICT_SIGN } from "../format.ts";
-import { boundsOf } from "../run/objective-bounds.ts";
+import { type RunTrait, runTraits } from "../controls/traits.ts";
+import { bareVerdict, OUTCOME_SIGN, promiseLimit, VERDICT_SIGN } from "../format.ts";
+import { objectiveBounds } from "../run/objective-bounds.ts";
 import type { SubjectKey } from "./subjects.ts";
 
 /** The parts of a record that a summary is made of. */
@@ -101,14 +101,16 @@ export interface RunSummary {
 const INSTANT = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(?:\.\d+)?Z$/;
 
 /** Summarizes a record. Throws if it is malformed, since a folder can hold anything. */
-export function summaryOf(record: SummarySource): RunSummary {
+export function summarizeRecord(record: SummarySource): RunSummary {
   const { run, outcome, startedAt } = record;
   if (!(outcome in OUTCOME_SIGN)) throw new Error(`"${outcome}" is no outcome`);
   if (!INSTANT.test(startedAt)) throw new Error(`"${startedAt}" is no time`);
   const drilled = record.steps.filter((step) => step.kind === "drill" && step.drill !== null && step.effect !== null);
   const acts = drilled.filter(({ effect }) => effect?.proved === true).flatMap((step) => step.acts);
-  const touched = acts.filter(({ ok, phase }) => ok && (phase === "break" || phase === "recover")).flatMap(({ op }) => partOf(op) ?? []);
-  const traits = traitsOf(record);
+  const touched = acts
+    .filter(({ ok, phase }) => ok && (phase === "break" || phase === "recover"))
+    .flatMap(({ op }) => drilledPart(op) ?? []);
+  const traits = runTraits(record);
   const lost = lostWrites(record);
   return {
     run: run.run,
@@ -129,7 +131,7 @@ export function summaryOf(record: SummarySource): RunSummary {
     leftBroken: record.leftBroken,
     complete: record.complete,
     hasResult: hasResult(record, traits.has("faultInjected")),
-    text: sentenceAlone(record, ENGLISH),
+    text: bareVerdict(record, ENGLISH),
     objectives: record.objectives.map((objective) => objectiveSummary(objective, record, lost)),
     drills: drilled.map(({ drill, effect }) => ({ drill: drill ?? "", proved: effect?.proved === true, failed: effect?.failed === true })),
     traits: [...traits],
@@ -151,14 +153,14 @@ function objectiveSummary(objective: ObjectiveResult, record: SummarySource, los
   if (!(verdict in VERDICT_SIGN)) throw new Error(`"${verdict}" is no verdict`);
   const limit = promiseLimit(spec.promise);
   if (!Number.isFinite(limit)) throw new Error(`objective "${spec.id}" promises nothing that is known`);
-  const bounds = boundsOf(objective, record, lost);
+  const bounds = objectiveBounds(objective, record, lost);
   return {
     id: spec.id,
     kind: spec.promise.kind,
-    of: ofPromise(spec.promise),
-    ...percentileOf(spec.promise),
+    of: promiseStage(spec.promise),
+    ...percentileField(spec.promise),
     ...(objective.subject === "replicas" && { isReplicas: true }),
-    definition: definitionOf(spec),
+    definition: definitionDigest(spec),
     limit,
     value: typeof measuredValue === "number" && Number.isFinite(measuredValue) ? measuredValue : null,
     low: bounds?.low ?? null,
@@ -170,20 +172,19 @@ function objectiveSummary(objective: ObjectiveResult, record: SummarySource, los
 }
 
 /** Digest of what two objectives must share to be comparable: the measure, the probes and the step. */
-export function definitionOf(spec: ObjectiveSpec): string {
+export function definitionDigest(spec: ObjectiveSpec): string {
   const { promise, probes, step } = spec;
   const alert = promise.kind === "detection" ? { alert: promise.alert } : {};
-  return sha256(stableStringify({ kind: promise.kind, of: ofPromise(promise), probes, step, ...alert, ...percentileOf(promise) })).slice(
-    0,
-    12,
-  );
+  return sha256(
+    stableStringify({ kind: promise.kind, of: promiseStage(promise), probes, step, ...alert, ...percentileField(promise) }),
+  ).slice(0, 12);
 }
 
-function percentileOf(promise: ObjectiveResult["spec"]["promise"]): Pick<ObjectiveSummary, "percentile"> {
+function percentileField(promise: ObjectiveResult["spec"]["promise"]): Pick<ObjectiveSummary, "percentile"> {
   return promise.kind === "latency" ? { percentile: promise.percentile } : {};
 }
 
-function ofPromise(promise: ObjectiveSpec["promise"]): ObjectiveSummary["of"] {
+function promiseStage(promise: ObjectiveSpec["promise"]): ObjectiveSummary["of"] {
   return "of" in promise ? promise.of : null;
 }
 
@@ -192,12 +193,12 @@ export const BASES = ["playbook", "parameters", "objective", "environment"] as c
 export type Basis = (typeof BASES)[number];
 
 /** The values that two runs must share to be plotted on one line, keyed by their display name. */
-export function basisOf(run: RunSummary, objective: ObjectiveSummary | undefined): Readonly<Record<Basis, string>> {
+export function comparisonBasis(run: RunSummary, objective: ObjectiveSummary | undefined): Readonly<Record<Basis, string>> {
   return {
     playbook: run.playbook.sha256,
     parameters: run.parameters,
     objective: objective?.definition ?? "",
-    environment: messageText(environmentOf(run.target)),
+    environment: messageText(environmentClass(run.target)),
   };
 }
 
@@ -207,6 +208,6 @@ export function subjectKey({ playbook, target, subject }: RunSummary): SubjectKe
 }
 
 /** The class of environment that a run was measured in. */
-export function environmentOf({ type, disposable }: RunRecord["run"]["target"]): Message {
+export function environmentClass({ type, disposable }: RunRecord["run"]["target"]): Message {
   return disposable ? say`${type}, disposable` : say`${type}, not disposable`;
 }

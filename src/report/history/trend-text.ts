@@ -1,6 +1,6 @@
 // The trend as terminal text, with each run's own value and no averages or trend line.
 
-import { concat, joinWith, wordOf } from "../../text/layout.ts";
+import { concat, joinWith, lookUpWord } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { ENGLISH, type Language, messageText, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
@@ -18,7 +18,7 @@ export function renderTrend({ points, problems }: Trend, language: Language = EN
   const blocks = [...groups.values()].map((members) => {
     const [first] = members;
     const title = oneLine(say`${first === undefined ? "" : subjectName(first)}: ${first?.objective ?? ""}`, 400);
-    return concat`${title}\n${textTable(members.map(rowOf))}`;
+    return concat`${title}\n${textTable(members.map(trendRow))}`;
   });
   const none = points.length === 0 ? [concat`${say`No run in this folder has an objective.`}\n`] : [];
   const found = joinWith(
@@ -28,16 +28,16 @@ export function renderTrend({ points, problems }: Trend, language: Language = EN
   return messageText(joinWith([...none, ...blocks, ...(problems.length === 0 ? [] : [found])], "\n"), language);
 }
 
-function rowOf(point: TrendPoint): readonly Text[] {
+function trendRow(point: TrendPoint): readonly Text[] {
   const { startedAt, verdict, measured, kind, limit, environment, outcome, changed } = point;
   const sign = (VERDICT_SIGN as Readonly<Record<string, string>>)[verdict] ?? "–";
-  const what = listNames(changed.map((name) => wordOf(CHANGED_TEXT, name)));
+  const what = listNames(changed.map((name) => lookUpWord(CHANGED_TEXT, name)));
   return [
     `  ${formatInstant(startedAt)}`,
-    concat`${sign} ${wordOf(VERDICT_TEXT, verdict)}`,
+    concat`${sign} ${lookUpWord(VERDICT_TEXT, verdict)}`,
     measured,
     say`limit ${valueText(kind, limit)}`,
-    wordOf(OUTCOME_TEXT, outcome),
+    lookUpWord(OUTCOME_TEXT, outcome),
     environment,
     what === "" ? "" : say`not comparable with the one above: ${what} changed`,
   ];

@@ -4,7 +4,7 @@ import type { Message, Text } from "../../text/say.ts";
 import type { PlaybookHistory } from "./history.ts";
 import type { SubjectKey } from "./subjects.ts";
 import type { ObjectiveSummary } from "./summary.ts";
-import { environmentOf } from "./summary.ts";
+import { environmentClass } from "./summary.ts";
 
 export interface TrendPoint extends SubjectKey {
   readonly run: string;
@@ -46,16 +46,16 @@ const UNIT: Readonly<Record<ObjectiveSummary["kind"], TrendPoint["unit"]>> = {
 };
 
 /** The trend of all histories; `playbook` picks one. Attempts without a folder have no values, and no point. */
-export function trendOf(
+export function buildTrend(
   histories: readonly PlaybookHistory[],
   options: { readonly asOf: string; readonly problems: readonly Text[]; readonly playbook?: string | undefined },
 ): Trend {
   const { asOf, problems, playbook } = options;
   const chosen = histories.filter((history) => playbook === undefined || history.playbook === playbook);
-  return { schema: "firedrill.dev/trend/v1", asOf, problems, points: chosen.flatMap(pointsOf) };
+  return { schema: "firedrill.dev/trend/v1", asOf, problems, points: chosen.flatMap(trendPoints) };
 }
 
-function pointsOf({ playbook, target: lasting, subject, objectives }: PlaybookHistory): readonly TrendPoint[] {
+function trendPoints({ playbook, target: lasting, subject, objectives }: PlaybookHistory): readonly TrendPoint[] {
   return objectives.flatMap(({ points }) =>
     points.flatMap(({ row, objective, changed }): readonly TrendPoint[] => {
       const { entry } = row;
@@ -75,7 +75,7 @@ function pointsOf({ playbook, target: lasting, subject, objectives }: PlaybookHi
           limit,
           verdict,
           measured,
-          environment: environmentOf(target),
+          environment: environmentClass(target),
           changed,
         },
       ];

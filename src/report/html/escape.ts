@@ -11,16 +11,16 @@ const CSI8 = String.fromCodePoint(0x9b);
 const ANSI = new RegExp(`(?:${ESC}\\[|${CSI8})[0-?]*[ -/]*[@-~]|${ESC}\\][^${BEL}${ESC}]*(?:${BEL}|${ESC}\\\\)?|${ESC}[ -/]*[0-~]`, "g");
 
 /** Longest text printed in full; what is cut is counted. Chosen so that no single value can outgrow a page. */
-const LONGEST_TEXT = 2000;
+const MAX_TEXT_LENGTH = 2000;
 
 /** Removes terminal sequences, spells out control, bidi and invisible characters, and replaces those that XML 1.0 forbids. Newlines and tabs stay. */
 export function plainText(text: string): string {
   let out = "";
-  for (const character of text.replace(/\r\n?/g, "\n").replace(ANSI, "")) out += visible(character);
+  for (const character of text.replace(/\r\n?/g, "\n").replace(ANSI, "")) out += makeVisible(character);
   return out;
 }
 
-function visible(character: string): string {
+function makeVisible(character: string): string {
   const code = character.codePointAt(0) ?? 0;
   if (code >= 0x20 && code < 0x7f) return character;
   if (code === 0x0a || code === 0x09) return character;
@@ -43,11 +43,11 @@ function isInvisible(code: number): boolean {
 }
 
 /** Truncates by characters and appends the number removed. */
-export function clip<T extends Text>(text: T, longest: number = LONGEST_TEXT): Reworded<T> {
-  return reword(text, (words) => clipped(words, longest));
+export function clip<T extends Text>(text: T, longest: number = MAX_TEXT_LENGTH): Reworded<T> {
+  return reword(text, (words) => clipString(words, longest));
 }
 
-function clipped(text: string, longest: number): string {
+function clipString(text: string, longest: number): string {
   if (text.length <= longest) return text;
   const characters = Array.from(text);
   if (characters.length <= longest) return text;
@@ -87,7 +87,7 @@ export function markdownCode(text: string): string {
 }
 
 /** One line for a terminal or a table cell. */
-export function oneLine<T extends Text>(text: T, longest: number = LONGEST_TEXT): Reworded<T> {
+export function oneLine<T extends Text>(text: T, longest: number = MAX_TEXT_LENGTH): Reworded<T> {
   return reword(text, (words) =>
     clip(
       plainText(words)

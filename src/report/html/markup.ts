@@ -34,7 +34,7 @@ export function sayMarkup(strings: TemplateStringsArray, ...pieces: readonly (Pa
   const print = (language: Language): string =>
     messageText(message, language)
       .split(SLOT)
-      .map((part, index) => (index % 2 === 1 ? messageText(rendered[Number(part)] ?? "", language) : inElement(part)))
+      .map((part, index) => (index % 2 === 1 ? messageText(rendered[Number(part)] ?? "", language) : escapeElementText(part)))
       .join("");
   return { markup: atPrint(print) };
 }
@@ -45,7 +45,7 @@ export function withWords(text: Text, draw: (words: string) => Part): Markup {
 }
 
 /** Escapes text between tags, where quotes need no escaping. */
-function inElement(text: string): string {
+function escapeElementText(text: string): string {
   return plainText(text).replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
 }
 

@@ -101,7 +101,7 @@ export function outcomeBadge(outcome: Outcome): Markup {
 }
 
 /** Icon and label of a pass or fail. */
-export function holdsBadge(ok: boolean, yes: Text, no: Text): Markup {
+export function passFailBadge(ok: boolean, yes: Text, no: Text): Markup {
   return markup`<span class="badge ${ok ? "met" : "missed"}"><span aria-hidden="true">${ok ? "✓" : "✗"}</span> ${ok ? yes : no}</span>`;
 }
 

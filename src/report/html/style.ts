@@ -26,7 +26,7 @@ function variables(index: 1 | 2): string {
   return COLOURS.map((colour) => `--${colour[0]}:${colour[index]}`).join(";");
 }
 
-function both(): string {
+function lightDarkVariables(): string {
   return COLOURS.map(([name, light, dark]) => `--${name}:light-dark(${light},${dark})`).join(";");
 }
 
@@ -235,6 +235,6 @@ body,svg text{font-family:system-ui,-apple-system,"Segoe UI",Roboto,"Helvetica N
 export function styleSheet(lang: Language["lang"]): string {
   const plainLight = `:root{${variables(1)}}`;
   const plainDark = `@media (prefers-color-scheme:dark){:root{${variables(2)}}}`;
-  const modern = `@supports (color:light-dark(red,red)){:root{${both()}}}`;
+  const modern = `@supports (color:light-dark(red,red)){:root{${lightDarkVariables()}}}`;
   return `${plainLight}\n${plainDark}\n${modern}${PAGE}${TABLES}${PICTURE}${PRINT}${lang === "zh-CN" ? CHINESE : ""}`;
 }

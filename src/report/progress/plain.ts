@@ -15,14 +15,14 @@ interface PlainOptions {
 const MARK = { phase: "==", detail: "  ", good: "ok", bad: "!!", warn: "??" } as const;
 
 /** Log lines are cut to this width unless `verbose`. */
-const LONGEST_LINE = 200;
+const MAX_LINE_WIDTH = 200;
 
 /** One line per event with the elapsed time, for logs, pipes and CI. `quiet` keeps only phases and problems; `verbose` disables truncation. */
 export function plainProgress(sink: Sink, { quiet = false, verbose = false }: PlainOptions, language: Language = ENGLISH): Progress {
-  const write = (at: string, { kind, text: told }: ProgressLine, isWhole = verbose): void => {
+  const write = (at: string, { kind, text: told }: ProgressLine, isUncut = verbose): void => {
     if (quiet && (kind === "detail" || kind === "good")) return;
     const line = `${at.padStart(8)}  ${MARK[kind]} ${told}`;
-    sink.write(`${isWhole ? line : cutColumns(line, LONGEST_LINE)}\n`);
+    sink.write(`${isUncut ? line : cutColumns(line, MAX_LINE_WIDTH)}\n`);
   };
   return {
     event: (event) => {

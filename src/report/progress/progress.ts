@@ -6,10 +6,10 @@ import type { AlarmSeen } from "../../core/records/alarm.ts";
 import { declaredProbe } from "../../core/records/customers.ts";
 import type { RunEvent } from "../../core/records/event.ts";
 import { recordedText } from "../../core/records/recorded.ts";
-import { damageIn } from "../../core/target/target.ts";
+import { harmfulResidue } from "../../core/target/target.ts";
 import { REACHED_TEXT } from "../../measure/detection.ts";
 import { ledgerFinding } from "../../measure/ledgers.ts";
-import { known } from "../../text/layout.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { joinTexts, listNames } from "../../text/lists.ts";
 import { counted, type Language, messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -45,17 +45,17 @@ export interface Progress {
   readonly end: () => Promise<void>;
 }
 
-const TOLD_STALL_MS = 250;
+const MIN_REPORTED_STALL_MS = 250;
 
 /** The progress line for one event; null for events that are not shown live. Commands are shortened unless `verbose`. */
 export function progressLine(event: RunEvent, language: Language, verbose = false): ProgressLine | null {
-  const made = lineOf(event, verbose ? (command) => command : shortCommand);
+  const made = describeEvent(event, verbose ? (command) => command : shortCommand);
   return made === null ? null : { ...made, text: plainText(messageText(made.text, language)) };
 }
 
 type Shorten = (command: string) => string;
 
-function lineOf(event: RunEvent, shorten: Shorten): ProgressLine<Text> | null {
+function describeEvent(event: RunEvent, shorten: Shorten): ProgressLine<Text> | null {
   switch (event.type) {
     case "run.started":
       return { kind: "phase", text: say`run ${event.data.run} (seed ${String(event.data.seed)})` };
@@ -81,7 +81,7 @@ function lineOf(event: RunEvent, shorten: Shorten): ProgressLine<Text> | null {
       };
     }
     case "step.started": {
-      const name = known(event.data.name);
+      const name = storedEnglish(event.data.name);
       return { kind: "phase", text: event.data.drill === null ? name : say`${name} (${event.data.drill})` };
     }
     case "step.intent": {
@@ -143,13 +143,15 @@ function lineOf(event: RunEvent, shorten: Shorten): ProgressLine<Text> | null {
         ";",
       );
       if (whats === "") return { kind: "good", text: say`nothing left behind` };
-      return damageIn(event.data.found).length === 0 ? { kind: "warn", text: whats } : { kind: "bad", text: say`left behind: ${whats}` };
+      return harmfulResidue(event.data.found).length === 0
+        ? { kind: "warn", text: whats }
+        : { kind: "bad", text: say`left behind: ${whats}` };
     }
     case "aborted":
       return { kind: "bad", text: say`ended early (${event.data.by}): ${recordedText(event.data.reason, event.data.message)}` };
     case "stalled":
       // Short ones happen on any busy machine; the report counts them all.
-      if (event.data.toMs - event.data.fromMs < TOLD_STALL_MS) return null;
+      if (event.data.toMs - event.data.fromMs < MIN_REPORTED_STALL_MS) return null;
       return { kind: "warn", text: say`this machine stalled for ${formatDuration(event.data.toMs - event.data.fromMs)}: not sampled` };
     case "note":
       return { kind: event.data.kind === "evidence" ? "detail" : "warn", text: recordedText(event.data.text, event.data.message) };

@@ -10,7 +10,7 @@ import { type Progress, type ProgressLine, progressLine } from "./progress.ts";
 const REDRAW_EVERY_MS = 250;
 
 /** The two fields of listr2's task wrapper that we draw into. */
-interface Drawn {
+interface TaskView {
   title: string;
   output: string;
 }
@@ -18,7 +18,7 @@ interface Drawn {
 interface Phase {
   readonly title: string;
   readonly finish: (ok: boolean) => void;
-  drawn: Drawn | null;
+  drawn: TaskView | null;
   last: string;
   ok: boolean;
 }

@@ -1,6 +1,6 @@
 // CTRF (Common Test Report Format, ctrf.io), specification 0.0.0: the same cases as JUnit, as JSON. Custom keys go only under `extra`.
 import type { RunRecord } from "../../core/records/record.ts";
-import { uuidOf } from "../../util/uuid.ts";
+import { nameToUuid } from "../../util/uuid.ts";
 import { NO_VALUE } from "../format.ts";
 import { clip, plainText } from "../html/escape.ts";
 import { type TestCase, testCases } from "./test-cases.ts";
@@ -9,13 +9,13 @@ import { type TestCase, testCases } from "./test-cases.ts";
 export function renderCtrf(record: RunRecord): string {
   const { run } = record;
   const cases = testCases(record);
-  const count = (status: Status): number => cases.filter((one) => statusOf(one) === status).length;
+  const count = (status: Status): number => cases.filter((one) => ctrfStatus(one) === status).length;
   const start = Date.parse(record.startedAt);
   return `${JSON.stringify(
     {
       reportFormat: "CTRF",
       specVersion: "0.0.0",
-      reportId: uuidOf(`run/${run.run}/ctrf`),
+      reportId: nameToUuid(`run/${run.run}/ctrf`),
       runId: text(run.run),
       generatedBy: text(run.tool.name),
       results: {
@@ -29,11 +29,11 @@ export function renderCtrf(record: RunRecord): string {
           other: count("other"),
           suites: 1,
           start,
-          stop: start + whole(record.durationMs),
-          duration: whole(record.durationMs),
+          stop: start + roundMs(record.durationMs),
+          duration: roundMs(record.durationMs),
           extra: { outcome: record.outcome, exitCode: record.exitCode, leftBroken: record.leftBroken },
         },
-        tests: cases.map((one) => testOf(text(run.playbook.name), one)),
+        tests: cases.map((one) => ctrfTest(text(run.playbook.name), one)),
         environment: {
           reportName: text(run.playbook.title),
           extra: {
@@ -55,13 +55,13 @@ export function renderCtrf(record: RunRecord): string {
 
 type Status = "passed" | "failed" | "other";
 
-function statusOf({ problem }: TestCase): Status {
+function ctrfStatus({ problem }: TestCase): Status {
   if (problem === null) return "passed";
   return problem.element === "failure" ? "failed" : "other";
 }
 
-function testOf(playbook: string, one: TestCase): object {
-  const base = { name: one.name, status: statusOf(one), duration: whole(one.timeMs), suite: [playbook, one.group], type: one.group };
+function ctrfTest(playbook: string, one: TestCase): object {
+  const base = { name: one.name, status: ctrfStatus(one), duration: roundMs(one.timeMs), suite: [playbook, one.group], type: one.group };
   if (one.problem === null) return base;
   return { ...base, rawStatus: text(one.problem.type), message: text(one.problem.message), trace: text(one.problem.detail) };
 }
@@ -71,6 +71,6 @@ function text(value: string): string {
   return clip(plainText(value));
 }
 
-function whole(ms: number): number {
+function roundMs(ms: number): number {
   return Math.max(0, Number.isFinite(ms) ? Math.round(ms) : 0);
 }

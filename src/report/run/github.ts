@@ -2,7 +2,7 @@
 import type { RunRecord } from "../../core/records/record.ts";
 import { concat, joinWith, printLines } from "../../text/layout.ts";
 import { counted, ENGLISH, type Language, messageText, say, type Text } from "../../text/say.ts";
-import { OUTCOME_SIGN, promiseLimit, sentenceAlone } from "../format.ts";
+import { bareVerdict, OUTCOME_SIGN, promiseLimit } from "../format.ts";
 import { clip, escapeMarkdown, oneLine } from "../html/escape.ts";
 import { OUTCOME_TEXT } from "../terms.ts";
 import { renderMarkdown } from "./markdown.ts";
@@ -12,7 +12,7 @@ import { type TestCase, testCases } from "./test-cases.ts";
 /** GitHub drops a step's entire summary above 1 MiB. This limit per command leaves room for others. */
 export const SUMMARY_BYTES = 100_000;
 /** Minimum bytes for a useful report of one run; see `renderMarkdown`. */
-const MIN_FOR_ONE = 20_000;
+const MIN_RUN_BYTES = 20_000;
 /** Runs in the table; more would push the verdicts of the first ones out of sight. */
 const MAX_ROWS = 100;
 /** GitHub shows ten annotations per level and step, and silently drops the rest. */
@@ -49,11 +49,11 @@ export function renderStepSummary(records: readonly RunRecord[], language: Langu
   const inOrder = [...records].sort((a, b) => Number(a.outcome === "passed") - Number(b.outcome === "passed"));
   for (const [index, record] of inOrder.entries()) {
     const room = SUMMARY_BYTES - Buffer.byteLength(text) - 200;
-    if (room < MIN_FOR_ONE) {
+    if (room < MIN_RUN_BYTES) {
       text += printLines([say`${counted(records.length - index, "more report")} in the run folders.`], language);
       break;
     }
-    text += `${renderMarkdown(record, Math.max(MIN_FOR_ONE, Math.floor(room / (records.length - index))), language)}\n`;
+    text += `${renderMarkdown(record, Math.max(MIN_RUN_BYTES, Math.floor(room / (records.length - index))), language)}\n`;
   }
   return text;
 }
@@ -64,7 +64,7 @@ function overview(records: readonly RunRecord[], language: Language): Text {
     .slice(0, MAX_ROWS)
     .map(
       (record) =>
-        concat`| ${OUTCOME_SIGN[record.outcome]} ${OUTCOME_TEXT[record.outcome]} | ${cell(record.run.playbook.title)} | ${cell(sentenceAlone(record, language))} |\n`,
+        concat`| ${OUTCOME_SIGN[record.outcome]} ${OUTCOME_TEXT[record.outcome]} | ${cell(record.run.playbook.title)} | ${cell(bareVerdict(record, language))} |\n`,
     );
   const passed = records.filter(({ outcome }) => outcome === "passed").length;
   const more = records.length > MAX_ROWS ? concat`\n${say`${counted(records.length - MAX_ROWS, "more run")} not shown.`}\n` : "";
@@ -82,14 +82,14 @@ export function annotations(records: readonly RunRecord[]): readonly string[] {
   return (["error", "warning"] as const).flatMap((level) => {
     const lines = found
       .filter(({ problem }) => (problem.element === "failure") === (level === "error"))
-      .map(({ record, one, problem }) => command(level, titleOf(record, one), problem.message));
+      .map(({ record, one, problem }) => command(level, annotationTitle(record, one), problem.message));
     if (lines.length <= MAX_ANNOTATIONS) return lines;
     const shown = lines.slice(0, MAX_ANNOTATIONS - 1);
     return [...shown, command(level, "Firedrill", `${lines.length - shown.length} more are in the reports`)];
   });
 }
 
-function titleOf(record: RunRecord, one: TestCase): string {
+function annotationTitle(record: RunRecord, one: TestCase): string {
   return `${record.run.playbook.name}: ${one.name}`;
 }
 

@@ -2,7 +2,7 @@
 import type { RunRecord } from "../../core/records/record.ts";
 import { NO_VALUE } from "../format.ts";
 import { escapeXml, oneLine } from "../html/escape.ts";
-import { LONGEST_NAME, type TestCase, testCases } from "./test-cases.ts";
+import { MAX_TEST_NAME_LENGTH, type TestCase, testCases } from "./test-cases.ts";
 
 type Pairs = readonly (readonly [name: string, value: string])[];
 
@@ -19,7 +19,7 @@ export interface JunitSuite {
 
 /** The run as JUnit XML. */
 export function renderJunit(record: RunRecord): string {
-  const suite = suiteOf(record);
+  const suite = junitSuite(record);
   return junitXml(suite.name, [suite]);
 }
 
@@ -51,7 +51,7 @@ ${[...suite.cases.map((one) => testCase(suite.name, one)), ...skipped].join("\n"
 `;
 }
 
-export function suiteOf(record: RunRecord): JunitSuite {
+export function junitSuite(record: RunRecord): JunitSuite {
   const properties: Pairs = [
     ["firedrill.run", record.run.run],
     ["firedrill.outcome", record.outcome],
@@ -64,7 +64,7 @@ export function suiteOf(record: RunRecord): JunitSuite {
     ["firedrill.journal.head", record.journal.head],
   ];
   const { run, startedAt, durationMs } = record;
-  const name = oneLine(run.playbook.name, LONGEST_NAME);
+  const name = oneLine(run.playbook.name, MAX_TEST_NAME_LENGTH);
   return { name, startedAt, durationMs, host: run.host.name, properties, cases: testCases(record), skipped: [] };
 }
 

@@ -11,6 +11,7 @@ import { formatDuration } from "../../util/duration.ts";
 import { ANSWER_TEXT, ANSWER_VERDICT, backupVerdicts, evidenceSentences, QUESTION_TEXT } from "../backup/answers.ts";
 import { allBackupFacts } from "../backup/facts.ts";
 import {
+  bareVerdict,
   effectWord,
   environmentWord,
   formatInstant,
@@ -21,23 +22,22 @@ import {
   NO_VALUE,
   OUTCOME_SIGN,
   probeLabel,
-  sentenceAlone,
   VERDICT_SIGN,
 } from "../format.ts";
 import { escapeMarkdown, markdownCode } from "../html/escape.ts";
 import { ACT_TEXT, OUTCOME_MEANING_TEXT, OUTCOME_TEXT, recoveryName, VERDICT_TEXT, WHEN_TEXT } from "../terms.ts";
 import { dataFindings } from "./data-finding.ts";
 import { nextStep } from "./next-step.ts";
-import { momentsOf } from "./phases.ts";
+import { runMoments } from "./phases.ts";
 
 /** GitHub allows 65 536 characters in a comment and counts some twice. This many bytes always fit. */
-const LARGEST_BYTES = 60_000;
+const MAX_BYTES = 60_000;
 
 /** Bytes reserved for the note about omitted parts. */
-const FOR_THE_REST = 300;
+const OMISSION_NOTE_BYTES = 300;
 
 /** The run as Markdown in at most `largestBytes` (at least 20 000). Parts that don't fit are omitted entirely, least important first, and named. */
-export function renderMarkdown(record: RunRecord, largestBytes: number = LARGEST_BYTES, language: Language = ENGLISH): string {
+export function renderMarkdown(record: RunRecord, largestBytes: number = MAX_BYTES, language: Language = ENGLISH): string {
   const parts: readonly (readonly [name: Text, text: Text])[] = [
     [say`Would this backup have saved you?`, answers(record)],
     [say`Objectives`, objectives(record)],
@@ -45,7 +45,7 @@ export function renderMarkdown(record: RunRecord, largestBytes: number = LARGEST
     [say`Deviations`, deviations(record)],
     [say`Backup`, backups(record)],
     [say`Recoveries`, recoveries(record)],
-    [say`Timeline`, timelineOf(record)],
+    [say`Timeline`, timelineSection(record)],
     [say`Commands`, acts(record)],
     [say`Probes`, probes(record)],
     [say`Checks`, checks(record)],
@@ -56,7 +56,7 @@ export function renderMarkdown(record: RunRecord, largestBytes: number = LARGEST
   for (const [name, content] of parts) {
     const part = messageText(content, language);
     if (part === "") continue;
-    if (Buffer.byteLength(text) + Buffer.byteLength(part) + Buffer.byteLength(last) > largestBytes - FOR_THE_REST) left.push(name);
+    if (Buffer.byteLength(text) + Buffer.byteLength(part) + Buffer.byteLength(last) > largestBytes - OMISSION_NOTE_BYTES) left.push(name);
     else text += `${part.trimEnd()}\n\n`;
   }
   if (left.length > 0) text += printLines([say`Left out to save space, see report.html: ${listNames(left)}.`, ""], language);
@@ -68,7 +68,7 @@ function head(record: RunRecord, language: Language): string {
   const lines = [
     concat`### ${say`${OUTCOME_SIGN[record.outcome]} ${escapeMarkdown(run.playbook.title.slice(0, 200))}: ${OUTCOME_TEXT[record.outcome]}`}`,
     "",
-    concat`**${text(sentenceAlone(record, language))}**${meaningOf(record)}`,
+    concat`**${text(bareVerdict(record, language))}**${outcomeMeaning(record)}`,
     "",
   ];
   if (record.leftBroken) lines.push(concat`> ${say`**Still broken.** Repair it now: ${markdownCode(`firedrill recover ${run.run}`)}`}`, "");
@@ -115,7 +115,7 @@ function recoveries(record: RunRecord): Text {
       recovery.sinceRepairMs === null ? NO_VALUE : formatDuration(recovery.sinceRepairMs),
     ]),
   );
-  return folded(
+  return collapsible(
     say`Recoveries`,
     rows.length === 0 ? "" : markdownTable([say`Fault`, say`Recovery`, say`After the fault`, say`After the repair began`], rows),
   );
@@ -143,9 +143,9 @@ function backups(record: RunRecord): Text {
   );
 }
 
-function timelineOf(record: RunRecord): Text {
-  const rows = momentsOf(record).map((moment) => [formatMoment(moment.atMs), text(moment.text)]);
-  return folded(say`Timeline`, rows.length === 0 ? "" : markdownTable([say`At`, say`What`], rows));
+function timelineSection(record: RunRecord): Text {
+  const rows = runMoments(record).map((moment) => [formatMoment(moment.atMs), text(moment.text)]);
+  return collapsible(say`Timeline`, rows.length === 0 ? "" : markdownTable([say`At`, say`What`], rows));
 }
 
 function acts(record: RunRecord): Text {
@@ -159,7 +159,7 @@ function acts(record: RunRecord): Text {
   );
   const proofs = record.steps.flatMap((step) => proof(step));
   if (rows.length + proofs.length === 0) return "";
-  return folded(
+  return collapsible(
     say`Commands`,
     concat`${rows.length === 0 ? "" : markdownTable([say`At`, say`What`, say`Command`, say`Result`], rows)}${joinWith(
       proofs.map((line) => concat`- ${line}\n`),
@@ -199,7 +199,7 @@ function probes(record: RunRecord): Text {
     probe.longestGap === null ? NO_VALUE : measuredText(probe.longestGap),
     formatShare(probe.availability),
   ]);
-  return folded(
+  return collapsible(
     say`Probes`,
     rows.length === 0
       ? ""
@@ -214,13 +214,13 @@ function checks(record: RunRecord): Text {
     one.unclear === true ? concat`? ${say`inconclusive{@objective}`}` : one.ok ? concat`✓ ${say`passed`}` : concat`**✗ ${say`failed`}**`,
     text(one.observed),
   ]);
-  return folded(say`Checks`, rows.length === 0 ? "" : markdownTable([say`Check`, say`When`, say`Result`, say`Observed`], rows));
+  return collapsible(say`Checks`, rows.length === 0 ? "" : markdownTable([say`Check`, say`When`, say`Result`, say`Observed`], rows));
 }
 
 function footer(record: RunRecord): Text {
   const { run } = record;
   const shown = bullets(record.notShown, 12, 10_000);
-  const limits = folded(say`What this report doesn't show`, shown.length === 0 ? "" : concat`${joinWith(shown, "\n")}\n`);
+  const limits = collapsible(say`What this report doesn't show`, shown.length === 0 ? "" : concat`${joinWith(shown, "\n")}\n`);
   const parts = [
     say`${environmentWord(run.target)} target ${text(run.target.name)}`,
     ...(record.approval === undefined ? [] : [say`approved by ${text(record.approval.approver.name)}`]),
@@ -252,7 +252,7 @@ export function markdownTable(columns: readonly Text[], rows: readonly (readonly
   return concat`${line(columns)}${line(columns.map(() => "---"))}${joinWith(rows.map(line), "")}\n`;
 }
 
-function folded(title: Text, body: Text): Text {
+function collapsible(title: Text, body: Text): Text {
   return body === "" ? "" : concat`<details><summary>${title}</summary>\n\n${reword(body, (words) => words.trimEnd())}\n\n</details>\n`;
 }
 
@@ -270,7 +270,7 @@ function cut(value: string): string {
 }
 
 /** A run can fail by a check, and pass without objectives. */
-function meaningOf({ outcome, objectives }: RunRecord): Text {
+function outcomeMeaning({ outcome, objectives }: RunRecord): Text {
   if (outcome === "failed" && objectives.every(({ verdict }) => verdict !== "missed")) return "";
   return outcome === "passed" && objectives.length === 0 ? "" : concat` ${OUTCOME_MEANING_TEXT[outcome]}`;
 }

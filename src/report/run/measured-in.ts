@@ -4,23 +4,23 @@ import { RECOVERY_KINDS } from "../../core/fields.ts";
 import { ALARM_STAGES } from "../../core/records/alarm.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import { promiseText } from "../../measure/fold/words.ts";
-import { known } from "../../text/layout.ts";
+import { storedEnglish } from "../../text/layout.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 import type { ObjectiveSummary } from "../history/summary.ts";
 
 /** The measured value. Unrecognized wording stays as recorded. */
-export function measuredIn({ kind, value, measured }: ObjectiveSummary): Text {
+export function measuredMessage({ kind, value, measured }: ObjectiveSummary): Text {
   if (kind === "rpo-writes" && value !== null) return recordedText(measured, say`${counted(value, "write")}`);
   if (kind === "failed-requests" && value !== null) return say`${counted(value, "request")}`;
   for (const [pattern, message] of MEASURED) {
     const found = pattern.exec(measured);
     if (found !== null) return message(...found.slice(1));
   }
-  return known(measured);
+  return storedEnglish(measured);
 }
 
 /** The objective's limit, worded for its kind. */
-export function promiseIn({ kind, of, limit, percentile = 99 }: ObjectiveSummary): Text {
+export function promiseMessage({ kind, of, limit, percentile = 99 }: ObjectiveSummary): Text {
   switch (kind) {
     case "rto":
       return promiseText({ kind, limitMs: limit, of: RECOVERY_KINDS.find((each) => each === of) ?? "serviceRestored" });

@@ -2,7 +2,7 @@ import type { RunRecord } from "../../core/records/record.ts";
 import { say, type Text } from "../../text/say.ts";
 import { clip } from "../html/escape.ts";
 
-const LONGEST_OWNER = 80;
+const MAX_OWNER_LENGTH = 80;
 
 /** The next step after a run that did not pass, and its owner. Null if the cluster is still broken, because repair comes first. */
 export function nextStep({ outcome, leftBroken, run }: RunRecord, verbatim: (text: string) => Text = (text) => text): Text | null {
@@ -21,5 +21,5 @@ export function nextStep({ outcome, leftBroken, run }: RunRecord, verbatim: (tex
   }[outcome];
   const step = run.copyOnly === true ? rehearsal : drill;
   const { owner } = run.playbook;
-  return owner === null ? say`Next: ${step}` : say`Next, for ${verbatim(clip(owner, LONGEST_OWNER))}: ${step}`;
+  return owner === null ? say`Next: ${step}` : say`Next, for ${verbatim(clip(owner, MAX_OWNER_LENGTH))}: ${step}`;
 }

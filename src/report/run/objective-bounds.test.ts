@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { ObjectiveResult } from "../../core/records/record.ts";
-import { boundsOf } from "./objective-bounds.ts";
+import { objectiveBounds } from "./objective-bounds.ts";
 
 const OBJECTIVE: ObjectiveResult = {
   spec: { id: "o1", promise: { kind: "rpo-time", limitMs: 60_000 }, probes: [], step: null, source: null },
@@ -17,5 +17,5 @@ test.each([
   ["never below nothing", { ...OBJECTIVE, measuredValue: 20, resolution: 50 }, 1, { low: 0, high: 70 }],
   ["nothing lost is known as it is", { ...OBJECTIVE, measuredValue: 0, resolution: 0 }, 0, { low: 0, high: 0 }],
 ])("the bounds of lost time are accurate to %s", (_what, objective, lost, bounds) => {
-  expect(boundsOf(objective, { steps: [] }, lost)).toEqual(bounds);
+  expect(objectiveBounds(objective, { steps: [] }, lost)).toEqual(bounds);
 });

@@ -15,7 +15,7 @@ type Source = Pick<RunRecord, "steps"> & Partial<Pick<RunRecord, "probes">>;
  * their step. Write counts are exact. A span of lost writes is accurate to one writer interval at each end; for older records the interval is
  * estimated as lost time over lost writes. A share is accurate to the unsampled part plus one sample.
  */
-export function boundsOf(objective: ObjectiveResult, { steps, probes }: Source, lostWrites: number | null): Bounds | null {
+export function objectiveBounds(objective: ObjectiveResult, { steps, probes }: Source, lostWrites: number | null): Bounds | null {
   const { measuredValue: value, spec } = objective;
   if (value === null || !Number.isFinite(value)) return null;
   if (objective.bounds !== undefined) return objective.bounds;

@@ -3,10 +3,10 @@ import { killedRecord, passedRecord, refusedRecord } from "../../../test/fixture
 import { inEnglish } from "../../../test/support/printed-run.ts";
 import type { RunRecord, StepResult } from "../../core/records/record.ts";
 import { messageText } from "../../text/say.ts";
-import { momentsOf, phasesOf } from "./phases.ts";
+import { runMoments, runPhases } from "./phases.ts";
 
 function words(record: RunRecord): readonly string[] {
-  return inEnglish(phasesOf(record)).map((phase) => `${messageText(phase.label)} ${phase.fromMs}-${phase.toMs}`);
+  return inEnglish(runPhases(record)).map((phase) => `${messageText(phase.label)} ${phase.fromMs}-${phase.toMs}`);
 }
 
 test("an undone fault has baseline, fault, undo and settle phases", () => {
@@ -18,7 +18,7 @@ test("a fault that is never undone lasts to the end", () => {
 });
 
 test("without a fault there is one phase", () => {
-  expect(inEnglish(phasesOf(refusedRecord()))).toHaveLength(1);
+  expect(inEnglish(runPhases(refusedRecord()))).toHaveLength(1);
 });
 
 test("overlapping faults give phases without gaps or overlaps", () => {
@@ -44,7 +44,7 @@ test("time between two faults is its own phase", () => {
 });
 
 test("moments are in chronological order", () => {
-  expect(inEnglish(momentsOf(passedRecord())).map((moment) => [moment.atMs, moment.kind])).toEqual([
+  expect(inEnglish(runMoments(passedRecord())).map((moment) => [moment.atMs, moment.kind])).toEqual([
     [3210, "fault"],
     [3290, "effect"],
     [3290, "leader"],
@@ -58,7 +58,7 @@ test("what was never lost is not marked as restored", () => {
   const base = passedRecord();
   const first = base.steps[0] as StepResult;
   const steps = [{ ...first, recoveries: first.recoveries.map((recovery) => ({ ...recovery, neverLost: true })) }];
-  expect(inEnglish(momentsOf({ ...base, steps })).map((moment) => moment.kind)).not.toContain("restored");
+  expect(inEnglish(runMoments({ ...base, steps })).map((moment) => moment.kind)).not.toContain("restored");
 });
 
 test("a leader change names the new leader, the previous one and the lease", () => {
@@ -84,7 +84,7 @@ test("a leader change names the new leader, the previous one and the lease", () 
       },
     ],
   };
-  expect(inEnglish(momentsOf(record)).map(({ atMs, text }) => [atMs, text])).toEqual([
+  expect(inEnglish(runMoments(record)).map(({ atMs, text }) => [atMs, text])).toEqual([
     [9000, "etcd leader: m3, term 3; it was m2"],
     [9100, "scheduler leader: scheduler-1, as before"],
   ]);
@@ -103,5 +103,5 @@ test("a leader that reappears unchanged after a sampling gap is not a change", (
       },
     ],
   };
-  expect(inEnglish(momentsOf(record)).filter(({ kind }) => kind === "leader")).toEqual([]);
+  expect(inEnglish(runMoments(record)).filter(({ kind }) => kind === "leader")).toEqual([]);
 });

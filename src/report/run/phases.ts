@@ -60,7 +60,7 @@ export function faultBands(record: RunRecord): readonly FaultBand[] {
 }
 
 /** Splits the run into contiguous phases. If two faults overlap, a repair takes precedence over a held fault. */
-export function phasesOf(record: RunRecord): readonly Phase[] {
+export function runPhases(record: RunRecord): readonly Phase[] {
   const span = runSpan(record);
   const bands = faultBands(record);
   if (bands.length === 0) return [{ ...span, kind: "baseline", label: say`no fault` }];
@@ -75,7 +75,7 @@ export function phasesOf(record: RunRecord): readonly Phase[] {
     if (toMs === undefined || toMs <= fromMs) continue;
     const active = bands.filter((band) => band.fromMs <= fromMs && band.toMs >= toMs);
     const repairing = active.find((band) => band.repairFromMs !== null && band.repairFromMs <= fromMs);
-    const next: Phase = { fromMs, toMs, ...phaseAt({ fromMs, active, repairing, firstFault, lastFault }) };
+    const next: Phase = { fromMs, toMs, ...classifyPhase({ fromMs, active, repairing, firstFault, lastFault }) };
     const last = phases.at(-1);
     if (last !== undefined && last.kind === next.kind && messageText(last.label) === messageText(next.label))
       phases[phases.length - 1] = { ...last, toMs };
@@ -92,8 +92,8 @@ interface PhaseSource {
   readonly lastFault: number;
 }
 
-function phaseAt(at: PhaseSource): Pick<Phase, "kind" | "label"> {
-  if (at.repairing !== undefined) return { kind: "repair", label: repairOf(at.repairing.step) === "undo" ? say`undo` : say`recovery` };
+function classifyPhase(at: PhaseSource): Pick<Phase, "kind" | "label"> {
+  if (at.repairing !== undefined) return { kind: "repair", label: repairKind(at.repairing.step) === "undo" ? say`undo` : say`recovery` };
   if (at.active.length > 0 && at.active.every(({ step }) => isUnconfirmed(step)))
     return { kind: "between", label: say`fault not confirmed` };
   if (at.active.length > 0) return { kind: "fault", label: at.active.some((band) => band.open) ? say`fault, not undone` : say`fault held` };
@@ -102,12 +102,12 @@ function phaseAt(at: PhaseSource): Pick<Phase, "kind" | "label"> {
 }
 
 /** "recovery" when the step has a procedure of its own, else "undo". */
-function repairOf(step: StepResult): "recovery" | "undo" {
+function repairKind(step: StepResult): "recovery" | "undo" {
   return step.acts.some((act) => act.phase === "recover") ? "recovery" : "undo";
 }
 
 /** All marks for the time axis, in chronological order. */
-export function momentsOf(record: RunRecord): readonly Moment[] {
+export function runMoments(record: RunRecord): readonly Moment[] {
   const moments = [
     ...record.steps.flatMap((step) => stepMoments(step)),
     ...record.leaders.flatMap((line) => leaderMoments(line)),
@@ -170,7 +170,7 @@ function stepMoments(step: StepResult): readonly Moment[] {
   if (step.endedEarlyAtMs !== undefined)
     moments.push({ atMs: step.endedEarlyAtMs, kind: "effect", text: step.healed === true ? say`Fault healed` : say`Fault ended early` });
   if (back !== null) moments.push(back);
-  const repair = repairOf(step);
+  const repair = repairKind(step);
   if (step.repairStartedAtMs !== null) {
     moments.push({
       atMs: step.repairStartedAtMs,

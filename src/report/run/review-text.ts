@@ -19,7 +19,7 @@ const DECISION_TEXT = {
 };
 
 /** Maximum characters of a title or name. */
-const LONGEST = 160;
+const MAX_TEXT_LENGTH = 160;
 
 /** Three lines about the review, then one per finding. `operator` ran the drill. */
 export function reviewText(review: Review, operator: string, now: Date, language: Language = ENGLISH): string {
@@ -59,5 +59,5 @@ function findingText(finding: ReviewFinding, now: Date): Text {
 }
 
 function plain(text: string): string {
-  return oneLine(text, LONGEST);
+  return oneLine(text, MAX_TEXT_LENGTH);
 }

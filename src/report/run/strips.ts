@@ -1,7 +1,7 @@
 // The live view under the progress: each probe's state in words, and a strip of the last seconds.
 
 import { SAMPLE } from "../../core/probe.ts";
-import { REPLICAS_PROBE, samplesElsewhere } from "../../core/records/customers.ts";
+import { isSampledElsewhere, REPLICAS_PROBE } from "../../core/records/customers.ts";
 import type { ProbeRow, RunEvent, Sample } from "../../core/records/event.ts";
 import { outageThresholdMs } from "../../measure/threshold.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
@@ -24,7 +24,7 @@ interface Cell {
   untilMs: number;
 }
 
-interface Live {
+interface ProbeState {
   readonly row: ProbeRow;
   readonly cells: Map<number, Cell>;
   /** The newest sample of each endpoint, by its row. */
@@ -45,11 +45,11 @@ export interface Strips {
 
 export function liveStrips(language: Language): Strips {
   let rows: readonly ProbeRow[] = [];
-  const probes = new Map<string, Live>();
+  const probes = new Map<string, ProbeState>();
   let newest = 0;
   let nowMs = 0;
   const take = (row: ProbeRow, samples: readonly Sample[]): void => {
-    const live = probes.get(row.probe) ?? newLive(row);
+    const live = probes.get(row.probe) ?? newProbeState(row);
     probes.set(row.probe, live);
     for (const sample of samples) {
       newest = Math.max(newest, Math.floor((row.t0Ms + sample[0] * row.everyMs) / CELL_MS));
@@ -82,11 +82,11 @@ export function liveStrips(language: Language): Strips {
   };
 }
 
-function newLive(row: ProbeRow): Live {
+function newProbeState(row: ProbeRow): ProbeState {
   return { row, cells: new Map(), latest: new Map(), lastOkMs: null, skippedMs: -Infinity, failingSinceMs: null, longestMs: 0 };
 }
 
-function addSample(live: Live, { row, type, everyMs, t0Ms, oneIn = 1 }: ProbeRow, [n, code, latencyMs]: Sample): void {
+function addSample(live: ProbeState, { row, type, everyMs, t0Ms, oneIn = 1 }: ProbeRow, [n, code, latencyMs]: Sample): void {
   const dueMs = t0Ms + n * everyMs;
   const at = Math.floor(dueMs / CELL_MS);
   const cell = live.cells.get(at) ?? { ok: 0, bad: 0, untilMs: 0 };
@@ -103,7 +103,7 @@ function addSample(live: Live, { row, type, everyMs, t0Ms, oneIn = 1 }: ProbeRow
   live.latest.set(row, { dueMs, ok });
   // Endpoints of a slow probe land in different cells, so each cell includes the others' latest results.
   if (everyMs > CELL_MS) for (const other of live.latest.values()) cell[other.ok ? "ok" : "bad"] += 1;
-  const isElsewhere = samplesElsewhere(type);
+  const isElsewhere = isSampledElsewhere(type);
   if (isElsewhere && dueMs - beforeMs > outageThresholdMs(everyMs)) live.failingSinceMs = null;
   if (!ok) {
     if (![...live.latest.values()].some((each) => each.ok)) live.failingSinceMs ??= dueMs;
@@ -117,7 +117,7 @@ function addSample(live: Live, { row, type, everyMs, t0Ms, oneIn = 1 }: ProbeRow
   live.failingSinceMs = null;
 }
 
-function describeState({ row, latest, lastOkMs, skippedMs, failingSinceMs, longestMs }: Live, nowMs: number): Text {
+function describeState({ row, latest, lastOkMs, skippedMs, failingSinceMs, longestMs }: ProbeState, nowMs: number): Text {
   const { type, everyMs, deadlineMs } = row;
   const rounded = (ms: number): string => formatDuration(Math.max(100, Math.round(ms / 100) * 100));
   const isReplicas = type === REPLICAS_PROBE;
@@ -125,7 +125,7 @@ function describeState({ row, latest, lastOkMs, skippedMs, failingSinceMs, longe
   if (latest.size === 0) return say`not sampled`;
   const sampledMs = Math.max(...[...latest.values()].map(({ dueMs }) => dueMs));
   const unsampled = say`not sampled for ${rounded(nowMs - sampledMs)}`;
-  if (samplesElsewhere(type)) {
+  if (isSampledElsewhere(type)) {
     // Silence only means that samples have not been delivered yet.
     if (nowMs - sampledMs > everyMs + deadlineMs + DELIVERY_DELAY_MS) return unsampled;
     if (failingSinceMs !== null) return down(sampledMs + everyMs - failingSinceMs);
@@ -139,7 +139,7 @@ function describeState({ row, latest, lastOkMs, skippedMs, failingSinceMs, longe
   return longestMs > 0 ? say`up, was down for ${formatDuration(longestMs)}` : say`up`;
 }
 
-function drawStrip({ cells }: Live, first: number, length: number): string {
+function drawStrip({ cells }: ProbeState, first: number, length: number): string {
   let last = cells.get(Math.max(...[...cells.keys()].filter((at) => at < first)));
   return Array.from({ length }, (_, index) => {
     const own = cells.get(first + index);

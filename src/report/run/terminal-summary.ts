@@ -1,13 +1,13 @@
 // The end of a run in a terminal: verdict, objectives, recoveries, data.
 import type { Outcome, Verdict } from "../../core/outcome.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
-import { concat, continued, joinWith, reword, sentence, upperFirst } from "../../text/layout.ts";
+import { asClause, concat, joinWith, reword, sentence, upperFirst } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { ENGLISH, type Language, messageText, say } from "../../text/say.ts";
 import { ANSWER_TEXT, ANSWER_VERDICT, backupVerdicts, evidenceSentences, QUESTION_TEXT } from "../backup/answers.ts";
-import { allBackupFacts, onlyRehearsed, restoredIn } from "../backup/facts.ts";
+import { allBackupFacts, isRehearsalOnly, restoredCopies } from "../backup/facts.ts";
 import { type Wrap, wrapper } from "../columns.ts";
-import { furtherReasons, OUTCOME_SIGN, sentenceAlone, shortRecovery, stepLabel, VERDICT_SIGN } from "../format.ts";
+import { bareVerdict, furtherReasons, OUTCOME_SIGN, shortRecovery, stepLabel, VERDICT_SIGN } from "../format.ts";
 import { oneLine } from "../html/escape.ts";
 import { OUTCOME_TEXT, recoveryName } from "../terms.ts";
 import { dataFindings } from "./data-finding.ts";
@@ -46,7 +46,7 @@ export function renderSummary(record: RunRecord, options: SummaryOptions): strin
   const escape = String.fromCodePoint(0x1b);
   const paint: Paint = options.color ? (plain, colour) => `${escape}[${COLOUR[colour]}m${plain}${escape}[0m` : (plain) => plain;
   const next = record.outcome === "failed" ? nextStep(record) : null;
-  const isOnlyCopy = record.run.copyOnly === true || (onlyRehearsed(record) && restoredIn(record).length > 0);
+  const isOnlyCopy = record.run.copyOnly === true || (isRehearsalOnly(record) && restoredCopies(record).length > 0);
   const blocks = [
     verdict(record, wrap, paint, language),
     answers(record, wrap, paint),
@@ -67,14 +67,14 @@ function answers(record: RunRecord, wrap: Wrap, paint: Paint): readonly string[]
   return backupVerdicts(record)
     .flatMap((each) => each.answers)
     .flatMap((each) => {
-      const look = ANSWER_VERDICT[each.answer];
+      const answerVerdict = ANSWER_VERDICT[each.answer];
       const head = wrap(
         concat`${QUESTION_TEXT[each.question]} ${reword(ANSWER_TEXT[each.answer], upperFirst)}`,
         INDENT,
-        `${VERDICT_SIGN[look]} `,
+        `${VERDICT_SIGN[answerVerdict]} `,
       );
       const evidence = evidenceSentences(each).flatMap((text) => wrap(oneLine(text), INDENT.repeat(3)));
-      return [...head.map((line) => paint(line, VERDICT_COLOUR[look])), ...evidence];
+      return [...head.map((line) => paint(line, VERDICT_COLOUR[answerVerdict])), ...evidence];
     });
 }
 
@@ -100,15 +100,15 @@ function verdict(record: RunRecord, wrap: Wrap, paint: Paint, language: Language
   const word = record.leftBroken
     ? `✗ ${messageText(say`STILL BROKEN (${outcome})`, language)}`
     : `${OUTCOME_SIGN[record.outcome]} ${outcome.toUpperCase()}`;
-  const headline = sentenceAlone(record, language);
+  const headline = bareVerdict(record, language);
   const judged = record.objectives.map(({ because }) => because);
   const elsewhere = [...judged, ...advice(record, language)];
-  const isSaidBelow = elsewhere.some((reason) => headline.includes(reason));
-  const reasons = furtherReasons(isSaidBelow ? { ...record, verdict: "" } : record, language).filter(
+  const isShownBelow = elsewhere.some((reason) => headline.includes(reason));
+  const reasons = furtherReasons(isShownBelow ? { ...record, verdict: "" } : record, language).filter(
     (reason) => !elsewhere.includes(reason),
   );
   const colour = record.leftBroken ? "red" : OUTCOME_COLOUR[record.outcome];
-  const lines = [paint(paint(word, colour), "bold"), ...(isSaidBelow ? [] : wrap(headline, INDENT))];
+  const lines = [paint(paint(word, colour), "bold"), ...(isShownBelow ? [] : wrap(headline, INDENT))];
   if (record.leftBroken)
     lines.push(...wrap(say`Repair it now: firedrill recover ${record.run.run}`, INDENT).map((line) => paint(line, "red")));
   for (const reason of reasons.slice(0, 5)) lines.push(...wrap(reason, INDENT, "- "));
@@ -125,8 +125,7 @@ function verdict(record: RunRecord, wrap: Wrap, paint: Paint, language: Language
 
 function result({ verdict: given, because, fault, spec }: ObjectiveResult, wrap: Wrap, paint: Paint): readonly string[] {
   // The other sentences name their fault themselves.
-  const line =
-    fault !== undefined && spec.promise.kind.startsWith("rpo") ? sentence(say`${fault}, ${continued(because)}{@scope}`) : because;
+  const line = fault !== undefined && spec.promise.kind.startsWith("rpo") ? sentence(say`${fault}, ${asClause(because)}{@scope}`) : because;
   const [first = "", ...rest] = wrap(line, INDENT, `${VERDICT_SIGN[given]} `);
   const sign = paint(VERDICT_SIGN[given], VERDICT_COLOUR[given]);
   return [`${INDENT}${sign}${first.slice(INDENT.length + VERDICT_SIGN[given].length)}`, ...rest];
@@ -141,7 +140,7 @@ function recoveries(record: RunRecord, wrap: Wrap, paint: Paint, language: Langu
     const times = step.recoveries.flatMap((recovery) => {
       if (judged.has(recovery.subject ?? recovery.kind) || recovery.measured === null) return [];
       const name = recoveryName(recovery);
-      return [joinWith([recovery.subject === "api" ? name : continued(name), shortRecovery(recovery)], " ")];
+      return [joinWith([recovery.subject === "api" ? name : asClause(name), shortRecovery(recovery)], " ")];
     });
     return times.length === 0 ? [] : wrap(say`${stepLabel(step)}: ${listNames(times)}`, INDENT);
   });

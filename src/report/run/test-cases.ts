@@ -23,12 +23,12 @@ interface Problem {
 }
 
 /** Longest test name in characters; some servers cut or refuse longer ones. */
-export const LONGEST_NAME = 200;
+export const MAX_TEST_NAME_LENGTH = 200;
 
 /** All cases of a run, in the order in which they are printed. */
 export function testCases(record: RunRecord): readonly TestCase[] {
   const others = [...record.objectives.map(objectiveCase), ...record.assertions.map(checkCase)];
-  return unique([...others, runCase(record, others)]);
+  return withUniqueNames([...others, runCase(record, others)]);
 }
 
 function objectiveCase(objective: ObjectiveResult): TestCase {
@@ -90,11 +90,11 @@ function runCase(record: RunRecord, others: readonly TestCase[]): TestCase {
 }
 
 /** Numbers duplicate names, because GitLab keeps only the first case of each name. */
-function unique(cases: readonly TestCase[]): readonly TestCase[] {
-  const taken = new Set(cases.map((one) => oneLine(one.name, LONGEST_NAME)));
+function withUniqueNames(cases: readonly TestCase[]): readonly TestCase[] {
+  const taken = new Set(cases.map((one) => oneLine(one.name, MAX_TEST_NAME_LENGTH)));
   const used = new Set<string>();
   return cases.map((one) => {
-    const plain = oneLine(one.name, LONGEST_NAME);
+    const plain = oneLine(one.name, MAX_TEST_NAME_LENGTH);
     let name = plain;
     for (let number = 2; used.has(name) || (name !== plain && taken.has(name)); number++) name = `${plain} #${number}`;
     used.add(name);

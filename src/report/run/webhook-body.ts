@@ -8,23 +8,23 @@ import { OUTCOME_TEXT } from "../terms.ts";
 
 /** The request's body, as JSON. */
 export function webhookBody(notice: Notice, format: WebhookFormat, language: Language): string {
-  const said = plainText(messageText(sentence(notice), language));
-  return JSON.stringify(BODIES[format](said, notice));
+  const text = plainText(messageText(sentence(notice), language));
+  return JSON.stringify(BODIES[format](text, notice));
 }
 
-const BODIES: Readonly<Record<WebhookFormat, (said: string, notice: Notice) => object>> = {
-  json: (said, notice) => ({ firedrill: "notice/v1", ...notice, text: said }),
+const BODIES: Readonly<Record<WebhookFormat, (text: string, notice: Notice) => object>> = {
+  json: (text, notice) => ({ firedrill: "notice/v1", ...notice, text: text }),
   // https://api.slack.com/reference/surfaces/formatting#escaping; Mattermost and Rocket.Chat take the same.
   // These two also notify on a plain @name, which a zero-width space prevents.
-  slack: (said) => ({
-    text: said
+  slack: (text) => ({
+    text: text
       .replaceAll("&", "&amp;")
       .replaceAll("<", "&lt;")
       .replaceAll(">", "&gt;")
       .replace(/(?<![a-z0-9])@/gi, "@\u200b"),
   }),
   // An adaptive card for Teams workflows. Its texts are Markdown.
-  teams: (said) => ({
+  teams: (text) => ({
     type: "message",
     attachments: [
       {
@@ -32,7 +32,7 @@ const BODIES: Readonly<Record<WebhookFormat, (said: string, notice: Notice) => o
         content: {
           type: "AdaptiveCard",
           version: "1.4",
-          body: [{ type: "TextBlock", wrap: true, text: said.replace(/[\\`*_[\]<>#]/g, "\\$&") }],
+          body: [{ type: "TextBlock", wrap: true, text: text.replace(/[\\`*_[\]<>#]/g, "\\$&") }],
         },
       },
     ],

@@ -1,6 +1,6 @@
 // Charts the share of failed requests over time, stacked by reason, above the probe rows.
 import type { CustomerOutage, CustomerView, RunRecord } from "../../core/records/record.ts";
-import { harm, noticedText } from "../../measure/customers.ts";
+import { noticedText, outageImpact } from "../../measure/customers.ts";
 import { reasonText } from "../../measure/failure-reasons.ts";
 import { say, type Text } from "../../text/say.ts";
 import { clip } from "../html/escape.ts";
@@ -26,7 +26,7 @@ export interface ShareChart {
 
 /** Charts for the worst-hit probes; empty if no request failed after a fault. */
 export function shareCharts({ customers = [] }: RunRecord): readonly ShareChart[] {
-  const worst = (view: CustomerView): number => Math.max(...view.outages.map(harm));
+  const worst = (view: CustomerView): number => Math.max(...view.outages.map(outageImpact));
   const views = customers
     .filter(({ outages }) => outages.length > 0)
     .toSorted((a, b) => worst(b) - worst(a))
@@ -39,12 +39,12 @@ export function shareCharts({ customers = [] }: RunRecord): readonly ShareChart[
 }
 
 export function chartHeight({ view }: ShareChart): number {
-  return PLOT_TOP + PLOT_HEIGHT + 8 + (noticedLate(view) === undefined ? 0 : NOTICE_HEIGHT);
+  return PLOT_TOP + PLOT_HEIGHT + 8 + (findLateNoticedOutage(view) === undefined ? 0 : NOTICE_HEIGHT);
 }
 
 export function chartKey([first]: readonly ShareChart[]): readonly { readonly shape: Markup; readonly words: Text }[] {
   return (first?.reasons ?? []).map((reason, rank) => ({
-    shape: markup`<rect x="8" y="0" width="10" height="14" fill="${fillOf(rank)}"/>`,
+    shape: markup`<rect x="8" y="0" width="10" height="14" fill="${rankFill(rank)}"/>`,
     words: reasonText(reason),
   }));
 }
@@ -57,12 +57,12 @@ export function drawChart(chart: ShareChart, span: Span, y: number): Markup {
     markup`<line class="axis" x1="0" x2="100%" y1="${at}" y2="${at}" stroke-dasharray="${dashes}" ${paint("line")}/>`;
   const scale = (at: number, words: string): Markup => markup`<text class="tick" x="100%" y="${at - 3}" text-anchor="end">${words}</text>`;
   return markup`<g><text class="row" x="0" y="${y + 11}">${label}</text>${line(top, "1 4")}${line(top + PLOT_HEIGHT / 2, "1 4")}${line(bottom, "none")}
-${unsampled(view, span, top)}<svg aria-hidden="true" width="100%" y="${top}" height="${PLOT_HEIGHT}" viewBox="0 0 100 ${PLOT_HEIGHT}" preserveAspectRatio="none">${bars(chart, span)}</svg>
+${drawUnsampled(view, span, top)}<svg aria-hidden="true" width="100%" y="${top}" height="${PLOT_HEIGHT}" viewBox="0 0 100 ${PLOT_HEIGHT}" preserveAspectRatio="none">${bars(chart, span)}</svg>
 ${scale(top, "100 %")}${scale(top + PLOT_HEIGHT / 2, "50 %")}${notice(view, span, bottom)}</g>
 `;
 }
 
-function fillOf(rank: number): string {
+function rankFill(rank: number): string {
   return FILLS[Math.min(rank, FILLS.length - 1)] ?? "";
 }
 
@@ -80,11 +80,11 @@ function bars({ view: { buckets, bucketMs }, reasons }: ShareChart, span: Span):
       paths[rank] += `M${percent(span, fromMs)} ${base.toFixed(1)}h${across}v${height.toFixed(1)}h-${across}z`;
     }
   }
-  return paths.map((path, rank) => markup`<path d="${trusted(path)}" fill="${fillOf(rank)}"/>`);
+  return paths.map((path, rank) => markup`<path d="${trusted(path)}" fill="${rankFill(rank)}"/>`);
 }
 
 /** An empty column would read as "nothing failed". */
-function unsampled({ buckets, bucketMs }: CustomerView, span: Span, top: number): readonly Markup[] {
+function drawUnsampled({ buckets, bucketMs }: CustomerView, span: Span, top: number): readonly Markup[] {
   return buckets
     .filter(({ ok, failuresBy }) => ok === 0 && Object.keys(failuresBy).length === 0)
     .map(
@@ -93,13 +93,13 @@ function unsampled({ buckets, bucketMs }: CustomerView, span: Span, top: number)
     );
 }
 
-function noticedLate({ outages }: CustomerView): CustomerOutage | undefined {
-  return outages.filter(({ noticedAfterMs }) => noticedAfterMs != null).toSorted((a, b) => harm(b) - harm(a))[0];
+function findLateNoticedOutage({ outages }: CustomerView): CustomerOutage | undefined {
+  return outages.filter(({ noticedAfterMs }) => noticedAfterMs != null).toSorted((a, b) => outageImpact(b) - outageImpact(a))[0];
 }
 
 /** A bracket from the first failed request to the first missing replica. */
 function notice(view: CustomerView, span: Span, y: number): Markup | false {
-  const { fromMs = 0, noticedAfterMs } = noticedLate(view) ?? {};
+  const { fromMs = 0, noticedAfterMs } = findLateNoticedOutage(view) ?? {};
   if (noticedAfterMs == null) return false;
   const [from, to] = [percent(span, fromMs), percent(span, fromMs + noticedAfterMs)];
   const edge = (x: number): Markup => markup`<line x1="${x}%" x2="${x}%" y1="${y + 3}" y2="${y + 9}" ${paint("line")}/>`;

@@ -54,7 +54,7 @@ export function historyPlot(options: HistoryOptions): Markup | false {
   const top = Math.max(...heights) * 1.1 || 1;
   const y = (value: number): number => Math.round((BOTTOM - (badness(kind, value) / top) * (BOTTOM - TOP)) * 10) / 10;
   const limit = points.findLast((point) => point.limit !== null)?.limit ?? null;
-  const days = [points[0]?.startedAt ?? "", points.at(-1)?.startedAt ?? ""].map(dayOf);
+  const days = [points[0]?.startedAt ?? "", points.at(-1)?.startedAt ?? ""].map(isoDay);
   return markup`<figure><figcaption>${sayMarkup`${markup`<strong>${options.title}</strong>`}: ${caption(options, points, limit)}`}</figcaption>
 <svg role="img" aria-labelledby="${options.id}-t ${options.id}-d" width="100%" height="${HEIGHT}" ${paint("text")}><title id="${options.id}-t">${options.title}</title><desc id="${options.id}-d">${finding(options, points, measured, limit)}</desc>
 <line class="axis" x1="0" x2="100%" y1="${BOTTOM}" y2="${BOTTOM}" ${paint("line")}/>${limit !== null && markup`<text x="100%" y="${limitLabel(y(limit), points.at(-1)?.value ?? null, y)}" text-anchor="end">${say`limit ${valueText(kind, limit)}`}</text>`}
@@ -68,14 +68,14 @@ function limitLabel(limit: number, newest: number | null, y: (value: number) => 
   return at === null || at > limit + 6 || at < limit - 18 ? limit - 4 : Math.min(limit, at) - 8;
 }
 
-function dayOf(iso: string): string {
+function isoDay(iso: string): string {
   return iso.slice(0, 10);
 }
 
 function caption({ kind, points }: HistoryOptions, drawn: readonly HistoryPoint[], limit: number | null): Text {
   const shown = drawn.length;
   const last = drawn.findLast(({ value }) => value !== null);
-  const [value, day] = [last?.shown ?? "", dayOf(last?.startedAt ?? "")];
+  const [value, day] = [last?.shown ?? "", isoDay(last?.startedAt ?? "")];
   const newest = limit === null ? say`newest ${value} on ${day}` : say`newest ${value} on ${day}, limit ${valueText(kind, limit)}`;
   const what = kind === "availability" ? say`the failed share` : say`the value`;
   const which = points.length > shown ? say`the last ${shown} of ${points.length} runs` : say`every run`;

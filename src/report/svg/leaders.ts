@@ -10,14 +10,14 @@ import { labelFit, percent, type Span, width } from "./scale.ts";
 export const LEADER_ROW_HEIGHT = 31;
 const TOP = 13;
 const HEIGHT = 15;
-const LONGEST_NAME = 28;
+const MAX_NAME_LENGTH = 28;
 
 /** One row with its label, change count and blocks; `y` is its top. */
 export function leaderRow(line: LeaderLine, span: Span, y: number): Markup {
-  const seen = line.spans.filter(({ fromMs, toMs }) => toMs >= span.fromMs && fromMs <= span.toMs);
+  const visible = line.spans.filter(({ fromMs, toMs }) => toMs >= span.fromMs && fromMs <= span.toMs);
   return markup`<g><text class="row" x="0" y="${y + 10}">${leaderLabel(line)}</text>
 <text class="value" x="100%" y="${y + 10}" text-anchor="end">${changesText(line)}</text>
-<rect class="s-none" fill="${UNSAMPLED_FILL}" x="0" width="100%" y="${y + TOP}" height="${HEIGHT}"/>${seen.map((each) => block(each, span, y + TOP))}</g>
+<rect class="s-none" fill="${UNSAMPLED_FILL}" x="0" width="100%" y="${y + TOP}" height="${HEIGHT}"/>${visible.map((each) => block(each, span, y + TOP))}</g>
 `;
 }
 
@@ -27,7 +27,7 @@ export function leaderLabel({ of }: Pick<LeaderLine, "of">): Text {
 }
 
 /** Text description of the row, for screen readers. */
-export function leaderInWords(line: LeaderLine): Text {
+export function describeLeaders(line: LeaderLine): Text {
   const spans = line.spans.map(({ holder, fromMs, toMs }) => say`${holder} seen from ${formatMoment(fromMs)} to ${formatMoment(toMs)}`);
   return say`${leaderLabel(line)}: ${listNames(spans)}; in between, no leader or no data.`;
 }
@@ -42,7 +42,7 @@ function block({ holder, fromMs, toMs }: LeaderSpan, span: Span, top: number): M
   const x = percent(span, from);
   // A single sample has no duration, so give it just enough width to be visible.
   const share = Math.min(100 - x, Math.max(0.5, width(span, from, toMs)));
-  const name = holder.length > LONGEST_NAME ? `${holder.slice(0, LONGEST_NAME - 1)}…` : holder;
+  const name = holder.length > MAX_NAME_LENGTH ? `${holder.slice(0, MAX_NAME_LENGTH - 1)}…` : holder;
   const fit = labelFit(name, share);
   const middle = Math.round((x + share / 2) * 1000) / 1000;
   const label = markup`<text class="holder${fit === "wide" && " wide"}" x="${middle}%" y="${top + 11}" text-anchor="middle">${name}</text>`;

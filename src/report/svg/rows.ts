@@ -2,8 +2,8 @@
 import { declaredProbe } from "../../core/records/customers.ts";
 import type { Gap, ProbeSummary, RunRecord, StripSegment } from "../../core/records/record.ts";
 import { measuredText } from "../../measure/fold/words.ts";
-import { LAYERS, type Layer, layerOf } from "../../measure/layers.ts";
-import { standsForClients } from "../../measure/recovery.ts";
+import { classifyProbe, LAYERS, type Layer } from "../../measure/layers.ts";
+import { isClientProbe } from "../../measure/recovery.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
@@ -28,16 +28,16 @@ export interface DrawnRow {
 
 /** The rows of a run's main chart. */
 export function drawnRows(record: RunRecord): readonly DrawnRow[] {
-  const probes = wholes(record);
-  if (probes.some((probe) => ["application", "replicas"].includes(layerOfProbe(probe)))) return byLayer(probes);
-  const clients = probes.filter(({ rows }) => rows.some((row) => standsForClients(row.type) && !neverWorked(row)));
+  const probes = groupProbes(record);
+  if (probes.some((probe) => ["application", "replicas"].includes(probeLayer(probe)))) return byLayer(probes);
+  const clients = probes.filter(({ rows }) => rows.some((row) => isClientProbe(row.type) && !hasOnlyFailures(row)));
   const [first] = clients;
   if (first === undefined) return probes.map(({ drawn }) => drawn);
   const others = probes.filter((probe) => probe !== first);
   // A single client probe doubles as the clients' row.
   if (clients.length === 1) return [{ ...first.drawn, label: say`clients (${first.probe})` }, ...others.map(({ drawn }) => drawn)];
   const rows = clients.flatMap((probe) => probe.rows);
-  return [together(rows, say`clients`), ...probes.map(({ drawn }) => drawn)];
+  return [mergeRows(rows, say`clients`), ...probes.map(({ drawn }) => drawn)];
 }
 
 const LAYER_LABEL: Readonly<Record<Layer, (probe: string) => Text>> = {
@@ -47,35 +47,35 @@ const LAYER_LABEL: Readonly<Record<Layer, (probe: string) => Text>> = {
   other: (probe) => probe,
 };
 
-function layerOfProbe({ rows: [row] }: Whole): Layer {
-  return row === undefined || (neverWorked(row) && layerOf(row.type) === "application") ? "other" : layerOf(row.type);
+function probeLayer({ rows: [row] }: ProbeGroup): Layer {
+  return row === undefined || (hasOnlyFailures(row) && classifyProbe(row.type) === "application") ? "other" : classifyProbe(row.type);
 }
 
 /** Puts customer requests above the status that Kubernetes reported. A combined row would hide the difference. */
-function byLayer(probes: readonly Whole[]): readonly DrawnRow[] {
+function byLayer(probes: readonly ProbeGroup[]): readonly DrawnRow[] {
   return LAYERS.flatMap((layer) =>
-    probes.filter((each) => layerOfProbe(each) === layer).map(({ probe, drawn }) => ({ ...drawn, label: LAYER_LABEL[layer](probe) })),
+    probes.filter((each) => probeLayer(each) === layer).map(({ probe, drawn }) => ({ ...drawn, label: LAYER_LABEL[layer](probe) })),
   );
 }
 
 /** A row that never succeeded reveals nothing about the fault's effect on clients. */
-function neverWorked({ ok, failed }: ProbeSummary): boolean {
+function hasOnlyFailures({ ok, failed }: ProbeSummary): boolean {
   return ok === 0 && failed > 0;
 }
 
-interface Whole {
+interface ProbeGroup {
   readonly probe: string;
   /** The probe's "any" row, which is up when any endpoint is; without one, all its endpoint rows. */
   readonly rows: readonly ProbeSummary[];
   readonly drawn: DrawnRow;
 }
 
-function wholes({ probes }: RunRecord): readonly Whole[] {
+function groupProbes({ probes }: RunRecord): readonly ProbeGroup[] {
   return [...groupBy(probes, ({ probe }) => probe)].map(([probe, each]) => {
-    const whole = each.find(({ endpoint }) => endpoint === "any") ?? (each.length === 1 ? each[0] : undefined);
-    if (whole === undefined)
-      return { probe, rows: each, drawn: together(each, say`${probe}, the worst of ${counted(each.length, "endpoint")}`) };
-    return { probe, rows: [whole], drawn: { ...single(whole), label: probe } };
+    const overall = each.find(({ endpoint }) => endpoint === "any") ?? (each.length === 1 ? each[0] : undefined);
+    if (overall === undefined)
+      return { probe, rows: each, drawn: mergeRows(each, say`${probe}, the worst of ${counted(each.length, "endpoint")}`) };
+    return { probe, rows: [overall], drawn: { ...singleRow(overall), label: probe } };
   });
 }
 
@@ -85,16 +85,16 @@ export function endpointRows(record: RunRecord): { readonly rows: readonly Drawn
     .filter((rows) => rows.length > 1)
     .flatMap((rows) => rows.filter(({ endpoint }) => endpoint !== "any"));
   const worst = new Set(members.toSorted((a, b) => b.failedMs - a.failedMs || b.notSampled - a.notSampled).slice(0, MAX_ENDPOINTS));
-  return { rows: members.filter((row) => worst.has(row)).map(single), left: members.length - worst.size };
+  return { rows: members.filter((row) => worst.has(row)).map(singleRow), left: members.length - worst.size };
 }
 
 /** The individual rows that `chosen` picks, for a close-up. */
 export function rowsWhere(record: RunRecord, chosen: (row: ProbeSummary) => boolean): readonly DrawnRow[] {
-  return record.probes.filter(chosen).slice(0, MAX_ROWS).map(single);
+  return record.probes.filter(chosen).slice(0, MAX_ROWS).map(singleRow);
 }
 
 /** Merges rows into one that shows the worst state at every moment, so no failure is hidden. */
-function together(rows: readonly ProbeSummary[], label: Text): DrawnRow {
+function mergeRows(rows: readonly ProbeSummary[], label: Text): DrawnRow {
   const longest = rows.toSorted((a, b) => (b.longestGap?.valueMs ?? 0) - (a.longestGap?.valueMs ?? 0))[0];
   const value = longest === undefined ? "" : keyNumber(longest);
   const failed = rows.reduce((sum, row) => sum + row.failed, 0);
@@ -105,21 +105,22 @@ function together(rows: readonly ProbeSummary[], label: Text): DrawnRow {
   return { label, value, strips: rows.map(({ strip }) => strip), gaps: longest?.gaps ?? [], words };
 }
 
-function single(row: ProbeSummary): DrawnRow {
+function singleRow(row: ProbeSummary): DrawnRow {
   return {
     label: probeLabel(row),
     value: keyNumber(row),
     strips: [row.strip],
     gaps: row.gaps,
-    words: inWords(row),
+    words: describeRow(row),
   };
 }
 
 function keyNumber(row: ProbeSummary): Text {
   if (row.failed + row.ok === 0) return say`nothing sampled`;
-  if (neverWorked(row)) return say`never succeeded`;
+  if (hasOnlyFailures(row)) return say`never succeeded`;
   // A partial outage has many short gaps, so count failed requests instead.
-  if (layerOf(row.type) === "application" && row.failed > 0) return say`${row.failed} of ${counted(row.ok + row.failed, "request")} failed`;
+  if (classifyProbe(row.type) === "application" && row.failed > 0)
+    return say`${row.failed} of ${counted(row.ok + row.failed, "request")} failed`;
   if (row.longestGap === null) return say`${formatShare(row.availability)} ok`;
   const time = formatDuration(row.longestGap.valueMs);
   // Sampling always ends some time after the last success, so an open gap alone is not an outage.
@@ -127,7 +128,7 @@ function keyNumber(row: ProbeSummary): Text {
   return row.gaps.length > 1 ? say`${row.gaps.length} gaps, longest ${time}` : say`longest gap ${time}`;
 }
 
-function inWords(row: ProbeSummary): Text {
+function describeRow(row: ProbeSummary): Text {
   const { ok, failed, notSampled, longestGap } = row;
   const label = probeLabel(row);
   if (longestGap === null) return say`${label}: ${ok} ok, ${failed} failed, ${notSampled} not sampled, no gap measured.`;

@@ -12,8 +12,8 @@ function draw(...strips: readonly (readonly StripSegment[])[]): Element {
 }
 
 /** The blocks of one CSS class: start and end in columns out of 900, and height. */
-function blocks(root: Element, look: string): readonly (readonly [from: number, to: number, height: number])[] {
-  const path = all(root, "path").find((each) => each.attributes["class"] === look)?.attributes["d"] ?? "";
+function blocks(root: Element, className: string): readonly (readonly [from: number, to: number, height: number])[] {
+  const path = all(root, "path").find((each) => each.attributes["class"] === className)?.attributes["d"] ?? "";
   return [...path.matchAll(/M([\d.]+) [\d.]+h([\d.]+)v([\d.]+)h-[\d.]+z/g)].map(([, x, width, height]) => [
     Number(x),
     Number(x) + Number(width),
@@ -21,7 +21,7 @@ function blocks(root: Element, look: string): readonly (readonly [from: number, 
   ]);
 }
 
-function hatched(root: Element): readonly Element[] {
+function hatchedRects(root: Element): readonly Element[] {
   return all(root, "rect").filter((rect) => rect.attributes["class"] === "s-none");
 }
 
@@ -43,7 +43,7 @@ test("of thousands of segments every failure is drawn, and the strip stays small
   const failed = blocks(root, "s-failed");
   expect(failed).toHaveLength(1);
   expect(failed[0]?.slice(0, 2)).toEqual([699, 702]);
-  expect(hatched(root).length).toBeLessThanOrEqual(20);
+  expect(hatchedRects(root).length).toBeLessThanOrEqual(20);
 });
 
 test("a strip that never stops changing takes a few kilobytes", () => {
@@ -61,14 +61,14 @@ test("many short unsampled stretches share one background", () => {
     { fromMs: index * 1000 + 500, toMs: index * 1000 + 1000, state: "notSampled" },
   ]).flat();
   const root = draw(strip);
-  expect(hatched(root).map(({ attributes }) => [attributes["x"], attributes["width"]])).toEqual([["0.444%", "99.556%"]]);
+  expect(hatchedRects(root).map(({ attributes }) => [attributes["x"], attributes["width"]])).toEqual([["0.444%", "99.556%"]]);
   // The successes are drawn over it.
   expect(blocks(root, "s-ok")).toHaveLength(100);
 });
 
 test("unsampled time is hatched, and a failure is taller than a success", () => {
   const root = draw([{ fromMs: 0, toMs: 100_000, state: "notSampled" }]);
-  expect(hatched(root).map((rect) => rect.attributes["fill"])).toEqual(["url(#unsampled)"]);
+  expect(hatchedRects(root).map((rect) => rect.attributes["fill"])).toEqual(["url(#unsampled)"]);
   expect([...blocks(root, "s-ok"), ...blocks(root, "s-failed")]).toEqual([]);
   const both = draw([
     { fromMs: 0, toMs: 50_000, state: "ok" },
@@ -79,7 +79,7 @@ test("unsampled time is hatched, and a failure is taller than a success", () => 
 
 test("time with no samples, as after the runner died, counts as not sampled", () => {
   const root = draw([{ fromMs: 200, toMs: 40_000, state: "ok" }]);
-  expect(hatched(root).map(({ attributes }) => [attributes["x"], attributes["width"]])).toEqual([["40%", "60%"]]);
+  expect(hatchedRects(root).map(({ attributes }) => [attributes["x"], attributes["width"]])).toEqual([["40%", "60%"]]);
   expect(blocks(root, "s-ok")[0]?.[1]).toBe(360);
 });
 

@@ -13,12 +13,12 @@ export const ROW_HEIGHT = 28;
 /** Below the row's label. */
 export const STRIP_TOP = 13;
 export const STRIP_HEIGHT = 10;
-const LONGEST_LABEL = 34;
+const MAX_LABEL_LENGTH = 34;
 
 /** Horizontal resolution, about one pixel on a wide page. More would only enlarge the file. */
 const COLUMNS = 900;
 /** Shorter failures are widened to this many columns to be visible. */
-const THINNEST = 3;
+const MIN_FAILURE_COLUMNS = 3;
 /** Rows start a sample or two apart, so this many empty columns don't count as missing time. */
 const SLACK = 3;
 /** Gaps drawn per row, longest first; the table has the count. */
@@ -34,24 +34,24 @@ interface Run {
 
 /** Label, number, strip and gap brackets of one row; `y` is its top. */
 export function stripRow(row: DrawnRow, span: Span, y: number): Markup {
-  const runs = withMissing(runsOf(columnsOf(row.strips, span)));
+  const runs = withMissing(groupRuns(columnStates(row.strips, span)));
   const gaps = row.gaps.filter((gap) => (gap.toMs ?? span.toMs) > span.fromMs && gap.fromMs < span.toMs).slice(0, MAX_GAPS);
   const label = reword(row.label, shorten);
   const wide = withWords(concat`${label} ${row.value}`, (words) => labelFit(words, 100) !== "always" && " wide");
   return markup`<g><text class="row" x="0" y="${y + 10}">${label}</text>
 <text class="value${wide}" x="100%" y="${y + 10}" text-anchor="end">${row.value}</text>
-${unsampled(runs, y + STRIP_TOP)}<svg aria-hidden="true" width="100%" y="${y + STRIP_TOP}" height="${STRIP_HEIGHT + 5}" viewBox="0 0 ${COLUMNS} ${STRIP_HEIGHT + 5}" preserveAspectRatio="none">
+${drawUnsampled(runs, y + STRIP_TOP)}<svg aria-hidden="true" width="100%" y="${y + STRIP_TOP}" height="${STRIP_HEIGHT + 5}" viewBox="0 0 ${COLUMNS} ${STRIP_HEIGHT + 5}" preserveAspectRatio="none">
 <path class="s-ok" d="${blocks(runs, "ok", 2.5, STRIP_HEIGHT - 5)}" ${paint("good")}/>${runs.some(({ state }) => state === "late") && markup`<path class="s-late" d="${blocks(runs, "late", 1, STRIP_HEIGHT - 2)}" ${paint("late")}/>`}<path class="s-failed" d="${blocks(runs, "failed", 0, STRIP_HEIGHT)}" ${paint("bad")}/><path class="gap" d="${gaps.map((gap) => bracket(column(span, gap.fromMs), column(span, gap.toMs ?? span.toMs)))}"/></svg></g>
 `;
 }
 
 function shorten(label: string): string {
   const characters = Array.from(oneLine(label));
-  return characters.length <= LONGEST_LABEL ? characters.join("") : `${characters.slice(0, LONGEST_LABEL - 1).join("")}…`;
+  return characters.length <= MAX_LABEL_LENGTH ? characters.join("") : `${characters.slice(0, MAX_LABEL_LENGTH - 1).join("")}…`;
 }
 
 /** The worst state of any strip in each column, so that a failure is never hidden. */
-function columnsOf(strips: readonly (readonly StripSegment[])[], span: Span): readonly (StripState | undefined)[] {
+function columnStates(strips: readonly (readonly StripSegment[])[], span: Span): readonly (StripState | undefined)[] {
   const columns: (StripState | undefined)[] = Array.from({ length: COLUMNS }, () => undefined);
   for (const { fromMs, toMs, state } of strips.flat()) {
     if (toMs <= span.fromMs || fromMs >= span.toMs) continue;
@@ -69,7 +69,7 @@ function column(span: Span, ms: number): number {
   return Math.round(percent(span, ms) * COLUMNS) / 100;
 }
 
-function runsOf(columns: readonly (StripState | undefined)[]): readonly Run[] {
+function groupRuns(columns: readonly (StripState | undefined)[]): readonly Run[] {
   const runs: Run[] = [];
   for (const [at, state] of columns.entries()) {
     if (state === undefined) continue;
@@ -96,7 +96,7 @@ function withMissing(runs: readonly Run[]): readonly Run[] {
 function blocks(runs: readonly Run[], state: StripState, top: number, height: number): Markup {
   const shapes: (readonly [from: number, to: number])[] = [];
   for (const run of runs.filter((each) => each.state === state)) {
-    const width = state === "failed" ? Math.max(THINNEST, run.to - run.from) : run.to - run.from;
+    const width = state === "failed" ? Math.max(MIN_FAILURE_COLUMNS, run.to - run.from) : run.to - run.from;
     const from = Math.max(0, Math.min(COLUMNS - width, run.from - Math.floor((width - (run.to - run.from)) / 2)));
     const last = shapes.at(-1);
     // A widened block may touch the next one.
@@ -115,7 +115,7 @@ function bracket(from: number, to: number): Markup {
 }
 
 /** Drawn outside the stretched strip, so the hatching keeps its angle. */
-function unsampled(runs: readonly Run[], top: number): readonly Markup[] {
+function drawUnsampled(runs: readonly Run[], top: number): readonly Markup[] {
   const none = runs.filter((run) => run.state === "notSampled");
   const shown = none.length <= MAX_HATCHED ? none : [{ from: none[0]?.from ?? 0, to: none.at(-1)?.to ?? COLUMNS }];
   const share = (columns: number): number => Math.round((columns / COLUMNS) * 100_000) / 1000;

@@ -4,7 +4,7 @@ import type { LeaderLine, RunRecord } from "../../core/records/record.ts";
 import type { Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { type Markup, markup, trusted, withWords } from "../html/markup.ts";
-import { type FaultBand, faultBands, isUnconfirmed, type Moment, type Phase, phasesOf } from "../run/phases.ts";
+import { type FaultBand, faultBands, isUnconfirmed, type Moment, type Phase, runPhases } from "../run/phases.ts";
 import { chartHeight, drawChart, type ShareChart } from "./customers.ts";
 import { paint } from "./defs.ts";
 import { LEADER_ROW_HEIGHT, leaderRow } from "./leaders.ts";
@@ -50,7 +50,7 @@ export function timeline(options: TimelineOptions): Markup {
   const axisTop = rowsTop + options.rows.length * ROW_HEIGHT + 2;
   const strips = options.rows.map((_, index) => rowsTop + index * ROW_HEIGHT + STRIP_TOP);
   const bands = faultBands(record).filter((band) => !isUnconfirmed(band.step) && band.toMs > span.fromMs && band.fromMs < span.toMs);
-  const phases = phasesOf(record).filter((phase) => phase.toMs > span.fromMs && phase.fromMs < span.toMs);
+  const phases = runPhases(record).filter((phase) => phase.toMs > span.fromMs && phase.fromMs < span.toMs);
   return markup`<svg role="img" aria-labelledby="${options.id}-t ${options.id}-d" width="100%" height="${axisTop + AXIS_HEIGHT}" ${paint("text")}>
 <title id="${options.id}-t">${options.title}</title><desc id="${options.id}-d">${options.description}</desc>
 ${bands.map((band) => bandShape(band, span, phasesTop, axisTop))}${marks.map((mark) => markLine(mark, phasesTop))}

@@ -2,7 +2,7 @@
 
 import { hasUnknownEffect } from "../../core/operations/custom.ts";
 import type { RunEvent } from "../../core/records/event.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { Residue, Target } from "../../core/target/target.ts";
 import { type ClusterView, membersOn } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
@@ -27,7 +27,7 @@ export function watchBystanders(target: Target, onLost: (machine: string) => voi
   let mayDoAnything = false;
   const isUntouched = (name: string): boolean =>
     !mayDoAnything && !victims.has(name) && !membersOn({ members }, name).some((member) => victims.has(member.name));
-  const see = (view: ClusterView): void => {
+  const trackMachines = (view: ClusterView): void => {
     members = view.members;
     const { machines = [] } = view;
     // If no machine responds, the runner's own access has failed.
@@ -40,11 +40,11 @@ export function watchBystanders(target: Target, onLost: (machine: string) => voi
   };
   const excuse = (left: Residue): Residue =>
     hasStarted && left.machine !== undefined && downSince.has(left.machine)
-      ? { ...left, ...recorded("what", say`${left.message ?? left.what}, and this drill did not touch it`), fix: [], harmless: true }
+      ? { ...left, ...recordField("what", say`${left.message ?? left.what}, and this drill did not touch it`), fix: [], harmless: true }
       : left;
-  const look: Target["readState"] = async (signal) => {
+  const readAndTrack: Target["readState"] = async (signal) => {
     const view = await target.readState(signal);
-    see(view);
+    trackMachines(view);
     return view;
   };
   return {
@@ -57,10 +57,10 @@ export function watchBystanders(target: Target, onLost: (machine: string) => voi
     },
     target: {
       ...target,
-      readState: look,
+      readState: readAndTrack,
       residue: async (ignoreTags, signal) => {
         const found = await target.residue(ignoreTags, signal);
-        if (found.some(({ machine }) => machine !== undefined)) await look(signal);
+        if (found.some(({ machine }) => machine !== undefined)) await readAndTrack(signal);
         return found.map(excuse);
       },
     },

@@ -3,18 +3,18 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { errorAndCure, errorText, FiredrillError } from "../../core/errors.ts";
 import type { RunEvent } from "../../core/records/event.ts";
-import { type Answer, type DrillProgress, drillsLeft, type ExerciseEventBody, progressOf } from "../../core/records/exercise.ts";
+import { type Answer, type DrillProgress, drillProgress, drillsLeft, type ExerciseEventBody } from "../../core/records/exercise.ts";
 import type { Target } from "../../core/target/target.ts";
 import { appendExercise, EXERCISE_JOURNAL, readExercise } from "../../journal/exercise-journal.ts";
 import { readJournal } from "../../journal/journal.ts";
 import { joinNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
-import { opened } from "../../util/opened.ts";
+import { resourceStack } from "../../util/opened.ts";
 import { RunAborted } from "../abort.ts";
-import { claimFor } from "../claim.ts";
+import { claimCluster } from "../claim.ts";
 import { refuse } from "../guards/guards.ts";
-import { provedHealthy } from "../health.ts";
+import { waitUntilHealthy } from "../health.ts";
 import { closeActive, lockCluster, openActive, thisProcess } from "../state.ts";
 import { type Bystanders, watchBystanders } from "./bystanders.ts";
 import { Paused, watchForPause, windowProblem } from "./pause.ts";
@@ -44,7 +44,7 @@ export interface ConductOptions {
   readonly onWait: (what: Text) => void;
 }
 
-interface Conducting extends ConductOptions {
+interface ConductContext extends ConductOptions {
   readonly signal: AbortSignal;
   readonly pause: (reason: RunAborted) => void;
 }
@@ -63,7 +63,7 @@ export async function conductExercise(options: ConductOptions, userSignal: Abort
   openActive(home, { ...thisProcess(id), isExercise: true, journal: join(dir, EXERCISE_JOURNAL), playbook: id, target: where });
   try {
     using _watching = watchForPause(options, pause);
-    appendExercise(dir, await goThrough({ ...options, signal, pause }));
+    appendExercise(dir, await runDrills({ ...options, signal, pause }));
   } catch (error) {
     const reason: unknown = signal.aborted ? signal.reason : error;
     appendExercise(dir, { type: "exercise.paused", data: pauseFor(reason) });
@@ -80,11 +80,11 @@ function pauseFor(error: unknown): Extract<Ending, { type: "exercise.paused" }>[
   return { cause: error.code === "LOCKED" || error.code === "GUARD_REFUSED" ? "guard" : "error", why: errorAndCure(error) };
 }
 
-async function goThrough(context: Conducting): Promise<Ending> {
+async function runDrills(context: ConductContext): Promise<Ending> {
   const { dir, signal, pause } = context;
   let ran: Ran | null = null;
   for (;;) {
-    const next = await between(context, ran);
+    const next = await awaitNextDrill(context, ran);
     if ("type" in next) return next;
     signal.throwIfAborted();
     const { target, event, isUntouched } = watchBystanders(context.target, (machine) =>
@@ -109,7 +109,7 @@ async function goThrough(context: Conducting): Promise<Ending> {
 
 /** Pins the journal of the running drill, also after a crash. Null if none was running. */
 export function closeOpenDrill(dir: string, wasPaused: boolean): { readonly leftBroken: boolean } | null {
-  const open = progressOf(readExercise(dir).events).find(({ state }) => state === "running");
+  const open = drillProgress(readExercise(dir).events).find(({ state }) => state === "running");
   const run = open?.runs.at(-1);
   if (open === undefined || run === undefined) return null;
   const file = join(dirname(dir), run, "events.jsonl");
@@ -121,18 +121,18 @@ export function closeOpenDrill(dir: string, wasPaused: boolean): { readonly left
 }
 
 /** Claims the cluster between drills, so that no other run slips in and deleting the lease still stops the exercise. Returns the next drill. */
-async function between(context: Conducting, ran: Ran | null): Promise<DrillProgress | Ending> {
+async function awaitNextDrill(context: ConductContext, ran: Ran | null): Promise<DrillProgress | Ending> {
   const { id, dir, target, operator, prompt, signal } = context;
   const { events } = readExercise(dir);
   using _lock = lockCluster(context.home, target.fingerprint, thisProcess(id));
-  await using held = opened();
+  await using held = resourceStack();
   const onStop = (why: Text): void => context.pause(new Paused("stopped", why));
   context.onWait(say`checking that the cluster is whole`);
-  const claimed = await claimFor(target, { run: id, operator, drill: events[0].data.plan.title, onStop }, held, signal);
+  const claimed = await claimCluster(target, { run: id, operator, drill: events[0].data.plan.title, onStop }, held, signal);
   // After a drill, a failed claim may mean that the drill broke the cluster.
   if (ran === null) refuse(claimed);
-  const { healthy, because, down } = await provedHealthy(target, signal);
-  if (!healthy) return { type: "exercise.paused", data: notWhole(because, down, ran) };
+  const { healthy, because, down } = await waitUntilHealthy(target, signal);
+  if (!healthy) return { type: "exercise.paused", data: pauseForUnhealthy(because, down, ran) };
   for (;;) {
     // The journal is read again each time, because a drill can be skipped ahead of its turn.
     const [next] = drillsLeft(readExercise(dir).events);
@@ -148,7 +148,7 @@ async function between(context: Conducting, ran: Ran | null): Promise<DrillProgr
   }
 }
 
-function notWhole(because: Text, down: readonly string[], ran: Ran | null): ReturnType<typeof pauseFor> {
+function pauseForUnhealthy(because: Text, down: readonly string[], ran: Ran | null): ReturnType<typeof pauseFor> {
   if (ran === null) return { cause: "guard", why: say`the cluster is not whole: ${because}` };
   // Losing quorum, data or the whole API can harm nodes that no step names.
   if (down.length > 0 && down.every(ran.isUntouched) && ran.planned.dangers.length === 0)

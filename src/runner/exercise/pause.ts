@@ -12,7 +12,7 @@ const POLL_EVERY_MS = 250;
 /** The calendar is read again each time, so that a freeze declared during a drill ends it. */
 const WINDOW_EVERY_MS = 5000;
 /** After a stall this long, the cluster and the participants may have moved on. */
-const STOOD_STILL_MS = 30_000;
+const MAX_STALL_MS = 30_000;
 
 /** Ends the drill that is running, and the exercise with it. */
 export class Paused extends RunAborted {
@@ -45,7 +45,7 @@ export function watchForPause(options: Window & { readonly home: string; readonl
     if (asked !== null) pause(new Paused("stopped", say`firedrill stop: ${asked === "" ? say`no reason given` : asked}`));
     const gapMs = uptimeMs() - lastMs;
     lastMs += gapMs;
-    if (gapMs > STOOD_STILL_MS) pause(new Paused("guard", say`the runner's machine slept for ${formatDuration(gapMs)}`, true));
+    if (gapMs > MAX_STALL_MS) pause(new Paused("guard", say`the runner's machine slept for ${formatDuration(gapMs)}`, true));
   });
   const slow = every(WINDOW_EVERY_MS, () => {
     const problem = windowProblem(options, 0);

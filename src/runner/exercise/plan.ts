@@ -9,7 +9,7 @@ import type { TargetFacts } from "../../core/target/target.ts";
 import { promiseText } from "../../measure/fold/words.ts";
 import { messageText, type Text } from "../../text/say.ts";
 import type { GuardFinding } from "../guards/finding.ts";
-import { dangersOf } from "../guards/guards.ts";
+import { findDangers } from "../guards/guards.ts";
 import { type PreviewRequest, previewRun } from "../plan/preview.ts";
 
 /** These guards check current conditions, not the drill, so they may pass on the day of the exercise. */
@@ -35,9 +35,9 @@ export async function resolveDrill(request: PreviewRequest, facts: TargetFacts, 
     const { needs: _needs, commands: _commands, longestMs = 0, ...shown } = plan;
     const { title, file } = playbook;
     const limits = playbook.objectives.map(describeLimit);
-    const dangers = dangersOf(registry, plan, view);
+    const dangers = findDangers(registry, plan, view);
     return {
-      drill: { title, file, set: pinned(playbook), dangers, longestMs, ...(limits.length > 0 && { limits }), plan: shown },
+      drill: { title, file, set: pinnedParameters(playbook), dangers, longestMs, ...(limits.length > 0 && { limits }), plan: shown },
       reasons,
       notNow,
     };
@@ -52,7 +52,7 @@ function describeLimit({ id, promise, source }: ObjectiveSpec): string {
   return `${id} ${messageText(promiseText(promise))}${isExampleSource(source) ? " (example value)" : ""}`;
 }
 
-function pinned({ parameters, lookups = [] }: Playbook): PlannedDrill["set"] {
+function pinnedParameters({ parameters, lookups = [] }: Playbook): PlannedDrill["set"] {
   return Object.fromEntries(
     Object.entries(parameters)
       .filter(([name, each]) => each.value !== each.default || lookups.some(({ parameter }) => parameter === name))

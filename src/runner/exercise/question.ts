@@ -1,5 +1,5 @@
 // Go, skip or stop before a drill. Answers come from the runner's terminal and from `firedrill answer`; the first in the journal counts.
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import { type Answer, drillsLeft, type ExerciseEvents, lastStep } from "../../core/records/exercise.ts";
 import { appendExercise, readExercise } from "../../journal/exercise-journal.ts";
 import { say } from "../../text/say.ts";
@@ -23,7 +23,7 @@ export function recordAnswer(dir: string, given: Answered): void {
     if (openQuestion(events) === given.drill) return;
     if (given.answer === "skip" && isAhead(events, given.drill)) return;
     const first = events.flatMap(({ type, data }) => (type === "drill.answered" && data.drill === given.drill ? [data] : [])).at(-1);
-    throw errorOf(
+    throw createError(
       "GUARD_REFUSED",
       first === undefined
         ? say`the exercise is not asking about drill ${given.drill}`
@@ -36,11 +36,11 @@ export function recordAnswer(dir: string, given: Answered): void {
 /** The drill for which the runner awaits an answer. */
 function openQuestion(events: ExerciseEvents): number | null {
   const last = lastStep(events);
-  return last.type === "drill.asked" && answerSince(events, last.data.drill) === undefined ? last.data.drill : null;
+  return last.type === "drill.asked" && findAnswer(events, last.data.drill) === undefined ? last.data.drill : null;
 }
 
 /** The answer to the last question about a drill. */
-function answerSince(events: ExerciseEvents, drill: number): Answered | undefined {
+function findAnswer(events: ExerciseEvents, drill: number): Answered | undefined {
   const asked = events.findLastIndex(({ type, data }) => type === "drill.asked" && data.drill === drill);
   return events.slice(asked + 1).flatMap(({ type, data }) => (type === "drill.answered" && data.drill === drill ? [data] : []))[0];
 }
@@ -65,8 +65,8 @@ export async function awaitAnswer(
   using budget = deadline(say`waiting for an answer`, ANSWER_WITHIN_MS, signal);
   const over = new AbortController();
   const waiting = AbortSignal.any([budget.signal, over.signal]);
-  const journaled = poll(async () => answerSince(readExercise(dir).events, drill), { everyMs: POLL_EVERY_MS, signal: waiting });
-  const typed = async (): Promise<Answered> => {
+  const journaled = poll(async () => findAnswer(readExercise(dir).events, drill), { everyMs: POLL_EVERY_MS, signal: waiting });
+  const askTerminal = async (): Promise<Answered> => {
     const answer = await prompt(waiting);
     if (answer === null) return await journaled;
     try {
@@ -79,7 +79,7 @@ export async function awaitAnswer(
     return { drill, answer, by };
   };
   try {
-    return await Promise.race([journaled, typed()]);
+    return await Promise.race([journaled, askTerminal()]);
   } finally {
     over.abort();
   }

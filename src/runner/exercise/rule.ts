@@ -2,8 +2,8 @@
 
 import type { Plan } from "../../core/plan.ts";
 import type { ExerciseDigests, ExercisePlan } from "../../core/records/exercise.ts";
-import { recorded } from "../../core/records/recorded.ts";
-import { some } from "../../text/lists.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { stableStringify } from "../../util/json.ts";
@@ -14,7 +14,7 @@ export function ruleDigest({ playbook, parameters, seed, target }: Plan): string
   return sha256(stableStringify({ playbook, parameters, seed, cluster: target.fingerprint }));
 }
 
-export function digestsOf(exercise: ExercisePlan): ExerciseDigests {
+export function computeDigests(exercise: ExercisePlan): ExerciseDigests {
   return { content: sha256(stableStringify(exercise)), rules: exercise.drills.map(({ plan }) => ruleDigest(plan)) };
 }
 
@@ -24,13 +24,16 @@ export function exerciseDigest({ content, rules }: ExerciseDigests): string {
 
 /** Checks that the rule is the planned one and picks no more victims than the plan showed. */
 export function checkRule(planned: Plan, now: Plan): GuardFinding {
-  const finding = (ok: boolean, detail: Message): GuardFinding => ({ guard: "approved plan", ok, ...recorded("detail", detail) });
+  const finding = (ok: boolean, detail: Message): GuardFinding => ({ guard: "approved plan", ok, ...recordField("detail", detail) });
   if (ruleDigest(planned) !== ruleDigest(now))
     return finding(false, say`the cluster, the playbook or its parameters differ from the exercise's plan; plan it again`);
   for (const [index, { name, victims }] of now.steps.entries()) {
     const most = planned.steps[index]?.victims.length ?? 0;
     if (victims.length > most)
-      return finding(false, say`"${name}" would now hit ${some(victims)}, more than the ${most} that the plan showed; plan it again`);
+      return finding(
+        false,
+        say`"${name}" would now hit ${abbreviateList(victims)}, more than the ${most} that the plan showed; plan it again`,
+      );
   }
   return finding(true, say`victims are picked by the rule in the exercise's plan`);
 }

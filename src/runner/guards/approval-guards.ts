@@ -8,7 +8,7 @@ import {
   type SignatureProblem,
   type UsedApproval,
 } from "../../core/records/approval.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
 import { type Message, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -31,23 +31,23 @@ export interface ApprovalFacts {
 type Cluster = Pick<Target, "type" | "name" | "environment" | "fingerprint" | "approvers" | "inheritedRules">;
 
 /** Whether a run has to be approved by a second person. */
-export function wantsApproval({ environment, approvers }: Pick<Target, "environment" | "approvers">): boolean {
+export function needsApproval({ environment, approvers }: Pick<Target, "environment" | "approvers">): boolean {
   return environment === "production" && approvers !== undefined;
 }
 
 /** Returns no findings if no approval is required and none was given. */
 export function checkApproval(target: Cluster, facts: ApprovalFacts): readonly GuardFinding[] {
   const { approval } = facts;
-  if (approval === null && !wantsApproval(target)) return [];
-  const refusal = refusalOf(target, approval, facts);
+  if (approval === null && !needsApproval(target)) return [];
+  const refusal = findRefusal(target, approval, facts);
   if (refusal !== null)
-    return [{ guard: "approval", ok: false, ...recorded("detail", approval === null ? explainRules(target, refusal) : refusal) }];
+    return [{ guard: "approval", ok: false, ...recordField("detail", approval === null ? explainRules(target, refusal) : refusal) }];
   const { approver, operator } = usedApproval(approval) ?? {};
   return [
     {
       guard: "approval",
       ok: true,
-      ...recorded("detail", say`${approver?.name ?? ""} approved this plan, and ${operator?.name ?? ""} runs it`),
+      ...recordField("detail", say`${approver?.name ?? ""} approved this plan, and ${operator?.name ?? ""} runs it`),
     },
   ];
 }
@@ -62,7 +62,7 @@ function isKnown(signer: KnownSigner | SignatureProblem): signer is KnownSigner 
   return "name" in signer;
 }
 
-function refusalOf(cluster: Cluster, approval: Approval | null, facts: ApprovalFacts): Message | null {
+function findRefusal(cluster: Cluster, approval: Approval | null, facts: ApprovalFacts): Message | null {
   const { type, name, fingerprint } = cluster;
   const where = `${type}:${name}`;
   const { planFile = "plan.json" } = facts;
@@ -75,17 +75,17 @@ function refusalOf(cluster: Cluster, approval: Approval | null, facts: ApprovalF
   if (!isKnown(operator)) return say`the operator has to sign as well: ${operator.problem}`;
   if (isOnePerson(approver, operator))
     return say`${approver.name} approved this plan and runs it; ask a second person to approve or to run it`;
-  if (approved.cluster !== fingerprint) return inOne(say`the approval is for another cluster than ${where}`, again);
+  if (approved.cluster !== fingerprint) return joinClauses(say`the approval is for another cluster than ${where}`, again);
   if (approved.target !== undefined && approved.target !== approvalTarget(cluster))
     return say`the approval is for "${approved.target}", but this is "${approvalTarget(cluster)}"; make a new plan and have it approved`;
   if (approved.plan !== digest)
-    return inOne(say`the approval is for another plan: this one, its playbook or the cluster has changed since`, again);
-  if (usedBy !== null) return inOne(say`the approval was used by run "${usedBy}", and counts once`, again);
+    return joinClauses(say`the approval is for another plan: this one, its playbook or the cluster has changed since`, again);
+  if (usedBy !== null) return joinClauses(say`the approval was used by run "${usedBy}", and counts once`, again);
   const until = approved.notAfter;
   if (now.getTime() < Date.parse(approved.notBefore))
     return say`the approval counts from ${approved.notBefore}, and now it is ${now.toISOString()}; wait until then`;
-  if (now.getTime() > Date.parse(until)) return inOne(say`the approval ended at ${until}`, again);
+  if (now.getTime() > Date.parse(until)) return joinClauses(say`the approval ended at ${until}`, again);
   if (now.getTime() + longestMs > Date.parse(until))
-    return inOne(say`the approval ends at ${until}, and the run with its undo may take ${formatDuration(longestMs)}`, again);
+    return joinClauses(say`the approval ends at ${until}, and the run with its undo may take ${formatDuration(longestMs)}`, again);
   return null;
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { smallRegistry as registry } from "../../../test/support/small-registry.ts";
-import { kubeconfigOf } from "../../clients/kube/kubeconfig-text.ts";
+import { buildKubeconfig } from "../../clients/kube/kubeconfig-text.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { credentialEnds } from "../../targets/cluster/credential-ends.ts";
 import { createPki } from "../../targets/local/pki.ts";
@@ -34,7 +34,7 @@ function eksToken(): string {
 }
 
 async function verdicts(user: object, longestMs: number, certFile?: string): Promise<readonly boolean[]> {
-  const kubeconfig = file("kubeconfig", kubeconfigOf({ server: "https://127.0.0.1:1" }, user));
+  const kubeconfig = file("kubeconfig", buildKubeconfig({ server: "https://127.0.0.1:1" }, user));
   const tls = certFile === undefined ? null : { caFile: "", certFile };
   const connection = { members: [], tls, kube: { kubeconfig, context: null, servers: [], front: "" } };
   const findings = await checkCredentials({ credentialEnds: () => credentialEnds(connection) }, new Date(), longestMs);

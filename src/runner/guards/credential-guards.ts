@@ -1,6 +1,6 @@
 // Credentials must outlast a run and its undo, since expired ones can't undo a fault.
 
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -18,6 +18,6 @@ export async function checkCredentials(
     const detail = mayBeRenewed
       ? say`${what} expires at ${end}, and the run with its undo may take ${took}; the undo relies on its file being renewed`
       : say`${what} expires at ${end}, and the run with its undo may take ${took}; use credentials that last longer, or a credential plugin`;
-    return { guard: "credentials", ok: mayBeRenewed, ...recorded("detail", detail) };
+    return { guard: "credentials", ok: mayBeRenewed, ...recordField("detail", detail) };
   });
 }

@@ -2,7 +2,7 @@
 
 import { countsRequests, type ObjectiveSpec } from "../../core/objective.ts";
 import type { RunEvent } from "../../core/records/event.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { type Journal, readJournal } from "../../journal/journal.ts";
 import { collect } from "../../measure/fold/collect.ts";
 import { measureRun } from "../../measure/fold/steps.ts";
@@ -27,7 +27,7 @@ export async function awaitEnoughRequests(
   let waitMs = nextWaitMs();
   if (waitMs === 0) return;
   const text = say`sampling about ${formatDuration(waitMs)} longer, until there are enough requests to judge availability`;
-  appendIfPossible(journal, { type: "note", data: { kind: "evidence", ...recorded("text", text) } });
+  appendIfPossible(journal, { type: "note", data: { kind: "evidence", ...recordField("text", text) } });
   for (; waitMs > 0; waitMs = nextWaitMs()) await sleep(Math.max(waitMs, SHORTEST_WAIT_MS), signal).catch(() => undefined);
 }
 

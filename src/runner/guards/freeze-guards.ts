@@ -2,7 +2,7 @@
 
 import { errorAndCure, FiredrillError } from "../../core/errors.ts";
 import type { FreezeWindow } from "../../core/records/approval.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
 import { type Message, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -19,17 +19,17 @@ export function checkFreeze({ freeze }: Pick<Target, "freeze">, now: Date, longe
         {
           guard: "freeze",
           ok: true,
-          ...recorded("detail", say`no freeze begins within ${took}, the longest the run and its undo may take`),
+          ...recordField("detail", say`no freeze begins within ${took}, the longest the run and its undo may take`),
         },
       ];
-    return [{ guard: "freeze", ok: false, ...recorded("detail", refusalOf(first, now, took)) }];
+    return [{ guard: "freeze", ok: false, ...recordField("detail", describeFreeze(first, now, took)) }];
   } catch (error) {
     if (!(error instanceof FiredrillError)) throw error;
-    return [{ guard: "freeze", ok: false, ...recorded("detail", say`the freeze windows cannot be read: ${errorAndCure(error)}`) }];
+    return [{ guard: "freeze", ok: false, ...recordField("detail", say`the freeze windows cannot be read: ${errorAndCure(error)}`) }];
   }
 }
 
-function refusalOf({ from, until, reason }: FreezeWindow, now: Date, took: string): Message {
+function describeFreeze({ from, until, reason }: FreezeWindow, now: Date, took: string): Message {
   const end = until.toISOString();
   if (from.getTime() <= now.getTime()) return say`nothing may be broken until ${end} (${reason}); wait until then`;
   return say`a freeze begins at ${from.toISOString()} (${reason}), and the run with its undo may take ${took}; run it after ${end}`;

@@ -1,23 +1,23 @@
 // Conditions that refuse a run before anything is touched. Each reports what it compared.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { largestFollowing } from "../../core/etcd/partition.ts";
-import { electorateOf, missingVotes } from "../../core/etcd/voters.ts";
+import { missingVotes, votingMembers } from "../../core/etcd/voters.ts";
 import { isComponentUp } from "../../core/kube/client.ts";
-import { quorumOf } from "../../core/kube/selector.ts";
+import { quorumSize } from "../../core/kube/selector.ts";
 import type { Plan, PlannedStep } from "../../core/plan.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { Danger } from "../../core/records/exercise.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { type Need, THIS_MACHINE } from "../../core/target/need.ts";
-import { needsOf, onlyRestoresCopies } from "../../core/target/playbook-needs.ts";
+import { onlyRestoresCopies, requiredCapabilities } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
 import { CAPABILITIES } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { drillOf } from "../plan/plan.ts";
+import { requireDrill } from "../plan/plan.ts";
 import type { GuardFinding } from "./finding.ts";
 
 /** Refuses with TARGET_LACKS_CAPABILITY when a drill, assertion or probe needs what the target cannot do. Checked before planning. */
@@ -27,7 +27,7 @@ export function checkCapabilities(
   target: Pick<Target, "type" | "capabilities" | "lacks">,
 ): GuardFinding {
   const missing = new Map<string, { readonly lack: Message; readonly why: Text | undefined }>();
-  for (const { part, id, needs } of needsOf(playbook, registry)) {
+  for (const { part, id, needs } of requiredCapabilities(playbook, registry)) {
     for (const capability of needs.filter((each) => !target.capabilities.has(each))) {
       const what = CAPABILITIES[capability];
       const lack = {
@@ -49,7 +49,7 @@ export function checkCapabilities(
   return {
     guard: "capabilities",
     ok: missing.size === 0,
-    ...recorded(
+    ...recordField(
       "detail",
       missing.size === 0
         ? say`the ${target.type} target can do all that is asked`
@@ -60,12 +60,12 @@ export function checkCapabilities(
 
 /** Refuses manual steps in an unattended run, where they would fail with earlier faults in place. Returns only problems. */
 export function checkAttended(playbook: Playbook, registry: Registry, isUnattended = false): readonly GuardFinding[] {
-  if (!isUnattended || !needsOf(playbook, registry).some(({ needs }) => needs.includes("operator"))) return [];
-  const why = inOne(
+  if (!isUnattended || !requiredCapabilities(playbook, registry).some(({ needs }) => needs.includes("operator"))) return [];
+  const why = joinClauses(
     say`a manual step needs a person at a terminal, and standard input is not a terminal`,
     say`run it in a terminal, or leave the step out`,
   );
-  return [{ guard: "capabilities", ok: false, ...recorded("detail", why) }];
+  return [{ guard: "capabilities", ok: false, ...recordField("detail", why) }];
 }
 
 /** Checks the playbook's `requires` against the live target. */
@@ -78,18 +78,18 @@ export function checkRequires(
   const findings: GuardFinding[] = [];
   const { members, etcdVersion: wanted } = playbook.requires;
   if (members !== null) {
-    const voters = electorateOf(view).all.length;
+    const voters = votingMembers(view).all.length;
     findings.push({
       guard: "requires.etcd.members",
       ok: members.op === "=" ? voters === members.count : voters >= members.count,
-      ...recorded("detail", say`${counted(voters, "voting member")}, ${ruleText(members)} required`),
+      ...recordField("detail", say`${counted(voters, "voting member")}, ${ruleText(members)} required`),
     });
   }
   if (wanted !== null) {
     findings.push({
       guard: "requires.etcd.version",
       ok: etcdVersion !== undefined && versionFits(etcdVersion, wanted),
-      ...recorded("detail", say`etcd ${etcdVersion ?? say`of unknown version`}, ${wanted} required`),
+      ...recordField("detail", say`etcd ${etcdVersion ?? say`of unknown version`}, ${wanted} required`),
     });
   }
   const { apiServers, nodes } = playbook.requires;
@@ -97,7 +97,7 @@ export function checkRequires(
     findings.push({
       guard,
       ok: rule.op === "=" ? have === rule.count : have >= rule.count,
-      ...recorded("detail", detail(ruleText(rule))),
+      ...recordField("detail", detail(ruleText(rule))),
     });
   };
   const servers = (view.kube?.components ?? []).filter(({ role }) => role === "apiserver").length;
@@ -132,9 +132,9 @@ export function versionFits(version: string, requirement: string): boolean {
 /** Blast radius of the whole drill, by quorum arithmetic on live membership. */
 export function checkBlastRadius(playbook: Playbook, registry: Registry, plan: Plan, view: ClusterView): readonly GuardFinding[] {
   if (onlyRestoresCopies(playbook, registry)) return [];
-  const { all: voters, up } = electorateOf(view);
+  const { all: voters, up } = votingMembers(view);
   const alreadyDown = voters.filter((name) => !up.includes(name));
-  const quorum = quorumOf(voters.length);
+  const quorum = quorumSize(voters.length);
   const worst = worstDown(plan, voters, alreadyDown);
   const left = voters.length - worst.length;
   const losesQuorum = worst.length > 0 && left < quorum;
@@ -147,9 +147,9 @@ export function checkBlastRadius(playbook: Playbook, registry: Registry, plan: P
           {
             guard: "quorum",
             ok: !losesQuorum || playbook.guards.allowQuorumLoss,
-            ...recorded(
+            ...recordField(
               "detail",
-              inOne(
+              joinClauses(
                 say`the drill takes down up to ${worst.length} of ${counted(voters.length, "voting member")}; a quorum needs ${quorum}`,
                 ...missingVotes(view),
                 ...(losesQuorum
@@ -169,7 +169,7 @@ export function checkBlastRadius(playbook: Playbook, registry: Registry, plan: P
           {
             guard: "maxUnavailableMembers",
             ok: worst.length <= limit,
-            ...recorded("detail", say`the drill takes down up to ${counted(worst.length, "member")}; the playbook allows ${limit}`),
+            ...recordField("detail", say`the drill takes down up to ${counted(worst.length, "member")}; the playbook allows ${limit}`),
           },
         ]),
     ...(destroysData(registry, plan)
@@ -177,7 +177,7 @@ export function checkBlastRadius(playbook: Playbook, registry: Registry, plan: P
           {
             guard: "dataLoss",
             ok: playbook.guards.allowDataLoss,
-            ...recorded(
+            ...recordField(
               "detail",
               playbook.guards.allowDataLoss
                 ? say`a step gives up writes; the playbook allows it`
@@ -190,16 +190,16 @@ export function checkBlastRadius(playbook: Playbook, registry: Registry, plan: P
 }
 
 function destroysData(registry: Registry, { steps }: Plan): boolean {
-  return steps.some((step) => step.drill !== null && drillOf(registry, step.drill).blastRadius === "cluster");
+  return steps.some((step) => step.drill !== null && requireDrill(registry, step.drill).blastRadius === "cluster");
 }
 
 /** Cluster-wide risks of a plan, most severe first. */
-export function dangersOf(registry: Registry, plan: Plan, view: ClusterView): readonly Danger[] {
-  const voters = electorateOf(view).all;
+export function findDangers(registry: Registry, plan: Plan, view: ClusterView): readonly Danger[] {
+  const voters = votingMembers(view).all;
   const servers = (view.kube?.components ?? []).filter(({ role }) => role === "apiserver").map(({ name }) => name);
   const fallsBelow = (names: readonly string[], needed: number): boolean =>
     names.length > 0 && names.length - worstDown(plan, names, []).length < needed;
-  const does = { data: destroysData(registry, plan), quorum: fallsBelow(voters, quorumOf(voters.length)), api: fallsBelow(servers, 1) };
+  const does = { data: destroysData(registry, plan), quorum: fallsBelow(voters, quorumSize(voters.length)), api: fallsBelow(servers, 1) };
   return (["data", "quorum", "api"] as const).filter((danger) => does[danger]);
 }
 
@@ -216,7 +216,7 @@ function checkApiServers(playbook: Playbook, plan: Plan, view: ClusterView): rea
       {
         guard: "apiServers",
         ok: false,
-        ...recorded("detail", say`no API server is ready, even before the drill; see why: firedrill status`),
+        ...recordField("detail", say`no API server is ready, even before the drill; see why: firedrill status`),
       },
     ];
   const none = worst.length === names.length;
@@ -224,9 +224,9 @@ function checkApiServers(playbook: Playbook, plan: Plan, view: ClusterView): rea
     {
       guard: "apiServers",
       ok: !none || allowed,
-      ...recorded(
+      ...recordField(
         "detail",
-        inOne(
+        joinClauses(
           say`the drill takes down up to ${worst.length} of ${counted(names.length, "API server")}`,
           ...(none
             ? [allowed ? say`the playbook allows losing all` : say`to lose all on purpose, set spec.guards.allowApiOutage: true`]
@@ -259,7 +259,7 @@ function worstDown(plan: Plan, names: readonly string[], alreadyDown: readonly s
       left.filter((name) => !steps.some((each) => isCutOff(each, name))),
       apart,
     );
-    const served = led.length >= quorumOf(names.length) ? led : largestFollowing(left, apart);
+    const served = led.length >= quorumSize(names.length) ? led : largestFollowing(left, apart);
     const down = names.filter((name) => !served.includes(name));
     if (down.length > worst.length) worst = down;
     // A rehearsed procedure brings its victims back before the next step.
@@ -274,7 +274,7 @@ export function checkNeeds({ needs = [] }: Plan): GuardFinding {
   return {
     guard: "tools and space",
     ok: missing.length === 0,
-    ...recorded(
+    ...recordField(
       "detail",
       missing.length === 0 ? say`everything that the drill and its undo need is there` : joinTexts(missing.map(lackText), "."),
     ),
@@ -285,7 +285,7 @@ function lackText({ on, texts, ...words }: Need): Message {
   const { what, purpose, found, cure } = texts ?? words;
   const where: Text = on === THIS_MACHINE ? say`this machine` : on;
   const lack: Message = say`${where} needs ${what} to ${purpose}: ${found}`;
-  return cure === undefined ? lack : inOne(lack, say`${cure}{@cure}`);
+  return cure === undefined ? lack : joinClauses(lack, say`${cure}{@cure}`);
 }
 
 /** Throws a refusal for the first failed guard. */
@@ -293,6 +293,6 @@ export function refuse(findings: readonly GuardFinding[]): void {
   const failed = findings.find((finding) => !finding.ok);
   if (failed === undefined) return;
   const code = failed.guard === "capabilities" ? "TARGET_LACKS_CAPABILITY" : "GUARD_REFUSED";
-  const said = say`refused by guard "${failed.guard}": ${failed.message ?? failed.detail}`;
-  throw errorOf(code, said, say`nothing was touched`);
+  const message = say`refused by guard "${failed.guard}": ${failed.message ?? failed.detail}`;
+  throw createError(code, message, say`nothing was touched`);
 }

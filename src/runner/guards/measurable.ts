@@ -4,13 +4,13 @@ import { FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { Expectation, Playbook, Registry } from "../../core/playbook.ts";
 import type { ProbeSpec } from "../../core/probe.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
-import { standsForClients } from "../../measure/recovery.ts";
+import { isClientProbe } from "../../measure/recovery.ts";
 import { type Message, messageText, say } from "../../text/say.ts";
 import { formatDuration, parseDuration } from "../../util/duration.ts";
 import { stableStringify } from "../../util/json.ts";
-import { drillOf } from "../plan/plan.ts";
+import { requireDrill } from "../plan/plan.ts";
 import type { GuardFinding } from "./finding.ts";
 
 /** Returns only problems. The playbook must already have its final probe intervals. */
@@ -22,7 +22,7 @@ export async function checkMeasurable(
 ): Promise<readonly GuardFinding[]> {
   const obstacles = target.kube === null ? [] : await findObstacles(playbook, registry, target.kube, signal);
   return [
-    ...obstacles.map((why) => ({ guard: "measurable", ok: false, ...recorded("detail", why) })),
+    ...obstacles.map((why) => ({ guard: "measurable", ok: false, ...recordField("detail", why) })),
     ...checkResolution(playbook, target),
   ];
 }
@@ -59,7 +59,7 @@ async function findObstacles(playbook: Playbook, registry: Registry, kube: KubeC
 function foreseeableChecks({ steadyState, method, after }: Playbook, registry: Registry): readonly Expectation[] {
   const checks = [...steadyState];
   for (const step of method) {
-    if (step.kind === "drill" && drillOf(registry, step.drill).addsObjects) return checks;
+    if (step.kind === "drill" && requireDrill(registry, step.drill).addsObjects) return checks;
     if (step.kind === "check") checks.push(...step.expect);
   }
   return [...checks, ...after.expect];
@@ -75,7 +75,7 @@ function checkResolution(playbook: Playbook, { environment }: Pick<Target, "envi
     const raised = Object.hasOwn(parameters, "rto") ? `--set rto=${enough}` : `rto: ${enough}`;
     const finer = gentle && !isDisposable ? "gentle: false" : `every: ${Math.ceil(limitMs / 4)}ms`;
     const why = say`objective "${id}" can't be shown here: its limit is ${formatDuration(limitMs)}, and probe "${slowest.id}" samples every ${formatDuration(slowest.everyMs)}; raise the limit (${raised}) or sample more often (${finer})`;
-    return [{ guard: "measurable", ok: isDisposable, ...recorded("detail", why) }];
+    return [{ guard: "measurable", ok: isDisposable, ...recordField("detail", why) }];
   });
 }
 
@@ -102,7 +102,7 @@ function sampledLimits({
 }: Playbook): readonly { readonly id: string; readonly limitMs: number; readonly slowest: ProbeSpec }[] {
   return objectives.flatMap(({ id, promise, probes: named }) => {
     if (promise.kind !== "rto" || promise.of !== "serviceRestored") return [];
-    const bound = probes.filter((probe) => (named.length === 0 ? standsForClients(probe.type) : named.includes(probe.id)));
+    const bound = probes.filter((probe) => (named.length === 0 ? isClientProbe(probe.type) : named.includes(probe.id)));
     const [slowest] = bound.toSorted((a, b) => b.everyMs - a.everyMs);
     return slowest === undefined ? [] : [{ id, limitMs: promise.limitMs, slowest }];
   });

@@ -4,12 +4,12 @@ import { fakeKube } from "../../../test/support/fake-kube.ts";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { assertions } from "../../assertions/index.ts";
 import { refusedAccesses } from "../../clients/kube/access-review.ts";
-import { mergeAccesses, sayAccess } from "../../core/kube/permission.ts";
+import { formatAccess, mergeAccesses } from "../../core/kube/permission.ts";
 import { drills } from "../../drills/index.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { probes } from "../../probes/index.ts";
 import { say } from "../../text/say.ts";
-import { checkPermissions, permissionsOf } from "./permissions.ts";
+import { checkPermissions, requiredPermissions } from "./permissions.ts";
 
 const registry = { drills, assertions, probes };
 const { signal } = new AbortController();
@@ -21,8 +21,8 @@ function playbook(spec: string) {
   return parsed.playbook;
 }
 const DRAIN = "  method: [{ name: d, drill: node-drain, with: { node: w-1 }, hold: 1s }]\n";
-const said = (spec: string, etcd = false): readonly string[] =>
-  mergeAccesses(permissionsOf(playbook(spec), registry, etcd)).map(({ access }) => sayAccess(access));
+const listPermissions = (spec: string, etcd = false): readonly string[] =>
+  mergeAccesses(requiredPermissions(playbook(spec), registry, etcd)).map(({ access }) => formatAccess(access));
 
 test("all missing permissions are listed at once, including the undo's", async () => {
   const kube = fakeKube();
@@ -48,11 +48,11 @@ test("permissions are not checked on a target that Firedrill administers", async
 
 test("canaries need permission to create a namespace, unless the playbook names one", () => {
   const probe = "  probes: { writes: { type: api-write } }\n";
-  const own = said(`${probe}${DRAIN}`);
+  const own = listPermissions(`${probe}${DRAIN}`);
   expect(own).toEqual(expect.arrayContaining(["create namespaces", "delete namespaces", "create configmaps in every namespace"]));
-  const named = said(`${probe}  canaries: { namespace: drills }\n${DRAIN}`);
+  const named = listPermissions(`${probe}  canaries: { namespace: drills }\n${DRAIN}`);
   expect(named).toEqual(expect.arrayContaining(["create configmaps in namespace drills", 'get namespaces "drills"']));
   expect(named.filter((each) => /configmaps in every|(create|delete) namespaces/.test(each))).toEqual([]);
-  expect(said(DRAIN).filter((each) => /configmaps|(create|delete) namespaces/.test(each))).toEqual([]);
-  expect(said(DRAIN, true)).toContain("create configmaps in every namespace");
+  expect(listPermissions(DRAIN).filter((each) => /configmaps|(create|delete) namespaces/.test(each))).toEqual([]);
+  expect(listPermissions(DRAIN, true)).toContain("create configmaps in every namespace");
 });

@@ -13,7 +13,7 @@ import {
 import { canaryCleanup } from "../../core/operations/builders.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import type { Expectation, Playbook, Registry } from "../../core/playbook.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
 import { joinTexts } from "../../text/lists.ts";
@@ -32,7 +32,7 @@ export const EVERY_RUN = "every run";
  * All permissions that a run of the playbook needs. `etcd` means that its members are reachable too, so that their data can be compared with the
  * API's.
  */
-export function permissionsOf(playbook: Playbook, registry: Registry, etcd: boolean): readonly AskedPermission[] {
+export function requiredPermissions(playbook: Playbook, registry: Registry, etcd: boolean): readonly AskedPermission[] {
   const { method, steadyState, after, probes, canaries } = playbook;
   const drills = drillPermissions(playbook, registry);
   const expected: readonly Expectation[] = [
@@ -49,7 +49,7 @@ export function permissionsOf(playbook: Playbook, registry: Registry, etcd: bool
   );
   const redundancy = registry.probes.find(({ id }) => id === "kube-redundancy")?.permissions?.({}) ?? [];
   const all = [...drills, ...assertions, ...measured, ...by(EVERY_RUN, [...redundancy, ...(etcd ? CACHES : [])])];
-  return [...all, ...by(EVERY_RUN, cleaning(all, canaries.namespace))].map((each) => placed(each, canaries.namespace));
+  return [...all, ...by(EVERY_RUN, cleanupPermissions(all, canaries.namespace))].map((each) => resolveNamespace(each, canaries.namespace));
 }
 
 /** Permissions that the playbook's drills need. */
@@ -75,8 +75,8 @@ const CACHES: readonly Permission[] = [
 ];
 
 /** Permissions to check the canaries' namespace and, if the playbook names none, to create and delete one. */
-function cleaning(asked: readonly Permission[], namespace: string | null): readonly Permission[] {
-  const look: Permission = {
+function cleanupPermissions(asked: readonly Permission[], namespace: string | null): readonly Permission[] {
+  const getNamespace: Permission = {
     verbs: ["get"],
     on: "namespaces",
     name: namespace ?? undefined,
@@ -84,13 +84,13 @@ function cleaning(asked: readonly Permission[], namespace: string | null): reado
   };
   const cleanup = opPermissions(canaryCleanup(namespace));
   // Permission to create a kind of canary includes deleting it, but cleanup lists all kinds.
-  if (namespace !== null) return [look, ...cleanup.map((each): Permission => ({ ...each, verbs: ["list"] }))];
-  if (!asked.some((each) => each.namespace === CANARY_NAMESPACE)) return [look];
-  return [look, { verbs: ["create"], on: "namespaces", purpose: say`make the run's own namespace` }, ...cleanup];
+  if (namespace !== null) return [getNamespace, ...cleanup.map((each): Permission => ({ ...each, verbs: ["list"] }))];
+  if (!asked.some((each) => each.namespace === CANARY_NAMESPACE)) return [getNamespace];
+  return [getNamespace, { verbs: ["create"], on: "namespaces", purpose: say`make the run's own namespace` }, ...cleanup];
 }
 
 /** Resolves a permission's namespace. A run's own namespace has a new name each time, so its permissions must be cluster-wide. */
-function placed(asked: AskedPermission, namespace: string | null): AskedPermission {
+function resolveNamespace(asked: AskedPermission, namespace: string | null): AskedPermission {
   // A scratch namespace lives only during the run, so no Role can be put into it.
   if (asked.namespace?.startsWith(SCRATCH_PREFIX) === true) return { ...asked, namespace: undefined };
   if (asked.namespace === PROBES_NAMESPACE) return { ...asked, namespace: namespace ?? PROBES_NAMESPACE };
@@ -107,13 +107,13 @@ export async function checkPermissions(
   if (target.permissions === undefined) return [];
   const etcd = target.capabilities.has("etcd");
   const required = { ...playbook, probes: playbook.probes.filter((probe) => !isOptionalProbe(probe, registry)) };
-  const asked = mergeAccesses([...permissionsOf(required, registry, etcd), ...target.permissions.own]);
-  const told = await describeRefused(asked, target, signal);
+  const asked = mergeAccesses([...requiredPermissions(required, registry, etcd), ...target.permissions.own]);
+  const missingTexts = await describeRefused(asked, target, signal);
   const detail: Message =
-    told.length === 0
+    missingTexts.length === 0
       ? say`the API allows all that the run, its proof and its undo ask for (${asked.length} permissions)`
-      : say`the kubeconfig's user may not ${joinTexts(told, ";")}. \`${`firedrill rbac${etcd ? " --ssh" : ""} PLAYBOOK`}\` prints the roles that this playbook needs`;
-  return [{ guard: "permissions", ok: told.length === 0, ...recorded("detail", detail) }];
+      : say`the kubeconfig's user may not ${joinTexts(missingTexts, ";")}. \`${`firedrill rbac${etcd ? " --ssh" : ""} PLAYBOOK`}\` prints the roles that this playbook needs`;
+  return [{ guard: "permissions", ok: missingTexts.length === 0, ...recordField("detail", detail) }];
 }
 
 /** Missing permissions, including those of optional probes. */
@@ -123,7 +123,7 @@ export async function missingPermissions(
   target: Pick<Target, "permissions" | "capabilities">,
   signal: AbortSignal,
 ): Promise<readonly Message[]> {
-  return describeRefused(mergeAccesses(permissionsOf(playbook, registry, target.capabilities.has("etcd"))), target, signal);
+  return describeRefused(mergeAccesses(requiredPermissions(playbook, registry, target.capabilities.has("etcd"))), target, signal);
 }
 
 async function describeRefused(

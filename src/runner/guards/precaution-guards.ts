@@ -2,7 +2,7 @@
 
 import { strayText } from "../../core/etcd/voters.ts";
 import type { Plan } from "../../core/plan.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import type { Circumstances, ClockOffset, Healer, Unread } from "../../core/target/precautions.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
@@ -11,12 +11,12 @@ import { formatDuration } from "../../util/duration.ts";
 import type { GuardFinding } from "./finding.ts";
 
 /** Certificates and tokens issued on one machine must be valid on the others, and log times must line up. */
-const CLOCKS_APART_MS = 60_000;
+const MAX_CLOCK_SKEW_MS = 60_000;
 /** A member further behind gets a full snapshot instead of the missing entries (SnapshotCatchUpEntries in etcd's server/etcdserver). */
 const BEHIND_ENTRIES = 5000;
 const THIS_MACHINE = "this machine";
 /** Maximum number of list items named in a message. */
-const NAMED = 5;
+const MAX_NAMED = 5;
 
 export function checkCircumstances(plan: Plan, view: ClusterView, found: Circumstances): readonly GuardFinding[] {
   return [
@@ -25,15 +25,16 @@ export function checkCircumstances(plan: Plan, view: ClusterView, found: Circums
     checkChanges(found),
     checkHealers(plan, found.healers, found.unread?.healers),
     // A machine whose clock can't be read is down, which other guards judge.
-    ...(found.notAsked.length === 0 ? [] : [{ guard: "not asked", ok: true, ...recorded("detail", some(found.notAsked)) }]),
+    ...(found.notAsked.length === 0 ? [] : [{ guard: "not asked", ok: true, ...recordField("detail", joinFirstFew(found.notAsked)) }]),
   ];
 }
 
 function checkChanges({ underWay, unread }: Circumstances): GuardFinding {
   const guard = "changes under way";
-  if (underWay.length > 0) return { guard, ok: false, ...recorded("detail", say`${some(underWay)}; wait until that is done, or pause it`) };
+  if (underWay.length > 0)
+    return { guard, ok: false, ...recordField("detail", say`${joinFirstFew(underWay)}; wait until that is done, or pause it`) };
   if (unread?.underWay !== undefined) return judgeUnread(guard, unread.underWay);
-  return { guard, ok: true, ...recorded("detail", say`nothing is being rolled out or upgraded`) };
+  return { guard, ok: true, ...recordField("detail", say`nothing is being rolled out or upgraded`) };
 }
 
 /** A missing permission doesn't refuse the run, because an account that can't list Deployments may still drill etcd. A failing API does. */
@@ -41,7 +42,7 @@ function judgeUnread(guard: string, { why, isForbidden }: Unread, seen?: Message
   const detail = isForbidden
     ? say`not checked, because a permission is missing: ${why}`
     : say`could not check, even after retrying: ${why}; try again when the API is healthy`;
-  return { guard, ok: isForbidden, ...recorded("detail", seen === undefined ? detail : inOne(seen, detail)) };
+  return { guard, ok: isForbidden, ...recordField("detail", seen === undefined ? detail : joinClauses(seen, detail)) };
 }
 
 /** Checks that every member responds, votes, has no alarm and has caught up. */
@@ -60,8 +61,8 @@ function checkMembers({ members, strays = [] }: ClusterView): readonly GuardFind
   const ok = troubles.length === 0;
   const seen: Message = ok
     ? say`${members.length} etcd members are healthy and level, without an alarm`
-    : say`${some(troubles)}; repair etcd before you drill it`;
-  return [{ guard: "etcd members", ok, ...recorded("detail", seen) }];
+    : say`${joinFirstFew(troubles)}; repair etcd before you drill it`;
+  return [{ guard: "etcd members", ok, ...recordField("detail", seen) }];
 }
 
 /** Includes the runner's clock, since its times appear in the report. */
@@ -69,27 +70,29 @@ function checkClocks(clocks: readonly ClockOffset[]): readonly GuardFinding[] {
   if (clocks.length === 0) return [];
   const all = [{ node: THIS_MACHINE, offsetMs: 0, withinMs: 0 }, ...clocks].toSorted((a, b) => a.offsetMs - b.offsetMs);
   const middle = all[Math.floor(all.length / 2)]?.offsetMs ?? 0;
-  const wrong = all.filter(({ offsetMs, withinMs }) => Math.abs(offsetMs - middle) - withinMs > CLOCKS_APART_MS);
-  const told = ({ node, offsetMs }: ClockOffset): Message =>
+  const wrong = all.filter(({ offsetMs, withinMs }) => Math.abs(offsetMs - middle) - withinMs > MAX_CLOCK_SKEW_MS);
+  const describe = ({ node, offsetMs }: ClockOffset): Message =>
     offsetMs > middle
       ? say`the clock of ${node === THIS_MACHINE ? say`this machine` : node} is ${formatDuration(Math.abs(offsetMs - middle))} ahead`
       : say`the clock of ${node === THIS_MACHINE ? say`this machine` : node} is ${formatDuration(Math.abs(offsetMs - middle))} behind`;
-  const measured = clocks.map(({ node, offsetMs, withinMs }) => `${node} ${signed(offsetMs)} ± ${formatDuration(withinMs)}`).join(", ");
+  const measured = clocks
+    .map(({ node, offsetMs, withinMs }) => `${node} ${formatOffset(offsetMs)} ± ${formatDuration(withinMs)}`)
+    .join(", ");
   return [
     {
       guard: "clocks",
       ok: wrong.length === 0,
-      ...recorded(
+      ...recordField(
         "detail",
         wrong.length === 0
           ? say`clocks against this machine's: ${measured}`
-          : say`${some(wrong.map(told))}; set it there (chronyc makestep, or systemctl restart systemd-timesyncd). Against this machine's: ${measured}`,
+          : say`${joinFirstFew(wrong.map(describe))}; set it there (chronyc makestep, or systemctl restart systemd-timesyncd). Against this machine's: ${measured}`,
       ),
     },
   ];
 }
 
-function signed(ms: number): string {
+function formatOffset(ms: number): string {
   return ms < 0 ? `−${formatDuration(-ms)}` : `+${formatDuration(ms)}`;
 }
 
@@ -106,10 +109,10 @@ function checkHealers(plan: Plan, healers: readonly Healer[], unread: Unread | u
   const when = ({ actsAfterMs }: Healer): Message =>
     actsAfterMs === null ? say`at a time that Firedrill cannot read` : say`after ${formatDuration(actsAfterMs)}`;
   if (outage !== null && deadly.length > 0) {
-    const told = deadly.map((healer): Message => say`${healer.name} deletes such a machine ${when(healer)}: ${healer.pause}`);
+    const describe = deadly.map((healer): Message => say`${healer.name} deletes such a machine ${when(healer)}: ${healer.pause}`);
     const [nodes, time] = [outage.nodes.join(", "), formatDuration(outage.ms)];
-    const healersInTime: Message = say`the plan keeps ${nodes} down for ${time}, and nothing can be undone on a machine that is deleted. ${joinTexts(told, ".")}; or hold for a shorter time`;
-    return { guard: "healers", ok: false, ...recorded("detail", healersInTime) };
+    const healersInTime: Message = say`the plan keeps ${nodes} down for ${time}, and nothing can be undone on a machine that is deleted. ${joinTexts(describe, ".")}; or hold for a shorter time`;
+    return { guard: "healers", ok: false, ...recordField("detail", healersInTime) };
   }
   const named = healers.map(
     (healer): Message => (healer.deletes ? say`${healer.name} (deletes ${when(healer)})` : say`${healer.name} (acts ${when(healer)})`),
@@ -122,7 +125,7 @@ function checkHealers(plan: Plan, healers: readonly Healer[], unread: Unread | u
   );
   const late = say`${seen}. The auto-undo timer fires only after ${formatDuration(timerMs)}: give the step a shorter deadline to be safe`;
   if (unread !== undefined) return judgeUnread("healers", unread, named.length === 0 ? undefined : isLate ? late : seen);
-  return { guard: "healers", ok: true, ...recorded("detail", isLate ? late : seen) };
+  return { guard: "healers", ok: true, ...recordField("detail", isLate ? late : seen) };
 }
 
 /** The longest time that a step keeps nodes down on purpose; null when none does. */
@@ -138,8 +141,8 @@ export function longestNodeOutage({ steps }: Plan): { readonly nodes: readonly s
   return outages.toSorted((a, b) => b.ms - a.ms)[0] ?? null;
 }
 
-function some(things: readonly Text[]): Text {
-  const more = things.length - NAMED;
-  const items = joinTexts(things.slice(0, NAMED), ";");
+function joinFirstFew(things: readonly Text[]): Text {
+  const more = things.length - MAX_NAMED;
+  const items = joinTexts(things.slice(0, MAX_NAMED), ";");
   return more > 0 ? say`${items}; and ${more} more` : items;
 }

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type MemoryOptions, type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
 import { smallRegistry } from "../../../test/support/small-registry.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Circumstances, Precautions } from "../../core/target/precautions.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { say } from "../../text/say.ts";
@@ -93,7 +93,7 @@ const quiet: Circumstances = { clocks: [], underWay: [], healers: [], notAsked: 
 
 test("a cluster claimed by another run is refused with that run's name", async () => {
   const claim = async (): Promise<never> => {
-    throw errorOf("LOCKED", say`run "r0" is using this cluster`, say`wait for it`);
+    throw createError("LOCKED", say`run "r0" is using this cluster`, say`wait for it`);
   };
   const { result, ledger } = await attempt({}, { precautions: { claim, findings: async () => quiet } });
   expect(result).toMatchObject({ outcome: "refused", exitCode: 5 });

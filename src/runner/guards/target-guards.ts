@@ -2,7 +2,7 @@
 
 import type { Plan } from "../../core/plan.ts";
 import type { Playbook } from "../../core/playbook.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
@@ -24,7 +24,7 @@ export function checkTarget(
     {
       guard: "environment",
       ok: named,
-      ...recorded(
+      ...recordField(
         "detail",
         explainRules(
           target,
@@ -41,7 +41,7 @@ export function checkTarget(
           {
             guard: "own cluster",
             ok: true,
-            ...recorded("detail", say`Firedrill runs in a pod of ${where}, so a fault may hit the runner itself`),
+            ...recordField("detail", say`Firedrill runs in a pod of ${where}, so a fault may hit the runner itself`),
           },
         ]
       : []),
@@ -50,7 +50,7 @@ export function checkTarget(
 
 /** A verdict that contradicts the target's own profile starts with the reason. */
 export function explainRules({ inheritedRules }: Pick<Target, "inheritedRules">, verdict: Message): Message {
-  return inheritedRules === undefined ? verdict : inOne(inheritedRules, verdict);
+  return inheritedRules === undefined ? verdict : joinClauses(inheritedRules, verdict);
 }
 
 /** A non-disposable cluster requires a saved plan. */
@@ -63,7 +63,7 @@ export function checkConsent(
   const finding = (ok: boolean, detail: Message): GuardFinding => ({
     guard: "consent",
     ok,
-    ...recorded("detail", ok ? detail : explainRules(target, detail)),
+    ...recordField("detail", ok ? detail : explainRules(target, detail)),
   });
   if (target.type === "standalone" && target.throwAway === true)
     return finding(
@@ -101,7 +101,7 @@ export function checkApproved(
   plans?: { readonly saved: Plan | undefined; readonly now: Plan },
 ): readonly GuardFinding[] {
   if (approvedPlan === null) return [];
-  const finding = (ok: boolean, detail: Message): GuardFinding => ({ guard: "approved plan", ok, ...recorded("detail", detail) });
+  const finding = (ok: boolean, detail: Message): GuardFinding => ({ guard: "approved plan", ok, ...recordField("detail", detail) });
   if (approvedPlan === digest) return [finding(true, say`the live target matches the plan ${digest.slice(0, 12)}`)];
   const changes = plans?.saved === undefined ? [] : findPlanChanges(plans.saved, plans.now);
   const [shown, more] = [joinTexts(changes.slice(0, MAX_CHANGES), ";"), changes.length - MAX_CHANGES];

@@ -3,7 +3,7 @@
 
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { type Message, say } from "../../text/say.ts";
 import { fsyncFolder } from "../../util/files/atomic-file.ts";
 import { makeFolder } from "../../util/files/make-folder.ts";
@@ -11,7 +11,7 @@ import { systemCode } from "../../util/files/write-error.ts";
 
 /** The run that used an approval; null if it is still valid. It stays valid for all drills of the exercise `user`. */
 export function approvalUsedBy(home: string, nonce: string, user?: string): string | null {
-  const file = fileOf(home, nonce);
+  const file = approvalFile(home, nonce);
   // The file is empty if the machine crashed during the write, which still counts as used.
   const usedBy = existsSync(file) ? readFileSync(file, "utf8").trim() || "unknown" : null;
   return usedBy === user ? null : usedBy;
@@ -22,7 +22,7 @@ export function useApproval(home: string, nonce: string, run: string): void {
   const folder = join(home, "approvals");
   try {
     makeFolder(folder, 0o700);
-    const handle = openSync(fileOf(home, nonce), "wx", 0o600);
+    const handle = openSync(approvalFile(home, nonce), "wx", 0o600);
     try {
       writeSync(handle, `${run}\n`);
       fsyncSync(handle);
@@ -35,10 +35,10 @@ export function useApproval(home: string, nonce: string, run: string): void {
     if (code === "EEXIST") {
       if (approvalUsedBy(home, nonce) === run) return;
       const used: Message = say`the approval was used by run "${approvalUsedBy(home, nonce) ?? ""}", and counts once`;
-      throw errorOf("GUARD_REFUSED", used, say`ask for a new one: firedrill approve plan.json`);
+      throw createError("GUARD_REFUSED", used, say`ask for a new one: firedrill approve plan.json`);
     }
     if (code === null) throw error;
-    throw errorOf(
+    throw createError(
       "JOURNAL_UNWRITABLE",
       say`the use of the approval cannot be recorded in "${folder}" (${code})`,
       say`free some space there, or allow Firedrill to write to it`,
@@ -47,6 +47,6 @@ export function useApproval(home: string, nonce: string, run: string): void {
   }
 }
 
-function fileOf(home: string, nonce: string): string {
+function approvalFile(home: string, nonce: string): string {
   return join(home, "approvals", nonce);
 }

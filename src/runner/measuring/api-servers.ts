@@ -4,7 +4,7 @@ import { errorText } from "../../core/errors.ts";
 import type { KubeComponentView } from "../../core/kube/client.ts";
 import { waitForApiServers } from "../../core/operations/builders.ts";
 import type { Residue, Target } from "../../core/target/target.ts";
-import { type ClusterView, memberOf } from "../../core/target/view.ts";
+import { type ClusterView, findMember } from "../../core/target/view.ts";
 import type { Text } from "../../text/say.ts";
 
 /** API servers that are down or frozen while their etcd responds, each with its repair operations. One without etcd is never ready. */
@@ -16,7 +16,7 @@ export async function silentApiServers(target: Target, signal: AbortSignal): Pro
 }
 
 /** Waits until all running API servers with a responsive etcd are ready. Returns the error, or null on success. */
-export async function untilApiReady(target: Target, signal: AbortSignal): Promise<Text | null> {
+export async function waitForApiReady(target: Target, signal: AbortSignal): Promise<Text | null> {
   if (target.kube === null) return null;
   const waiting = withEtcd(await target.readState(signal)).filter(({ running, paused, ready }) => running && !paused && ready !== true);
   if (waiting.length === 0) return null;
@@ -31,6 +31,6 @@ export async function untilApiReady(target: Target, signal: AbortSignal): Promis
 
 function withEtcd(view: ClusterView): readonly KubeComponentView[] {
   return (view.kube?.components ?? []).filter(
-    ({ role, etcd }) => role === "apiserver" && (etcd.length === 0 || etcd.some((member) => memberOf(view, member)?.answers === true)),
+    ({ role, etcd }) => role === "apiserver" && (etcd.length === 0 || etcd.some((member) => findMember(view, member)?.answers === true)),
   );
 }

@@ -1,11 +1,11 @@
 // Probes and the sentinel writer over a whole run: started before the first fault, journaled as they report, stopped after the soak.
-import { type CheckContext, type Following, followAll, followedKey, rememberAll } from "../../core/assertion.ts";
-import { errorWhat } from "../../core/errors.ts";
+import { type AssertionWatch, type CheckContext, followAll, followedKey, rememberAll } from "../../core/assertion.ts";
+import { errorSummary } from "../../core/errors.ts";
 import { isComponentUp } from "../../core/kube/client.ts";
 import type { Expectation, Playbook, Registry } from "../../core/playbook.ts";
 import { lifelineType, type ProbeSpec, WRITE } from "../../core/probe.ts";
 import type { SentinelCheck, SentinelWrite } from "../../core/records/event.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { onlyRestoresCopies } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { Journal } from "../../journal/journal.ts";
@@ -16,8 +16,8 @@ import { deadline, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { appendIfPossible } from "../acts.ts";
 import { type Live, liveProbes } from "../live.ts";
-import { GENTLE_LOOK_MS } from "../plan/pace.ts";
-import { lookAtCluster } from "../recheck.ts";
+import { GENTLE_POLL_MS } from "../plan/pace.ts";
+import { readCluster } from "../recheck.ts";
 import { requireWorkingProbes } from "./working-probes.ts";
 
 const BATCH_EVERY_MS = 250;
@@ -67,7 +67,7 @@ export interface Measuring extends AsyncDisposable {
 
 export async function startMeasuring(options: MeasuringOptions, signal: AbortSignal): Promise<Measuring> {
   const { playbook, registry, target, journal, runId } = options;
-  const view = await lookAtCluster(target, signal);
+  const view = await readCluster(target, signal);
   const expectedVoters = view.members.filter((member) => !member.learner && member.id !== null).length;
   // Record the state before Firedrill's writers start, so that later comparisons use the original data.
   const expectations = [
@@ -121,13 +121,13 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
         live.drop(probe);
         appendIfPossible(journal, {
           type: "note",
-          data: { kind: "deviation", ...recorded("text", say`probe "${probe}" stopped sampling: ${why}`) },
+          data: { kind: "deviation", ...recordField("text", say`probe "${probe}" stopped sampling: ${why}`) },
         });
       },
       onChange: options.onChange,
       onFailure: (probe, why) => void failures.set(probe, why),
       onError: (why) =>
-        appendIfPossible(journal, { type: "note", data: { kind: "warning", ...recorded("text", say`probe worker: ${why}`) } }),
+        appendIfPossible(journal, { type: "note", data: { kind: "warning", ...recordField("text", say`probe worker: ${why}`) } }),
     },
     signal,
   ).catch(async (error: unknown) => {
@@ -156,7 +156,7 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
           type: "note",
           data: {
             kind: "warning",
-            ...recorded("text", say`stopping the probes: ${errorWhat(error)}`),
+            ...recordField("text", say`stopping the probes: ${errorSummary(error)}`),
           },
         }),
       );
@@ -178,7 +178,7 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
     expectedComponents: (view.kube?.components ?? []).filter(isComponentUp).map(({ name }) => name),
     checkContext: (expectation, outputs) => {
       const context = { target, runId, baseline: seenAtStart, output: (step: string) => outputs.get(step) };
-      const following = followingOf(registry, followings, expectation);
+      const following = findFollowing(registry, followings, expectation);
       if (following === undefined) return context;
       // A getter, so that a polled expectation sees new events.
       return {
@@ -220,15 +220,19 @@ function withRedundancy(probes: readonly ProbeSpec[], target: Target): readonly 
   const missing = [["etcd", "redundancy", "etcd-redundancy"] as const, ["kube", "kube-redundancy", "kube-redundancy"] as const].filter(
     ([capability, , type]) => target.capabilities.has(capability) && !probes.some((probe) => probe.type === type),
   );
-  const everyMs = target.environment === "disposable" ? REDUNDANCY_EVERY_MS : GENTLE_LOOK_MS;
+  const everyMs = target.environment === "disposable" ? REDUNDANCY_EVERY_MS : GENTLE_POLL_MS;
   return [...probes, ...missing.map(([, id, type]) => ({ id, type, everyMs, deadlineMs: 1000, params: {} }))];
 }
 
-async function endFollowing(followings: ReadonlyMap<string, Following>): Promise<void> {
+async function endFollowing(followings: ReadonlyMap<string, AssertionWatch>): Promise<void> {
   for (const following of followings.values()) await following[Symbol.asyncDispose]();
 }
 
-function followingOf(registry: Registry, followings: ReadonlyMap<string, Following>, expectation: Expectation): Following | undefined {
+function findFollowing(
+  registry: Registry,
+  followings: ReadonlyMap<string, AssertionWatch>,
+  expectation: Expectation,
+): AssertionWatch | undefined {
   const assertion = registry.assertions.find(({ id }) => id === expectation.assertion);
   return assertion === undefined ? undefined : followings.get(followedKey(assertion.id, assertion.params.parse(expectation.params)));
 }

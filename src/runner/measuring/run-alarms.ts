@@ -4,11 +4,11 @@ import { type Alarms, followAlarms } from "../../alarms/follow.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import { ALARM_STAGES, type AlarmStage } from "../../core/records/alarm.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { type Journal, readJournal } from "../../journal/journal.ts";
 import { collect } from "../../measure/fold/collect.ts";
 import { measureRun } from "../../measure/fold/steps.ts";
-import { windowOf } from "../../measure/objectives.ts";
+import { objectiveWindow } from "../../measure/objectives.ts";
 import { type Message, say } from "../../text/say.ts";
 import { monoMs, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -51,8 +51,8 @@ export async function followRunAlarms(
     signal,
   );
   try {
-    await untilQuiet(alarms, alerts, { journal, waitMs: playbook.after.recoverWithinMs }, signal);
-    const findings = alerts.map((alert) => findingOf(alarms, alert));
+    await waitUntilQuiet(alarms, alerts, { journal, waitMs: playbook.after.recoverWithinMs }, signal);
+    const findings = alerts.map((alert) => alarmFinding(alarms, alert));
     for (const data of findings) journal.append({ type: "guard.checked", data });
     refuse(findings);
   } catch (error) {
@@ -64,8 +64,8 @@ export async function followRunAlarms(
     answered: async (within) => {
       const { windows } = measureRun(collect(readJournal(journal.file).events)).evidence;
       for (const { spec, promise } of promised) {
-        const window = windowOf(spec, windows);
-        if (window !== undefined) await arrival(alarms, promise, { faultAtMs: window.faultAtMs, journal }, within);
+        const window = objectiveWindow(spec, windows);
+        if (window !== undefined) await waitForAlarm(alarms, promise, { faultAtMs: window.faultAtMs, journal }, within);
       }
     },
     [Symbol.asyncDispose]: () => alarms[Symbol.asyncDispose](),
@@ -83,51 +83,51 @@ export async function previewAlarms(
     { alerting: { ...alerting, receiver: null }, alerts, everyMs: POLL_EVERY_MS, nowMs: monoMs, onSeen: () => undefined },
     signal,
   );
-  return alerts.map((alert) => ({ ...findingOf(alarms, alert), ok: alarms.now(alert) !== "unread" }));
+  return alerts.map((alert) => ({ ...alarmFinding(alarms, alert), ok: alarms.now(alert) !== "unread" }));
 }
 
 /** An earlier drill's alarm resolves some time after the cluster is healthy again. */
-async function untilQuiet(
+async function waitUntilQuiet(
   alarms: Alarms,
   alerts: readonly string[],
   { journal, waitMs }: { readonly journal: Journal; readonly waitMs: number },
   signal: AbortSignal,
 ): Promise<void> {
-  const raised = (): string | undefined => alerts.find((alert) => isFrom(alarms.now(alert), "pending"));
+  const raised = (): string | undefined => alerts.find((alert) => hasReached(alarms.now(alert), "pending"));
   const first = raised();
   if (first === undefined) return;
   const untilMs = journal.nowMs() + waitMs;
   const waiting: Message = say`waiting up to ${formatDuration(waitMs)} until alarm "${first}" is resolved`;
-  appendIfPossible(journal, { type: "note", data: { kind: "evidence", ...recorded("text", waiting) } });
+  appendIfPossible(journal, { type: "note", data: { kind: "evidence", ...recordField("text", waiting) } });
   while (raised() !== undefined && journal.nowMs() < untilMs) await sleep(WAIT_MS, signal);
 }
 
-async function arrival(
+async function waitForAlarm(
   alarms: Alarms,
   { alert, of, limitMs }: Promised,
   { faultAtMs, journal }: { readonly faultAtMs: number; readonly journal: Journal },
   signal: AbortSignal,
 ): Promise<void> {
-  const hasArrived = (): boolean => alarms.seen().some((one) => one.alert === alert && one.atMs > faultAtMs && isFrom(one.stage, of));
+  const hasArrived = (): boolean => alarms.seen().some((one) => one.alert === alert && one.atMs > faultAtMs && hasReached(one.stage, of));
   // An alarm that resolved before it was delivered is never sent.
-  const isOnItsWay = (): boolean => isFrom(alarms.now(alert), "firing") && !hasArrived();
+  const isInTransit = (): boolean => hasReached(alarms.now(alert), "firing") && !hasArrived();
   const leftMs = (): number => faultAtMs + limitMs - journal.nowMs();
-  if (leftMs() <= 0 || !isOnItsWay()) return;
+  if (leftMs() <= 0 || !isInTransit()) return;
   const time = formatDuration(leftMs());
   const where = alarms.url === null ? "" : say` at ${alarms.url}`;
   const waiting: Message =
     of === "acknowledged"
       ? say`waiting up to ${time} for an acknowledgement of alarm "${alert}"${where}`
       : say`waiting up to ${time} for alarm "${alert}" to be delivered`;
-  appendIfPossible(journal, { type: "note", data: { kind: "evidence", ...recorded("text", waiting) } });
-  while (leftMs() > 0 && isOnItsWay()) await sleep(Math.min(WAIT_MS, leftMs()), signal);
+  appendIfPossible(journal, { type: "note", data: { kind: "evidence", ...recordField("text", waiting) } });
+  while (leftMs() > 0 && isInTransit()) await sleep(Math.min(WAIT_MS, leftMs()), signal);
 }
 
-function isFrom(stage: string, least: AlarmStage): boolean {
+function hasReached(stage: string, least: AlarmStage): boolean {
   return (ALARM_STAGES as readonly string[]).indexOf(stage) >= ALARM_STAGES.indexOf(least);
 }
 
-function findingOf(alarms: Alarms, alert: string): GuardFinding {
+function alarmFinding(alarms: Alarms, alert: string): GuardFinding {
   const stage = alarms.now(alert);
   const why = alarms.seen().findLast((one) => one.alert === alert)?.why ?? say`no reason given`;
   const found: Message =
@@ -138,5 +138,5 @@ function findingOf(alarms: Alarms, alert: string): GuardFinding {
         : stage === "quiet"
           ? say`alarm "${alert}" is quiet`
           : say`alarm "${alert}" has been raised already, so a drill shows nothing about it; resolve it first`;
-  return { guard: "alarm", ok: stage === "quiet" || stage === "noRule", ...recorded("detail", found) };
+  return { guard: "alarm", ok: stage === "quiet" || stage === "noRule", ...recordField("detail", found) };
 }

@@ -1,13 +1,13 @@
 // Prepares `service` probes: their destinations and placement. A probe that discovers its own Services is skipped if it can't work; any other
 // refuses the run.
 
-import { errorAndCure, errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, errorAndCure, FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { Plan } from "../../core/plan.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { ProbeSpec } from "../../core/probe.ts";
 import { declaredProbe, SERVICE_PROBE } from "../../core/records/customers.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { Journal } from "../../journal/journal.ts";
@@ -17,7 +17,7 @@ import { describeRequest } from "../../probes/request/fields.ts";
 import { type Destinations, findDestinations } from "../../probes/service/find.ts";
 import { placeProbe } from "../../probes/service/place.ts";
 import { findPlaces, type Place, refuseTraffic } from "../../probes/service/pod.ts";
-import { joinTexts, some } from "../../text/lists.ts";
+import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -47,11 +47,11 @@ export async function previewServiceProbes(context: ServiceContext, signal: Abor
     try {
       const requests = (await planProbe(context, probe, signal)).asked.map(({ settings }) => describeRequest(settings));
       const detail = say`probe "${probe.id}" sends ${requests.join(", ")} every ${formatDuration(probe.everyMs)}, from a pod (${probeImage(serviceParams.parse(probe.params))}) on a node that the drill spares`;
-      findings.push({ guard: "requests", ok: true, ...recorded("detail", detail) });
+      findings.push({ guard: "requests", ok: true, ...recordField("detail", detail) });
     } catch (error) {
       const why = explain(error, signal);
       if (!isOptionalProbe(probe, context.registry)) findings.push(refusal(probe, why));
-      else findings.push({ guard: "requests", ok: true, ...recorded("detail", say`probe "${probe.id}" will send no request: ${why}`) });
+      else findings.push({ guard: "requests", ok: true, ...recordField("detail", say`probe "${probe.id}" will send no request: ${why}`) });
     }
   }
   return findings;
@@ -63,7 +63,7 @@ export async function placeServiceProbes(
   signal: AbortSignal,
 ): Promise<Playbook> {
   const { playbook, registry, target, plan, runId, journal, shell } = context;
-  const note = (text: Message): void => void journal.append({ type: "note", data: { kind: "deviation", ...recorded("text", text) } });
+  const note = (text: Message): void => void journal.append({ type: "note", data: { kind: "deviation", ...recordField("text", text) } });
   const silenceMs = SILENCE_MS + Math.max(0, ...plan.steps.map(({ deadlineMs }) => deadlineMs));
   const place = async (probe: ProbeSpec): Promise<readonly ProbeSpec[]> => {
     const { asked, unasked, objections, places, kube } = await planProbe(context, probe, signal);
@@ -74,10 +74,10 @@ export async function placeServiceProbes(
       signal,
     );
     if (working.length === 0 || (failing.length > 0 && !isOptionalProbe(probe, registry)))
-      throw errorOf("GUARD_REFUSED", say`it fails before any fault: ${joinTexts(failing.slice(0, 3), ";")}`);
+      throw createError("GUARD_REFUSED", say`it fails before any fault: ${joinTexts(failing.slice(0, 3), ";")}`);
     for (const why of failing) note(say`probe "${probe.id}" leaves out a Service that fails before any fault: ${why}`);
     for (const objection of objections) note(say`probe "${probe.id}" leaves out a Service: ${errorAndCure(objection)}`);
-    if (unasked.length > 0) note(say`probe "${probe.id}" doesn't ask ${some(unasked)}; name a Service to ask it`);
+    if (unasked.length > 0) note(say`probe "${probe.id}" doesn't ask ${abbreviateList(unasked)}; name a Service to ask it`);
     for (const { placed } of working) journal.append({ type: "probe.placed", data: placed });
     return working.map(({ spec }) => spec);
   };
@@ -91,7 +91,7 @@ export async function placeServiceProbes(
         error instanceof FiredrillError && error.code === "CANARY_REFUSED" && serviceParams.parse(probe.params).image !== "";
       // A user who names an image wants requests to be sent.
       if (isOptionalProbe(probe, registry) && !isOwnImage)
-        journal.append({ type: "probe.skipped", data: { probe: probe.id, ...recorded("why", why) } });
+        journal.append({ type: "probe.skipped", data: { probe: probe.id, ...recordField("why", why) } });
       else {
         journal.append({ type: "guard.checked", data: refusal(probe, why) });
         refuse([refusal(probe, why)]);
@@ -109,14 +109,14 @@ export async function placeServiceProbes(
 async function planProbe({ playbook, registry, target, plan }: ServiceContext, probe: ProbeSpec, signal: AbortSignal): Promise<Planned> {
   const params = serviceParams.parse(probe.params);
   const { kube } = target;
-  if (params.url === "" && params.service === NO_SERVICE) throw errorOf("NOTHING_PICKED", say`it is turned off (service: none)`);
+  if (params.url === "" && params.service === NO_SERVICE) throw createError("NOTHING_PICKED", say`it is turned off (service: none)`);
   if (kube === null || !runsRealPods(target)) throw noPods();
   const hit = new Set(plan.steps.flatMap(({ victims }) => victims));
   const destinations = await findDestinations(kube, params, hit, signal);
   // The run's own check leaves optional probes out, so that roles from earlier versions keep working.
   const missing = await missingPermissions(playbook, registry, target, signal);
   if (missing.length > 0)
-    throw errorOf(
+    throw createError(
       "KUBE_FORBIDDEN",
       say`the kubeconfig's user may not ${joinTexts(missing.slice(0, 3), ";")}`,
       say`apply the roles that firedrill rbac prints`,
@@ -132,7 +132,7 @@ export function runsRealPods({ type, capabilities }: Target): boolean {
 }
 
 function noPods(): FiredrillError {
-  return errorOf("TARGET_LACKS_CAPABILITY", say`this target runs no real pods`);
+  return createError("TARGET_LACKS_CAPABILITY", say`this target runs no real pods`);
 }
 
 function explain(error: unknown, signal: AbortSignal): Message {
@@ -143,5 +143,5 @@ function explain(error: unknown, signal: AbortSignal): Message {
 }
 
 function refusal({ id }: ProbeSpec, why: Text): GuardFinding {
-  return { guard: "requests", ok: false, ...recorded("detail", say`${say`probe "${id}"`} can't work: ${why}`) };
+  return { guard: "requests", ok: false, ...recordField("detail", say`${say`probe "${id}"`} can't work: ${why}`) };
 }

@@ -2,7 +2,7 @@
 
 import type { Playbook } from "../../core/playbook.ts";
 import type { ProbeSpec } from "../../core/probe.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { say, type Text } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
@@ -42,7 +42,7 @@ export async function requireWorkingProbes({ playbook, journal, live, failures, 
     return {
       guard: "probes",
       ok: false,
-      ...recorded("detail", say`probe "${id}" fails before any fault: ${why}; fix the probe or what it measures`),
+      ...recordField("detail", say`probe "${id}" fails before any fault: ${why}; fix the probe or what it measures`),
     };
   });
   for (const data of findings) journal.append({ type: "guard.checked", data });
@@ -52,7 +52,7 @@ export async function requireWorkingProbes({ playbook, journal, live, failures, 
     if (why !== undefined)
       journal.append({
         type: "note",
-        data: { kind: "deviation", ...recorded("text", say`lifeline "${id}" was already down before the fault: ${why}`) },
+        data: { kind: "deviation", ...recordField("text", say`lifeline "${id}" was already down before the fault: ${why}`) },
       });
   }
 }

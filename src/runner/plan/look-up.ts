@@ -17,8 +17,8 @@ export async function lookUp(lookups: readonly Lookup[], kube: KubeClient, signa
   const workloads = listed
     .filter(({ object }) => object.spec?.replicas !== 0)
     .toSorted((a, b) => (objectName(a.object) < objectName(b.object) ? -1 : 1));
-  const valuesOf = (some: readonly Lookup[]): Values => Object.fromEntries(some.map(({ find, value }) => [find, value]));
-  const [current, given] = [valuesOf(lookups), valuesOf(lookups.filter(({ isSet }) => isSet))];
+  const toValues = (some: readonly Lookup[]): Values => Object.fromEntries(some.map(({ find, value }) => [find, value]));
+  const [current, given] = [toValues(lookups), toValues(lookups.filter(({ isSet }) => isSet))];
   const dns = lookups.some(({ find }) => find.startsWith("dns.")) ? (await readConventions(kube, signal)).dns : null;
   const found: Values = {
     ...findApp(workloads, current, given),
@@ -34,16 +34,16 @@ export async function lookUp(lookups: readonly Lookup[], kube: KubeClient, signa
   );
 }
 
-function fitting(workloads: readonly FoundWorkload[], group: "app" | "dns", values: Values): readonly FoundWorkload[] {
+function matchWorkloads(workloads: readonly FoundWorkload[], group: "app" | "dns", values: Values): readonly FoundWorkload[] {
   const [namespace, name, selector] = [values[`${group}.namespace`], values[`${group}.name`], values[`${group}.selector`]];
   return workloads.filter(({ object: { metadata, spec } }) => {
-    const labels = pairs(spec?.template?.metadata?.labels);
+    const labels = labelPairs(spec?.template?.metadata?.labels);
     const hasLabels = selector?.split(",").every((pair) => labels.includes(pair.trim())) ?? true;
     return hasLabels && (namespace ?? metadata.namespace) === metadata.namespace && (name ?? metadata.name) === metadata.name;
   });
 }
 
-function pairs(labels: Labels = {}): readonly string[] {
+function labelPairs(labels: Labels = {}): readonly string[] {
   return Object.entries(labels)
     .map(([key, value]) => `${key}=${value}`)
     .toSorted();
@@ -55,8 +55,8 @@ function isSystem({ object }: FoundWorkload): boolean {
 
 /** A drill may kill this one's pods, so a selector is only ever guessed for a Deployment with a replica to spare. */
 function findApp(workloads: readonly FoundWorkload[], current: Values, given: Values): Values {
-  if (fitting(workloads, "app", current).length > 0) return {};
-  const apps = fitting(workloads, "app", given).filter(
+  if (matchWorkloads(workloads, "app", current).length > 0) return {};
+  const apps = matchWorkloads(workloads, "app", given).filter(
     (each) => each.kind === "deployments" && (given["app.namespace"] !== undefined || !isSystem(each)),
   );
   const replicated = apps.find(
@@ -67,7 +67,7 @@ function findApp(workloads: readonly FoundWorkload[], current: Values, given: Va
   return {
     "app.namespace": app.metadata.namespace,
     "app.name": app.metadata.name,
-    "app.selector": pairs(app.spec?.selector?.matchLabels).join(","),
+    "app.selector": labelPairs(app.spec?.selector?.matchLabels).join(","),
   };
 }
 
@@ -79,9 +79,12 @@ function findNamespace(workloads: readonly FoundWorkload[], current: string | un
 }
 
 function findDns(workloads: readonly FoundWorkload[], usual: Conventions["dns"], current: Values, given: Values): Values {
-  if (fitting(workloads, "dns", current).length > 0) return {};
+  if (matchWorkloads(workloads, "dns", current).length > 0) return {};
   const wanted = { "dns.namespace": usual.namespace, "dns.selector": usual.selector, "dns.service": usual.service, ...given };
-  return { ...wanted, "dns.name": fitting(workloads, "dns", wanted).find(({ kind }) => kind === usual.workload)?.object.metadata.name };
+  return {
+    ...wanted,
+    "dns.name": matchWorkloads(workloads, "dns", wanted).find(({ kind }) => kind === usual.workload)?.object.metadata.name,
+  };
 }
 
 /** The first zone by name. A cluster's only zone is never picked: that would be the whole cluster. */

@@ -7,7 +7,7 @@ import type { ClusterView } from "../../core/target/view.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { probes } from "../../probes/index.ts";
 import { messageText } from "../../text/say.ts";
-import { gentleLooks, gentlePace } from "./pace.ts";
+import { gentlePace, throttleReads } from "./pace.ts";
 
 const registry = { ...smallRegistry, probes };
 const members = ["m1", "m2", "m3"].map((name) => ({ name, clientUrl: "" }));
@@ -58,14 +58,14 @@ test("concurrent readers share one poll per second, and none gets a poll that be
     began.push(performance.now());
     return { leader: String(began.length) } as ClusterView;
   };
-  const gentle = gentleLooks({ environment: "production", readState: look } as unknown as Target);
+  const gentle = throttleReads({ environment: "production", readState: look } as unknown as Target);
   const seen = [gentle.readState(signal), gentle.readState(signal)];
   await seen[0];
   seen.push(gentle.readState(signal), gentle.readState(signal));
   expect((await Promise.all(seen)).map(({ leader }) => leader)).toEqual(["1", "1", "2", "2"]);
   expect((began[1] ?? 0) - (began[0] ?? 0)).toBeGreaterThan(990);
   const disposable = { environment: "disposable", readState: look } as unknown as Target;
-  expect(gentleLooks(disposable)).toBe(disposable);
+  expect(throttleReads(disposable)).toBe(disposable);
 });
 
 test("a command probe keeps its interval on production, since a longer one would save no requests", () => {

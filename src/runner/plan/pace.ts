@@ -10,9 +10,9 @@ import { monoMs, sleep } from "../../util/clock.ts";
 import { unlessAborted } from "../../util/deferred.ts";
 
 /** Total writes per second: below five, with room for the claim's own. */
-const WRITES_A_SECOND = 4;
+const MAX_WRITES_PER_SECOND = 4;
 /** Interval between polls of one node. */
-export const GENTLE_LOOK_MS = 1000;
+export const GENTLE_POLL_MS = 1000;
 
 /**
  * A probing pod's requests don't load the API, and a failure rate needs many of them. A program sends at its own rate, so a longer interval would
@@ -21,7 +21,7 @@ export const GENTLE_LOOK_MS = 1000;
 const GENTLE_EVERY_MS: Readonly<Record<string, number>> = { [SERVICE_PROBE]: 200, command: 0 };
 
 /** Poll interval for metrics in stop conditions. A large cluster's API server metrics page is 10 MB. */
-export function stopLookMs({ environment }: Pick<Target, "environment">): number {
+export function stopPollMs({ environment }: Pick<Target, "environment">): number {
   return environment === "disposable" ? 3000 : 15_000;
 }
 
@@ -36,37 +36,37 @@ export function gentlePace(playbook: Playbook, registry: Registry, target: Pick<
   if (target.environment === "disposable") return { playbook, told: null };
   if (!playbook.gentle) return { playbook, told: say`measured as the playbook says (gentle: false), on a ${target.environment} cluster` };
   const { members, kube } = target.connection();
-  const writesOf = (probe: ProbeSpec): number => {
+  const countWrites = (probe: ProbeSpec): number => {
     const kind = registry.probes.find(({ id }) => id === probe.type);
     const endpoints = kind?.rows === "per-member" ? members.length : kind?.rows === "per-server" ? (kube?.servers.length ?? 1) : 1;
     return (kind?.writes ?? 0) * endpoints;
   };
   const { probes, sentinel } = playbook;
-  const writes = probes.reduce((sum, probe) => sum + writesOf(probe), sentinel === null ? 0 : 1);
+  const writes = probes.reduce((sum, probe) => sum + countWrites(probe), sentinel === null ? 0 : 1);
   // All writers share one interval, so that the sentinel can reuse a probe's writes.
-  const writeMs = Math.ceil((writes * 1000) / WRITES_A_SECOND);
-  const slower = (probe: ProbeSpec): ProbeSpec => ({
+  const writeMs = Math.ceil((writes * 1000) / MAX_WRITES_PER_SECOND);
+  const slowDown = (probe: ProbeSpec): ProbeSpec => ({
     ...probe,
-    everyMs: Math.max(probe.everyMs, GENTLE_EVERY_MS[probe.type] ?? GENTLE_LOOK_MS, writesOf(probe) === 0 ? 0 : writeMs),
+    everyMs: Math.max(probe.everyMs, GENTLE_EVERY_MS[probe.type] ?? GENTLE_POLL_MS, countWrites(probe) === 0 ? 0 : writeMs),
   });
   return {
     playbook: {
       ...playbook,
-      probes: probes.map(slower),
+      probes: probes.map(slowDown),
       sentinel: sentinel === null ? null : { ...sentinel, everyMs: Math.max(sentinel.everyMs, writeMs) },
     },
-    told: say`measured gently on a ${target.environment} cluster: at most ${WRITES_A_SECOND} writes a second, one look a second at each node; an interruption shorter than a probe's interval may go unseen, and \`gentle: false\` in the playbook's spec measures as finely as it says`,
+    told: say`measured gently on a ${target.environment} cluster: at most ${MAX_WRITES_PER_SECOND} writes a second, one look a second at each node; an interruption shorter than a probe's interval may go unseen, and \`gentle: false\` in the playbook's spec measures as finely as it says`,
   };
 }
 
 /** Limits state reads of a shared target to one per second. All waiting callers share the next read, which starts after their request. */
-export function gentleLooks(target: Target): Target {
+export function throttleReads(target: Target): Target {
   if (target.environment === "disposable") return target;
   const never = new AbortController().signal;
   let lastMs = Number.NEGATIVE_INFINITY;
   let next: Promise<ClusterView> | null = null;
-  const lookInTurn = async (): Promise<ClusterView> => {
-    await sleep(lastMs + GENTLE_LOOK_MS - monoMs(), never);
+  const readInTurn = async (): Promise<ClusterView> => {
+    await sleep(lastMs + GENTLE_POLL_MS - monoMs(), never);
     next = null;
     lastMs = monoMs();
     return target.readState(never);
@@ -75,7 +75,7 @@ export function gentleLooks(target: Target): Target {
     ...target,
     readState: async (signal) => {
       signal.throwIfAborted();
-      next ??= lookInTurn();
+      next ??= readInTurn();
       return unlessAborted(next, signal);
     },
   };

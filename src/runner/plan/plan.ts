@@ -1,9 +1,9 @@
-import { type BoundDrill, type Drill, type ReadContext, type StepPlan, victimsOf } from "../../core/drill.ts";
-import { errorOf } from "../../core/errors.ts";
-import { electorateOf } from "../../core/etcd/voters.ts";
+import { type BoundDrill, type Drill, planVictims, type ReadContext, type StepPlan } from "../../core/drill.ts";
+import { createError } from "../../core/errors.ts";
+import { votingMembers } from "../../core/etcd/voters.ts";
 import { KUBE_ROLES, type KubeRole } from "../../core/kube/client.ts";
-import { quorumOf } from "../../core/kube/selector.ts";
-import { factsOf, type Op } from "../../core/operations/index.ts";
+import { quorumSize } from "../../core/kube/selector.ts";
+import { type Op, opFacts } from "../../core/operations/index.ts";
 import type { Plan, PlannedStep } from "../../core/plan.ts";
 import type { MethodStep, Playbook, Registry } from "../../core/playbook.ts";
 import type { ProbeSpec } from "../../core/probe.ts";
@@ -13,9 +13,9 @@ import type { ClusterView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { type Json, stableStringify } from "../../util/json.ts";
-import { seeded } from "../../util/random.ts";
+import { seededRandom } from "../../util/random.ts";
 import { timeForSize } from "../../util/size.ts";
-import { lookAtCluster, lookUntilPicked } from "../recheck.ts";
+import { readCluster, retryUntilPicked } from "../recheck.ts";
 import type { RunOptions } from "../run-options.ts";
 import { mayUndoEarly, type StepOps } from "../undo/early-undo.ts";
 import { UNDO_BUDGET_MS } from "../undo/undo.ts";
@@ -52,7 +52,7 @@ export function readContext(
   return {
     target,
     signal,
-    random: seeded(seed + index * 7919),
+    random: seededRandom(seed + index * 7919),
     runId,
     tag: stepIds(runId, index).tag,
     ahead: runId === PLANNING,
@@ -60,21 +60,21 @@ export function readContext(
   };
 }
 
-export function drillOf(registry: Registry, id: string): Drill {
+export function requireDrill(registry: Registry, id: string): Drill {
   const drill = registry.drills.find((candidate) => candidate.id === id);
-  if (drill === undefined) throw errorOf("PLAYBOOK_INVALID", say`there is no drill "${id}"`, say`see: firedrill list drills`);
+  if (drill === undefined) throw createError("PLAYBOOK_INVALID", say`there is no drill "${id}"`, say`see: firedrill list drills`);
   return drill;
 }
 
 export function bindStep(registry: Registry, step: Extract<MethodStep, { kind: "drill" }>): BoundDrill {
-  return drillOf(registry, step.drill).bind(step.with);
+  return requireDrill(registry, step.drill).bind(step.with);
 }
 
 /**
  * Longest a fault may last before the undo timer fires: time for its operations and effect check, the remaining holds and checks, and an allowance
  * per step.
  */
-export function deadlineOf(
+export function stepDeadline(
   playbook: Playbook,
   index: number,
   drill: Pick<Drill, "effectWithinMs">,
@@ -118,7 +118,7 @@ export async function makePlan(
   prefersWatched = true,
 ): Promise<Plan> {
   const watched = prefersWatched ? watchingProbes(playbook.probes) : [];
-  const view = await lookAtCluster(target, signal);
+  const view = await readCluster(target, signal);
   const outputs = new Map<string, Json>();
   const steps: PlannedStep[] = [];
   const ops: Op[] = [];
@@ -148,7 +148,7 @@ export async function makePlan(
     seed,
     ...(watched.length > 0 && steps.some(({ nodesDown }) => nodesDown !== undefined) && { prefersWatched: true }),
     steps,
-    longestMs: Math.min(playbook.guards.maxDurationMs, longestOf(playbook, steps)) + undoMs,
+    longestMs: Math.min(playbook.guards.maxDurationMs, maxMethodMs(playbook, steps)) + undoMs,
     needs: await target.needs(ops, signal),
   };
 }
@@ -168,7 +168,7 @@ export async function makeRunPlan(
 }
 
 /** Maximum duration of the method: the baseline plus each step's deadline, which includes time for the steps after it. */
-function longestOf({ baselineMs }: Playbook, steps: readonly PlannedStep[]): number {
+function maxMethodMs({ baselineMs }: Playbook, steps: readonly PlannedStep[]): number {
   return steps.reduce((sum, { deadlineMs, holdMs }) => sum + deadlineMs + (deadlineMs === 0 ? holdMs : 0), baselineMs);
 }
 
@@ -204,7 +204,7 @@ async function planStep(
   const bound = bindStep(registry, step);
   const prepare = (patient: Target): Promise<Json> =>
     bound.prepare({ ...readContext(patient, PLANNING, index, seed, outputs, signal), watched });
-  const state = await lookUntilPicked(target, prepare, signal);
+  const state = await retryUntilPicked(target, prepare, signal);
   const planned = bound.plan(state);
   if (step.heals === true) requireHealable(step, planned);
   outputs.set(step.name, planned.output ?? null);
@@ -213,14 +213,14 @@ async function planStep(
     ...base,
     drill: step.drill,
     with: step.with as Json,
-    victims: victimsOf(planned),
+    victims: planVictims(planned),
     holdMs: step.holdMs,
     ...(step.heals === true && { heals: true }),
-    deadlineMs: deadlineOf(playbook, index, drillOf(registry, step.drill), planned),
+    deadlineMs: stepDeadline(playbook, index, requireDrill(registry, step.drill), planned),
     breaks: planned.breaks.map(target.describe),
     recovers: planned.recovers.map(target.describe),
     undo: planned.undo.map(target.describe),
-    ...(await autoUndoOf(planned.undo, target, signal)),
+    ...(await resolveAutoUndo(planned.undo, target, signal)),
     blastRadius: describeBlastRadius(view, planned),
     ...((planned.nodesDown ?? []).length === 0 ? {} : { nodesDown: planned.nodesDown ?? [] }),
     ...((planned.membersApart ?? []).length === 0 ? {} : { membersApart: planned.membersApart ?? [] }),
@@ -235,9 +235,9 @@ async function planStep(
   };
 }
 
-async function autoUndoOf(undo: readonly Op[], target: Target, signal: AbortSignal): Promise<Pick<PlannedStep, "autoUndo">> {
+async function resolveAutoUndo(undo: readonly Op[], target: Target, signal: AbortSignal): Promise<Pick<PlannedStep, "autoUndo">> {
   if (undo.length === 0) return {};
-  if (undo.some((op) => factsOf(op).role === "prompt")) return { autoUndo: "person" };
+  if (undo.some((op) => opFacts(op).role === "prompt")) return { autoUndo: "person" };
   return { autoUndo: (await target.autoUndo?.(undo, signal)) ?? "supervisor" };
 }
 
@@ -246,14 +246,14 @@ export function describeBlastRadius(
   view: ClusterView,
   planned: Pick<StepPlan, "membersDown" | "membersApart" | "componentsDown" | "nodesDown" | "nodesState">,
 ): string {
-  const { all: voters, up } = electorateOf(view);
+  const { all: voters, up } = votingMembers(view);
   const hit = voters.filter((name) => planned.membersDown.includes(name));
   const cutOff = hit.filter((name) => planned.membersApart?.some((pair) => pair.includes(name)) === true).length;
   const down = hit.length - cutOff;
   const before = voters.filter((name) => !up.includes(name) && !hit.includes(name)).length;
   const besides = before === 0 ? "" : ` and ${before} down already`;
   const left = voters.length - down - before;
-  const quorum = quorumOf(voters.length);
+  const quorum = quorumSize(voters.length);
   const parts = KUBE_ROLES.flatMap((role) => {
     const all = (view.kube?.components ?? []).filter((component) => component.role === role);
     const hit = all.filter(({ name }) => planned.componentsDown?.includes(name) === true).length;

@@ -16,9 +16,9 @@ import { previewAlarms } from "../measuring/run-alarms.ts";
 import { previewServiceProbes } from "../measuring/service-probes.ts";
 import { withCanaries } from "../measuring/with-canaries.ts";
 import { countNodes } from "../prepare.ts";
-import { lookAtCluster } from "../recheck.ts";
+import { readCluster } from "../recheck.ts";
 import type { RunOptions } from "../run-options.ts";
-import { surroundCommands, surroundingsOf, withCommands } from "../surroundings.ts";
+import { resolveSurroundings, surroundCommands, withCommands } from "../surroundings.ts";
 import { gentlePace } from "./pace.ts";
 import { makePlan } from "./plan.ts";
 
@@ -34,11 +34,11 @@ export interface Preview {
 /** Throws where a drill finds no victim. */
 export async function previewRun(request: PreviewRequest, facts: TargetFacts, signal: AbortSignal): Promise<Preview> {
   const { playbook, registry, target, seed } = request;
-  const view = await lookAtCluster(target, signal);
+  const view = await readCluster(target, signal);
   const access = [checkCapabilities(playbook, registry, target), ...(await checkPermissions(playbook, registry, target, signal))];
   const first = [...access, ...checkTarget(playbook, target)];
   if (access.some(({ ok }) => !ok)) return { plan: null, findings: first, view };
-  const surrounded = surroundCommands(request, surroundingsOf(request, "plan"));
+  const surrounded = surroundCommands(request, resolveSurroundings(request, "plan"));
   const plan = withCommands(await makePlan(playbook, surrounded.registry, surrounded.target, seed, signal), request);
   const paced = gentlePace(playbook, registry, target).playbook;
   const findings = [

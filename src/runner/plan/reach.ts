@@ -2,7 +2,7 @@
 import type { StepPlan } from "../../core/drill.ts";
 import { FiredrillError } from "../../core/errors.ts";
 import { isPodHealthy, objectName, type Pod } from "../../core/kube/objects.ts";
-import { ownerOf } from "../../core/kube/pod-owner.ts";
+import { podOwnerName } from "../../core/kube/pod-owner.ts";
 import type { ProbeSpec } from "../../core/probe.ts";
 import {
   describeLost,
@@ -76,7 +76,7 @@ function findLost(pods: readonly Pod[], isTaken: (pod: Pod) => boolean): readonl
   const isDnsGone = pods.filter(isDnsPod).every(isTaken);
   // A DaemonSet serves the nodes that it runs on, and a Job serves no requests.
   const serving = pods.filter((pod) => isDnsPod(pod) || !["DaemonSet", "Job"].includes(ownerKind(pod) ?? ""));
-  return [...groupBy(serving, ownerOf)]
+  return [...groupBy(serving, podOwnerName)]
     .filter(([, own]) => own.every(isTaken))
     .map(([name, own]): LostWorkload => ({ name, pods: own.length, ...(isDnsGone && own.some(isDnsPod) && { isDns: true }) }))
     .toSorted((a, b) => Number(b.isDns ?? false) - Number(a.isDns ?? false) || (a.name < b.name ? -1 : 1));

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { opsSchema } from "../../core/operations/index.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
-import { damageIn, type Residue, type UndoTimerState } from "../../core/target/target.ts";
+import { harmfulResidue, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { readJournal } from "../../journal/journal.ts";
 import { firingTime } from "../../measure/fold/fired-timer.ts";
@@ -35,7 +35,7 @@ export function assessDeadRun(run: ActiveRun, target: TargetState | null): After
   if (intents.some(({ breaks, recovers, undo }) => !opsSchema.safeParse([...breaks, ...recovers, ...undo]).success))
     return { state: "unknown", detail: "another version of Firedrill wrote its journal" };
   const open = intents.filter(({ breaks, recovers, victims }) => changesCluster([...breaks, ...recovers], victims));
-  const damage = damageIn(target?.residue ?? []).find(({ kind }) => !HOUSEKEEPING.has(kind));
+  const damage = harmfulResidue(target?.residue ?? []).find(({ kind }) => !HOUSEKEEPING.has(kind));
   if (open.length === 0)
     return damage === undefined
       ? { state: "nothing-broken", detail: "no fault was in place when the runner died" }

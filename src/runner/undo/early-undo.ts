@@ -1,13 +1,13 @@
 // Decides which faults are undone as soon as their runner is gone. All others wait for their deadline.
 import type { StepPlan } from "../../core/drill.ts";
-import { factsOf } from "../../core/operations/index.ts";
+import { opFacts } from "../../core/operations/index.ts";
 import type { MethodStep } from "../../core/playbook.ts";
 
 export type StepOps = Pick<StepPlan, "recovers" | "undo">;
 
 /** Whether an undo may run at any time. A procedure's can't: it may be halfway through, and its timers rely on their deadline. */
 export function isSafeAnyTime({ recovers, undo }: StepOps): boolean {
-  const acts = undo.map(factsOf).filter(({ role }) => role !== "wait");
+  const acts = undo.map(opFacts).filter(({ role }) => role !== "wait");
   return recovers.length === 0 && acts.length > 0 && acts.every(({ anyTime }) => anyTime === true);
 }
 
@@ -22,6 +22,6 @@ export function mayUndoEarly(method: readonly MethodStep[], ops: readonly StepOp
   };
   return ops.every(
     ({ undo }, other) =>
-      other === index || undo.every((op) => factsOf(op).role === "offline") || lastStep(other) < index || lastStep(index) < other,
+      other === index || undo.every((op) => opFacts(op).role === "offline") || lastStep(other) < index || lastStep(index) < other,
   );
 }

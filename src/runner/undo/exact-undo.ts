@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import type { StepIntent } from "../../core/records/event.ts";
 import { type Message, say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
-import { holdsSecret, wasRedacted } from "../../util/redact.ts";
+import { hasSecretValue, wasRedacted } from "../../util/redact.ts";
 import { exactUndoFile } from "../state.ts";
 
 type ExactUndos = Readonly<Record<string, StepIntent["undo"]>>;
@@ -15,7 +15,7 @@ function readAll(file: string): ExactUndos {
 /** Saves an undo that the journal would redact to an owner-only file in the home folder, until the run is closed. */
 export function keepExactUndo(home: string, run: string, { step, undo }: StepIntent): void {
   const file = exactUndoFile(home, run);
-  if (holdsSecret(undo)) writeFileAtomic(file, JSON.stringify({ ...readAll(file), [step]: undo }));
+  if (hasSecretValue(undo)) writeFileAtomic(file, JSON.stringify({ ...readAll(file), [step]: undo }));
 }
 
 /** Restores a journaled intent's unredacted undo. Null if this machine doesn't have it. */

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { ClusterView, MachineView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
-import { lostBy, lostTarget } from "./lost-target.ts";
+import { classifyLoss, detectLostTarget } from "./lost-target.ts";
 
 const machine = (name: string, power: MachineView["power"], why?: string): MachineView => ({
   name,
@@ -13,7 +13,7 @@ const machine = (name: string, power: MachineView["power"], why?: string): Machi
   cuts: [],
   ...(why === undefined ? {} : { why }),
 });
-const by = (...machines: readonly MachineView[]) => lostBy({ machines }, "kind:lab");
+const by = (...machines: readonly MachineView[]) => classifyLoss({ machines }, "kind:lab");
 const AWAY = "the docker daemon does not answer";
 
 test("a target is lost if no machine is reachable, and gone if all were deleted", () => {
@@ -37,16 +37,16 @@ test("machines that are silent for no known reason are polled again and not cons
     name: "lab",
     readState: async () => ({ machines: ++looks === 1 ? [machine("a", "silent")] : second }) as unknown as ClusterView,
   });
-  expect(await lostTarget(target([machine("a", "silent", AWAY)]))).toMatchObject({ gone: false });
+  expect(await detectLostTarget(target([machine("a", "silent", AWAY)]))).toMatchObject({ gone: false });
   looks = 0;
-  expect(await lostTarget(target([machine("a", "running")]))).toBeNull();
+  expect(await detectLostTarget(target([machine("a", "running")]))).toBeNull();
 });
 
 test("a target whose state can't be read is reported as lost", async () => {
   const look = async () => {
-    throw errorOf("TARGET_UNREACHABLE", say`its supervisor does not answer`);
+    throw createError("TARGET_UNREACHABLE", say`its supervisor does not answer`);
   };
-  expect(await lostTarget({ type: "local", name: "lab", readState: look })).toEqual({
+  expect(await detectLostTarget({ type: "local", name: "lab", readState: look })).toEqual({
     gone: false,
     why: say`${say`${say`its supervisor does not answer`} (${"TARGET_UNREACHABLE"})`}; when it can be reached again: firedrill recover`,
   });

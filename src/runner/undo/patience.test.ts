@@ -15,7 +15,7 @@ vi.mock("../../util/clock.ts", async (original) => {
 beforeEach(resetClock);
 
 /** Undoes the freeze of an API server whose state at each time is given by `seen`. */
-async function resumed(
+async function undoFreeze(
   seen: (nowMs: number) => Partial<KubeComponentView>,
 ): Promise<{ readonly verified: boolean; readonly afterMs: number }> {
   const memory = memoryTarget();
@@ -33,11 +33,11 @@ async function resumed(
 }
 
 test("a server that runs and is not ready yet is waited for as long as the undo has time", async () => {
-  expect(await resumed((nowMs) => ({ ready: nowMs >= 100_000 }))).toEqual({ verified: true, afterMs: 100_000 });
+  expect(await undoFreeze((nowMs) => ({ ready: nowMs >= 100_000 }))).toEqual({ verified: true, afterMs: 100_000 });
   clock.nowMs = 0;
-  expect(await resumed(() => ({ ready: false }))).toEqual({ verified: false, afterMs: 180_000 });
+  expect(await undoFreeze(() => ({ ready: false }))).toEqual({ verified: false, afterMs: 180_000 });
 });
 
 test("a server that is still frozen fails the undo sooner", async () => {
-  expect(await resumed(() => ({ paused: true, ready: false }))).toEqual({ verified: false, afterMs: 45_000 });
+  expect(await undoFreeze(() => ({ paused: true, ready: false }))).toEqual({ verified: false, afterMs: 45_000 });
 });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { intent, runStarted } from "../../../test/support/synthetic-run.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { EventBody } from "../../core/records/event.ts";
 import type { Precautions } from "../../core/target/precautions.ts";
 import type { Target } from "../../core/target/target.ts";
@@ -45,7 +45,7 @@ test("an undo continues on machines it has just powered on, and the run is close
   const blind: Target = {
     ...memoryTarget({ lacks: ["etcd"] }),
     perform: async () => {
-      throw errorOf("NOT_ACCOMPLISHED", say`no answer`);
+      throw createError("NOT_ACCOMPLISHED", say`no answer`);
     },
   };
   const recovered = await recoverRun(active, blind, { ...OPTIONS, home, reopen: async () => memoryTarget() });
@@ -111,7 +111,7 @@ test("an undo with a password runs as it was planned, and never as the journal r
 test("a timer is disarmed although the target was unreachable at first", async () => {
   const active = deadRun({ type: "step.intent", data: intent("s1", "Crash") });
   const target = memoryTarget();
-  const refusals = [errorOf("TARGET_UNREACHABLE", say`no answer`)];
+  const refusals = [createError("TARGET_UNREACHABLE", say`no answer`)];
   const disarmUndoTimer: Target["disarmUndoTimer"] = async (...args) => {
     const refusal = refusals.pop();
     if (refusal !== undefined) throw refusal;

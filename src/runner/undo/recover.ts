@@ -2,22 +2,22 @@
 
 import { existsSync } from "node:fs";
 import { isStandaloneCommand } from "../../core/operations/commands.ts";
-import { factsOf, opsSchema } from "../../core/operations/index.ts";
+import { opFacts, opsSchema } from "../../core/operations/index.ts";
 import { exitCode } from "../../core/outcome.ts";
 import type { RunEvent, RunStarted, StepIntent } from "../../core/records/event.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
-import { recorded } from "../../core/records/recorded.ts";
-import { damageIn, type Target } from "../../core/target/target.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { harmfulResidue, type Target } from "../../core/target/target.ts";
 import { continueJournal, readJournal } from "../../journal/journal.ts";
 import { appendLedger } from "../../journal/ledger.ts";
 import { judge } from "../../measure/fold/fold.ts";
-import { joinTexts, some } from "../../text/lists.ts";
+import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { type Message, messageText, say, type Text } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
-import { opened } from "../../util/opened.ts";
+import { resourceStack } from "../../util/opened.ts";
 import { bootId } from "../../util/process-identity.ts";
-import { type ActContext, appendIfPossible, performOpsStubbornly } from "../acts.ts";
-import { announcer } from "../announce.ts";
+import { type ActContext, appendIfPossible, performOpsWithRetries } from "../acts.ts";
+import { createAnnouncer } from "../announce.ts";
 import { takeOver } from "../claim.ts";
 import { ownLeftovers, probingPodLeftovers } from "../finish.ts";
 import { type ActiveRun, closeActive, lockCluster, thisProcess } from "../state.ts";
@@ -29,10 +29,10 @@ import { disarm, type Undone, uncleanedIntents, undoStep, undoTimerId } from "./
 const CLEANUP_BUDGET_MS = 300_000;
 
 /** Describes what recovering a run would do: the steps that are still open or have leftovers. */
-export function pendingOf(run: ActiveRun): readonly Message[] {
+export function describePending(run: ActiveRun): readonly Message[] {
   if (run.isExercise === true) return [say`release the cluster that the exercise held`];
   const events = existsSync(run.journal) ? readJournal(run.journal).events : [];
-  if (startedOf(events) === null) return [say`search the target for leftovers (there is no journal to follow)`];
+  if (findRunStarted(events) === null) return [say`search the target for leftovers (there is no journal to follow)`];
   return [
     ...openIntents(events).map((intent): Message => say`undo "${intent.name}" (${drillText(intent)})`),
     ...uncleanedIntents(events).map(({ name }): Message => say`clean up after "${name}"`),
@@ -44,21 +44,21 @@ export function needsMachines(run: ActiveRun): boolean {
   const events = existsSync(run.journal) ? readJournal(run.journal).events : [];
   return !openIntents(events).some(({ undo }) => {
     const ops = opsSchema.safeParse(undo).data ?? [];
-    const acts = ops.filter((op) => factsOf(op).role !== "wait");
-    if (acts.some((op) => factsOf(op).undone?.place === "power" || isStandaloneCommand(op))) return true;
-    return acts.length > 0 && acts.every((op) => factsOf(op).permissions !== null);
+    const acts = ops.filter((op) => opFacts(op).role !== "wait");
+    if (acts.some((op) => opFacts(op).undone?.place === "power" || isStandaloneCommand(op))) return true;
+    return acts.length > 0 && acts.every((op) => opFacts(op).permissions !== null);
   });
 }
 
 function drillText({ drill, victims }: StepIntent): Text {
-  return victims.length === 0 ? drill : say`${drill} on ${some(victims)}{@victims}`;
+  return victims.length === 0 ? drill : say`${drill} on ${abbreviateList(victims)}{@victims}`;
 }
 
 /** Undoes the faults that a run's journal shows as open, latest first, and seals the journal. Idempotent. */
 export async function recoverRun(run: ActiveRun, first: Target, options: RecoverOptions): Promise<Recovered> {
   if (run.isExercise === true) return await releaseExercise(run, first, options);
   const read = existsSync(run.journal) ? readJournal(run.journal) : null;
-  if (read === null || startedOf(read.events) === null) {
+  if (read === null || findRunStarted(read.events) === null) {
     // A run killed before its first line did nothing, but the file may also have been truncated or lost.
     options.onProgress(say`run ${run.run} left no journal; searching the target for leftovers instead`);
     const swept = await sweepTarget(first, run.run, options);
@@ -68,11 +68,11 @@ export async function recoverRun(run: ActiveRun, first: Target, options: Recover
   }
   const holder = thisProcess(run.run);
   using _lock = lockCluster(options.home, first.fingerprint, holder);
-  await using reopened = opened();
+  await using reopened = resourceStack();
   let target = first;
   let claim = await takeOver(target, run.run, options.operator);
   await using _claim = { [Symbol.asyncDispose]: async () => claim?.[Symbol.asyncDispose]() };
-  const journal = continueJournal(run.journal, anchorOf(read.events), options.onEvent);
+  const journal = continueJournal(run.journal, clockAnchor(read.events), options.onEvent);
   const undo = async (intent: StepIntent): Promise<Undone> => {
     const undone = await undoStep({ journal, target }, run.run, intent);
     const again = undone.verified ? null : ((await options.reopen?.()) ?? null);
@@ -83,7 +83,7 @@ export async function recoverRun(run: ActiveRun, first: Target, options: Recover
   };
   journal.append({
     type: "recover.started",
-    data: { by: options.operator, ...recorded("reason", read.problem ?? say`the runner ended before its run did`) },
+    data: { by: options.operator, ...recordField("reason", read.problem ?? say`the runner ended before its run did`) },
   });
   const restored: Text[] = [];
   const left: Text[] = [];
@@ -111,17 +111,17 @@ export async function recoverRun(run: ActiveRun, first: Target, options: Recover
   await disarmEnded(context, run.run, read.events, budget.signal);
   for (const intent of uncleanedIntents(read.events)) {
     options.onProgress(say`cleaning up after "${intent.name}"`);
-    const failures = await performOpsStubbornly(context, intent.step, "cleanup", intent.cleanup, budget.signal);
+    const failures = await performOpsWithRetries(context, intent.step, "cleanup", intent.cleanup, budget.signal);
     if (failures.length === 0) appendIfPossible(journal, { type: "step.cleaned", data: { step: intent.step } });
     if (failures.length === 0) restored.push(say`leftovers of "${intent.name}" removed`);
     else left.push(joinTexts(failures, ";"));
   }
-  await performOpsStubbornly(
+  await performOpsWithRetries(
     context,
     "-",
     "cleanup",
     [
-      ...ownLeftovers(target, run.run, startedOf(read.events)?.canaryNamespace ?? null),
+      ...ownLeftovers(target, run.run, findRunStarted(read.events)?.canaryNamespace ?? null),
       ...(await probingPodLeftovers(target, run.run, budget.signal)),
     ],
     budget.signal,
@@ -134,11 +134,11 @@ export async function recoverRun(run: ActiveRun, first: Target, options: Recover
     residue = await findLeftovers(target);
   }
   appendIfPossible(journal, { type: "residue.scanned", data: { found: residue } });
-  left.push(...damageIn(residue).map(({ message, what }) => message ?? what));
+  left.push(...harmfulResidue(residue).map(({ message, what }) => message ?? what));
   for (const { message, what } of residue.filter(({ harmless }) => harmless === true)) options.onProgress(message ?? what);
-  const announce = announcer(options.webhooks ?? [], read.events);
-  for (const told of await announce.finish(judge(readJournal(journal.file).events)))
-    appendIfPossible(journal, { type: "note", data: { kind: "warning", ...recorded("text", told) } });
+  const announce = createAnnouncer(options.webhooks ?? [], read.events);
+  for (const problem of await announce.finish(judge(readJournal(journal.file).events)))
+    appendIfPossible(journal, { type: "note", data: { kind: "warning", ...recordField("text", problem) } });
   close(run, journal, read.events, options, "recovered by a later process");
   // Release before closing the run, so that the next `recover` still finds it if this process is killed in between.
   await claim?.[Symbol.asyncDispose]();
@@ -174,10 +174,10 @@ export function closeUnrecovered(run: ActiveRun, why: Text, options: RecoverOpti
     return null;
   }
   const read = existsSync(run.journal) ? readJournal(run.journal) : null;
-  if (read === null || startedOf(read.events) === null) {
+  if (read === null || findRunStarted(read.events) === null) {
     const entry = { event: "closed", run: run.run, playbook: run.playbook, target: `${run.target.type}:${run.target.name}` } as const;
     const ended = { outcome: "error", exitCode: exitCode({ outcome: "error", leftBroken: true, byGuard: false }) } as const;
-    appendLedger(reportsDirOf(run), {
+    appendLedger(runReportsDir(run), {
       ...entry,
       ...ended,
       operator: options.operator,
@@ -185,12 +185,12 @@ export function closeUnrecovered(run: ActiveRun, why: Text, options: RecoverOpti
       journalHead: read?.head ?? null,
     });
   } else {
-    const journal = continueJournal(run.journal, anchorOf(read.events), options.onEvent);
-    journal.append({ type: "recover.started", data: { by: options.operator, ...recorded("reason", why) } });
+    const journal = continueJournal(run.journal, clockAnchor(read.events), options.onEvent);
+    journal.append({ type: "recover.started", data: { by: options.operator, ...recordField("reason", why) } });
     close(run, journal, read.events, options, messageText(why));
   }
   closeActive(options.home, run.run);
-  return read === null || startedOf(read.events) === null ? null : run.journal;
+  return read === null || findRunStarted(read.events) === null ? null : run.journal;
 }
 
 function close(
@@ -207,8 +207,8 @@ function close(
   });
   appendIfPossible(journal, { type: "run.sealed", data: { events: journal.count() } });
   journal.close();
-  const started = startedOf(before);
-  appendLedger(reportsDirOf(run), {
+  const started = findRunStarted(before);
+  appendLedger(runReportsDir(run), {
     event: "closed",
     run: run.run,
     playbook: run.playbook,
@@ -222,18 +222,18 @@ function close(
 }
 
 /** `<reports>` of a journal at `<reports>/<run>/events.jsonl`. */
-function reportsDirOf(run: ActiveRun): string {
+function runReportsDir(run: ActiveRun): string {
   return run.journal.split("/").slice(0, -2).join("/") || ".";
 }
 
-function startedOf(events: readonly RunEvent[]): RunStarted | null {
+function findRunStarted(events: readonly RunEvent[]): RunStarted | null {
   const first = events[0];
   return first?.type === "run.started" ? first.data : null;
 }
 
 /** Continues the run's monotonic clock; after a reboot, resumes from the last journal line. */
-function anchorOf(events: readonly RunEvent[]): number {
-  const started = startedOf(events);
+function clockAnchor(events: readonly RunEvent[]): number {
+  const started = findRunStarted(events);
   if (started !== null && started.host.bootId === bootId()) return started.monoAnchorMs;
   return monoMs() - (events.at(-1)?.atMs ?? 0);
 }

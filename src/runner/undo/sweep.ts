@@ -1,20 +1,20 @@
 // Repairs what a scan finds on a target, without needing a journal.
 
-import { errorInFull, errorOf, errorText } from "../../core/errors.ts";
+import { createError, errorDetails, errorText } from "../../core/errors.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { rewindsEtcd } from "../../core/operations/index.ts";
 import type { RunEvent } from "../../core/records/event.ts";
 import type { Webhook } from "../../core/records/notice.ts";
-import { damageIn, type Residue, type Target } from "../../core/target/target.ts";
+import { harmfulResidue, type Residue, type Target } from "../../core/target/target.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { isObject } from "../../util/json.ts";
 import { takeOver } from "../claim.ts";
-import { silentApiServers, untilApiReady } from "../measuring/api-servers.ts";
+import { silentApiServers, waitForApiReady } from "../measuring/api-servers.ts";
 import { findResidue } from "../recheck.ts";
 import { type Lock, lockCluster, thisProcess } from "../state.ts";
 
-const LOOK_BUDGET_MS = 60_000;
+const SCAN_BUDGET_MS = 60_000;
 /** A restarted node takes three minutes to become ready; an undo timer's rollback of a five-node upgrade takes nine. */
 const SWEEP_BUDGET_MS = 900_000;
 /** Two rounds of waiting for API servers (READY_BUDGET_MS in operations/kube/ready.ts), and time to start them. */
@@ -66,13 +66,13 @@ export async function sweepTarget(target: Target, run: string | null, options: R
   for (let round = 0; round < 3; round++) {
     const found = await findResidue(target, budget.signal);
     const fixable = found.filter(({ fix }) => fix.length > 0);
-    if (damageIn(found).length === 0 && (round > 0 || fixable.length === 0)) break;
+    if (harmfulResidue(found).length === 0 && (round > 0 || fixable.length === 0)) break;
     for (const residue of fixable) await repairs.perform(residue.message ?? residue.what, residue.fix);
     await repairs.untilApiReady();
   }
   const found = await findLeftovers(target);
   for (const { message, what } of found.filter(({ harmless }) => harmless === true)) options.onProgress(message ?? what);
-  const left = damageIn(found).map(({ message, what }) => message ?? what);
+  const left = harmfulResidue(found).map(({ message, what }) => message ?? what);
   return {
     run,
     target: `${target.type}:${target.name}`,
@@ -122,13 +122,13 @@ function startRepairs(target: Target, options: RecoverOptions, signal: AbortSign
         if (isObject(seen) && seen["left"] !== undefined) ok = false;
       } catch (error) {
         ok = false;
-        problems.push(say`${target.describe(op)}: ${errorInFull(error)}`);
+        problems.push(say`${target.describe(op)}: ${errorDetails(error)}`);
       }
     }
     if (ok) restored.push(what);
   };
   const ready = async (): Promise<void> => {
-    const why = await untilApiReady(target, signal);
+    const why = await waitForApiReady(target, signal);
     if (why !== null) problems.push(why);
   };
   return {
@@ -146,11 +146,11 @@ function startRepairs(target: Target, options: RecoverOptions, signal: AbortSign
 
 /** Firedrill's current leftovers on the target. Throws TARGET_UNREACHABLE if it can't be read. */
 export async function findLeftovers(target: Target): Promise<readonly Residue[]> {
-  using budget = deadline(say`looking for leftovers`, LOOK_BUDGET_MS);
+  using budget = deadline(say`looking for leftovers`, SCAN_BUDGET_MS);
   try {
     return await findResidue(target, budget.signal);
   } catch (error) {
     const unseen: Message = say`could not look at ${`${target.type}:${target.name}`}: ${errorText(error)}`;
-    throw errorOf("TARGET_UNREACHABLE", unseen, say`see: firedrill status`, error);
+    throw createError("TARGET_UNREACHABLE", unseen, say`see: firedrill status`, error);
   }
 }

@@ -164,12 +164,12 @@ test("a timer that can't be re-armed takes none of the undo's time", async () =>
 
 test("a firing timer is waited for before it is re-armed, and the firing is journaled", async () => {
   const states = ["firing", "firing", "fired"] as const;
-  let looks = 0;
+  let polls = 0;
   const id = "run/s1";
   const target = {
     ...memoryTarget(),
-    undoTimers: async () => [{ id, afterMs: 1, ops: [], state: states[looks++] ?? "fired", detail: "m1: done" }],
-    armUndoTimer: async () => expect(looks).toBe(states.length),
+    undoTimers: async () => [{ id, afterMs: 1, ops: [], state: states[polls++] ?? "fired", detail: "m1: done" }],
+    armUndoTimer: async () => expect(polls).toBe(states.length),
   };
   const lines: EventBody[] = [];
   const context = { target, journal: { append: (body: EventBody) => void lines.push(body), nowMs: () => 0 } as unknown as Journal };

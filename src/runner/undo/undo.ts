@@ -3,17 +3,17 @@
 
 import { errorText } from "../../core/errors.ts";
 import { reachesQuorum } from "../../core/operations/builders.ts";
-import { factsOf, type Op, rewindsEtcd, subjectOf } from "../../core/operations/index.ts";
+import { type Op, opFacts, opSubject, rewindsEtcd } from "../../core/operations/index.ts";
 import { CHECKED_PLACES, type CheckedPlace, type UndoProblem } from "../../core/operations/undone.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
-import { type FromMessage, recorded } from "../../core/records/recorded.ts";
+import { type FromMessage, recordField } from "../../core/records/recorded.ts";
 import type { Residue, UndoTimerState } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { readJournal } from "../../journal/journal.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { deadline, sleep } from "../../util/clock.ts";
-import { type ActContext, appendIfPossible, performOpsStubbornly } from "../acts.ts";
+import { type ActContext, appendIfPossible, performOpsWithRetries } from "../acts.ts";
 
 /** Default time for an undo. It never inherits the deadline or signal that may be the reason for undoing. */
 export const UNDO_BUDGET_MS = 180_000;
@@ -53,15 +53,15 @@ export async function undoStep(context: ActContext, run: string, intent: StepInt
   if (context.heartbeats !== undefined && (!isHeld || state === "fired"))
     appendIfPossible(context.journal, { type: "deadman.lapsed", data: { step: intent.step } });
   using budget = deadline(say`undoing "${intent.name}"`, withinMs);
-  const failures = await performOpsStubbornly(context, intent.step, "undo", left, budget.signal);
+  const failures = await performOpsWithRetries(context, intent.step, "undo", left, budget.signal);
   const problems = [
     ...failures,
     ...(await verifyUndone(context, intent.undo, failures.length === 0 ? VERIFY_BUDGET_MS : VERIFY_FAILED_MS, budget.signal)),
   ];
   const undone: Undone =
     problems.length === 0
-      ? { verified: true, ...recorded("because", say`looked: everything recorded is as it was`) }
-      : { verified: false, ...recorded("because", joinTexts(problems, ";")) };
+      ? { verified: true, ...recordField("because", say`looked: everything recorded is as it was`) }
+      : { verified: false, ...recordField("because", joinTexts(problems, ";")) };
   appendIfPossible(context.journal, { type: "step.undone", data: { step: intent.step, ...undone, startedAtMs } });
   const warning = warnOfStaleWatchers(context, intent);
   if (undone.verified) await disarm(context, run, intent.step, state !== null, budget.signal);
@@ -78,7 +78,7 @@ function warnOfStaleWatchers({ target, journal }: ActContext, intent: StepIntent
     progress === "quorum"
       ? say`undoing "${name}" took etcd back to older data, so clients that saw the newer data may miss changes. Restart every kubelet, then kube-proxy, the network add-on, DNS and your operators`
       : say`"${name}" was undone before the new etcd was seen to have a quorum, so clients probably never saw its data. Only if etcd's logs show that it elected a leader, restart every kubelet, then kube-proxy, the network add-on, DNS and your operators`;
-  appendIfPossible(journal, { type: "note", data: { kind: "deviation", ...recorded("text", text) } });
+  appendIfPossible(journal, { type: "note", data: { kind: "deviation", ...recordField("text", text) } });
   return text;
 }
 
@@ -106,11 +106,11 @@ async function settleTimer(
   id: string,
   withinMs: number,
 ): Promise<{ readonly state: UndoTimerState["state"] | null; readonly left: readonly Op[] }> {
-  using looking = deadline(say`the auto-undo timer of "${name}"`, withinMs);
-  const state = await noteIfFired(context, name, id, looking.signal);
+  using timerBudget = deadline(say`the auto-undo timer of "${name}"`, withinMs);
+  const state = await noteIfFired(context, name, id, timerBudget.signal);
   // Repeating this undo would take a working control plane down a second time.
-  if (state === "fired" && rewindsEtcd(undo) && (await verifyUndone(context, undo, VERIFY_BUDGET_MS, looking.signal)).length === 0)
-    return { state, left: undo.filter((op) => factsOf(op).role === "offline") };
+  if (state === "fired" && rewindsEtcd(undo) && (await verifyUndone(context, undo, VERIFY_BUDGET_MS, timerBudget.signal)).length === 0)
+    return { state, left: undo.filter((op) => opFacts(op).role === "offline") };
   using arming = deadline(say`arming the auto-undo timer of "${name}"`, ARM_MS);
   await context.target.armUndoTimer({ id, afterMs: withinMs + ARM_MS, ops: undo }, arming.signal).catch(() => undefined);
   return { state, left: undo };
@@ -122,14 +122,14 @@ export async function disarm(context: ActContext, run: string, step: string, fir
   using patience = deadline(id, DISARM_MS, signal);
   for (;;) {
     try {
-      const takenBack = await context.target.disarmUndoTimer(id, signal);
-      appendIfPossible(context.journal, { type: "deadman.disarmed", data: { step, id, hadFired: firedBefore || !takenBack } });
+      const wasDisarmed = await context.target.disarmUndoTimer(id, signal);
+      appendIfPossible(context.journal, { type: "deadman.disarmed", data: { step, id, hadFired: firedBefore || !wasDisarmed } });
       return;
     } catch (error) {
       await sleep(500, patience.signal).catch(() => undefined);
       if (!patience.signal.aborted) continue;
       const text = say`the auto-undo timer ${id} may still be armed: ${errorText(error)}; run: firedrill recover --sweep`;
-      appendIfPossible(context.journal, { type: "note", data: { kind: "warning", ...recorded("text", text) } });
+      appendIfPossible(context.journal, { type: "note", data: { kind: "warning", ...recordField("text", text) } });
       return;
     }
   }
@@ -149,7 +149,7 @@ async function noteIfFired(context: ActContext, name: string, id: string, signal
     type: "note",
     data: {
       kind: "deviation",
-      ...recorded(
+      ...recordField(
         "text",
         say`the auto-undo timer of "${name}" fired on the target before the runner's undo (${TIMER_STATE[fired.state]}): ${fired.detail}`,
       ),
@@ -163,14 +163,14 @@ async function verifyUndone(context: ActContext, ops: readonly Op[], budgetMs: n
   // After a failed operation, waiting won't help.
   const isPatient = budgetMs === VERIFY_BUDGET_MS;
   for (;;) {
-    const problems = await lookForProblems(context, ops, budgetMs, signal);
+    const problems = await readUndoProblems(context, ops, budgetMs, signal);
     const isPending = isPatient && problems.every((problem) => "pending" in problem);
     if (problems.length === 0 || (isPending ? signal : budget.signal).aborted) return problems.map(problemMessage);
     await sleep(250, signal).catch(() => undefined);
   }
 }
 
-async function lookForProblems(
+async function readUndoProblems(
   { target }: ActContext,
   ops: readonly Op[],
   withinMs: number,
@@ -188,9 +188,9 @@ async function lookForProblems(
 /** Differences between the cluster and the state that these undo operations should produce. */
 export function undoProblems(ops: readonly Op[], view: ClusterView, residue: readonly Residue[]): readonly UndoProblem[] {
   return CHECKED_PLACES.flatMap((place) => {
-    const all = ops.filter((op) => factsOf(op).undone?.place === place);
-    const checked = LAST_COUNTS.has(place) ? [...new Map(all.map((op) => [subjectOf(op), op])).values()] : all;
-    return checked.flatMap((op) => factsOf(op).undone?.problems(op, { view, residue }) ?? []);
+    const all = ops.filter((op) => opFacts(op).undone?.place === place);
+    const checked = LAST_COUNTS.has(place) ? [...new Map(all.map((op) => [opSubject(op), op])).values()] : all;
+    return checked.flatMap((op) => opFacts(op).undone?.problems(op, { view, residue }) ?? []);
   });
 }
 

@@ -1,11 +1,11 @@
 // Autoscalers, GitOps and people can revert a drill's fault. While the runner waits, this checks that each fault is still in place.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
-import { factsOf, type Op } from "../../core/operations/index.ts";
+import { type Op, opFacts } from "../../core/operations/index.ts";
 import type { EndCheck } from "../../core/operations/lasting.ts";
 import type { StepIntent } from "../../core/records/event.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { type Message, say } from "../../text/say.ts";
@@ -16,11 +16,11 @@ import type { Watch } from "./watch.ts";
 const POLL_EVERY_MS = 1000;
 /** Views come from the run's own watch, so comparing them costs the cluster nothing. */
 const VIEW_EVERY_MS = 100;
-const API_LOOK_MS = 5000;
+const API_CHECK_MS = 5000;
 /** Short, because the check at the end of a hold delays the undo and lengthens the outage. */
-const LAST_LOOK_MS = 500;
+const LAST_CHECK_MS = 500;
 /** A label may be removed from a thousand nodes, so they are checked in turns. */
-const READS_A_LOOK = 5;
+const READS_PER_CHECK = 5;
 
 type Fault = Pick<StepIntent, "step" | "breaks" | "healsWithinMs">;
 
@@ -61,7 +61,7 @@ export function watchFaults({ journal, kube, lastLook }: FaultWatchOptions): Fau
       if (over.has(step) || watched(healing).length > 0) continue;
       appendIfPossible(journal, {
         type: "fault.ended",
-        data: { step, atMs, ...recorded("because", why), ...(healing.length > 0 && { expected: true }) },
+        data: { step, atMs, ...recordField("because", why), ...(healing.length > 0 && { expected: true }) },
       });
       over.add(step);
     }
@@ -71,23 +71,23 @@ export function watchFaults({ journal, kube, lastLook }: FaultWatchOptions): Fau
     const all = watched(faults).filter(({ check }) => check.inApi !== undefined);
     if (kube === null || all.length === 0) return [];
     using limit = deadline(say`checking that the fault lasts`, withinMs, signal);
-    turn = (turn + READS_A_LOOK) % all.length;
-    const asked = [...all.slice(turn), ...all.slice(0, turn)].slice(0, READS_A_LOOK).map(async ({ step, op, check }) => {
+    turn = (turn + READS_PER_CHECK) % all.length;
+    const asked = [...all.slice(turn), ...all.slice(0, turn)].slice(0, READS_PER_CHECK).map(async ({ step, op, check }) => {
       const why = await check.inApi?.(op, kube, limit.signal).catch(() => null);
       return why == null ? [] : [{ step, op, why, atMs: journal.nowMs() }];
     });
     return (await Promise.all(asked)).flat();
   };
-  const lookAtApi = async (faults: readonly Fault[], withinMs: number, signal: AbortSignal): Promise<void> => {
+  const checkApi = async (faults: readonly Fault[], withinMs: number, signal: AbortSignal): Promise<void> => {
     const endings = await askApi(faults, withinMs, signal);
     record(faults, endings);
     // The other parts may be back too, and waiting for their turn would add to the measured time.
-    if (endings.some(({ step }) => !over.has(step))) await lookAtApi(faults, withinMs, signal);
+    if (endings.some(({ step }) => !over.has(step))) await checkApi(faults, withinMs, signal);
   };
   return {
     isOver: (step) => over.has(step),
     excuse: async (faults, signal) => {
-      for (const { step } of await askApi(faults, API_LOOK_MS, signal)) over.add(step);
+      for (const { step } of await askApi(faults, API_CHECK_MS, signal)) over.add(step);
     },
     during: async (faults, wait, signal) => {
       const done = new AbortController();
@@ -96,7 +96,7 @@ export function watchFaults({ journal, kube, lastLook }: FaultWatchOptions): Fau
       const asking = (async () => {
         while (!done.signal.aborted) {
           await sleep(POLL_EVERY_MS, done.signal).then(
-            () => lookAtApi(faults, API_LOOK_MS, done.signal),
+            () => checkApi(faults, API_CHECK_MS, done.signal),
             () => undefined,
           );
         }
@@ -107,7 +107,7 @@ export function watchFaults({ journal, kube, lastLook }: FaultWatchOptions): Fau
         done.abort();
         await asking;
       }
-      await lookAtApi(faults, LAST_LOOK_MS, signal);
+      await checkApi(faults, LAST_CHECK_MS, signal);
     },
   };
 }
@@ -115,7 +115,7 @@ export function watchFaults({ journal, kube, lastLook }: FaultWatchOptions): Fau
 /** Refuses `healsWithin` for a fault whose end can't be seen, or that the drill itself repairs. */
 export function requireHealable({ name }: { readonly name: string }, { breaks, recovers }: Pick<StepIntent, "breaks" | "recovers">): void {
   if (recovers.length === 0 && lastingOps({ step: name, breaks }).length > 0) return;
-  throw errorOf(
+  throw createError(
     "GUARD_REFUSED",
     say`step "${name}" has healsWithin, but leaves no fault that Firedrill could see something else end`,
     say`remove healsWithin, and time the recovery with an rto objective`,
@@ -130,8 +130,8 @@ interface Watched {
 
 /** Operations meant to last, excluding what a step stops and restarts while setting up its fault. */
 function lastingOps({ step, breaks }: Fault): readonly Watched[] {
-  return breaks.slice(breaks.findLastIndex((op) => factsOf(op).role === "undo") + 1).flatMap((op) => {
-    const check = factsOf(op).ended;
+  return breaks.slice(breaks.findLastIndex((op) => opFacts(op).role === "undo") + 1).flatMap((op) => {
+    const check = opFacts(op).ended;
     return check === undefined ? [] : [{ step, op, check }];
   });
 }

@@ -4,7 +4,7 @@ import type { ClusterView } from "../../core/target/view.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { leaderSightings } from "./leaders.ts";
 
-function watched() {
+function watchLeaders() {
   const seen: (readonly [of: string, holder: string | null, term: number | null, atMs: number])[] = [];
   const append = (body: EventBody) => {
     if (body.type === "leader.seen") seen.push([body.data.of, body.data.holder, body.data.term, body.data.atMs]);
@@ -31,7 +31,7 @@ function watched() {
 }
 
 test("the first poll, each change of leader or term, and the end are journaled", () => {
-  const { seen, see, end } = watched();
+  const { seen, see, end } = watchLeaders();
   see(0, "m1", 2);
   see(200, "m1", 2);
   see(400, null, 2);
@@ -49,7 +49,7 @@ test("the first poll, each change of leader or term, and the end are journaled",
 });
 
 test("no leader is claimed for a gap between polls", () => {
-  const { seen, see } = watched();
+  const { seen, see } = watchLeaders();
   see(0, "m1", 2);
   see(5000, "m1", 2);
   expect(seen).toEqual([
@@ -60,7 +60,7 @@ test("no leader is claimed for a gap between polls", () => {
 });
 
 test("leases are tracked by role, and have no known holder without an API server", () => {
-  const { seen, see } = watched();
+  const { seen, see } = watchLeaders();
   see(0, "m1", 2, ["scheduler-a", 5]);
   see(200, "m1", 2, "no API");
   see(400, "m1", 2, "no API");

@@ -14,27 +14,27 @@ export interface LeaderSightings {
   readonly end: () => void;
 }
 
-interface Sight {
+interface Leadership {
   readonly holder: string | null;
   readonly term: number | null;
 }
 
 /** Journals `leader.seen` at the first poll, at each change, at gaps between polls and at the end. */
 export function leaderSightings(journal: Journal): LeaderSightings {
-  const known = new Map<string, Sight>();
+  const known = new Map<string, Leadership>();
   let lastMs: number | null = null;
-  const write = (of: string, { holder, term }: Sight, atMs: number): void =>
+  const write = (of: string, { holder, term }: Leadership, atMs: number): void =>
     appendIfPossible(journal, { type: "leader.seen", data: { of, holder, term, atMs } });
   /** Ends all known spans at `atMs`, claiming nothing about the time after. */
-  const letGo = (atMs: number): void => {
+  const closeSpans = (atMs: number): void => {
     for (const [of, { holder }] of known) if (holder !== null) write(of, { holder: null, term: null }, atMs);
     known.clear();
   };
   return {
     see: (view, atMs, everyMs) => {
-      if (lastMs !== null && atMs - lastMs > everyMs + BLIND_MS) letGo(lastMs);
+      if (lastMs !== null && atMs - lastMs > everyMs + BLIND_MS) closeSpans(lastMs);
       lastMs = atMs;
-      for (const [of, sight] of sightsIn(view)) {
+      for (const [of, sight] of readLeaders(view)) {
         const before = known.get(of);
         if (before?.holder === sight.holder && before.term === sight.term) continue;
         known.set(of, sight);
@@ -42,14 +42,14 @@ export function leaderSightings(journal: Journal): LeaderSightings {
       }
     },
     end: () => {
-      if (lastMs !== null) letGo(lastMs);
+      if (lastMs !== null) closeSpans(lastMs);
     },
   };
 }
 
-function sightsIn({ members, leader, kube }: Pick<ClusterView, "members" | "leader" | "kube">): ReadonlyMap<string, Sight> {
+function readLeaders({ members, leader, kube }: Pick<ClusterView, "members" | "leader" | "kube">): ReadonlyMap<string, Leadership> {
   const term = members.find(({ name }) => name === leader)?.term ?? null;
-  const sights = new Map<string, Sight>([[ETCD, { holder: leader, term: leader === null ? null : term }]]);
+  const sights = new Map<string, Leadership>([[ETCD, { holder: leader, term: leader === null ? null : term }]]);
   // Lease holders are unknown while no API server responds.
   for (const role of kube?.leases.length === 0 ? (["controller-manager", "scheduler"] as const) : [])
     sights.set(role, { holder: null, term: null });

@@ -1,6 +1,6 @@
 // Journals when and why machines could not be observed, so that the report shows the gap.
 
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { type Message, say } from "../../text/say.ts";
@@ -26,7 +26,7 @@ interface Outage {
 export function machineOutages(journal: Journal): MachineOutages {
   const outages = new Map<string, Outage>();
   const note = (why: string, { fromMs, names }: Outage, until: Message): void => {
-    const unseen = recorded("text", say`${why}: from ${seconds(fromMs)} ${until} there is no data on ${[...names].join(", ")}`);
+    const unseen = recordField("text", say`${why}: from ${seconds(fromMs)} ${until} there is no data on ${[...names].join(", ")}`);
     appendIfPossible(journal, { type: "note", data: { kind: "warning", ...unseen } });
   };
   return {

@@ -17,7 +17,7 @@ const blind: ClusterView = { ...whole, leader: null, members: whole.members.map(
 const unheld = leases((lease) => ({ ...lease, holderIdentity: "", holder: null }));
 
 /** The events journaled for these polls after a fault at 0, as [what, when]. */
-function journaled(looks: readonly (readonly [number, ClusterView])[]): {
+function journalPolls(polls: readonly (readonly [number, ClusterView])[]): {
   readonly seen: readonly unknown[];
   readonly watch: RedundancyWatch;
 } {
@@ -25,7 +25,7 @@ function journaled(looks: readonly (readonly [number, ClusterView])[]): {
   const append = (event: EventBody): void => void (event.type === "observed" && seen.push([event.data.what, event.data.atMs]));
   const watch = watchRedundancy({ journal: { append } as unknown as Journal, expectedVoters: 3, expectedComponents });
   watch.expectLoss();
-  for (const [atMs, view] of looks) watch.see(view, atMs, 200);
+  for (const [atMs, view] of polls) watch.see(view, atMs, 200);
   return { seen, watch };
 }
 const back = ["redundancyRestored", 400] as const;
@@ -35,7 +35,7 @@ const recovered = [
 ] as const;
 
 test("after a fault, the first polls that show loss and restoration count", () => {
-  expect(journaled(recovered).seen).toEqual([["redundancyLost", 200], back]);
+  expect(journalPolls(recovered).seen).toEqual([["redundancyLost", 200], back]);
 });
 
 test("without etcd access, only the Kubernetes layer has to recover", () => {
@@ -58,12 +58,12 @@ test.each([
 ])(
   "%s in one poll of a healthy cluster is only suspected; if seen again a second later, it is a loss from the first poll",
   (_what, bad) => {
-    const once = journaled([...recovered, [5000, bad], [5900, bad]]);
+    const once = journalPolls([...recovered, [5000, bad], [5900, bad]]);
     expect(once.seen).toEqual([["redundancyLost", 200], back]);
     expect([once.watch.redundant(), once.watch.doubted()]).toEqual([true, true]);
-    const twice = journaled([...recovered, [5000, bad], [5900, bad], [6000, bad], [7000, whole]]);
+    const twice = journalPolls([...recovered, [5000, bad], [5900, bad], [6000, bad], [7000, whole]]);
     expect(twice.seen).toEqual([["redundancyLost", 200], back, ["redundancyLost", 5000], ["redundancyRestored", 7000]]);
-    const apart = journaled([...recovered, [5000, bad], [5200, whole], [6100, bad]]);
+    const apart = journalPolls([...recovered, [5000, bad], [5200, whole], [6100, bad]]);
     expect(apart.seen).toEqual([["redundancyLost", 200], back]);
   },
 );
@@ -72,10 +72,10 @@ test.each([
   ["leases", unread],
   ["members", blind],
 ])("unreadable %s count as neither lost nor restored", (_what, unread) => {
-  const looks = [5000, 6000, 7000, 8000].map((atMs) => [atMs, unread] as const);
-  expect(journaled([...recovered, ...looks]).seen).toEqual([["redundancyLost", 200], back]);
+  const polls = [5000, 6000, 7000, 8000].map((atMs) => [atMs, unread] as const);
+  expect(journalPolls([...recovered, ...polls]).seen).toEqual([["redundancyLost", 200], back]);
   expect(
-    journaled([
+    journalPolls([
       [200, silent],
       [400, unread],
     ]).watch.redundant(),

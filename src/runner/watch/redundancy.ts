@@ -1,14 +1,14 @@
 // Tracks loss and restoration of redundancy since the last fault, from polls of the cluster.
 
-import { componentOf, isComponentUp } from "../../core/kube/client.ts";
-import { leasesRead } from "../../core/records/answers.ts";
+import { findComponent, isComponentUp } from "../../core/kube/client.ts";
+import { hasReadLeases } from "../../core/records/answers.ts";
 import type { EventBody } from "../../core/records/event.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
-import { CAUGHT_UP_ENTRIES, type ClusterView, replacedNodeOf } from "../../core/target/view.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
+import { CAUGHT_UP_ENTRIES, type ClusterView, findReplacedNode } from "../../core/target/view.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { appendIfPossible } from "../acts.ts";
-import { AGAIN_AFTER_MS } from "../recheck.ts";
+import { RECHECK_AFTER_MS } from "../recheck.ts";
 
 export interface RedundancyWatch {
   /** Call when a fault is injected: a loss then counts from the first poll that shows it. */
@@ -29,7 +29,7 @@ export interface RedundancyOptions {
 }
 
 /** A starved runner can miss a member in two consecutive polls. */
-const LOOKS_OF_A_LOSS = 3;
+const MIN_POLLS_FOR_LOSS = 3;
 
 /** Journals each loss and restoration. Once restored, redundancy is lost again only if all polls over one second agree. */
 export function watchRedundancy({ journal, expectedVoters, expectedComponents }: RedundancyOptions): RedundancyWatch {
@@ -50,9 +50,9 @@ export function watchRedundancy({ journal, expectedVoters, expectedComponents }:
     if (redundant) {
       doubt ??= { ...look, looks: 0 };
       doubt.looks += 1;
-      if (look.atMs - doubt.atMs < AGAIN_AFTER_MS || doubt.looks < LOOKS_OF_A_LOSS) return;
+      if (look.atMs - doubt.atMs < RECHECK_AFTER_MS || doubt.looks < MIN_POLLS_FOR_LOSS) return;
     }
-    observed("redundancyLost", recorded("detail", problem), doubt ?? look);
+    observed("redundancyLost", recordField("detail", problem), doubt ?? look);
     [lost, redundant, doubt] = [true, false, null];
   };
   return {
@@ -61,20 +61,20 @@ export function watchRedundancy({ journal, expectedVoters, expectedComponents }:
     },
     see: (view, atMs, everyMs) => {
       // Unreadable state counts as neither lost nor restored.
-      if (nobodyAnswers(view)) return say`no member could be asked`;
+      if (isEveryMemberSilent(view)) return say`no member could be asked`;
       const problem = redundancyProblem(view, expectedVoters, expectedComponents);
       if (problem !== null) {
         miss(problem, { atMs, everyMs });
         return problem;
       }
       const expected = view.kube?.components.filter(({ name }) => expectedComponents.includes(name)) ?? [];
-      if (view.kube !== null && !leasesRead(view.kube, expected)) return say`the leader leases could not be read`;
+      if (view.kube !== null && !hasReadLeases(view.kube, expected)) return say`the leader leases could not be read`;
       doubt = null;
       if (!redundant) {
         const etcd: Message = say`${counted(expectedVoters, "voter answers", "voters answer")}, agree on leader ${view.leader ?? "?"} and are caught up`;
         const kube: Message = say`${counted(expectedComponents.length, "Kubernetes process is", "Kubernetes processes are")} up, leases are held`;
-        const seen = expectedVoters === 0 ? kube : expectedComponents.length === 0 ? etcd : inOne(etcd, kube);
-        observed("redundancyRestored", recorded("detail", seen), { atMs, everyMs });
+        const seen = expectedVoters === 0 ? kube : expectedComponents.length === 0 ? etcd : joinClauses(etcd, kube);
+        observed("redundancyRestored", recordField("detail", seen), { atMs, everyMs });
         [lost, redundant] = [false, true];
       }
       return null;
@@ -88,23 +88,23 @@ export function watchRedundancy({ journal, expectedVoters, expectedComponents }:
 type Observed = Extract<EventBody, { type: "observed" }>["data"];
 
 /** Whether all members run but none responds, which is either the runner's problem or reported by the probes. */
-function nobodyAnswers({ members }: ClusterView): boolean {
+function isEveryMemberSilent({ members }: ClusterView): boolean {
   return members.length > 0 && members.every(({ running, paused, answers }) => running && !paused && !answers);
 }
 
 /** The reason the Kubernetes layer lacks full redundancy, or null. */
 function kubeProblem(view: ClusterView, expected: readonly string[]): Message | null {
   for (const name of expected) {
-    if (replacedNodeOf(view, name) !== undefined) continue;
-    const component = componentOf(view.kube, name);
+    if (findReplacedNode(view, name) !== undefined) continue;
+    const component = findComponent(view.kube, name);
     if (component === undefined || !component.running) return say`${name} is down`;
     if (component.paused) return say`${name} is frozen`;
     if (component.ready === false) return say`${name} is not ready{@yet}`;
   }
   for (const { name, role, holder, holderIdentity } of view.kube?.leases ?? []) {
-    if (!expected.some((each) => componentOf(view.kube, each)?.role === role)) continue;
+    if (!expected.some((each) => findComponent(view.kube, each)?.role === role)) continue;
     if (holderIdentity === "") return say`the ${role}'s lease has no holder`;
-    const component = holder === null ? undefined : componentOf(view.kube, holder);
+    const component = holder === null ? undefined : findComponent(view.kube, holder);
     if (holder !== null && (component === undefined || !isComponentUp(component)))
       return say`the lease ${name} is held by ${holder}, which is down`;
   }

@@ -1,6 +1,6 @@
 // Ends a run early on a signal, `firedrill stop`, the playbook's maximum duration, a probe that is down too long, a full disk or a suspend.
 
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { say } from "../../text/say.ts";
 import { every, monoMs, uptimeMs } from "../../util/clock.ts";
@@ -40,7 +40,7 @@ export function stopConditions(options: StopOptions, userSignal: AbortSignal): S
     if (reason instanceof RunAborted && reason.voidsResult)
       appendIfPossible(options.journal, {
         type: "aborted",
-        data: { by: reason.by, voidsResult: true, ...recorded("reason", reason.said) },
+        data: { by: reason.by, voidsResult: true, ...recordField("reason", reason.said) },
       });
     controller.abort(reason);
   };
@@ -48,7 +48,7 @@ export function stopConditions(options: StopOptions, userSignal: AbortSignal): S
   if (userSignal.aborted) follow();
   userSignal.addEventListener("abort", follow, { once: true });
   const suspendedBeforeMs = uptimeMs() - monoMs();
-  const look = (): void => {
+  const checkConditions = (): void => {
     // The monotonic clock stops during a suspend, so an outage would look shorter than it was.
     const sleptMs = uptimeMs() - monoMs() - suspendedBeforeMs;
     if (sleptMs > SLEPT_MS) return end(new RunAborted("guard", say`the runner's machine slept for ${formatDuration(sleptMs)}`, true));
@@ -70,7 +70,7 @@ export function stopConditions(options: StopOptions, userSignal: AbortSignal): S
     }
     return undefined;
   };
-  const ticking = every(POLL_EVERY_MS, look);
+  const ticking = every(POLL_EVERY_MS, checkConditions);
   return {
     signal: controller.signal,
     end,

@@ -1,9 +1,9 @@
 // Assertions that stop a run as soon as they hold, such as a metric above its limit.
 
 import { type CheckContext, type Finding, followAll, followedKey } from "../../core/assertion.ts";
-import { errorWhat } from "../../core/errors.ts";
+import { errorSummary } from "../../core/errors.ts";
 import type { Expectation, Playbook, Registry } from "../../core/playbook.ts";
-import { recorded } from "../../core/records/recorded.ts";
+import { recordField } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { Journal } from "../../journal/journal.ts";
 import { say } from "../../text/say.ts";
@@ -12,7 +12,7 @@ import { RunAborted } from "../abort.ts";
 import { appendIfPossible } from "../acts.ts";
 import type { GuardFinding } from "../guards/finding.ts";
 
-const ONE_LOOK_MS = 15_000;
+const POLL_TIMEOUT_MS = 15_000;
 
 interface StopsOptions {
   readonly playbook: Pick<Playbook, "guards">;
@@ -25,8 +25,8 @@ interface StopsOptions {
 export async function checkStops(options: StopsOptions, signal: AbortSignal): Promise<readonly GuardFinding[]> {
   const findings: GuardFinding[] = [];
   for (const condition of options.playbook.guards.stopWhenTrue) {
-    const { unclear, observed, message } = await look(options, condition, undefined, signal);
-    findings.push({ guard: "stop condition", ok: unclear !== true, ...recorded("detail", message ?? observed) });
+    const { unclear, observed, message } = await evaluateCondition(options, condition, undefined, signal);
+    findings.push({ guard: "stop condition", ok: unclear !== true, ...recordField("detail", message ?? observed) });
   }
   return findings;
 }
@@ -50,8 +50,8 @@ export async function watchStops(
     while (stopWhenTrue.length > 0) {
       await sleep(everyMs, ending.signal);
       for (const condition of stopWhenTrue) {
-        const key = followedKey(condition.assertion, assertionOf(registry, condition).params.parse(condition.params));
-        const finding = await look(options, condition, followings.get(key)?.seen(), ending.signal);
+        const key = followedKey(condition.assertion, findAssertion(registry, condition).params.parse(condition.params));
+        const finding = await evaluateCondition(options, condition, followings.get(key)?.seen(), ending.signal);
         if (ending.signal.aborted) return undefined;
         last.set(condition, finding);
         if (finding.ok) return stop(new RunAborted("guard", say`stopWhen: ${finding.message ?? finding.observed}`));
@@ -68,7 +68,7 @@ export async function watchStops(
       await watching;
       for (const following of followings.values()) await following[Symbol.asyncDispose]();
       for (const { ok, observed, message, evidence } of last.values()) {
-        const seen = recorded("detail", message ?? observed);
+        const seen = recordField("detail", message ?? observed);
         const data = { guard: "stop condition", ok: !ok, ...seen, ...(evidence === undefined ? {} : { evidence }) };
         appendIfPossible(journal, { type: "guard.checked", data });
       }
@@ -76,24 +76,24 @@ export async function watchStops(
   };
 }
 
-async function look(
+async function evaluateCondition(
   { registry, target, runId }: StopsOptions,
   condition: Expectation,
   followed: CheckContext["followed"],
   signal: AbortSignal,
 ): Promise<Finding> {
-  using limit = deadline(say`stop condition ${condition.assertion}`, ONE_LOOK_MS, signal);
-  const check = assertionOf(registry, condition).bind(condition.params);
+  using limit = deadline(say`stop condition ${condition.assertion}`, POLL_TIMEOUT_MS, signal);
+  const check = findAssertion(registry, condition).bind(condition.params);
   const context = { target, runId, baseline: null, output: () => undefined, signal: limit.signal, stopping: true } as const;
   try {
     return await check(followed === undefined ? context : { ...context, followed });
   } catch (error) {
     signal.throwIfAborted();
-    return { ok: false, unclear: true, ...recorded("observed", errorWhat(error)) };
+    return { ok: false, unclear: true, ...recordField("observed", errorSummary(error)) };
   }
 }
 
-function assertionOf({ assertions }: Registry, { assertion: id }: Expectation): Registry["assertions"][number] {
+function findAssertion({ assertions }: Registry, { assertion: id }: Expectation): Registry["assertions"][number] {
   const found = assertions.find((assertion) => assertion.id === id);
   if (found === undefined) throw new Error(`there is no assertion "${id}"`);
   return found;

@@ -4,11 +4,11 @@
 import { errorText } from "../../core/errors.ts";
 import { checkWatchCaches } from "../../core/kube/watch-fresh.ts";
 import type { SentinelCheck, SentinelWrite } from "../../core/records/event.ts";
-import { inOne, recorded } from "../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
-import { type ClusterView, replacedNodeOf } from "../../core/target/view.ts";
+import { type ClusterView, findReplacedNode } from "../../core/target/view.ts";
 import type { Journal } from "../../journal/journal.ts";
-import { wentBackwards } from "../../measure/fold/words.ts";
+import { describeRevisionRegression } from "../../measure/fold/words.ts";
 import { joinChecks } from "../../probes/compare-sentinel.ts";
 import { checkSentinel } from "../../probes/sentinel-check.ts";
 import { counted, type Message, say, type Text } from "../../text/say.ts";
@@ -21,9 +21,9 @@ import { watchRedundancy } from "./redundancy.ts";
 
 /** Poll interval around a fault, while something is missing, and for a few seconds after any change. */
 const POLL_EVERY_MS = 200;
-const CLOSE_FOR_MS = 5000;
+const FAST_POLL_FOR_MS = 5000;
 /** Poll interval while idle; the probes report elections and unresponsive endpoints at once. */
-const LOOK_CALMLY_MS = 2000;
+const IDLE_POLL_MS = 2000;
 /** Pause between data checks until one succeeds. */
 const CHECK_EVERY_MS = 1000;
 const CHECK_BUDGET_MS = 15_000;
@@ -32,7 +32,7 @@ const LAST_DOUBT_MS = 5_000;
 /** Resources compared between watch caches and quorum reads. */
 const CACHED = ["pods", "nodes", "configmaps"] as const;
 /** Consecutive checks, each of several reads, after which a stale cache is assumed never to recover. */
-const STALE_FOR_GOOD = 5;
+const MAX_STALE_CHECKS = 5;
 
 export interface Watch extends AsyncDisposable {
   /** Call just before a fault, to start observing recovery afresh. */
@@ -87,22 +87,22 @@ export function watchCluster(options: WatchOptions): Watch {
   let closeUntilMs = options.attention === undefined ? Number.POSITIVE_INFINITY : 0;
   let resting = new AbortController();
   const attend = (): void => {
-    closeUntilMs = Math.max(closeUntilMs, options.journal.nowMs() + CLOSE_FOR_MS);
-    if (everyMs === LOOK_CALMLY_MS) resting.abort();
+    closeUntilMs = Math.max(closeUntilMs, options.journal.nowMs() + FAST_POLL_FOR_MS);
+    if (everyMs === IDLE_POLL_MS) resting.abort();
   };
   options.attention?.addEventListener("changed", attend);
   const rest = async (): Promise<void> => {
     const settled = !armed || (redundancy.whole() && (verified || hopeless !== null));
-    everyMs = settled && options.journal.nowMs() >= closeUntilMs ? LOOK_CALMLY_MS : POLL_EVERY_MS;
+    everyMs = settled && options.journal.nowMs() >= closeUntilMs ? IDLE_POLL_MS : POLL_EVERY_MS;
     resting = new AbortController();
     await sleep(everyMs, AbortSignal.any([ending.signal, resting.signal])).catch(() => undefined);
   };
-  const look = async (): Promise<void> => {
+  const pollCluster = async (): Promise<void> => {
     const atMs = options.journal.nowMs();
     const begun = generation;
     const view = await options.target.readState(ending.signal);
     lastLook = { view, atMs };
-    for (const node of options.expectedComponents.flatMap((name) => replacedNodeOf(view, name) ?? [])) options.onReplaced?.(node);
+    for (const node of options.expectedComponents.flatMap((name) => findReplacedNode(view, name) ?? [])) options.onReplaced?.(node);
     outages.see(view, atMs);
     leaders.see(view, atMs, everyMs);
     if (!armed || begun !== generation) return;
@@ -137,7 +137,7 @@ export function watchCluster(options: WatchOptions): Watch {
       missing = caches.message ?? caches.observed;
       const isServing = caches.unanswered !== true && view.kube?.components.every((each) => each.ready !== false) === true;
       stale = isServing ? stale + 1 : 0;
-      if (stale >= STALE_FOR_GOOD) hopeless = missing;
+      if (stale >= MAX_STALE_CHECKS) hopeless = missing;
       return;
     }
     verified = true;
@@ -145,7 +145,7 @@ export function watchCluster(options: WatchOptions): Watch {
     // Use the check's end time: the result is known only then, and it may have waited for a leader.
     const endedMs = options.journal.nowMs();
     const seen: Message = say`${counted(result.acked, "acknowledged write")} checked, ${result.lost} lost; key spaces agree`;
-    const detail = recorded("detail", caches === null ? seen : inOne(seen, caches.message ?? caches.observed));
+    const detail = recordField("detail", caches === null ? seen : joinClauses(seen, caches.message ?? caches.observed));
     const data = { what: "dataVerified", ok: true, ...detail, atMs: endedMs, resolutionMs: endedMs - startedMs } as const;
     appendIfPossible(options.journal, { type: "observed", data });
   };
@@ -154,7 +154,7 @@ export function watchCluster(options: WatchOptions): Watch {
   const loop = (async () => {
     while (!ending.signal.aborted) {
       try {
-        await look();
+        await pollCluster();
       } catch (error) {
         if (ending.signal.aborted) return;
         missing = errorText(error);
@@ -234,7 +234,7 @@ export async function checkData(
 /** The reason the data can't be considered verified, or null. Lost writes are counted but are not a reason. */
 export function dataProblem(check: SentinelCheck): Text | null {
   if (!check.complete) return check.problem ?? say`the data check did not finish`;
-  if (check.wentBackwards) return wentBackwards(check);
+  if (check.wentBackwards) return describeRevisionRegression(check);
   if (check.mismatched > 0) return say`${check.mismatched} writes are present with another value or revision`;
   return check.hashesAgree ? null : say`the members' key spaces differ`;
 }

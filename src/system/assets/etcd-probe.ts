@@ -3,9 +3,9 @@
 import { constants } from "node:fs";
 import { access, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, errorLine, FiredrillError } from "../../core/errors.ts";
 import type { Limits } from "../../core/limits.ts";
-import { limitsOf } from "../../core/limits.ts";
+import { toLimits } from "../../core/limits.ts";
 import { say, type Text } from "../../text/say.ts";
 import { runTool, type ToolResult } from "../exec.ts";
 import { etcdToolEnv } from "../tool-env.ts";
@@ -25,9 +25,9 @@ export async function probeTools(searchDirs: readonly string[], sourceLabel: str
   const etcdctl = await findProgram(nearFirst, "etcdctl");
   if (etcdctl === null) return { why: `has ${etcd} but no etcdctl` };
   try {
-    const version = await versionOf(etcd, ["--version"], /^etcd Version: (\S+)/m, signal);
-    const ctlVersion = await versionOf(etcdctl, ["version"], /^etcdctl version: (\S+)/m, signal);
-    if (minorOf(version) !== minorOf(ctlVersion)) return { why: `has etcd ${version} but etcdctl ${ctlVersion}` };
+    const version = await readToolVersion(etcd, ["--version"], /^etcd Version: (\S+)/m, signal);
+    const ctlVersion = await readToolVersion(etcdctl, ["version"], /^etcdctl version: (\S+)/m, signal);
+    if (minorVersion(version) !== minorVersion(ctlVersion)) return { why: `has etcd ${version} but etcdctl ${ctlVersion}` };
     const limits: Text[] =
       version === ctlVersion ? [] : [say`${"etcdctl"} is ${ctlVersion} and ${"etcd"} ${version}: they are not of one release`];
     const utl = await findUtility(nearFirst, version, signal);
@@ -40,7 +40,7 @@ export async function probeTools(searchDirs: readonly string[], sourceLabel: str
         etcdctl,
         etcdutl: utl.file,
         source: `${sourceLabel}: ${etcd}`,
-        ...limitsOf(...limits, ...versionLimits(version, bumpRevision, utl.file !== null)),
+        ...toLimits(...limits, ...versionLimits(version, bumpRevision, utl.file !== null)),
         can: { bumpRevision },
       },
     };
@@ -52,7 +52,7 @@ export async function probeTools(searchDirs: readonly string[], sourceLabel: str
 }
 
 /** "3.6" for "3.6.16". Returns the text unchanged if it is not a version number. */
-export function minorOf(version: string): string {
+export function minorVersion(version: string): string {
   return /^v?(\d+\.\d+)/.exec(version)?.[1] ?? version;
 }
 
@@ -77,17 +77,17 @@ async function findUtility(
 ): Promise<{ file: string | null; limit: Text | null }> {
   const file = await findProgram(dirs, "etcdutl");
   if (file === null) return { file, limit: null };
-  const utlVersion = await versionOf(file, ["version"], /^etcdutl version: (\S+)/m, signal);
-  if (minorOf(utlVersion) === minorOf(version)) return { file, limit: null };
+  const utlVersion = await readToolVersion(file, ["version"], /^etcdutl version: (\S+)/m, signal);
+  if (minorVersion(utlVersion) === minorVersion(version)) return { file, limit: null };
   // A snapshot restored by another minor release may get a storage version that this etcd refuses.
   return { file: null, limit: say`${file} is ${utlVersion} and is not used with ${"etcd"} ${version}` };
 }
 
 /** Runs a program and parses the version from its output, without a leading "v". Throws TOOL_FAILED if there is none. */
-export async function versionOf(file: string, args: readonly string[], pattern: RegExp, signal: AbortSignal): Promise<string> {
+export async function readToolVersion(file: string, args: readonly string[], pattern: RegExp, signal: AbortSignal): Promise<string> {
   const result = await runTool(file, args, { timeoutMs: PROBE_TIMEOUT_MS, env: etcdToolEnv() }, signal);
   const version = pattern.exec(result.stdout)?.[1];
-  if (version === undefined) throw errorOf("TOOL_FAILED", say`"${file} ${args.join(" ")}" names no version`);
+  if (version === undefined) throw createError("TOOL_FAILED", say`"${file} ${args.join(" ")}" names no version`);
   return version.replace(/^v/, "");
 }
 

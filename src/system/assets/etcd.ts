@@ -3,7 +3,7 @@
 
 import { arch, platform } from "node:os";
 import { delimiter, join, resolve } from "node:path";
-import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, errorLine, FiredrillError } from "../../core/errors.ts";
 import { joinWith } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
@@ -27,7 +27,7 @@ export interface FindOptions {
  */
 export async function findEtcd(options: FindOptions, signal: AbortSignal): Promise<EtcdTools> {
   const tried: string[] = [];
-  for (const place of places(options)) {
+  for (const place of searchLocations(options)) {
     signal.throwIfAborted();
     const probed = await place.readState(signal);
     if ("tools" in probed) return probed.tools;
@@ -35,7 +35,7 @@ export async function findEtcd(options: FindOptions, signal: AbortSignal): Promi
     // The user chose this location, so don't fall back to another version silently.
     if (place.meant) options.onProgress(say`${`${place.name} ${probed.why}`}; looking elsewhere`);
   }
-  throw errorOf(
+  throw createError(
     "TOOL_MISSING",
     say`etcd is not on this machine and could not be fetched`,
     joinWith(
@@ -54,7 +54,7 @@ export function snapshotTool(tools: EtcdTools): string {
   if (tools.etcdutl !== null) return tools.etcdutl;
   const [major = 0, minor = 0] = tools.version.split(".").map(Number);
   if (major > 3 || (major === 3 && minor >= 6)) {
-    throw errorOf(
+    throw createError(
       "TOOL_MISSING",
       say`etcd ${tools.version} needs etcdutl to check or restore a snapshot, and there is none`,
       say`put the etcdutl of the same release beside ${tools.etcd}`,
@@ -70,7 +70,7 @@ interface Place {
   readonly readState: (signal: AbortSignal) => Promise<Probed>;
 }
 
-function places(options: FindOptions): readonly Place[] {
+function searchLocations(options: FindOptions): readonly Place[] {
   const assets = options.env["FIREDRILL_ASSETS"] ?? "";
   const path = (options.env["PATH"] ?? "")
     .split(delimiter)
@@ -109,7 +109,7 @@ function places(options: FindOptions): readonly Place[] {
         if (release === null) return { why: `is not pinned for ${platform()} on ${arch()}` };
         const mirror = options.env["FIREDRILL_ETCD_MIRROR"] ?? "";
         const base = mirror === "" ? UPSTREAM : mirror;
-        return orWhy(signal, async () => {
+        return tryLocation(signal, async () => {
           const folder = await fetchRelease({ release, base, cacheDir: options.cacheDir, onProgress: options.onProgress }, signal);
           return probeTools([folder], `fetched from ${base}`, signal);
         });
@@ -123,7 +123,7 @@ function places(options: FindOptions): readonly Place[] {
         if (!options.isRoot) return { why: "were not asked for: not running as root" };
         const aptGet = await findProgram(path, "apt-get");
         if (aptGet === null) return { why: "were not asked for: there is no apt-get" };
-        return orWhy(signal, async () => {
+        return tryLocation(signal, async () => {
           await fetchFromApt({ aptGet, folder: debian, onProgress: options.onProgress }, signal);
           return probeTools([debianBin], "distribution package", signal);
         });
@@ -133,9 +133,9 @@ function places(options: FindOptions): readonly Place[] {
 }
 
 /** Turns an unreachable location into a reason. A digest mismatch ends the search. */
-async function orWhy(signal: AbortSignal, look: () => Promise<Probed>): Promise<Probed> {
+async function tryLocation(signal: AbortSignal, probe: () => Promise<Probed>): Promise<Probed> {
   try {
-    return await look();
+    return await probe();
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof FiredrillError && error.code === "DOWNLOAD_FAILED") throw error;

@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { Readable, Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
-import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
+import { createError, errorText, FiredrillError } from "../../core/errors.ts";
 import { say, type Text } from "../../text/say.ts";
 import { DeadlineError, deadline, every, monoMs } from "../../util/clock.ts";
 import { randomHex } from "../../util/random.ts";
@@ -45,8 +45,8 @@ export function goArch(arch: string): string {
 const GO_ARCH: Readonly<Record<string, string>> = { x64: "amd64", arm64: "arm64" };
 const CONNECT_MS = 5000;
 const MAX_HOPS = 5;
-const STALL_LOOK_MS = 1000;
-const SHOWN = { sha256: "SHA-256", sha512: "SHA-512" } as const;
+const STALL_CHECK_MS = 1000;
+const ALGORITHM_NAMES = { sha256: "SHA-256", sha512: "SHA-512" } as const;
 
 /**
  * Downloads, verifies and unpacks a file, and returns the folder. Throws TOOL_FAILED if it is unavailable, DOWNLOAD_FAILED on a digest mismatch, or
@@ -65,8 +65,8 @@ export async function fetchPinned(pinned: PinnedFile, unpack: Unpack, signal: Ab
     const file = join(work, "release");
     const got = await download(url, file, pinned, overall.signal);
     if (got.digest !== pinned.digest) {
-      const name = SHOWN[pinned.algorithm];
-      throw errorOf(
+      const name = ALGORITHM_NAMES[pinned.algorithm];
+      throw createError(
         "DOWNLOAD_FAILED",
         say`"${url}" has ${name} "${got.digest}" and not the pinned "${pinned.digest}"`,
         say`something between here and the release changed the file: check the mirror or proxy, or install ${what} yourself`,
@@ -104,7 +104,7 @@ async function download(
         done(sizeBytes > pinned.maxBytes ? new Error(`the answer is larger than ${formatSize(pinned.maxBytes)}`) : null, chunk);
       },
     });
-    using _look = every(Math.min(STALL_LOOK_MS, pinned.stallMs), () => {
+    using _stallCheck = every(Math.min(STALL_CHECK_MS, pinned.stallMs), () => {
       if (monoMs() - lastMs >= pinned.stallMs) stalled.abort(new DeadlineError(say`waiting for more of ${url}`, pinned.stallMs));
     });
     await pipeline(Readable.fromWeb(body), counted, createWriteStream(file, { mode: 0o600 }), { signal: any });
@@ -112,7 +112,7 @@ async function download(
   } catch (error) {
     any.throwIfAborted();
     if (error instanceof FiredrillError || error instanceof DeadlineError) throw error;
-    throw errorOf("TOOL_FAILED", say`"${url}" could not be fetched: ${errorText(error)}`, undefined, error);
+    throw createError("TOOL_FAILED", say`"${url}" could not be fetched: ${errorText(error)}`, undefined, error);
   }
 }
 

@@ -2,10 +2,10 @@
 
 import { dirname } from "node:path";
 import { errorLine, errorText, FiredrillError } from "../../core/errors.ts";
-import { type Limits, limitsOf } from "../../core/limits.ts";
+import { type Limits, toLimits } from "../../core/limits.ts";
 import { say, type Text } from "../../text/say.ts";
 import { runTool } from "../exec.ts";
-import { findProgram, minorOf, versionOf } from "./etcd-probe.ts";
+import { findProgram, minorVersion, readToolVersion } from "./etcd-probe.ts";
 
 /** The three programs, all of one minor version and verified to run. */
 export interface ControlPlanePrograms extends Limits {
@@ -22,7 +22,7 @@ export interface Companion {
 }
 
 /** The reason a location lacks the program, phrased as the end of a sentence. */
-export interface Why {
+export interface NotFound {
   readonly why: string;
 }
 
@@ -35,7 +35,7 @@ const OLDEST_KNOWN_MINOR = 29;
 const KUBECTL_SKEW = 1;
 
 /** Probes the three programs in one location. Prefers the first folder with a kube-apiserver, and takes missing ones from the others. */
-export async function probeControlPlane(searchDirs: readonly string[], signal: AbortSignal): Promise<ControlPlanePrograms | Why> {
+export async function probeControlPlane(searchDirs: readonly string[], signal: AbortSignal): Promise<ControlPlanePrograms | NotFound> {
   const apiServer = await findProgram(searchDirs, "kube-apiserver");
   if (apiServer === null) return { why: "has no program kube-apiserver" };
   const nearFirst = [dirname(apiServer), ...searchDirs];
@@ -46,11 +46,11 @@ export async function probeControlPlane(searchDirs: readonly string[], signal: A
   try {
     const companions = [controllerManager, scheduler];
     // In parallel, since each takes 100 to 200 ms and the user is waiting.
-    const [version = "", ...others] = await Promise.all([apiServer, ...companions].map(async (file) => kubeVersionOf(file, signal)));
+    const [version = "", ...others] = await Promise.all([apiServer, ...companions].map(async (file) => readKubeVersion(file, signal)));
     const limits: Text[] = [];
     for (const [index, file] of companions.entries()) {
       const other = others[index] ?? "";
-      if (minorOf(other) !== minorOf(version)) return { why: `has ${apiServer} ${version} but ${file} ${other}` };
+      if (minorVersion(other) !== minorVersion(version)) return { why: `has ${apiServer} ${version} but ${file} ${other}` };
       if (other !== version) limits.push(say`${file} is ${other} and ${"kube-apiserver"} ${version}: they are not of one release`);
     }
     const minor = minorNumber(version);
@@ -59,25 +59,25 @@ export async function probeControlPlane(searchDirs: readonly string[], signal: A
     }
     if (minor < OLDEST_KNOWN_MINOR)
       limits.push(say`Kubernetes ${version} is older than ${`1.${OLDEST_KNOWN_MINOR}`}, which the drills were written for`);
-    return { version, apiServer, controllerManager, scheduler, ...limitsOf(...limits) };
+    return { version, apiServer, controllerManager, scheduler, ...toLimits(...limits) };
   } catch (error) {
-    return doesNotRun("has a Kubernetes that does not run", error, signal);
+    return describeRunFailure("has a Kubernetes that does not run", error, signal);
   }
 }
 
 /** Probes the first kwok in a location. Checks its help for single-node support, since the version number is unreliable. */
-export async function probeKwok(searchDirs: readonly string[], signal: AbortSignal): Promise<Companion | Why> {
+export async function probeKwok(searchDirs: readonly string[], signal: AbortSignal): Promise<Companion | NotFound> {
   const file = await findProgram(searchDirs, "kwok");
   if (file === null) return { why: "has no program kwok" };
   try {
-    const version = await versionOf(file, ["--version"], /^kwok version (\S+)/m, signal);
+    const version = await readToolVersion(file, ["--version"], /^kwok version (\S+)/m, signal);
     const help = await runTool(file, ["--help"], { timeoutMs: PROBE_TIMEOUT_MS, allowFailure: true }, signal);
     const text = `${help.stdout}${help.stderrTail}`;
     const lacks = ["--manage-single-node", "--node-lease-duration-seconds"].filter((flag) => !text.includes(flag));
     if (lacks.length > 0) return { why: `has ${file} ${version}, which has no ${lacks.join(" and no ")}` };
     return { file, version };
   } catch (error) {
-    return doesNotRun("has a kwok that does not run", error, signal);
+    return describeRunFailure("has a kwok that does not run", error, signal);
   }
 }
 
@@ -90,19 +90,19 @@ export async function probeKubectl(
   const file = await findProgram(searchDirs, "kubectl");
   if (file === null) return { file, limits: [] };
   try {
-    const own = await versionOf(file, ["version", "--client"], /^Client Version: (\S+)/m, signal);
+    const own = await readToolVersion(file, ["version", "--client"], /^Client Version: (\S+)/m, signal);
     const apart = Math.abs((minorNumber(own) ?? Number.NaN) - (minorNumber(version) ?? Number.NaN));
     if (apart <= KUBECTL_SKEW) return { file, limits: [] };
-    return { file: null, ...limitsOf(say`${file} is ${own} and is not used with ${"Kubernetes"} ${version}`) };
+    return { file: null, ...toLimits(say`${file} is ${own} and is not used with ${"Kubernetes"} ${version}`) };
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError)) throw error;
-    return { file: null, ...limitsOf(say`${file} is not used, it does not run: ${errorText(error)}`) };
+    return { file: null, ...toLimits(say`${file} is not used, it does not run: ${errorText(error)}`) };
   }
 }
 
-async function kubeVersionOf(file: string, signal: AbortSignal): Promise<string> {
-  return versionOf(file, ["--version"], /^Kubernetes (v\S+)/m, signal);
+async function readKubeVersion(file: string, signal: AbortSignal): Promise<string> {
+  return readToolVersion(file, ["--version"], /^Kubernetes (v\S+)/m, signal);
 }
 
 /** 34 for "1.34.4". Null for another major version or an invalid one. */
@@ -111,7 +111,7 @@ function minorNumber(version: string): number | null {
   return minor === undefined ? null : Number(minor);
 }
 
-function doesNotRun(what: string, error: unknown, signal: AbortSignal): Why {
+function describeRunFailure(what: string, error: unknown, signal: AbortSignal): NotFound {
   signal.throwIfAborted();
   if (!(error instanceof FiredrillError)) throw error;
   return { why: `${what}: ${errorLine(error)}` };

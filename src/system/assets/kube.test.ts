@@ -29,9 +29,9 @@ afterEach(async () => {
   server = undefined;
 });
 
-function program(folder: string, name: string, says: string): void {
+function program(folder: string, name: string, output: string): void {
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, name), `#!/bin/sh\n${says}\n`);
+  writeFileSync(join(folder, name), `#!/bin/sh\n${output}\n`);
   chmodSync(join(folder, name), 0o755);
 }
 
@@ -81,7 +81,7 @@ async function serve(answer: (response: ServerResponse, path: string) => void): 
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-const digestOf = (algorithm: string, bytes: Buffer | string) => createHash(algorithm).update(bytes).digest("hex");
+const computeDigest = (algorithm: string, bytes: Buffer | string) => createHash(algorithm).update(bytes).digest("hex");
 
 test("programs come from the first PATH folder with a kube-apiserver, and kwok may come from elsewhere", async () => {
   fakeKube(join(dir, "a"), "1.34.4", { kubectl: "1.33.1" });
@@ -180,10 +180,10 @@ test("a digest mismatch from a mirror ends the search and leaves nothing behind"
   const release = kubernetesReleaseFor("linux", process.arch);
   const error = await failure(find({ FIREDRILL_KUBERNETES_MIRROR: `${base}/` }));
   expect(error.code).toBe("DOWNLOAD_FAILED");
-  expect(error.message).toContain(`has SHA-512 "${digestOf("sha512", "not kubernetes")}" and not the pinned "${release?.digest}"`);
+  expect(error.message).toContain(`has SHA-512 "${computeDigest("sha512", "not kubernetes")}" and not the pinned "${release?.digest}"`);
   fakeKube(join(dir, "a"), "1.34.4");
   const kwok = await failure(find({ PATH: `${dir}/a`, FIREDRILL_KWOK_MIRROR: base }, true));
-  expect(kwok.message).toContain(`has SHA-256 "${digestOf("sha256", "not kubernetes")}"`);
+  expect(kwok.message).toContain(`has SHA-256 "${computeDigest("sha256", "not kubernetes")}"`);
   expect(asked).toEqual([`/${release?.path}`, `/${kwokReleaseFor("linux", process.arch)?.path}`]);
   expect(readdirSync(join(dir, "cache"))).toEqual([]);
 });
@@ -241,7 +241,7 @@ test("only four programs are extracted from the server archive, and kwok is plac
   const base = await serve((response, path) => response.end(path.endsWith(".tar.gz") ? archive : "#!/bin/sh\n"));
   const fetchOne = (release: KubeRelease) =>
     fetchKubeRelease({ release, base, cacheDir: join(dir, "cache"), onProgress: (what) => lines.push(messageText(what)) }, never);
-  const made = { version: "1.99.0", path: "k.tar.gz", algorithm: "sha512", digest: digestOf("sha512", archive) } as const;
+  const made = { version: "1.99.0", path: "k.tar.gz", algorithm: "sha512", digest: computeDigest("sha512", archive) } as const;
   const folder = await fetchOne({ what: "Kubernetes", ...made, folderName: "kube" });
   expect(readdirSync(folder).sort()).toEqual(["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl"]);
   await fetchOne({
@@ -249,7 +249,7 @@ test("only four programs are extracted from the server archive, and kwok is plac
     version: "9",
     path: "kwok",
     algorithm: "sha256",
-    digest: digestOf("sha256", "#!/bin/sh\n"),
+    digest: computeDigest("sha256", "#!/bin/sh\n"),
     folderName: "kwok",
   });
   execFileSync(join(dir, "cache", "kwok", "kwok"));

@@ -2,14 +2,14 @@
 // the source and its limits.
 import { arch, platform } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
-import { errorLine, errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, errorLine, FiredrillError } from "../../core/errors.ts";
 import { joinLimits, type Limits } from "../../core/limits.ts";
 import { joinWith } from "../../text/layout.ts";
 import { type Message, say } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import type { FindOptions } from "./etcd.ts";
 import { fetchKubeRelease, KUBE_UPSTREAM, type KubeRelease, kubernetesReleaseFor, kwokReleaseFor } from "./kube-download.ts";
-import { probeControlPlane, probeKubectl, probeKwok, type Why } from "./kube-probe.ts";
+import { type NotFound, probeControlPlane, probeKubectl, probeKwok } from "./kube-probe.ts";
 
 /** A control plane's programs, all of one minor release and verified to run. */
 export interface KubeTools extends Limits {
@@ -44,7 +44,7 @@ export async function findKubernetes(options: FindOptions, needs: { readonly kwo
     signal,
   );
   const home = dirname(kubernetes.found.apiServer);
-  const nearby = [home, ...pathOf(options), ...assetsOf(options)];
+  const nearby = [home, ...pathDirs(options), ...assetDirs(options)];
   const [kubectl, kwok] = await Promise.all([
     probeKubectl(nearby, kubernetes.found.version, signal),
     needs.kwok ? findKwok(home, options, signal) : null,
@@ -81,7 +81,7 @@ interface Wanted<T extends object> {
   readonly install: Message;
   readonly release: KubeRelease | null;
   readonly mirror: string;
-  readonly probe: (searchDirs: readonly string[], signal: AbortSignal) => Promise<T | Why>;
+  readonly probe: (searchDirs: readonly string[], signal: AbortSignal) => Promise<T | NotFound>;
   /** A folder to search first, normally that of the related programs. */
   readonly first?: string;
 }
@@ -97,19 +97,19 @@ interface Place<T> {
   readonly from: string;
   /** The user named it. */
   readonly meant: boolean;
-  readonly readState: (signal: AbortSignal) => Promise<T | Why>;
+  readonly readState: (signal: AbortSignal) => Promise<T | NotFound>;
 }
 
 async function search<T extends object>(wanted: Wanted<T>, options: FindOptions, signal: AbortSignal): Promise<Search<T>> {
   const tried: string[] = [];
-  for (const place of places(wanted, options)) {
-    const found = await contextFor(place, signal);
+  for (const place of searchLocations(wanted, options)) {
+    const found = await tryLocation(place, signal);
     if (!("why" in found)) return { found, from: place.from };
     tried.push(`${place.name} ${found.why}`);
     // The user chose this location, so don't fall back to another version silently.
     if (place.meant) options.onProgress(say`${`${place.name} ${found.why}`}; looking elsewhere`);
   }
-  throw errorOf(
+  throw createError(
     "TOOL_MISSING",
     wanted.missing,
     joinWith([say`${wanted.install}, or point FIREDRILL_ASSETS at a folder that has it`, ...tried], "\n  - "),
@@ -117,7 +117,7 @@ async function search<T extends object>(wanted: Wanted<T>, options: FindOptions,
 }
 
 /** Turns an unreachable location into a reason. A digest mismatch ends the search. */
-async function contextFor<T extends object>(place: Place<T>, signal: AbortSignal): Promise<T | Why> {
+async function tryLocation<T extends object>(place: Place<T>, signal: AbortSignal): Promise<T | NotFound> {
   try {
     signal.throwIfAborted();
     return await place.readState(signal);
@@ -129,15 +129,15 @@ async function contextFor<T extends object>(place: Place<T>, signal: AbortSignal
   }
 }
 
-function places<T extends object>(wanted: Wanted<T>, options: FindOptions): readonly Place<T>[] {
+function searchLocations<T extends object>(wanted: Wanted<T>, options: FindOptions): readonly Place<T>[] {
   const { first, release } = wanted;
   const probe = (dirs: readonly string[]) => async (signal: AbortSignal) => wanted.probe(dirs, signal);
-  const assets = assetsOf(options);
+  const assets = assetDirs(options);
   const named = options.env["FIREDRILL_ASSETS"] ?? "";
   const near: Place<T>[] = first === undefined ? [] : [{ name: `"${first}"`, from: "beside it", meant: false, readState: probe([first]) }];
   const local: Place<T>[] = [
     ...near,
-    { name: "PATH", from: "PATH", meant: false, readState: probe(pathOf(options)) },
+    { name: "PATH", from: "PATH", meant: false, readState: probe(pathDirs(options)) },
     {
       name: named === "" ? "FIREDRILL_ASSETS" : `FIREDRILL_ASSETS "${named}"`,
       from: "FIREDRILL_ASSETS",
@@ -167,14 +167,14 @@ function places<T extends object>(wanted: Wanted<T>, options: FindOptions): read
   ];
 }
 
-function pathOf(options: FindOptions): readonly string[] {
+function pathDirs(options: FindOptions): readonly string[] {
   return (options.env["PATH"] ?? "")
     .split(delimiter)
     .filter((dir) => dir !== "")
     .map((dir) => resolve(dir));
 }
 
-function assetsOf(options: FindOptions): readonly string[] {
+function assetDirs(options: FindOptions): readonly string[] {
   const assets = options.env["FIREDRILL_ASSETS"] ?? "";
   return assets === "" ? [] : [resolve(assets), resolve(assets, "bin")];
 }

@@ -3,7 +3,7 @@ import { accessSync, constants, existsSync, mkdirSync, statSync } from "node:fs"
 import { cp } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import { type Isolation, isolation } from "../../core/backup/inspection.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { cacheFolder, stateFolder } from "../../util/files/user-folders.ts";
@@ -64,7 +64,7 @@ export async function openSandbox(folder: string, opening: AbortSignal): Promise
     }
     if (spare === null && options.trusted !== true) {
       spare = await findSpareUser([dir, ...ownFolders()], signal);
-      if (spare.owner !== undefined) await handOver(dir, spare.owner, signal);
+      if (spare.owner !== undefined) await chownTree(dir, spare.owner, signal);
     }
     if (spare?.owner === undefined) return { argv: [program, ...args], env, owner: options.owner };
     return { argv: await copyUnreadable([program, ...args], options.reads ?? [], dir, spare.owner, signal), env, owner: spare.owner };
@@ -88,11 +88,11 @@ export async function openSandbox(folder: string, opening: AbortSignal): Promise
     }
   };
 
-  return { method, command, run, spareUser: () => spare, isolation: () => describe(method, spare) };
+  return { method, command, run, spareUser: () => spare, isolation: () => describeIsolation(method, spare) };
 }
 
 /** Recursively changes a folder's owner, without following links. */
-export async function handOver(dir: string, { uid, gid }: Owner, signal: AbortSignal): Promise<void> {
+export async function chownTree(dir: string, { uid, gid }: Owner, signal: AbortSignal): Promise<void> {
   await runTool("chown", ["-hRP", `${uid}:${gid}`, dir], { timeoutMs: 10 * PROBE_MS }, signal);
 }
 
@@ -100,7 +100,7 @@ export async function handOver(dir: string, { uid, gid }: Owner, signal: AbortSi
 export function requireSetUp(output: string): void {
   if (!isSetupFailure(output)) return;
   const why = output.trim().split("\n").slice(-2).join("; ");
-  throw errorOf("GUARD_REFUSED", say`the sandbox could not be set up: ${why}`, say`run it again, or rehearse on another machine`);
+  throw createError("GUARD_REFUSED", say`the sandbox could not be set up: ${why}`, say`run it again, or rehearse on another machine`);
 }
 
 function ownFolders(): readonly string[] {
@@ -119,14 +119,14 @@ export function refuseIfConfined(program: string, stderr: string, method: Method
   if (denied !== undefined) throw refuseUnconfined(say`"${program}" fails as user ${spare?.name ?? ""}: ${denied}`);
   const outside = method === null ? undefined : line(/read-only file system/i);
   if (outside === undefined) return;
-  throw errorOf(
+  throw createError(
     "GUARD_REFUSED",
     say`"${program}" tried to write outside of its scratch folder: ${outside}`,
     say`have it write only to the folder that it is given, and to TMPDIR`,
   );
 }
 
-function describe(method: Method | null, spare: SpareUser | null): Isolation {
+function describeIsolation(method: Method | null, spare: SpareUser | null): Isolation {
   if (method !== null) return isolation("sandbox", say`a sandbox (${method}) allowed writes only to the scratch folder`);
   return spare === null
     ? isolation("inspected", say`no sandbox works on this machine; the backup leads to no path outside of the scratch folder`)
@@ -164,7 +164,11 @@ function findProgram(file: string): string {
   });
   if (found !== undefined) return found;
   if (!existsSync(places[0] ?? "")) throw missingProgram(file);
-  throw errorOf("TOOL_MISSING", say`"${file}" could not be started: ${say`it is not executable`}`, say`check the file's mode and format`);
+  throw createError(
+    "TOOL_MISSING",
+    say`"${file}" could not be started: ${say`it is not executable`}`,
+    say`check the file's mode and format`,
+  );
 }
 
 function environmentFor(dir: string, { fetches, env }: Confinement): ConfinedCommand["env"] {
@@ -187,7 +191,7 @@ async function copyUnreadable(
     const parent = join(dir, `copy-${randomHex(4)}`);
     mkdirSync(parent);
     await cp(path, join(parent, basename(path)), { recursive: true, dereference: true });
-    await handOver(parent, owner, signal);
+    await chownTree(parent, owner, signal);
     return join(parent, basename(path));
   };
   return Promise.all(argv.map(copy));

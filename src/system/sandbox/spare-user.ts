@@ -2,7 +2,7 @@
 import { realpathSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
-import { errorOf, type FiredrillError } from "../../core/errors.ts";
+import { createError, type FiredrillError } from "../../core/errors.ts";
 import { type Message, say } from "../../text/say.ts";
 import { type Owner, runTool } from "../exec.ts";
 import { isRoot } from "./layout.ts";
@@ -17,7 +17,7 @@ export const NOBODY: Owner = { uid: 65_534, gid: 65_534 };
 const SEARCH_MS = 300_000;
 
 export function refuseUnconfined(why: Message): FiredrillError {
-  return errorOf(
+  return createError(
     "GUARD_REFUSED",
     say`no sandbox works on this machine, and ${why}`,
     say`install bubblewrap and allow user namespaces, or rehearse in a container that holds nothing but the backup, mounted read-only`,

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pipeline, type Readable } from "node:stream";
 import * as zlib from "node:zlib";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { outputTail, programFolders, startTool } from "../exec.ts";
 import { openSandbox, requireSetUp } from "./sandbox.ts";
@@ -32,7 +32,7 @@ export async function* unpackByProgram(
     if (exitCode === 0) return;
     requireSetUp(stderr);
     if (exitCode === DAMAGED && !/allocate memory|no space/i.test(stderr)) throw new Error(stderr);
-    throw errorOf(
+    throw createError(
       "BACKUP_UNREACHABLE",
       say`${program} could not finish "${name}": ${stderr || say`exit code ${`${exitCode}`}`}`,
       say`unpack it yourself, and name the result`,
@@ -67,7 +67,7 @@ async function* filterThrough(
 
 /** node:zlib has had zstd since 22.15, but we compile against Node 20's types. */
 async function* unpackInNode(name: string, program: string, openInput: () => Readable): AsyncGenerator<Buffer, void, void> {
-  const missing = errorOf(
+  const missing = createError(
     "BACKUP_UNREACHABLE",
     say`"${name}" is compressed with ${program}, which is not installed on this machine`,
     say`install ${program}, or put it on PATH`,

@@ -4,13 +4,13 @@ import { open } from "node:fs/promises";
 import type { Transform } from "node:stream";
 import { pipeline, Readable } from "node:stream";
 import * as zlib from "node:zlib";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import type { Packing } from "../../core/operations/snapshots.ts";
 import { type Message, say } from "../../text/say.ts";
 import { unpackByProgram } from "./unpack-program.ts";
 
 /** Detects the compression format from a file's first bytes. Null if it is uncompressed or unsupported. */
-export function packingOf(head: Buffer): Packing | null {
+export function detectPacking(head: Buffer): Packing | null {
   if (head.length < 4) return null;
   if (head.readUInt16BE(0) === 0x1f8b) return "gzip";
   if (head.toString("latin1", 0, 5) === "\xfd7zXZ") return "xz";
@@ -23,7 +23,7 @@ export function packingOf(head: Buffer): Packing | null {
 /** Streams a compressed file's content. Throws SNAPSHOT_INVALID for a zip of several files, or BACKUP_UNREACHABLE if this machine can't unpack it. */
 export async function openPacked(file: string, packing: Packing, signal: AbortSignal): Promise<AsyncIterable<Buffer>> {
   if (packing === "zip") return openZip(file, signal);
-  if (packing === "gzip") return through(file, 0, zlib.createGunzip({ chunkSize: CHUNK_BYTES }), signal);
+  if (packing === "gzip") return decompressFile(file, 0, zlib.createGunzip({ chunkSize: CHUNK_BYTES }), signal);
   return unpackByProgram(file, packing, () => createReadStream(file, { highWaterMark: CHUNK_BYTES, signal }), signal);
 }
 
@@ -37,7 +37,7 @@ export function unpackHead(file: string, head: Buffer, packing: Packing, signal:
 
 const CHUNK_BYTES = 256 * 1024;
 
-function through(file: string, start: number, unpacker: Transform, signal: AbortSignal): AsyncIterable<Buffer> {
+function decompressFile(file: string, start: number, unpacker: Transform, signal: AbortSignal): AsyncIterable<Buffer> {
   // The callback only prevents a duplicate throw. The reader still gets the error.
   return pipeline(createReadStream(file, { start, highWaterMark: CHUNK_BYTES, signal }), unpacker, () => undefined);
 }
@@ -47,7 +47,7 @@ const END_OF_ZIP = 0x06054b50;
 const LOCAL_HEADER_BYTES = 30;
 const END_BYTES = 22;
 /** Maximum length of the comment after a zip's end record. */
-const LONGEST_COMMENT = 0xffff;
+const MAX_COMMENT_BYTES = 0xffff;
 const STORED = 0;
 const DEFLATED = 8;
 /** Bit 0 of an entry's flags: encrypted. */
@@ -80,7 +80,7 @@ export async function zipEntries(file: string, signal: AbortSignal): Promise<rea
     if (bytesRead < length) throw zipError(file, say`is cut short`);
     return buffer;
   };
-  const entryAt = async (at: number, listedBytes: number): Promise<ZipEntry> => {
+  const readEntry = async (at: number, listedBytes: number): Promise<ZipEntry> => {
     const header = await read(at, LOCAL_HEADER_BYTES);
     const name = (await read(at + LOCAL_HEADER_BYTES, header.readUInt16LE(26))).toString("utf8");
     const [method, start, stored] = [header.readUInt16LE(8), at + dataOffset(header), header.readUInt32LE(18) || listedBytes];
@@ -89,25 +89,25 @@ export async function zipEntries(file: string, signal: AbortSignal): Promise<rea
       open: () => {
         if ((header.readUInt16LE(6) & ENCRYPTED) !== 0) throw zipError(file, say`is encrypted`);
         // Go writes sizes after the data, so rely on the deflate stream to mark its end.
-        if (method === DEFLATED) return through(file, start, zlib.createInflateRaw({ chunkSize: CHUNK_BYTES }), signal);
+        if (method === DEFLATED) return decompressFile(file, start, zlib.createInflateRaw({ chunkSize: CHUNK_BYTES }), signal);
         if (method !== STORED || stored === ZIP64)
           throw zipError(file, say`is packed in a way that is not read here (method ${`${method}`})`);
         return stored === 0 ? [] : createReadStream(file, { start, end: start + stored - 1, highWaterMark: CHUNK_BYTES, signal });
       },
     };
   };
-  const tailBytes = Math.min(size, END_BYTES + LONGEST_COMMENT);
+  const tailBytes = Math.min(size, END_BYTES + MAX_COMMENT_BYTES);
   const tail = await read(size - tailBytes, tailBytes);
   const end = tail.lastIndexOf(Buffer.from([0x50, 0x4b, 0x05, 0x06]));
   if (end < 0 || tail.length < end + END_BYTES) throw zipError(file, say`is cut short`);
   let at = tail.readUInt32LE(end + 16);
   // Only the first entry can be found without the directory.
-  if (at === ZIP64) return [await entryAt(0, ZIP64)];
+  if (at === ZIP64) return [await readEntry(0, ZIP64)];
   const entries: ZipEntry[] = [];
   while (entries.length < tail.readUInt16LE(end + 10)) {
     const listed = await read(at, DIRECTORY_ENTRY_BYTES);
     const offset = listed.readUInt32LE(42);
-    entries.push(await entryAt(offset === ZIP64 && entries.length === 0 ? 0 : offset, listed.readUInt32LE(20)));
+    entries.push(await readEntry(offset === ZIP64 && entries.length === 0 ? 0 : offset, listed.readUInt32LE(20)));
     at += DIRECTORY_ENTRY_BYTES + listed.readUInt16LE(28) + listed.readUInt16LE(30) + listed.readUInt16LE(32);
   }
   return entries;
@@ -118,5 +118,5 @@ function dataOffset(header: Buffer): number {
 }
 
 function zipError(file: string, why: Message): FiredrillError {
-  return errorOf("SNAPSHOT_INVALID", say`the zip file "${file}" ${why}`, say`unpack it, and name the snapshot that was in it`);
+  return createError("SNAPSHOT_INVALID", say`the zip file "${file}" ${why}`, say`unpack it, and name the snapshot that was in it`);
 }

@@ -1,8 +1,8 @@
 // Derives a cluster's capabilities from its machines, with a reason for each missing one. An unreachable machine is assumed to be like the others.
 
 import { CAPABILITIES, type Capability } from "../../core/target/target.ts";
-import { entered, type NodeMachine, type NodeTools, type Workers } from "../../nodes/access/node-access.ts";
-import { noneOf } from "../../nodes/access/node-needs.ts";
+import { enteredMachines, type NodeMachine, type NodeTools, type Workers } from "../../nodes/access/node-access.ts";
+import { joinMissing } from "../../nodes/access/node-needs.ts";
 import type { Layout } from "../../nodes/layouts/layout.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -26,7 +26,7 @@ export interface CapabilityOptions {
 }
 
 /** Returns the capabilities, and a reason for each missing one. */
-export async function capabilitiesOf(
+export async function detectCapabilities(
   { machines, workers, hasKube, hasEtcd, etcdOn, unkeptOn = [], canAsk, ruledOut = {} }: CapabilityOptions,
   signal: AbortSignal,
 ): Promise<{
@@ -34,13 +34,13 @@ export async function capabilitiesOf(
   readonly lacks: ReadonlyMap<Capability, Text>;
   readonly limits: readonly Text[];
 }> {
-  const tools = await Promise.all(entered(machines).map(async (machine) => ({ machine, tools: await toolsOf(machine, signal) })));
+  const tools = await Promise.all(enteredMachines(machines).map(async (machine) => ({ machine, tools: await readTools(machine, signal) })));
   const without = (lacks: (tools: NodeTools) => boolean): readonly NodeMachine[] =>
     tools.flatMap(({ machine, tools: found }) => (found !== null && lacks(found) ? [machine] : []));
   const nodes = machines.filter(({ isNode }) => isNode);
   const noNodes = workers?.refusal ?? (nodes.length === 0 ? say`no node's machine can be reached` : null);
   const noPlanes = nodes.some(({ controlPlane }) => controlPlane) ? null : say`no control plane node's machine can be reached`;
-  const unkept = onSome(say`etcd is neither a static pod nor a systemd unit's own process`, unkeptOn);
+  const unkept = describeLack(say`etcd is neither a static pod nor a systemd unit's own process`, unkeptOn);
   const unfound = hasEtcd
     ? say`no etcd member was found on a machine that can be reached`
     : noPlanes === null
@@ -49,13 +49,13 @@ export async function capabilitiesOf(
   const noEtcd = unkept ?? (etcdOn.length > 0 ? null : unfound);
   const unfiltered = without(({ packetFilter }) => packetFilter === null);
   const filterLacks: Text = say`neither iptables nor nft`;
-  const noFilter = onSome(filterLacks, unfiltered);
-  const noSystemd = onSome(
+  const noFilter = describeLack(filterLacks, unfiltered);
+  const noSystemd = describeLack(
     say`no systemd`,
     without(({ systemd }) => !systemd).filter(({ isNode }) => isNode),
   );
   const lacking = tools.flatMap(({ machine: { name }, tools: found }) =>
-    etcdOn.includes(name) && found !== null && found.holdLacks.length > 0 ? [say`${name} has no ${noneOf(found.holdLacks)}`] : [],
+    etcdOn.includes(name) && found !== null && found.holdLacks.length > 0 ? [say`${name} has no ${joinMissing(found.holdLacks)}`] : [],
   );
   const noHolding = lacking.length === 0 ? null : joinTexts(lacking);
   const noSwitch = machines.filter(({ access }) => access.setPower === null);
@@ -68,7 +68,7 @@ export async function capabilitiesOf(
     etcdRestore: noEtcd,
     peerNetwork:
       noEtcd ??
-      onSome(
+      describeLack(
         filterLacks,
         unfiltered.filter(({ name }) => etcdOn.includes(name)),
       ),
@@ -78,11 +78,11 @@ export async function capabilitiesOf(
     server: noPlanes,
     kubelet: noNodes ?? noSystemd,
     container: noNodes,
-    nodePower: noNodes ?? onSome(say`nothing that switches the machine`, noSwitch),
+    nodePower: noNodes ?? describeLack(say`nothing that switches the machine`, noSwitch),
     nodeFreeze:
       noNodes ?? (nodes.every(({ access }) => access.canPause === true) ? null : say`only the nodes of a kind target can be frozen`),
-    nodeReboot: noNodes ?? (workers === undefined ? onSome(say`nothing that switches the machine`, noSwitch) : null),
-    nodeFence: noNodes ?? onSome(say`nothing that proves the machine to be off`, unproved),
+    nodeReboot: noNodes ?? (workers === undefined ? describeLack(say`nothing that switches the machine`, noSwitch) : null),
+    nodeFence: noNodes ?? describeLack(say`nothing that proves the machine to be off`, unproved),
     nodeNetwork: noNodes ?? noFilter,
     certificates: noPlanes,
     upgrade: noPlanes ?? unkept,
@@ -103,11 +103,11 @@ export async function capabilitiesOf(
   };
 }
 
-function onSome(what: Text, machines: readonly NodeMachine[]): Text | null {
+function describeLack(what: Text, machines: readonly NodeMachine[]): Text | null {
   return machines.length === 0 ? null : say`${what} on ${machines.map(({ name }) => name).join(", ")}{@lack}`;
 }
 
-async function toolsOf({ access, name, wasSilent }: NodeMachine, signal: AbortSignal): Promise<NodeTools | null> {
+async function readTools({ access, name, wasSilent }: NodeMachine, signal: AbortSignal): Promise<NodeTools | null> {
   if (wasSilent === true) return null;
   using limit = deadline(say`tools of ${name}`, TOOLS_MS, signal);
   try {

@@ -1,6 +1,6 @@
 import type { EtcdClients } from "../../clients/etcd/client.ts";
 import type { ExpectedMember } from "../../clients/etcd/view.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { Connection } from "../../core/target/target.ts";
 import type { ClusterView, LinkView } from "../../core/target/view.ts";
@@ -25,12 +25,12 @@ export interface ClusterMember extends ExpectedMember {
 export type FoundMember = Omit<ClusterMember, "service"> & { readonly service: Service | null };
 
 /** A member and, if known, where it runs. */
-export type LookedMember = ExpectedMember & Partial<Pick<ClusterMember, "machine" | "service" | "dataDir">>;
+export type LocatedMember = ExpectedMember & Partial<Pick<ClusterMember, "machine" | "service" | "dataDir">>;
 
 /** Looks up machines and members. The functions throw USAGE for an unknown name. */
 export interface Places {
   readonly layout: Layout;
-  readonly machineOf: MachineOf;
+  readonly machineOf: MachineLookup;
   /** Set where nodes are reached by pod. */
   readonly workers?: Workers | undefined;
   readonly memberOf: (member: string) => ClusterMember;
@@ -83,9 +83,9 @@ export interface ClusterContext extends Places {
 }
 
 /** Throws TARGET_LACKS_CAPABILITY where there is no Kubernetes. */
-export function kubeOf({ kube }: Pick<ClusterContext, "kube">): KubeClient {
+export function requireKube({ kube }: Pick<ClusterContext, "kube">): KubeClient {
   if (kube !== null) return kube;
-  throw errorOf(
+  throw createError(
     "TARGET_LACKS_CAPABILITY",
     say`this cluster is etcd alone, without Kubernetes`,
     say`name a kubeconfig in its profile, if it has one`,
@@ -93,4 +93,4 @@ export function kubeOf({ kube }: Pick<ClusterContext, "kube">): KubeClient {
 }
 
 /** The machine of a node by name. Throws USAGE when there is none. */
-export type MachineOf = (node: string) => NodeMachine;
+export type MachineLookup = (node: string) => NodeMachine;

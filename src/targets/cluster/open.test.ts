@@ -13,7 +13,7 @@ const never = new AbortController().signal;
 const dir = mkdtempSync(join(tmpdir(), "firedrill-open-"));
 const ETCD = "/etc/kubernetes/pki/etcd";
 /** Nothing listens on the control plane ports at this address. */
-const NOBODY = "127.7.7.7";
+const UNUSED_ADDRESS = "127.7.7.7";
 let pki: Pki;
 let nodes: FakeNode[];
 
@@ -23,13 +23,13 @@ beforeAll(async () => {
 afterAll(() => rmSync(dir, { recursive: true }));
 beforeEach(() => {
   // Deliberately unsorted.
-  const worker = fakeNode("w-1", { controlPlane: false, address: NOBODY });
+  const worker = fakeNode("w-1", { controlPlane: false, address: UNUSED_ADDRESS });
   worker.onScript = () => "b boot 1\np kubelet 7 70 S";
   nodes = [worker, controlPlane("cp-2"), controlPlane("cp-1")];
 });
 
 function controlPlane(name: string): FakeNode {
-  const node = fakeNode(name, { address: NOBODY });
+  const node = fakeNode(name, { address: UNUSED_ADDRESS });
   const [ca, cert, key] = [pki.caFile, pki.clientCertFile, pki.clientKeyFile].map((file) => readFileSync(file));
   if (ca === undefined || cert === undefined || key === undefined) throw new Error("no certificates");
   const parts = { ca: ca.toString("base64"), cert: cert.toString("base64"), key: key.toString("base64") };
@@ -53,7 +53,7 @@ async function open(other: Partial<OpenClusterOptions> = {}): Promise<Target> {
     type: "kind",
     name: "drill",
     machines: nodes,
-    kube: { front: `https://${NOBODY}:6443`, kubeconfig: null, context: null },
+    kube: { front: `https://${UNUSED_ADDRESS}:6443`, kubeconfig: null, context: null },
     environment: "disposable",
     throwAway: false,
     dir: join(dir, "target"),
@@ -122,7 +122,7 @@ test("without machines only API capabilities remain, and standalone etcd hosts a
   const kubeconfig = join(dir, "own.kubeconfig");
   const [ca = "", cert = "", key = ""] = [pki.caFile, pki.clientCertFile, pki.clientKeyFile].map((file) => readFileSync(file, "base64"));
   writeFileSync(kubeconfig, kubeconfigText({ name: "k", server: "https://lb", ca, cert, key }));
-  const kube = { front: `https://${NOBODY}:6443`, kubeconfig, context: null };
+  const kube = { front: `https://${UNUSED_ADDRESS}:6443`, kubeconfig, context: null };
   const withMachines = await open({ type: "cluster", kube });
   await withMachines[Symbol.asyncDispose]();
   await using api = await open({ type: "cluster", machines: [], kube });
@@ -131,9 +131,14 @@ test("without machines only API capabilities remain, and standalone etcd hosts a
   const { kube: seen, members } = await api.readState(never);
   expect([members, seen?.components]).toMatchObject([[], [{ name: "apiserver", role: "apiserver", ready: false }]]);
 
-  const store = fakeNode("s-1", { isNode: false, controlPlane: false, address: NOBODY });
+  const store = fakeNode("s-1", { isNode: false, controlPlane: false, address: UNUSED_ADDRESS });
   store.onScript = () => "b boot 1";
-  const etcd = { endpoints: [`https://${NOBODY}:2379`], caFile: pki.caFile, certFile: pki.clientCertFile, keyFile: pki.clientKeyFile };
+  const etcd = {
+    endpoints: [`https://${UNUSED_ADDRESS}:2379`],
+    caFile: pki.caFile,
+    certFile: pki.clientCertFile,
+    keyFile: pki.clientKeyFile,
+  };
   await using alone = await open({ type: "cluster", machines: [store], kube: null, etcd });
   const view = await alone.readState(never);
   expect([alone.kube, view.kube, view.machines?.map(({ name }) => name)]).toEqual([null, null, ["s-1"]]);

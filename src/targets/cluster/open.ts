@@ -3,35 +3,35 @@
 
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { loginOf } from "../../clients/etcd/auth.ts";
+import { loginName } from "../../clients/etcd/auth.ts";
 import { connectEtcd } from "../../clients/etcd/client.ts";
 import { firstRead } from "../../clients/etcd/first-read.ts";
 import { etcdReader } from "../../clients/etcd/reader.ts";
 import { etcdHas } from "../../clients/etcd/versions.ts";
 import { openKube } from "../../clients/kube/client.ts";
 import { kubeLimits } from "../../clients/kube/limits.ts";
-import { joinLimits, limitsOf } from "../../core/limits.ts";
+import { joinLimits, toLimits } from "../../core/limits.ts";
 import type { ClusterIdentity, Environment } from "../../core/target/environment.ts";
 import type { Target, TargetFacts } from "../../core/target/target.ts";
-import { entered, type NodeMachine, type Workers } from "../../nodes/access/node-access.ts";
+import { enteredMachines, type NodeMachine, type Workers } from "../../nodes/access/node-access.ts";
 import type { Layout } from "../../nodes/layouts/layout.ts";
 import { backupFor } from "../../operations/etcd/backup-unpack.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
-import { opened } from "../../util/opened.ts";
-import { capabilitiesOf } from "./capabilities.ts";
-import { connectCluster, type KubeWay } from "./connection/connection.ts";
-import type { EtcdWay } from "./connection/etcd-access.ts";
+import { resourceStack } from "../../util/opened.ts";
+import { detectCapabilities } from "./capabilities.ts";
+import { connectCluster, type KubeEndpoint } from "./connection/connection.ts";
+import type { EtcdEndpoints } from "./connection/etcd-access.ts";
 import type { ClusterContext } from "./context.ts";
 import { credentialEnds } from "./credential-ends.ts";
 import { clusterFacts } from "./inspect/facts.ts";
 import { createClusterReader } from "./inspect/look.ts";
 import { clusterMachineReader } from "./inspect/machine-reader.ts";
 import { clusterMetrics } from "./inspect/metrics.ts";
-import { scanNode, setupOf } from "./inspect/scan.ts";
+import { nodeSetup, scanNode } from "./inspect/scan.ts";
 import { clusterOperations } from "./operations/index.ts";
-import { machineOfContext, memberOfContext } from "./places.ts";
+import { machineLookup, memberLookup } from "./places.ts";
 import { clusterPrecautions } from "./precautions/precautions.ts";
-import { residueOfCluster } from "./residue.ts";
+import { findClusterResidue } from "./residue.ts";
 import type { GuardianLaunch } from "./undo-timers/guardian.ts";
 import { type UndoPodSettings, undoPods } from "./undo-timers/in-pod.ts";
 import { clusterUndoTimers } from "./undo-timers/undo-timers.ts";
@@ -46,9 +46,9 @@ export interface OpenClusterOptions {
   /** Set where `machines` are reached by pod; disposed of with the target. */
   readonly workers?: Workers | undefined;
   /** Null for standalone etcd. */
-  readonly kube: KubeWay | null;
+  readonly kube: KubeEndpoint | null;
   /** etcd's endpoints from here. If absent, they are discovered on the machines. */
-  readonly etcd?: EtcdWay;
+  readonly etcd?: EtcdEndpoints;
   readonly environment: Environment;
   /** Result of comparing it with the cluster that was added; absent if nothing was recorded. */
   readonly identity?: ClusterIdentity;
@@ -69,7 +69,7 @@ export interface OpenClusterOptions {
 export async function openCluster(options: OpenClusterOptions, signal: AbortSignal): Promise<Target> {
   const { type, name, layout, dir, environment, throwAway, workers } = options;
   const sorted = options.machines.toSorted((a, b) => Number(b.controlPlane) - Number(a.controlPlane) || (a.name < b.name ? -1 : 1));
-  await using opening = opened();
+  await using opening = resourceStack();
   if (workers !== undefined) opening.use(workers);
   for (const { access } of sorted) opening.use(access);
   const snapshotDir = join(dir, "snapshots");
@@ -78,8 +78,8 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
   const { connection, machines, members, all } = access;
   const clients = opening.use(connectEtcd(connection));
   const kube = connection.kube === null ? null : opening.use(openKube(connection.kube));
-  const looking = opening.use(createClusterReader({ layout, machines, members: all, clients, kube, workers }));
-  const { capabilities, lacks, limits } = await capabilitiesOf(
+  const reader = opening.use(createClusterReader({ layout, machines, members: all, clients, kube, workers }));
+  const { capabilities, lacks, limits } = await detectCapabilities(
     {
       machines,
       workers,
@@ -92,10 +92,10 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
     },
     signal,
   );
-  const machineOf = machineOfContext({ type, name, machines });
+  const machineOf = machineLookup({ type, name, machines });
   const askMachine = async (node: string, timeoutMs: number, within: AbortSignal): Promise<unknown> =>
     machineOf(node).wasSilent ?? machineOf(node).access.script(":", [], { timeoutMs }, within);
-  await firstRead({ readState: looking.readState, clients, kube, askMachine }, signal);
+  await firstRead({ readState: reader.readState, clients, kube, askMachine }, signal);
   const context: ClusterContext = {
     type,
     name,
@@ -104,13 +104,13 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
     members,
     workers,
     machineOf,
-    memberOf: memberOfContext({ layout, members, machines }),
+    memberOf: memberLookup({ layout, members, machines }),
     clients,
     kube,
     connection: () => connection,
-    readState: looking.readState,
-    scan: (machine, within) => scanNode(machine, setupOf(machine, layout, members), within),
-    forgetPower: looking.forget,
+    readState: reader.readState,
+    scan: (machine, within) => scanNode(machine, nodeSetup(machine, layout, members), within),
+    forgetPower: reader.forget,
     dir,
     snapshotDir,
     tools: options.tools,
@@ -133,14 +133,22 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
     facts: async (signal) => {
       const [found, unoffered] = await Promise.all([
         clusterFacts(
-          { layout, machines: entered(machines), members, clients, kube, limits: [...access.limits, ...limits], extra: options.facts },
+          {
+            layout,
+            machines: enteredMachines(machines),
+            members,
+            clients,
+            kube,
+            limits: [...access.limits, ...limits],
+            extra: options.facts,
+          },
           signal,
         ),
         kube === null || connection.kube === null ? [] : kubeLimits(kube, connection.kube, signal, workers !== undefined),
       ]);
-      return { ...found, ...joinLimits(found, limitsOf(...unoffered)) };
+      return { ...found, ...joinLimits(found, toLimits(...unoffered)) };
     },
-    readState: looking.readState,
+    readState: reader.readState,
     etcd: etcdReader(clients),
     kube,
     machines: machines.length === 0 ? null : clusterMachineReader(context),
@@ -148,11 +156,11 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
     connection: () => connection,
     credentialEnds: () => credentialEnds(connection),
     readBackup: (file, signal) =>
-      backupFor({ own: loginOf(connection), apiServers: [layout.etcd.apiServerUser] }, join(dir, "scratch"), file, signal),
+      backupFor({ own: loginName(connection), apiServers: [layout.etcd.apiServerUser] }, join(dir, "scratch"), file, signal),
     ...(layout.etcd.reset !== undefined && { restoresByReset: true }),
     restoreRaises: async (signal) => {
       if (layout.etcd.reset !== undefined) return false;
-      const { members } = await looking.readState(signal);
+      const { members } = await reader.readState(signal);
       return members.every(({ version }) => version === null || etcdHas(version, "bumpRevision"));
     },
     perform: operations.perform,
@@ -163,7 +171,7 @@ export async function openCluster(options: OpenClusterOptions, signal: AbortSign
     runnerWatch: undoTimers.watch,
     disarmUndoTimer: undoTimers.disarm,
     undoTimers: undoTimers.list,
-    residue: (ignoreTags, signal) => residueOfCluster(context, operations.families, undoTimers, ignoreTags, signal),
+    residue: (ignoreTags, signal) => findClusterResidue(context, operations.families, undoTimers, ignoreTags, signal),
     snapshotDir,
     [Symbol.asyncDispose]: close,
   };

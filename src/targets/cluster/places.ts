@@ -1,12 +1,12 @@
 // Looks up machines and members by name, and their servers' addresses.
 
 import { isIP, isIPv6 } from "node:net";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { NodeMachine } from "../../nodes/access/node-access.ts";
 import type { EtcdSetting, FoundEtcd, Layout } from "../../nodes/layouts/layout.ts";
 import { say } from "../../text/say.ts";
-import { hostOf, isLocalHost, portOf } from "../../util/address.ts";
-import type { ClusterContext, ClusterMember, FoundMember, MachineOf, Places } from "./context.ts";
+import { isLocalHost, urlHost, urlPort } from "../../util/address.ts";
+import type { ClusterContext, ClusterMember, FoundMember, MachineLookup, Places } from "./context.ts";
 
 // Defaults, unless a machine reports other ports.
 export const ETCD_CLIENT_PORT = 2379;
@@ -14,11 +14,11 @@ export const ETCD_PEER_PORT = 2380;
 const API_PORT = 6443;
 
 /** The machine of a node by name. Throws USAGE when there is none. */
-export function machineOfContext(context: Pick<ClusterContext, "machines" | "type" | "name">): MachineOf {
+export function machineLookup(context: Pick<ClusterContext, "machines" | "type" | "name">): MachineLookup {
   return (node) => {
     const machine = context.machines.find(({ name }) => name === node);
     if (machine !== undefined) return machine;
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`target "${`${context.type}:${context.name}`}" has no node "${node}"`,
       say`nodes are ${context.machines.map(({ name }) => name).join(", ")}`,
@@ -27,19 +27,15 @@ export function machineOfContext(context: Pick<ClusterContext, "machines" | "typ
 }
 
 /** Looks up a member by name. Throws USAGE if no reachable machine runs it. */
-export function memberOfContext({
-  layout,
-  members,
-  machines,
-}: Pick<ClusterContext, "layout" | "members" | "machines">): Places["memberOf"] {
+export function memberLookup({ layout, members, machines }: Pick<ClusterContext, "layout" | "members" | "machines">): Places["memberOf"] {
   return (name) => {
     const member = members.find((each) => each.name === name);
     if (member !== undefined) return member;
     // If a node's etcd wasn't found, it or a drill's leftovers are at the distribution's default location.
     const node = machines.find((each) => each.name === name && each.isNode);
-    if (node !== undefined) return memberAt(node, layout);
+    if (node !== undefined) return defaultMember(node, layout);
     const names = members.map((each) => each.name).join(", ");
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`no machine that Firedrill gets to runs an etcd member "${name}"`,
       members.length === 0 ? say`name the hosts of etcd in the profile` : say`members are ${names}`,
@@ -69,20 +65,20 @@ export interface PeerEnd {
 }
 
 export function peerEnd({ machine, peerUrl }: ClusterMember): PeerEnd {
-  return endAt(machine, peerUrl, ETCD_PEER_PORT);
+  return parseEndpoint(machine, peerUrl, ETCD_PEER_PORT);
 }
 
 export function clientEnd({ machine, clientUrl }: ClusterMember): PeerEnd {
-  return endAt(machine, clientUrl, ETCD_CLIENT_PORT);
+  return parseEndpoint(machine, clientUrl, ETCD_CLIENT_PORT);
 }
 
-function endAt(machine: NodeMachine, url: string, usualPort: number): PeerEnd {
-  const host = hostOf(url);
-  return { machine, address: isIP(host) === 0 ? machine.address : host, port: portOf(url) ?? usualPort };
+function parseEndpoint(machine: NodeMachine, url: string, usualPort: number): PeerEnd {
+  const host = urlHost(url);
+  return { machine, address: isIP(host) === 0 ? machine.address : host, port: urlPort(url) ?? usualPort };
 }
 
 /** A control plane node's default stacked member, named after the node. */
-export function memberAt(machine: NodeMachine, layout: Layout): ClusterMember {
+export function defaultMember(machine: NodeMachine, layout: Layout): ClusterMember {
   return {
     name: machine.name,
     machine,
@@ -93,16 +89,16 @@ export function memberAt(machine: NodeMachine, layout: Layout): ClusterMember {
 }
 
 /** Builds a member from a detected etcd, with etcd's and the distribution's defaults for missing settings. */
-export function memberFrom(machine: NodeMachine, { service, settings }: FoundEtcd, layout: Layout): FoundMember {
-  const usual = memberAt(machine, layout);
+export function buildMember(machine: NodeMachine, { service, settings }: FoundEtcd, layout: Layout): FoundMember {
+  const usual = defaultMember(machine, layout);
   const name = settings.get("name");
   const url = (setting: EtcdSetting): string | undefined => {
     const urls = (settings.get(setting) ?? "").split(",").filter((each) => /^https?:\/\//.test(each));
     const [first = ""] = urls;
-    const port = portOf(first);
+    const port = urlPort(first);
     // A loopback URL still provides the scheme and port.
     const outside = port === undefined ? undefined : nodeUrl(machine, port).replace("https", first.slice(0, first.indexOf(":")));
-    return urls.find((each) => !isLocalHost(hostOf(each))) ?? outside;
+    return urls.find((each) => !isLocalHost(urlHost(each))) ?? outside;
   };
   return {
     name: name === undefined || name === "default" ? machine.name : name,

@@ -5,7 +5,7 @@ import type { ClusterView, MachineView } from "../../core/target/view.ts";
 import { kubeadm } from "../../nodes/layouts/kubeadm/index.ts";
 import type { NodeScan } from "./context.ts";
 import type { NodeLeftovers } from "./operations/family.ts";
-import { findLeftovers, residueOf } from "./residue.ts";
+import { collectResidue, findLeftovers } from "./residue.ts";
 
 const never = new AbortController().signal;
 const { families } = operationsOn([]);
@@ -40,7 +40,7 @@ const machine = (name: string, power: MachineView["power"]): MachineView => ({
 function residue(seen: { nodes?: readonly NodeLeftovers[]; machines?: readonly MachineView[]; ignoreTags?: readonly string[] }) {
   const { nodes = [on("cp-1")], machines = [], ignoreTags = [] } = seen;
   const view: ClusterView = { clusterId: "c", leader: "cp-1", members: [], links: [], kube: null, machines };
-  return residueOf({ families, view, nodes, undoTimers: [], keys: [], kube: [], ignoreTags });
+  return collectResidue({ families, view, nodes, undoTimers: [], keys: [], kube: [], ignoreTags });
 }
 
 test("a clean cluster has no residue, even if a responding machine looked silent", () => {

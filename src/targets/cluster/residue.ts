@@ -5,11 +5,11 @@ import { basename, dirname } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
 import type { Residue, UndoTimerState } from "../../core/target/target.ts";
 import { type ClusterView, membersOn } from "../../core/target/view.ts";
-import { entered } from "../../nodes/access/node-access.ts";
+import { enteredMachines } from "../../nodes/access/node-access.ts";
 import { CONTROL_PLANE_ROLES } from "../../nodes/layouts/processes.ts";
-import { ignoring, keysResidue, memberResidue, namespacesResidue, undoTimersResidue } from "../../operations/etcd/residue.ts";
+import { ignoreFilter, keysResidue, memberResidue, namespacesResidue, undoTimersResidue } from "../../operations/etcd/residue.ts";
 import { findRunKeys, type RunKeys } from "../../operations/etcd/run-keys.ts";
-import { throughReadyServer } from "../../operations/kube/residue/server.ts";
+import { findResidueViaReadyServer } from "../../operations/kube/residue/server.ts";
 import { readScript } from "../../system/read-script.ts";
 import type { ClusterContext } from "./context.ts";
 import { type Family, type Leftovers, type NodeLeftovers, REPAIR_ORDER } from "./operations/family.ts";
@@ -17,7 +17,7 @@ import { claimResidue } from "./precautions/claim.ts";
 import type { UndoTimers } from "./undo-timers/undo-timers.ts";
 
 /** Finds all of Firedrill's leftovers. An unreachable machine isn't searched, and counts as residue itself. */
-export async function residueOfCluster(
+export async function findClusterResidue(
   context: ClusterContext,
   families: readonly Family[],
   undoTimers: Pick<UndoTimers, "list">,
@@ -33,18 +33,18 @@ export async function residueOfCluster(
   const kept = await readdir(context.snapshotDir).catch((): readonly string[] => []);
   const [keys, kube, claims] = await Promise.all([
     findRunKeys(context.clients, answering, signal),
-    throughReadyServer(context.kube, view, ignoreTags, signal),
+    findResidueViaReadyServer(context.kube, view, ignoreTags, signal),
     context.type === "cluster" ? claimResidue(context, signal) : [],
   ]);
   return [
     ...claims,
-    ...residueOf({ families, view, nodes, undoTimers: armed, keys, kube, ignoreTags }),
+    ...collectResidue({ families, view, nodes, undoTimers: armed, keys, kube, ignoreTags }),
     ...namespacesResidue(context.snapshotDir, kept, ignoreTags),
   ];
 }
 
 /** Lists the leftovers with their repair operations, in repair order. */
-export function residueOf(seen: {
+export function collectResidue(seen: {
   readonly families: readonly Family[];
   readonly view: ClusterView;
   readonly nodes: readonly NodeLeftovers[];
@@ -54,7 +54,7 @@ export function residueOf(seen: {
   readonly ignoreTags: readonly string[];
 }): readonly Residue[] {
   const { families, view, nodes, undoTimers, keys, kube, ignoreTags } = seen;
-  const ignored = ignoring(ignoreTags);
+  const ignored = ignoreFilter(ignoreTags);
   const found: Leftovers = {
     view,
     nodes,
@@ -84,7 +84,7 @@ export async function findLeftovers(
   const script = `${context.layout.shell.edited}${LIST_KEPT}`;
   const folders = families.flatMap((family) => family.folders ?? []);
   const found = await Promise.all(
-    entered(context.machines).map(async (machine): Promise<NodeLeftovers | null> => {
+    enteredMachines(context.machines).map(async (machine): Promise<NodeLeftovers | null> => {
       try {
         const [scan, { stdout }] = await Promise.all([context.scan(machine, signal), machine.access.script(script, folders, {}, signal)]);
         const of = (kind: string): readonly string[] =>

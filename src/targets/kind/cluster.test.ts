@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { type FakePrograms, fakePrograms } from "../../../test/support/fake-programs.ts";
 import { processStartTime } from "../../util/process-identity.ts";
 import { writeGuardian } from "../cluster/undo-timers/guardian.ts";
-import { frontOf, kindContainers, parseContainers } from "./cluster.ts";
+import { kindContainers, kindFrontUrl, parseContainers } from "./cluster.ts";
 import { createKind } from "./create.ts";
 import { destroyKind } from "./destroy.ts";
 import { kindMachines } from "./nodes.ts";
@@ -83,8 +83,8 @@ test("containers are parsed with control planes first, and the front is the load
     ["lab-worker", "worker"],
     ["lab-external-load-balancer", "load-balancer"],
   ]);
-  expect(frontOf(containers)).toBe("https://127.0.0.1:40001");
-  expect(frontOf(containers.filter(({ role }) => role !== "load-balancer"))).toBe("https://127.0.0.1:40002");
+  expect(kindFrontUrl(containers)).toBe("https://127.0.0.1:40001");
+  expect(kindFrontUrl(containers.filter(({ role }) => role !== "load-balancer"))).toBe("https://127.0.0.1:40002");
 });
 
 const repaired: string[] = [];
@@ -105,8 +105,12 @@ test("the addresses of stopped and deleted nodes are remembered", async () => {
 
 test("a new cluster with the same name is not mistaken for the old one", async () => {
   await machines(HA);
-  const anew = HA.filter(({ name }) => name !== "lab-worker").map((box) => ({ ...box, id: `new-${box.name}`, address: `${box.address}0` }));
-  expect(await machines(anew)).toEqual([
+  const recreated = HA.filter(({ name }) => name !== "lab-worker").map((box) => ({
+    ...box,
+    id: `new-${box.name}`,
+    address: `${box.address}0`,
+  }));
+  expect(await machines(recreated)).toEqual([
     ["lab-control-plane", "172.18.0.30"],
     ["lab-control-plane2", "172.18.0.40"],
   ]);

@@ -1,7 +1,7 @@
 // Finds the containers of kind clusters in docker by kind's labels.
 import { z } from "zod";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
-import { dockerDone } from "../../nodes/access/docker/command.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
+import { dockerOrThrow } from "../../nodes/access/docker/command.ts";
 import { type Message, say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import { parseJson } from "../../util/json.ts";
@@ -9,7 +9,7 @@ import { parseJson } from "../../util/json.ts";
 const CLUSTER_LABEL = "io.x-k8s.kind.cluster";
 const ROLE_LABEL = "io.x-k8s.kind.role";
 /** Labels that other tools put on their clusters' docker containers. */
-const OTHERS = [
+const OTHER_TOOLS = [
   { tool: "k3d", label: "k3d.cluster" },
   { tool: "minikube", label: "name.minikube.sigs.k8s.io" },
 ] as const;
@@ -43,16 +43,16 @@ const inspectSchema = z.array(
 /** Names of all kind clusters that docker knows, sorted. */
 export async function kindClusters(signal: AbortSignal): Promise<readonly string[]> {
   const format = `{{.Label "${CLUSTER_LABEL}"}}`;
-  const { stdout } = await dockerDone(["ps", "--all", "--filter", `label=${CLUSTER_LABEL}`, "--format", format], {}, signal);
+  const { stdout } = await dockerOrThrow(["ps", "--all", "--filter", `label=${CLUSTER_LABEL}`, "--format", format], {}, signal);
   return [...new Set(stdout.split("\n").filter((line) => line !== ""))].toSorted();
 }
 
 /** A cluster's containers, control planes first and then by name; empty if there is no such cluster. */
 export async function kindContainers(name: string, signal: AbortSignal): Promise<readonly KindContainer[]> {
-  const { stdout } = await dockerDone(["ps", "--all", "--quiet", "--filter", `label=${CLUSTER_LABEL}=${name}`], {}, signal);
+  const { stdout } = await dockerOrThrow(["ps", "--all", "--quiet", "--filter", `label=${CLUSTER_LABEL}=${name}`], {}, signal);
   const ids = stdout.split("\n").filter((line) => line !== "");
   if (ids.length === 0) return [];
-  const inspected = await dockerDone(["container", "inspect", ...ids], {}, signal);
+  const inspected = await dockerOrThrow(["container", "inspect", ...ids], {}, signal);
   return parseContainers(inspected.stdout);
 }
 
@@ -70,19 +70,19 @@ export function parseContainers(stdout: string): readonly KindContainer[] {
       state: found.State.Status,
       image: found.Config.Image,
       address: Object.values(found.NetworkSettings.Networks)[0]?.IPAddress ?? "",
-      published: binding === undefined || binding.HostPort === "" ? null : `${hostOf(binding.HostIp)}:${binding.HostPort}`,
+      published: binding === undefined || binding.HostPort === "" ? null : `${publishedHost(binding.HostIp)}:${binding.HostPort}`,
     };
   });
   return containers.toSorted((a, b) => ORDER.indexOf(a.role) - ORDER.indexOf(b.role) || (a.name < b.name ? -1 : 1));
 }
 
-function hostOf(address: string): string {
+function publishedHost(address: string): string {
   if (address === "" || address === "0.0.0.0") return "127.0.0.1";
   return address.includes(":") ? `[${address}]` : address;
 }
 
 /** A cluster's API URL on this machine: kind's load balancer, or its only control plane. */
-export function frontOf(containers: readonly KindContainer[]): string {
+export function kindFrontUrl(containers: readonly KindContainer[]): string {
   const balancer = containers.find(({ role }) => role === "load-balancer");
   const only = containers.find(({ role }) => role === "control-plane");
   const place = balancer?.published ?? only?.published ?? `${only?.address ?? "127.0.0.1"}:6443`;
@@ -91,10 +91,10 @@ export function frontOf(containers: readonly KindContainer[]): string {
 
 /** The error for an unknown cluster name, which mentions if it belongs to another tool. */
 export async function unknownCluster(name: string, signal: AbortSignal): Promise<FiredrillError> {
-  for (const { tool, label } of OTHERS) {
-    const { stdout } = await dockerDone(["ps", "--all", "--quiet", "--filter", `label=${label}=${name}`], {}, signal);
+  for (const { tool, label } of OTHER_TOOLS) {
+    const { stdout } = await dockerOrThrow(["ps", "--all", "--quiet", "--filter", `label=${label}=${name}`], {}, signal);
     if (stdout.trim() === "") continue;
-    return errorOf(
+    return createError(
       "TARGET_UNKNOWN",
       say`"${name}" is a cluster of ${tool}, and this target is for kind clusters`,
       say`make a kind cluster: firedrill up --target kind:${"NAME"}`,
@@ -105,7 +105,7 @@ export async function unknownCluster(name: string, signal: AbortSignal): Promise
   const names = clusters.join(", ");
   const others: Message =
     meant === undefined ? say`clusters that exist: ${names}` : say`did you mean "${meant}"? clusters that exist: ${names}`;
-  return errorOf(
+  return createError(
     "TARGET_UNKNOWN",
     say`there is no kind cluster "${name}"`,
     clusters.length === 0 ? say`there are none; make it with: firedrill up --target kind:${name}` : others,

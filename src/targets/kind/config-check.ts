@@ -1,5 +1,5 @@
 // Detects kind settings that keep a cluster from ever becoming ready. kind itself waits for minutes and doesn't name the cause.
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 
 /** Docs of the two settings: https://kind.sigs.k8s.io/docs/user/configuration/#networking */
@@ -16,7 +16,7 @@ const IPV6 = /\bipFamily["']?\s*:\s*["']?ipv6\b/i;
 export function networkToInstall(config: string, throwAway: boolean): string | null {
   const text = config.replaceAll(/(?:^|\s)#.*$/gm, "");
   if (IPV6.test(text)) {
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`the kind configuration has "ipFamily: ipv6", and Firedrill reaches nodes by IPv4`,
       say`use ipFamily: ipv4 or dual`,
@@ -26,7 +26,7 @@ export function networkToInstall(config: string, throwAway: boolean): string | n
   if (found.length === 0) return null;
   const setting = found.join(", ");
   if (!throwAway) return setting;
-  throw errorOf(
+  throw createError(
     "USAGE",
     say`the kind configuration has "${setting}", so the nodes of this disposable cluster would never be ready`,
     say`remove the setting; or make a cluster that stays (firedrill up --target kind:NAME --config FILE) and install your network plugin (CNI) there`,

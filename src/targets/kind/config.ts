@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import { packageFile } from "../../util/files/package-files.ts";
@@ -14,7 +14,7 @@ export function configFile(config: string, cwd: string): string {
   const file = resolve(cwd, config);
   if (existsSync(file)) return file;
   const meant = didYouMean(config, LAYOUTS);
-  throw errorOf(
+  throw createError(
     "USAGE",
     say`"${config}" is neither a layout nor a file`,
     say`${meant === undefined ? "" : say`did you mean "${meant}"? `}layouts: ${LAYOUTS.join(", ")}`,

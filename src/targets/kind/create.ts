@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { openKube } from "../../clients/kube/client.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { PAUSE_IMAGE } from "../../core/kube/canaries.ts";
 import type { KubeConnection } from "../../core/kube/client.ts";
 import { docker } from "../../nodes/access/docker/command.ts";
@@ -15,14 +15,14 @@ import { deadline, monoMs, sleep, wallNow } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { decodeText } from "../../util/files/decode-text.ts";
-import { pauseImageOn } from "../cluster/inspect/facts.ts";
-import { frontOf, kindContainers } from "./cluster.ts";
+import { readPauseImage } from "../cluster/inspect/facts.ts";
+import { kindContainers, kindFrontUrl } from "./cluster.ts";
 import { networkToInstall } from "./config-check.ts";
-import { createFailed, kind } from "./kind-command.ts";
-import { mark, markerObject } from "./marker.ts";
+import { explainCreateFailure, kind } from "./kind-command.ts";
+import { markDisposable, markerObject } from "./marker.ts";
 import { kindMachines } from "./nodes.ts";
-import { checkMachine, nodesIn, requireDocker, thisMachine } from "./preflight.ts";
-import { isOurs, type KindRecord, kindDir, kindKubeconfig, readRecord, writeRecord } from "./record.ts";
+import { checkMachine, countNodes, requireDocker, thisMachine } from "./preflight.ts";
+import { isOwnCluster, type KindRecord, kindDir, kindKubeconfig, readRecord, writeRecord } from "./record.ts";
 import { remoteDaemon, requireRoute } from "./route.ts";
 
 export interface CreateKindOptions {
@@ -59,7 +59,7 @@ export async function createKind(options: CreateKindOptions, signal: AbortSignal
   await requireFree(home, name, signal);
   const remote = await remoteDaemon(signal);
   if (remote !== null) onProgress(say`note: Docker runs on another host, "${remote}"; drills need a route from here to its containers`);
-  else for (const note of checkMachine(nodesIn(config), thisMachine())) onProgress(say`note: ${note}`);
+  else for (const note of checkMachine(countNodes(config), thisMachine())) onProgress(say`note: ${note}`);
   const record: KindRecord = {
     format: 1,
     name,
@@ -79,9 +79,9 @@ export async function createKind(options: CreateKindOptions, signal: AbortSignal
   try {
     await runKind({ ...options, configFile }, network === null, signal);
     if (network !== null) onProgress(say`kind is done; install your network plugin now: ${installCommand(options)}`);
-    await furnish(options, record, network, signal);
+    await provision(options, record, network, signal);
   } catch (error) {
-    await takeBack(home, name);
+    await removeUnfinished(home, name);
     throw error;
   }
   const containers = await kindContainers(name, signal);
@@ -92,8 +92,8 @@ export async function createKind(options: CreateKindOptions, signal: AbortSignal
 async function requireFree(home: string, name: string, signal: AbortSignal): Promise<void> {
   const containers = await kindContainers(name, signal);
   if (containers.length > 0) {
-    const ours = isOurs(readRecord(home, name), containers);
-    throw errorOf(
+    const ours = isOwnCluster(readRecord(home, name), containers);
+    throw createError(
       "TARGET_EXISTS",
       say`there is a kind cluster "${name}" already${ours ? "" : say`, and Firedrill did not make it`}`,
       ours ? say`use it: --target kind:${name}; or take it down: firedrill down kind:${name}` : say`choose another name`,
@@ -102,7 +102,7 @@ async function requireFree(home: string, name: string, signal: AbortSignal): Pro
   // Docker container names are global, so an unrelated container may have this one.
   const { exitCode } = await docker(["container", "inspect", `${name}-control-plane`], {}, signal);
   if (exitCode !== 0) return;
-  throw errorOf(
+  throw createError(
     "TARGET_EXISTS",
     say`a container "${name}-control-plane" that is not kind's has the name that a node would get`,
     say`choose another name for the cluster`,
@@ -112,7 +112,7 @@ async function requireFree(home: string, name: string, signal: AbortSignal): Pro
 function configText(file: string): string {
   const decoded = decodeText(readFileSync(file));
   if ("text" in decoded) return decoded.text.replace(/^\ufeff/, "");
-  throw errorOf("USAGE", say`"${file}" cannot be read: ${decoded.problem}`, decoded.hint);
+  throw createError("USAGE", say`"${file}" cannot be read: ${decoded.problem}`, decoded.hint);
 }
 
 function installCommand({ home, name }: CreateKindOptions): string {
@@ -125,11 +125,11 @@ async function runKind(
   untilReady: boolean,
   signal: AbortSignal,
 ): Promise<void> {
-  const said: string[] = [];
+  const output: string[] = [];
   const onLine = (line: string): void => {
-    if (said.length < MAX_LINES) said.push(line);
+    if (output.length < MAX_LINES) output.push(line);
     const step = /^\s*✓\s*(.*)$/u.exec(line)?.[1];
-    if (step !== undefined) onProgress(`kind: ${withoutPictures(step)}`);
+    if (step !== undefined) onProgress(`kind: ${stripEmoji(step)}`);
   };
   const args = [
     "create",
@@ -144,32 +144,37 @@ async function runKind(
   ];
   onProgress(image === null ? say`creating kind cluster ${name}` : say`creating kind cluster ${name} from ${image}`);
   const result = await kind([...args, ...(image === null ? [] : ["--image", image])], { timeoutMs: CREATE_MS, onLine }, signal);
-  if (result.exitCode !== 0) throw createFailed(name, image, said.join("\n"));
+  if (result.exitCode !== 0) throw explainCreateFailure(name, image, output.join("\n"));
 }
 
 /** Strips emoji from kind's progress lines. */
-function withoutPictures(text: string): string {
+function stripEmoji(text: string): string {
   return text.replaceAll(/[\p{Extended_Pictographic}\u{FE0F}]/gu, "").trim();
 }
 
 /** Sets up the marker, workloads and addresses. The marker comes first, so that a half-created cluster is recognized as Firedrill's. */
-async function furnish(
+async function provision(
   { home, name, onProgress }: CreateKindOptions,
   record: KindRecord,
   network: string | null,
   signal: AbortSignal,
 ): Promise<void> {
   const containers = await kindContainers(name, signal);
-  await requireRoute(frontOf(containers), signal);
+  await requireRoute(kindFrontUrl(containers), signal);
   const machines = await kindMachines({ home, name, containers, repair: null }, signal);
   let image = PAUSE_IMAGE;
   try {
-    await mark(machines, signal);
-    image = (await pauseImageOn(machines, LAYOUTS.kubeadm, signal)) ?? image;
+    await markDisposable(machines, signal);
+    image = (await readPauseImage(machines, LAYOUTS.kubeadm, signal)) ?? image;
   } finally {
     for (const { access } of machines) await access[Symbol.asyncDispose]();
   }
-  const connection: KubeConnection = { kubeconfig: kindKubeconfig(home, name), context: null, servers: [], front: frontOf(containers) };
+  const connection: KubeConnection = {
+    kubeconfig: kindKubeconfig(home, name),
+    context: null,
+    servers: [],
+    front: kindFrontUrl(containers),
+  };
   using kube = openKube(connection);
   using budget = deadline(say`kind cluster ${name} becoming ready`, READY_MS, signal);
   let stage = "";
@@ -187,7 +192,7 @@ async function furnish(
     await untilNodesReady(kube, machines.length, POLL_EVERY_MS, budget.signal, onStage);
   } catch (error) {
     if (network === null || !budget.expired()) throw error;
-    throw errorOf(
+    throw createError(
       "TARGET_FAILED_TO_START",
       say`no network plugin (CNI) made the nodes of kind cluster "${name}" ready`,
       say`install one while firedrill up waits, or remove "${network}" from the configuration`,
@@ -197,7 +202,7 @@ async function furnish(
   await untilAvailable(kube, workloads, budget.signal, onStage);
 }
 
-async function takeBack(home: string, name: string): Promise<void> {
+async function removeUnfinished(home: string, name: string): Promise<void> {
   // Ignores the abort signal, which may be the reason for this cleanup.
   using budget = deadline(say`taking the unfinished cluster down`, UNDO_MS);
   const args = ["delete", "cluster", "--name", name, "--kubeconfig", kindKubeconfig(home, name)];

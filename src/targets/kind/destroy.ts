@@ -1,6 +1,6 @@
 import { rmSync } from "node:fs";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
-import { docker, dockerDone } from "../../nodes/access/docker/command.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
+import { docker, dockerOrThrow } from "../../nodes/access/docker/command.ts";
 import { say } from "../../text/say.ts";
 import { endGuardians } from "../cluster/undo-timers/guardian.ts";
 import { kindContainers, unknownCluster } from "./cluster.ts";
@@ -8,7 +8,7 @@ import { requireOwnDaemon } from "./fate.ts";
 import { kind } from "./kind-command.ts";
 import { isMarked } from "./marker.ts";
 import { kindMachines } from "./nodes.ts";
-import { isOurs, kindDir, kindKubeconfig, readRecord } from "./record.ts";
+import { isOwnCluster, kindDir, kindKubeconfig, readRecord } from "./record.ts";
 
 const DELETE_MS = 180_000;
 
@@ -29,8 +29,8 @@ export async function destroyKind(
     throw await unknownCluster(name, signal);
   }
   if (containers.length === 0 && !force) await requireOwnDaemon(home, name, signal);
-  if (!isOurs(record, containers) && !force && !(await carriesMarker(request, containers, signal))) {
-    throw errorOf(
+  if (!isOwnCluster(record, containers) && !force && !(await carriesMarker(request, containers, signal))) {
+    throw createError(
       "GUARD_REFUSED",
       say`Firedrill did not make kind cluster "${name}", and does not delete it`,
       say`delete it yourself: kind delete cluster --name ${name}; or: firedrill down --force kind:${name}`,
@@ -74,5 +74,5 @@ async function remove(
   }
   // Fallback if kind is missing or fails. This is all that it would do.
   const ids = containers.map(({ id }) => id);
-  await dockerDone(["rm", "--force", "--volumes", ...ids], { timeoutMs: DELETE_MS }, signal);
+  await dockerOrThrow(["rm", "--force", "--volumes", ...ids], { timeoutMs: DELETE_MS }, signal);
 }

@@ -2,20 +2,20 @@
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { errorAndCure, errorOf, errorText, FiredrillError } from "../../core/errors.ts";
-import type { TargetExistence, TargetOfRun } from "../../core/target/target-type.ts";
-import { docker, dockerDone } from "../../nodes/access/docker/command.ts";
+import { createError, errorAndCure, errorText, FiredrillError } from "../../core/errors.ts";
+import type { RecordedTarget, TargetExistence } from "../../core/target/target-type.ts";
+import { docker, dockerOrThrow } from "../../nodes/access/docker/command.ts";
 import { say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { parseJson } from "../../util/json.ts";
 import { kindDir } from "./record.ts";
 
-const whereSchema = z.strictObject({
+const daemonFileSchema = z.strictObject({
   format: z.literal(1),
   /** Keyed by fingerprint, since names are reused. */
   clusters: z.array(z.strictObject({ fingerprint: z.string(), daemon: z.string(), containers: z.array(z.string()) })),
 });
-type Where = z.output<typeof whereSchema>["clusters"][number];
+type DaemonRecord = z.output<typeof daemonFileSchema>["clusters"][number];
 
 /** Number of clusters remembered per name. */
 const MAX_COUNT = 10;
@@ -28,7 +28,7 @@ export async function noteDaemon(
   cluster: { readonly fingerprint: string; readonly containers: readonly { readonly id: string }[] },
   signal: AbortSignal,
 ): Promise<void> {
-  const known = readWhere(home, name);
+  const known = readDaemonRecords(home, name);
   const ids = cluster.containers.map(({ id }) => id).toSorted();
   const before = known.find(({ fingerprint }) => fingerprint === cluster.fingerprint);
   if (before !== undefined && ids.every((id) => before.containers.includes(id))) return;
@@ -39,18 +39,18 @@ export async function noteDaemon(
   const containers = [...new Set([...(before?.daemon === daemon ? before.containers : []), ...ids])];
   mkdirSync(kindDir(home, name), { recursive: true, mode: 0o700 });
   writeFileAtomic(
-    fileOf(home, name),
+    daemonFile(home, name),
     `${JSON.stringify({ format: 1, clusters: [...others, { fingerprint: cluster.fingerprint, daemon, containers }] }, null, 2)}\n`,
   );
 }
 
 /** Throws TARGET_UNREACHABLE if the cluster's containers are on a different docker daemon from the current one. */
 export async function requireOwnDaemon(home: string, name: string, signal: AbortSignal): Promise<void> {
-  const last = readWhere(home, name).at(-1);
+  const last = readDaemonRecords(home, name).at(-1);
   if (last === undefined) return;
-  const { stdout } = await dockerDone(["info", "--format", "{{.ID}}"], {}, signal);
+  const { stdout } = await dockerOrThrow(["info", "--format", "{{.ID}}"], {}, signal);
   if (stdout.trim() === last.daemon) return;
-  throw errorOf(
+  throw createError(
     "TARGET_UNREACHABLE",
     say`the containers of kind cluster "${name}" are on another docker daemon`,
     say`${CHOOSE}; or forget the cluster: firedrill down --force kind:${name}`,
@@ -58,30 +58,30 @@ export async function requireOwnDaemon(home: string, name: string, signal: Abort
 }
 
 /** A cluster is gone if the daemon that had its containers responds and has none of them. */
-export async function kindExistence(home: string, { name, fingerprint }: TargetOfRun, signal: AbortSignal): Promise<TargetExistence> {
-  const where = readWhere(home, name).find((each) => each.fingerprint === fingerprint);
+export async function kindExistence(home: string, { name, fingerprint }: RecordedTarget, signal: AbortSignal): Promise<TargetExistence> {
+  const where = readDaemonRecords(home, name).find((each) => each.fingerprint === fingerprint);
   if (where === undefined) return { gone: false, why: say`nothing tells which docker daemon its containers were on` };
   try {
-    const { stdout: daemon } = await dockerDone(["info", "--format", "{{.ID}}"], {}, signal);
+    const { stdout: daemon } = await dockerOrThrow(["info", "--format", "{{.ID}}"], {}, signal);
     if (daemon.trim() !== where.daemon) {
       return { gone: false, why: say`its containers are on another docker daemon: choose that one (docker context use, or DOCKER_HOST)` };
     }
-    const { stdout } = await dockerDone(["ps", "--all", "--quiet", "--no-trunc"], {}, signal);
-    const there = stdout.split("\n").filter((id) => where.containers.includes(id));
-    if (there.length === 0) return { gone: true, why: say`its docker daemon has none of its containers any more` };
-    return { gone: false, why: say`its docker daemon still has ${there.length} of its ${where.containers.length} containers` };
+    const { stdout } = await dockerOrThrow(["ps", "--all", "--quiet", "--no-trunc"], {}, signal);
+    const remaining = stdout.split("\n").filter((id) => where.containers.includes(id));
+    if (remaining.length === 0) return { gone: true, why: say`its docker daemon has none of its containers any more` };
+    return { gone: false, why: say`its docker daemon still has ${remaining.length} of its ${where.containers.length} containers` };
   } catch (error) {
     signal.throwIfAborted();
     return { gone: false, why: error instanceof FiredrillError ? errorAndCure(error) : errorText(error) };
   }
 }
 
-function fileOf(home: string, name: string): string {
+function daemonFile(home: string, name: string): string {
   return join(kindDir(home, name), "daemon.json");
 }
 
-function readWhere(home: string, name: string): readonly Where[] {
-  const file = fileOf(home, name);
-  const parsed = whereSchema.safeParse(existsSync(file) ? parseJson(readFileSync(file, "utf8")) : undefined);
+function readDaemonRecords(home: string, name: string): readonly DaemonRecord[] {
+  const file = daemonFile(home, name);
+  const parsed = daemonFileSchema.safeParse(existsSync(file) ? parseJson(readFileSync(file, "utf8")) : undefined);
   return parsed.success ? parsed.data.clusters : [];
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { fakePrograms } from "../../../test/support/fake-programs.ts";
-import { createFailed, kind } from "./kind-command.ts";
-import { checkMachine, nodesIn, requireDocker } from "./preflight.ts";
+import { explainCreateFailure, kind } from "./kind-command.ts";
+import { checkMachine, countNodes, requireDocker } from "./preflight.ts";
 
 const never = new AbortController().signal;
 
@@ -28,7 +28,7 @@ test.each([
   ],
   ["ERROR: failed to create cluster: something new", "failed to create cluster: something new", "TARGET_FAILED_TO_START"],
 ])("%s", (said, message, code) => {
-  const error = createFailed("lab", null, `Creating cluster "lab" ...\n ✗ Preparing nodes\n${said}\n`);
+  const error = explainCreateFailure("lab", null, `Creating cluster "lab" ...\n ✗ Preparing nodes\n${said}\n`);
   expect(error.code).toBe(code);
   expect(error.message).toMatch(/^kind cluster "lab" did not come up: /);
   expect(error.message).toContain(message);
@@ -63,6 +63,6 @@ test("inotify and memory limits are checked before kind starts", () => {
 });
 
 test("counts the nodes in a configuration", () => {
-  expect(nodesIn("kind: Cluster\n")).toBe(1);
-  expect(nodesIn("nodes:\n- role: control-plane\n- role: worker\n  labels: { role: worker }\n- image: x\n  role: worker\n")).toBe(3);
+  expect(countNodes("kind: Cluster\n")).toBe(1);
+  expect(countNodes("nodes:\n- role: control-plane\n- role: worker\n  labels: { role: worker }\n- image: x\n  role: worker\n")).toBe(3);
 });

@@ -1,6 +1,6 @@
 // Runs kind and explains its failures.
 
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import { runTool, type ToolResult } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
 
@@ -16,7 +16,7 @@ export async function kind(
     return await runTool("kind", args, { ...options, env, allowFailure: true, ownGroup: true }, signal);
   } catch (error) {
     if (!(error instanceof FiredrillError) || error.code !== "TOOL_MISSING") throw error;
-    throw errorOf(
+    throw createError(
       "TOOL_MISSING",
       say`there is no kind on this machine`,
       say`install kind (https://kind.sigs.k8s.io), or put it on PATH; without it use --target local`,
@@ -25,14 +25,14 @@ export async function kind(
   }
 }
 
-interface Meaning {
+interface KnownFailure {
   readonly said: RegExp;
   readonly code: "TARGET_FAILED_TO_START" | "TARGET_EXISTS" | "USAGE" | "PORT_TAKEN";
   readonly message: (name: string, match: RegExpExecArray, image: string | null) => string;
   readonly hint: string;
 }
 
-const MEANINGS: readonly Meaning[] = [
+const KNOWN_FAILURES: readonly KnownFailure[] = [
   {
     said: /failed to pull image "?([^"\s:]+[^"\s]*)"?|Unable to find image '([^']+)'|pull access denied for (\S+?),|manifest for (\S+) not found/,
     code: "TARGET_FAILED_TO_START",
@@ -79,13 +79,13 @@ const MEANINGS: readonly Meaning[] = [
 ];
 
 /** Explains a failed `kind create cluster` from its full `stderr`. */
-export function createFailed(name: string, image: string | null, stderr: string): FiredrillError {
-  for (const { said, code, message, hint } of MEANINGS) {
+export function explainCreateFailure(name: string, image: string | null, stderr: string): FiredrillError {
+  for (const { said, code, message, hint } of KNOWN_FAILURES) {
     const match = said.exec(stderr);
-    if (match !== null) return errorOf(code, say`kind cluster "${name}" did not come up: ${message(name, match, image)}`, hint);
+    if (match !== null) return createError(code, say`kind cluster "${name}" did not come up: ${message(name, match, image)}`, hint);
   }
   const line = /^ERROR: (.*)$/m.exec(stderr)?.[1] ?? stderr.trim().split("\n").at(-1) ?? "";
-  return errorOf(
+  return createError(
     "TARGET_FAILED_TO_START",
     say`kind cluster "${name}" did not come up: ${line === "" ? "kind said nothing" : line}`,
     say`see all that it says: kind create cluster --name ${name} --retain`,

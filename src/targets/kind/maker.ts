@@ -1,6 +1,6 @@
 // Creates kind clusters as requested by a playbook, the options of `run`, or `firedrill up`.
 import type { KindTargetSpec, TargetSpec } from "../../core/playbook.ts";
-import type { Started, StartRequest, TargetHost, TargetMaker } from "../../core/target/target-type.ts";
+import type { StartedTarget, StartRequest, TargetHost, TargetMaker } from "../../core/target/target-type.ts";
 import { say } from "../../text/say.ts";
 import { randomHex } from "../../util/random.ts";
 
@@ -41,7 +41,7 @@ function kindSpec(asked: TargetSpec | null): KindTargetSpec {
 }
 
 /** Creates a persistent cluster, unless Firedrill already has one of that name. */
-async function start(host: TargetHost, request: StartRequest, signal: AbortSignal): Promise<Started> {
+async function start(host: TargetHost, request: StartRequest, signal: AbortSignal): Promise<StartedTarget> {
   const { name } = request;
   const spec = { ...DEFAULT_KIND, name, config: request.config ?? DEFAULT_KIND.config, image: request.image ?? null };
   const made = await ensureKind(host, spec, signal);
@@ -68,10 +68,10 @@ async function start(host: TargetHost, request: StartRequest, signal: AbortSigna
 
 /** Returns true if it created the cluster. */
 async function ensureKind(host: TargetHost, spec: KindTargetSpec & { readonly name: string }, signal: AbortSignal): Promise<boolean> {
-  const [{ kindContainers }, { isOurs, readRecord }] = await Promise.all([import("./cluster.ts"), import("./record.ts")]);
+  const [{ kindContainers }, { isOwnCluster, readRecord }] = await Promise.all([import("./cluster.ts"), import("./record.ts")]);
   const record = readRecord(host.home, spec.name);
   const containers = await kindContainers(spec.name, signal);
-  if (record?.complete === true && containers.length > 0 && isOurs(record, containers)) {
+  if (record?.complete === true && containers.length > 0 && isOwnCluster(record, containers)) {
     host.onProgress(say`using kind cluster ${spec.name}, created at ${record.createdAt} from ${record.config}`);
     return false;
   }
@@ -87,7 +87,7 @@ async function makeKind(
 ): Promise<void> {
   const [{ configFile }, { createKind }] = await Promise.all([import("./config.ts"), import("./create.ts")]);
   const { name, config } = spec;
-  const wished = spec.image ?? env["FIREDRILL_KIND_IMAGE"] ?? "";
-  const image = wished === "" ? null : wished;
+  const requested = spec.image ?? env["FIREDRILL_KIND_IMAGE"] ?? "";
+  const image = requested === "" ? null : requested;
   await createKind({ home, name, config, configFile: configFile(config, cwd), image, throwAway, onProgress }, signal);
 }

@@ -7,10 +7,10 @@ import type { Manifest } from "../../operations/kube/sample-workloads.ts";
 const DISPOSABLE = "/etc/kubernetes/firedrill/disposable";
 const WRITE = `mkdir -p "$1" && chmod 700 "$1" && printf '%s\\n' "$3" >"$2"`;
 /** Timeout for checking a control plane for the marker. */
-const ASK_MS = 3000;
+const CHECK_MS = 3000;
 
 /** Marks a cluster as disposable. */
-export async function mark(machines: readonly NodeMachine[], signal: AbortSignal): Promise<void> {
+export async function markDisposable(machines: readonly NodeMachine[], signal: AbortSignal): Promise<void> {
   const text = "Made by Firedrill. It may be broken at any time without asking anybody.";
   for (const { access, controlPlane } of machines) {
     if (controlPlane) await access.script(WRITE, [dirname(DISPOSABLE), DISPOSABLE, text], {}, signal);
@@ -35,7 +35,7 @@ export async function isMarked(machines: readonly NodeMachine[], signal: AbortSi
   for (const { access, controlPlane } of machines) {
     if (!controlPlane) continue;
     try {
-      const { exitCode } = await access.script('[ -f "$1" ]', [DISPOSABLE], { timeoutMs: ASK_MS }, signal);
+      const { exitCode } = await access.script('[ -f "$1" ]', [DISPOSABLE], { timeoutMs: CHECK_MS }, signal);
       return exitCode === 0;
     } catch {
       signal.throwIfAborted();

@@ -4,11 +4,11 @@ import { docker } from "../../nodes/access/docker/command.ts";
 import { dockerNode } from "../../nodes/access/docker/node.ts";
 import type { NodeMachine } from "../../nodes/access/node-access.ts";
 import type { KindContainer } from "./cluster.ts";
-import { planPutBack, putBack, refuseMoved } from "./put-back.ts";
+import { planAddressRepair, refuseMoved, restoreAddresses } from "./put-back.ts";
 import { type KnownAddress, readAddresses, writeAddresses } from "./record.ts";
 
 /** A node's current or last known address. */
-interface Place {
+interface NodeAddress {
   readonly name: string;
   readonly controlPlane: boolean;
   readonly address: string | null;
@@ -29,15 +29,15 @@ export async function kindMachines(
 ): Promise<readonly NodeMachine[]> {
   const { home, name, repair } = request;
   const containers = request.containers.filter(({ role }) => role !== "load-balancer");
-  const known = knownOf(readAddresses(home, name), containers);
+  const known = matchKnownAddresses(readAddresses(home, name), containers);
   const addresses = new Map([...known.values()].map((entry) => [entry.name, entry.address]));
-  const plan = planPutBack(request.containers, addresses);
+  const plan = planAddressRepair(request.containers, addresses);
   if (plan.moved.length > 0) {
     if (repair === null) refuseMoved(name, plan, addresses);
-    await putBack(plan, addresses, signal);
+    await restoreAddresses(plan, addresses, signal);
     for (const moved of plan.moved) repair(`node ${moved.name} has its address ${addresses.get(moved.name) ?? ""} again`);
   }
-  const places: Place[] = [];
+  const places: NodeAddress[] = [];
   for (const container of containers) {
     const before = known.get(container.name)?.address;
     // A worker or a sole control plane tolerates a new address, because the node fixes its own files on start.
@@ -51,7 +51,7 @@ export async function kindMachines(
   for (const { name: gone, controlPlane, address } of known.values()) {
     if (!containers.some((container) => container.name === gone)) places.push({ name: gone, controlPlane, address });
   }
-  remember(home, name, containers, places);
+  saveAddresses(home, name, containers, places);
   return places
     .toSorted((a, b) => Number(b.controlPlane) - Number(a.controlPlane) || (a.name < b.name ? -1 : 1))
     .map((place) => ({
@@ -64,7 +64,7 @@ export async function kindMachines(
 }
 
 /** The entries for this exact cluster. A new one with the same name has different containers. */
-function knownOf(entries: readonly KnownAddress[], containers: readonly KindContainer[]): ReadonlyMap<string, KnownAddress> {
+function matchKnownAddresses(entries: readonly KnownAddress[], containers: readonly KindContainer[]): ReadonlyMap<string, KnownAddress> {
   const isSame = entries.some((entry) => containers.some(({ id }) => id === entry.container));
   const valid = entries.filter((entry) => {
     const there = containers.find(({ name }) => name === entry.name);
@@ -73,7 +73,7 @@ function knownOf(entries: readonly KnownAddress[], containers: readonly KindCont
   return new Map(valid.map((entry) => [entry.name, entry]));
 }
 
-function remember(home: string, name: string, containers: readonly KindContainer[], places: readonly Place[]): void {
+function saveAddresses(home: string, name: string, containers: readonly KindContainer[], places: readonly NodeAddress[]): void {
   const before = readAddresses(home, name);
   const nodes = places.flatMap(({ name: node, controlPlane, address }): readonly KnownAddress[] => {
     const id = containers.find((container) => container.name === node)?.id ?? before.find((entry) => entry.name === node)?.container;

@@ -5,14 +5,14 @@ import { LAYOUTS } from "../../nodes/layouts/index.ts";
 import { findEtcd } from "../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { cacheFolder } from "../../util/files/user-folders.ts";
-import { opened } from "../../util/opened.ts";
+import { resourceStack } from "../../util/opened.ts";
 import { openCluster } from "../cluster/open.ts";
 import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
-import { frontOf, type KindContainer, kindContainers, unknownCluster } from "./cluster.ts";
+import { type KindContainer, kindContainers, kindFrontUrl, unknownCluster } from "./cluster.ts";
 import { noteDaemon } from "./fate.ts";
 import { isMarked } from "./marker.ts";
 import { kindMachines } from "./nodes.ts";
-import { isOurs, kindDir, readRecord } from "./record.ts";
+import { isOwnCluster, kindDir, readRecord } from "./record.ts";
 import { remoteDaemon, requireRoute } from "./route.ts";
 
 export interface OpenKindOptions {
@@ -39,13 +39,13 @@ export async function openKind(options: OpenKindOptions, signal: AbortSignal): P
   const containers = await kindContainers(name, signal);
   if (!containers.some(({ role }) => role === "control-plane")) throw await unknownCluster(name, signal);
   // Undo goes through docker, and needs no route.
-  if (options.inAnyState !== true && (await remoteDaemon(signal)) !== null) await requireRoute(frontOf(containers), signal);
+  if (options.inAnyState !== true && (await remoteDaemon(signal)) !== null) await requireRoute(kindFrontUrl(containers), signal);
   const machines = await kindMachines({ home, name, containers, repair }, signal);
-  await using opening = opened();
+  await using opening = resourceStack();
   for (const { access } of machines) opening.use(access);
   const record = readRecord(home, name);
   // If no control plane is reachable, this home's record is just as reliable, since it identifies a cluster by its container ids.
-  const disposable = (await isMarked(machines, signal)) ?? isOurs(record, containers);
+  const disposable = (await isMarked(machines, signal)) ?? isOwnCluster(record, containers);
   // openCluster is responsible for disposing of them from here on.
   opening.keep();
   const target = await openCluster(
@@ -54,13 +54,13 @@ export async function openKind(options: OpenKindOptions, signal: AbortSignal): P
       name,
       layout: LAYOUTS.kubeadm,
       machines,
-      kube: { front: frontOf(containers), kubeconfig: null, context: null },
+      kube: { front: kindFrontUrl(containers), kubeconfig: null, context: null },
       environment: disposable ? "disposable" : "staging",
-      throwAway: isOurs(record, containers) && record?.throwAway === true,
+      throwAway: isOwnCluster(record, containers) && record?.throwAway === true,
       dir,
       guardian: guardianLaunch(home, { type: "kind", name }),
       tools: options.tools ?? ((toolsSignal) => ownTools(options.env ?? {}, toolsSignal)),
-      facts: { sources: { "node image": imagesOf(containers) } },
+      facts: { sources: { "node image": nodeImages(containers) } },
       ...(onPrompt === undefined ? {} : { onPrompt }),
     },
     signal,
@@ -79,7 +79,7 @@ async function ownTools(env: NonNullable<OpenKindOptions["env"]>, signal: AbortS
   return findEtcd({ env, cacheDir, isRoot: false, onProgress: () => undefined }, signal);
 }
 
-function imagesOf(containers: readonly KindContainer[]): string {
+function nodeImages(containers: readonly KindContainer[]): string {
   const images = containers.filter(({ role }) => role !== "load-balancer").map(({ image }) => image);
   return [...new Set(images)].join(", ");
 }

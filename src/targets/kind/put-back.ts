@@ -1,8 +1,8 @@
 // Restores the addresses that the cluster knows its nodes by, after docker reassigned them (as it does on restart).
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { startWithAddress } from "../../nodes/access/docker/addresses.ts";
-import { docker, dockerDone } from "../../nodes/access/docker/command.ts";
+import { docker, dockerOrThrow } from "../../nodes/access/docker/command.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import type { KindContainer } from "./cluster.ts";
@@ -11,7 +11,7 @@ const STOP_MS = 90_000;
 const START_MS = 90_000;
 
 /** Containers to stop so that control planes can get their addresses back. */
-export interface PutBack {
+export interface AddressRepair {
   /** Control planes that have the wrong address, or are stopped while another container of the cluster has theirs. */
   readonly moved: readonly KindContainer[];
   /** Workers or the load balancer that now have such an address. They work with any address. */
@@ -19,7 +19,7 @@ export interface PutBack {
 }
 
 /** Plans the moves from the known addresses, without side effects. A sole control plane needs none, because its node fixes its own files. */
-export function planPutBack(containers: readonly KindContainer[], known: ReadonlyMap<string, string>): PutBack {
+export function planAddressRepair(containers: readonly KindContainer[], known: ReadonlyMap<string, string>): AddressRepair {
   const controlPlanes = containers.filter(({ role }) => role === "control-plane");
   if (controlPlanes.length < 2) return { moved: [], squatters: [] };
   const wanted = new Map(controlPlanes.flatMap(({ name }) => (known.has(name) ? [[known.get(name), name] as const] : [])));
@@ -32,12 +32,12 @@ export function planPutBack(containers: readonly KindContainer[], known: Readonl
 }
 
 /** Throws TARGET_UNREACHABLE, listing the changed addresses and the command that restores them. */
-export function refuseMoved(cluster: string, { moved }: PutBack, known: ReadonlyMap<string, string>): never {
+export function refuseMoved(cluster: string, { moved }: AddressRepair, known: ReadonlyMap<string, string>): never {
   const each = moved.map(({ name: node, address }) => {
     const before = known.get(node) ?? "?";
     return address === "" ? say`${node} has none and had ${before}` : say`${node} has ${address} and had ${before}`;
   });
-  throw errorOf(
+  throw createError(
     "TARGET_UNREACHABLE",
     say`docker gave nodes of kind cluster "${cluster}" other addresses: ${joinTexts(each)}`,
     say`as happens when docker is restarted; put them back: firedrill recover --target kind:${cluster} --sweep`,
@@ -45,9 +45,13 @@ export function refuseMoved(cluster: string, { moved }: PutBack, known: Readonly
 }
 
 /** Stops them all, starts the control planes with their addresses, then starts the others with their old ones if free. */
-export async function putBack({ moved, squatters }: PutBack, known: ReadonlyMap<string, string>, signal: AbortSignal): Promise<void> {
+export async function restoreAddresses(
+  { moved, squatters }: AddressRepair,
+  known: ReadonlyMap<string, string>,
+  signal: AbortSignal,
+): Promise<void> {
   const running = [...moved, ...squatters].filter(({ address }) => address !== "").map(({ name }) => name);
-  if (running.length > 0) await dockerDone(["stop", "--time", "30", ...running], { timeoutMs: STOP_MS }, signal);
+  if (running.length > 0) await dockerOrThrow(["stop", "--time", "30", ...running], { timeoutMs: STOP_MS }, signal);
   for (const { name } of moved) await startWithAddress(name, known.get(name) ?? null, signal);
   for (const { name } of squatters) {
     // A different address is better than staying down, so fall back to docker's own start, which takes any free one.

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { z } from "zod";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { parseJson } from "../../util/json.ts";
@@ -32,7 +32,7 @@ export type KnownAddress = z.output<typeof addressesSchema>["nodes"][number];
 /** Absolute path of a cluster's folder in Firedrill's home. Throws USAGE for an invalid name. */
 export function kindDir(home: string, name: string): string {
   if (!NAME.test(name)) {
-    throw errorOf("USAGE", say`"${name}" cannot be a kind cluster's name`, say`use up to 40 lower-case letters, digits and dashes`);
+    throw createError("USAGE", say`"${name}" cannot be a kind cluster's name`, say`use up to 40 lower-case letters, digits and dashes`);
   }
   return join(resolve(home), "kind", name);
 }
@@ -62,7 +62,7 @@ export function readRecord(home: string, name: string): KindRecord | null {
 }
 
 /** Whether docker's cluster of this name is the one created from this home. */
-export function isOurs(record: KindRecord | null, containers: readonly { readonly id: string }[]): boolean {
+export function isOwnCluster(record: KindRecord | null, containers: readonly { readonly id: string }[]): boolean {
   if (record === null) return false;
   return !record.complete || containers.length === 0 || containers.some(({ id }) => record.containers.includes(id));
 }

@@ -1,8 +1,8 @@
 // Probes connect to the containers' own addresses, which are often unreachable if Docker is remote, in a VM or rootless.
 import { once } from "node:events";
 import { connect } from "node:net";
-import { hostOf } from "../../clients/kube/agents.ts";
-import { errorOf } from "../../core/errors.ts";
+import { certificateHost } from "../../clients/kube/agents.ts";
+import { createError } from "../../core/errors.ts";
 import { docker } from "../../nodes/access/docker/command.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
@@ -26,7 +26,7 @@ export async function requireRoute(front: string, signal: AbortSignal, withinMs 
   } catch (error) {
     if (!budget.expired()) throw error;
     const host = await remoteDaemon(signal);
-    throw errorOf(
+    throw createError(
       "TARGET_UNREACHABLE",
       host === null
         ? say`this machine cannot reach the kind cluster at ${url.host}; Docker may be rootless, in a VM, or outside this container`
@@ -37,7 +37,7 @@ export async function requireRoute(front: string, signal: AbortSignal, withinMs 
 }
 
 async function tryConnect(url: URL, signal: AbortSignal): Promise<true | undefined> {
-  const socket = connect(Number(url.port), hostOf(url));
+  const socket = connect(Number(url.port), certificateHost(url));
   try {
     await once(socket, "connect", { signal });
     return true;

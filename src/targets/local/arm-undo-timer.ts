@@ -1,4 +1,4 @@
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { RunnerWatch } from "../../core/target/heartbeat.ts";
 import type { UndoTimer } from "../../core/target/target.ts";
@@ -29,7 +29,7 @@ export function supervisorWatch(control: Pick<Control, "watch">): RunnerWatch {
     covers: async () => true,
     start: async (id, signal) => {
       if (await control.watch(id, signal)) return [];
-      throw errorOf("TARGET_LACKS_CAPABILITY", say`the target's supervisor doesn't see this process`, say`run both in one container`);
+      throw createError("TARGET_LACKS_CAPABILITY", say`the target's supervisor doesn't see this process`, say`run both in one container`);
     },
   };
 }

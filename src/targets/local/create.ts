@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, rmSync } from "node:fs";
-import { errorLine, errorOf, errorText, FiredrillError } from "../../core/errors.ts";
+import { createError, errorLine, errorText, FiredrillError } from "../../core/errors.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { deadline, monoMs } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -10,17 +10,17 @@ import { describeTarget } from "./describe-target.ts";
 import { destroyLocal } from "./destroy.ts";
 import { makeFolder, requireOwnFolder } from "./folders.ts";
 import { kwokStages } from "./kube/kwok-stages.ts";
-import { kubeCertificates, kubePkiAt, writeKubeconfigs, writeServiceAccountKeys } from "./kube/pki.ts";
-import { connectionOf } from "./operations/perform.ts";
+import { kubeCertificates, kubePkiPaths, writeKubeconfigs, writeServiceAccountKeys } from "./kube/pki.ts";
+import { localConnection } from "./operations/perform.ts";
 import { createPki } from "./pki.ts";
 import { type Control, connectControl } from "./supervision/control-client.ts";
 import { logTail } from "./supervision/log-tail.ts";
 import { spawnSupervisor } from "./supervision/spawn-supervisor.ts";
 import { type TargetFile, type TargetPaths, targetDir, targetPaths, writeTarget } from "./target-file.ts";
-import { contextFor } from "./view.ts";
+import { readEtcdView } from "./view.ts";
 
 /** Attempts with different ports, in case one is taken between the check and the listen. */
-const TRIES = 3;
+const MAX_ATTEMPTS = 3;
 /** Timeout from process start until all members agree on a leader, which takes seconds on an idle machine. */
 const HEALTHY_BUDGET_MS = 60_000;
 const UNDO_BUDGET_MS = 30_000;
@@ -33,7 +33,7 @@ export async function createLocal(options: CreateOptions, signal: AbortSignal): 
   const { home, name, spec } = options;
   const dir = targetDir(home, name);
   if (![1, 3, 5].includes(spec.members)) {
-    throw errorOf("USAGE", say`a local target cannot have ${spec.members} members`, say`use 1, 3 or 5`);
+    throw createError("USAGE", say`a local target cannot have ${spec.members} members`, say`use 1, 3 or 5`);
   }
   requireKubeTools(options);
   claimFolder(dir, name);
@@ -50,7 +50,7 @@ function requireKubeTools({ spec, kubernetes = null }: CreateOptions): void {
   if (spec.kubernetes === null) return;
   const missing = kubernetes === null ? "the Kubernetes programs" : spec.kubernetes.nodes > 0 && kubernetes.kwok === null ? "kwok" : null;
   if (missing === null) return;
-  throw errorOf(
+  throw createError(
     "TOOL_MISSING",
     say`a local target with Kubernetes needs ${missing}`,
     missing === "kwok" ? say`install kwok, or ask for no nodes` : say`install kube-apiserver, kube-controller-manager and kube-scheduler`,
@@ -65,7 +65,7 @@ function claimFolder(dir: string, name: string): void {
     mkdirSync(dir, { mode: 0o700 });
   } catch (error) {
     if (error instanceof Error && (error as NodeJS.ErrnoException).code === "EEXIST") throw targetExists(name);
-    throw errorOf("DATA_DIR_UNUSABLE", say`"${dir}" cannot be made: ${errorText(error)}`, undefined, error);
+    throw createError("DATA_DIR_UNUSABLE", say`"${dir}" cannot be made: ${errorText(error)}`, undefined, error);
   }
 }
 
@@ -74,7 +74,7 @@ function targetDirParent(dir: string): string {
 }
 
 function targetExists(name: string): FiredrillError {
-  return errorOf(
+  return createError(
     "TARGET_EXISTS",
     say`there is a target "${name}" already`,
     say`use another name, or take it down first: firedrill down ${name}`,
@@ -99,15 +99,15 @@ async function build(options: CreateOptions, dir: string, signal: AbortSignal): 
     signal.throwIfAborted();
     const target = await describeTarget(options, dir, names);
     writeTarget(paths, target);
-    if (target.kubernetes !== null) writeKubeconfigs(name, target.kubernetes, paths.kube, pki, kubePkiAt(paths.pkiDir));
+    if (target.kubernetes !== null) writeKubeconfigs(name, target.kubernetes, paths.kube, pki, kubePkiPaths(paths.pkiDir));
     try {
       await start(target, paths, options.onProgress, signal);
       options.onProgress(say`target "${name}" is up after ${formatDuration(monoMs() - beganMs)}`);
       return;
     } catch (error) {
-      if (attempt === TRIES || options.basePort !== undefined || !isPortTaken(error)) throw error;
+      if (attempt === MAX_ATTEMPTS || options.basePort !== undefined || !isPortTaken(error)) throw error;
       options.onProgress(say`another program took a port; trying others`);
-      await backToEmpty(target, paths, names);
+      await resetFailedStart(target, paths, names);
     }
   }
 }
@@ -157,7 +157,7 @@ async function startEtcd(
 async function untilHealthy(target: TargetFile, paths: TargetPaths, signal: AbortSignal): Promise<void> {
   const { connectEtcd } = await import("../../clients/etcd/client.ts");
   const control = connectControl(target.socket);
-  using clients = connectEtcd(connectionOf(target, paths));
+  using clients = connectEtcd(localConnection(target, paths));
   using budget = deadline(say`members of "${target.name}" agreeing on a leader`, HEALTHY_BUDGET_MS, signal);
   let missing: readonly string[] = [];
   try {
@@ -166,7 +166,7 @@ async function untilHealthy(target: TargetFile, paths: TargetPaths, signal: Abor
         const processes = await control.status(budget.signal);
         const ended = processes.members.find((member) => !member.running);
         if (ended !== undefined) throw failedToStart(`${ended.name} ended by itself`, paths, ended.name);
-        const view = await contextFor(target, processes, clients);
+        const view = await readEtcdView(target, processes, clients);
         missing = view.members.filter((member) => member.believesLeader === null).map(({ name }) => name);
         return missing.length === 0 && view.leader !== null ? true : undefined;
       },
@@ -185,7 +185,7 @@ async function untilHealthy(target: TargetFile, paths: TargetPaths, signal: Abor
 
 function failedToStart(what: string, paths: TargetPaths, member: string): FiredrillError {
   const tail = logTail(paths.logFile(member), 0, 5);
-  return errorOf(
+  return createError(
     "TARGET_FAILED_TO_START",
     say`${what}; the log of ${member} ${tail.length === 0 ? say`is empty` : `ends: ${tail.join(" | ")}`}`,
     say`the log's last lines name what etcd did not like; an overloaded machine shows as slow fdatasync or overdue heartbeats there`,
@@ -197,7 +197,7 @@ function isPortTaken(error: unknown): boolean {
   return error instanceof FiredrillError && (error.code === "PORT_TAKEN" || error.message.includes("address already in use"));
 }
 
-async function backToEmpty(target: TargetFile, paths: TargetPaths, names: readonly string[]): Promise<void> {
+async function resetFailedStart(target: TargetFile, paths: TargetPaths, names: readonly string[]): Promise<void> {
   using budget = deadline(say`ending a failed start`, UNDO_BUDGET_MS);
   await connectControl(target.socket)
     .down(false, budget.signal)

@@ -6,7 +6,7 @@ import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import type { KubeTools } from "../../system/assets/kube.ts";
 import type { Text } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
-import { freshSeed, randomHex, seeded } from "../../util/random.ts";
+import { freshSeed, randomHex, seededRandom } from "../../util/random.ts";
 import { fixedPorts, pickFreePorts } from "./network/ports.ts";
 import { socketPath } from "./supervision/socket-path.ts";
 import type { TargetFile } from "./target-file.ts";
@@ -23,7 +23,7 @@ export async function describeTarget(options: CreateOptions, dir: string, names:
   const { name, spec, tools, basePort } = options;
   const kubePorts = spec.kubernetes === null ? 0 : names.length + 2 * INSTANCES + 1;
   const wanted = names.length * PORTS_EACH + kubePorts;
-  const ports = basePort === undefined ? await pickFreePorts(wanted, seeded(freshSeed())) : await fixedPorts(basePort, wanted);
+  const ports = basePort === undefined ? await pickFreePorts(wanted, seededRandom(freshSeed())) : await fixedPorts(basePort, wanted);
   return {
     format: 1,
     name,
@@ -35,7 +35,7 @@ export async function describeTarget(options: CreateOptions, dir: string, names:
     etcdArgs: [...spec.etcdArgs],
     clusterToken: `${name}-${randomHex(8)}`,
     socket: socketPath(dir),
-    tools: { ...tools, ...keptLimits(tools) },
+    tools: { ...tools, ...copyLimits(tools) },
     members: names.map((member, index) => ({
       name: member,
       clientPort: ports[index] ?? 0,
@@ -50,7 +50,7 @@ export async function describeTarget(options: CreateOptions, dir: string, names:
 }
 
 /** Mutable copies, as the file's schema requires. */
-function keptLimits({ limits, limitTexts }: Limits): { limits: string[]; limitTexts: Text[] | undefined } {
+function copyLimits({ limits, limitTexts }: Limits): { limits: string[]; limitTexts: Text[] | undefined } {
   return { limits: [...limits], limitTexts: limitTexts && [...limitTexts] };
 }
 
@@ -72,7 +72,7 @@ function describeKubernetes(
       apiServer: servers[index % servers.length] ?? "",
     }));
   return {
-    tools: { ...tools, ...keptLimits(tools) },
+    tools: { ...tools, ...copyLimits(tools) },
     frontPort,
     apiServers: servers.map((name, index) => ({
       name,

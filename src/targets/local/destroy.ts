@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { poll } from "../../util/poll.ts";
@@ -11,10 +11,10 @@ import { removeSocket, socketPath } from "./supervision/socket-path.ts";
 import { readTargetFile, targetDir, targetPaths, unknownTarget } from "./target-file.ts";
 
 /** A supervisor normally stops everything in well under a second, so don't wait longer than this. */
-const ASK_BUDGET_MS = 15_000;
+const SHUTDOWN_BUDGET_MS = 15_000;
 const GONE_BUDGET_MS = 10_000;
 
-interface Found {
+interface FoundProcess {
   readonly name: string;
   readonly pid: number;
   readonly startTime: string;
@@ -24,19 +24,19 @@ interface Found {
 export async function destroyLocal(home: string, name: string, signal: AbortSignal): Promise<{ readonly stopped: readonly string[] }> {
   const dir = targetDir(home, name);
   if (!existsSync(dir)) throw unknownTarget(home, name);
-  const asked = await askSupervisor(dir, signal);
-  const left = await killWhatIsLeft(dir, signal);
+  const asked = await requestShutdown(dir, signal);
+  const left = await killLeftovers(dir, signal);
   rmSync(dir, { recursive: true, force: true, maxRetries: 3 });
   return { stopped: [...new Set([...(asked ?? []), ...left])].toSorted() };
 }
 
-async function askSupervisor(dir: string, signal: AbortSignal): Promise<readonly string[] | null> {
+async function requestShutdown(dir: string, signal: AbortSignal): Promise<readonly string[] | null> {
   const file = targetPaths(dir).targetFile;
   if (!existsSync(file)) return null;
   let socket = socketPath(dir);
   try {
     socket = readTargetFile(file).socket;
-    using budget = deadline(say`the supervisor taking the target down`, ASK_BUDGET_MS, signal);
+    using budget = deadline(say`the supervisor taking the target down`, SHUTDOWN_BUDGET_MS, signal);
     return await connectControl(socket).down(true, budget.signal);
   } catch {
     // The supervisor is gone or unresponsive, so its processes are found without it.
@@ -47,7 +47,7 @@ async function askSupervisor(dir: string, signal: AbortSignal): Promise<readonly
 }
 
 /** Kills the supervisor first so that it starts nothing more, then its processes, recorded or not. */
-async function killWhatIsLeft(dir: string, signal: AbortSignal): Promise<readonly string[]> {
+async function killLeftovers(dir: string, signal: AbortSignal): Promise<readonly string[]> {
   const state = readState(targetPaths(dir).stateFile);
   const noted = state === null || state.bootId !== bootId() ? null : state;
   const supervisor = noted === null ? [] : [{ name: "the supervisor", ...noted.supervisor }];
@@ -59,11 +59,11 @@ async function killWhatIsLeft(dir: string, signal: AbortSignal): Promise<readonl
 }
 
 /** Running processes of the target in `dir`, including its supervisor. */
-export function processesOf(dir: string): readonly Found[] {
+export function findTargetProcesses(dir: string): readonly FoundProcess[] {
   return [...findSupervisors(dir), ...findByDataDir(dir), ...findComponents(dir)];
 }
 
-async function killAll(processes: readonly Found[], signal: AbortSignal): Promise<readonly string[]> {
+async function killAll(processes: readonly FoundProcess[], signal: AbortSignal): Promise<readonly string[]> {
   const hit = processes.filter(({ pid, startTime }) => signalExactly(pid, startTime, "SIGKILL"));
   using budget = deadline(say`killed processes being gone`, GONE_BUDGET_MS, signal);
   for (const { name, pid, startTime } of hit) {
@@ -71,7 +71,7 @@ async function killAll(processes: readonly Found[], signal: AbortSignal): Promis
       await poll(async () => (isAlive(pid, startTime) ? undefined : true), { everyMs: 20, signal: budget.signal });
     } catch (cause) {
       if (!budget.expired()) throw cause;
-      throw errorOf(
+      throw createError(
         "TIMED_OUT",
         say`${name} (pid ${pid}) was sent SIGKILL and is still there`,
         say`it may be waiting for a disk; try again when it is gone`,
@@ -83,12 +83,12 @@ async function killAll(processes: readonly Found[], signal: AbortSignal): Promis
 }
 
 /** Finds this target's members, recorded or not, by the data folder on their command line. */
-function findByDataDir(dir: string): readonly Found[] {
+function findByDataDir(dir: string): readonly FoundProcess[] {
   return findProcesses((args) => firstFolder(args, `--data-dir=${join(dir, "members")}/`));
 }
 
 /** Finds Kubernetes processes by their folder or kubeconfig. A kubectl using that kubeconfig is excluded because it manages no nodes. */
-function findComponents(dir: string): readonly Found[] {
+function findComponents(dir: string): readonly FoundProcess[] {
   const { kube } = targetPaths(dir);
   const own = `--cert-dir=${kube.runDir("")}`;
   const kubeconfig = `--kubeconfig=${join(kube.dir, "kubelet-")}`;
@@ -107,11 +107,11 @@ function firstFolder(args: readonly string[], start: string): string | undefined
 }
 
 /** Finds supervisors by command line, since one that is just starting has recorded nothing yet. */
-function findSupervisors(dir: string): readonly Found[] {
+function findSupervisors(dir: string): readonly FoundProcess[] {
   return findProcesses((args) => (args.at(-1) === dir && /[/]supervisor[.][jt]s$/.test(args.at(-2) ?? "") ? "the supervisor" : undefined));
 }
 
-function findProcesses(nameOf: (args: readonly string[]) => string | undefined): readonly Found[] {
+function findProcesses(nameOf: (args: readonly string[]) => string | undefined): readonly FoundProcess[] {
   return readdirSync("/proc").flatMap((entry) => {
     if (!/^\d+$/.test(entry)) return [];
     const pid = Number(entry);

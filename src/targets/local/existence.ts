@@ -1,14 +1,14 @@
 // Determines whether a missing local target was destroyed, or is on another machine that shares this home.
 import { existsSync } from "node:fs";
 import { hostname } from "node:os";
-import type { TargetExistence, TargetOfRun } from "../../core/target/target-type.ts";
+import type { RecordedTarget, TargetExistence } from "../../core/target/target-type.ts";
 import { say, type Text } from "../../text/say.ts";
 import { bootId } from "../../util/process-identity.ts";
-import { processesOf } from "./destroy.ts";
+import { findTargetProcesses } from "./destroy.ts";
 import { targetDir } from "./target-file.ts";
 
 /** A target is gone if its folder and processes are. The processes can only be checked on the machine where they ran. */
-export function localExistence(home: string, run: TargetOfRun): TargetExistence {
+export function localExistence(home: string, run: RecordedTarget): TargetExistence {
   const dir = targetDir(home, run.name);
   if (existsSync(dir))
     return { gone: false, why: say`its folder "${dir}" is there: take it down with ${`firedrill down local:${run.name}`}` };
@@ -17,7 +17,7 @@ export function localExistence(home: string, run: TargetOfRun): TargetExistence 
     const machine: Text = run.hostname === null ? say`another machine` : say`the machine "${run.hostname}"`;
     return { gone: false, why: say`it ran on ${machine}: run firedrill recover there` };
   }
-  const left = processesOf(dir);
+  const left = findTargetProcesses(dir);
   if (left.length > 0) {
     const processes = left.map(({ name, pid }) => `${name} (pid ${pid})`).join(", ");
     return { gone: false, why: say`its folder is gone and its processes are not: ${processes}; end them` };

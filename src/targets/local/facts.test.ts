@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { flagOf } from "../../system/flag-of.ts";
+import { flagValue } from "../../system/flag-of.ts";
 import { kubeFacts } from "./kube/facts.ts";
 import type { TargetKubernetes } from "./target-kubernetes.ts";
 
 test("a flag's value is read in either form, and the last one wins", () => {
-  expect(flagOf(["etcd", "--election-timeout=500", "--name", "m1"], "election-timeout")).toBe("500");
-  expect(flagOf(["--election-timeout", "700", "--election-timeout=900"], "election-timeout")).toBe("900");
-  expect(flagOf(["--quota-backend-bytes=5"], "election-timeout")).toBeUndefined();
-  expect(flagOf(["--listen=a=b"], "listen")).toBe("a=b");
+  expect(flagValue(["etcd", "--election-timeout=500", "--name", "m1"], "election-timeout")).toBe("500");
+  expect(flagValue(["--election-timeout", "700", "--election-timeout=900"], "election-timeout")).toBe("900");
+  expect(flagValue(["--quota-backend-bytes=5"], "election-timeout")).toBeUndefined();
+  expect(flagValue(["--listen=a=b"], "listen")).toBe("a=b");
 });
 
 test("Kubernetes constants come from the arguments, or else from that version's defaults", () => {

@@ -1,34 +1,34 @@
 import { accessSync, constants, existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import { errorOf, errorText } from "../../core/errors.ts";
+import { createError, errorText } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { systemCode } from "../../util/files/write-error.ts";
 import { ownUid, ownUserName } from "../../util/user.ts";
 
 /** Throws DATA_DIR_UNUSABLE unless the folder, or its nearest existing ancestor, is owned by this user and writable. */
 export function requireOwnFolder(folder: string): void {
-  let there = folder;
-  while (!existsSync(there) && dirname(there) !== there) there = dirname(there);
-  const { uid } = statSync(there);
+  let existing = folder;
+  while (!existsSync(existing) && dirname(existing) !== existing) existing = dirname(existing);
+  const { uid } = statSync(existing);
   if (uid !== ownUid()) {
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
-      say`"${there}" belongs to ${userName(uid)}, not to you (${ownUserName()})`,
-      say`use a folder of your own, or give it to you: chown -R ${String(ownUid())} ${there}`,
+      say`"${existing}" belongs to ${userName(uid)}, not to you (${ownUserName()})`,
+      say`use a folder of your own, or give it to you: chown -R ${String(ownUid())} ${existing}`,
     );
   }
-  requireWritable(there);
+  requireWritable(existing);
 }
 
 /** Creates a private folder and its parents. Throws DATA_DIR_UNUSABLE, naming the blocking folder and its owner. */
 export function makeFolder(folder: string): void {
-  let there = folder;
-  while (!existsSync(there) && dirname(there) !== there) there = dirname(there);
-  requireWritable(there);
+  let existing = folder;
+  while (!existsSync(existing) && dirname(existing) !== existing) existing = dirname(existing);
+  requireWritable(existing);
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
   } catch (error) {
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
       say`"${folder}" cannot be made: ${errorText(error)}`,
       say`choose another home folder with FIREDRILL_HOME`,
@@ -39,7 +39,7 @@ export function makeFolder(folder: string): void {
 
 function requireWritable(folder: string): void {
   if (!statSync(folder).isDirectory()) {
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
       say`"${folder}" is a file, and a folder is needed there`,
       say`move the file away, or choose another folder`,
@@ -53,10 +53,10 @@ function requireWritable(folder: string): void {
       const cure = isReadOnly
         ? say`choose another home folder with FIREDRILL_HOME`
         : say`run chmod u+wx on it, or choose another home folder with FIREDRILL_HOME`;
-      throw errorOf("DATA_DIR_UNUSABLE", say`"${folder}" cannot be written by you: it is read-only`, cure, error);
+      throw createError("DATA_DIR_UNUSABLE", say`"${folder}" cannot be written by you: it is read-only`, cure, error);
     }
     const owner = userName(statSync(folder).uid);
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
       say`"${folder}" cannot be written by you (${ownUserName()}); it belongs to ${owner}`,
       say`choose another home folder with FIREDRILL_HOME, or have ${owner} give you access`,

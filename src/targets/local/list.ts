@@ -1,4 +1,4 @@
-import { livesAnywhere } from "../../util/files/kernel-lock.ts";
+import { isAliveAnywhere } from "../../util/files/kernel-lock.ts";
 import { bootId, isAlive, residentBytes } from "../../util/process-identity.ts";
 import { readState } from "./state-file.ts";
 import { readTargetFile, targetDir, targetNames, targetPaths } from "./target-file.ts";
@@ -39,7 +39,7 @@ export async function listLocal(home: string): Promise<readonly LocalTargetInfo[
           createdAt: target.createdAt,
           members: target.members.length,
           throwAway: target.throwAway,
-          supervisor: noted !== null && livesAnywhere(noted.supervisor, paths.supervisorLock) ? "running" : "gone",
+          supervisor: noted !== null && isAliveAnywhere(noted.supervisor, paths.supervisorLock) ? "running" : "gone",
           etcdVersion: target.tools.version,
           kubernetesVersion: target.kubernetes?.tools.version ?? null,
           components: target.kubernetes === null ? 0 : componentSpecs(target.kubernetes).length,

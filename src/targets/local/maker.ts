@@ -2,7 +2,7 @@
 
 import { joinLimits, withoutRestoreAdvice } from "../../core/limits.ts";
 import type { LocalKubernetesSpec, LocalTargetSpec, TargetSpec } from "../../core/playbook.ts";
-import type { Started, StartRequest, TargetHost, TargetMaker } from "../../core/target/target-type.ts";
+import type { StartedTarget, StartRequest, TargetHost, TargetMaker } from "../../core/target/target-type.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { findOptions } from "../../system/assets/find-options.ts";
 import type { KubeTools } from "../../system/assets/kube.ts";
@@ -57,7 +57,7 @@ async function forRun(host: TargetHost, asked: TargetSpec, signal: AbortSignal):
   return { name, stays: false };
 }
 
-async function start(host: TargetHost, request: StartRequest, signal: AbortSignal): Promise<Started> {
+async function start(host: TargetHost, request: StartRequest, signal: AbortSignal): Promise<StartedTarget> {
   const { name, quotaBytes, etcdArgs, basePort } = request;
   const spec: LocalTargetSpec = {
     ...DEFAULT_LOCAL,

@@ -2,7 +2,7 @@
 import type { Json } from "../../util/json.ts";
 import { etcdArgs, type MemberStart } from "./etcd-args.ts";
 import { requireOwnFolder } from "./folders.ts";
-import { pkiAt } from "./pki.ts";
+import { pkiPaths } from "./pki.ts";
 import type { MemberOp } from "./supervision/control-protocol.ts";
 import { createFleet, type Fleet } from "./supervision/processes.ts";
 import { type ProcessKind, type SupervisedProcess, superviseProcess } from "./supervision/supervised-process.ts";
@@ -50,7 +50,7 @@ export function createMembers(options: {
       const dataDir = paths.dataDir(op.member);
       requireOwnFolder(dataDir);
       const how = starts.get(op.member) ?? { clusterState: "new", initialCluster: null };
-      return etcdArgs(target, op.member, dataDir, pkiAt(paths.pkiDir), { ...how, extraArgs: op.extraArgs ?? [] });
+      return etcdArgs(target, op.member, dataDir, pkiPaths(paths.pkiDir), { ...how, extraArgs: op.extraArgs ?? [] });
     });
   return {
     states: fleet.states,

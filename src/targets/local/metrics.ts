@@ -2,11 +2,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { EtcdClients } from "../../clients/etcd/client.ts";
-import { apiServerPages, METRICS_MS, pageOf } from "../../clients/kube/metrics.ts";
+import { apiServerPages, fetchMetricsPage, METRICS_MS } from "../../clients/kube/metrics.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { ReadMetrics } from "../../core/target/metrics.ts";
 import { getPage } from "../../util/http-page.ts";
-import { kubePkiAt } from "./kube/pki.ts";
+import { kubePkiPaths } from "./kube/pki.ts";
 import type { TargetFile, TargetPaths } from "./target-file.ts";
 import { type ComponentSpec, componentSpecs, localUrl } from "./target-kubernetes.ts";
 
@@ -20,7 +20,7 @@ export function localMetrics(options: {
   const { target, paths, clients, kube } = options;
   const read = async ({ name, role, port }: ComponentSpec, signal: AbortSignal): Promise<string> => {
     if (role === "kubelet") throw new Error("the nodes of a local target are simulated, and count nothing");
-    const pki = kubePkiAt(paths.pkiDir);
+    const pki = kubePkiPaths(paths.pkiDir);
     // Each process generates its own certificate for this port at startup.
     const own = join(paths.kube.runDir(name), `kube-${role}.crt`);
     const tls = {
@@ -35,13 +35,13 @@ export function localMetrics(options: {
   return async (component, process, signal) => {
     if (component === "etcd") {
       const members = clients.names.filter((name) => process === null || name === process);
-      return Promise.all(members.map((name) => pageOf(name, () => clients.of(name).metrics(METRICS_MS), signal)));
+      return Promise.all(members.map((name) => fetchMetricsPage(name, () => clients.of(name).metrics(METRICS_MS), signal)));
     }
     if (kube === null || target.kubernetes === null) return [];
     if (component === "apiserver") return apiServerPages(kube, process, signal);
     const specs = componentSpecs(target.kubernetes).filter(
       ({ role, name }) => role === component && (process === null || name === process),
     );
-    return Promise.all(specs.map((spec) => pageOf(spec.name, () => read(spec, signal), signal)));
+    return Promise.all(specs.map((spec) => fetchMetricsPage(spec.name, () => read(spec, signal), signal)));
   };
 }

@@ -1,11 +1,11 @@
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { loginOf } from "../../clients/etcd/auth.ts";
+import { loginName } from "../../clients/etcd/auth.ts";
 import { connectEtcd } from "../../clients/etcd/client.ts";
 import { firstRead } from "../../clients/etcd/first-read.ts";
 import { etcdReader } from "../../clients/etcd/reader.ts";
 import { openKube } from "../../clients/kube/client.ts";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Capability, Target } from "../../core/target/target.ts";
 import { backupFor } from "../../operations/etcd/backup-unpack.ts";
 import { say } from "../../text/say.ts";
@@ -14,12 +14,12 @@ import { armUndoTimer, supervisorWatch } from "./arm-undo-timer.ts";
 import { localFacts } from "./facts.ts";
 import { localMetrics } from "./metrics.ts";
 import type { LocalContext } from "./operations/op-table.ts";
-import { connectionOf, localPerformer } from "./operations/perform.ts";
+import { localConnection, localPerformer } from "./operations/perform.ts";
 import { findResidue } from "./operations/residue-scan.ts";
 import { type Control, connectControl } from "./supervision/control-client.ts";
 import { readTarget, type TargetFile, targetDir, targetPaths } from "./target-file.ts";
 
-function capabilitiesOf({ kubernetes }: TargetFile, canAsk: boolean): ReadonlySet<Capability> {
+function localCapabilities({ kubernetes }: TargetFile, canAsk: boolean): ReadonlySet<Capability> {
   return new Set<Capability>([
     "etcd",
     "etcdProcess",
@@ -52,7 +52,7 @@ export async function openLocal(
   const paths = targetPaths(targetDir(home, name));
   const control = connectControl(target.socket);
   await requireSupervisor(control, name, signal);
-  const connection = connectionOf(target, paths);
+  const connection = localConnection(target, paths);
   const clients = connectEtcd(connection);
   const kube = connection.kube === null ? null : openKube(connection.kube);
   const performer = localPerformer({
@@ -74,7 +74,7 @@ export async function openLocal(
     identity: null,
     throwAway: target.throwAway,
     fingerprint: sha256(new X509Certificate(readFileSync(connection.tls?.caFile ?? "")).raw),
-    capabilities: capabilitiesOf(target, options.onPrompt !== undefined),
+    capabilities: localCapabilities(target, options.onPrompt !== undefined),
     facts: async (signal) => localFacts(target, await control.status(signal)),
     readState: performer.readState,
     etcd: etcdReader(clients),
@@ -82,7 +82,7 @@ export async function openLocal(
     machines: null,
     metrics: localMetrics({ target, paths, clients, kube }),
     connection: () => connection,
-    readBackup: (file, signal) => backupFor({ own: loginOf(connection), apiServers }, paths.scratchDir, file, signal),
+    readBackup: (file, signal) => backupFor({ own: loginName(connection), apiServers }, paths.scratchDir, file, signal),
     restoreRaises: async () => target.tools.can.bumpRevision,
     perform: performer.perform,
     describe: performer.describe,
@@ -107,6 +107,6 @@ async function requireSupervisor(control: Control, name: string, signal: AbortSi
   } catch (error) {
     signal.throwIfAborted();
     const cure = say`its members can no longer be steered; clean up with: ${`firedrill down ${name}`}`;
-    throw errorOf("TARGET_UNREACHABLE", say`the supervisor of target "${name}" does not answer`, cure, error);
+    throw createError("TARGET_UNREACHABLE", say`the supervisor of target "${name}" does not answer`, cure, error);
   }
 }

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect as connectTls, createServer, type TLSSocket } from "node:tls";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { createPki, type Pki, pkiAt } from "./pki.ts";
+import { createPki, type Pki, pkiPaths } from "./pki.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "firedrill-pki-"));
 let pki: Pki;
@@ -43,7 +43,7 @@ test("keys are private and certificates are world-readable", () => {
 });
 
 test("pkiPaths returns the files that createPki wrote", () => {
-  const again = pkiAt(dir);
+  const again = pkiPaths(dir);
   expect(again.caFile).toBe(pki.caFile);
   expect(again.memberKeyFile("m2")).toBe(pki.memberKeyFile("m2"));
 });

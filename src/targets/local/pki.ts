@@ -45,7 +45,7 @@ const SECRET = 0o600;
 const PUBLIC = 0o644;
 
 /** The paths that `createPki` uses under `dir`, which may not exist yet. */
-export function pkiAt(dir: string): Pki {
+export function pkiPaths(dir: string): Pki {
   return {
     caFile: join(dir, "ca.crt"),
     caKeyFile: join(dir, "ca.key"),
@@ -61,7 +61,7 @@ export async function createPki(dir: string, members: readonly string[], others:
   mkdirSync(dir, { recursive: true, mode: 0o700 });
   ensureReflectMetadata();
   const x509 = await import("@peculiar/x509");
-  const pki = pkiAt(dir);
+  const pki = pkiPaths(dir);
   const keys = await newKeys();
   const startMs = wallNow().getTime() - BACKDATED_MS;
   const validity = { notBefore: new Date(startMs), notAfter: new Date(startMs + BACKDATED_MS + VALID_MS) };
@@ -115,7 +115,7 @@ async function issue(authority: Authority, request: CertificateRequest): Promise
       new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
       new x509.ExtendedKeyUsageExtension(usages),
       authority.keyId,
-      ...(serves === null ? [] : [new x509.SubjectAlternativeNameExtension(namesOf(serves))]),
+      ...(serves === null ? [] : [new x509.SubjectAlternativeNameExtension(subjectAltNames(serves))]),
     ],
   });
   writeFileAtomic(keyFile, await privatePem(x509, keys), SECRET);
@@ -128,7 +128,7 @@ const LOOPBACK_NAMES: import("@peculiar/x509").JsonGeneralNames = [
   { type: "dns", value: "localhost" },
 ];
 
-function namesOf({ dns, ips }: NonNullable<CertificateRequest["serves"]>): import("@peculiar/x509").JsonGeneralNames {
+function subjectAltNames({ dns, ips }: NonNullable<CertificateRequest["serves"]>): import("@peculiar/x509").JsonGeneralNames {
   return [
     ...LOOPBACK_NAMES,
     ...dns.map((value) => ({ type: "dns", value }) as const),

@@ -20,11 +20,11 @@ function log(line: string): void {
 const perform: SuperviseOptions["perform"] = async (op, target, supervision, signal) => {
   // Most undos only restart a process, and must not fail for lack of an etcd client.
   if (isProcessOp(op) && !(op.op === "member.start" && op.joining === true)) return supervision.act(op, null, signal);
-  const { connectionOf, localPerformer } = await import("./operations/perform.ts");
+  const { localConnection, localPerformer } = await import("./operations/perform.ts");
   const { connectEtcd } = await import("../../clients/etcd/client.ts");
   const { openKube } = await import("../../clients/kube/client.ts");
   const paths = targetPaths(dir);
-  const connection = connectionOf(target, paths);
+  const connection = localConnection(target, paths);
   using clients = connectEtcd(connection);
   using kube = connection.kube === null ? null : openKube(connection.kube);
   // Awaited here, because the clients are closed when this function returns.

@@ -29,19 +29,21 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-function written(value: unknown): string {
+function writeJson(value: unknown): string {
   const file = join(folder, "file.json");
   writeFileSync(file, JSON.stringify(value));
   return file;
 }
 
 test("target and state files from before Kubernetes support can be read", () => {
-  expect(readTargetFile(written(OLD_TARGET))).toEqual({ ...OLD_TARGET, kubernetes: null });
-  expect(readState(written(OLD_STATE))).toEqual({ ...OLD_STATE, components: [] });
+  expect(readTargetFile(writeJson(OLD_TARGET))).toEqual({ ...OLD_TARGET, kubernetes: null });
+  expect(readState(writeJson(OLD_STATE))).toEqual({ ...OLD_STATE, components: [] });
 });
 
 test("a target file from another version is rejected", () => {
-  expect(() => readTargetFile(written({ ...OLD_TARGET, kubernetes: { nodes: 3 } }))).toThrow("is not a target description of this version");
+  expect(() => readTargetFile(writeJson({ ...OLD_TARGET, kubernetes: { nodes: 3 } }))).toThrow(
+    "is not a target description of this version",
+  );
   expect(readFileSync(join(folder, "file.json"), "utf8")).toContain("lab");
 });
 

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { z } from "zod";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { didYouMean } from "../../util/did-you-mean.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
@@ -90,7 +90,7 @@ export function targetPaths(dir: string): TargetPaths {
 /** Absolute folder of the target `name`. Throws USAGE for an invalid name before it becomes part of a path. */
 export function targetDir(home: string, name: string): string {
   if (!NAME.test(name)) {
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`"${name}" cannot be a target's name`,
       say`use up to 40 lower-case letters, digits and dashes, beginning with a letter or digit`,
@@ -119,7 +119,7 @@ export function readTarget(home: string, name: string): TargetFile {
 export function readTargetFile(file: string): TargetFile {
   const parsed = targetSchema.safeParse(parseJson(readFileSync(file, "utf8")));
   if (parsed.success) return parsed.data;
-  throw errorOf(
+  throw createError(
     "DATA_DIR_UNUSABLE",
     say`"${file}" is not a target description of this version: ${z.prettifyError(parsed.error)}`,
     say`remove the target with firedrill down, or use the firedrill version that made it`,
@@ -138,7 +138,7 @@ export function unknownTarget(home: string, name: string): FiredrillError {
   const meant = didYouMean(name, names);
   const exist =
     names.length === 0 ? "there are no local targets yet; make one with: firedrill up" : `targets that exist: ${names.join(", ")}`;
-  return errorOf(
+  return createError(
     "TARGET_UNKNOWN",
     say`there is no local target "${name}"`,
     meant === undefined ? exist : say`did you mean "${meant}"? ${exist}`,

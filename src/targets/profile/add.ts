@@ -1,21 +1,21 @@
 // `firedrill target add` inspects a cluster, and records its identity and how to reach it. It never stores a secret.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { Environment } from "../../core/target/environment.ts";
 import type { TargetHost } from "../../core/target/target-type.ts";
 import { messageText, say } from "../../text/say.ts";
-import { opened } from "../../util/opened.ts";
-import { workersOf } from "./by-pod.ts";
+import { resourceStack } from "../../util/opened.ts";
+import { openProfileWorkers } from "./by-pod.ts";
 import { findEtcdHosts } from "./etcd-hosts.ts";
 import { findHosts } from "./find-hosts.ts";
-import { lookAtProfile } from "./look.ts";
-import { allMemories, keyOf } from "./memory.ts";
-import { refuseTrouble } from "./open.ts";
-import { profileOf, readConfig } from "./profile.ts";
-import { rulesOf } from "./rules.ts";
+import { readProfileState } from "./look.ts";
+import { allMemories, clusterKey } from "./memory.ts";
+import { requireDrillable } from "./open.ts";
+import { readConfig, toProfile } from "./profile.ts";
+import { effectiveRules } from "./rules.ts";
 import { configShape, type TargetShape } from "./schema.ts";
-import { fileToWrite, pathIn, writeTarget } from "./write.ts";
+import { configPath, fileToWrite, writeTarget } from "./write.ts";
 
 /** Command-line options. Omitted ones keep the file's value, or else are detected. */
 export interface AddRequest {
@@ -35,7 +35,7 @@ export interface AddRequest {
   readonly allowedSigners: string | undefined;
 }
 
-export interface Added {
+export interface AddedTarget {
   readonly file: string;
   readonly environment: Environment;
   readonly nodes: number;
@@ -50,41 +50,42 @@ export interface Added {
 }
 
 /** Throws TARGET_EXISTS for an existing name unless `replace` is set, and the errors of `openProfile` for a cluster that can't be drilled. */
-export async function addTarget(host: TargetHost, request: AddRequest, signal: AbortSignal): Promise<Added> {
+export async function addTarget(host: TargetHost, request: AddRequest, signal: AbortSignal): Promise<AddedTarget> {
   const { name } = request;
   const around = { cwd: host.cwd, env: host.env, configFile: request.configFile };
   const file = fileToWrite(around);
-  const there = existsSync(file) ? readConfig({ ...around, configFile: file })?.targets[name] : undefined;
-  if (there?.standalone === true) throw errorOf("TARGET_EXISTS", say`"${file}" has a target "${name}" already`, say`choose another name`);
-  if (there !== undefined && !request.replace) {
-    throw errorOf(
+  const existing = existsSync(file) ? readConfig({ ...around, configFile: file })?.targets[name] : undefined;
+  if (existing?.standalone === true)
+    throw createError("TARGET_EXISTS", say`"${file}" has a target "${name}" already`, say`choose another name`);
+  if (existing !== undefined && !request.replace) {
+    throw createError(
       "TARGET_EXISTS",
       say`"${file}" has a target "${name}" already`,
       say`to look again and overwrite it: firedrill target add --replace ${name}`,
     );
   }
-  const { cluster: _before, ...wanted } = shapeOf(request, there, file, host.cwd);
-  const profile = profileOf(wanted, file, host.env);
-  const first = { name, key: keyOf(name, profile), profile, file, memory: null };
+  const { cluster: _before, ...wanted } = buildTargetShape(request, existing, file, host.cwd);
+  const profile = toProfile(wanted, file, host.env);
+  const first = { name, key: clusterKey(name, profile), profile, file, memory: null };
   // Read only the API first, since the ssh hosts are derived from the nodes.
-  const { api, apiProblem } = await lookAtProfile({ ...first, profile: { ...profile, ssh: null, etcdHosts: {} } }, signal);
+  const { api, apiProblem } = await readProfileState({ ...first, profile: { ...profile, ssh: null, etcdHosts: {} } }, signal);
   if (apiProblem !== null) throw apiProblem;
-  const isFound = profile.ssh !== null && request.sshHost === undefined && there?.ssh === undefined;
+  const isFound = profile.ssh !== null && request.sshHost === undefined && existing?.ssh === undefined;
   const hosts =
     isFound && profile.ssh !== null
       ? await findHosts(api?.nodes ?? [], profile.ssh, host.env["HOME"] ?? "", signal)
       : (wanted.ssh?.hosts ?? {});
   const target: TargetShape = wanted.ssh === undefined ? wanted : { ...wanted, ssh: { ...wanted.ssh, hosts } };
-  const look = await lookAtProfile({ ...first, profile: profileOf(target, file, host.env) }, signal);
-  await using opening = opened();
-  for (const { machine } of look.machines) opening.use(machine.access);
-  refuseTrouble({ name, file }, look);
-  await using workers = await workersOf(profile, look, signal);
+  const firstRead = await readProfileState({ ...first, profile: toProfile(target, file, host.env) }, signal);
+  await using opening = resourceStack();
+  for (const { machine } of firstRead.machines) opening.use(machine.access);
+  requireDrillable({ name, file }, firstRead);
+  await using workers = await openProfileWorkers(profile, firstRead, signal);
   const refusal = workers?.refusal ?? null;
-  const { found, missing } = await findEtcdHosts(profile, look.machines, host.env["HOME"] ?? "", signal);
+  const { found, missing } = await findEtcdHosts(profile, firstRead.machines, host.env["HOME"] ?? "", signal);
   const etcdHosts = found.map(({ machine }) => machine.name);
   const etcd = found.length === 0 ? {} : { etcd: { hosts: Object.fromEntries(etcdHosts.map((each) => [each, each])) } };
-  const all = [...look.machines, ...found];
+  const all = [...firstRead.machines, ...found];
   const options = missing.map((address, at) => `--etcd-host etcd-${at + 1}=${address}`).join(" ");
   const advice = `the API servers use etcd at ${missing.join(", ")}. To drill it: firedrill target add --replace ${name} ${options}`;
   const machines = Object.fromEntries(
@@ -92,7 +93,7 @@ export async function addTarget(host: TargetHost, request: AddRequest, signal: A
       machineId !== null && (machine.controlPlane || !machine.isNode) ? [[machine.name, machineId]] : [],
     ),
   );
-  const uid = look.api?.uid ?? null;
+  const uid = firstRead.api?.uid ?? null;
   writeTarget(
     file,
     name,
@@ -100,18 +101,18 @@ export async function addTarget(host: TargetHost, request: AddRequest, signal: A
     approvalRemark(target),
   );
   const written = { name, file, profile: { ...profile, cluster: { uid, machines } } };
-  const { environment, inherited } = rulesOf(written, uid, allMemories(host.home), host.env);
+  const { environment, inherited } = effectiveRules(written, uid, allMemories(host.home), host.env);
   return {
     file,
     environment,
-    nodes: look.api?.nodes.length ?? 0,
+    nodes: firstRead.api?.nodes.length ?? 0,
     byPod: workers?.machines.filter(({ access }) => refusal === null && access.onDemand?.closed === null).length ?? null,
     etcdHosts,
     proved: all.flatMap(({ machine, problem }) => (problem === null ? [machine.name] : [])),
     problems: [
       ...(inherited === undefined ? [] : [messageText(inherited)]),
       ...(refusal === null ? [] : [messageText(refusal)]),
-      ...look.machines.flatMap(({ problem }) => (problem === null ? [] : [messageText(problem.why)])),
+      ...firstRead.machines.flatMap(({ problem }) => (problem === null ? [] : [messageText(problem.why)])),
       ...(missing.length === 0 ? [] : [advice]),
     ],
   };
@@ -123,33 +124,33 @@ function approvalRemark({ approval, environment }: TargetShape): string | null {
   return " To have each run approved by a second person (docs/approvals.md):\n approval: { allowedSigners: ./allowed_signers }";
 }
 
-function shapeOf(request: AddRequest, there: TargetShape | undefined, file: string, cwd: string): TargetShape {
-  const path = (given: string): string => pathIn(file, resolve(cwd, given));
+function buildTargetShape(request: AddRequest, existing: TargetShape | undefined, file: string, cwd: string): TargetShape {
+  const path = (given: string): string => configPath(file, resolve(cwd, given));
   const { allowedSigners, environment, kubeconfig, context, sshConfig, sshHost, sshUser, etcdHosts } = request;
   const ssh = {
-    ...there?.ssh,
+    ...existing?.ssh,
     ...(sshConfig === undefined ? {} : { options: ["-F", path(sshConfig)] }),
     ...(sshHost === undefined ? {} : { host: sshHost, hosts: {} }),
     ...(sshUser === undefined ? {} : { user: sshUser }),
   };
-  const hosts = { ...there?.etcd?.hosts, ...etcdHosts };
-  const { by, image = there?.nodes?.image, namespace = there?.nodes?.namespace } = request.nodes ?? {};
-  const staysByPod = there?.nodes !== undefined && request.ssh && (sshConfig ?? sshHost ?? sshUser) === undefined;
+  const hosts = { ...existing?.etcd?.hosts, ...etcdHosts };
+  const { by, image = existing?.nodes?.image, namespace = existing?.nodes?.namespace } = request.nodes ?? {};
+  const staysByPod = existing?.nodes !== undefined && request.ssh && (sshConfig ?? sshHost ?? sshUser) === undefined;
   const byPod = by === undefined ? staysByPod : by === "pod";
   const shape = {
-    ...there,
+    ...existing,
     ...(environment === undefined ? {} : { environment }),
     ...(kubeconfig === undefined ? {} : { kubeconfig: path(kubeconfig) }),
     ...(context === undefined ? {} : { context }),
-    ...(allowedSigners === undefined ? {} : { approval: { ...there?.approval, allowedSigners: path(allowedSigners) } }),
+    ...(allowedSigners === undefined ? {} : { approval: { ...existing?.approval, allowedSigners: path(allowedSigners) } }),
     ssh: request.ssh && !byPod ? ssh : undefined,
-    nodes: byPod ? { ...there?.nodes, by: "pod", image, namespace } : undefined,
-    ...(Object.keys(hosts).length === 0 ? {} : { etcd: { ...there?.etcd, hosts } }),
+    nodes: byPod ? { ...existing?.nodes, by: "pod", image, namespace } : undefined,
+    ...(Object.keys(hosts).length === 0 ? {} : { etcd: { ...existing?.etcd, hosts } }),
   };
   const parsed = configShape.shape.targets.safeParse({ [request.name]: shape });
   const target = parsed.data?.[request.name];
   if (target !== undefined) return target;
-  throw errorOf(
+  throw createError(
     "USAGE",
     say`target "${request.name}" cannot be written: ${parsed.error?.issues[0]?.message ?? "?"}`,
     say`see: firedrill target add --help`,

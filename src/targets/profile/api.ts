@@ -3,7 +3,7 @@
 import { openKube } from "../../clients/kube/client.ts";
 import { readKubeconfig } from "../../clients/kube/config.ts";
 import { FiredrillError } from "../../core/errors.ts";
-import { objectsAt, textAt, valueAt } from "../../core/kube/api-signs.ts";
+import { getObjects, getPath, getString } from "../../core/kube/api-signs.ts";
 import type { KubeObject } from "../../core/kube/objects.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import { say } from "../../text/say.ts";
@@ -19,14 +19,14 @@ export interface ApiNode {
   readonly object?: KubeObject;
 }
 
-export interface ApiLook {
+export interface ApiState {
   /** UID of kube-system; null if reading it is forbidden. */
   readonly uid: string | null;
   readonly nodes: readonly ApiNode[];
 }
 
 const CONTROL_PLANE = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
-const LOOK_MS = 15_000;
+const READ_MS = 15_000;
 
 /** Permissions that `readApiState` needs. */
 export const API_PERMISSIONS: readonly Permission[] = [
@@ -35,19 +35,19 @@ export const API_PERMISSIONS: readonly Permission[] = [
 ];
 
 /** The client-facing URL from the kubeconfig. */
-export async function frontOfProfile(kube: NonNullable<Profile["kube"]>): Promise<string> {
+export async function readFrontUrl(kube: NonNullable<Profile["kube"]>): Promise<string> {
   return (await readKubeconfig(kube)).server;
 }
 
 /** Reads the nodes and the cluster's UID. Throws if an API call fails. */
-export async function lookAtApi(
+export async function readApiState(
   kube: NonNullable<Profile["kube"]>,
   front: string,
   needsNodes: boolean,
   signal: AbortSignal,
-): Promise<ApiLook> {
+): Promise<ApiState> {
   using client = openKube({ ...kube, servers: [{ name: "apiserver", url: front }], front });
-  const query = { deadlineMs: LOOK_MS };
+  const query = { deadlineMs: READ_MS };
   const unlessForbidden = (error: unknown): null => {
     if (error instanceof FiredrillError && error.code === "KUBE_FORBIDDEN") return null;
     throw error;
@@ -58,20 +58,20 @@ export async function lookAtApi(
     needsNodes ? nodes : nodes.catch(unlessForbidden),
     client.get<KubeObject>("namespaces", "kube-system", query, signal).catch(unlessForbidden),
   ]);
-  return { uid: textAt(system, "metadata", "uid") || null, nodes: (listed?.items ?? []).map(nodeOf) };
+  return { uid: getString(system, "metadata", "uid") || null, nodes: (listed?.items ?? []).map(toApiNode) };
 }
 
-function nodeOf(node: KubeObject): ApiNode {
-  const addresses = objectsAt(node, "status", "addresses");
+function toApiNode(node: KubeObject): ApiNode {
+  const addresses = getObjects(node, "status", "addresses");
   return {
     object: node,
     name: node.metadata.name,
-    controlPlane: CONTROL_PLANE.some((label) => valueAt(node, "metadata", "labels", label) !== undefined),
-    address: textAt(
+    controlPlane: CONTROL_PLANE.some((label) => getPath(node, "metadata", "labels", label) !== undefined),
+    address: getString(
       addresses.find((each) => each["type"] === "InternalIP"),
       "address",
     ),
-    machineId: textAt(node, "status", "nodeInfo", "machineID"),
-    bootId: textAt(node, "status", "nodeInfo", "bootID"),
+    machineId: getString(node, "status", "nodeInfo", "machineID"),
+    bootId: getString(node, "status", "nodeInfo", "bootID"),
   };
 }

@@ -1,7 +1,7 @@
 // A profile whose workers are reached by pod.
 
 import { openKube } from "../../clients/kube/client.ts";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import type { Workers } from "../../nodes/access/node-access.ts";
 import { openWorkers } from "../../nodes/access/pod/workers.ts";
 import { UNDO_TIMERS_DIR } from "../../nodes/layouts/own-paths.ts";
@@ -10,13 +10,13 @@ import type { FirstRead } from "./look.ts";
 import type { Profile } from "./profile.ts";
 
 /** Undefined if the profile doesn't use pods. Throws MACHINES_UNREACHABLE while the API is down, since it is the only route to them. */
-export async function workersOf(
+export async function openProfileWorkers(
   { nodes: settings, kube: way, power }: Profile,
   { api, apiProblem, front }: FirstRead,
   signal: AbortSignal,
 ): Promise<Workers | undefined> {
   if (settings === undefined || way === null) return undefined;
-  if (api === null || front === null) throw outOfReach(apiProblem);
+  if (api === null || front === null) throw asUnreachable(apiProblem);
   const kube = openKube({ ...way, servers: [], front });
   const nodes = api.nodes.flatMap(({ controlPlane, object, address }) =>
     controlPlane || object === undefined ? [] : [{ object, address }],
@@ -25,13 +25,13 @@ export async function workersOf(
     return await openWorkers({ kube, settings: { ...settings, timers: UNDO_TIMERS_DIR }, nodes, power }, signal);
   } catch (error) {
     kube[Symbol.dispose]();
-    throw outOfReach(error);
+    throw asUnreachable(error);
   }
 }
 
-function outOfReach(error: unknown): unknown {
+function asUnreachable(error: unknown): unknown {
   if (!(error instanceof FiredrillError) || error.code !== "KUBE_UNREACHABLE") return error;
-  return errorOf(
+  return createError(
     "MACHINES_UNREACHABLE",
     say`the nodes are reached through the API, which does not answer: ${error.said}`,
     say`run this command again when the API is back. Until then, each node's auto-undo timer ends its fault at the deadline`,

@@ -1,7 +1,7 @@
 // Finds the events of an iCalendar text (RFC 5545) that overlap a time span. The only importer of ical.js.
 
 import ICAL from "ical.js";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import type { FreezeWindow } from "../../core/records/approval.ts";
 import { say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
@@ -12,17 +12,17 @@ const TIMES: ReadonlySet<string> = new Set(["dtstart", "dtend", "recurrence-id",
 
 /** All-day events and times without a zone use the calendar's time zone. `file` is for messages. Throws USAGE for an invalid calendar. */
 export function eventsBetween(text: string, file: string, from: Date, until: Date): readonly FreezeWindow[] {
-  return calendarsOf(text, file)
+  return parseCalendars(text, file)
     .flatMap((calendar) => {
       const events = calendar.getAllSubcomponents("vevent");
       const exceptions = groupBy(
         events.filter((event) => event.hasProperty("recurrence-id")),
-        uidOf,
+        eventUid,
       );
-      const reading = { file, until, dateOf: clockOf(calendar, file) };
+      const reading = { file, until, dateOf: createDateReader(calendar, file) };
       return events
         .filter((event) => !isCancelled(event))
-        .flatMap((event) => windowsOf(event, exceptions.get(uidOf(event)) ?? [], reading));
+        .flatMap((event) => eventWindows(event, exceptions.get(eventUid(event)) ?? [], reading));
     })
     .filter((window) => window.from < until && window.until > from);
 }
@@ -33,11 +33,11 @@ interface Reading {
   readonly dateOf: (time: ICAL.Time) => Date;
 }
 
-const uidOf = (event: ICAL.Component): string => String(event.getFirstPropertyValue("uid") ?? "");
+const eventUid = (event: ICAL.Component): string => String(event.getFirstPropertyValue("uid") ?? "");
 const isCancelled = (event: ICAL.Component): boolean => String(event.getFirstPropertyValue("status") ?? "").toUpperCase() === "CANCELLED";
 
 /** Interprets times without a zone in the calendar's named zone, else in the only zone that it defines, else in this machine's. */
-function clockOf(calendar: ICAL.Component, file: string): Reading["dateOf"] {
+function createDateReader(calendar: ICAL.Component, file: string): Reading["dateOf"] {
   const described = calendar.getAllSubcomponents("vtimezone").map((zone) => String(zone.getFirstPropertyValue("tzid")));
   const name = String(calendar.getFirstPropertyValue("x-wr-timezone") ?? (described.length === 1 ? described[0] : "")).trim();
   let format: Intl.DateTimeFormat | undefined;
@@ -66,18 +66,18 @@ function offsetMs(format: Intl.DateTimeFormat, atMs: number): number {
   return (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
 }
 
-function windowsOf(component: ICAL.Component, exceptions: readonly ICAL.Component[], reading: Reading): readonly FreezeWindow[] {
+function eventWindows(component: ICAL.Component, exceptions: readonly ICAL.Component[], reading: Reading): readonly FreezeWindow[] {
   const { file } = reading;
   try {
     refuseUnknownZone(component, file);
     // By default, ical.js applies the exceptions of every series to each one.
     const event = new ICAL.Event(component, { exceptions: component.hasProperty("recurrence-id") ? [] : [...exceptions] });
     const reason = event.summary || "freeze";
-    return spansOf(event, reading).map((span) => ({ ...span, reason }));
+    return eventSpans(event, reading).map((span) => ({ ...span, reason }));
   } catch (error) {
     if (error instanceof FiredrillError) throw error;
     const name = String(component.getFirstPropertyValue("summary") ?? "");
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`the event "${name}" in the calendar "${file}" has no times that can be read`,
       say`give it a start and an end, or take it out`,
@@ -86,26 +86,26 @@ function windowsOf(component: ICAL.Component, exceptions: readonly ICAL.Componen
   }
 }
 
-function calendarsOf(text: string, file: string): readonly ICAL.Component[] {
+function parseCalendars(text: string, file: string): readonly ICAL.Component[] {
   let parsed: unknown;
   try {
     parsed = ICAL.parse(text);
   } catch (error) {
-    throw notOne(file, error);
+    throw invalidCalendar(file, error);
   }
   // One calendar, or a list of them.
   const all = (Array.isArray(parsed) && typeof parsed[0] === "string" ? [parsed] : parsed) as readonly unknown[][];
   const calendars = all.map((each) => new ICAL.Component(each)).filter(({ name }) => name === "vcalendar");
-  if (calendars.length === 0) throw notOne(file);
+  if (calendars.length === 0) throw invalidCalendar(file);
   return calendars;
 }
 
-function notOne(file: string, cause?: unknown): FiredrillError {
-  return errorOf("USAGE", say`"${file}" is not a calendar`, say`export it as iCalendar (.ics): it begins with BEGIN:VCALENDAR`, cause);
+function invalidCalendar(file: string, cause?: unknown): FiredrillError {
+  return createError("USAGE", say`"${file}" is not a calendar`, say`export it as iCalendar (.ics): it begins with BEGIN:VCALENDAR`, cause);
 }
 
 /** An exception to a recurring event is also handled as its own event, since it may have moved outside the expanded range. */
-function spansOf(event: ICAL.Event, { file, until, dateOf }: Reading): readonly Omit<FreezeWindow, "reason">[] {
+function eventSpans(event: ICAL.Event, { file, until, dateOf }: Reading): readonly Omit<FreezeWindow, "reason">[] {
   if (!event.isRecurring()) return [{ from: dateOf(event.startDate), until: dateOf(event.endDate) }];
   const spans: Omit<FreezeWindow, "reason">[] = [];
   let count = 0;
@@ -116,7 +116,7 @@ function spansOf(event: ICAL.Event, { file, until, dateOf }: Reading): readonly 
     count += 1;
     if (count > MAX_REPETITIONS) {
       const what = say`"${event.summary}" in the calendar "${file}" repeats more than ${MAX_REPETITIONS} times`;
-      throw errorOf("USAGE", what, say`let it begin later, or repeat less often`);
+      throw createError("USAGE", what, say`let it begin later, or repeat less often`);
     }
   }
   return spans;
@@ -130,7 +130,7 @@ function refuseUnknownZone(event: ICAL.Component, file: string): void {
 }
 
 function unknownZone(zone: string, file: string): FiredrillError {
-  return errorOf(
+  return createError(
     "USAGE",
     say`the calendar "${file}" uses the time zone "${zone}" without describing it`,
     say`export it with its time zones (VTIMEZONE), or give times in UTC`,

@@ -6,7 +6,7 @@ import { savedText } from "../../util/files/decode-text.ts";
 import type { ApiNode } from "./api.ts";
 import type { Profile } from "./profile.ts";
 
-type Way = Pick<NonNullable<Profile["ssh"]>, "user" | "options">;
+type SshOptions = Pick<NonNullable<Profile["ssh"]>, "user" | "options">;
 
 /** More entries than a hand-written file has. Each takes a few milliseconds. */
 const MAX_COUNT = 1000;
@@ -17,29 +17,29 @@ const MAX_COUNT = 1000;
  */
 export async function findHosts(
   nodes: readonly Pick<ApiNode, "name" | "address">[],
-  way: Way,
+  way: SshOptions,
   home: string,
   signal: AbortSignal,
 ): Promise<Readonly<Record<string, string>>> {
   const entries = configuredHosts(way, home);
-  const strangers = nodes.filter(({ name }) => !entries.includes(name));
-  if (strangers.length === 0) return {};
+  const unconfigured = nodes.filter(({ name }) => !entries.includes(name));
+  if (unconfigured.length === 0) return {};
   const byAddress = new Map<string, string>();
   for (const host of entries.slice(0, MAX_COUNT)) {
     const { hostname } = await sshSettings({ ...way, host }, signal);
     if (!byAddress.has(hostname)) byAddress.set(hostname, host);
   }
-  return Object.fromEntries(strangers.map(({ name, address }) => [name, byAddress.get(address) ?? byAddress.get(name) ?? address]));
+  return Object.fromEntries(unconfigured.map(({ name, address }) => [name, byAddress.get(address) ?? byAddress.get(name) ?? address]));
 }
 
 /** The hosts that the user's ssh configuration names. */
-export function configuredHosts({ options }: Way, home: string): readonly string[] {
+export function configuredHosts({ options }: SshOptions, home: string): readonly string[] {
   const named = options[options.indexOf("-F") + 1];
-  return entriesOf(options.includes("-F") && named !== undefined ? named : join(home, ".ssh", "config"));
+  return readSshHosts(options.includes("-F") && named !== undefined ? named : join(home, ".ssh", "config"));
 }
 
 /** Names after "Host" that refer to a single machine. */
-export function entriesOf(file: string): readonly string[] {
+export function readSshHosts(file: string): readonly string[] {
   if (!existsSync(file)) return [];
   const lines = savedText(readFileSync(file)).matchAll(/^[ \t]*Host[ \t=]+(.+)$/gim);
   return [...lines].flatMap(([, names = ""]) => names.trim().split(/\s+/)).filter((name) => !/[*?!]/.test(name));

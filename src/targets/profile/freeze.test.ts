@@ -71,8 +71,8 @@ test.each<readonly [string, string | null]>([
   ["2026-07-24T14:30:00Z", null],
   ["2026-07-31T14:30:00Z", null],
   ["2026-07-30T14:30:00Z", "nothing may be broken until 2026-07-30T16:00:00.000Z (Payday, a day early); wait until then"],
-])("a weekly freeze in Berlin, at %s", (now, told) => {
-  expect(refusal(calendar(BERLIN, WEEKLY), now)).toBe(told);
+])("a weekly freeze in Berlin, at %s", (now, expected) => {
+  expect(refusal(calendar(BERLIN, WEEKLY), now)).toBe(expected);
 });
 
 test("a calendar saved on Windows is read, and a cancelled event or empty calendar blocks nothing", () => {
@@ -102,10 +102,10 @@ test.each<readonly [string, string, string]>([
     calendar("BEGIN:VEVENT\nUID:3\nSUMMARY:x\nDTSTART:19700101T000000Z\nRRULE:FREQ=SECONDLY\nEND:VEVENT"),
     "repeats more than 10000 times",
   ],
-])("a calendar with %s refuses the run and suggests a fix", (_what, text, told) => {
+])("a calendar with %s refuses the run and suggests a fix", (_what, text, expected) => {
   const refused = refusal(text, "2026-07-10T12:00:00Z") ?? "";
   expect(refused).toContain("the freeze windows cannot be read: ");
-  expect(refused).toContain(told);
+  expect(refused).toContain(expected);
 });
 
 const event = (...lines: readonly string[]): string => ["BEGIN:VEVENT", ...lines, "END:VEVENT"].join("\n");
@@ -127,6 +127,6 @@ test.each([
   ["X-WR-TIMEZONE:America/Los_Angeles", "2026-07-11T05:00:00Z", "until 2026-07-11T07:00:00.000Z"],
   [BERLIN, "2026-07-09T22:10:00Z", "until 2026-07-10T22:00:00.000Z"],
   ["X-WR-TIMEZONE:Nowhere", "2026-07-08T12:00:00Z", 'uses the time zone "Nowhere"'],
-])("all-day events are in the calendar's time zone (%#)", (zone, now, told) => {
-  expect(refusal(calendar(zone, FRIDAYS), now)).toContain(told);
+])("all-day events are in the calendar's time zone (%#)", (zone, now, expected) => {
+  expect(refusal(calendar(zone, FRIDAYS), now)).toContain(expected);
 });

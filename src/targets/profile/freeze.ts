@@ -1,6 +1,6 @@
 // Freeze windows, from a profile and from calendar events with their recurrences and time zones.
 import { readFileSync, statSync } from "node:fs";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { FreezeWindow, FreezeWindows } from "../../core/records/approval.ts";
 import { say } from "../../text/say.ts";
 import { decodeText } from "../../util/files/decode-text.ts";
@@ -29,13 +29,18 @@ function readCalendar(file: string): string {
     bytes = size > MAX_BYTES ? Buffer.alloc(0) : readFileSync(file);
   } catch (error) {
     const why = systemCode(error) ?? say`unknown`;
-    throw errorOf("USAGE", say`the calendar "${file}" cannot be read: ${why}`, say`check freeze.calendar in the cluster's profile`, error);
+    throw createError(
+      "USAGE",
+      say`the calendar "${file}" cannot be read: ${why}`,
+      say`check freeze.calendar in the cluster's profile`,
+      error,
+    );
   }
   if (size > MAX_BYTES) {
     const what = say`the calendar "${file}" has ${formatSize(size)}, and ${formatSize(MAX_BYTES)} is the most`;
-    throw errorOf("USAGE", what, say`export the freezes alone`);
+    throw createError("USAGE", what, say`export the freezes alone`);
   }
   const decoded = decodeText(bytes);
   if ("text" in decoded) return decoded.text.replace(/^\ufeff/, "");
-  throw errorOf("USAGE", say`the calendar "${file}" cannot be read: ${say`it is not UTF-8 text`}`, say`save it as UTF-8`);
+  throw createError("USAGE", say`the calendar "${file}" cannot be read: ${say`it is not UTF-8 text`}`, say`save it as UTF-8`);
 }

@@ -1,13 +1,13 @@
 // Checks that a cluster is the one that was added. Context names and URLs don't identify it, and a clone has the same UID, so machine ids are
 // compared too.
 
-import { inOne, recorded } from "../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import type { ClusterIdentity } from "../../core/target/environment.ts";
 import { counted, say } from "../../text/say.ts";
 import type { Profile } from "./profile.ts";
 
 /** The identity observed just now. */
-export interface Seen {
+export interface ObservedIdentity {
   /** Null if the API didn't report it. */
   readonly uid: string | null;
   /** Machine ids of the nodes that responded. */
@@ -15,14 +15,18 @@ export interface Seen {
 }
 
 /** Null if the profile records no identity. No side effects. */
-export function compareIdentity(name: string, { cluster, kube }: Pick<Profile, "cluster" | "kube">, seen: Seen): ClusterIdentity | null {
+export function compareIdentity(
+  name: string,
+  { cluster, kube }: Pick<Profile, "cluster" | "kube">,
+  seen: ObservedIdentity,
+): ClusterIdentity | null {
   if (cluster === null) return null;
   const again = say`if it was made again, add it again: firedrill target add --replace ${name}`;
   if (cluster.uid !== null && seen.uid !== null && seen.uid !== cluster.uid) {
     const context = kube?.context == null ? say`the kubeconfig's current context` : say`context "${kube.context}"`;
     return {
       ok: false,
-      ...recorded(
+      ...recordField(
         "detail",
         say`${context} points at another cluster than cluster:${name} was added with; choose the right context, or, ${again}`,
       ),
@@ -33,9 +37,9 @@ export function compareIdentity(name: string, { cluster, kube }: Pick<Profile, "
     const nodes = changed.map(([node]) => node).join(", ");
     return {
       ok: false,
-      ...recorded(
+      ...recordField(
         "detail",
-        inOne(
+        joinClauses(
           changed.length === 1
             ? say`${nodes} of cluster:${name} is another machine than when it was added`
             : say`${nodes} of cluster:${name} are other machines than when it was added`,
@@ -51,10 +55,10 @@ export function compareIdentity(name: string, { cluster, kube }: Pick<Profile, "
   return what === null
     ? {
         ok: false,
-        ...recorded(
+        ...recordField(
           "detail",
           say`nothing could be compared with what cluster:${name} was added with; see: firedrill target inspect ${name}`,
         ),
       }
-    : { ok: true, ...recorded("detail", say`it is the cluster that was added, by ${what}`) };
+    : { ok: true, ...recordField("detail", say`it is the cluster that was added, by ${what}`) };
 }

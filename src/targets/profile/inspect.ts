@@ -1,28 +1,28 @@
 // `firedrill target inspect` reports everything known about a cluster before it is drilled. Read-only.
 
-import { distributionOf } from "../../clients/kube/distribution.ts";
+import { readDistribution } from "../../clients/kube/distribution.ts";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import { CAPABILITIES, type Capability, type Target, type TargetFacts } from "../../core/target/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
 import type { ClusterView } from "../../core/target/view.ts";
-import { unsupported } from "../../nodes/access/pod/refusals.ts";
+import { unsupportedReason } from "../../nodes/access/pod/refusals.ts";
 import type { Layout } from "../../nodes/layouts/layout.ts";
 import { messageText } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { opened } from "../../util/opened.ts";
+import { resourceStack } from "../../util/opened.ts";
 import { chooseProfile } from "./choose.ts";
-import { layoutOfCluster } from "./layout.ts";
-import { type FirstRead, lookAtProfile } from "./look.ts";
+import { detectLayout } from "./layout.ts";
+import { type FirstRead, readProfileState } from "./look.ts";
 import { allMemories, clusterDir } from "./memory.ts";
-import { openLooked } from "./open.ts";
+import { openFromRead } from "./open.ts";
 import type { Profile } from "./profile.ts";
-import { rulesOf } from "./rules.ts";
+import { effectiveRules } from "./rules.ts";
 
 const WORKERS_ONLY = "pods reach workers only; etcd and the control plane need SSH";
 const ON_WORKERS: ReadonlySet<Capability> = new Set(["kubelet", "container", "nodeNetwork", "nodeReboot"]);
-const LOOKS = 5;
-const LOOK_AGAIN_MS = 1000;
+const MAX_READS = 5;
+const RETRY_MS = 1000;
 
 export interface InspectedCapability {
   readonly capability: Capability;
@@ -65,7 +65,7 @@ export interface Inspection {
 export async function inspectProfile(host: TargetHost, request: OpenRequest, signal: AbortSignal): Promise<Inspection> {
   const chosen = chooseProfile(host, request);
   const { name, profile, file } = chosen;
-  const look = await lookAtProfile(chosen, signal);
+  const look = await readProfileState(chosen, signal);
   const machines = look.machines.map(({ machine, host: given, problem }) => ({
     name: machine.name,
     role: machine.controlPlane ? ("control plane" as const) : machine.isNode ? ("worker" as const) : ("etcd" as const),
@@ -73,7 +73,7 @@ export async function inspectProfile(host: TargetHost, request: OpenRequest, sig
     host: given,
     problem: problem === null ? null : messageText(problem.why),
   }));
-  const { environment, inherited } = rulesOf(chosen, look.api?.uid ?? null, allMemories(host.home), host.env);
+  const { environment, inherited } = effectiveRules(chosen, look.api?.uid ?? null, allMemories(host.home), host.env);
   const common = {
     target: `cluster:${name}`,
     environment,
@@ -82,37 +82,46 @@ export async function inspectProfile(host: TargetHost, request: OpenRequest, sig
     machines,
     ...(profile.nodes !== undefined && { withoutPod: withoutPod(look) }),
   };
-  await using opening = opened();
+  await using opening = resourceStack();
   try {
     const asked = { ...request, inAnyState: true, onPrompt: async () => "" };
-    const target = opening.use(await openLooked(host, { chosen, readState: look, request: asked }, signal));
+    const target = opening.use(await openFromRead(host, { chosen, readState: look, request: asked }, signal));
     const [view, facts] = [await settledView(target, signal), await target.facts(signal)];
-    const distribution = target.kube === null ? null : await distributionOf(target.kube, signal).catch(() => null);
+    const distribution = target.kube === null ? null : await readDistribution(target.kube, signal).catch(() => null);
     return {
       ...common,
       identity: target.identity === null ? null : { ok: target.identity.ok, detail: target.identity.detail },
-      layout: layoutOf(distribution?.name ?? null, view),
-      front: look.front === null ? null : { url: look.front, what: frontOf(look.front, view) },
+      layout: describeLayout(distribution?.name ?? null, view),
+      front: look.front === null ? null : { url: look.front, what: describeFront(look.front, view) },
       view,
       facts,
-      capabilities: capabilitiesOf(target, {
+      capabilities: inspectCapabilities(target, {
         profile,
         limit: distribution === null || distribution.limit === null ? null : messageText(distribution.limit),
-        ruledOut: layoutOfCluster(look.api, clusterDir(host.home, chosen.key)).lacks,
+        ruledOut: detectLayout(look.api, clusterDir(host.home, chosen.key)).lacks,
         reached: machines.filter(({ problem }) => problem === null).length,
       }),
-      problem: look.apiProblem === null ? null : sentence(look.apiProblem),
+      problem: look.apiProblem === null ? null : describeError(look.apiProblem),
     };
   } catch (error) {
     signal.throwIfAborted();
     const front = look.front === null ? null : { url: look.front, what: "not looked at" };
-    return { ...common, identity: null, layout: "unknown", front, view: null, facts: null, capabilities: [], problem: sentence(error) };
+    return {
+      ...common,
+      identity: null,
+      layout: "unknown",
+      front,
+      view: null,
+      facts: null,
+      capabilities: [],
+      problem: describeError(error),
+    };
   }
 }
 
 function withoutPod({ api }: FirstRead): NonNullable<Inspection["withoutPod"]> {
   const reasons = groupBy(api?.nodes ?? [], ({ controlPlane, object }) =>
-    controlPlane ? WORKERS_ONLY : messageText((object && unsupported(object)) ?? ""),
+    controlPlane ? WORKERS_ONLY : messageText((object && unsupportedReason(object)) ?? ""),
   );
   return [...reasons].flatMap(([why, nodes]) => (why === "" ? [] : [{ why, nodes: nodes.map(({ name }) => name) }]));
 }
@@ -121,18 +130,18 @@ function withoutPod({ api }: FirstRead): NonNullable<Inspection["withoutPod"]> {
 async function settledView(target: Pick<Target, "readState">, signal: AbortSignal): Promise<ClusterView> {
   for (let look = 1; ; look++) {
     const view = await target.readState(signal);
-    const isWhole = view.members.every(({ answers }) => answers) && (view.kube?.components ?? []).every(({ ready }) => ready !== false);
-    if (isWhole || look === LOOKS) return view;
-    await sleep(LOOK_AGAIN_MS, signal);
+    const isHealthy = view.members.every(({ answers }) => answers) && (view.kube?.components ?? []).every(({ ready }) => ready !== false);
+    if (isHealthy || look === MAX_READS) return view;
+    await sleep(RETRY_MS, signal);
   }
 }
 
-function sentence(error: unknown): string {
+function describeError(error: unknown): string {
   const hint = error instanceof FiredrillError && error.hint !== undefined ? `; ${error.hint}` : "";
   return `${errorLine(error)}${hint}`;
 }
 
-function layoutOf(distribution: string | null, { members, kube }: ClusterView): string {
+function describeLayout(distribution: string | null, { members, kube }: ClusterView): string {
   const servers = (kube?.components ?? []).filter(({ role }) => role === "apiserver").map(({ name }) => name.replace(/^apiserver-/, ""));
   const on = new Set(servers);
   const stacked = members.filter(({ name }) => on.has(name)).length;
@@ -146,7 +155,7 @@ function layoutOf(distribution: string | null, { members, kube }: ClusterView): 
 }
 
 /** Describes whether clients use an address that survives the loss of an API server. */
-export function frontOf(front: string, { kube }: Pick<ClusterView, "kube">): string {
+export function describeFront(front: string, { kube }: Pick<ClusterView, "kube">): string {
   const host = new URL(front).hostname;
   const server = (kube?.components ?? []).find(({ url }) => url !== null && new URL(url).hostname === host);
   return server === undefined
@@ -154,7 +163,7 @@ export function frontOf(front: string, { kube }: Pick<ClusterView, "kube">): str
     : `no load balancer: it is ${server.name} itself, and clients lose the API with it`;
 }
 
-interface Way {
+interface AccessContext {
   readonly profile: Profile;
   /** The reason that nodes of this kind of cluster can't be drilled. */
   readonly limit: string | null;
@@ -165,17 +174,20 @@ interface Way {
 }
 
 /** Lists every capability with its reason. No side effects. */
-export function capabilitiesOf({ capabilities, lacks }: Pick<Target, "capabilities" | "lacks">, way: Way): readonly InspectedCapability[] {
+export function inspectCapabilities(
+  { capabilities, lacks }: Pick<Target, "capabilities" | "lacks">,
+  way: AccessContext,
+): readonly InspectedCapability[] {
   return (Object.keys(CAPABILITIES) as readonly Capability[]).map((capability) => {
     const has = capabilities.has(capability);
-    const reason = has ? { why: whyThere(capability, way), todo: null } : whyNot(capability, lacks, way);
+    const reason = has ? { why: explainAvailable(capability, way), todo: null } : explainMissing(capability, lacks, way);
     return { capability, can: messageText(CAPABILITIES[capability]), has, ...reason };
   });
 }
 
 const HERE: ReadonlySet<Capability> = new Set(["command", "operator"]);
 
-function whyThere(capability: Capability, { reached, profile }: Way): string {
+function explainAvailable(capability: Capability, { reached, profile }: AccessContext): string {
   if (HERE.has(capability)) return "it is done on this machine";
   if (capability === "kube") return "the API answers";
   if (capability === "etcd") return "its members and a client certificate were found";
@@ -183,10 +195,10 @@ function whyThere(capability: Capability, { reached, profile }: Way): string {
   return `root by SSH on ${reached} ${reached === 1 ? "machine" : "machines"}`;
 }
 
-function whyNot(
+function explainMissing(
   capability: Capability,
   lacks: Target["lacks"],
-  { profile, limit, reached, ruledOut }: Way,
+  { profile, limit, reached, ruledOut }: AccessContext,
 ): Pick<InspectedCapability, "why" | "todo"> {
   if (capability === "backup") return { why: "not on a cluster", todo: "run firedrill rehearse-backup FILE, which needs no target" };
   if (profile.nodes !== undefined) {

@@ -1,7 +1,7 @@
-import { type JsonSchema, schemaOf } from "../../playbook/schema/json-schema.ts";
+import { type JsonSchema, toJsonSchema } from "../../playbook/schema/json-schema.ts";
 import { configShape } from "./schema.ts";
 
 /** The JSON Schema of firedrill.config.yaml, for editors. */
 export function configJsonSchema(): JsonSchema {
-  return { $schema: "http://json-schema.org/draft-07/schema#", title: "Firedrill configuration", ...schemaOf(configShape) };
+  return { $schema: "http://json-schema.org/draft-07/schema#", title: "Firedrill configuration", ...toJsonSchema(configShape) };
 }

@@ -2,10 +2,10 @@
 
 import { join } from "node:path";
 import { z } from "zod";
-import { chooseLayout, layoutOf, PLAIN_FOLDER } from "../../nodes/layouts/index.ts";
+import { chooseLayout, PLAIN_FOLDER, resolveLayout } from "../../nodes/layouts/index.ts";
 import type { Layout } from "../../nodes/layouts/layout.ts";
 import { recall, remember } from "../cluster/connection/remembered.ts";
-import type { ApiLook } from "./api.ts";
+import type { ApiState } from "./api.ts";
 
 const choiceSchema = z.union([
   z.object({ name: z.literal("kubeadm") }),
@@ -13,11 +13,11 @@ const choiceSchema = z.union([
 ]);
 
 /** `dir` is the cluster's private folder, which has to exist. */
-export function layoutOfCluster(api: ApiLook | null, dir: string): Layout {
+export function detectLayout(api: ApiState | null, dir: string): Layout {
   const file = join(dir, "layout.json");
   const nodes = (api?.nodes ?? []).toSorted((a, b) => Number(b.controlPlane) - Number(a.controlPlane));
-  if (nodes.length === 0) return layoutOf(recall(file, choiceSchema) ?? { name: "kubeadm" });
+  if (nodes.length === 0) return resolveLayout(recall(file, choiceSchema) ?? { name: "kubeadm" });
   const choice = chooseLayout(nodes.map(({ object }) => object));
   remember(file, choice);
-  return layoutOf(choice);
+  return resolveLayout(choice);
 }

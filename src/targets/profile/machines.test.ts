@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import type { Capability } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
 import { compareIdentity } from "./identity.ts";
-import { capabilitiesOf, frontOf } from "./inspect.ts";
-import { type Expected, hostOfNode, otherMachine, type Proved } from "./machines.ts";
-import { refuseTrouble } from "./open.ts";
+import { describeFront, inspectCapabilities } from "./inspect.ts";
+import { type CheckedMachine, type ExpectedMachine, findMismatch, nodeSshHost } from "./machines.ts";
+import { requireDrillable } from "./open.ts";
 
-const node = (name: string, machineId: string, bootId: string | null = `boot-${name}`): Expected => ({
+const node = (name: string, machineId: string, bootId: string | null = `boot-${name}`): ExpectedMachine => ({
   name,
   isNode: true,
   controlPlane: true,
@@ -18,31 +18,36 @@ const node = (name: string, machineId: string, bootId: string | null = `boot-${n
 
 test("a node's ssh host comes from the profile's explicit entry, or else its pattern", () => {
   const ssh = { host: "{node}.lan", hosts: { b: "other" }, user: null, options: [] };
-  expect(hostOfNode(node("a", ""), { ssh, etcdHosts: {} })).toBe("a.lan");
-  expect(hostOfNode(node("b", ""), { ssh, etcdHosts: {} })).toBe("other");
-  expect(hostOfNode(node("a", ""), { ssh: { ...ssh, host: "{address}" }, etcdHosts: {} })).toBe("10.0.0.1");
-  expect(hostOfNode(node("s", ""), { ssh, etcdHosts: { s: "store" } })).toBe("store");
+  expect(nodeSshHost(node("a", ""), { ssh, etcdHosts: {} })).toBe("a.lan");
+  expect(nodeSshHost(node("b", ""), { ssh, etcdHosts: {} })).toBe("other");
+  expect(nodeSshHost(node("a", ""), { ssh: { ...ssh, host: "{address}" }, etcdHosts: {} })).toBe("10.0.0.1");
+  expect(nodeSshHost(node("s", ""), { ssh, etcdHosts: { s: "store" } })).toBe("store");
 });
 
 test("a machine is matched to its node by machine id, clones by boot id, and containers by address", () => {
   const at = (machineId: string, bootId: string, ...addresses: readonly string[]) => ({ machineId, bootId, addresses });
   const [a, b] = [node("a", "1"), node("b", "2")];
-  expect(otherMachine(a, at("1", "rebooted since"), [a, b])).toBeNull();
-  expect(otherMachine(a, at("2", "boot-b", "10.0.0.1"), [a, b])).toEqual({ name: "b" });
-  expect(otherMachine(a, at("9", "x"), [a, b])).toEqual({ name: null });
+  expect(findMismatch(a, at("1", "rebooted since"), [a, b])).toBeNull();
+  expect(findMismatch(a, at("2", "boot-b", "10.0.0.1"), [a, b])).toEqual({ name: "b" });
+  expect(findMismatch(a, at("9", "x"), [a, b])).toEqual({ name: null });
   const [c, d] = [node("c", "7"), node("d", "7")];
-  expect(otherMachine(c, at("7", "boot-c", "10.0.0.1"), [c, d])).toBeNull();
-  expect(otherMachine(c, at("7", "boot-d", "10.0.0.1"), [c, d])).toEqual({ name: "d" });
+  expect(findMismatch(c, at("7", "boot-c", "10.0.0.1"), [c, d])).toBeNull();
+  expect(findMismatch(c, at("7", "boot-d", "10.0.0.1"), [c, d])).toEqual({ name: "d" });
   const [e, f] = [node("e", "7", "host"), { ...node("f", "7", "host"), address: "10.0.0.2" }];
-  expect(otherMachine(e, at("7", "host", "127.0.0.1", "10.0.0.1"), [e, f])).toBeNull();
-  expect(otherMachine(e, at("7", "host", "127.0.0.1", "10.0.0.2"), [e, f])).toEqual({ name: "f" });
+  expect(findMismatch(e, at("7", "host", "127.0.0.1", "10.0.0.1"), [e, f])).toBeNull();
+  expect(findMismatch(e, at("7", "host", "127.0.0.1", "10.0.0.2"), [e, f])).toEqual({ name: "f" });
 });
 
-const proved = (name: string, problem: Proved["problem"] = null): Proved =>
-  ({ machine: { name, access: { via: `ssh ${name}.lan sudo` } }, host: `${name}.lan`, machineId: "1", problem }) as unknown as Proved;
-const refusal = (apiProblem: FiredrillError | null, ...machines: readonly Proved[]): unknown => {
+const proved = (name: string, problem: CheckedMachine["problem"] = null): CheckedMachine =>
+  ({
+    machine: { name, access: { via: `ssh ${name}.lan sudo` } },
+    host: `${name}.lan`,
+    machineId: "1",
+    problem,
+  }) as unknown as CheckedMachine;
+const refusal = (apiProblem: FiredrillError | null, ...machines: readonly CheckedMachine[]): unknown => {
   try {
-    refuseTrouble({ name: "prod", file: "f.yaml" }, { apiProblem, machines });
+    requireDrillable({ name: "prod", file: "f.yaml" }, { apiProblem, machines });
     return null;
   } catch (error) {
     return error instanceof FiredrillError ? `${error.message}; ${error.hint ?? ""}` : error;
@@ -59,8 +64,8 @@ test("a drill is refused if a host is the wrong machine or half of the machines 
   expect(refusal(null, proved("a"), proved("b"), proved("c", other))).toBe(
     'ssh host "c.lan", which stands for c, is the machine of b; say in ssh.hosts of f.yaml what ssh is to be given for c',
   );
-  expect(refusal(errorOf("KUBE_FORBIDDEN", say`cannot list nodes`))).toMatch(/^cannot list nodes; .*firedrill rbac --ssh PLAYBOOK/);
-  expect(refusal(errorOf("KUBE_UNREACHABLE", say`no answer`, say`start it`))).toBe("no answer; start it");
+  expect(refusal(createError("KUBE_FORBIDDEN", say`cannot list nodes`))).toMatch(/^cannot list nodes; .*firedrill rbac --ssh PLAYBOOK/);
+  expect(refusal(createError("KUBE_UNREACHABLE", say`no answer`, say`start it`))).toBe("no answer; start it");
 });
 
 test("a cluster is identified by its UID and machine ids, so a clone with only the UID is rejected", () => {
@@ -85,13 +90,13 @@ test("a cluster is identified by its UID and machine ids, so a clone with only t
 
 test("an API server's own address is not reported as a load balancer", () => {
   const kube = { components: [{ name: "apiserver-a", role: "apiserver", url: "https://10.0.0.1:6443" }] } as never;
-  expect(frontOf("https://10.0.0.1:6443", { kube })).toMatch(/^no load balancer: it is apiserver-a itself/);
-  expect(frontOf("https://api.example.com", { kube })).toMatch(/^a load balancer/);
+  expect(describeFront("https://10.0.0.1:6443", { kube })).toMatch(/^no load balancer: it is apiserver-a itself/);
+  expect(describeFront("https://api.example.com", { kube })).toMatch(/^a load balancer/);
 });
 
 test("every capability has a reason, and a missing one has advice", () => {
   const profile = { ssh: null, etcdHosts: {}, power: null } as never;
-  const found = capabilitiesOf(
+  const found = inspectCapabilities(
     { capabilities: new Set<Capability>(["kube"]), lacks: new Map([["peerDelay", "cp-1 has no perl"]]) },
     { profile, limit: null, reached: 0 },
   );

@@ -3,7 +3,7 @@ import { lstatSync, mkdirSync } from "node:fs";
 import { isIPv4 } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { errorOf, errorText, FiredrillError } from "../../core/errors.ts";
+import { createError, errorText, FiredrillError } from "../../core/errors.ts";
 import type { NodeMachine } from "../../nodes/access/node-access.ts";
 import { readIdentity, sshNode } from "../../nodes/access/ssh/node.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
@@ -12,13 +12,13 @@ import type { KnownNode } from "./memory.ts";
 import type { Profile } from "./profile.ts";
 
 /** A node's expected identity, known before contacting it. */
-export interface Expected extends Omit<KnownNode, "host"> {
+export interface ExpectedMachine extends Omit<KnownNode, "host"> {
   /** The boot id according to the API; null if unknown. */
   readonly bootId: string | null;
 }
 
 /** A machine with the result of its identity check. */
-export interface Proved {
+export interface CheckedMachine {
   readonly machine: NodeMachine;
   readonly host: string;
   readonly machineId: string | null;
@@ -27,7 +27,10 @@ export interface Proved {
 }
 
 /** The ssh host of a node. */
-export function hostOfNode({ name, address }: Pick<Expected, "name" | "address">, profile: Pick<Profile, "ssh" | "etcdHosts">): string {
+export function nodeSshHost(
+  { name, address }: Pick<ExpectedMachine, "name" | "address">,
+  profile: Pick<Profile, "ssh" | "etcdHosts">,
+): string {
   const named = profile.etcdHosts[name] ?? profile.ssh?.hosts[name];
   return named ?? (profile.ssh?.host ?? "{node}").replaceAll("{node}", name).replaceAll("{address}", address);
 }
@@ -35,35 +38,39 @@ export function hostOfNode({ name, address }: Pick<Expected, "name" | "address">
 /** The API's nodes and the etcd hosts that are not nodes, with their known machine ids. */
 export function expectedMachines(
   profile: Profile,
-  nodes: readonly Omit<Expected, "isNode">[],
+  nodes: readonly Omit<ExpectedMachine, "isNode">[],
   before: readonly KnownNode[],
-): readonly Expected[] {
+): readonly ExpectedMachine[] {
   const known = (name: string): KnownNode | undefined => before.find((each) => each.name === name && !each.isNode);
-  const etcd = Object.keys(profile.etcdHosts).map((name): Expected => {
+  const etcd = Object.keys(profile.etcdHosts).map((name): ExpectedMachine => {
     const machineId = profile.cluster?.machines[name] ?? known(name)?.machineId ?? null;
     return { name, isNode: false, controlPlane: false, address: known(name)?.address ?? "", machineId, bootId: null };
   });
-  return [...nodes.map((node): Expected => ({ ...node, isNode: true })), ...etcd];
+  return [...nodes.map((node): ExpectedMachine => ({ ...node, isNode: true })), ...etcd];
 }
 
 /** Connects to each machine and checks its identity. The caller must close the connections. */
-export async function proveMachines(profile: Profile, expected: readonly Expected[], signal: AbortSignal): Promise<readonly Proved[]> {
+export async function checkMachines(
+  profile: Profile,
+  expected: readonly ExpectedMachine[],
+  signal: AbortSignal,
+): Promise<readonly CheckedMachine[]> {
   const { ssh } = profile;
   if (ssh === null && Object.keys(profile.etcdHosts).length === 0) return [];
   const reached = ssh === null ? expected.filter(({ isNode }) => !isNode) : expected;
   const controlDir = controlFolder();
   const machines = reached.map((node) => {
-    const host = hostOfNode(node, profile);
+    const host = nodeSshHost(node, profile);
     const way = { node: node.name, host, user: ssh?.user ?? null, options: ssh?.options ?? [], controlDir, power: profile.power };
     const { name, isNode, controlPlane, address } = node;
     return { node, host, machine: { name, isNode, controlPlane, address, access: sshNode(way) } };
   });
   return Promise.all(
-    machines.map(async ({ node, host, machine }): Promise<Proved> => {
+    machines.map(async ({ node, host, machine }): Promise<CheckedMachine> => {
       try {
         const { machineId, bootId } = await readIdentity(machine.access, signal);
         const addresses = await ownAddresses(machine, signal);
-        const other = otherMachine(node, { machineId, bootId, addresses }, expected);
+        const other = findMismatch(node, { machineId, bootId, addresses }, expected);
         return {
           // The API doesn't know the address of an etcd host.
           machine: { ...machine, address: machine.address || (addresses.find((each) => !each.startsWith("127.")) ?? "") },
@@ -74,7 +81,12 @@ export async function proveMachines(profile: Profile, expected: readonly Expecte
       } catch (error) {
         signal.throwIfAborted();
         const silence = machine.access.isSilent() && { wasSilent: true as const };
-        return { machine: { ...machine, ...silence }, host, machineId: node.machineId, problem: { reached: false, why: sentence(error) } };
+        return {
+          machine: { ...machine, ...silence },
+          host,
+          machineId: node.machineId,
+          problem: { reached: false, why: describeError(error) },
+        };
       }
     }),
   );
@@ -86,7 +98,7 @@ function wrongMachine(host: string, node: string, other: string | null): Message
     : say`ssh host "${host}", which stands for ${node}, is the machine of ${other}`;
 }
 
-function sentence(error: unknown): Text {
+function describeError(error: unknown): Text {
   if (!(error instanceof FiredrillError)) return errorText(error);
   const what = error.said;
   const aside = error.cure;
@@ -105,10 +117,14 @@ export interface FoundMachine {
  * Null if the machine is the expected node. Otherwise returns the node that it really is, with a null name if it is none of them. Clones share a
  * machine id, and containers also a boot id, so addresses distinguish those.
  */
-export function otherMachine(node: Expected, found: FoundMachine, all: readonly Expected[]): { readonly name: string | null } | null {
+export function findMismatch(
+  node: ExpectedMachine,
+  found: FoundMachine,
+  all: readonly ExpectedMachine[],
+): { readonly name: string | null } | null {
   if (node.machineId === null || node.machineId === "") return null;
   const others = all.filter((each) => each !== node && each.machineId === found.machineId);
-  const fits = ({ bootId, address }: Expected): boolean =>
+  const fits = ({ bootId, address }: ExpectedMachine): boolean =>
     (bootId === null || bootId === found.bootId) && (!isIPv4(address) || found.addresses.includes(address));
   if (node.machineId === found.machineId && (others.length === 0 || fits(node))) return null;
   const meant = others.find(fits) ?? others[0];
@@ -129,7 +145,7 @@ function controlFolder(): string {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const found = lstatSync(folder);
   if (found.isDirectory() && found.uid === ownUid() && (found.mode & 0o077) === 0) return folder;
-  throw errorOf(
+  throw createError(
     "DATA_DIR_UNUSABLE",
     say`"${folder}" is not a private folder of yours, so no connections are kept there`,
     say`remove it, or set TMPDIR to a folder of your own`,

@@ -36,7 +36,7 @@ export type Memory = z.output<typeof memorySchema>;
 export type KnownNode = Memory["nodes"][number];
 
 /** The key under which a cluster's files are stored. It includes the cluster's identity, since two folders may each define a different "prod". */
-export function keyOf(name: string, profile: Profile): string {
+export function clusterKey(name: string, profile: Profile): string {
   const which = profile.cluster?.uid ?? JSON.stringify([profile.kube, profile.etcd?.endpoints]);
   return `${name}@${sha256(which).slice(0, 8)}`;
 }
@@ -64,7 +64,7 @@ export function readMemory(home: string, key: string): Memory | null {
   return parsed.success ? parsed.data : null;
 }
 
-export function remember(home: string, key: string, memory: Omit<Memory, "format">): void {
+export function writeMemory(home: string, key: string, memory: Omit<Memory, "format">): void {
   const dir = clusterDir(home, key);
   mkdirSync(dir, { recursive: true, mode: 0o700 });
   writeFileAtomic(join(dir, "target.json"), `${JSON.stringify({ format: 1, ...memory }, null, 2)}\n`);

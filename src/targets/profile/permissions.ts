@@ -1,7 +1,7 @@
 // API permissions that every run needs on an existing cluster. Each part declares its own next to its calls.
 
 import { refusedAccesses } from "../../clients/kube/access-review.ts";
-import { STANDING_PERMISSIONS } from "../../clients/kube/control-plane-status.ts";
+import { STATUS_PERMISSIONS } from "../../clients/kube/control-plane-status.ts";
 import { DISTRIBUTION_PERMISSION } from "../../clients/kube/distribution.ts";
 import { HEALER_PERMISSIONS } from "../../clients/kube/healers.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
@@ -17,7 +17,7 @@ import { API_PERMISSIONS } from "./api.ts";
 /** Permissions to open and inspect a cluster. Unordered; they are sorted when printed. */
 export const READ_PERMISSIONS: readonly Permission[] = [
   ...API_PERMISSIONS,
-  ...STANDING_PERMISSIONS,
+  ...STATUS_PERMISSIONS,
   ...ROLLOUT_PERMISSIONS,
   ...HEALER_PERMISSIONS,
   DISTRIBUTION_PERMISSION,

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { chooseProfile } from "./choose.ts";
-import { entriesOf } from "./find-hosts.ts";
-import { type Memory, remember } from "./memory.ts";
+import { readSshHosts } from "./find-hosts.ts";
+import { type Memory, writeMemory } from "./memory.ts";
 import { writeTarget } from "./write.ts";
 
 let cwd = "";
@@ -60,7 +60,7 @@ test("recovery uses the cluster that the run was on, whatever its name refers to
     uid: "u1",
     nodes: [],
   };
-  remember(join(cwd, "home"), key, memory);
+  writeMemory(join(cwd, "home"), key, memory);
   const other = join(cwd, "other");
   write(other, FILE.replace("u1", "u2"));
   expect(chooseProfile(host(other), { name: "prod", inAnyState: true }).profile.cluster?.uid).toBe("u2");
@@ -87,5 +87,5 @@ test("adding and removing a target preserves the rest of the file, including com
 
 test("only ssh config hosts that name a single machine are listed", () => {
   writeFileSync(join(cwd, "c"), "Host *\n  User ops\nHost jump cp-1\n  HostName 10.0.0.1\nhost=cp-2\nHost web-?\n");
-  expect(entriesOf(join(cwd, "c"))).toEqual(["jump", "cp-1", "cp-2"]);
+  expect(readSshHosts(join(cwd, "c"))).toEqual(["jump", "cp-1", "cp-2"]);
 });

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { z } from "zod";
-import { errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError } from "../../core/errors.ts";
 import { WEBHOOK_FORMATS, type WebhookSource } from "../../core/records/notice.ts";
 import { ENVIRONMENTS } from "../../core/target/environment.ts";
 import { renderProblems } from "../../playbook/render-problem.ts";
@@ -73,7 +73,7 @@ export const profileSchema = z.strictObject({
 });
 export type Profile = z.output<typeof profileSchema>;
 
-export interface Surroundings {
+export interface ConfigLookup {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
   /** `--config-file`; by default, searched for upwards from the working folder. */
@@ -87,17 +87,17 @@ export interface Config {
 }
 
 /** Reads the named or nearest firedrill.config.yaml; null if there is none. Throws USAGE with all problems of an invalid one. */
-export function readConfig(around: Surroundings): Config | null {
+export function readConfig(around: ConfigLookup): Config | null {
   const file = around.configFile === undefined ? findUpwards(around.cwd) : resolve(around.cwd, around.configFile);
   if (file === null) return null;
-  if (!existsSync(file)) throw errorOf("USAGE", say`there is no file "${file}"`, say`name another with --config-file`);
+  if (!existsSync(file)) throw createError("USAGE", say`there is no file "${file}"`, say`name another with --config-file`);
   const text = savedText(readFileSync(file));
   const shown = relative(around.cwd, file);
   const name = shown.startsWith("../../..") ? file : shown;
   const parsed = parseConfig(text, name);
   if ("config" in parsed) return { file, targets: parsed.config.targets };
   const count = parsed.problems.length;
-  throw errorOf(
+  throw createError(
     "USAGE",
     say`"${name}" has ${oneOrMany(count, "a problem", "# problems")}\n${renderProblems(parsed.problems, new Map([[name, text]]), false).trimEnd()}`,
     say`correct the file; firedrill schema config prints what it may hold`,
@@ -124,11 +124,11 @@ export function unknownProfile(name: string, config: Config | null, remembered: 
     names.length === 0
       ? say`add it: firedrill target add ${name}`
       : say`known: ${names.join(", ")}; to add it: firedrill target add ${name}`;
-  return errorOf("TARGET_UNKNOWN", where, meant === undefined ? known : say`did you mean "${meant}"? ${known}`);
+  return createError("TARGET_UNKNOWN", where, meant === undefined ? known : say`did you mean "${meant}"? ${known}`);
 }
 
 /** Converts a target's config entry to a profile. */
-export function profileOf(shape: TargetShape, file: string, env: Surroundings["env"]): Profile {
+export function toProfile(shape: TargetShape, file: string, env: ConfigLookup["env"]): Profile {
   const at = (path: string): string => resolve(dirname(file), expandHome(path, env));
   const { approval, etcd, freeze, ssh } = shape;
   // etcd endpoints without any Kubernetes settings.
@@ -140,7 +140,10 @@ export function profileOf(shape: TargetShape, file: string, env: Surroundings["e
     kube: alone
       ? null
       : { kubeconfig: shape.kubeconfig === undefined ? defaultKubeconfig(env) : at(shape.kubeconfig), context: shape.context ?? null },
-    ssh: ssh === undefined ? null : { host: ssh.host, hosts: ssh.hosts, user: ssh.user ?? null, options: ssh.options.map(pathsAt(at)) },
+    ssh:
+      ssh === undefined
+        ? null
+        : { host: ssh.host, hosts: ssh.hosts, user: ssh.user ?? null, options: ssh.options.map(sshPathResolver(at)) },
     ...(shape.nodes === undefined ? {} : { nodes: shape.nodes }),
     ...(shape.autoUndo === undefined ? {} : { autoUndo: shape.autoUndo }),
     etcdHosts: etcd?.hosts ?? {},
@@ -165,34 +168,37 @@ export function profileOf(shape: TargetShape, file: string, env: Surroundings["e
             windows: freeze.windows.map(({ reason = "freeze", ...window }) => ({ ...window, reason })),
           },
         }),
-    ...(shape.notify.length === 0 ? {} : { webhooks: shape.notify.map((webhook) => webhookOf(webhook, at)) }),
+    ...(shape.notify.length === 0 ? {} : { webhooks: shape.notify.map((webhook) => toWebhookSource(webhook, at)) }),
     cluster: shape.cluster === undefined ? null : { uid: shape.cluster.uid ?? null, machines: shape.cluster.machines },
   };
 }
 
-function webhookOf({ format, urlFile, urlVariable = "" }: TargetShape["notify"][number], at: (path: string) => string): WebhookSource {
+function toWebhookSource(
+  { format, urlFile, urlVariable = "" }: TargetShape["notify"][number],
+  at: (path: string) => string,
+): WebhookSource {
   return { format, url: urlFile === undefined ? { variable: urlVariable } : { file: at(urlFile) } };
 }
 
 /** Profile of a cluster that no file describes, with API access only. */
-export function profileOfContext(context: string, env: Surroundings["env"]): Profile {
+export function contextProfile(context: string, env: ConfigLookup["env"]): Profile {
   const kube = { kubeconfig: defaultKubeconfig(env), context };
   return { environment: "production", kube, ssh: null, etcdHosts: {}, etcd: null, power: null, cluster: null };
 }
 
-export function defaultKubeconfig(env: Surroundings["env"]): string {
+export function defaultKubeconfig(env: ConfigLookup["env"]): string {
   const named = env["KUBECONFIG"] ?? "";
   return named === "" ? join(env["HOME"] ?? "", ".kube", "config") : named;
 }
 
 /** Makes paths absolute, because ssh resolves relative ones from its working folder. */
-function pathsAt(at: (path: string) => string): (option: string, index: number, options: readonly string[]) => string {
+function sshPathResolver(at: (path: string) => string): (option: string, index: number, options: readonly string[]) => string {
   return (option, index, options) => {
     const isPath = ["-F", "-i"].includes(options[index - 1] ?? "") && option !== "none";
     return isPath && !isAbsolute(option) ? at(option) : option;
   };
 }
 
-function expandHome(path: string, env: Surroundings["env"]): string {
+function expandHome(path: string, env: ConfigLookup["env"]): string {
   return path.startsWith("~/") ? join(env["HOME"] ?? "", path.slice(2)) : path;
 }

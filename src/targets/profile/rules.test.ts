@@ -5,8 +5,8 @@ import { afterAll, expect, test } from "vitest";
 import { messageText } from "../../text/say.ts";
 import { chooseProfile } from "./choose.ts";
 import type { Memory } from "./memory.ts";
-import { profileOfContext } from "./profile.ts";
-import { rulesOf } from "./rules.ts";
+import { contextProfile } from "./profile.ts";
+import { effectiveRules } from "./rules.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "fd-rules-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
@@ -19,13 +19,13 @@ const choose = (name: string, configFile: string) => chooseProfile({ home: dir, 
 const live = { environment: "production", context: "a", approval: { allowedSigners: "/signers" }, cluster: { uid: "u1" } };
 const trial = { environment: "disposable", context: "b", cluster: { uid: "u1" } };
 const trialRules = (targets: object, memories: readonly Memory[] = []) =>
-  rulesOf(choose("trial", write("own.yaml", { trial, ...targets })), "u1", memories, {});
+  effectiveRules(choose("trial", write("own.yaml", { trial, ...targets })), "u1", memories, {});
 
 test("an alias inherits the stricter environment and its approvers, and names their source", () => {
   const rules = trialRules({ live, trial: { ...trial, approval: { allowedSigners: "/friends" } } });
   expect(rules).toMatchObject({ environment: "production", approvers: { allowedSigners: "/signers" } });
   expect(messageText(rules.inherited ?? "")).toContain("cluster:trial is the same cluster as cluster:live, so");
-  expect(rulesOf(choose("live", join(dir, "own.yaml")), "u1", [], {}).inherited).toBeUndefined();
+  expect(effectiveRules(choose("live", join(dir, "own.yaml")), "u1", [], {}).inherited).toBeUndefined();
 });
 
 test("the freezes of all aliases apply", () => {
@@ -47,10 +47,10 @@ test("another cluster, and a clone on other machines, keep their own rules", () 
 
 test("an alias in another file applies once opened, even to a bare context, until that file drops it", () => {
   const memories = [{ ...choose("live", write("far.yaml", { live })), uid: "u1" } as unknown as Memory];
-  const bare = { name: "b", file: null, profile: profileOfContext("b", {}) };
+  const bare = { name: "b", file: null, profile: contextProfile("b", {}) };
   expect(trialRules({}, memories).environment).toBe("production");
-  expect(rulesOf(bare, "u1", memories, {}).approvers).toBeDefined();
-  expect(rulesOf(bare, "u2", memories, {}).approvers).toBeUndefined();
+  expect(effectiveRules(bare, "u1", memories, {}).approvers).toBeDefined();
+  expect(effectiveRules(bare, "u2", memories, {}).approvers).toBeUndefined();
   writeFileSync(join(dir, "far.yaml"), "targets: [");
   expect(trialRules({}, memories).environment).toBe("production");
   write("far.yaml", {});

@@ -4,11 +4,11 @@ import { dirname } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
 import { ENVIRONMENTS } from "../../core/target/environment.ts";
 import { type Message, say } from "../../text/say.ts";
-import type { Chosen } from "./choose.ts";
+import type { ChosenProfile } from "./choose.ts";
 import type { Memory } from "./memory.ts";
-import { type Profile, profileOf, readConfig, type Surroundings } from "./profile.ts";
+import { type ConfigLookup, type Profile, readConfig, toProfile } from "./profile.ts";
 
-type Described = Pick<Chosen, "name" | "file" | "profile">;
+type NamedProfile = Pick<ChosenProfile, "name" | "file" | "profile">;
 
 export interface Rules extends Pick<Profile, "environment" | "approvers" | "webhooks"> {
   readonly freezes: readonly NonNullable<Profile["freeze"]>[];
@@ -17,7 +17,7 @@ export interface Rules extends Pick<Profile, "environment" | "approvers" | "webh
 }
 
 /** `uid` is kube-system's, or null if the API didn't report it. `memories` are newest first. */
-export function rulesOf(own: Described, uid: string | null, memories: readonly Memory[], env: Surroundings["env"]): Rules {
+export function effectiveRules(own: NamedProfile, uid: string | null, memories: readonly Memory[], env: ConfigLookup["env"]): Rules {
   const { profile } = own;
   const aliases = findAliases(own, uid ?? profile.cluster?.uid ?? null, memories, env);
   const all = [own, ...aliases].toSorted((a, b) => strictness(b.profile) - strictness(a.profile));
@@ -43,7 +43,12 @@ function strictness({ environment }: Profile): number {
 }
 
 /** Other names of this cluster, in its own file and in every file through which this home has opened it. */
-function findAliases(own: Described, uid: string | null, memories: readonly Memory[], env: Surroundings["env"]): readonly Described[] {
+function findAliases(
+  own: NamedProfile,
+  uid: string | null,
+  memories: readonly Memory[],
+  env: ConfigLookup["env"],
+): readonly NamedProfile[] {
   const seen = memories.filter((each) => uid !== null && each.uid === uid);
   const files = new Set([own, ...seen].flatMap(({ file }) => file ?? []));
   return [...files].flatMap((file) => {
@@ -61,11 +66,11 @@ function findAliases(own: Described, uid: string | null, memories: readonly Memo
 }
 
 /** Null for an invalid file, which must not block an undo. */
-function readProfiles(file: string, env: Surroundings["env"]): readonly Described[] | null {
+function readProfiles(file: string, env: ConfigLookup["env"]): readonly NamedProfile[] | null {
   try {
     return Object.entries(readConfig({ cwd: dirname(file), env, configFile: file })?.targets ?? {})
       .filter(([, shape]) => shape.standalone !== true)
-      .map(([name, shape]) => ({ name, file, profile: profileOf(shape, file, env) }));
+      .map(([name, shape]) => ({ name, file, profile: toProfile(shape, file, env) }));
   } catch (error) {
     if (error instanceof FiredrillError || (error instanceof Error && "syscall" in error)) return null;
     throw error;

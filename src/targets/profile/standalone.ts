@@ -1,12 +1,12 @@
 // Profiles of targets without a cluster, which have only an environment and its rules.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { errorAs, errorOf, FiredrillError } from "../../core/errors.ts";
+import { createError, FiredrillError, recodeError } from "../../core/errors.ts";
 import type { OpenRequest, TargetHost, TargetName } from "../../core/target/target-type.ts";
 import { say } from "../../text/say.ts";
 import type { AddRequest } from "./add.ts";
-import { type Config, type Profile, profileOf, readConfig, unknownProfile } from "./profile.ts";
-import { fileToWrite, pathIn, writeTarget } from "./write.ts";
+import { type Config, type Profile, readConfig, toProfile, unknownProfile } from "./profile.ts";
+import { configPath, fileToWrite, writeTarget } from "./write.ts";
 
 export type StandaloneProfile = Pick<Profile, "environment" | "approvers" | "freeze" | "webhooks">;
 
@@ -28,9 +28,9 @@ export function standaloneProfile(
     const config = readConfig({ cwd, env, configFile });
     const shape = config?.targets[name];
     if (config === null || shape === undefined)
-      throw errorAs("TARGET_UNKNOWN", unknownProfile(name, config, []), say`add it: firedrill target add --standalone ${name}`);
-    if (shape.standalone !== true) throw errorOf("TARGET_UNKNOWN", say`"${name}" is a cluster`, say`use --target ${`cluster:${name}`}`);
-    return profileOf(shape, config.file, env);
+      throw recodeError("TARGET_UNKNOWN", unknownProfile(name, config, []), say`add it: firedrill target add --standalone ${name}`);
+    if (shape.standalone !== true) throw createError("TARGET_UNKNOWN", say`"${name}" is a cluster`, say`use --target ${`cluster:${name}`}`);
+    return toProfile(shape, config.file, env);
   } catch (error) {
     if (inAnyState && error instanceof FiredrillError) return { environment: "production" };
     throw error;
@@ -43,17 +43,19 @@ type Request = Pick<AddRequest, "name" | "configFile" | "replace" | "environment
 export function addStandalone({ cwd, env }: TargetHost, request: Request): { readonly file: string; readonly environment: string } {
   const { name, configFile, allowedSigners } = request;
   const file = fileToWrite({ cwd, env, configFile });
-  const there = existsSync(file) ? readConfig({ cwd, env, configFile: file })?.targets[name] : undefined;
-  if (there !== undefined && !(request.replace && there.standalone === true))
-    throw errorOf(
+  const existing = existsSync(file) ? readConfig({ cwd, env, configFile: file })?.targets[name] : undefined;
+  if (existing !== undefined && !(request.replace && existing.standalone === true))
+    throw createError(
       "TARGET_EXISTS",
       say`"${file}" has a target "${name}" already`,
-      there.standalone === true ? say`add --replace to change it` : say`choose another name`,
+      existing.standalone === true ? say`add --replace to change it` : say`choose another name`,
     );
-  const environment = request.environment ?? there?.environment ?? "production";
+  const environment = request.environment ?? existing?.environment ?? "production";
   const approval =
-    allowedSigners === undefined ? there?.approval : { ...there?.approval, allowedSigners: pathIn(file, resolve(cwd, allowedSigners)) };
-  const notify = there?.notify.length === 0 ? undefined : there?.notify;
-  writeTarget(file, name, { standalone: true, environment, approval, freeze: there?.freeze, notify });
+    allowedSigners === undefined
+      ? existing?.approval
+      : { ...existing?.approval, allowedSigners: configPath(file, resolve(cwd, allowedSigners)) };
+  const notify = existing?.notify.length === 0 ? undefined : existing?.notify;
+  writeTarget(file, name, { standalone: true, environment, approval, freeze: existing?.freeze, notify });
   return { file, environment };
 }

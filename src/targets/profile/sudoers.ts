@@ -1,13 +1,13 @@
 // Generates the /etc/sudoers.d file that the SSH user needs on the nodes.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { sudoersLine } from "../../nodes/access/ssh/command.ts";
 import { say } from "../../text/say.ts";
 
 /** `needs` lists the things that require node access, one phrase each. Throws USAGE for a user name that is invalid in sudoers. */
 export function sudoersFile(user: string, needs: readonly string[]): string {
   if (!/^%?[A-Za-z0-9_][A-Za-z0-9_.-]*$/.test(user)) {
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`"${user}" is not the name of a user`,
       say`give the name that ssh logs in with, or %GROUP: letters, digits, dots, dashes and underscores`,

@@ -1,6 +1,6 @@
 // The "cluster" target type: existing clusters, reached by kubeconfig and SSH.
 
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { TargetType } from "../../core/target/target-type.ts";
 import { say } from "../../text/say.ts";
 
@@ -27,7 +27,7 @@ export const clusterType: TargetType = {
     return openProfile(host, request, signal);
   },
   destroy: async (_host, { name }) => {
-    throw errorOf(
+    throw createError(
       "GUARD_REFUSED",
       say`Firedrill did not make cluster:${name}, and does not take it away`,
       say`to remove its profile: firedrill target remove ${name}`,

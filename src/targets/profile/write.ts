@@ -5,11 +5,11 @@ import { isMap } from "yaml";
 import { parseOnlyDocument } from "../../playbook/only-document.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { savedText } from "../../util/files/decode-text.ts";
-import { CONFIG_FILE, readConfig, type Surroundings } from "./profile.ts";
+import { CONFIG_FILE, type ConfigLookup, readConfig } from "./profile.ts";
 import { CONFIG_VERSION } from "./schema.ts";
 
 /** The config file in use, or else a new one in the working folder. */
-export function fileToWrite(around: Surroundings): string {
+export function fileToWrite(around: ConfigLookup): string {
   if (around.configFile !== undefined) return resolve(around.cwd, around.configFile);
   return readConfig(around)?.file ?? join(around.cwd, CONFIG_FILE);
 }
@@ -30,7 +30,7 @@ export function writeTarget(file: string, name: string, target: object | null, r
 }
 
 /** A path as written in the file: relative if it is below the file's folder. */
-export function pathIn(file: string, path: string): string {
+export function configPath(file: string, path: string): string {
   const below = relative(dirname(file), path);
   return below.startsWith("..") || isAbsolute(below) ? path : `./${below}`;
 }

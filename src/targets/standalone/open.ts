@@ -1,6 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import { backupOperations } from "../../core/operations/backups.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { Capability, Connection, EtcdReader, Target } from "../../core/target/target.ts";
@@ -9,7 +9,7 @@ import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
 import { customOps } from "../../operations/custom-ops.ts";
 import { RESTORE_TOOL } from "../../operations/etcd/snapshot/needs.ts";
 import { findNeeds } from "../../operations/need-checks.ts";
-import { type OpEntry, type OpTable, wholeFamily } from "../../operations/op-table.ts";
+import { familyEntries, type OpEntry, type OpTable } from "../../operations/op-table.ts";
 import { findEtcd } from "../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { findOptions } from "../../system/assets/find-options.ts";
@@ -35,7 +35,7 @@ export function openStandalone(host: TargetHost, request: OpenRequest): Target {
   const lookUp = programs(host);
   const table: Partial<OpTable> = {
     ...customOps({ connection: () => CONNECTION, dir, prompt: onPrompt }),
-    ...wholeFamily(backupOperations, backupEntry({ ...lookUp, scratchDir: join(dir, "scratch") })),
+    ...familyEntries(backupOperations, backupEntry({ ...lookUp, scratchDir: join(dir, "scratch") })),
   };
   // The table's type guarantees that each entry accepts the operation that it is named after.
   const entry = (op: Op): OpEntry<Op> => (table[op.op] as OpEntry<Op> | undefined) ?? noCluster();
@@ -98,7 +98,7 @@ function programs(host: TargetHost): Pick<BackupOptions, "tools" | "rehearsal"> 
 }
 
 function noCluster(): never {
-  throw errorOf("TARGET_LACKS_CAPABILITY", say`a standalone target has no cluster`, say`name a cluster with --target`);
+  throw createError("TARGET_LACKS_CAPABILITY", say`a standalone target has no cluster`, say`name a cluster with --target`);
 }
 
 const NO_ETCD: EtcdReader = {

@@ -1,11 +1,11 @@
 // The "standalone" target type: a database, service or backup outside any cluster, reached by commands and probes from this machine.
 import { rm } from "node:fs/promises";
-import { errorOf } from "../../core/errors.ts";
+import { createError } from "../../core/errors.ts";
 import type { ListedTarget, TargetType } from "../../core/target/target-type.ts";
 import { say } from "../../text/say.ts";
 import { disposableNames, isDisposableName, newDisposableName, standaloneDir } from "./folders.ts";
 
-function listed(name: string): ListedTarget {
+function toListedTarget(name: string): ListedTarget {
   return { name, about: "no cluster", throwAway: isDisposableName(name), there: true, info: {} };
 }
 
@@ -22,7 +22,7 @@ export const standaloneType: TargetType = {
     shared: null,
     forRun: async () => ({ name: newDisposableName(), stays: false }),
     start: async (_host, { name }) => {
-      throw errorOf("USAGE", say`a standalone target has nothing to start`, say`add it: firedrill target add --standalone ${name}`);
+      throw createError("USAGE", say`a standalone target has nothing to start`, say`add it: firedrill target add --standalone ${name}`);
     },
   },
   nameByContext: null,
@@ -30,7 +30,7 @@ export const standaloneType: TargetType = {
   open: async (host, request) => (await import("./open.ts")).openStandalone(host, request),
   destroy: async ({ home }, { name }) => {
     if (!isDisposableName(name))
-      throw errorOf(
+      throw createError(
         "GUARD_REFUSED",
         say`Firedrill did not make ${`standalone:${name}`}, and does not delete it`,
         say`to remove its profile: firedrill target remove ${name}`,
@@ -41,11 +41,11 @@ export const standaloneType: TargetType = {
     return { stopped: [] };
   },
   names: async (home) => disposableNames(home),
-  list: async ({ home }) => disposableNames(home).map(listed),
+  list: async ({ home }) => disposableNames(home).map(toListedTarget),
   find: async (host, name) => {
     const { standaloneProfile } = await import("../profile/standalone.ts");
     const { environment } = standaloneProfile(host, { name });
-    return { ...listed(name), about: `${environment}, no cluster` };
+    return { ...toListedTarget(name), about: `${environment}, no cluster` };
   },
   fate: async (_host, { name }) => ({ gone: false, why: say`only you know whether the machines of ${`standalone:${name}`} still exist` }),
   contextName: (name) => name,

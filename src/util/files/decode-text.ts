@@ -6,13 +6,15 @@ export type DecodedText = { readonly text: string } | { readonly problem: string
  * the text. Legacy encodings are not guessed, since the same bytes spell different names in each.
  */
 export function decodeText(bytes: Uint8Array): DecodedText {
-  const wide = utf16Of(bytes);
+  const wide = detectUtf16(bytes);
   if (wide !== null) {
     const text = decode(wide, bytes);
-    return text === null ? { problem: "the file begins like UTF-16 and is damaged", hint: "save it as UTF-8" } : { text: withLines(text) };
+    return text === null
+      ? { problem: "the file begins like UTF-16 and is damaged", hint: "save it as UTF-8" }
+      : { text: normalizeNewlines(text) };
   }
   const text = decode("utf-8", bytes);
-  if (text !== null) return { text: withLines(text) };
+  if (text !== null) return { text: normalizeNewlines(text) };
   return {
     problem: `the file is not UTF-8: see line ${firstBadLine(bytes)}`,
     hint: "save it as UTF-8; it may have an older encoding, such as Windows-1252 or GBK",
@@ -20,7 +22,7 @@ export function decodeText(bytes: Uint8Array): DecodedText {
 }
 
 /** Detects UTF-16 by its byte-order mark or by leading two-byte ASCII, since Firedrill's inputs always start with ASCII. */
-function utf16Of(bytes: Uint8Array): "utf-16le" | "utf-16be" | null {
+function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | null {
   const [first = 0, second = 0, third = 0, fourth = 0] = bytes;
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";
@@ -38,7 +40,7 @@ function decode(encoding: "utf-8" | "utf-16le" | "utf-16be", bytes: Uint8Array):
 }
 
 /** Converts legacy CR-only line endings, which YAML also accepts. */
-function withLines(text: string): string {
+function normalizeNewlines(text: string): string {
   return text.includes("\n") ? text : text.replaceAll("\r", "\n");
 }
 

@@ -49,7 +49,7 @@ export function isLocked(file: string): boolean {
 }
 
 /** Whether a process is alive in any container. /proc is checked first, because a killed process keeps its lock until its last thread exits. */
-export function livesAnywhere({ pid, startTime }: { readonly pid: number; readonly startTime: string }, lockFile: string): boolean {
+export function isAliveAnywhere({ pid, startTime }: { readonly pid: number; readonly startTime: string }, lockFile: string): boolean {
   return processStartTime(pid) === startTime ? isAlive(pid, startTime) : isLocked(lockFile);
 }
 

@@ -6,10 +6,10 @@ import { fileURLToPath } from "node:url";
 const FROM_SOURCE = import.meta.url.endsWith(".ts");
 
 /** The nearest ancestor folder with a package.json, which is Firedrill's own. */
-const packageFolder = above(dirname(fileURLToPath(import.meta.url)));
+const packageFolder = findPackageRoot(dirname(fileURLToPath(import.meta.url)));
 
-function above(folder: string): string {
-  return existsSync(join(folder, "package.json")) || folder === dirname(folder) ? folder : above(dirname(folder));
+function findPackageRoot(folder: string): string {
+  return existsSync(join(folder, "package.json")) || folder === dirname(folder) ? folder : findPackageRoot(dirname(folder));
 }
 
 /** A file or folder that comes with Firedrill, by its path in the package. */

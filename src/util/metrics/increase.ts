@@ -5,7 +5,7 @@ import { labelsText, type Sample } from "./text.ts";
  * The increase of each counter. If any counter decreased, the process restarted and all are counted from 0, which loses the counts between the first
  * scrape and the restart. New series start at 0.
  */
-export function increaseOf(before: readonly Sample[], after: readonly Sample[], restarted = false): readonly Sample[] {
+export function counterIncrease(before: readonly Sample[], after: readonly Sample[], restarted = false): readonly Sample[] {
   const earlier = new Map(before.map(({ labels, value }) => [labelsText(labels), value]));
   const now = after.map((sample) => ({ sample, was: earlier.get(labelsText(sample.labels)) ?? 0 }));
   if (restarted || now.some(({ sample, was }) => sample.value < was)) return after;
@@ -13,6 +13,6 @@ export function increaseOf(before: readonly Sample[], after: readonly Sample[], 
 }
 
 /** Sum of all values; NaN if any is NaN. */
-export function sumOf(samples: readonly Sample[]): number {
+export function sumSamples(samples: readonly Sample[]): number {
   return samples.reduce((sum, { value }) => sum + value, 0);
 }

@@ -6,7 +6,7 @@ import { formatSize, parseSize } from "../size.ts";
 export type MetricUnit = "seconds" | "milliseconds" | "bytes" | "share" | "percent" | "number" | "any";
 
 /** The unit implied by a metric's name, per Prometheus naming conventions. */
-export function unitOf(name: string): MetricUnit {
+export function inferUnit(name: string): MetricUnit {
   const base = name.replace(/_(total|sum|count|bucket)$/, "");
   const unit = /_(seconds|milliseconds|bytes)$/.exec(base)?.[1] as MetricUnit | undefined;
   if (/_percent(age)?$/.test(base)) return "percent";

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { increaseOf, sumOf } from "./increase.ts";
-import { formatMetric, parseLimit, unitOf } from "./limits.ts";
+import { counterIncrease, sumSamples } from "./increase.ts";
+import { formatMetric, inferUnit, parseLimit } from "./limits.ts";
 import { otherNames } from "./names.ts";
-import { bucketsOf, quantileOf } from "./quantile.ts";
+import { histogramQuantile, mergeBuckets } from "./quantile.ts";
 import { parseSelector, type Selector, selectSamples } from "./selector.ts";
-import { labelsText, parseMetrics, type Sample, valueOf } from "./text.ts";
+import { labelsText, metricValue, parseMetrics, type Sample } from "./text.ts";
 
 function selector(text: string): Selector {
   const parsed = parseSelector(text);
@@ -36,12 +36,12 @@ test("parses both text formats, including escapes, timestamps, exemplars, blanks
     ['{b="1",c="x\\"y\\\\z\\n{}=,"}', 1],
     ["", 2500],
   ]);
-  expect(valueOf(page, "a")).toBe(2500);
+  expect(metricValue(page, "a")).toBe(2500);
   expect(page.samples.get("ab")?.[0]?.value).toBe(Number.POSITIVE_INFINITY);
-  expect(valueOf(page, "nan_one")).toBeNaN();
+  expect(metricValue(page, "nan_one")).toBeNaN();
   expect(page.samples.get("h_bucket")?.[0]?.value).toBe(7);
   expect(page.samples.get("dotted.name")?.[0]?.labels).toEqual(new Map([["b", "3"]]));
-  expect(valueOf(page, "ab")).toBeUndefined();
+  expect(metricValue(page, "ab")).toBeUndefined();
 });
 
 test.each([
@@ -64,7 +64,7 @@ test("parses samples only for wanted metrics, but collects every name", () => {
 
 test("selects by labels as PromQL does", () => {
   const page = parseMetrics('r{code="200",verb="GET"} 1\nr{code="503",verb="GET"} 2\nr{code="500",verb="WATCH"} 4\nr 8');
-  const sum = (text: string): number => sumOf(selectSamples(page, selector(text)));
+  const sum = (text: string): number => sumSamples(selectSamples(page, selector(text)));
   expect(sum("r")).toBe(15);
   expect(sum('r{code=~"5.."}')).toBe(6);
   expect(sum("r{code=~'5..', verb!=\"WATCH\",}")).toBe(2);
@@ -79,15 +79,15 @@ test("selects by labels as PromQL does", () => {
 
 test("counter increases count new series, and start from 0 after a restart", () => {
   const before = samplesOf('c{a="1",b="2"} 10\nc{a="2"} 5', "c");
-  expect(sumOf(increaseOf(before, samplesOf('c{b="2",a="1"} 12\nc{a="2"} 5\nc{a="3"} 1', "c")))).toBe(3);
+  expect(sumSamples(counterIncrease(before, samplesOf('c{b="2",a="1"} 12\nc{a="2"} 5\nc{a="3"} 1', "c")))).toBe(3);
   // One counter fell, so the process restarted and all began at 0, including the one that grew.
-  expect(sumOf(increaseOf(before, samplesOf('c{a="1",b="2"} 11\nc{a="2"} 1', "c")))).toBe(12);
-  expect(sumOf(increaseOf(before, samplesOf('c{a="1",b="2"} 11\nc{a="2"} 6', "c"), true))).toBe(17);
+  expect(sumSamples(counterIncrease(before, samplesOf('c{a="1",b="2"} 11\nc{a="2"} 1', "c")))).toBe(12);
+  expect(sumSamples(counterIncrease(before, samplesOf('c{a="1",b="2"} 11\nc{a="2"} 6', "c"), true))).toBe(17);
 });
 
 test("interpolates quantiles as histogram_quantile does", () => {
   const of = (counts: Readonly<Record<string, number>>, quantile: number) =>
-    quantileOf(bucketsOf(samplesOf(histogram(counts), "h_bucket")), quantile);
+    histogramQuantile(mergeBuckets(samplesOf(histogram(counts), "h_bucket")), quantile);
   const counts = { "0.1": 10, "0.2": 20, "0.4": 100, "+Inf": 100 };
   expect(of(counts, 0.5)?.value).toBeCloseTo(0.2 + 0.2 * (30 / 80));
   expect(of(counts, 0.05)?.value).toBeCloseTo(0.05);
@@ -100,7 +100,7 @@ test("interpolates quantiles as histogram_quantile does", () => {
 
 test("sums the buckets of several series regardless of how a bound is written", () => {
   const text = 'h_bucket{v="1",le="1"} 3\nh_bucket{v="2",le="1.0"} 4\nh_bucket{v="1",le="+Inf"} 5\nh_bucket{v="2",le="+Inf"} 6';
-  expect(bucketsOf(samplesOf(text, "h_bucket"))).toEqual([
+  expect(mergeBuckets(samplesOf(text, "h_bucket"))).toEqual([
     { le: 1, count: 7 },
     { le: Number.POSITIVE_INFINITY, count: 11 },
   ]);
@@ -116,6 +116,6 @@ test("lists a metric's names in other versions", () => {
 });
 
 test("a percent metric uses the range 0 to 100", () => {
-  const unit = unitOf("elasticsearch_os_cpu_percent");
+  const unit = inferUnit("elasticsearch_os_cpu_percent");
   expect([parseLimit("80%", unit), parseLimit(80, unit), formatMetric(45, unit)]).toEqual([80, 80, "45 %"]);
 });

@@ -14,24 +14,24 @@ export interface Quantile {
 }
 
 /** Sums the buckets of all series, by ascending bound. Counts are forced to be monotonic, since scrapes are not atomic. */
-export function bucketsOf(samples: readonly Sample[]): readonly Bucket[] {
+export function mergeBuckets(samples: readonly Sample[]): readonly Bucket[] {
   const counts = new Map<number, number>();
   for (const { labels, value } of samples) {
     const text = labels.get("le") ?? "";
     const le = /^\+?inf$/i.test(text) ? Number.POSITIVE_INFINITY : text === "" ? Number.NaN : Number(text);
     if (!Number.isNaN(le)) counts.set(le, (counts.get(le) ?? 0) + value);
   }
-  let most = 0;
+  let highest = 0;
   return [...counts]
     .toSorted(([a], [b]) => a - b)
     .map(([le, count]) => {
-      most = Math.max(most, count);
-      return { le, count: most };
+      highest = Math.max(highest, count);
+      return { le, count: highest };
     });
 }
 
 /** Interpolates a quantile within its bucket. Null without observations or without a +Inf bucket. */
-export function quantileOf(buckets: readonly Bucket[], quantile: number): Quantile | null {
+export function histogramQuantile(buckets: readonly Bucket[], quantile: number): Quantile | null {
   const last = buckets.at(-1);
   if (last === undefined || last.le !== Number.POSITIVE_INFINITY || buckets.length < 2 || !(last.count > 0)) return null;
   const rank = quantile * last.count;

@@ -13,27 +13,27 @@ export interface Selector {
   readonly matchers: readonly Matcher[];
 }
 
-const WHOLE = /^\s*([a-zA-Z_:][a-zA-Z0-9_:]*)\s*(?:\{(.*)\})?\s*$/s;
-const ONE = /^\s*([a-zA-Z_][a-zA-Z0-9_]*)\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)')\s*(?:,|$)/s;
+const SELECTOR = /^\s*([a-zA-Z_:][a-zA-Z0-9_:]*)\s*(?:\{(.*)\})?\s*$/s;
+const MATCHER = /^\s*([a-zA-Z_][a-zA-Z0-9_]*)\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)')\s*(?:,|$)/s;
 
 /** Parses a selector. Returns a string on error. */
 export function parseSelector(text: string): Selector | string {
-  const whole = WHOLE.exec(text);
-  if (whole === null) return "it is not a metric's name with labels in braces";
+  const parsed = SELECTOR.exec(text);
+  if (parsed === null) return "it is not a metric's name with labels in braces";
   const matchers: Matcher[] = [];
-  for (let rest = whole[2] ?? ""; rest.trim() !== ""; ) {
-    const one = ONE.exec(rest);
+  for (let rest = parsed[2] ?? ""; rest.trim() !== ""; ) {
+    const one = MATCHER.exec(rest);
     if (one === null) return `${JSON.stringify(rest.trim())} is not a label matcher such as code=~"5.."`;
     const [all, label = "", operator = "=", double, single = ""] = one;
     const value = (double ?? single).replace(/\\(.)/gs, (_, next: string) =>
       next === "n" ? "\n" : /["'\\]/.test(next) ? next : `\\${next}`,
     );
-    const matches = matcherOf(operator, value);
+    const matches = compileMatcher(operator, value);
     if (matches === null) return `${JSON.stringify(value)} is not a regular expression`;
     matchers.push({ label, matches });
     rest = rest.slice(all.length);
   }
-  return { text: text.trim(), name: whole[1] ?? "", matchers };
+  return { text: text.trim(), name: parsed[1] ?? "", matchers };
 }
 
 /** The samples that match a selector. `suffix` selects a part of a histogram, e.g. "_bucket". */
@@ -47,7 +47,7 @@ function isMatch(labels: Labels, matchers: readonly Matcher[]): boolean {
   return matchers.every(({ label, matches }) => matches(labels.get(label) ?? ""));
 }
 
-function matcherOf(operator: string, value: string): Matcher["matches"] | null {
+function compileMatcher(operator: string, value: string): Matcher["matches"] | null {
   if (operator === "=") return (found) => found === value;
   if (operator === "!=") return (found) => found !== value;
   try {

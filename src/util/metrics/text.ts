@@ -28,7 +28,7 @@ export class MetricsTextError extends Error {
 export const PROCESS_START = "process_start_time_seconds";
 
 const NAME = /^[a-zA-Z_:][a-zA-Z0-9_:]*$/;
-const SHOWN = 60;
+const MAX_SHOWN_CHARS = 60;
 
 /** Parses a page. Skipping the labels of names that aren't `wanted` saves most of the time on a 10 MB page. */
 export function parseMetrics(text: string, wanted: (name: string) => boolean = () => true): Scrape {
@@ -48,26 +48,26 @@ export function parseMetrics(text: string, wanted: (name: string) => boolean = (
     number += 1;
     // Lines with the same name are consecutive.
     if (last !== "" && text.startsWith(last, from) && isNameEnd(text.charCodeAt(from + last.length))) {
-      if (list !== null) list.push(sampleOf(text.slice(from + last.length, end), number));
+      if (list !== null) list.push(parseSample(text.slice(from + last.length, end), number));
       continue;
     }
     const line = text.slice(from, end).trim();
     if (line === "" || line.startsWith("#")) continue;
-    const { name, rest } = nameOf(line, number);
+    const { name, rest } = parseName(line, number);
     last = name;
     list = null;
     names.add(name);
     if (!wanted(name)) continue;
     list = samples.get(name) ?? [];
     samples.set(name, list);
-    list.push(sampleOf(rest, number));
+    list.push(parseSample(rest, number));
   }
   if (names.size === 0) throw new MetricsTextError("the page holds no metrics");
   return { names, samples };
 }
 
 /** Value of an unlabelled metric, such as PROCESS_START; undefined if the page lacks it. */
-export function valueOf({ samples }: Scrape, name: string): number | undefined {
+export function metricValue({ samples }: Scrape, name: string): number | undefined {
   return samples.get(name)?.find(({ labels }) => labels.size === 0)?.value;
 }
 
@@ -82,16 +82,16 @@ function isNameEnd(code: number): boolean {
 }
 
 /** Parses the leading name, or the quoted name inside braces that Prometheus 3 uses for special characters. */
-function nameOf(line: string, number: number): { readonly name: string; readonly rest: string } {
+function parseName(line: string, number: number): { readonly name: string; readonly rest: string } {
   const quoted = /^\{\s*"((?:[^"\\]|\\.)*)"\s*,?/.exec(line);
   if (quoted !== null) return { name: unescape(quoted[1] ?? ""), rest: `{${line.slice(quoted[0].length)}` };
   const name = /^[^\s{]*/.exec(line)?.[0] ?? "";
-  if (!NAME.test(name) || name.length === line.length) throw notMetrics(line, number);
+  if (!NAME.test(name) || name.length === line.length) throw invalidLineError(line, number);
   return { name, rest: line.slice(name.length) };
 }
 
 /** Parses the rest of a line: labels, value, and an optional timestamp and exemplar. */
-function sampleOf(rest: string, number: number): Sample {
+function parseSample(rest: string, number: number): Sample {
   const labels = new Map<string, string>();
   let at = skipBlanks(rest, 0);
   if (rest[at] === "{") {
@@ -99,25 +99,25 @@ function sampleOf(rest: string, number: number): Sample {
     while (rest[at] !== "}") {
       const equals = rest.indexOf("=", at);
       const open = skipBlanks(rest, equals + 1);
-      if (equals === -1 || rest[open] !== '"') throw notMetrics(rest, number);
+      if (equals === -1 || rest[open] !== '"') throw invalidLineError(rest, number);
       const close = closingQuote(rest, open + 1);
-      if (close === -1) throw notMetrics(rest, number);
+      if (close === -1) throw invalidLineError(rest, number);
       const value = rest.slice(open + 1, close);
       labels.set(rest.slice(at, equals).trim().replaceAll('"', ""), value.includes("\\") ? unescape(value) : value);
       at = skipBlanks(rest, close + 1);
       if (rest[at] === ",") at = skipBlanks(rest, at + 1);
-      else if (rest[at] !== "}") throw notMetrics(rest, number);
+      else if (rest[at] !== "}") throw invalidLineError(rest, number);
     }
     at = skipBlanks(rest, at + 1);
   }
   const word = /^\S+/.exec(rest.slice(at, at + 64))?.[0] ?? "";
-  const value = numberOf(word);
-  if (value === null) throw notMetrics(rest, number);
+  const value = parseNumber(word);
+  if (value === null) throw invalidLineError(rest, number);
   return { labels, value };
 }
 
 /** NaN is a valid value; null means that the word is not a number. */
-function numberOf(word: string): number | null {
+function parseNumber(word: string): number | null {
   if (/^[+-]?inf(inity)?$/i.test(word)) return word.startsWith("-") ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
   if (/^nan$/i.test(word)) return Number.NaN;
   const value = word === "" ? Number.NaN : Number(word);
@@ -143,7 +143,7 @@ function unescape(value: string): string {
   return value.replace(/\\(.)/g, (_, next: string) => (next === "n" ? "\n" : next));
 }
 
-function notMetrics(line: string, number: number): MetricsTextError {
-  const shown = line.length > SHOWN ? `${line.slice(0, SHOWN)}…` : line;
+function invalidLineError(line: string, number: number): MetricsTextError {
+  const shown = line.length > MAX_SHOWN_CHARS ? `${line.slice(0, MAX_SHOWN_CHARS)}…` : line;
   return new MetricsTextError(`line ${number} is not a metric: ${JSON.stringify(shown)}`);
 }

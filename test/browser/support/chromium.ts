@@ -28,14 +28,18 @@ export async function openChromium(executablePath: string): Promise<Browser> {
 }
 
 /** A page with its console messages, errors and requests. */
-export interface Opened extends AsyncDisposable {
+export interface OpenPage extends AsyncDisposable {
   readonly page: Page;
   readonly said: readonly string[];
   readonly requests: readonly string[];
 }
 
 /** Opens one file. */
-export async function open(browser: Browser, url: string, viewport: { readonly width: number; readonly height: number }): Promise<Opened> {
+export async function open(
+  browser: Browser,
+  url: string,
+  viewport: { readonly width: number; readonly height: number },
+): Promise<OpenPage> {
   const context: BrowserContext = await browser.newContext({ viewport, colorScheme: "light" });
   const page = await context.newPage();
   const said: string[] = [];

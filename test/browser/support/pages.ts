@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { needs } from "../../support/needs.ts";
-import { axeViolations, findChromium, type Opened, open, openChromium } from "./chromium.ts";
+import { axeViolations, findChromium, type OpenPage, open, openChromium } from "./chromium.ts";
 
 export const PHONE = { width: 360, height: 740 };
 const TABLET = { width: 768, height: 1024 };
@@ -24,7 +24,7 @@ const LONG = /^(index|controls)/;
 export interface Tab {
   /** Writes a page to its own file and returns the URL. */
   readonly put: (html: string) => string;
-  readonly open: (url: string, viewport: { readonly width: number; readonly height: number }) => Promise<Opened>;
+  readonly open: (url: string, viewport: { readonly width: number; readonly height: number }) => Promise<OpenPage>;
 }
 
 /** Runs tests in one shared browser, or skips them if there is none. */
@@ -54,7 +54,7 @@ export function inChromium(tests: (tab: Tab) => void): void {
 export function checkPages(pages: Readonly<Record<string, () => string>>, tab: Tab): void {
   describe.each(Object.entries(pages))("%s", (name, make) => {
     let url: string;
-    let opened: Opened;
+    let opened: OpenPage;
 
     beforeAll(async () => {
       url = tab.put(make());

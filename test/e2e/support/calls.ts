@@ -35,7 +35,7 @@ export function longestGap(calls: readonly Call[], fromMs = 0): { readonly from:
 }
 
 /** A probe's rows, or just one endpoint's, with their samples. */
-export function rowsOf(
+export function probeRows(
   events: readonly RunEvent[],
   probe: string,
   endpoint?: string,
@@ -52,7 +52,7 @@ export function rowsOf(
 
 /** The sample that was answered `ackMs` into the run. `anchorMs` is the run's monotonic start time. */
 export function callAnsweredAt(events: readonly RunEvent[], probe: string, ackMs: number, anchorMs: number, endpoint?: string): Call {
-  for (const { row, shots: samples } of rowsOf(events, probe, endpoint)) {
+  for (const { row, shots: samples } of probeRows(events, probe, endpoint)) {
     for (const [n, code, latencyMs] of samples) {
       const dueMs = row.t0Ms + n * row.everyMs;
       if (code === SAMPLE.ok && Math.abs(dueMs + latencyMs - ackMs) < 0.5)

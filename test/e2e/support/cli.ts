@@ -50,7 +50,7 @@ export interface RunOptions {
 }
 
 /** The events of a journal, ignoring a torn last line. */
-export function eventsOf(dir: string): readonly RunEvent[] {
+export function readRunEvents(dir: string): readonly RunEvent[] {
   const file = join(dir, "events.jsonl");
   if (!existsSync(file)) return [];
   const lines = readFileSync(file, "utf8").split("\n");
@@ -58,7 +58,7 @@ export function eventsOf(dir: string): readonly RunEvent[] {
 }
 
 export function eventsOfType<T extends EventBody["type"]>(dir: string, type: T): readonly Extract<RunEvent, { type: T }>[] {
-  return eventsOf(dir).filter((event): event is Extract<RunEvent, { type: T }> => event.type === type);
+  return readRunEvents(dir).filter((event): event is Extract<RunEvent, { type: T }> => event.type === type);
 }
 
 export function pause(ms: number): Promise<void> {
@@ -136,14 +136,14 @@ export function tempCli(): Cli {
         const over = runner !== undefined && (runner.exitCode !== null || runner.signalCode !== null);
         // Read the folder once per iteration, since a new run may appear while the previous one's events are scanned.
         const dir = newestRun();
-        const found = dir === after ? undefined : eventsOf(dir).find(wanted);
+        const found = dir === after ? undefined : readRunEvents(dir).find(wanted);
         if (found !== undefined) return found;
         if (over) throw new Error(`the runner ended with ${runner.exitCode ?? runner.signalCode} before there was such an event`);
         await pause(20);
       }
       throw new Error(
         `no such event within ${timeoutMs} ms; the journal ends with ${JSON.stringify(
-          eventsOf(newestRun())
+          readRunEvents(newestRun())
             .filter(({ type }) => type !== "samples" && type !== "sentinel")
             .slice(-3),
         )}`,

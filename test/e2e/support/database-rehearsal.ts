@@ -34,9 +34,9 @@ export async function rehearseDatabase(
     { note: join(live.dir, `note-${randomHex(4)}`), env: process.env },
     new AbortController().signal,
   );
-  const inTheWay = blockingAnswers(judgeBackup(inspection, { subject: from, maxAgeMs, ignore: [], hasKit: false, earlier: null }));
+  const blockers = blockingAnswers(judgeBackup(inspection, { subject: from, maxAgeMs, ignore: [], hasKit: false, earlier: null }));
   // As in the headline, an unreadable backup leaves the other questions open.
-  const blocking = inTheWay.find(({ question, answer }) => question === "whole" && answer === "unknown") ?? inTheWay[0];
+  const blocking = blockers.find(({ question, answer }) => question === "whole" && answer === "unknown") ?? blockers[0];
   const reasons = blocking?.findings.map(({ note, cure }) => (cure === null ? note : `${note}; ${cure}`)).join(" | ");
   return { outcome: blocking === undefined ? "passes" : `${blocking.question} ${blocking.answer}: ${reasons}`, inspection };
 }

@@ -4,15 +4,15 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { type Cli, tempCli } from "./cli.ts";
 import { KILLED_HOLD } from "./killing.ts";
-import { lookAtLab } from "./look.ts";
+import { readLabState } from "./look.ts";
 
 export interface EtcdLab extends AsyncDisposable {
   readonly cli: Cli;
-  readonly see: () => Promise<Seen>;
+  readonly see: () => Promise<EtcdLabState>;
 }
 
 /** The cluster: members with their ids and processes, relays, the key space, and the files on disk. */
-export interface Seen {
+export interface EtcdLabState {
   readonly members: readonly {
     readonly name: string;
     readonly id: string | null;
@@ -64,7 +64,7 @@ export async function startEtcdLab(): Promise<EtcdLab> {
   return {
     cli,
     see: async () => {
-      const view = await lookAtLab(cli.home, AbortSignal.timeout(30_000));
+      const view = await readLabState(cli.home, AbortSignal.timeout(30_000));
       return {
         members: (view?.members ?? []).map(({ name, id, running, paused, learner, answers }) => ({
           name,

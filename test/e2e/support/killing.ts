@@ -7,7 +7,7 @@ import type { Cli } from "./cli.ts";
 export const KILLED_HOLD = "hold: 120s, deadline: 10m";
 
 /** Whether the fault is active and its effect has been checked. */
-export const holding = (event: RunEvent): boolean => event.type === "hold" && event.data.plannedMs === 120_000;
+export const isHolding = (event: RunEvent): boolean => event.type === "hold" && event.data.plannedMs === 120_000;
 
 /** Runs a playbook on `lab` or another target, and kills the runner when a matching event is journaled. */
 export async function killAt(

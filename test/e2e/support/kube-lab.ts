@@ -6,7 +6,7 @@ import type { Node, Workload } from "../../../src/core/kube/objects.ts";
 import { findProgram } from "../../../src/system/assets/etcd-probe.ts";
 import { type Cli, pause, tempCli } from "./cli.ts";
 import { differences } from "./differences.ts";
-import { lookAtLab } from "./look.ts";
+import { readLabState } from "./look.ts";
 
 /** The reason these tests cannot run here; null if they can. */
 export async function whyNoKubernetes(): Promise<string | null> {
@@ -21,14 +21,14 @@ export interface KubeLab extends AsyncDisposable {
   readonly cli: Cli;
   readonly kube: KubeClient;
   readonly connection: KubeConnection;
-  readonly see: () => Promise<Seen>;
+  readonly see: () => Promise<KubeLabState>;
   /** Waits until the cluster matches its earlier state, and returns one line per remaining difference. */
-  readonly differs: (before: Seen, timeoutMs: number) => Promise<readonly string[]>;
+  readonly differs: (before: KubeLabState, timeoutMs: number) => Promise<readonly string[]>;
   /** Like `differs`, but ignores member IDs, which a restore changes permanently. */
-  readonly differsButForIds: (before: Seen, timeoutMs: number) => Promise<readonly string[]>;
+  readonly differsButForIds: (before: KubeLabState, timeoutMs: number) => Promise<readonly string[]>;
 }
 
-export interface Seen {
+export interface KubeLabState {
   readonly members: readonly { readonly name: string; readonly id: string | null; readonly running: boolean; readonly answers: boolean }[];
   readonly components: readonly {
     readonly name: string;
@@ -59,22 +59,22 @@ export async function startKubeLab(args: readonly string[] = []): Promise<KubeLa
   const cli = tempCli();
   const quota = args.includes("--quota") ? [] : ["--quota", "64MiB"];
   const up = await cli.run(["up", "--name", "lab", "--with", "kubernetes", "--json", ...quota, ...QUICK, ...args]);
-  if (up.code === 0) return labOf(cli, (JSON.parse(up.stdout) as { kube: KubeConnection }).kube);
+  if (up.code === 0) return wrapLab(cli, (JSON.parse(up.stdout) as { kube: KubeConnection }).kube);
   await cli[Symbol.asyncDispose]();
   throw new Error(`up failed: ${up.stderr}`);
 }
 
-function labOf(cli: Cli, connection: KubeConnection): KubeLab {
+function wrapLab(cli: Cli, connection: KubeConnection): KubeLab {
   const kube = openKube(connection);
-  const see = async (): Promise<Seen> => {
+  const see = async (): Promise<KubeLabState> => {
     const signal = AbortSignal.timeout(30_000);
-    const listed = async <T>(list: Promise<{ readonly items: readonly T[] }>): Promise<readonly T[]> =>
+    const itemsOrEmpty = async <T>(list: Promise<{ readonly items: readonly T[] }>): Promise<readonly T[]> =>
       (await list.catch(() => ({ items: [] }))).items;
     const [view, nodes, deployments, namespaces] = await Promise.all([
-      lookAtLab(cli.home, signal),
-      listed(kube.list<Node>("nodes", {}, signal)),
-      listed(kube.list<Workload>("deployments", {}, signal)),
-      listed(kube.list("namespaces", {}, signal)),
+      readLabState(cli.home, signal),
+      itemsOrEmpty(kube.list<Node>("nodes", {}, signal)),
+      itemsOrEmpty(kube.list<Workload>("deployments", {}, signal)),
+      itemsOrEmpty(kube.list("namespaces", {}, signal)),
     ]);
     return {
       members: (view?.members ?? []).map(({ name, id, running, answers }) => ({ name, id, running, answers })),
@@ -94,7 +94,11 @@ function labOf(cli: Cli, connection: KubeConnection): KubeLab {
       namespaces: namespaces.map(({ metadata }) => metadata.name).filter((name) => name.startsWith("firedrill-")),
     };
   };
-  const differing = async (before: Seen, timeoutMs: number, ofInterest: (seen: Seen) => Seen): Promise<readonly string[]> => {
+  const waitForMatch = async (
+    before: KubeLabState,
+    timeoutMs: number,
+    ofInterest: (seen: KubeLabState) => KubeLabState,
+  ): Promise<readonly string[]> => {
     for (const untilMs = Date.now() + timeoutMs; ; await pause(500)) {
       const found = differences(ofInterest(before), ofInterest(await see()));
       if (found.length === 0 || Date.now() > untilMs) return found;
@@ -105,8 +109,8 @@ function labOf(cli: Cli, connection: KubeConnection): KubeLab {
     kube,
     connection,
     see,
-    differs: (before, timeoutMs) => differing(before, timeoutMs, (seen) => seen),
-    differsButForIds: (before, timeoutMs) => differing(before, timeoutMs, withoutIds),
+    differs: (before, timeoutMs) => waitForMatch(before, timeoutMs, (seen) => seen),
+    differsButForIds: (before, timeoutMs) => waitForMatch(before, timeoutMs, withoutIds),
     [Symbol.asyncDispose]: async () => {
       kube[Symbol.dispose]();
       await cli[Symbol.asyncDispose]();
@@ -115,6 +119,6 @@ function labOf(cli: Cli, connection: KubeConnection): KubeLab {
 }
 
 /** The cluster's state without member IDs. */
-function withoutIds(seen: Seen): Seen {
+function withoutIds(seen: KubeLabState): KubeLabState {
   return { ...seen, members: seen.members.map((member) => ({ ...member, id: null })) };
 }

@@ -23,12 +23,12 @@ const ELSEWHERE: ReadonlySet<string> = new Set([
   "alarm-reaches-somebody.yaml",
 ]);
 const MAX_TRIES = 3;
-const textOf = (name: string): string => readFileSync(join(root, "playbooks", name), "utf8");
-const needsNodes = (name: string): boolean => /^ {2}target: \{ type: kind/m.test(textOf(name));
+const readPlaybook = (name: string): string => readFileSync(join(root, "playbooks", name), "utf8");
+const needsNodes = (name: string): boolean => /^ {2}target: \{ type: kind/m.test(readPlaybook(name));
 const all = ["", "outages"]
   .flatMap((folder) => readdirSync(join(root, "playbooks", folder)).map((name) => join(folder, name)))
   .filter((name) => name.endsWith(".yaml") && !ELSEWHERE.has(name) && !needsNodes(name));
-const needsKubernetes = (name: string): boolean => /^ {2}requires:.*kubernetes:/m.test(textOf(name));
+const needsKubernetes = (name: string): boolean => /^ {2}requires:.*kubernetes:/m.test(readPlaybook(name));
 
 /** Runs a shipped playbook, and retries as its report advises if this machine was too busy to measure. */
 export async function runShipped(cli: Cli, name: string, ...options: readonly string[]): Promise<Ended> {
@@ -43,13 +43,13 @@ export async function runShipped(cli: Cli, name: string, ...options: readonly st
  * happen during it.
  */
 function runPlaybookArgs(cli: Cli, name: string, ...options: readonly string[]): readonly string[] {
-  const holds = name !== "node-offline.yaml" && /^ {4}hold: \{ type: duration/m.test(textOf(name));
+  const holds = name !== "node-offline.yaml" && /^ {4}hold: \{ type: duration/m.test(readPlaybook(name));
   // The speed of the test machine's disks is not under test.
   const limits = name === "metrics-after-crash.yaml" ? ["--set", "fsync=5s", "--set", "commit=5s", "--set", "stop=8s"] : [];
   // 70 requests a second fill two slow cores, and an API server that starts then starves the others. The limits stay as shipped.
   const file =
     name.startsWith("apiserver-") && SHORT_LIMITS.includes(name)
-      ? cli.file(name, textOf(name).replaceAll(/every: (50|100)ms/g, "every: 250ms"))
+      ? cli.file(name, readPlaybook(name).replaceAll(/every: (50|100)ms/g, "every: 250ms"))
       : join("playbooks", name);
   return ["run", ...options, ...(holds ? ["--set", "hold=3s"] : []), ...limits, file];
 }

@@ -30,7 +30,7 @@ export async function program(file: string, args: readonly string[], input = "")
   return stdout.trim();
 }
 
-export function kubeconfigOf(cluster: string, from: "pods" | "here" = "pods"): Promise<string> {
+export function kindKubeconfig(cluster: string, from: "pods" | "here" = "pods"): Promise<string> {
   return program("kind", ["get", "kubeconfig", "--name", cluster, ...(from === "pods" ? ["--internal"] : [])]);
 }
 
@@ -63,7 +63,7 @@ export const PULL_SECRET = secret(
   "kubernetes.io/dockerconfigjson",
 );
 
-export async function furnishTargets(): Promise<void> {
+export async function deployDemoWorkloads(): Promise<void> {
   for (const cluster of ["fleet-a", "fleet-b"]) {
     await apply(cluster, null, ...demoWorkloads("registry.k8s.io/pause:3.10", true).map(({ object }) => object));
     await kubectlOn(cluster, ["-n", "demo", "rollout", "status", "deployment/web", "--timeout=180s"]);
@@ -97,7 +97,7 @@ export async function fleetLab(...objects: readonly object[]): Promise<FleetLab>
   const name = `firedrill-${Date.now().toString(36)}`;
   const url = `s3://reports/${name}`;
   const env = { ...BUCKET, FIREDRILL_REPORTS: url };
-  const kubeconfig = cli.file("management", await kubeconfigOf("fleet", "here"));
+  const kubeconfig = cli.file("management", await kindKubeconfig("fleet", "here"));
   const kubectl: FleetLab["kubectl"] = (...args) => kubectlOn("fleet", ["-n", name, ...args]);
   const helm: FleetLab["helm"] = (...args) => program("helm", ["--kubeconfig", kubeconfig, "-n", name, ...args]);
   const labels = { "pod-security.kubernetes.io/enforce": "restricted" };

@@ -92,13 +92,13 @@ export async function startKindLab(layout: string, nodeImage: string = image ?? 
         .toSorted(),
     on: (node, ...argv) => docker("exec", node, ...argv).stdout,
     whole: async (withinMs = 180_000) => {
-      let said = "";
+      let output = "";
       for (const untilMs = Date.now() + withinMs; Date.now() < untilMs; await pause(1000)) {
         const status = await cli.run(["status", target]);
         if (status.code === 0) return;
-        said = status.stdout + status.stderr;
+        output = status.stdout + status.stderr;
       }
-      throw new Error(`${target} is not whole after ${withinMs} ms: ${said}`);
+      throw new Error(`${target} is not whole after ${withinMs} ms: ${output}`);
     },
     [Symbol.asyncDispose]: async () => {
       await cli.run(["down", target, "--force"]);

@@ -52,8 +52,8 @@ export function movingVolumes(more: string): MovingVolumes {
       kubectl(cluster, ["apply", "-f", "-"], volumesText());
       for (const worker of WORKERS) {
         const node = `${cluster}-${worker}`;
-        servers.push(grpcServer(driverOn(node)).listen(join(dir, worker, "plugin", "csi.sock")));
-        servers.push(grpcServer(registrationOf()).listen(join(dir, worker, "registry", `${DRIVER}-reg.sock`)));
+        servers.push(grpcServer(driverHandlers(node)).listen(join(dir, worker, "plugin", "csi.sock")));
+        servers.push(grpcServer(registrationHandlers()).listen(join(dir, worker, "registry", `${DRIVER}-reg.sock`)));
       }
       attach(cluster, ending.signal);
     },
@@ -94,7 +94,7 @@ function volumesText(): string {
 }
 
 /** The registration calls that kubelet makes before it uses a driver (k8s.io/kubelet, pluginregistration/v1). */
-function registrationOf(): Parameters<typeof grpcServer>[0] {
+function registrationHandlers(): Parameters<typeof grpcServer>[0] {
   return {
     "/pluginregistration.Registration/GetInfo": async () => ({ 1: "CSIPlugin", 2: DRIVER, 3: `${PLUGIN}/csi.sock`, 4: ["1.0.0"] }),
     "/pluginregistration.Registration/NotifyRegistrationStatus": async () => ({}),
@@ -102,13 +102,13 @@ function registrationOf(): Parameters<typeof grpcServer>[0] {
 }
 
 /** The Identity and Node services of CSI 1.x, using the specification's field numbers. */
-function driverOn(node: string): Parameters<typeof grpcServer>[0] {
+function driverHandlers(node: string): Parameters<typeof grpcServer>[0] {
   const run = async (script: string, ...args: readonly string[]): Promise<Readonly<Record<number, string>>> =>
     new Promise((resolve, reject) => {
       const child = spawn("docker", ["exec", node, "sh", "-ec", script, "sh", ...args], { stdio: ["ignore", "ignore", "pipe"] });
-      let said = "";
-      child.stderr.on("data", (part: Buffer) => (said += part.toString()));
-      child.on("close", (code) => (code === 0 ? resolve({}) : reject(new Error(`${node}: ${said}`))));
+      let stderrText = "";
+      child.stderr.on("data", (part: Buffer) => (stderrText += part.toString()));
+      child.on("close", (code) => (code === 0 ? resolve({}) : reject(new Error(`${node}: ${stderrText}`))));
     });
   const [VOLUME, UNPUBLISH_TARGET, PUBLISH_TARGET] = [1, 2, 4];
   const at = (request: Fields, field: number): string => request.get(field) ?? "";

@@ -29,7 +29,7 @@ function define(group: string, version: string, hasStatus: boolean, ...kinds: re
   }
 }
 
-function workplace(objects: readonly object[]) {
+function createWorkspace(objects: readonly object[]) {
   const dir = mkdtempSync(join(tmpdir(), "fd-gitops-"));
   const [repo, children] = [join(dir, "repo"), [] as ChildProcess[]];
   mkdirSync(repo);
@@ -54,7 +54,7 @@ function workplace(objects: readonly object[]) {
 
 /** One Application without automatic sync, synced once. */
 export async function startArgoCd(objects: readonly object[]): Promise<Disposable> {
-  const { dir, repo, start, end } = workplace(objects);
+  const { dir, repo, start, end } = createWorkspace(objects);
   const git = (...args: readonly string[]): unknown =>
     execFileSync("git", ["-C", repo, "-c", "user.name=t", "-c", "user.email=t@test", ...args]);
   for (const args of [
@@ -99,7 +99,7 @@ export async function startArgoCd(objects: readonly object[]): Promise<Disposabl
 
 /** One Kustomization that reconciles once an hour. The test serves its source. */
 export async function startFlux(objects: readonly object[]): Promise<Disposable> {
-  const { repo, start, end } = workplace(objects);
+  const { repo, start, end } = createWorkspace(objects);
   const archive = execFileSync("tar", ["-C", repo, "-cz", "all.yaml"]);
   const server = await webServer((_request, response) => response.end(archive));
   define("source.toolkit.fluxcd.io", "v1", false, "GitRepository", "Bucket", "OCIRepository", "ExternalArtifact");

@@ -8,7 +8,7 @@ import { demoWorkloads } from "../../../src/operations/kube/sample-workloads.ts"
 import { clusterType } from "../../../src/targets/profile/type.ts";
 import { type Cli, tempCli } from "../../e2e/support/cli.ts";
 import { kubectl } from "../../ssh/support/lab.ts";
-import { POD_CASES, tourOf } from "../../support/drill-cases.ts";
+import { POD_CASES, tourYaml } from "../../support/drill-cases.ts";
 import type { DrillLab } from "../../support/drill-controls.ts";
 
 export const KUBECONFIG: string = process.env["FIREDRILL_POD_KUBECONFIG"] ?? "";
@@ -48,15 +48,15 @@ export async function startPodLab(
     "pod",
     "--service-account",
     "firedrill/runner",
-    ...((typeof playbooks === "function" ? playbooks(cli) : playbooks) ?? [cli.file("all.yaml", tourOf("all", POD_CASES))]),
+    ...((typeof playbooks === "function" ? playbooks(cli) : playbooks) ?? [cli.file("all.yaml", tourYaml("all", POD_CASES))]),
   ]);
   expect(roles.code, roles.stdout + roles.stderr).toBe(0);
   kubectl(KUBECONFIG, ["apply", "-f", "-"], roles.stdout);
   const token = admin("-n", "firedrill", "create", "token", "runner", "--duration=3h");
   const login = cli.file("kubeconfig", readFileSync(KUBECONFIG, "utf8").replace(/client-certificate-data: .*\n.*/, `token: ${token}`));
   admin("-n", "demo", "rollout", "status", "deployment/web", "--timeout=180s");
-  const way = ["--nodes-by", "pod", "--node-image", "busybox:1.35"];
-  const added = await cli.run(["target", "add", "shop", "--kubeconfig", login, "--environment", "disposable", ...way]);
+  const accessArgs = ["--nodes-by", "pod", "--node-image", "busybox:1.35"];
+  const added = await cli.run(["target", "add", "shop", "--kubeconfig", login, "--environment", "disposable", ...accessArgs]);
   expect(added.stdout + added.stderr).toContain("2 workers reachable by pod");
   const host = { home: cli.home, cwd: base.dir, env: cli.env, mayInstall: false, onProgress: () => undefined };
   return {
@@ -69,9 +69,9 @@ export async function startPodLab(
     whole: async () => {
       expect(ourObjects()).toBe("");
       // Firedrill no longer checks a node it has left, so check it directly.
-      const look =
+      const script =
         "systemctl is-active kubelet; ls -d /var/lib/firedrill /run/firedrill* 2>/dev/null; nft list tables | grep firedrill; true";
-      for (const node of workers) expect(docker("exec", node, "sh", "-c", look)).toBe("active");
+      for (const node of workers) expect(docker("exec", node, "sh", "-c", script)).toBe("active");
       admin("wait", "--for=condition=Ready", "nodes", "--all", "--timeout=180s");
     },
     [Symbol.asyncDispose]: async () => base[Symbol.asyncDispose](),

@@ -136,13 +136,13 @@ export async function startSshLab(machines: Machines, environment = "disposable"
     snapshots: join(cli.home, "none"),
     open: async (signal) => clusterType.open(host, { name }, signal),
     whole: async () => {
-      let said = "";
+      let output = "";
       for (const untilMs = Date.now() + 180_000; Date.now() < untilMs; await pause(1000)) {
         const status = await cli.run(["status", target]);
         if (status.code === 0) return;
-        said = status.stdout + status.stderr;
+        output = status.stdout + status.stderr;
       }
-      throw new Error(`${target} is not whole: ${said}`);
+      throw new Error(`${target} is not whole: ${output}`);
     },
     aloneFor: async (seconds) => {
       // sshd must restart by itself, because no login is possible while it is down.

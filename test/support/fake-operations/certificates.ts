@@ -1,8 +1,8 @@
-import { errorOf } from "../../../src/core/errors.ts";
+import { createError } from "../../../src/core/errors.ts";
 import type { certificateOperations } from "../../../src/core/operations/certificates.ts";
 import { say } from "../../../src/text/say.ts";
 import { machineCertificates, machineUp } from "../fake-machines.ts";
-import { CERTIFICATES, notAfterOf } from "../fake-pki.ts";
+import { CERTIFICATES, expiryDate } from "../fake-pki.ts";
 import type { Fakes } from "./world.ts";
 
 export const certificateFakes: Fakes<typeof certificateOperations> = {
@@ -17,15 +17,15 @@ export const certificateFakes: Fakes<typeof certificateOperations> = {
     machine.pki = new Map(
       [...machine.pki].map(([name, held]) => {
         const serial = `${Number.parseInt(held.serial, 10) + 1}-${name}`;
-        return [name, renewed.has(name) ? { serial, notAfter: notAfterOf(2100) } : held];
+        return [name, renewed.has(name) ? { serial, notAfter: expiryDate(2100) } : held];
       }),
     );
     return { renewed: op.node };
   },
   "pki.expire": (op, { site }) => {
     const machine = machineUp(site, op.node);
-    if (!machine.pkiAsides.has(op.tag)) throw errorOf("TOOL_FAILED", say`no copy ${op.tag}`);
-    machine.pki = new Map(machine.pki).set("apiserver", { serial: op.serial, notAfter: notAfterOf(2020) });
+    if (!machine.pkiAsides.has(op.tag)) throw createError("TOOL_FAILED", say`no copy ${op.tag}`);
+    machine.pki = new Map(machine.pki).set("apiserver", { serial: op.serial, notAfter: expiryDate(2020) });
     return { expired: op.serial };
   },
   "pki.bringBack": (op, { site }) => {
@@ -40,7 +40,7 @@ export const certificateFakes: Fakes<typeof certificateOperations> = {
   "wait.served": (op, { site }) => {
     const now = machineCertificates(site, op.node);
     const others = op.certificates.filter(({ name, serial }) => now.find((each) => each.name === name)?.servedSerial !== serial);
-    if (others.length > 0) throw errorOf("TIMED_OUT", say`not served: ${others.map(({ name }) => name).join(", ")}`);
+    if (others.length > 0) throw createError("TIMED_OUT", say`not served: ${others.map(({ name }) => name).join(", ")}`);
     return { served: op.certificates.length };
   },
 };

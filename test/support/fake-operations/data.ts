@@ -1,10 +1,10 @@
-import { errorOf } from "../../../src/core/errors.ts";
+import { createError } from "../../../src/core/errors.ts";
 import type { dataOperations, resetOperations } from "../../../src/core/operations/data.ts";
 import type { OpOf } from "../../../src/core/operations/index.ts";
 import { say } from "../../../src/text/say.ts";
 import type { Json } from "../../../src/util/json.ts";
 import { cloneData, type FakeCluster, type FakeMember, member } from "../fake-cluster.ts";
-import { type Fakes, type FakeWorld, stored } from "./world.ts";
+import { type Fakes, type FakeWorld, memberData } from "./world.ts";
 
 export const dataFakes: Fakes<typeof dataOperations> = {
   "data.setAside": keepAside,
@@ -20,7 +20,7 @@ export const dataFakes: Fakes<typeof dataOperations> = {
   "data.discardAside": (op, { cluster }) => ({ discarded: member(cluster, op.member).asides.delete(op.tag) }),
   "data.flip": (op, { cluster }) => {
     stoppedMember(cluster, op);
-    const data = stored(cluster, op.member);
+    const data = memberData(cluster, op.member);
     const hits = [...data.kv].filter(([, value]) => value.includes(op.marker));
     if (hits.length === 0) throw new Error("the marker is not in the file");
     for (const [key] of hits) data.flipped.set(key, "flipped");
@@ -29,7 +29,7 @@ export const dataFakes: Fakes<typeof dataOperations> = {
   "data.restore": (op, { cluster }) => {
     const one = stoppedMember(cluster, op);
     const saved = cluster.files.get(op.snapshot);
-    if (saved === undefined) throw errorOf("SNAPSHOT_INVALID", say`no file "${op.snapshot}"`);
+    if (saved === undefined) throw createError("SNAPSHOT_INVALID", say`no file "${op.snapshot}"`);
     if (one.data !== null) throw new Error("the data folder is not empty");
     const id = (name: string): string => `${name}-${op.token}`;
     one.data = {

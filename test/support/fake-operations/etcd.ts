@@ -1,4 +1,4 @@
-import { errorOf } from "../../../src/core/errors.ts";
+import { createError } from "../../../src/core/errors.ts";
 import type { etcdOperations } from "../../../src/core/operations/etcd.ts";
 import type { Op, OpOf } from "../../../src/core/operations/index.ts";
 import { say } from "../../../src/text/say.ts";
@@ -9,9 +9,9 @@ import type { Fakes, FakeWorld } from "./world.ts";
 export const etcdFakes: Fakes<typeof etcdOperations> = {
   "wait.answers": (op, { cluster }) => {
     const silent = op.members.filter((name) => !member(cluster, name).running || member(cluster, name).paused);
-    if (silent.length > 0) throw errorOf("TIMED_OUT", say`${silent.join(", ")} do not answer`);
+    if (silent.length > 0) throw createError("TIMED_OUT", say`${silent.join(", ")} do not answer`);
     const astray = op.members.filter((name) => !followers(cluster).some((follower) => follower.name === name));
-    if (op.withLeader && astray.length > 0) throw errorOf("TIMED_OUT", say`${astray.join(", ")} have no leader`);
+    if (op.withLeader && astray.length > 0) throw createError("TIMED_OUT", say`${astray.join(", ")} have no leader`);
     return { members: op.members };
   },
   "etcd.moveLeader": (op, { cluster }) => {
@@ -21,7 +21,7 @@ export const etcdFakes: Fakes<typeof etcdOperations> = {
   },
   "etcd.put": (op, { cluster }) => {
     const data = leaderData(cluster);
-    if (anyAlarm(cluster)) throw new Error("mvcc: database space exceeded");
+    if (hasAlarm(cluster)) throw new Error("mvcc: database space exceeded");
     data.kv.set(op.key, op.value);
     data.revision += 1;
     return { revision: data.revision };
@@ -40,7 +40,7 @@ export const etcdFakes: Fakes<typeof etcdOperations> = {
     const data = leaderData(cluster);
     data.kv.set(`${op.prefix}1`, "x");
     data.revision += 1;
-    for (const one of followers(cluster)) raised(cluster, one.name).add("NOSPACE");
+    for (const one of followers(cluster)) memberAlarms(cluster, one.name).add("NOSPACE");
     return { keys: 1 };
   },
   "etcd.compact": (_op, { cluster }) => {
@@ -104,12 +104,12 @@ function reinstate(cluster: FakeCluster, data: FakeData, op: OpOf<"etcd.reinstat
   return { member: op.member };
 }
 
-function raised(cluster: FakeCluster, name: string): Set<string> {
+function memberAlarms(cluster: FakeCluster, name: string): Set<string> {
   const found = cluster.alarms.get(name) ?? new Set<string>();
   cluster.alarms.set(name, found);
   return found;
 }
 
-function anyAlarm(cluster: FakeCluster): boolean {
+function hasAlarm(cluster: FakeCluster): boolean {
   return [...cluster.alarms.values()].some((names) => names.size > 0);
 }

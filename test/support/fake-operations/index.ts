@@ -4,7 +4,7 @@ import type { OPERATIONS, Op } from "../../../src/core/operations/index.ts";
 import type { Json } from "../../../src/util/json.ts";
 import { type FakeCluster, settle } from "../fake-cluster.ts";
 import type { FakeControlPlane } from "../fake-components.ts";
-import { type FakeSite, machineUp, nodeOf } from "../fake-machines.ts";
+import { type FakeSite, findProcessNode, machineUp } from "../fake-machines.ts";
 import { backupFakes } from "./backups.ts";
 import { certificateFakes } from "./certificates.ts";
 import { dataFakes, resetFakes } from "./data.ts";
@@ -70,6 +70,6 @@ export function performFake(op: Op, cluster: FakeCluster, plane: FakeControlPlan
 function refuseUnreachable(site: FakeSite, op: Op): void {
   if (!/^(member|component|data)\./.test(op.op)) return;
   const process = "member" in op ? op.member : "component" in op ? op.component : undefined;
-  const node = process === undefined ? undefined : nodeOf(site, process);
+  const node = process === undefined ? undefined : findProcessNode(site, process);
   if (node !== undefined) machineUp(site, node);
 }

@@ -8,13 +8,14 @@ import { type Fakes, type FakeWorld, reachApi } from "./world.ts";
 export const namespaceFakes: Fakes<typeof namespaceOperations> = {
   "kube.deleteCanaries": () => ({}),
   "etcd.keepNamespace": (op, { plane }) => {
-    const objects = objectsOf(plane, op.namespace);
+    const objects = namespaceObjects(plane, op.namespace);
     plane.kept.set(op.file, objects);
     return { objects: objects.length };
   },
   "kube.wipeNamespace": (op, { plane }) => {
     const kube = reachApi(plane);
-    for (const { resource, object } of objectsOf(plane, op.name)) kube.drop(resource, object.metadata.namespace, object.metadata.name);
+    for (const { resource, object } of namespaceObjects(plane, op.name))
+      kube.drop(resource, object.metadata.namespace, object.metadata.name);
     return { deleted: op.name };
   },
   "etcd.bringNamespaceBack": restoreMissing,
@@ -28,17 +29,17 @@ export const namespaceFakes: Fakes<typeof namespaceOperations> = {
 
 function restoreMissing(op: OpOf<"etcd.bringNamespaceBack" | "etcd.restoreNamespace">, { plane }: FakeWorld): Json {
   const file = op.op === "etcd.bringNamespaceBack" ? op.file : op.kept;
-  const there = new Set(objectsOf(plane, op.namespace).map(keyOf));
-  const missing = (plane.kept.get(file) ?? []).filter((each) => !there.has(keyOf(each)));
+  const existing = new Set(namespaceObjects(plane, op.namespace).map(objectKey));
+  const missing = (plane.kept.get(file) ?? []).filter((each) => !existing.has(objectKey(each)));
   for (const { resource, object } of missing) plane.kube.put(resource, object);
   return { restored: missing.length, same: missing.length, older: [], missing: [] };
 }
 
-type Placed = FakeControlPlane["kept"] extends Map<string, readonly (infer One)[]> ? One : never;
+type ResourceObject = FakeControlPlane["kept"] extends Map<string, readonly (infer One)[]> ? One : never;
 
-const keyOf = ({ resource, object }: Placed): string => `${resource}/${object.metadata.name}`;
+const objectKey = ({ resource, object }: ResourceObject): string => `${resource}/${object.metadata.name}`;
 
-function objectsOf({ kube }: FakeControlPlane, namespace: string): readonly Placed[] {
+function namespaceObjects({ kube }: FakeControlPlane, namespace: string): readonly ResourceObject[] {
   return (Object.keys(KUBE_RESOURCES) as KubeResource[]).flatMap((resource) =>
     kube
       .all(resource)

@@ -1,7 +1,14 @@
-import { errorOf } from "../../../src/core/errors.ts";
+import { createError } from "../../../src/core/errors.ts";
 import { FENCE_LABEL } from "../../../src/core/kube/client.ts";
 import { drainFilter } from "../../../src/core/kube/drain-filter.ts";
-import { type Node, OUT_OF_SERVICE, objectName, type Pod, type PodDisruptionBudget, selectorFits } from "../../../src/core/kube/objects.ts";
+import {
+  type Node,
+  OUT_OF_SERVICE,
+  objectName,
+  type Pod,
+  type PodDisruptionBudget,
+  selectorMatches,
+} from "../../../src/core/kube/objects.ts";
 import type { OpOf } from "../../../src/core/operations/index.ts";
 import type { nodeOperations } from "../../../src/core/operations/nodes.ts";
 import { say } from "../../../src/text/say.ts";
@@ -9,7 +16,7 @@ import type { Json } from "../../../src/util/json.ts";
 import type { FakeCluster } from "../fake-cluster.ts";
 import { type FakeControlPlane, settlePlane } from "../fake-components.ts";
 import { machineNamed } from "../fake-machines.ts";
-import { type Fakes, type FakeWorld, marked, reachApi } from "./world.ts";
+import { type Fakes, type FakeWorld, reachApi, withStepLabel } from "./world.ts";
 
 export const nodeFakes: Fakes<typeof nodeOperations> = {
   "kube.cordon": (op, { plane }) => {
@@ -17,7 +24,7 @@ export const nodeFakes: Fakes<typeof nodeOperations> = {
     const node = kube.all<Node>("nodes").find(({ metadata }) => metadata.name === op.node);
     if (node === undefined) return { gone: true };
     const spec = { ...node.spec, unschedulable: op.unschedulable };
-    kube.put("nodes", { ...marked(node, op.unschedulable ? op.tag : null), spec } as Node);
+    kube.put("nodes", { ...withStepLabel(node, op.unschedulable ? op.tag : null), spec } as Node);
     return { node: op.node };
   },
   "kube.labelNode": (op, { plane }) => {
@@ -42,7 +49,7 @@ export const nodeFakes: Fakes<typeof nodeOperations> = {
 function setFence(op: OpOf<"node.fence" | "node.unfence">, { site }: FakeWorld): Json {
   const fenced = op.op === "node.fence";
   if (fenced && machineNamed(site, op.node).power !== "stopped")
-    throw errorOf("TARGET_LACKS_CAPABILITY", say`nothing proves that the machine of ${op.node} is off`);
+    throw createError("TARGET_LACKS_CAPABILITY", say`nothing proves that the machine of ${op.node} is off`);
   const node = site.plane.kube.all<Node>("nodes").find(({ metadata }) => metadata.name === op.node);
   if (node === undefined) return { gone: true };
   const { [FENCE_LABEL]: _, ...labels } = node.metadata.labels ?? {};
@@ -59,14 +66,14 @@ function drain(plane: FakeControlPlane, cluster: FakeCluster, op: OpOf<"kube.dra
   const daemonSetExists = (): boolean => true;
   const verdicts = on.map((pod) => ({ pod, verdict: drainFilter(pod, { ...op, daemonSetExists }) }));
   const refused = verdicts.find(({ verdict }) => verdict.action === "refuse");
-  if (refused !== undefined) throw errorOf("DRAIN_REFUSED", say`${objectName(refused.pod)} may not go`);
+  if (refused !== undefined) throw createError("DRAIN_REFUSED", say`${objectName(refused.pod)} may not go`);
   const blocked: { pod: string; why: string }[] = [];
   for (const { pod, verdict } of verdicts) {
     if (verdict.action !== "evict") continue;
     settlePlane(plane, cluster);
     const budget = kube
       .all<PodDisruptionBudget>("poddisruptionbudgets")
-      .find(({ metadata, spec }) => metadata.namespace === pod.metadata.namespace && selectorFits(spec?.selector, pod.metadata.labels));
+      .find(({ metadata, spec }) => metadata.namespace === pod.metadata.namespace && selectorMatches(spec?.selector, pod.metadata.labels));
     if (budget !== undefined && !op.disableEviction && budget.status?.disruptionsAllowed === 0) {
       blocked.push({ pod: objectName(pod), why: `PodDisruptionBudget ${objectName(budget)} allows no disruption` });
     } else kube.drop("pods", pod.metadata.namespace, pod.metadata.name);

@@ -1,4 +1,4 @@
-import { errorOf } from "../../../src/core/errors.ts";
+import { createError } from "../../../src/core/errors.ts";
 import { isNodeReady, type Node } from "../../../src/core/kube/objects.ts";
 import type { OpOf } from "../../../src/core/operations/index.ts";
 import type { powerOperations } from "../../../src/core/operations/power.ts";
@@ -21,7 +21,7 @@ function waitForNodes(op: OpOf<"wait.returned" | "wait.nodesReady">, { site }: F
   const ready = new Set(site.plane.kube.all<Node>("nodes").flatMap((node) => (isNodeReady(node) ? [node.metadata.name] : [])));
   const servers = site.plane.kube.servers.some((name) => !site.plane.kube.down.has(name));
   const waiting = op.nodes.filter((name) => machineNamed(site, name).power !== "running" || !ready.has(name) || !servers);
-  if (waiting.length > 0) throw errorOf("TIMED_OUT", say`${waiting.join(", ")} are not ready`);
+  if (waiting.length > 0) throw createError("TIMED_OUT", say`${waiting.join(", ")} are not ready`);
   return { ready: op.nodes, order: op.nodes.map((name, index) => ({ what: "node", name, afterMs: index })) };
 }
 

@@ -1,4 +1,4 @@
-import { errorOf } from "../../../src/core/errors.ts";
+import { createError } from "../../../src/core/errors.ts";
 import type { OpOf } from "../../../src/core/operations/index.ts";
 import type { processOperations } from "../../../src/core/operations/processes.ts";
 import { say } from "../../../src/text/say.ts";
@@ -32,7 +32,7 @@ export const processFakes: Fakes<typeof processOperations> = {
   "wait.apiReady": (op, { cluster, plane }) => {
     settlePlane(plane, cluster);
     const missing = op.components.filter((name) => plane.kube.down.has(name));
-    if (missing.length > 0) throw errorOf("TIMED_OUT", say`${missing.join(", ")} are not ready`);
+    if (missing.length > 0) throw createError("TIMED_OUT", say`${missing.join(", ")} are not ready`);
     return { ready: op.components };
   },
   "container.kill": (op, { site }) => {

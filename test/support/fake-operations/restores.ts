@@ -1,14 +1,14 @@
 import type { BackupInspection } from "../../../src/core/backup/inspection.ts";
-import { type Restored, restored, thing } from "../../../src/core/backup/restored.ts";
+import { type RestoreSummary, restoredItem, summarizeRestore } from "../../../src/core/backup/restored.ts";
 import type { restoreOperations } from "../../../src/core/operations/restores.ts";
 import { goodInspection } from "../inspections.ts";
 import { namespaceFakes } from "./namespaces.ts";
 import { type Fakes, reachApi } from "./world.ts";
 
-export function allBack(of: Restored["of"]): Restored & { readonly inspection?: BackupInspection } {
+export function allBack(of: RestoreSummary["of"]): RestoreSummary & { readonly inspection?: BackupInspection } {
   return {
     ...(of === "backup" && { inspection: goodInspection() }),
-    ...restored({ of, source: "fake", takenAt: null, tookMs: 1 }, [thing("Deployment demo/web", "back")]),
+    ...summarizeRestore({ of, source: "fake", takenAt: null, tookMs: 1 }, [restoredItem("Deployment demo/web", "back")]),
   };
 }
 

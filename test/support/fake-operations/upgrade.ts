@@ -1,4 +1,4 @@
-import { errorOf } from "../../../src/core/errors.ts";
+import { createError } from "../../../src/core/errors.ts";
 import type { Node } from "../../../src/core/kube/objects.ts";
 import type { upgradeOperations } from "../../../src/core/operations/upgrade.ts";
 import { say } from "../../../src/text/say.ts";
@@ -19,17 +19,17 @@ export const upgradeFakes: Fakes<typeof upgradeOperations> = {
   "upgrade.node": (op, { site }) => moveTo(site, machineUp(site, op.node), op.version),
   "upgrade.gate": (op, { site }) => {
     const { version } = machineUp(site, op.node);
-    if (version !== op.version) throw errorOf("NOT_ACCOMPLISHED", say`${op.node} is at ${version}`);
+    if (version !== op.version) throw createError("NOT_ACCOMPLISHED", say`${op.node} is at ${version}`);
     // The only in-memory program; it takes the node's name.
     if (op.command?.[0] === "refuse" && op.command[1] === op.node)
-      throw errorOf("NOT_ACCOMPLISHED", say`the gate after "${op.node}" stays shut: "refuse" ended with exit code 1`);
+      throw createError("NOT_ACCOMPLISHED", say`the gate after "${op.node}" stays shut: "refuse" ended with exit code 1`);
     return { node: op.node, version, passed: true };
   },
   "upgrade.rollBack": (op, { site }) => {
     const nodes = [...op.controlPlanes, ...op.workers].filter((node) => machineUp(site, node).upgradeAsides.has(op.tag));
     if (nodes.length === 0) return { nothing: true, removed: site.cluster.files.delete(op.snapshot) };
     const saved = site.cluster.files.get(op.snapshot);
-    if (saved === undefined) throw errorOf("SNAPSHOT_INVALID", say`no file "${op.snapshot}"`);
+    if (saved === undefined) throw createError("SNAPSHOT_INVALID", say`no file "${op.snapshot}"`);
     for (const { data } of site.cluster.members.values()) {
       if (data !== null) Object.assign(data, { kv: new Map(saved.kv), revision: data.revision + op.bumpRevision });
     }

@@ -1,18 +1,18 @@
-import { errorOf } from "../../../src/core/errors.ts";
+import { createError } from "../../../src/core/errors.ts";
 import { REPLICAS_ANNOTATION } from "../../../src/core/kube/client.ts";
 import type { Pod, Workload } from "../../../src/core/kube/objects.ts";
 import type { workloadOperations } from "../../../src/core/operations/workloads.ts";
 import { say } from "../../../src/text/say.ts";
-import { type Fakes, marked, reachApi } from "./world.ts";
+import { type Fakes, reachApi, withStepLabel } from "./world.ts";
 
 export const workloadFakes: Fakes<typeof workloadOperations> = {
   "kube.scale": (op, { plane }) => {
     const kube = reachApi(plane);
     const object = kube.all<Workload>(op.resource).find(({ metadata }) => metadata.name === op.name && metadata.namespace === op.namespace);
-    if (object === undefined) throw errorOf("KUBE_CALL_FAILED", say`no ${op.resource} ${op.namespace}/${op.name}`);
+    if (object === undefined) throw createError("KUBE_CALL_FAILED", say`no ${op.resource} ${op.namespace}/${op.name}`);
     const { [REPLICAS_ANNOTATION]: before, ...annotations } = object.metadata.annotations ?? {};
     const noted = op.tag === null ? annotations : { ...annotations, [REPLICAS_ANNOTATION]: before ?? String(object.spec?.replicas ?? 1) };
-    const metadata = { ...marked(object, op.tag).metadata, annotations: noted };
+    const metadata = { ...withStepLabel(object, op.tag).metadata, annotations: noted };
     kube.put(op.resource, { ...object, metadata, spec: { ...object.spec, replicas: op.replicas } } as Workload);
     return { replicas: op.replicas };
   },

@@ -1,6 +1,6 @@
 // The state that fake operations act on.
 
-import { errorOf } from "../../../src/core/errors.ts";
+import { createError } from "../../../src/core/errors.ts";
 import { STEP_LABEL } from "../../../src/core/kube/client.ts";
 import type { KubeObject } from "../../../src/core/kube/objects.ts";
 import type { Op, OpOf } from "../../../src/core/operations/index.ts";
@@ -25,18 +25,18 @@ export type Fakes<Family extends readonly { readonly name: Op["op"] }[]> = {
 };
 
 export function reachApi({ kube }: FakeControlPlane): FakeControlPlane["kube"] {
-  if (kube.servers.every((name) => kube.down.has(name))) throw errorOf("KUBE_UNREACHABLE", say`no API server answers`);
+  if (kube.servers.every((name) => kube.down.has(name))) throw createError("KUBE_UNREACHABLE", say`no API server answers`);
   return kube;
 }
 
-export function stored(cluster: FakeCluster, name: string): FakeData {
+export function memberData(cluster: FakeCluster, name: string): FakeData {
   const data = member(cluster, name).data;
   if (data === null) throw new Error(`${name} has no data`);
   return data;
 }
 
 /** A copy of the object with our step label set, or removed for null. */
-export function marked(object: KubeObject, mark: string | null): KubeObject {
+export function withStepLabel(object: KubeObject, mark: string | null): KubeObject {
   const { [STEP_LABEL]: _, ...labels } = object.metadata.labels ?? {};
   return { ...object, metadata: { ...object.metadata, labels: mark === null ? labels : { ...labels, [STEP_LABEL]: mark } } };
 }

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { refuseCrlf } from "../../../core/line-ends.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { printLines } from "../../../text/layout.ts";
@@ -41,18 +41,22 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const { oneLine } = await import("../../../report/html/escape.ts");
   const file = resolve(io.cwd, out);
   if (existsSync(file) && statSync(file).isDirectory())
-    throw errorOf("USAGE", say`"${out}" is a folder`, say`name the file to write first, then the ledgers to read`);
+    throw createError("USAGE", say`"${out}" is a folder`, say`name the file to write first, then the ledgers to read`);
   const before = existsSync(file) ? [{ name: out, text: readFileSync(file, "utf8") }] : [];
   if (before.some(({ text }) => text !== "" && !isMerged(text))) {
-    throw errorOf("USAGE", say`"${out}" exists and is not a merged ledger`, say`name the file to write first, then the ledgers to read`);
+    throw createError(
+      "USAGE",
+      say`"${out}" exists and is not a merged ledger`,
+      say`name the file to write first, then the ledgers to read`,
+    );
   }
-  const { ledgerFilesIn } = await import("../../../evidence/ledger/downloaded.ts");
+  const { listLedgerFiles } = await import("../../../evidence/ledger/downloaded.ts");
   const inputs = names
     .flatMap((name) => {
-      const inside = ledgerFilesIn(resolve(io.cwd, name));
+      const inside = listLedgerFiles(resolve(io.cwd, name));
       return inside.length === 0 ? [name] : inside.map((each) => relative(io.cwd, each));
     })
-    .map((name) => ({ name, text: textOf(io, name) }));
+    .map((name) => ({ name, text: readLedgerText(io, name) }));
   for (const { name, text } of [...before, ...inputs]) refuseCrlf(name, text);
   const merged = mergeLedgers([...before, ...inputs]);
   writeFileAtomic(file, merged.text);
@@ -62,11 +66,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return problems.length === 0 ? EXIT.passed : EXIT.failed;
 }
 
-function textOf(io: Io, name: string): string {
+function readLedgerText(io: Io, name: string): string {
   const file = resolve(io.cwd, name);
   try {
     return readFileSync(file, "utf8");
   } catch (error) {
-    throw errorOf("RUN_UNKNOWN", say`there is no ledger at "${name}"`, say`name the ledger.jsonl of a reports folder`, error);
+    throw createError("RUN_UNKNOWN", say`there is no ledger at "${name}"`, say`name the ledger.jsonl of a reports folder`, error);
   }
 }

@@ -1,11 +1,11 @@
 import { existsSync, statSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { reportsDirOf } from "../../../app/run/reports-folder.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
+import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { messageJson, say } from "../../../text/say.ts";
-import { CLUSTER_OPTION, clustersNamed } from "../../bucket/options.ts";
+import { CLUSTER_OPTION, selectedClusters } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../../command.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { expectPositionals } from "../../parse-flags.ts";
@@ -47,18 +47,18 @@ export const help: CommandHelp = {
   ],
 };
 
-export const bucket: BucketUser = (options) => ({ reads: { clusters: clustersNamed(options) } });
+export const bucket: BucketUser = (options) => ({ reads: { clusters: selectedClusters(options) } });
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 1);
   const [name] = options.positionals;
   const reports = options.text("reports");
-  const place = name === undefined ? reportsDirOf(io, reports) : resolve(io.cwd, name);
+  const place = name === undefined ? resolveReportsDir(io, reports) : resolve(io.cwd, name);
   const { ledgerToRead } = await import("../../../evidence/ledger/read.ts");
   const isDownloaded = ledgerToRead(dirname(place)) === place;
   const file = existsSync(place) && statSync(place).isDirectory() && !isDownloaded ? ledgerToRead(place) : place;
-  const missing = errorOf(
+  const missing = createError(
     "RUN_UNKNOWN",
     say`there is no ledger at "${relative(io.cwd, file)}"`,
     say`name a reports folder or a ledger's file; the first run makes one`,

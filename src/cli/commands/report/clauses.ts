@@ -1,7 +1,7 @@
 import { join, relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { reportsDirOf } from "../../../app/run/reports-folder.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
+import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { FRAMEWORKS } from "../../../report/controls/clauses/frameworks.ts";
 import { lastFourQuarters } from "../../../report/history/quarter.ts";
@@ -13,7 +13,7 @@ import { type BucketUser, type CommandHelp, parseOptions, usage } from "../../co
 import { HISTORY_OPTIONS, historyInput } from "../../history-input.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { expectPositionals } from "../../parse-flags.ts";
-import { PERIOD_OPTIONS, periodOf } from "../../period.ts";
+import { PERIOD_OPTIONS, periodFromFlags } from "../../period.ts";
 import { expectFolder } from "../../run-folder.ts";
 
 const FRAMEWORK_IDS = [...new Set(FRAMEWORKS.map(({ id }) => id))];
@@ -49,26 +49,26 @@ export const bucket: BucketUser = () => ({ reads: { summariesOnly: true } });
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 0);
-  const named = periodOf(help, options);
+  const named = periodFromFlags(help, options);
   const wanted = options.list("framework");
   const unknown = wanted.find((id) => !FRAMEWORK_IDS.includes(id));
   if (unknown !== undefined) throw usage(help, say`"${unknown}" is not a framework; choose from ${FRAMEWORK_IDS.join(", ")}`);
-  const reportsDir = reportsDirOf(io, options.text("reports"));
+  const reportsDir = resolveReportsDir(io, options.text("reports"));
   expectFolder(io, reportsDir);
   const language = await languageFor(io, help, options);
   const input = await historyInput(io, reportsDir, options, language);
   if (input === null) return EXIT.usage;
-  const [{ clausesJson, clausesModel }, { clausesSummary, renderClauses }, { placeOf }, { oneLine }] = await Promise.all([
+  const [{ clausesJson, clausesModel }, { clausesSummary, renderClauses }, { targetArgument }, { oneLine }] = await Promise.all([
     import("../../../report/controls/clauses/model.ts"),
     import("../../../report/controls/clauses/page.ts"),
     import("../../../core/records/subject.ts"),
     import("../../../report/html/escape.ts"),
   ]);
   const cluster = options.text("target");
-  const clusters = [...new Set(input.runs.map(({ record }) => placeOf(record.target)))];
+  const clusters = [...new Set(input.runs.map(({ record }) => targetArgument(record.target)))];
   if (cluster !== undefined && !clusters.includes(cluster)) {
     const hint = clusters.length === 0 ? say`name the folder with --reports` : say`there are runs on ${clusters.join(", ")}`;
-    throw errorOf("RUN_UNKNOWN", say`no run on "${cluster}" is in this folder`, hint);
+    throw createError("RUN_UNKNOWN", say`no run on "${cluster}" is in this folder`, hint);
   }
   const frameworks = FRAMEWORKS.filter(({ id }) => wanted.length === 0 || wanted.includes(id));
   const model = clausesModel(input, { period: named ?? lastFourQuarters(input.asOf), cluster, frameworks });

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { reportsDirOf } from "../../../app/run/reports-folder.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
+import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { type Language, say } from "../../../text/say.ts";
@@ -50,7 +50,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   const [a, b, ...more] = options.positionals;
   if (a === undefined || b === undefined || more.length > 0) {
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`name two runs, or two quarters with --quarter`,
       say`for example: firedrill report diff --quarter 2026Q3 2026Q4`,
@@ -58,9 +58,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   }
   const failOn = options.text("fail-on");
   if (failOn !== undefined && failOn !== "slower") {
-    throw errorOf("USAGE", say`--fail-on "${failOn}" is not known`, say`use --fail-on slower`);
+    throw createError("USAGE", say`--fail-on "${failOn}" is not known`, say`use --fail-on slower`);
   }
-  const reportsDir = reportsDirOf(io, options.text("reports"));
+  const reportsDir = resolveReportsDir(io, options.text("reports"));
   const language = options.on("json") ? null : await languageFor(io, help, options);
   const { text, worse } = options.on("quarter")
     ? await quarters(io, reportsDir, a, b, language)
@@ -69,13 +69,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return failOn !== undefined && worse ? EXIT.failed : EXIT.passed;
 }
 
-interface Compared {
+interface Comparison {
   readonly text: string;
   readonly worse: boolean;
 }
 
 /** Compares two runs. A null `language` selects JSON. */
-async function runs(io: Io, reportsDir: string, a: string, b: string, language: Language | null): Promise<Compared> {
+async function runs(io: Io, reportsDir: string, a: string, b: string, language: Language | null): Promise<Comparison> {
   const [{ readRecord }, { diffRuns }, { renderRunDiff }, { oneLine }, { messageJson, messageText }] = await Promise.all([
     import("../../../evidence/run-summary.ts"),
     import("../../../report/history/diff.ts"),
@@ -94,14 +94,14 @@ async function runs(io: Io, reportsDir: string, a: string, b: string, language: 
   return { text: language === null ? `${messageJson(diff)}\n` : renderRunDiff(diff, language), worse };
 }
 
-async function quarters(io: Io, reportsDir: string, a: string, b: string, language: Language | null): Promise<Compared> {
+async function quarters(io: Io, reportsDir: string, a: string, b: string, language: Language | null): Promise<Comparison> {
   for (const quarter of [a, b]) {
     if (!/^\d{4}Q[1-4]$/.test(quarter)) {
-      throw errorOf("USAGE", say`"${quarter}" is not a quarter`, say`write it as 2026Q4`);
+      throw createError("USAGE", say`"${quarter}" is not a quarter`, say`write it as 2026Q4`);
     }
   }
   if (!existsSync(reportsDir)) {
-    throw errorOf("RUN_UNKNOWN", say`there is no folder "${relative(io.cwd, reportsDir)}"`, say`the first run makes it`);
+    throw createError("RUN_UNKNOWN", say`there is no folder "${relative(io.cwd, reportsDir)}"`, say`the first run makes it`);
   }
   const [{ buildIndex }, { diffQuarters }, { renderQuarterDiff }, { oneLine }, { messageJson, messageText }] = await Promise.all([
     import("../../../evidence/reports-index.ts"),

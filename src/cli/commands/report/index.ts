@@ -1,10 +1,10 @@
 import { resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { reportsDirOf } from "../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { printLines } from "../../../text/layout.ts";
 import { type Language, say } from "../../../text/say.ts";
-import { bucketNamed, CLUSTER_OPTION, clustersNamed, reportsOption } from "../../bucket/options.ts";
+import { CLUSTER_OPTION, reportsOption, selectedBucket, selectedClusters } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../../command.ts";
 import { HISTORY_OPTIONS, historyInput } from "../../history-input.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
@@ -35,15 +35,15 @@ export const help: CommandHelp = {
 };
 
 export const bucket: BucketUser = (options) =>
-  options.on("cluster") ? { reads: { clusters: clustersNamed(options), summariesOnly: true } } : null;
+  options.on("cluster") ? { reads: { clusters: selectedClusters(options), summariesOnly: true } } : null;
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 1);
-  const url = bucketNamed(help, options, io);
+  const url = selectedBucket(help, options, io);
   if (url !== null) return indexBucket(io, url, options.on("json"), await languageFor(io, help, options));
   const [dir] = options.positionals;
-  const reportsDir = dir === undefined ? reportsDirOf(io, options.text("reports")) : resolve(io.cwd, dir);
+  const reportsDir = dir === undefined ? resolveReportsDir(io, options.text("reports")) : resolve(io.cwd, dir);
   expectFolder(io, reportsDir);
   const language = await languageFor(io, help, options);
   const history = await historyInput(io, reportsDir, options, language);
@@ -59,13 +59,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 }
 
 async function indexBucket(io: Io, url: string, json: boolean, language: Language): Promise<number> {
-  const [{ openBucket }, { OWN_LIMITS, readStanding, writeFleetPage }, { fleetHeadline, fleetJson }] = await Promise.all([
+  const [{ openBucket }, { OWN_LIMITS, readFleetStatus, writeFleetPage }, { fleetHeadline, fleetJson }] = await Promise.all([
     import("../../../clients/s3/bucket.ts"),
     import("../../../store/standing.ts"),
     import("../../../report/fleet/text.ts"),
   ]);
   using opened = openBucket(url, io.env);
-  const standing = await readStanding(opened, OWN_LIMITS, io.interrupted);
+  const standing = await readFleetStatus(opened, OWN_LIMITS, io.interrupted);
   if (json) io.stdout.write(fleetJson(standing));
   else
     io.stdout.write(

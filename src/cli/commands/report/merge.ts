@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
-import { type CommandHelp, parseOptions, wordsOf } from "../../command.ts";
+import { type CommandHelp, optionsToArgs, parseOptions } from "../../command.ts";
 import { LANG_OPTION } from "../../lang.ts";
 import { reportsFolders } from "../../nested-reports.ts";
 import { expectPositionals } from "../../parse-flags.ts";
@@ -31,11 +31,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   for (const dir of named) expectFolder(io, dir);
   const folders = named.flatMap((dir) => reportsFolders(dir)).filter((dir) => dir !== into);
   if (folders.length === 0)
-    throw errorOf(
+    throw createError(
       "RUN_UNKNOWN",
       say`no reports were found in "${options.positionals.slice(1).join(", ")}"`,
       say`unpack each into a folder of its own`,
     );
   (await import("../../../evidence/gather.ts")).gatherReports(into, folders);
-  return writeIndex([...wordsOf(options, ["lang"]), into], io);
+  return writeIndex([...optionsToArgs(options, ["lang"]), into], io);
 }

@@ -1,16 +1,16 @@
 import { relative, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
 import { loadRegistry } from "../../../app/registry.ts";
-import { reportsDirOf } from "../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { RedactField } from "../../../evidence/redact/rules.ts";
 import { printLines } from "../../../text/layout.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
-import { CLUSTER_OPTION, clustersNamed, reportsOption } from "../../bucket/options.ts";
+import { CLUSTER_OPTION, reportsOption, selectedClusters } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, type ParsedOptions, parseOptions, usage } from "../../command.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { checkNestedReports } from "../../nested-reports.ts";
-import { PERIOD_OPTIONS, periodOf } from "../../period.ts";
+import { PERIOD_OPTIONS, periodFromFlags } from "../../period.ts";
 
 export const help: CommandHelp = {
   name: "report pack",
@@ -59,28 +59,28 @@ export const help: CommandHelp = {
 };
 
 export const bucket: BucketUser = (options) => {
-  const period = periodOf(help, options);
-  return period === null ? null : { reads: { clusters: clustersNamed(options), period } };
+  const period = periodFromFlags(help, options);
+  return period === null ? null : { reads: { clusters: selectedClusters(options), period } };
 };
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
-  const period = periodOf(help, options);
+  const period = periodFromFlags(help, options);
   if (period === null) throw usage(help, say`which quarter, or from which day to which?`);
   if (options.positionals.length > 0) throw usage(help, say`"${options.positionals[0] ?? ""}" is not expected`);
-  const { keysOf } = await import("../../verify-keys.ts");
+  const { loadVerifyKeys } = await import("../../verify-keys.ts");
   const { writePack } = await import("../../../evidence/pack/write.ts");
-  const fields = await fieldsOf(options);
+  const fields = await fieldsToRedact(options);
   const language = await languageFor(io, help, options);
-  const reportsDir = reportsDirOf(io, options.text("reports"));
+  const reportsDir = resolveReportsDir(io, options.text("reports"));
   checkNestedReports(io, reportsDir, language);
   const packed = writePack({
     reportsDir,
     period,
     out: resolve(io.cwd, options.text("out") ?? `firedrill-${period.fileName}${fields === null ? "" : "-redacted"}.tar.gz`),
-    keys: await keysOf(io, options),
+    keys: await loadVerifyKeys(io, options),
     drills: (await loadRegistry()).drills,
-    redact: fields === null ? null : { fields, words: options.list("redact-word"), salts: pathOf(io, options.text("salts")) },
+    redact: fields === null ? null : { fields, words: options.list("redact-word"), salts: resolveOptionalPath(io, options.text("salts")) },
   });
   const { oneLine } = await import("../../../report/html/escape.ts");
   const print = (line: Text): void => io.stdout.write(printLines([oneLine(line)], language));
@@ -99,12 +99,12 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return failed.length + unverified.length + packed.leftOut.length === 0 ? EXIT.passed : EXIT.failed;
 }
 
-function pathOf(io: Io, path: string | undefined): string | null {
+function resolveOptionalPath(io: Io, path: string | undefined): string | null {
   return path === undefined ? null : resolve(io.cwd, path);
 }
 
 /** The fields to redact, or null without --redact. */
-async function fieldsOf(options: ParsedOptions): Promise<ReadonlySet<RedactField> | null> {
+async function fieldsToRedact(options: ParsedOptions): Promise<ReadonlySet<RedactField> | null> {
   const { REDACT_FIELDS } = await import("../../../evidence/redact/rules.ts");
   const all = Object.keys(REDACT_FIELDS) as RedactField[];
   const named = options.list("redact-field");

@@ -1,9 +1,9 @@
 import { relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
 import { writeRunReports } from "../../../app/run/reports.ts";
-import { reportsDirOf } from "../../../app/run/reports-folder.ts";
-import { signerOf } from "../../../app/signing.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
+import { loadSigner } from "../../../app/signing.ts";
+import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { isExercise } from "../../../journal/exercise-journal.ts";
 import { printLines } from "../../../text/layout.ts";
@@ -45,21 +45,21 @@ export const bucket: BucketUser = ({ positionals }) => ({ reads: { runs: positio
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   const runs = options.positionals;
-  const reportsDir = reportsDirOf(io, options.text("reports"));
+  const reportsDir = resolveReportsDir(io, options.text("reports"));
   const format = options.text("format");
-  if (runs.length === 0) throw errorOf("USAGE", say`which run?`, say`name its folder`);
+  if (runs.length === 0) throw createError("USAGE", say`which run?`, say`name its folder`);
   const language = await languageFor(io, help, options);
   const { renderRun, reportPage, samplesCsv } = await import("../../../evidence/reports.ts");
   const { renderExercise, writeExercise } = await import("../../../evidence/exercise/files.ts");
   if (format !== undefined) {
-    if (runs.length !== 1) throw errorOf("USAGE", say`--format prints one run`, say`name one folder`);
+    if (runs.length !== 1) throw createError("USAGE", say`--format prints one run`, say`name one folder`);
     const dir = runFolder(io, runs[0] ?? "", reportsDir);
     if (isExercise(dir)) io.stdout.write(renderExercise(dir, format, language));
     else if (format === "csv") printAll(io, samplesCsv(dir));
     else io.stdout.write(renderRun(dir, format, language));
     return EXIT.passed;
   }
-  const signer = signerOf(io, options.text("key"));
+  const signer = loadSigner(io, options.text("key"));
   const warn = (warning: string): void => io.stderr.write(`${warning}\n`);
   const writeRun = async (dir: string): Promise<string> => {
     const written = await writeRunReports(io, dir, { signer, language }, warn);

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { reportsDirOf } from "../../../app/run/reports-folder.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
+import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { printLines } from "../../../text/layout.ts";
 import { say } from "../../../text/say.ts";
@@ -44,7 +44,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const [name = ""] = options.positionals;
   const why = options.text("why")?.trim() ?? "";
   if (why === "") throw usage(help, say`give the reason with --why`);
-  const reportsDir = reportsDirOf(io, options.text("reports"));
+  const reportsDir = resolveReportsDir(io, options.text("reports"));
   expectFolder(io, reportsDir);
   const language = await languageFor(io, help, options);
   const [{ buildIndex }, { retirementFile }, { groupRuns }, { subjectName }, { oneLine }, { writeFileAtomic }] = await Promise.all([
@@ -60,7 +60,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     group.rows.filter(({ run: id }) => /^[\w-]+$/.test(id) && (id === name || id.endsWith(`-${name}`))).map((row) => ({ group, row })),
   );
   if (found === undefined || other !== undefined)
-    throw errorOf("RUN_UNKNOWN", say`no run "${name}"`, say`copy a run's id from firedrill overdue, or from index.json`);
+    throw createError("RUN_UNKNOWN", say`no run "${name}"`, say`copy a run's id from firedrill overdue, or from index.json`);
   const retirement = { run: found.row.run, at: wallNow().toISOString(), by: options.text("operator") ?? io.user, why };
   writeFileAtomic(join(reportsDir, retirementFile(retirement.run)), `${JSON.stringify(retirement)}\n`, FILE_MODE);
   io.stdout.write(printLines([say`Retired: ${oneLine(subjectName(found.group))}. The next attempt at it brings it back.`], language));

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import { commandIn, keptIo, type Ran } from "../../../../test/support/run-cli.ts";
+import { type CliResult, captureIo, invokeCommand } from "../../../../test/support/run-cli.ts";
 import type { Io } from "../../../app/io.ts";
 import { type Review, renderReview } from "../../../core/records/review.ts";
 import { generateKey, parseSigner } from "../../../evidence/keys.ts";
@@ -49,8 +49,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(cwd, { recursive: true, force: true }));
 
-const review = (args: readonly string[], env: Io["env"] = {}): Promise<Ran<number | string>> =>
-  commandIn(keptIo(cwd, { env }), { run }, [FIRST, ...args]);
+const review = (args: readonly string[], env: Io["env"] = {}): Promise<CliResult<number | string>> =>
+  invokeCommand(captureIo(cwd, { env }), { run }, [FIRST, ...args]);
 
 const FINDINGS = `findings:
   - { title: Writes came back late, severity: high, owner: platform, due: 2020-01-31, ticket: OPS-1 }
@@ -58,18 +58,18 @@ const FINDINGS = `findings:
 `;
 
 /** Writes a first revision with two findings, signed with the review key. */
-async function reviewed(): Promise<void> {
+async function writeFirstReview(): Promise<void> {
   writeFileSync(join(cwd, "r.yaml"), FINDINGS);
   const ran = await review(["--file", "r.yaml", "--reviewer", "Bo", "--decision", "accepted-with-findings", "--key", "review.pem"]);
   expect(ran).toMatchObject({ code: 0, err: "" });
 }
 
-function known(name: "review" | "other" | "run", role: KeyRole, limits: Partial<KnownKey> = {}): KnownKey {
+function knownKey(name: "review" | "other" | "run", role: KeyRole, limits: Partial<KnownKey> = {}): KnownKey {
   return { ...singleKey(`${name}.pub`, cwd, role), ...limits };
 }
 
 /** Names and details of the checks that fail. */
-function broken(keys: readonly KnownKey[]): readonly string[] {
+function failedChecks(keys: readonly KnownKey[]): readonly string[] {
   return verifyReview(dir, keys)
     .checks.filter(({ ok }) => !ok)
     .map(({ name, detail }) => `${name}: ${messageText(detail)}`);
@@ -80,7 +80,7 @@ function digests(): Readonly<Record<string, string>> {
   return Object.fromEntries(own.map((name) => [name, sha256(readFileSync(join(dir, name)))]));
 }
 
-function stored(): Review {
+function storedReview(): Review {
   const read = readReview(dir);
   expect(read.problem).toBeNull();
   if (read.review === null) throw new Error("there is no review");
@@ -88,20 +88,20 @@ function stored(): Review {
 }
 
 function rewrite(change: (review: Review) => Review): void {
-  writeFileSync(join(dir, "review.json"), renderReview(change(stored())));
+  writeFileSync(join(dir, "review.json"), renderReview(change(storedReview())));
 }
 
 test("a review leaves the run's files unchanged and verifies with its own key", async () => {
   const before = digests();
   expect(await review([])).toEqual({ code: 0, out: `${FIRST}: not reviewed\n`, err: "" });
-  await reviewed();
+  await writeFirstReview();
   expect(digests()).toEqual(before);
   expect(
     readdirSync(dir)
       .filter((name) => name.includes("review"))
       .toSorted(),
   ).toEqual(["review.json", "review.json.sig"]);
-  expect(stored()).toMatchObject({
+  expect(storedReview()).toMatchObject({
     run: FIRST,
     revision: 1,
     previous: "0".repeat(64),
@@ -109,14 +109,14 @@ test("a review leaves the run's files unchanged and verifies with its own key", 
     keyId: REVIEW_KEY.keyId,
     sameKey: false,
   });
-  expect(stored()).toMatchObject({ runDigest: before["run.json"], sums: before["SHA256SUMS"] });
-  const keys = [known("run", "run"), known("review", "review")];
-  expect(broken(keys)).toEqual([]);
+  expect(storedReview()).toMatchObject({ runDigest: before["run.json"], sums: before["SHA256SUMS"] });
+  const keys = [knownKey("run", "run"), knownKey("review", "review")];
+  expect(failedChecks(keys)).toEqual([]);
   expect(verifyReview(dir, keys).checks.map(({ name }) => name)).toEqual(["review", "reviewed run", "review signature", "review key"]);
 });
 
 test("a review is shown with each finding's age, as text or JSON", async () => {
-  await reviewed();
+  await writeFirstReview();
   const { out } = await review([]);
   expect(out).toContain(`${FIRST}: accepted-with-findings by Bo, `);
   expect(out).toContain("  2 findings, 2 open, 1 overdue\n");
@@ -131,7 +131,7 @@ test("a review is shown with each finding's age, as text or JSON", async () => {
 });
 
 test("each change adds a chained revision and keeps the previous signature", async () => {
-  await reviewed();
+  await writeFirstReview();
   const first = readFileSync(join(dir, "review.json"));
   const by = ["--reviewer", "Cy", "--key", "review.pem"];
   expect(await review(["--close", "F1", "--retested-by", SECOND, ...by])).toMatchObject({ code: 0 });
@@ -139,7 +139,7 @@ test("each change adds a chained revision and keeps the previous signature", asy
   expect(await review(["--reopen", "F2", "--note", "it did not", "--decision", "rejected", "--reported-to", "Board", ...by])).toMatchObject(
     { code: 0 },
   );
-  const now = stored();
+  const now = storedReview();
   expect(now).toMatchObject({ revision: 4, decision: "rejected", reportedTo: "Board" });
   expect(now.history.map(({ decision }) => decision)).toEqual(["accepted-with-findings", "accepted-with-findings", "accepted"]);
   expect(now.findings).toMatchObject([
@@ -147,17 +147,17 @@ test("each change adds a chained revision and keeps the previous signature", asy
     { id: "F2", status: "open", closedAt: null, closedBy: null, note: "it did not" },
   ]);
   expect(now.history[1]?.previous).toBe(sha256(first));
-  expect(broken([known("review", "review")])).toEqual([]);
+  expect(failedChecks([knownKey("review", "review")])).toEqual([]);
 });
 
 test("resubmitting a finding updates it and removes no others", async () => {
-  await reviewed();
+  await writeFirstReview();
   writeFileSync(
     join(cwd, "r.yaml"),
     "reviewer: Bo\nfindings:\n  - { id: F2, title: The runbook is wrong, severity: medium }\n  - { title: New, severity: low }\n",
   );
   expect(await review(["--file", "r.yaml", "--key", "review.pem"])).toMatchObject({ code: 0 });
-  expect(stored().findings.map(({ id, title, severity }) => `${id} ${title} ${severity}`)).toEqual([
+  expect(storedReview().findings.map(({ id, title, severity }) => `${id} ${title} ${severity}`)).toEqual([
     "F1 Writes came back late high",
     "F2 The runbook is wrong medium",
     "F3 New low",
@@ -192,7 +192,7 @@ test.each([
 });
 
 test("changes that contradict the existing review are rejected", async () => {
-  await reviewed();
+  await writeFirstReview();
   const by = ["--reviewer", "Bo", "--key", "review.pem"];
   expect((await review(["--decision", "accepted", ...by])).err).toContain("findings are open: F1, F2");
   expect((await review(["--reopen", "F1", "--note", "x", ...by])).err).toContain('finding "F1" is open already');
@@ -203,11 +203,11 @@ test("changes that contradict the existing review are rejected", async () => {
   expect((await review(["--close", "F1", "--retested-by", SECOND, ...by])).err).toContain(
     "is failed, and only a passed one closes a finding",
   );
-  expect(stored().revision).toBe(1);
+  expect(storedReview().revision).toBe(1);
 });
 
 test("a retest must be newer than the run it retests, and a different playbook gets a note", async () => {
-  await reviewed();
+  await writeFirstReview();
   const by = ["--reviewer", "Bo", "--key", "review.pem"];
   expect((await review(["--retest-of", SECOND, ...by])).err).toContain(`run ${SECOND} is newer than the reviewed one, which cannot have`);
   const file = join(cwd, "reports", SECOND, "run.json");
@@ -218,7 +218,7 @@ test("a retest must be newer than the run it retests, and a different playbook g
     "USAGE",
     expect.stringContaining(`run ${SECOND} is older than the reviewed one, and cannot have retested it`),
   ]);
-  expect(stored().revision).toBe(1);
+  expect(storedReview().revision).toBe(1);
   expect(await review(["--retest-of", SECOND, ...by])).toMatchObject({ code: 0 });
   writeFileSync(file, asItWas);
   const { code, err } = await review(["--close", "F1", "--retested-by", SECOND, ...by]);
@@ -232,7 +232,7 @@ test("a review needs a key unless --unsigned is given, and is then marked unsign
   rmSync(join(dir, "review.json"));
   rmSync(join(dir, "review.json.sig"));
   expect((await review([...args, "--unsigned"])).out).toContain("revision 1, not signed");
-  expect(broken([known("review", "review")])).toEqual(["review signature: review.json, revision 1: not signed"]);
+  expect(failedChecks([knownKey("review", "review")])).toEqual(["review signature: review.json, revision 1: not signed"]);
   expect(
     verifyReview(dir, [])
       .notChecked.map((what) => messageText(what))
@@ -248,11 +248,11 @@ test("the run's own key is rejected, except with --same-key on a disposable targ
   expect(await review(args)).toMatchObject({ code: "REVIEW_REFUSED" });
   renameSync(join(cwd, "bundle"), join(dir, "run.att.sigstore.json"));
   expect((await review([...args, "--same-key"])).out).toContain("which signed the run, too");
-  const keys = [known("run", "review")];
-  expect(broken(keys)).toEqual([]);
+  const keys = [knownKey("run", "review")];
+  expect(failedChecks(keys)).toEqual([]);
   // A review that hides the key reuse is detected.
   rewrite((old) => ({ ...old, sameKey: false }));
-  expect(broken([])).toEqual(["review key: review.json, revision 1: the run's own key signed the review"]);
+  expect(failedChecks([])).toEqual(["review key: review.json, revision 1: the run's own key signed the review"]);
   const json = readFileSync(join(dir, "run.json"), "utf8");
   writeFileSync(join(dir, "run.json"), json.replace('"disposable": true', '"disposable": false'));
   rmSync(join(dir, "review.json"));
@@ -260,26 +260,26 @@ test("the run's own key is rejected, except with --same-key on a disposable targ
 });
 
 test("verification reports an edited review, an unknown key, an expired key and a key with the wrong role", async () => {
-  await reviewed();
-  expect(broken([known("other", "review")])).toEqual([
+  await writeFirstReview();
+  expect(failedChecks([knownKey("other", "review")])).toEqual([
     `review signature: review.json, revision 1: key ${REVIEW_KEY.keyId} is not among the keys given`,
   ]);
-  expect(broken([known("review", "review", { notAfter: Date.parse("2020-01-01T00:00:00Z") })])[0]).toContain("had expired at");
-  expect(broken([known("review", "run"), known("other", "review")])[0]).toContain("may sign runs, not reviews");
+  expect(failedChecks([knownKey("review", "review", { notAfter: Date.parse("2020-01-01T00:00:00Z") })])[0]).toContain("had expired at");
+  expect(failedChecks([knownKey("review", "run"), knownKey("other", "review")])[0]).toContain("may sign runs, not reviews");
   expect(
-    verifyReview(dir, [known("run", "run")])
+    verifyReview(dir, [knownKey("run", "run")])
       .notChecked.map((what) => messageText(what))
       .join(),
   ).toContain("no public key for reviews was given");
-  expect(broken([known("run", "run")])).toEqual([]);
+  expect(failedChecks([knownKey("run", "run")])).toEqual([]);
   rewrite((old) => ({ ...old, decision: "accepted" }));
-  expect(broken([known("review", "review")])).toEqual([
+  expect(failedChecks([knownKey("review", "review")])).toEqual([
     "review signature: review.json, revision 1: edited, or signed with another key than it names",
   ]);
 });
 
 test("any changed byte in review.json is detected without a key, even if the JSON is equivalent", async () => {
-  await reviewed();
+  await writeFirstReview();
   await review(["--close", "F1", "--note", "done", "--reviewer", "Bo", "--key", "review.pem"]);
   const good = readFileSync(join(dir, "review.json"), "utf8");
   for (const bad of [
@@ -290,17 +290,17 @@ test("any changed byte in review.json is detected without a key, even if the JSO
     good.slice(0, -3),
   ]) {
     writeFileSync(join(dir, "review.json"), bad);
-    expect(broken([]).map((line) => line.slice(0, 8))).toEqual(["review: "]);
+    expect(failedChecks([]).map((line) => line.slice(0, 8))).toEqual(["review: "]);
     expect((await review([])).code).toBe(1);
     expect((await review(["--reopen", "F1", "--note", "x", "--reviewer", "Bo", "--key", "review.pem"])).code).toBe("REVIEW_REFUSED");
   }
 });
 
 test("an edited or removed revision, or a missing finding, breaks the chain", async () => {
-  await reviewed();
+  await writeFirstReview();
   for (const note of ["one", "two"])
     await review([note === "one" ? "--close" : "--reopen", "F1", "--note", note, "--reviewer", "Bo", "--key", "review.pem"]);
-  const whole = stored();
+  const whole = storedReview();
   const problemOf = (changed: Review): string | null => {
     writeFileSync(join(dir, "review.json"), renderReview(changed));
     const { problem } = readReview(dir);
@@ -316,10 +316,10 @@ test("an edited or removed revision, or a missing finding, breaks the chain", as
 });
 
 test("a run that changed after its review is reported and cannot be reviewed further", async () => {
-  await reviewed();
+  await writeFirstReview();
   const file = join(dir, "run.json");
   writeFileSync(file, readFileSync(file, "utf8").replace("passed", "failed"));
-  expect(broken([known("review", "review")])).toEqual(["reviewed run: run.json changed after the review"]);
+  expect(failedChecks([knownKey("review", "review")])).toEqual(["reviewed run: run.json changed after the review"]);
   const ran = await review(["--close", "F1", "--note", "x", "--reviewer", "Bo", "--key", "review.pem"]);
   expect(ran).toMatchObject({
     code: "REVIEW_REFUSED",
@@ -328,30 +328,30 @@ test("a run that changed after its review is reported and cannot be reviewed fur
 });
 
 test("a review copied from another run fails verification", async () => {
-  await reviewed();
+  await writeFirstReview();
   for (const name of ["review.json", "review.json.sig"]) cpSync(join(dir, name), join(cwd, "reports", SECOND, name));
   dir = join(cwd, "reports", SECOND);
-  expect(broken([known("review", "review")])).toEqual(["reviewed run: run.json changed after the review"]);
+  expect(failedChecks([knownKey("review", "review")])).toEqual(["reviewed run: run.json changed after the review"]);
 });
 
 test("a signature left pending by a power cut is renamed into place, and an orphaned one is removed", async () => {
-  await reviewed();
+  await writeFirstReview();
   const waiting = join(dir, `.review.json.sig.${sha256(readFileSync(join(dir, "review.json")))}`);
   renameSync(join(dir, "review.json.sig"), waiting);
   writeFileSync(join(dir, `.review.json.sig.${"0".repeat(64)}`), "of a review that was never written");
   expect(await review(["--close", "F1", "--note", "x", "--reviewer", "Bo", "--key", "review.pem"])).toMatchObject({ code: 0 });
-  expect(broken([known("review", "review")])).toEqual([]);
+  expect(failedChecks([knownKey("review", "review")])).toEqual([]);
   expect(readdirSync(dir).filter((name) => name.startsWith("."))).toEqual([]);
 });
 
 test("a failed write leaves the previous review and its signature intact", async () => {
-  await reviewed();
+  await writeFirstReview();
   // Simulates a full disk, where the new signature is written but the new review is not.
   mkdirSync(join(dir, `review.json.part-${process.pid}`));
   const ran = await review(["--close", "F1", "--note", "x", "--reviewer", "Bo", "--key", "review.pem"]);
   expect(ran).toMatchObject({ code: "DATA_DIR_UNUSABLE", err: expect.stringContaining("(EISDIR)") as string });
-  expect(stored().revision).toBe(1);
-  expect(broken([known("review", "review")])).toEqual([]);
+  expect(storedReview().revision).toBe(1);
+  expect(failedChecks([knownKey("review", "review")])).toEqual([]);
 });
 
 test("the options in docs/evidence.md exist, and openssl agrees on signature validity", async () => {
@@ -360,7 +360,7 @@ test("the options in docs/evidence.md exist, and openssl agrees on signature val
   expect(lines.length).toBeGreaterThan(3);
   const flags = new Set(help.options.map(({ flag }) => `--${flag}`));
   expect(lines.flatMap((line) => line.match(/--[a-z-]+/g) ?? []).filter((flag) => !flags.has(flag))).toEqual([]);
-  await reviewed();
+  await writeFirstReview();
   const command = page.split("\n").find((line) => line.startsWith("openssl dgst") && line.includes("review.json")) ?? "";
   const openssl = (): string =>
     spawnSync("sh", ["-c", command.replaceAll("reviewer.pub", join(cwd, "review.pub"))], { cwd: dir, encoding: "utf8" }).stdout;
@@ -390,5 +390,5 @@ test("hostile names are escaped on the terminal", async () => {
   expect(ran.code).toBe(0);
   expect(ran.out).not.toMatch(/(?!\n)[\p{Cc}\p{Bidi_Control}]/u);
   expect(ran.out.split("\n").every((line) => line.length < 1200)).toBe(true);
-  expect(broken([known("review", "review")])).toEqual([]);
+  expect(failedChecks([knownKey("review", "review")])).toEqual([]);
 });

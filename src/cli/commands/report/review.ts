@@ -1,6 +1,6 @@
 import { join, relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { reportsDirOf } from "../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { Review } from "../../../core/records/review.ts";
 import type { ReviewSubject } from "../../../evidence/review/subject.ts";
@@ -57,7 +57,7 @@ export const help: CommandHelp = {
   ],
 };
 
-interface Shown {
+interface LoadedReview {
   readonly review: Review | null;
   readonly problem: Message | null;
 }
@@ -69,9 +69,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 1, 1);
   const language = await languageFor(io, help, options);
-  const dir = runFolder(io, options.positionals[0] ?? "", reportsDirOf(io, options.text("reports")));
-  const { asksForChange } = await import("../../review-flags.ts");
-  if (asksForChange(options)) return await change(io, options, dir, language);
+  const dir = runFolder(io, options.positionals[0] ?? "", resolveReportsDir(io, options.text("reports")));
+  const { hasChangeFlags } = await import("../../review-flags.ts");
+  if (hasChangeFlags(options)) return await change(io, options, dir, language);
   for (const flag of ["key", "unsigned", "same-key"])
     if (options.on(flag)) throw usage(help, say`--${flag} belongs to a change, and there is none`);
   const [{ reviewedRun }, { readReview }] = await Promise.all([
@@ -84,18 +84,20 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 }
 
 async function change(io: Io, options: ParsedOptions, dir: string, language: Language): Promise<number> {
-  const [{ changeOf }, { recordReview, reviewedRun, retestProblem }, { findSigner }, { oneLine }, { wallNow }] = await Promise.all([
-    import("../../review-flags.ts"),
-    import("../../../evidence/review/run.ts"),
-    import("../../../evidence/find-signer.ts"),
-    import("../../../report/html/escape.ts"),
-    import("../../../util/clock.ts"),
-  ]);
+  const [{ parseReviewChange }, { recordReview, reviewedRun, retestProblem }, { findSigner }, { oneLine }, { wallNow }] = await Promise.all(
+    [
+      import("../../review-flags.ts"),
+      import("../../../evidence/review/run.ts"),
+      import("../../../evidence/find-signer.ts"),
+      import("../../../report/html/escape.ts"),
+      import("../../../util/clock.ts"),
+    ],
+  );
   const file = await readFile(io, options);
   if (file === "problems") return EXIT.usage;
   const reviewed = reviewedRun(dir);
   const runId = (name: string, isRetest: boolean): string => {
-    const other = reviewedRun(runFolder(io, name, reportsDirOf(io, options.text("reports")))).record;
+    const other = reviewedRun(runFolder(io, name, resolveReportsDir(io, options.text("reports")))).record;
     const problem = retestProblem(reviewed.record, other, isRetest);
     if (problem !== null) throw usage(help, problem);
     const [mine, theirs] = [reviewed.record, other].map(({ playbooks }) => playbooks.join(", "));
@@ -105,7 +107,7 @@ async function change(io: Io, options: ParsedOptions, dir: string, language: Lan
       );
     return other.id;
   };
-  const wanted = changeOf(options, file, runId, reviewed.record.proposals);
+  const wanted = parseReviewChange(options, file, runId, reviewed.record.proposals);
   if (options.on("unsigned") && options.on("key")) throw usage(help, say`--key signs and --unsigned does not`);
   const found = options.on("unsigned")
     ? null
@@ -142,7 +144,13 @@ async function readFile(io: Io, options: ParsedOptions): Promise<ReviewFile | "p
   return "problems";
 }
 
-async function show(io: Io, options: ParsedOptions, run: ReviewSubject, { review, problem }: Shown, language: Language): Promise<number> {
+async function show(
+  io: Io,
+  options: ParsedOptions,
+  run: ReviewSubject,
+  { review, problem }: LoadedReview,
+  language: Language,
+): Promise<number> {
   const [{ ageDays, openFindings, overdueDays }, { reviewText }, { oneLine }, { messageJson, messageText }, { wallNow }] =
     await Promise.all([
       import("../../../core/records/review.ts"),

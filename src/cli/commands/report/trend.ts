@@ -1,11 +1,11 @@
 import { relative, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { reportsDirOf } from "../../../app/run/reports-folder.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
+import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { printLines } from "../../../text/layout.ts";
 import { counted, messageJson, say } from "../../../text/say.ts";
-import { CLUSTER_OPTION, clustersNamed, reportsOption } from "../../bucket/options.ts";
+import { CLUSTER_OPTION, reportsOption, selectedClusters } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../../command.ts";
 import { HISTORY_OPTIONS, historyInput } from "../../history-input.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
@@ -43,16 +43,16 @@ export const help: CommandHelp = {
 /** The collector runs as another user. */
 const METRICS_MODE = 0o644;
 
-export const bucket: BucketUser = (options) => ({ reads: { clusters: clustersNamed(options), summariesOnly: true } });
+export const bucket: BucketUser = (options) => ({ reads: { clusters: selectedClusters(options), summariesOnly: true } });
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
   expectPositionals(help, options, 0, 1);
   const [playbook] = options.positionals;
-  const reportsDir = reportsDirOf(io, options.text("reports"));
+  const reportsDir = resolveReportsDir(io, options.text("reports"));
   const metricsFile = options.text("openmetrics");
   if (metricsFile !== undefined && (playbook !== undefined || options.on("json"))) {
-    throw errorOf("USAGE", say`--openmetrics is about all playbooks, and prints nothing`, say`leave out PLAYBOOK and --json`);
+    throw createError("USAGE", say`--openmetrics is about all playbooks, and prints nothing`, say`leave out PLAYBOOK and --json`);
   }
   expectFolder(io, reportsDir);
   const language = await languageFor(io, help, options);
@@ -72,10 +72,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     return EXIT.passed;
   }
   if (playbook !== undefined && !playbooks.includes(playbook)) {
-    throw errorOf("RUN_UNKNOWN", say`no attempt at a playbook "${playbook}"`, say`there are ${playbooks.join(", ") || "none"}`);
+    throw createError("RUN_UNKNOWN", say`no attempt at a playbook "${playbook}"`, say`there are ${playbooks.join(", ") || "none"}`);
   }
-  const { trendOf } = await import("../../../report/history/trend.ts");
-  const trend = trendOf(model.histories, { asOf: model.asOf, problems: model.problems, playbook });
+  const { buildTrend } = await import("../../../report/history/trend.ts");
+  const trend = buildTrend(model.histories, { asOf: model.asOf, problems: model.problems, playbook });
   const { renderTrend } = await import("../../../report/history/trend-text.ts");
   io.stdout.write(options.on("json") ? `${messageJson(trend)}\n` : renderTrend(trend, language));
   return EXIT.passed;

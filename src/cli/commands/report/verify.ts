@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { reportsDirOf } from "../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { VerifyResult } from "../../../evidence/verify/verify.ts";
 import { isExercise } from "../../../journal/exercise-journal.ts";
@@ -87,14 +87,14 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   if (ledger !== undefined && !existsSync(resolve(io.cwd, ledger))) throw usage(help, say`there is no ledger "${ledger}"`);
   const allowedSigners = options.text("allowed-signers") ?? null;
   if (allowedSigners !== null && !existsSync(resolve(io.cwd, allowedSigners))) throw usage(help, say`there is no file "${allowedSigners}"`);
-  const { keysOf } = await import("../../verify-keys.ts");
-  const keys = await keysOf(io, options);
-  const dirs = options.positionals.map((name) => folderOf(io, name, reportsDirOf(io, options.text("reports"))));
+  const { loadVerifyKeys } = await import("../../verify-keys.ts");
+  const keys = await loadVerifyKeys(io, options);
+  const dirs = options.positionals.map((name) => resolveRunFolder(io, name, resolveReportsDir(io, options.text("reports"))));
   const language = await languageFor(io, help, options);
   const { verifyFolder } = await import("../../../evidence/verify/folder.ts");
   const { readSignatures } = await import("../../../evidence/approval/signed-then.ts");
   const { oneLine } = await import("../../../report/html/escape.ts");
-  const { runFoldersOf, verifyExercise } = await import("../../../evidence/exercise/verify.ts");
+  const { exerciseRunFolders, verifyExercise } = await import("../../../evidence/exercise/verify.ts");
   const verifyRun = async (dir: string): Promise<VerifyResult> => {
     const signatures = await readSignatures(dir, allowedSigners && resolve(io.cwd, allowedSigners), io.interrupted);
     const approval = { signatures, allowedSigners };
@@ -103,13 +103,15 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   let failed = 0;
   let unreadable = 0;
   for (const dir of dirs) {
-    const result = isExercise(dir) ? verifyExercise(dir, keys, await Promise.all(runFoldersOf(dir).map(verifyRun))) : await verifyRun(dir);
+    const result = isExercise(dir)
+      ? verifyExercise(dir, keys, await Promise.all(exerciseRunFolders(dir).map(verifyRun)))
+      : await verifyRun(dir);
     const shown = relative(io.cwd, dir) || basename(dir);
     if (result.unreadable === true) unreadable += 1;
     else if (!result.ok) failed += 1;
     if (options.on("json")) io.stdout.write(`${messageJson({ schema: "firedrill.dev/verify/v1", dir: shown, ...result })}\n`);
     else
-      for (const line of linesOf(shown, result, language))
+      for (const line of renderVerifyResult(shown, result, language))
         io.stdout.write(`${line.replace(/^( *)(.*)$/s, (_all, indent: string, rest: string) => indent + oneLine(rest))}\n`);
   }
   if (failed === 0 && unreadable > 0) return EXIT.inconclusive;
@@ -124,12 +126,16 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 }
 
 /** Resolves a run's folder, even one that has lost its journal. */
-function folderOf(io: Io, name: string, reportsDir: string): string {
+function resolveRunFolder(io: Io, name: string, reportsDir: string): string {
   const path = resolve(io.cwd, name);
   return ["SHA256SUMS", "run.json"].some((file) => existsSync(join(path, file))) ? path : runFolder(io, name, reportsDir);
 }
 
-function linesOf(shown: string, { checks, firstProblem, notChecked, unreadable }: VerifyResult, language: Language): readonly string[] {
+function renderVerifyResult(
+  shown: string,
+  { checks, firstProblem, notChecked, unreadable }: VerifyResult,
+  language: Language,
+): readonly string[] {
   const print = (text: Text): string => messageText(text, language);
   if (unreadable === true) return [shown, print(say`could not check: ${firstProblem ?? ""}`)];
   const width = Math.max(...checks.map(({ name }) => displayWidth(print(CHECKS_TEXT[name]))));

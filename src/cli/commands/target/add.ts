@@ -1,8 +1,8 @@
 import { relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { hostOf } from "../../../app/target/open-target.ts";
+import { createTargetHost } from "../../../app/target/open-target.ts";
 import { checkName } from "../../../app/target/use-target.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { NODE_POD_DEFAULTS } from "../../../core/kube/node-pods.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { ENVIRONMENTS } from "../../../core/target/environment.ts";
@@ -83,12 +83,12 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const name = checkName(options.positionals[0] ?? "");
   if (options.on("standalone")) return addWithoutCluster(io, name, options);
   const way = { ...nodesByFlags(options), image: options.text("node-image") };
-  if (way.image !== undefined && way.by !== "pod") throw errorOf("USAGE", say`${"--node-image"} needs --nodes-by pod`);
+  if (way.image !== undefined && way.by !== "pod") throw createError("USAGE", say`${"--node-image"} needs --nodes-by pod`);
   const sshFlag = ["ssh-config", "ssh-host", "ssh-user"].find((flag) => options.text(flag) !== undefined);
   if (way.by === "pod" && sshFlag !== undefined) throw usage(help, say`"--${"nodes-by pod"}" and "--${sshFlag}" exclude each other`);
   const { addTarget } = await import("../../../targets/profile/add.ts");
   const added = await addTarget(
-    hostOf(io),
+    createTargetHost(io),
     {
       name,
       configFile: options.text("config-file"),
@@ -128,9 +128,9 @@ const STANDALONE_FLAGS: ReadonlySet<string> = new Set(["standalone", "environmen
 async function addWithoutCluster(io: Io, name: string, options: ParsedOptions): Promise<number> {
   const stray = help.options.find(({ flag }) => options.on(flag) && !STANDALONE_FLAGS.has(flag));
   if (stray !== undefined) throw usage(help, say`"--${"standalone"}" and "--${stray.flag}" exclude each other`);
-  if (isDisposableName(name)) throw errorOf("USAGE", say`"${name}" cannot name a target`, say`choose another name`);
+  if (isDisposableName(name)) throw createError("USAGE", say`"${name}" cannot name a target`, say`choose another name`);
   const { addStandalone } = await import("../../../targets/profile/standalone.ts");
-  const { file, environment } = addStandalone(hostOf(io), {
+  const { file, environment } = addStandalone(createTargetHost(io), {
     name,
     configFile: options.text("config-file"),
     replace: options.on("replace"),
@@ -146,11 +146,11 @@ function environmentFlag(options: ParsedOptions): (typeof ENVIRONMENTS)[number] 
   const text = options.text("environment");
   const found = ENVIRONMENTS.find((each) => each === text);
   if (text === undefined || found !== undefined) return found;
-  throw errorOf("USAGE", say`--environment "${text}" is not an environment`, say`use ${ENVIRONMENTS.join(", ")}`);
+  throw createError("USAGE", say`--environment "${text}" is not an environment`, say`use ${ENVIRONMENTS.join(", ")}`);
 }
 
 function etcdHost(text: string): readonly [string, string] {
   const [, name, host] = /^([^=]+)=(.+)$/.exec(text) ?? [];
   if (name !== undefined && host !== undefined) return [name, host];
-  throw errorOf("USAGE", say`--etcd-host "${text}" is not NAME=HOST`, say`for example: --etcd-host store-1=10.0.0.5`);
+  throw createError("USAGE", say`--etcd-host "${text}" is not NAME=HOST`, say`for example: --etcd-host store-1=10.0.0.5`);
 }

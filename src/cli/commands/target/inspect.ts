@@ -1,10 +1,10 @@
 import { relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { hostOf } from "../../../app/target/open-target.ts";
+import { createTargetHost } from "../../../app/target/open-target.ts";
 import { parseNamed } from "../../../app/target/use-target.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { Inspection } from "../../../targets/profile/inspect.ts";
-import { some } from "../../../text/lists.ts";
+import { abbreviateList } from "../../../text/lists.ts";
 import { messageText } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import { paint } from "../../paint.ts";
@@ -40,10 +40,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     return EXIT.passed;
   }
   const { inspectProfile } = await import("../../../targets/profile/inspect.ts");
-  const found = await inspectProfile(hostOf(io), { name, ...(configFile === undefined ? {} : { configFile }) }, io.interrupted);
+  const found = await inspectProfile(createTargetHost(io), { name, ...(configFile === undefined ? {} : { configFile }) }, io.interrupted);
   io.stdout.write(options.on("json") ? `${JSON.stringify(found, null, 2)}\n` : render(found, io));
-  const isWhole = found.problem === null && found.identity?.ok !== false && found.machines.every(({ problem }) => problem === null);
-  return isWhole ? EXIT.passed : EXIT.inconclusive;
+  const isHealthy = found.problem === null && found.identity?.ok !== false && found.machines.every(({ problem }) => problem === null);
+  return isHealthy ? EXIT.passed : EXIT.inconclusive;
 }
 
 function render(found: Inspection, io: Io): string {
@@ -54,11 +54,11 @@ function render(found: Inspection, io: Io): string {
   const identityLine =
     identity === null ? "not written down: add it with firedrill target add" : identity.ok ? identity.detail : bad(identity.detail);
   const section = (title: string, rows: readonly (readonly string[])[]): readonly string[] =>
-    rows.length === 0 ? [] : ["", paint(io, "bold", title), ...aligned(rows)];
+    rows.length === 0 ? [] : ["", paint(io, "bold", title), ...alignColumns(rows)];
   return [
     `${paint(io, "bold", target)}  ${environment}${file === null ? "" : `, ${relative(io.cwd, file)}`}`,
     ...(problem === null ? [] : [`  ${bad("problem:")} ${problem}`]),
-    ...aligned([
+    ...alignColumns([
       ["layout", layout],
       ...(versions.length === 0 ? [] : [["versions", versions.join(", ")]]),
       ...(front === null ? [] : [["clients use", `${front.url} (${front.what})`]]),
@@ -77,7 +77,7 @@ function render(found: Inspection, io: Io): string {
     ),
     ...section(
       "Nodes that get no pod",
-      withoutPod.map(({ nodes, why }) => [messageText(some(nodes)), why]),
+      withoutPod.map(({ nodes, why }) => [messageText(abbreviateList(nodes)), why]),
     ),
     ...section(
       "etcd members",
@@ -108,7 +108,7 @@ function render(found: Inspection, io: Io): string {
 }
 
 /** Pads each column but the last to its widest cell. */
-function aligned(rows: readonly (readonly string[])[]): readonly string[] {
+function alignColumns(rows: readonly (readonly string[])[]): readonly string[] {
   const widths = (rows[0] ?? []).map((_cell, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
   return rows.map((row) =>
     `  ${row.map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd(widths[column] ?? 0))).join("  ")}`.trimEnd(),

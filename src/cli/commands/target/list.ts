@@ -4,8 +4,8 @@ import { ownTargets } from "../../../app/target/open-target.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { targetText, targetTypes } from "../../../targets/index.ts";
 import { allMemories } from "../../../targets/profile/memory.ts";
-import { profileOf, readConfig } from "../../../targets/profile/profile.ts";
-import { rulesOf } from "../../../targets/profile/rules.ts";
+import { readConfig, toProfile } from "../../../targets/profile/profile.ts";
+import { effectiveRules } from "../../../targets/profile/rules.ts";
 import { describedTargets } from "../../../targets/profile/standalone.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import { expectPositionals } from "../../parse-flags.ts";
@@ -35,8 +35,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     const shape = config?.targets[each.name];
     const row = { target: targetText(each), environment: shape?.environment ?? "production", context: shape?.context ?? null };
     if (config === null || shape === undefined || each.type !== "cluster") return row;
-    const own = { name: each.name, file: config.file, profile: profileOf(shape, config.file, io.env) };
-    return { ...row, environment: rulesOf(own, null, memories, io.env).environment };
+    const own = { name: each.name, file: config.file, profile: toProfile(shape, config.file, io.env) };
+    return { ...row, environment: effectiveRules(own, null, memories, io.env).environment };
   });
   if (options.on("values")) {
     const made = targetTypes.flatMap(({ type, maker }) => (maker === null ? [] : [type]));

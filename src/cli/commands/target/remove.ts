@@ -1,7 +1,7 @@
 import { relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
 import { parseNamed } from "../../../app/target/use-target.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { listActive } from "../../../runner/state.ts";
 import { targetText } from "../../../targets/index.ts";
@@ -36,7 +36,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const target = targetText(described);
   const open = listActive(io.home).find((active) => targetText(active.target) === target);
   if (open !== undefined) {
-    throw errorOf("LOCKED", say`run "${open.run}" on ${target} has not been closed`, say`put the cluster back first: firedrill recover`);
+    throw createError(
+      "LOCKED",
+      say`run "${open.run}" on ${target} has not been closed`,
+      say`put the cluster back first: firedrill recover`,
+    );
   }
   const { writeTarget } = await import("../../../targets/profile/write.ts");
   writeTarget(config.file, name, null);

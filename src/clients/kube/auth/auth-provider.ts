@@ -1,12 +1,12 @@
 // The only importer of @kubernetes/client-node. Loaded for users with an `auth-provider`, the OpenID Connect mechanism that predates plugins.
 import type { RequestOptions } from "node:https";
-import { errorOf } from "../../../core/errors.ts";
-import { textAt } from "../../../core/kube/api-signs.ts";
+import { createError } from "../../../core/errors.ts";
+import { getString } from "../../../core/kube/api-signs.ts";
 import { say } from "../../../text/say.ts";
 
 /** Supplies the Authorization header for such a user. The library renews expired tokens. */
 export function authProvider(user: string, provider: Readonly<Record<string, unknown>>): () => Promise<string | null> {
-  const name = textAt(provider, "name");
+  const name = getString(provider, "name");
   const opened = open(user, provider);
   opened.catch(() => undefined);
   return async () => {
@@ -15,7 +15,7 @@ export function authProvider(user: string, provider: Readonly<Record<string, unk
       await (await opened).applyToHTTPSOptions(options);
     } catch {
       // The library's error message may contain the credentials.
-      throw errorOf(
+      throw createError(
         "KUBE_UNAUTHORIZED",
         say`the token of user "${user}" could not be renewed (auth-provider "${name}")`,
         say`log in again, or use a credential plugin: kubectl has dropped most of these providers`,

@@ -1,7 +1,7 @@
 // Credential plugins (a kubeconfig user's `exec`), per client.authentication.k8s.io: the request goes in KUBERNETES_EXEC_INFO and the credentials
 // come back on stdout. They are renewed in the background before expiry, so samples never wait.
 
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import { runTool, type ToolResult } from "../../../system/exec.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import { monoMs, wallNow } from "../../../util/clock.ts";
@@ -87,10 +87,10 @@ function openPlugin(config: PluginConfig, { pauseMs, pluginMs }: RenewalTimes): 
   return {
     credential: async () => {
       const now = wallNow().getTime();
-      const hasRested = monoMs() - startedMs > pauseMs;
+      const isPauseOver = monoMs() - startedMs > pauseMs;
       // With a wrong clock even fresh credentials look expired, so let the server decide.
-      if (held !== null && (now < (held.credential.expiresMs ?? Number.POSITIVE_INFINITY) || (!hasRested && failure === null))) {
-        if (now >= held.renewAtMs && hasRested) renew().catch(() => undefined);
+      if (held !== null && (now < (held.credential.expiresMs ?? Number.POSITIVE_INFINITY) || (!isPauseOver && failure === null))) {
+        if (now >= held.renewAtMs && isPauseOver) renew().catch(() => undefined);
         return held.credential;
       }
       if (running === null && failure !== null && monoMs() - failure.atMs < pauseMs) throw failure.error;
@@ -112,35 +112,35 @@ async function runPlugin(config: PluginConfig, limitMs: number): Promise<PluginC
   } catch (error) {
     if (!(error instanceof FiredrillError)) throw error;
     if (error.code === "TOOL_MISSING")
-      throw failed(config, say`is not on this machine`, config.installHint ?? say`install it, or put it on PATH`);
+      throw pluginError(config, say`is not on this machine`, config.installHint ?? say`install it, or put it on PATH`);
     // The error message contains the plugin's arguments, which may be secret.
-    if (error.code !== "TIMED_OUT") throw failed(config, say`could not be started`, say`see that it is a program that you may run`);
-    throw failed(
+    if (error.code !== "TIMED_OUT") throw pluginError(config, say`could not be started`, say`see that it is a program that you may run`);
+    throw pluginError(
       config,
       say`did not end within ${`${limitMs / 1000} s`}`,
       say`run \`kubectl get nodes\` in a terminal first: it may want you to log in`,
     );
   }
-  if (result.exitCode !== 0) throw failed(config, say`failed: ${complaintOf(result, config)}`);
+  if (result.exitCode !== 0) throw pluginError(config, say`failed: ${summarizeStderr(result, config)}`);
   const answer = parseJson(result.stdout);
   const status = isObject(answer) ? answer["status"] : undefined;
-  const [token, cert, key] = ["token", "clientCertificateData", "clientKeyData"].map((name) => textIn(status, name));
+  const [token, cert, key] = ["token", "clientCertificateData", "clientKeyData"].map((name) => readString(status, name));
   // Never quote the output, since it may be the credential itself.
-  if (token === null && (cert === null || key === null)) throw failed(config, say`failed: ${say`it printed no credential`}`);
-  const expires = Date.parse(textIn(status, "expirationTimestamp") ?? "");
+  if (token === null && (cert === null || key === null)) throw pluginError(config, say`failed: ${say`it printed no credential`}`);
+  const expires = Date.parse(readString(status, "expirationTimestamp") ?? "");
   return { token: token ?? null, cert: cert ?? null, key: key ?? null, expiresMs: Number.isNaN(expires) ? null : expires };
 }
 
-function failed(
+function pluginError(
   { command, user }: PluginConfig,
   why: Message,
   cure: Text = say`run \`kubectl get nodes\`, which calls it in the same way`,
 ): FiredrillError {
-  return errorOf("KUBE_UNAUTHORIZED", say`credential plugin "${command}" of user "${user}" ${why}`, cure);
+  return createError("KUBE_UNAUTHORIZED", say`credential plugin "${command}" of user "${user}" ${why}`, cure);
 }
 
 /** The first line of stderr, or the last line of a traceback, with the plugin's environment values redacted. */
-function complaintOf({ stderrTail, exitCode }: ToolResult, { env }: PluginConfig): Text {
+function summarizeStderr({ stderrTail, exitCode }: ToolResult, { env }: PluginConfig): Text {
   const lines = stderrTail.split("\n").filter((line) => line.trim() !== "");
   const line = lines[0]?.startsWith("Traceback") === true ? lines.at(-1) : lines[0];
   if (line === undefined) return say`exit code ${String(exitCode)}`;
@@ -148,7 +148,7 @@ function complaintOf({ stderrTail, exitCode }: ToolResult, { env }: PluginConfig
   return redact(secrets.reduce((text, secret) => text.replaceAll(secret, "[redacted]"), line.trim())).slice(0, 200);
 }
 
-function textIn(value: unknown, name: string): string | null {
+function readString(value: unknown, name: string): string | null {
   const found = isObject(value) ? value[name] : undefined;
   return typeof found === "string" && found !== "" ? found : null;
 }

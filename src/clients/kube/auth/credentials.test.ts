@@ -36,13 +36,13 @@ function kubeconfig(name: string, user: object, cluster: object = {}): KubeConne
   return { kubeconfig: file, context: null, servers: [], front: server.url };
 }
 
-async function headersOf(connection: KubeConnection): Promise<Readonly<Record<string, unknown>>> {
+async function sentHeaders(connection: KubeConnection): Promise<Readonly<Record<string, unknown>>> {
   using kube = openKube(connection);
   await kube.raw("/version", {}, never);
   return server.asked.at(-1)?.headers ?? {};
 }
 
-async function refusalOf(connection: KubeConnection): Promise<Error & { code?: string; hint?: string }> {
+async function captureError(connection: KubeConnection): Promise<Error & { code?: string; hint?: string }> {
   using kube = openKube(connection);
   return await kube.raw("/version", {}, never).then(
     () => expect.fail("it did not fail"),
@@ -93,20 +93,20 @@ describe("kubeconfigs that cannot be used", () => {
       /create it again/,
     ],
   ])("%s", async (_what, make, message, hint) => {
-    const error = await refusalOf(make());
+    const error = await captureError(make());
     expect(error).toMatchObject({ code: "KUBECONFIG_INVALID", message: expect.stringMatching(message) as string });
     expect(error.hint ?? "").toMatch(hint);
   });
 
   it("a malformed kubeconfig is not quoted, since the excerpt may contain a key", async () => {
-    const error = await refusalOf(text("leak.conf", 'users:\n- name: u\n  user:\n    token: "s3cr3t-value\n    x: [\n'));
+    const error = await captureError(text("leak.conf", 'users:\n- name: u\n  user:\n    token: "s3cr3t-value\n    x: [\n'));
     expect(error.message).toContain("is damaged");
     expect(`${error.message} ${error.hint} ${String(error.cause)}`).not.toContain("s3cr3t");
   });
 
   it("an address that is not https gets no credentials", async () => {
     const before = server.asked.length;
-    const error = await refusalOf({ ...good(), front: server.url.replace("https", "http") });
+    const error = await captureError({ ...good(), front: server.url.replace("https", "http") });
     expect(error.message).toContain("is not an https URL");
     expect(server.asked).toHaveLength(before);
   });
@@ -114,18 +114,18 @@ describe("kubeconfigs that cannot be used", () => {
 
 describe("authentication", () => {
   it("supports tokens, passwords, impersonation and certificates", async () => {
-    expect(await headersOf(kubeconfig("token", { token: "t1" }))).toMatchObject({ authorization: "Bearer t1" });
+    expect(await sentHeaders(kubeconfig("token", { token: "t1" }))).toMatchObject({ authorization: "Bearer t1" });
     const basic = Buffer.from("joe:pw").toString("base64");
-    expect(await headersOf(kubeconfig("basic", { username: "joe", password: "pw" }))).toMatchObject({ authorization: `Basic ${basic}` });
+    expect(await sentHeaders(kubeconfig("basic", { username: "joe", password: "pw" }))).toMatchObject({ authorization: `Basic ${basic}` });
     const as = { token: "t1", as: "jane", "as-groups": ["ops", "dev"] };
-    expect(await headersOf(kubeconfig("as", as))).toMatchObject({ "impersonate-user": "jane", "impersonate-group": "ops, dev" });
-    const headers = await headersOf(kubeconfig("cert", { "client-certificate": "tester.crt", "client-key": "tester.key" }));
+    expect(await sentHeaders(kubeconfig("as", as))).toMatchObject({ "impersonate-user": "jane", "impersonate-group": "ops, dev" });
+    const headers = await sentHeaders(kubeconfig("cert", { "client-certificate": "tester.crt", "client-key": "tester.key" }));
     expect(headers["authorization"]).toBeUndefined();
   });
 
   it("reads a token file relative to the kubeconfig and trims its newline", async () => {
     writeFileSync(pki.file("token"), "from-file\n");
-    expect(await headersOf(kubeconfig("tokenfile", { tokenFile: "token" }))).toMatchObject({ authorization: "Bearer from-file" });
+    expect(await sentHeaders(kubeconfig("tokenfile", { tokenFile: "token" }))).toMatchObject({ authorization: "Bearer from-file" });
   });
 
   it("runs a credential plugin once", async () => {
@@ -141,11 +141,11 @@ describe("authentication", () => {
 
   it("names a plugin that fails or prints invalid output, without quoting the output", async () => {
     const exec = (script: string) => ({ exec: { apiVersion: "client.authentication.k8s.io/v1", command: "sh", args: ["-c", script] } });
-    expect(await refusalOf(kubeconfig("exec1", exec("echo 'log in first' >&2; exit 3")))).toMatchObject({
+    expect(await captureError(kubeconfig("exec1", exec("echo 'log in first' >&2; exit 3")))).toMatchObject({
       code: "KUBE_UNAUTHORIZED",
       message: 'credential plugin "sh" of user "u" failed: log in first',
     });
-    const garbled = await refusalOf(kubeconfig("exec2", exec("echo s3cr3t-token")));
+    const garbled = await captureError(kubeconfig("exec2", exec("echo s3cr3t-token")));
     expect(garbled.message).toBe('credential plugin "sh" of user "u" failed: it printed no credential');
     expect(String(garbled.cause)).not.toContain("s3cr3t");
   });

@@ -7,7 +7,7 @@ import { say } from "../../../text/say.ts";
 import { monoMs } from "../../../util/clock.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { type Kubeconfig, type KubeSecurity, readKubeconfig } from "../config.ts";
-import { codeOf, kubeconfigError } from "../kubeconfig-files.ts";
+import { errorCodeOrLine, kubeconfigError } from "../kubeconfig-files.ts";
 import { RENEWAL, type RenewalTimes } from "./credential-plugin.ts";
 
 /** The identity presented to the API server. Used in messages; contains no secrets. */
@@ -43,7 +43,7 @@ export interface KubeCredentialSource {
 }
 
 /** Cache failures this long, so that a failing plugin is not rerun for every probe sample. */
-const FAILED_MS = 5000;
+const FAILURE_CACHE_MS = 5000;
 
 /** Lazily loads the credentials of one kubeconfig context. */
 export function kubeCredentialSource(connection: KubeConnection, times: RenewalTimes = RENEWAL): KubeCredentialSource {
@@ -64,11 +64,11 @@ export function kubeCredentialSource(connection: KubeConnection, times: RenewalT
     const security = await kubeconfig.security();
     const { ca, cert, key, authorization, freshMs } = security;
     const digest = sha256([ca, cert, key].map((part) => String(part ?? "")).join("\n"));
-    if (context?.digest !== digest) context = { digest, secureContext: contextOf(security, kubeconfig.file) };
+    if (context?.digest !== digest) context = { digest, secureContext: buildSecureContext(security, kubeconfig.file) };
     return {
       secureContext: context.secureContext,
       headers: { ...kubeconfig.headers, ...(authorization === null ? {} : { Authorization: authorization }) },
-      identity: { kubeconfig: kubeconfig.file, user: kubeconfig.user, certificate: certificateOf(cert), token: authorization !== null },
+      identity: { kubeconfig: kubeconfig.file, user: kubeconfig.user, certificate: parseCertificate(cert), token: authorization !== null },
       config: kubeconfig,
       freshMs,
     };
@@ -90,7 +90,7 @@ export function kubeCredentialSource(connection: KubeConnection, times: RenewalT
       ({ freshMs }) => (next.untilMs = monoMs() + freshMs),
       () => {
         wasRejected = true;
-        next.untilMs = monoMs() + FAILED_MS;
+        next.untilMs = monoMs() + FAILURE_CACHE_MS;
       },
     );
     return next.promise;
@@ -119,20 +119,20 @@ function areSame(a: KubeCredentials, b: KubeCredentials): boolean {
   return a.secureContext === b.secureContext && a.headers["Authorization"] === b.headers["Authorization"];
 }
 
-function contextOf({ ca, cert, key }: KubeSecurity, file: string): SecureContext {
+function buildSecureContext({ ca, cert, key }: KubeSecurity, file: string): SecureContext {
   try {
     const authorities = ca ?? systemAuthorities();
     return createSecureContext({ ...(authorities && { ca: authorities }), ...(cert && { cert }), ...(key && { key }) });
   } catch (error) {
     throw kubeconfigError(
       file,
-      say`has a certificate or key that cannot be used: ${codeOf(error)}`,
+      say`has a certificate or key that cannot be used: ${errorCodeOrLine(error)}`,
       say`create it again, e.g. with the tool that made the cluster`,
     );
   }
 }
 
-function certificateOf(cert: KubeSecurity["cert"]): KubeIdentity["certificate"] {
+function parseCertificate(cert: KubeSecurity["cert"]): KubeIdentity["certificate"] {
   if (cert === null) return null;
   try {
     const { subject, validFrom, validTo } = new X509Certificate(cert);

@@ -1,13 +1,13 @@
 // Credentials of a kubeconfig user: certificate, token, password or plugin. Precedence follows client-go (tools/clientcmd/client_config.go).
 import { readFile } from "node:fs/promises";
 import { dirname, isAbsolute, resolve } from "node:path";
-import { objectsAt, textAt } from "../../../core/kube/api-signs.ts";
+import { getObjects, getString } from "../../../core/kube/api-signs.ts";
 import type { CredentialEnd } from "../../../core/target/credential-end.ts";
 import { say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { savedBytes } from "../../../util/files/decode-text.ts";
 import { isObject } from "../../../util/json.ts";
-import { codeOf, type KubeconfigEntry, kubeconfigError } from "../kubeconfig-files.ts";
+import { errorCodeOrLine, type KubeconfigEntry, kubeconfigError } from "../kubeconfig-files.ts";
 import { authProvider } from "./auth-provider.ts";
 import { certificateLife, isPastRenewal, tokenLife } from "./credential-life.ts";
 import { type CredentialPlugin, credentialPlugin, type RenewalTimes } from "./credential-plugin.ts";
@@ -42,13 +42,14 @@ export function userSource(
   const { value, file } = entry;
   const exec = isObject(value["exec"]) ? value["exec"] : null;
   const provider = isObject(value["auth-provider"]) ? authProvider(name, value["auth-provider"]) : null;
-  const inside = exec === null && provider === null && !["client-certificate", "client-key", "tokenFile"].some((key) => textAt(value, key));
+  const isInline =
+    exec === null && provider === null && !["client-certificate", "client-key", "tokenFile"].some((key) => getString(value, key));
   let plugin: CredentialPlugin | null = null;
   const openPlugin = async (config: Readonly<Record<string, unknown>>): Promise<CredentialPlugin> => {
-    const command = textAt(config, "command");
+    const command = getString(config, "command");
     if (command === "")
       throw kubeconfigError(file, say`names no command for the credential plugin of user "${name}"`, say`add it under exec`);
-    if (textAt(config, "interactiveMode") === "Always") {
+    if (getString(config, "interactiveMode") === "Always") {
       throw kubeconfigError(
         file,
         say`has a credential plugin "${command}" that always asks a person, which no drill can wait for`,
@@ -59,11 +60,11 @@ export function userSource(
       {
         user: name,
         // A command without a slash is looked up on PATH.
-        command: command.includes("/") ? beside(file, command) : command,
+        command: command.includes("/") ? resolveRelative(file, command) : command,
         args: Array.isArray(config["args"]) ? config["args"].map(String) : [],
-        env: Object.fromEntries(objectsAt(config, "env").map((each) => [textAt(each, "name"), textAt(each, "value")])),
-        apiVersion: textAt(config, "apiVersion") || "client.authentication.k8s.io/v1",
-        installHint: textAt(config, "installHint").split("\n")[0] || null,
+        env: Object.fromEntries(getObjects(config, "env").map((each) => [getString(each, "name"), getString(each, "value")])),
+        apiVersion: getString(config, "apiVersion") || "client.authentication.k8s.io/v1",
+        installHint: getString(config, "installHint").split("\n")[0] || null,
         cluster: config["provideClusterInfo"] === true ? await clusterInfo() : null,
       },
       times,
@@ -72,10 +73,19 @@ export function userSource(
   return {
     refused: () => plugin?.refused(),
     credentials: async () => {
-      const [cert, key, said] = await Promise.all([pemOf(entry, "client-certificate"), pemOf(entry, "client-key"), saidBy(entry)]);
+      const [cert, key, staticHeader] = await Promise.all([
+        readPemField(entry, "client-certificate"),
+        readPemField(entry, "client-key"),
+        staticAuthorization(entry),
+      ]);
       // A static token takes precedence, so the plugin is not run.
-      if (exec === null || said !== null) {
-        return { cert, key, authorization: said ?? (await provider?.()) ?? null, freshMs: inside ? Number.POSITIVE_INFINITY : FRESH_MS };
+      if (exec === null || staticHeader !== null) {
+        return {
+          cert,
+          key,
+          authorization: staticHeader ?? (await provider?.()) ?? null,
+          freshMs: isInline ? Number.POSITIVE_INFINITY : FRESH_MS,
+        };
       }
       plugin ??= await openPlugin(exec);
       const given = await plugin.credential();
@@ -93,8 +103,8 @@ export function userSource(
 /** The later expiry of certificate and token, since the API server accepts either. Runs no plugin. */
 export async function userCredentialEnd(name: string, entry: KubeconfigEntry): Promise<CredentialEnd | null> {
   const { value } = entry;
-  const [cert, header] = await Promise.all([pemOf(entry, "client-certificate"), saidBy(entry)]);
-  const provided = (key: string): string => textAt(value, "auth-provider", "config", key);
+  const [cert, header] = await Promise.all([readPemField(entry, "client-certificate"), staticAuthorization(entry)]);
+  const provided = (key: string): string => getString(value, "auth-provider", "config", key);
   const canRenew =
     isObject(value["exec"]) || (isObject(value["auth-provider"]) && (provided("refresh-token") !== "" || provided("id-token") === ""));
   if (header === null && canRenew) return null;
@@ -106,12 +116,12 @@ export async function userCredentialEnd(name: string, entry: KubeconfigEntry): P
           {
             what: say`the certificate of user "${name}"`,
             life: certificateLife(cert),
-            isFile: textAt(value, "client-certificate-data") === "",
+            isFile: getString(value, "client-certificate-data") === "",
           },
         ]),
     ...(token === ""
       ? []
-      : [{ what: say`the token of user "${name}"`, life: tokenLife(token), isFile: textAt(value, "tokenFile") !== "" }]),
+      : [{ what: say`the token of user "${name}"`, life: tokenLife(token), isFile: getString(value, "tokenFile") !== "" }]),
   ];
   const ends = held.flatMap(({ what, life, isFile }) =>
     life === null ? [] : [{ what, at: new Date(life.untilMs), mayBeRenewed: isFile && !isPastRenewal(life, wallNow().getTime()) }],
@@ -120,31 +130,35 @@ export async function userCredentialEnd(name: string, entry: KubeconfigEntry): P
 }
 
 /** PEM from `KEY-data`, which wins, or from the file that `KEY` names. */
-export async function pemOf({ value, file }: KubeconfigEntry, key: string): Promise<Buffer | null> {
-  const data = textAt(value, `${key}-data`);
+export async function readPemField({ value, file }: KubeconfigEntry, key: string): Promise<Buffer | null> {
+  const data = getString(value, `${key}-data`);
   if (data !== "") return Buffer.from(data, "base64");
-  const path = textAt(value, key);
-  return path === "" ? null : await readBeside(file, path);
+  const path = getString(value, key);
+  return path === "" ? null : await readRelative(file, path);
 }
 
 /** The Authorization header for a static token or password. A token file overrides an inline token and usually ends in a newline. */
-async function saidBy({ value, file }: KubeconfigEntry): Promise<string | null> {
-  const tokenFile = textAt(value, "tokenFile");
-  const token = tokenFile === "" ? textAt(value, "token") : (await readBeside(file, tokenFile)).toString("utf8");
+async function staticAuthorization({ value, file }: KubeconfigEntry): Promise<string | null> {
+  const tokenFile = getString(value, "tokenFile");
+  const token = tokenFile === "" ? getString(value, "token") : (await readRelative(file, tokenFile)).toString("utf8");
   if (token.trim() !== "") return `Bearer ${token.trim()}`;
-  const user = textAt(value, "username");
-  return user === "" ? null : `Basic ${Buffer.from(`${user}:${textAt(value, "password")}`).toString("base64")}`;
+  const user = getString(value, "username");
+  return user === "" ? null : `Basic ${Buffer.from(`${user}:${getString(value, "password")}`).toString("base64")}`;
 }
 
-async function readBeside(file: string, path: string): Promise<Buffer> {
-  const full = beside(file, path);
+async function readRelative(file: string, path: string): Promise<Buffer> {
+  const full = resolveRelative(file, path);
   try {
     return savedBytes(await readFile(full));
   } catch (error) {
-    throw kubeconfigError(file, say`names a file that cannot be read: ${codeOf(error)}, "${full}"`, say`write it again, or log in again`);
+    throw kubeconfigError(
+      file,
+      say`names a file that cannot be read: ${errorCodeOrLine(error)}, "${full}"`,
+      say`write it again, or log in again`,
+    );
   }
 }
 
-function beside(file: string, path: string): string {
+function resolveRelative(file: string, path: string): string {
   return isAbsolute(path) ? path : resolve(dirname(resolve(file)), path);
 }

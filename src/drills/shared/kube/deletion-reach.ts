@@ -2,14 +2,14 @@
 import { z } from "zod";
 import type { PersistentVolume } from "../../../core/data/persistent-volume.ts";
 import type { ReadContext } from "../../../core/drill.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { objectName } from "../../../core/kube/objects.ts";
 import type { Permission } from "../../../core/kube/permission.ts";
 import { walkObjects } from "../../../core/kube/walk.ts";
 import { joinTexts } from "../../../text/lists.ts";
 import { messageText, say, type Text } from "../../../text/say.ts";
-import { type Deleted, whyItIsReached, whyItReachesOut } from "./deletion-rules.ts";
-import { kubeOf } from "./kube.ts";
+import { type DeletedNamespaces, describeCollateralEffect, describeOutsideEffect } from "./deletion-rules.ts";
+import { requireKube } from "./kube.ts";
 
 const MAX_NAMED = 20;
 
@@ -22,18 +22,22 @@ export const acceptField: z.ZodOptional<z.ZodArray<z.ZodString>> = z
   .describe("Objects through which the drill may act outside the namespace, as the refusal names them. Firedrill doesn't undo that.");
 
 /** Returns the plan's notes. Volumes are only listed here, since each drill has its own rule for them. */
-export async function checkReach(context: ReadContext, deleted: Deleted, accept: readonly string[] = []): Promise<readonly string[]> {
+export async function checkReach(
+  context: ReadContext,
+  deleted: DeletedNamespaces,
+  accept: readonly string[] = [],
+): Promise<readonly string[]> {
   const counts = new Map<string, number>();
   const beyond: { readonly name: string; readonly why: Text }[] = [];
   const volumes: string[] = [];
   const isDeleted = (namespace = ""): boolean => deleted.namespaces.includes(namespace);
   await walkObjects(
-    kubeOf(context),
+    requireKube(context),
     (type, object) => {
       const coreKind = type.group === "" ? type.kind : null;
       const isInside = isDeleted(coreKind === "Namespace" ? object.metadata.name : object.metadata.namespace);
       if (isInside) counts.set(type.kind, (counts.get(type.kind) ?? 0) + 1);
-      const why = (isInside ? whyItReachesOut : whyItIsReached)(type, object, deleted);
+      const why = (isInside ? describeOutsideEffect : describeCollateralEffect)(type, object, deleted);
       if (why !== null) beyond.push({ name: `${type.kind} ${objectName(object)}`, why });
       const volume = coreKind === "PersistentVolume" ? (object as PersistentVolume).spec : undefined;
       if (isDeleted(volume?.claimRef?.namespace))
@@ -52,7 +56,7 @@ export async function checkReach(context: ReadContext, deleted: Deleted, accept:
       ";",
     );
     const more = refused.length - named.length;
-    throw errorOf(
+    throw createError(
       "GUARD_REFUSED",
       say`deleting "${deleted.namespaces.join(", ")}" may reach beyond it: ${more === 0 ? reasons : say`${reasons}; and ${more} more`}`,
       say`name another namespace; or find out what each of these deletes, and add to the step: ${`accept: ${JSON.stringify([...accept, ...named.map(({ name }) => name)])}`}`,

@@ -2,7 +2,7 @@
 import { type ApplierObject, appliedName, appliedOutside } from "../../../core/backup/gitops.ts";
 import type { KubeObject } from "../../../core/kube/objects.ts";
 import type { ObjectType } from "../../../core/kube/walk.ts";
-import { some } from "../../../text/lists.ts";
+import { abbreviateList } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 
 /** Groups, or GROUP/KIND, whose controllers delete nothing elsewhere that they wouldn't recreate from the same object. */
@@ -48,29 +48,29 @@ const CONTAINED_FINALIZERS: ReadonlySet<string> = new Set([
 const MIRRORING =
   /^(external-dns\.(alpha\.)?kubernetes\.io\/|reflector\.v1\.k8s\.emberstack\.com\/reflection-auto|replicator\.v1\.mittwald\.de\/replicate-to|kubed\.appscode\.com\/sync)/;
 
-interface Served {
+interface ServiceBacked {
   readonly service?: { readonly namespace?: string };
 }
 
 /** The fields that the rules read, across all kinds. */
-interface Examined extends KubeObject {
-  readonly webhooks?: readonly { readonly clientConfig?: Served }[];
-  readonly spec?: Served & {
+interface ExaminedObject extends KubeObject {
+  readonly webhooks?: readonly { readonly clientConfig?: ServiceBacked }[];
+  readonly spec?: ServiceBacked & {
     readonly type?: string;
     readonly finalizers?: readonly string[];
     readonly storageNamespace?: string;
-    readonly conversion?: { readonly webhook?: { readonly clientConfig?: Served } };
+    readonly conversion?: { readonly webhook?: { readonly clientConfig?: ServiceBacked } };
   };
 }
 
-export interface Deleted {
+export interface DeletedNamespaces {
   readonly namespaces: readonly string[];
   /** UIDs of those namespaces. */
   readonly uids: readonly string[];
 }
 
 /** The reason that deleting this object has effects outside the namespaces; null if it has none. */
-export function whyItReachesOut({ group, kind }: ObjectType, object: Examined, { namespaces }: Deleted): Text | null {
+export function describeOutsideEffect({ group, kind }: ObjectType, object: ExaminedObject, { namespaces }: DeletedNamespaces): Text | null {
   const isNamespace = group === "" && kind === "Namespace";
   if (group === "" && kind === "Service" && object.spec?.type === "LoadBalancer") return say`its load balancer and address are given up`;
   const isRelease = group === "helm.toolkit.fluxcd.io" && kind === "HelmRelease";
@@ -81,21 +81,25 @@ export function whyItReachesOut({ group, kind }: ObjectType, object: Examined, {
   if (unknown !== undefined) return say`Firedrill doesn't know what its finalizer ${unknown} does`;
   const mirrored = Object.keys(object.metadata.annotations ?? {}).find((key) => MIRRORING.test(key));
   if (mirrored !== undefined) return say`what its annotation ${mirrored} made elsewhere is removed`;
-  return isRelease ? whyReleaseReachesOut(object, namespaces) : null;
+  return isRelease ? describeReleaseEffect(object, namespaces) : null;
 }
 
 /** A release without an inventory is still detected through the labels on its objects. */
-function whyReleaseReachesOut(release: Examined, namespaces: readonly string[]): Text | null {
+function describeReleaseEffect(release: ExaminedObject, namespaces: readonly string[]): Text | null {
   const { spec } = release as ApplierObject;
   if (spec?.kubeConfig !== undefined) return say`it uninstalls a release in another cluster`;
   const elsewhere = [spec?.targetNamespace, release.spec?.storageNamespace].find((name) => name && !namespaces.includes(name));
   if (elsewhere !== undefined) return say`it uninstalls a release in namespace "${elsewhere}"`;
   const outside = appliedOutside(release as ApplierObject, namespaces).map(appliedName);
-  return outside.length === 0 ? null : say`it uninstalls ${some(outside)}`;
+  return outside.length === 0 ? null : say`it uninstalls ${abbreviateList(outside)}`;
 }
 
 /** The reason that an outside object is affected by the deletion; null if it is not. */
-export function whyItIsReached({ group }: ObjectType, object: Examined, { namespaces, uids }: Deleted): Text | null {
+export function describeCollateralEffect(
+  { group }: ObjectType,
+  object: ExaminedObject,
+  { namespaces, uids }: DeletedNamespaces,
+): Text | null {
   const { metadata } = object;
   const owner = metadata.ownerReferences?.find(({ uid }) => uids.includes(uid));
   if (owner !== undefined) return say`it is deleted with its owner, namespace "${owner.name}"`;
@@ -103,21 +107,21 @@ export function whyItIsReached({ group }: ObjectType, object: Examined, { namesp
   // Helm never uninstalls objects from a chart's crds folder, and those lack this annotation.
   if (namespaces.includes(from) && metadata.annotations?.["meta.helm.sh/release-name"] !== undefined)
     return say`it is uninstalled with HelmRelease ${`${from}/${release}`}`;
-  const source = copiedFrom(metadata).find((name) => namespaces.includes(name));
+  const source = sourceNamespaces(metadata).find((name) => namespaces.includes(name));
   if (source !== undefined) return say`it is a copy that is emptied or deleted with its source in namespace "${source}"`;
-  const server = serversOf(group, object)
+  const server = backingServices(group, object)
     .map((each) => each?.service?.namespace ?? "")
     .find((name) => namespaces.includes(name));
   return server === undefined ? null : say`the whole cluster calls it, and it is served from namespace "${server}"`;
 }
 
 /** The namespaces from which kubernetes-replicator or Kyverno sync this object. The source itself carries no marker. */
-function copiedFrom({ annotations, labels }: KubeObject["metadata"]): readonly string[] {
+function sourceNamespaces({ annotations, labels }: KubeObject["metadata"]): readonly string[] {
   const replicated = annotations?.["replicator.v1.mittwald.de/replicate-from"]?.split("/")[0];
   return [replicated, labels?.["generate.kyverno.io/source-namespace"]].filter((name) => name !== undefined);
 }
 
-function serversOf(group: string, { spec, webhooks = [] }: Examined): readonly (Served | undefined)[] {
+function backingServices(group: string, { spec, webhooks = [] }: ExaminedObject): readonly (ServiceBacked | undefined)[] {
   if (group === "admissionregistration.k8s.io") return webhooks.map(({ clientConfig }) => clientConfig);
   if (group === "apiextensions.k8s.io") return [spec?.conversion?.webhook?.clientConfig];
   return group === "apiregistration.k8s.io" ? [spec] : [];

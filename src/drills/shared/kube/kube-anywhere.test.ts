@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { say } from "../../../text/say.ts";
-import { readsAnywhere } from "./kube-anywhere.ts";
+import { withReadFallback } from "./kube-anywhere.ts";
 
 const never = new AbortController().signal;
 const silent = (): never => {
-  throw errorOf("KUBE_UNREACHABLE", say`no answer`, say``);
+  throw createError("KUBE_UNREACHABLE", say`no answer`, say``);
 };
 
 /** `front` handles calls through the load balancer; `servers` handle calls to each server by name. */
@@ -22,7 +22,7 @@ function fake(
       return server === undefined ? front(signal) : servers[server]?.();
     },
   } as unknown as KubeClient;
-  return { kube: readsAnywhere(kube, 20), asked };
+  return { kube: withReadFallback(kube, 20), asked };
 }
 
 test("only the front is asked if it answers, even with an error", async () => {
@@ -31,7 +31,7 @@ test("only the front is asked if it answers, even with an error", async () => {
   expect(well.asked).toEqual(["front"]);
   const refused = fake(
     () => {
-      throw errorOf("KUBE_FORBIDDEN", say`not you`, say``);
+      throw createError("KUBE_FORBIDDEN", say`not you`, say``);
     },
     { a: () => "a", b: () => "b" },
   );

@@ -4,26 +4,28 @@ import type { KubeClient } from "../../../core/kube/client.ts";
 import { sleep } from "../../../util/clock.ts";
 
 /** After this long without an answer, also ask each server directly. A healthy server lists 20,000 pods in less. */
-const PATIENCE_MS = 10_000;
+const FALLBACK_AFTER_MS = 10_000;
 
 /** Wraps a client so that unanswered reads are retried on every API server. The first answer wins. */
-export function readsAnywhere(kube: KubeClient, patienceMs: number = PATIENCE_MS): KubeClient {
+export function withReadFallback(kube: KubeClient, patienceMs: number = FALLBACK_AFTER_MS): KubeClient {
   return {
     ...kube,
     list: async (resource, query, signal) =>
-      anywhere(kube, query.server, patienceMs, signal, async (server, inner) => kube.list(resource, { ...query, ...to(server) }, inner)),
+      askWithFallback(kube, query.server, patienceMs, signal, async (server, inner) =>
+        kube.list(resource, { ...query, ...serverOption(server) }, inner),
+      ),
     get: async (resource, name, query, signal) =>
-      anywhere(kube, query.server, patienceMs, signal, async (server, inner) =>
-        kube.get(resource, name, { ...query, ...to(server) }, inner),
+      askWithFallback(kube, query.server, patienceMs, signal, async (server, inner) =>
+        kube.get(resource, name, { ...query, ...serverOption(server) }, inner),
       ),
   };
 }
 
-function to(server: string | undefined): { readonly server?: string } {
+function serverOption(server: string | undefined): { readonly server?: string } {
   return server === undefined ? {} : { server };
 }
 
-async function anywhere<T>(
+async function askWithFallback<T>(
   { servers }: KubeClient,
   wanted: string | undefined,
   patienceMs: number,
@@ -38,7 +40,7 @@ async function anywhere<T>(
     const late = await Promise.race([
       first.then(
         () => false,
-        (error: unknown) => isSilence(error),
+        (error: unknown) => isNoResponse(error),
       ),
       sleep(patienceMs, inner).then(() => true),
     ]);
@@ -52,6 +54,6 @@ async function anywhere<T>(
   }
 }
 
-function isSilence(error: unknown): boolean {
+function isNoResponse(error: unknown): boolean {
   return error instanceof FiredrillError && (error.code === "KUBE_UNREACHABLE" || error.code === "TIMED_OUT");
 }

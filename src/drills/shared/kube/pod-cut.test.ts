@@ -3,7 +3,7 @@ import { bound, kill, kubernetes, perform, plane, why } from "../../../../test/s
 import { pod } from "../../../../test/support/fake-components.ts";
 import { contextFor } from "../../../../test/support/memory-target.ts";
 import type { Proof } from "../../../core/drill.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { Pod } from "../../../core/kube/objects.ts";
 import type { MachineReader } from "../../../core/target/target.ts";
 import { say } from "../../../text/say.ts";
@@ -50,7 +50,7 @@ test("failed dials from a pod that has exited prove nothing", async () => {
 
 test.each<readonly [string, Trouble]>([
   ["no pod on another node answered", { before: async (_from, pods) => pods.slice(0, 1).map(({ address }) => address) }],
-  ["w-1 lacks nsenter", { before: () => Promise.reject(errorOf("TOOL_MISSING", say`no`)) }],
+  ["w-1 lacks nsenter", { before: () => Promise.reject(createError("TOOL_MISSING", say`no`)) }],
   ["in a service mesh", { isMeshed: true }],
   ["the API did not list the pods", { podsUncut: "unlisted" }],
   ["too many pods", { podsUncut: "tooMany" }],

@@ -6,13 +6,13 @@ import { isMeshed } from "../../../core/kube/mesh.ts";
 import { HIDDEN_CONTROL_PLANE } from "../../../core/kube/node-pods.ts";
 import { isPodHealthy, type Pod } from "../../../core/kube/objects.ts";
 import { isDnsPod } from "../../../core/records/reach.ts";
-import { recorded } from "../../../core/records/recorded.ts";
-import { some } from "../../../text/lists.ts";
+import { recordField } from "../../../core/records/recorded.ts";
+import { abbreviateList } from "../../../text/lists.ts";
 import { counted, type Message, say } from "../../../text/say.ts";
 import { isObject, type Json } from "../../../util/json.ts";
-import { machinesOf } from "../nodes.ts";
+import { requireMachines } from "../nodes.ts";
 import { unproved } from "../unproved.ts";
-import { podsOn } from "./kube.ts";
+import { listNodePods } from "./kube.ts";
 
 type PodEnd = { readonly namespace: string; readonly pod: string; readonly address: string; readonly port: number };
 /** A pod on a cut node, and the pods on other nodes that answered it before the cut. */
@@ -66,14 +66,14 @@ export function provePodsCut(node: string, paths: PodPaths, seen: PodsTried | nu
   const uncut = findUncutPods([node], evidence);
   if (uncut !== null) return uncut;
   if (typeof paths === "string") {
-    const untried = say`the cut was not tried from pod to pod: ${whyUntried(node, paths)}`;
-    return paths === "noPod" ? { proved: true, ...recorded("because", untried) } : unproved(untried);
+    const untried = say`the cut was not tried from pod to pod: ${untriedReason(node, paths)}`;
+    return paths === "noPod" ? { proved: true, ...recordField("because", untried) } : unproved(untried);
   }
   if (seen === null) return unproved(say`no pod on ${node} is left to try the cut from`);
   const { from, tried, answering } = seen;
   const bypass = say`its packets bypass the cut's rules, as with eBPF host routing`;
-  if (answering.length > 0) return unproved(say`pod ${from} on ${node} still reaches ${some(answering, 3)}: ${bypass}`);
-  return { proved: true, ...recorded("because", say`pod ${from} on ${node} no longer reaches ${counted(tried, "pod")} on other nodes`) };
+  if (answering.length > 0) return unproved(say`pod ${from} on ${node} still reaches ${abbreviateList(answering, 3)}: ${bypass}`);
+  return { proved: true, ...recordField("because", say`pod ${from} on ${node} no longer reaches ${counted(tried, "pod")} on other nodes`) };
 }
 
 /**
@@ -114,11 +114,11 @@ async function pathsFrom(context: ReadContext, node: string, targets: readonly P
 
 /** The pods that answer. Null if the source pod can't even reach itself: it has exited, so failures prove nothing. */
 async function dial(context: ReadContext, node: string, from: PodEnd, to: readonly PodEnd[]): Promise<readonly PodEnd[] | null> {
-  const reached = await machinesOf(context).reachesPods({ ...from, node }, [from, ...to], DIAL_MS, context.signal);
+  const reached = await requireMachines(context).reachesPods({ ...from, node }, [from, ...to], DIAL_MS, context.signal);
   return reached.includes(from.address) ? to.filter(({ address }) => reached.includes(address)) : null;
 }
 
-function whyUntried(node: string, reason: Extract<PodPaths, string>): Message {
+function untriedReason(node: string, reason: Extract<PodPaths, string>): Message {
   if (reason === "noPod") return say`${node} has no ready pod outside the host's network`;
   if (reason === "meshed") return say`all pods on ${node} are in a service mesh; run one without it there`;
   if (reason === "noTool") return say`${node} lacks nsenter, bash or timeout; install them`;
@@ -127,7 +127,7 @@ function whyUntried(node: string, reason: Extract<PodPaths, string>): Message {
 
 /** Ready pods come first. Unready ones answer too, and their status may just lag after an earlier fault. */
 async function networkedPods(context: ReadContext, node: string): Promise<readonly Pod[]> {
-  return (await podsOn(context, node))
+  return (await listNodePods(context, node))
     .filter(({ metadata, status }) => status?.phase === "Running" && metadata.deletionTimestamp === undefined)
     .filter(({ spec, status }) => spec?.hostNetwork !== true && status?.podIP !== undefined)
     .toSorted((a, b) => Number(isPodHealthy(b)) - Number(isPodHealthy(a)));

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { plane, planOf } from "../../../../test/support/drill-steps.ts";
+import { plane, planStep } from "../../../../test/support/drill-steps.ts";
 import { memoryTarget } from "../../../../test/support/memory-target.ts";
 import type { Pod } from "../../../core/kube/objects.ts";
 
@@ -10,6 +10,6 @@ test.each(["node-drain", "node-offline"])("the plan of %s names a running Job's 
     const pod: Pod = { metadata: { namespace: "a", name: phase, ownerReferences }, spec: { nodeName: "node-1" }, status: { phase } };
     plane(target).kube.put("pods", pod);
   }
-  const { notes = [] } = await planOf(target, drill, { node: "node-1" });
+  const { notes = [] } = await planStep(target, drill, { node: "node-1" });
   expect(notes.filter((note) => note.includes("Job"))).toEqual([expect.stringContaining('a/Running belongs to Job "migrate"')]);
 });

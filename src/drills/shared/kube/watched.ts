@@ -2,14 +2,14 @@ import type { ReadContext } from "../../../core/drill.ts";
 import { FiredrillError } from "../../../core/errors.ts";
 import type { Pod } from "../../../core/kube/objects.ts";
 import { isWatchedBy, isWorkloadPod, ownerKind } from "../../../core/records/reach.ts";
-import { kubeOf, LIST_WITHIN_MS } from "./kube.ts";
+import { LIST_WITHIN_MS, requireKube } from "./kube.ts";
 
 /** Nodes with pods that the playbook watches. DaemonSets don't count, because they run everywhere. */
 export async function findWatchedNodes(context: ReadContext): Promise<ReadonlySet<string>> {
   const { watched = [], signal } = context;
   if (watched.length === 0) return new Set();
   try {
-    const { items } = await kubeOf(context).list<Pod>("pods", { cached: true, deadlineMs: LIST_WITHIN_MS }, signal);
+    const { items } = await requireKube(context).list<Pod>("pods", { cached: true, deadlineMs: LIST_WITHIN_MS }, signal);
     const pods = items.filter((pod) => isWorkloadPod(pod) && ownerKind(pod) !== "DaemonSet");
     return new Set(pods.filter((pod) => watched.some((probe) => isWatchedBy(probe, pod))).flatMap(({ spec }) => spec?.nodeName ?? []));
   } catch (error) {

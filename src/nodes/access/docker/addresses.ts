@@ -1,11 +1,11 @@
 // Docker assigns a starting container the lowest free IPv4 address and releases it on stop. It rejects a fixed address on networks whose subnet it
 // chose, such as kind's, so placeholders occupy the lower free addresses while the node starts.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { parseJson } from "../../../util/json.ts";
 import { randomHex } from "../../../util/random.ts";
-import { docker, dockerDone } from "./command.ts";
+import { docker, dockerOrThrow } from "./command.ts";
 
 /** Label of placeholder containers. They exit by themselves if the runner dies. */
 export const HOLD_LABEL = "dev.firedrill.hold";
@@ -21,9 +21,9 @@ export interface Attachment {
   readonly image: string;
 }
 
-export async function attachmentOf(container: string, signal: AbortSignal): Promise<Attachment> {
+export async function inspectAttachment(container: string, signal: AbortSignal): Promise<Attachment> {
   const format = "{{.Image}}{{range $name, $n := .NetworkSettings.Networks}} {{$name}} {{$n.IPAddress}}{{end}}";
-  const { stdout } = await dockerDone(["container", "inspect", "--format", format, container], {}, signal);
+  const { stdout } = await dockerOrThrow(["container", "inspect", "--format", format, container], {}, signal);
   const [image = "", network = "", address = ""] = stdout.trim().split(" ");
   return { network, address, image };
 }
@@ -46,22 +46,22 @@ export async function startWithAddress(node: string, wanted: string | null, sign
 }
 
 async function startAlone(node: string, wanted: string | null, signal: AbortSignal): Promise<void> {
-  const { network, image } = await attachmentOf(node, signal);
+  const { network, image } = await inspectAttachment(node, signal);
   if (wanted === null || network === "") {
-    await dockerDone(["start", node], { timeoutMs: START_MS }, signal);
+    await dockerOrThrow(["start", node], { timeoutMs: START_MS }, signal);
     return;
   }
   const held: string[] = [];
   try {
     for (let tries = 0; tries < MAX_TRIES; tries += 1) {
       await occupyBelow({ node, network, image, wanted, held }, signal);
-      await dockerDone(["start", node], { timeoutMs: START_MS }, signal);
-      const { address } = await attachmentOf(node, signal);
+      await dockerOrThrow(["start", node], { timeoutMs: START_MS }, signal);
+      const { address } = await inspectAttachment(node, signal);
       if (address === wanted) return;
       // Another container raced us. The node repairs its own files on its next start.
-      await dockerDone(["stop", "--time", "30", node], { timeoutMs: START_MS }, signal);
+      await dockerOrThrow(["stop", "--time", "30", node], { timeoutMs: START_MS }, signal);
     }
-    throw errorOf(
+    throw createError(
       "TARGET_UNREACHABLE",
       say`node "${node}" does not get its address ${wanted} back from docker`,
       say`stop other containers that start on the docker network "${network}", then start it again: firedrill recover`,
@@ -84,7 +84,7 @@ async function occupyBelow({ node, network, image, wanted, held }: Occupation, s
     const state = await networkState(network, signal);
     const owner = state.owners.get(wanted);
     if (owner !== undefined && owner !== node) {
-      throw errorOf(
+      throw createError(
         "TARGET_UNREACHABLE",
         say`node "${node}" cannot start: its address ${wanted} now belongs to container "${owner}"`,
         say`docker stop ${owner}, then start the node: firedrill recover; start the other one after it`,
@@ -95,7 +95,7 @@ async function occupyBelow({ node, network, image, wanted, held }: Occupation, s
     const name = `firedrill-hold-${randomHex(4)}`;
     held.push(name);
     const run = ["run", "--detach", "--rm", "--name", name, "--label", `${HOLD_LABEL}=${node}`, "--network", network];
-    await dockerDone([...run, "--entrypoint", "sleep", image, String(HOLD_SECONDS)], { timeoutMs: START_MS }, signal);
+    await dockerOrThrow([...run, "--entrypoint", "sleep", image, String(HOLD_SECONDS)], { timeoutMs: START_MS }, signal);
   }
 }
 
@@ -108,7 +108,7 @@ export interface NetworkState {
 }
 
 async function networkState(network: string, signal: AbortSignal): Promise<NetworkState> {
-  const { stdout } = await dockerDone(["network", "inspect", network], {}, signal);
+  const { stdout } = await dockerOrThrow(["network", "inspect", network], {}, signal);
   return parseNetwork(stdout);
 }
 
@@ -119,7 +119,7 @@ export function parseNetwork(stdout: string): NetworkState {
     readonly Containers: Readonly<Record<string, { readonly Name: string; readonly IPv4Address: string }>>;
   }[];
   const config = found?.IPAM.Config?.find(({ Subnet }) => !Subnet.includes(":"));
-  if (found === undefined || config === undefined) throw errorOf("TARGET_UNREACHABLE", say`the docker network has no IPv4 addresses`);
+  if (found === undefined || config === undefined) throw createError("TARGET_UNREACHABLE", say`the docker network has no IPv4 addresses`);
   const [base = "", bits = "16"] = config.Subnet.split("/");
   const size = 2 ** (32 - Number(bits));
   const first = Math.floor(toNumber(base) / size) * size;

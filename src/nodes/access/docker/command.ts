@@ -1,11 +1,11 @@
 // Wrapper for all of this target's docker CLI calls; turns docker's errors into readable messages.
 
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import { runTool, type ToolOptions, type ToolResult } from "../../../system/exec.ts";
 import { type Message, say } from "../../../text/say.ts";
 
 /** Errors from docker itself rather than from the program it ran. */
-const DOCKERS_OWN =
+const DOCKER_ERROR =
   /^(?:Error response from daemon|Error: No such (?:container|object)|Cannot connect to the Docker daemon|failed to connect to the docker API|error during connect|Got permission denied|permission denied while trying|OCI runtime exec failed: exec failed: (?:cannot exec|container))/m;
 const NO_DAEMON =
   /Cannot connect to the Docker daemon|failed to connect to the docker API|error during connect|Is the docker daemon running|connection refused/i;
@@ -29,7 +29,7 @@ export async function docker(
 }
 
 /** Runs docker and throws a `dockerFailed` error on failure. */
-export async function dockerDone(
+export async function dockerOrThrow(
   args: readonly string[],
   options: Partial<Omit<ToolOptions, "allowFailure">>,
   signal: AbortSignal,
@@ -40,8 +40,8 @@ export async function dockerDone(
 }
 
 /** Whether docker itself failed, rather than the program in the container. */
-export function isDockersOwn(stderr: string): boolean {
-  return DOCKERS_OWN.test(stderr);
+export function isDockerError(stderr: string): boolean {
+  return DOCKER_ERROR.test(stderr);
 }
 
 export function isNoSuchContainer(stderr: string): boolean {
@@ -51,28 +51,28 @@ export function isNoSuchContainer(stderr: string): boolean {
 /** Turns the stderr of the failed `command` into an error with a hint. */
 export function dockerFailed(stderr: string, command: string): FiredrillError {
   if (NO_PERMISSION.test(stderr)) {
-    return errorOf(
+    return createError(
       "TARGET_UNREACHABLE",
       say`this user may not talk to the docker daemon`,
       say`add the user to the group docker and log in again, or run as root`,
     );
   }
   if (NO_DAEMON.test(stderr)) {
-    return errorOf(
+    return createError(
       "TARGET_UNREACHABLE",
       say`the docker daemon does not answer`,
       say`start docker (systemctl start docker), then try again; \`docker info\` tells more`,
     );
   }
-  const said = stderr.trim().split("\n").at(-1) ?? "";
-  const what: Message = say`${command} failed: ${said === "" ? say`it said nothing` : said}{@command}`;
-  return errorOf("TARGET_UNREACHABLE", what, say`run the same command by hand to see all of its output`);
+  const lastLine = stderr.trim().split("\n").at(-1) ?? "";
+  const what: Message = say`${command} failed: ${lastLine === "" ? say`it said nothing` : lastLine}{@command}`;
+  return createError("TARGET_UNREACHABLE", what, say`run the same command by hand to see all of its output`);
 }
 
 /** Error that explains why a node is unreachable. */
 export function nodeUnreachable(node: string, stderr: string): FiredrillError {
   if (NO_CONTAINER.test(stderr)) {
-    return errorOf(
+    return createError(
       "TARGET_UNREACHABLE",
       say`node "${node}" has no container any more`,
       say`it was deleted; make the cluster again: firedrill down, then firedrill up --target kind`,
@@ -81,7 +81,7 @@ export function nodeUnreachable(node: string, stderr: string): FiredrillError {
   if (NOT_RUNNING.test(stderr)) {
     const paused = /paused/i.test(stderr);
     const command = `docker ${paused ? "unpause" : "start"} ${node}`;
-    return errorOf(
+    return createError(
       "TARGET_UNREACHABLE",
       paused
         ? say`node "${node}" cannot be asked: its container is paused`
@@ -93,7 +93,7 @@ export function nodeUnreachable(node: string, stderr: string): FiredrillError {
 }
 
 function dockerMissing(cause: FiredrillError): FiredrillError {
-  return errorOf(
+  return createError(
     "TOOL_MISSING",
     say`there is no docker on this machine`,
     say`install Docker, or put its command line on PATH; without it use --target local`,

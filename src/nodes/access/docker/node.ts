@@ -1,16 +1,16 @@
 // Access to a kind node (a docker container), entirely through the `docker` CLI.
 import { rename, rm } from "node:fs/promises";
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import { readScript } from "../../../system/read-script.ts";
 import { SessionLost, ShellSession } from "../../../system/shell-session.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { DeadlineError } from "../../../util/clock.ts";
 import { randomHex } from "../../../util/random.ts";
-import { byScript } from "../by-script.ts";
-import { fileTrouble } from "../file-trouble.ts";
+import { accessFromScript } from "../by-script.ts";
+import { fileError } from "../file-trouble.ts";
 import type { NodeAccess, NodePower, NodeResult } from "../node-access.ts";
 import { SessionPool } from "../session-pool.ts";
-import { docker, isDockersOwn, isNoSuchContainer, nodeUnreachable } from "./command.ts";
+import { docker, isDockerError, isNoSuchContainer, nodeUnreachable } from "./command.ts";
 import { ExecGate } from "./exec-gate.ts";
 import { setContainerPower } from "./power.ts";
 
@@ -46,7 +46,7 @@ export function dockerNode(options: DockerNodeOptions): NodeAccess {
   async function run(argv: readonly string[], extra: Parameters<typeof docker>[1], signal: AbortSignal): Promise<NodeResult> {
     using _pass = await gate.enter(signal);
     const result = await docker(["exec", "-i", node, ...argv], extra, signal);
-    if (result.exitCode !== 0 && isDockersOwn(result.stderrTail)) throw nodeUnreachable(node, result.stderrTail);
+    if (result.exitCode !== 0 && isDockerError(result.stderrTail)) throw nodeUnreachable(node, result.stderrTail);
     // A program can exit like this too, so check that docker is still reachable.
     if (result.exitCode === DAEMON_DIED && result.stderrTail === "" && result.stdout === "") await power(signal);
     return { exitCode: result.exitCode, stdout: result.stdout, stderr: result.stderrTail, tookMs: result.tookMs };
@@ -63,7 +63,7 @@ export function dockerNode(options: DockerNodeOptions): NodeAccess {
     } catch (error) {
       signal.throwIfAborted();
       if (error instanceof SessionLost) throw nodeUnreachable(node, error.said);
-      if (error instanceof DeadlineError) throw silent(node, timeoutMs);
+      if (error instanceof DeadlineError) throw timeoutError(node, timeoutMs);
       throw error;
     }
   }
@@ -75,8 +75,8 @@ export function dockerNode(options: DockerNodeOptions): NodeAccess {
     throw nodeUnreachable(node, result.stderrTail);
   }
 
-  async function written(path: string, result: NodeResult): Promise<void> {
-    if (result.exitCode !== 0) throw failed(say`writing "${path}" on node "${node}"`, result);
+  async function assertWritten(path: string, result: NodeResult): Promise<void> {
+    if (result.exitCode !== 0) throw fileFailure(say`writing "${path}" on node "${node}"`, result);
   }
 
   return {
@@ -84,7 +84,7 @@ export function dockerNode(options: DockerNodeOptions): NodeAccess {
     via: `docker exec ${node}`,
     exec: async (argv, { input, timeoutMs = DEFAULT_MS }, signal) =>
       run(argv, { timeoutMs, ...(input === undefined ? {} : { input }) }, signal),
-    ...byScript(node, script, "kube-proxy"),
+    ...accessFromScript(node, script, "kube-proxy"),
     fetchFile: async (path, localPath, signal) => {
       const part = `${localPath}.part`;
       try {
@@ -95,7 +95,7 @@ export function dockerNode(options: DockerNodeOptions): NodeAccess {
           if (copied.exitCode !== 0) throw nodeUnreachable(node, copied.stderrTail);
         } else {
           const result = await run(["cat", "--", path], { outputFile: part, timeoutMs: COPY_MS }, signal);
-          if (result.exitCode !== 0) throw failed(say`reading "${path}" on node "${node}"`, result);
+          if (result.exitCode !== 0) throw fileFailure(say`reading "${path}" on node "${node}"`, result);
         }
         await rename(part, localPath);
       } finally {
@@ -104,7 +104,7 @@ export function dockerNode(options: DockerNodeOptions): NodeAccess {
     },
     sendFile: async (localPath, path, signal) => {
       const argv = ["sh", "-c", RECEIVE, "sh", path, randomHex(4)];
-      await written(path, await run(argv, { inputFile: localPath, timeoutMs: COPY_MS }, signal));
+      await assertWritten(path, await run(argv, { inputFile: localPath, timeoutMs: COPY_MS }, signal));
     },
     ownConnections: async () => [],
     power,
@@ -136,15 +136,15 @@ const POWER: Readonly<Record<string, NodePower>> = {
 const RECEIVE = readScript(import.meta.url, "receive-file.sh");
 
 /** Error for an unresponsive shell. The node may be paused or busy; a poll has no time to find out which. */
-function silent(node: string, timeoutMs: number): FiredrillError {
+function timeoutError(node: string, timeoutMs: number): FiredrillError {
   const command = `docker container inspect --format {{.State.Status}} ${node}`;
-  return errorOf(
+  return createError(
     "TARGET_UNREACHABLE",
     say`node "${node}" did not answer within ${`${timeoutMs} ms`}`,
     say`see whether it is paused or busy: ${command}`,
   );
 }
 
-function failed(what: Message, { exitCode, stderr }: NodeResult): FiredrillError {
-  return fileTrouble(what, stderr, say`exit code ${exitCode}`);
+function fileFailure(what: Message, { exitCode, stderr }: NodeResult): FiredrillError {
+  return fileError(what, stderr, say`exit code ${exitCode}`);
 }

@@ -1,11 +1,11 @@
 // Powers a kind node on and off, keeping its address. Docker assigns a starting container the lowest free address, but the cluster identifies nodes
 // by address.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import type { NodePower } from "../node-access.ts";
 import { startWithAddress } from "./addresses.ts";
-import { dockerDone } from "./command.ts";
+import { dockerOrThrow } from "./command.ts";
 
 export interface PowerRequest {
   readonly node: string;
@@ -21,14 +21,14 @@ const POWER_MS = 90_000;
 /** Sets the power state of a node's container. Idempotent. Throws TARGET_UNREACHABLE if the container is gone. */
 export async function setContainerPower({ node, address, how, now }: PowerRequest, signal: AbortSignal): Promise<void> {
   if (now === "gone")
-    throw errorOf(
+    throw createError(
       "TARGET_UNREACHABLE",
       say`node "${node}" has no container any more`,
       say`it was deleted; make the cluster again: firedrill down, then firedrill up --target kind`,
     );
-  const run = async (...args: readonly string[]): Promise<void> => void (await dockerDone(args, { timeoutMs: POWER_MS }, signal));
+  const run = async (...args: readonly string[]): Promise<void> => void (await dockerOrThrow(args, { timeoutMs: POWER_MS }, signal));
   if (how === "pause" && now === "stopped") {
-    throw errorOf("TARGET_UNREACHABLE", say`node "${node}" is stopped and cannot be paused`, say`run: ${`docker start ${node}`}`);
+    throw createError("TARGET_UNREACHABLE", say`node "${node}" is stopped and cannot be paused`, say`run: ${`docker start ${node}`}`);
   }
   if (how === "pause" && now === "running") await run("pause", node);
   // A paused container must be unpaused before it can shut down or run.

@@ -1,9 +1,9 @@
 // The pod on one node: started on first use, replaced after an eviction or reboot, and removed when unused.
-import { errorAs, errorOf, errorWhat, FiredrillError } from "../../../core/errors.ts";
+import { createError, errorSummary, FiredrillError, recodeError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { NODE_POD_PREFIX } from "../../../core/kube/node-pods.ts";
 import type { Node, Pod } from "../../../core/kube/objects.ts";
-import { kubeStatusOf } from "../../../core/kube/status.ts";
+import { kubeErrorStatus } from "../../../core/kube/status.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, every, monoMs, sleep } from "../../../util/clock.ts";
 import { unlessAborted } from "../../../util/deferred.ts";
@@ -13,12 +13,12 @@ import type { NodeResult, Presence } from "../node-access.ts";
 import { HOLD_S, LEAVE } from "./agent.ts";
 import { type Mailbox, openMailbox, type Script } from "./mailbox.ts";
 import { accountObjects, agentPod, mailboxSecret, type PodSettings, type Secret } from "./objects.ts";
-import { hasEnded, refusalOf, startProblem } from "./refusals.ts";
+import { hasEnded, refusalError, startProblem } from "./refusals.ts";
 
 /** Includes pulling the image. */
 const START_MS = 120_000;
 /** A slower reply triggers a check of the pod and its node. */
-const DOUBT_MS = 2_000;
+const SLOW_REPLY_MS = 2_000;
 const CHECK_EVERY_MS = 1_000;
 /** API round trip, added to a script's own timeout. */
 const TRANSIT_MS = 5_000;
@@ -85,7 +85,7 @@ export class NodePod implements Disposable {
       if (!budget.expired()) throw error;
       const silent = say`node "${node}" did not answer within ${formatDuration(withinMs)}`;
       const cure = say`look at it: ${`kubectl -n ${this.#place.namespace} describe pods`}`;
-      throw errorOf("TARGET_UNREACHABLE", this.#problem === null ? silent : say`${silent}: ${errorWhat(this.#problem)}`, cure);
+      throw createError("TARGET_UNREACHABLE", this.#problem === null ? silent : say`${silent}: ${errorSummary(this.#problem)}`, cure);
     }
   }
 
@@ -136,7 +136,7 @@ export class NodePod implements Disposable {
     } catch (error) {
       await this.leave(false);
       // Requirement checks skip unreachable nodes, but a run must not start without its pods.
-      throw error instanceof FiredrillError && error.code === "TARGET_UNREACHABLE" ? errorAs("TARGET_LACKS_CAPABILITY", error) : error;
+      throw error instanceof FiredrillError && error.code === "TARGET_UNREACHABLE" ? recodeError("TARGET_LACKS_CAPABILITY", error) : error;
     }
   }
 
@@ -152,7 +152,7 @@ export class NodePod implements Disposable {
         signal.throwIfAborted();
         this.#problem = error;
       });
-      using doubt = deadline(say`a script`, DOUBT_MS, signal);
+      using doubt = deadline(say`a script`, SLOW_REPLY_MS, signal);
       const reply = await unlessAborted(request.reply, doubt.signal).catch(() => null);
       if (reply !== null) return reply;
       const late = await Promise.race([request.reply, this.#checked(signal)]);
@@ -175,7 +175,7 @@ export class NodePod implements Disposable {
         });
     }
     await unlessAborted(this.#checking ?? Promise.resolve(), signal);
-    if (this.#presence === "replaced") throw errorOf("NODE_REPLACED", say`node "${this.#options.node}" was deleted or replaced`);
+    if (this.#presence === "replaced") throw createError("NODE_REPLACED", say`node "${this.#options.node}" was deleted or replaced`);
     if (this.#presence === "outside") throw this.#ended();
     const problem = this.#problem;
     if (this.#starting !== null && problem instanceof FiredrillError && problem.code === "TARGET_LACKS_CAPABILITY") throw problem;
@@ -200,7 +200,7 @@ export class NodePod implements Disposable {
     const objects = [...accountObjects(metadata, settings.namespace), ["pods", agentPod(metadata, node, settings)] as const];
     for (const [resource, object] of objects) {
       await kube.create(resource, object, this.#place, signal).catch((error: unknown) => {
-        if (kubeStatusOf(error)?.reason !== "AlreadyExists") throw refusalOf(error, settings) ?? error;
+        if (kubeErrorStatus(error)?.reason !== "AlreadyExists") throw refusalError(error, settings) ?? error;
       });
     }
   }
@@ -217,7 +217,7 @@ export class NodePod implements Disposable {
     try {
       return this.#open(await kube.create("secrets", mailboxSecret(`${NODE_POD_PREFIX}${randomHex(5)}`, node), this.#place, signal));
     } catch (error) {
-      throw refusalOf(error, settings) ?? error;
+      throw refusalError(error, settings) ?? error;
     }
   }
 
@@ -238,6 +238,6 @@ export class NodePod implements Disposable {
 
   /** The script may have partly run, so it is not resent. */
   #ended(): FiredrillError {
-    return errorOf("TARGET_UNREACHABLE", say`Firedrill's pod on node "${this.#options.node}" ended before it answered`);
+    return createError("TARGET_UNREACHABLE", say`Firedrill's pod on node "${this.#options.node}" ended before it answered`);
   }
 }

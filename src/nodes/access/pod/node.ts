@@ -1,16 +1,16 @@
 // A worker that is reached through a privileged pod.
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { say, type Text } from "../../../text/say.ts";
-import { byScript, execScript } from "../by-script.ts";
+import { accessFromScript, execScript } from "../by-script.ts";
 import type { NodeAccess, NodePower } from "../node-access.ts";
-import { offCommand, type PowerWay, powerByCommands } from "../power-commands.ts";
+import { offCommand, type PowerOptions, powerByCommands } from "../power-commands.ts";
 import { AGENT_PORTS } from "./agent.ts";
 import type { NodePod } from "./node-pod.ts";
 
 const DEFAULT_MS = 30_000;
 const POWER_MS = 5_000;
 
-interface PodNodeOptions extends PowerWay {
+interface PodNodeOptions extends PowerOptions {
   readonly pod: NodePod;
   readonly address: string;
   readonly apiAddresses: readonly string[];
@@ -25,25 +25,25 @@ export function podNode(options: PodNodeOptions): NodeAccess {
     await enter(signal);
     return pod.run({ text, args, timeoutMs }, signal);
   };
-  const saidToBeOff = offCommand(options);
+  const reportsOff = offCommand(options);
   const power = async (signal: AbortSignal): Promise<NodePower> => {
-    if ((await saidToBeOff?.(signal)) === true) return "stopped";
+    if ((await reportsOff?.(signal)) === true) return "stopped";
     if (pod.presence !== "outside") await script(":", [], { timeoutMs: POWER_MS }, signal);
     return "running";
   };
-  const answers = (signal: AbortSignal): Promise<boolean> =>
+  const isResponsive = (signal: AbortSignal): Promise<boolean> =>
     script(":", [], { timeoutMs: POWER_MS }, signal).then(
       () => true,
       () => signal.aborted,
     );
   const refuseCopy = async (): Promise<never> => {
-    throw errorOf("TARGET_LACKS_CAPABILITY", say`large files cannot be copied through a pod: reach node "${node}" by SSH`);
+    throw createError("TARGET_LACKS_CAPABILITY", say`large files cannot be copied through a pod: reach node "${node}" by SSH`);
   };
   return {
     node,
     via: `[pod on ${node}]`,
     onDemand: { presence: () => pod.presence, closed },
-    ...byScript(node, script, "own"),
+    ...accessFromScript(node, script, "own"),
     exec: async (argv, { input, ...limits }, signal) => script(...execScript(argv, input), limits, signal),
     fetchFile: refuseCopy,
     sendFile: refuseCopy,
@@ -51,9 +51,9 @@ export function podNode(options: PodNodeOptions): NodeAccess {
       apiAddresses.map((client) => ({ client, server: address, port: AGENT_PORTS.first, lastPort: AGENT_PORTS.last })),
     power,
     // A node that still responds is not off, whatever the command reports.
-    isOff: saidToBeOff === null ? null : async (signal) => (await saidToBeOff(signal)) && !(await answers(signal)),
+    isOff: reportsOff === null ? null : async (signal) => (await reportsOff(signal)) && !(await isResponsive(signal)),
     // An unresponsive pod doesn't prove its machine is off, so power control requires an `isOff` command.
-    setPower: saidToBeOff === null ? null : powerByCommands(options, power, async () => undefined),
+    setPower: reportsOff === null ? null : powerByCommands(options, power, async () => undefined),
     [Symbol.asyncDispose]: async () => undefined,
   };
 }

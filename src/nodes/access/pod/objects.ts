@@ -47,7 +47,7 @@ export function mailboxSecret(name: string, node: string): Secret {
 /** Each pod has its own account: root on one node must not be able to send commands to another. */
 export function accountObjects(mailbox: KubeMeta, namespace: string): readonly (readonly [KubeResource, Manifest])[] {
   const { name } = mailbox;
-  const metadata = ownedBy(mailbox);
+  const metadata = ownedMetadata(mailbox);
   const rules = [
     { apiGroups: [""], resources: ["secrets"], resourceNames: [name], verbs: ["watch", "patch", "delete"] },
     { apiGroups: [""], resources: ["pods"], resourceNames: [name], verbs: ["delete"] },
@@ -66,7 +66,7 @@ export function accountObjects(mailbox: KubeMeta, namespace: string): readonly (
 export function agentPod(mailbox: KubeMeta, node: string, { namespace, image, pullSecret, timers }: PodSettings): Manifest {
   const login = [{ serviceAccountToken: { path: "token", expirationSeconds: DAY_S } }, { configMap: { name: "kube-root-ca.crt" } }];
   return {
-    metadata: { ...ownedBy(mailbox), annotations: { "openshift.io/required-scc": "privileged" } },
+    metadata: { ...ownedMetadata(mailbox), annotations: { "openshift.io/required-scc": "privileged" } },
     spec: {
       nodeName: node,
       hostPID: true,
@@ -103,7 +103,7 @@ export function agentPod(mailbox: KubeMeta, node: string, { namespace, image, pu
   };
 }
 
-function ownedBy({ name, uid }: KubeMeta): KubeMeta {
+function ownedMetadata({ name, uid }: KubeMeta): KubeMeta {
   const ownerReferences = uid === undefined ? [] : [{ apiVersion: "v1", kind: "Secret", name, uid, controller: true }];
   return { name, labels: { [ACCESS_LABEL]: "true" }, ownerReferences };
 }

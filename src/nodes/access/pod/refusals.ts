@@ -1,15 +1,15 @@
 // Reasons a node can't run the pod: its operating system, a policy, or the image.
 
-import { errorOf, type FiredrillError } from "../../../core/errors.ts";
-import { textAt } from "../../../core/kube/api-signs.ts";
+import { createError, type FiredrillError } from "../../../core/errors.ts";
+import { getString } from "../../../core/kube/api-signs.ts";
 import type { Node, Pod } from "../../../core/kube/objects.ts";
-import { kubeStatusOf } from "../../../core/kube/status.ts";
+import { kubeErrorStatus } from "../../../core/kube/status.ts";
 import { type Message, say } from "../../../text/say.ts";
 import type { PodSettings } from "./objects.ts";
 
 /** The reason a node can't run the pod; null if none is known. */
-export function unsupported(node: Node): Message | null {
-  const os = textAt(node, "status", "nodeInfo", "osImage");
+export function unsupportedReason(node: Node): Message | null {
+  const os = getString(node, "status", "nodeInfo", "osImage");
   const labels = node.metadata.labels ?? {};
   if (labels["eks.amazonaws.com/compute-type"] === "fargate") return say`${"Fargate"} allows no privileged pods`;
   if (labels["type"] === "virtual-kubelet") return say`a virtual node has no machine`;
@@ -18,11 +18,11 @@ export function unsupported(node: Node): Message | null {
 }
 
 /** Turns the API's refusal to create an object into an error with a fix. Null if the API didn't respond. */
-export function refusalOf(error: unknown, { namespace }: Pick<PodSettings, "namespace">): FiredrillError | null {
-  const status = kubeStatusOf(error);
+export function refusalError(error: unknown, { namespace }: Pick<PodSettings, "namespace">): FiredrillError | null {
+  const status = kubeErrorStatus(error);
   if (status === undefined || status.code === 0) return null;
   const { message } = status;
-  const refuse = (what: Message, cure: Message): FiredrillError => errorOf("TARGET_LACKS_CAPABILITY", what, cure, error);
+  const refuse = (what: Message, cure: Message): FiredrillError => createError("TARGET_LACKS_CAPABILITY", what, cure, error);
   const label = `kubectl label --overwrite namespace ${namespace} pod-security.kubernetes.io/enforce=privileged`;
   if (status.code === 404 && message.startsWith("namespaces "))
     return refuse(say`namespace "${namespace}" does not exist`, say`run: ${`kubectl create namespace ${namespace} && ${label}`}`);
@@ -45,14 +45,14 @@ export function startProblem(pod: Pod, node: string, { image }: Pick<PodSettings
   const { reason = "", message = "" } = state?.waiting ?? state?.terminated ?? {};
   const why = (pod.status?.message ?? message).trim().split("\n").slice(-2).join("; ") || reason;
   if (/ImagePull|InvalidImage|ErrImage/.test(reason)) {
-    return errorOf(
+    return createError(
       "TARGET_LACKS_CAPABILITY",
       say`node "${node}" cannot pull the image "${image}": ${why}`,
       say`set nodes.image to a copy of busybox that every node can pull, or set nodes.pullSecret`,
     );
   }
   if (!hasEnded(pod) && !/CreateContainer|RunContainer/.test(reason)) return null;
-  return errorOf(
+  return createError(
     "TARGET_LACKS_CAPABILITY",
     say`Firedrill's pod on node "${node}" failed: ${why}`,
     say`see what the image and the node need: docs/nodes-by-pod.md`,

@@ -7,13 +7,13 @@ import { gzipSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
 import { fakeKube } from "../../../../test/support/fake-kube.ts";
 import type { KubeObject } from "../../../core/kube/objects.ts";
-import { accessesOf, covers } from "../../../core/kube/permission.ts";
+import { coversAccess, splitPermission } from "../../../core/kube/permission.ts";
 import { KubeError } from "../../../core/kube/status.ts";
 import { messageText, say } from "../../../text/say.ts";
-import { entered } from "../node-access.ts";
+import { enteredMachines } from "../node-access.ts";
 import { TAKE_FUNCTION } from "./agent.ts";
 import { podPermissions, type Secret } from "./objects.ts";
-import { refusalOf } from "./refusals.ts";
+import { refusalError } from "./refusals.ts";
 import { openWorkers } from "./workers.ts";
 
 const never = new AbortController().signal;
@@ -64,11 +64,11 @@ test("of 1000 nodes only the queried one gets a pod, within the printed permissi
     const text = "it's $(id) \n 节点";
     const result = await workers.machines[7]?.access.script('printf %s "$1"; echo no >&2; exit 3', [text], {}, never);
     expect(result).toMatchObject({ exitCode: 3, stdout: text, stderr: "no\n" });
-    expect([entered(workers.machines).map(({ name }) => name), left()]).toEqual([["w7"], [1, 1]]);
+    expect([enteredMachines(workers.machines).map(({ name }) => name), left()]).toEqual([["w7"], [1, 1]]);
   }
   expect(left()).toEqual([0, 0]);
-  const allowed = podPermissions(namespace).flatMap(accessesOf);
-  expect(kube.accesses.filter((asked) => !allowed.some((has) => covers(has, asked)))).toEqual([]);
+  const allowed = podPermissions(namespace).flatMap(splitPermission);
+  expect(kube.accesses.filter((asked) => !allowed.some((has) => coversAccess(has, asked)))).toEqual([]);
 });
 
 test("a request runs once, and not at all after its expiry", async () => {
@@ -123,5 +123,5 @@ test.each([
 test("a policy's refusal message is quoted", () => {
   const message = "[denied by autogke-disallow-privilege]";
   const error = new KubeError("KUBE_CALL_FAILED", say`${message}`, { code: 400, reason: "", message, retryAfterS: null, causes: [] });
-  expect(refusalOf(error, { namespace })?.message).toBe(`GKE Autopilot allows no privileged pods: ${message}`);
+  expect(refusalError(error, { namespace })?.message).toBe(`GKE Autopilot allows no privileged pods: ${message}`);
 });

@@ -1,23 +1,23 @@
 // A cluster's workers. Only those that a drill needs get a pod.
 
-import { errorAndCure, errorOf, FiredrillError } from "../../../core/errors.ts";
-import { objectsAt, valueAt } from "../../../core/kube/api-signs.ts";
+import { createError, errorAndCure, FiredrillError } from "../../../core/errors.ts";
+import { getObjects, getPath } from "../../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { NODE_POD_PREFIX } from "../../../core/kube/node-pods.ts";
 import { isNodeReady, type Node } from "../../../core/kube/objects.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import type { NodeMachine, Workers } from "../node-access.ts";
-import type { PowerWay } from "../power-commands.ts";
+import type { PowerOptions } from "../power-commands.ts";
 import { podNode } from "./node.ts";
 import { NodePod } from "./node-pod.ts";
 import { ACCESS_LABEL, agentPod, NODE_ANNOTATION, type PodSettings, type Secret } from "./objects.ts";
-import { refusalOf, unsupported } from "./refusals.ts";
+import { refusalError, unsupportedReason } from "./refusals.ts";
 
 const CALL_MS = 15_000;
 /** Wait, when opening, for the pod on a node that an earlier process marked. */
 const ADOPT_MS = 40_000;
 
-interface WorkersOptions extends Pick<PowerWay, "power"> {
+interface WorkersOptions extends Pick<PowerOptions, "power"> {
   /** Closed with the workers. */
   readonly kube: KubeClient & Disposable;
   readonly settings: PodSettings;
@@ -34,7 +34,7 @@ export async function openWorkers({ kube, settings, nodes, power }: WorkersOptio
       const { object, address = "" } = known.get(node) ?? {};
       const found = mailboxes.get(node);
       const pod = new NodePod({ kube, settings, node, uid: object?.metadata.uid ?? null, found });
-      return [node, { node, pod, address, closed: object === undefined || found !== undefined ? null : whyClosed(object) }];
+      return [node, { node, pod, address, closed: object === undefined || found !== undefined ? null : closedReason(object) }];
     }),
   );
   const pods = [...workers.values()].map(({ pod }) => pod);
@@ -45,10 +45,10 @@ export async function openWorkers({ kube, settings, nodes, power }: WorkersOptio
     const added = wanted.filter(({ pod }) => pod.presence === "outside");
     for (const { node, closed } of added)
       if (closed !== null)
-        throw errorOf("TARGET_LACKS_CAPABILITY", say`node "${node}" cannot be reached by pod: ${closed}`, say`choose another node`);
+        throw createError("TARGET_LACKS_CAPABILITY", say`node "${node}" cannot be reached by pod: ${closed}`, say`choose another node`);
     const count = added.length === 0 ? 0 : added.length + inside().length;
     if (count > settings.maxPods) {
-      throw errorOf(
+      throw createError(
         "GUARD_REFUSED",
         say`the drill needs privileged pods on ${count} nodes, and nodes.maxPods allows ${settings.maxPods}`,
         say`choose fewer nodes, or raise nodes.maxPods in the profile`,
@@ -77,8 +77,8 @@ export async function openWorkers({ kube, settings, nodes, power }: WorkersOptio
   };
 }
 
-function whyClosed(node: Node): Message | null {
-  return unsupported(node) ?? (isNodeReady(node) ? null : say`it is not ready`);
+function closedReason(node: Node): Message | null {
+  return unsupportedReason(node) ?? (isNodeReady(node) ? null : say`it is not ready`);
 }
 
 /** Reads the cluster and dry-runs the pod. A refusal is not an error, because API-only drills still work. */
@@ -89,7 +89,7 @@ async function survey(
   const place = { namespace: settings.namespace, deadlineMs: CALL_MS };
   const refusals: Text[] = [];
   const noteRefusal = (error: unknown): null => {
-    const refusal = refusalOf(error, settings);
+    const refusal = refusalError(error, settings);
     if (refusal === null) throw error;
     refusals.push(errorAndCure(refusal));
     return null;
@@ -99,8 +99,9 @@ async function survey(
     if (error instanceof FiredrillError && error.code === "KUBE_FORBIDDEN") return noteRefusal(error);
     throw error;
   };
-  const candidate = (nodes.find(({ object }) => unsupported(object) === null) ?? nodes[0])?.object;
-  const obstacle = candidate === undefined ? say`the cluster has no workers, and control plane nodes need SSH` : unsupported(candidate);
+  const candidate = (nodes.find(({ object }) => unsupportedReason(object) === null) ?? nodes[0])?.object;
+  const obstacle =
+    candidate === undefined ? say`the cluster has no workers, and control plane nodes need SSH` : unsupportedReason(candidate);
   if (obstacle === null) {
     const pod = agentPod({ name: `${NODE_POD_PREFIX}dry-run` }, candidate?.metadata.name ?? "", settings);
     await kube.create("pods", pod, { ...place, dryRun: true }, signal).catch(noteRefusal);
@@ -109,13 +110,13 @@ async function survey(
     kube.list<Secret>("secrets", { ...place, labelSelector: ACCESS_LABEL }, signal).catch(noteForbidden),
     kube.get("endpointslices", "kubernetes", { ...place, namespace: "default" }, signal).catch(noteForbidden),
   ]);
-  const addresses = objectsAt(slice, "endpoints")
+  const addresses = getObjects(slice, "endpoints")
     .flatMap((each) => each["addresses"])
     .filter((each) => typeof each === "string");
   if (addresses.length === 0) refusals.push(say`the EndpointSlice default/kubernetes lists no API server`);
   return {
     mailboxes: new Map((secrets?.items ?? []).map((secret) => [secret.metadata.annotations?.[NODE_ANNOTATION] ?? "", secret])),
-    api: { addresses, port: Number(valueAt(objectsAt(slice, "ports")[0], "port") ?? 443) },
+    api: { addresses, port: Number(getPath(getObjects(slice, "ports")[0], "port") ?? 443) },
     refusal: obstacle ?? refusals[0] ?? null,
   };
 }

@@ -19,19 +19,19 @@ export PATH LC_ALL
 /** Options that override the user's configuration: no prompts, no forwarding, and no command except our shell. */
 const PLAIN = ["-T", "-x", ...settings("BatchMode=yes", "ClearAllForwardings=yes", "RequestTTY=no", "LogLevel=ERROR")];
 
-export type Way = Pick<SshNodeOptions, "host" | "user" | "options">;
+export type SshDestination = Pick<SshNodeOptions, "host" | "user" | "options">;
 
 /** Logs in and shares the connection at `path` for as long as its shell lives. */
-export function loginArgs(way: Way, path: string): readonly string[] {
+export function loginArgs(ssh: SshDestination, path: string): readonly string[] {
   return [
     ...PLAIN,
     ...settings("RemoteCommand=none", "PermitLocalCommand=no"),
     ...settings("ControlMaster=yes", "ControlPersist=no", `ControlPath=${path}`),
-    ...userArgs(way),
+    ...userArgs(ssh),
     // ssh uses the first value of a setting, so the user's options override these defaults.
     ...settings("ConnectTimeout=10", "ServerAliveInterval=5", "ServerAliveCountMax=3"),
     "--",
-    way.host,
+    ssh.host,
     ROOT_SHELL,
   ];
 }
@@ -40,29 +40,29 @@ export function loginArgs(way: Way, path: string): readonly string[] {
  * Opens another shell over the connection at `path`. If that is gone, ssh would silently log in again, so it gets no configuration and a
  * ProxyCommand that fails at once.
  */
-export function shellArgs(way: Way, path: string): readonly string[] {
+export function shellArgs(ssh: SshDestination, path: string): readonly string[] {
   return [
     "-F",
     "/dev/null",
     ...PLAIN,
     ...settings("ControlMaster=no", `ControlPath=${path}`, "ProxyCommand=false"),
     "--",
-    way.host,
+    ssh.host,
     ROOT_SHELL,
   ];
 }
 
 /** The command line shown to users: "ssh -F ssh_config -l ops cp-1 sudo". */
-export function viaSsh(way: Way): string {
-  return ["ssh", ...userArgs(way), way.host, "sudo"].join(" ");
+export function viaSsh(ssh: SshDestination): string {
+  return ["ssh", ...userArgs(ssh), ssh.host, "sudo"].join(" ");
 }
 
 /** Prints a host's effective settings without connecting. */
-export function settingsArgs(way: Way): readonly string[] {
-  return ["-G", ...userArgs(way), "--", way.host];
+export function settingsArgs(ssh: SshDestination): readonly string[] {
+  return ["-G", ...userArgs(ssh), "--", ssh.host];
 }
 
-function userArgs({ user, options }: Way): readonly string[] {
+function userArgs({ user, options }: SshDestination): readonly string[] {
   return [...options, ...(user === null ? [] : ["-l", user])];
 }
 

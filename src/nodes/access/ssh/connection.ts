@@ -21,9 +21,9 @@ const LOGIN_MS = 30_000;
 /** Back-off after a refusal: it needs a manual fix, and sshd penalises the source address for refused logins. */
 const REFUSED_MS = 60_000;
 const FIRST_PAUSE_MS = 500;
-const LONGEST_PAUSE_MS = 4_000;
+const MAX_PAUSE_MS = 4_000;
 /** ssh first creates a socket with a name 17 characters longer, and socket paths are limited to 107. */
-const LONGEST_PATH = 90;
+const MAX_PATH_LENGTH = 90;
 const NO_SESSION = /Session open refused by peer/;
 
 interface Login {
@@ -111,7 +111,7 @@ export class SshConnection {
     if (before?.lasting === true && waitMs > 0) throw before.error;
     await sleep(waitMs, signal);
     const path = join(this.#way.controlDir, randomHex(4));
-    if (path.length > LONGEST_PATH) throw pathTooLong(this.#way.controlDir);
+    if (path.length > MAX_PATH_LENGTH) throw pathTooLong(this.#way.controlDir);
     makeFolder(this.#way.controlDir, 0o700);
     try {
       using _slot = await logins.take(signal);
@@ -127,7 +127,7 @@ export class SshConnection {
       signal.throwIfAborted();
       if (error instanceof FiredrillError) throw error;
       const trouble = loginTrouble(this.#way, error instanceof SessionLost ? error.said : null);
-      const pauseMs = Math.min(LONGEST_PAUSE_MS, (before?.pauseMs ?? FIRST_PAUSE_MS / 2) * 2);
+      const pauseMs = Math.min(MAX_PAUSE_MS, (before?.pauseMs ?? FIRST_PAUSE_MS / 2) * 2);
       this.#trouble = { ...trouble, pauseMs, untilMs: monoMs() + (trouble.lasting ? REFUSED_MS : pauseMs) };
       throw trouble.error;
     }

@@ -4,33 +4,33 @@ import { createReadStream, createWriteStream } from "node:fs";
 import { rename, rm } from "node:fs/promises";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import type { RunningTool } from "../../../system/exec.ts";
 import { quote } from "../../../system/shell-session.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { deferred, unlessAborted } from "../../../util/deferred.ts";
 import { randomHex } from "../../../util/random.ts";
-import { fileTrouble } from "../file-trouble.ts";
+import { fileError } from "../file-trouble.ts";
 import type { NodeAccess } from "../node-access.ts";
 
 /** Enough for a 2 GiB snapshot (etcd's limit) at 1 MB/s. */
 const COPY_MS = 2_100_000;
 
 /** A node and the means to open a raw shell on it. */
-export interface CopyWay {
+export interface CopyChannel {
   readonly node: string;
   readonly shell: (signal: AbortSignal) => Promise<RunningTool>;
   readonly script: NodeAccess["script"];
 }
 
 /** Copies a file from the node atomically. */
-export async function fetchFile(way: CopyWay, path: string, localPath: string, signal: AbortSignal): Promise<void> {
-  const what: Message = say`reading "${path}" on node "${way.node}"`;
+export async function fetchFile(channel: CopyChannel, path: string, localPath: string, signal: AbortSignal): Promise<void> {
+  const what: Message = say`reading "${path}" on node "${channel.node}"`;
   const part = `${localPath}.${randomHex(4)}.part`;
   try {
-    const digest = await speak(
-      way,
+    const digest = await runTransfer(
+      channel,
       'exec 3<"$2" && printf "\\n%s\\n" "$1" && exec cat <&3',
       path,
       what,
@@ -38,12 +38,12 @@ export async function fetchFile(way: CopyWay, path: string, localPath: string, s
       async (shell, body, within) => {
         shell.stdin.end();
         const hash = createHash("sha256");
-        await pipeline(body, through(hash), createWriteStream(part, { mode: 0o600 }), { signal: within });
+        await pipeline(body, hashingStream(hash), createWriteStream(part, { mode: 0o600 }), { signal: within });
         return hash.digest("hex");
       },
     );
-    const there = await way.script('sha256sum <"$1"', [path], { timeoutMs: COPY_MS }, signal);
-    if (!there.stdout.startsWith(digest)) throw changed(what);
+    const there = await channel.script('sha256sum <"$1"', [path], { timeoutMs: COPY_MS }, signal);
+    if (!there.stdout.startsWith(digest)) throw mismatchError(what);
     await rename(part, localPath);
   } finally {
     await rm(part, { force: true });
@@ -51,28 +51,28 @@ export async function fetchFile(way: CopyWay, path: string, localPath: string, s
 }
 
 /** Copies a file to the node atomically. */
-export async function sendFile(way: CopyWay, localPath: string, path: string, signal: AbortSignal): Promise<void> {
-  const what: Message = say`writing "${path}" on node "${way.node}"`;
+export async function sendFile(channel: CopyChannel, localPath: string, path: string, signal: AbortSignal): Promise<void> {
+  const what: Message = say`writing "${path}" on node "${channel.node}"`;
   const part = `${path}.${randomHex(4)}.part`;
   try {
-    const digest = await speak(
-      way,
+    const digest = await runTransfer(
+      channel,
       'umask 077; exec 3>"$2" && printf "\\n%s\\n" "$1" && exec cat >&3',
       part,
       what,
       signal,
       async (shell, _, within) => {
         const hash = createHash("sha256");
-        await pipeline(createReadStream(localPath), through(hash), shell.stdin, { signal: within });
+        await pipeline(createReadStream(localPath), hashingStream(hash), shell.stdin, { signal: within });
         return hash.digest("hex");
       },
     );
-    const moved = await way.script(ACCEPT, [part, path, digest], { timeoutMs: COPY_MS }, signal);
-    if (moved.exitCode === DIFFERS) throw changed(what);
+    const moved = await channel.script(ACCEPT, [part, path, digest], { timeoutMs: COPY_MS }, signal);
+    if (moved.exitCode === DIFFERS) throw mismatchError(what);
     if (moved.exitCode !== 0) throw copyFailed(what, moved.stderr);
   } catch (error) {
     const alone = deadline(say`removing what was copied`, 10_000);
-    await way.script('rm -f "$1"', [part], {}, alone.signal).catch(() => undefined);
+    await channel.script('rm -f "$1"', [part], {}, alone.signal).catch(() => undefined);
     alone[Symbol.dispose]();
     throw error;
   }
@@ -81,22 +81,29 @@ export async function sendFile(way: CopyWay, localPath: string, path: string, si
 const DIFFERS = 91;
 const ACCEPT = `case $(sha256sum <"$1") in "$3 "*) mv -f "$1" "$2" ;; *) exit ${DIFFERS} ;; esac`;
 
-type Speak = (shell: RunningTool, body: Transform, signal: AbortSignal) => Promise<string>;
+type Transfer = (shell: RunningTool, body: Transform, signal: AbortSignal) => Promise<string>;
 
 /** Runs `line` in a shell with `path` as $2, and calls `copy` once it prints the marker $1. Returns the result of `copy` if the shell exits cleanly. */
-async function speak(way: CopyWay, line: string, path: string, what: Message, signal: AbortSignal, copy: Speak): Promise<string> {
+async function runTransfer(
+  channel: CopyChannel,
+  line: string,
+  path: string,
+  what: Message,
+  signal: AbortSignal,
+  copy: Transfer,
+): Promise<string> {
   using budget = deadline(what, COPY_MS, signal);
-  const shell = await way.shell(budget.signal);
-  let said = "";
+  const shell = await channel.shell(budget.signal);
+  let stderrTail = "";
   shell.stderr.on("data", (chunk: Buffer) => {
-    said = (said + chunk.toString()).slice(-2048);
+    stderrTail = (stderrTail + chunk.toString()).slice(-2048);
   });
   const mark = `fd-${randomHex(8)}`;
   const { body, begun } = afterMark(mark);
   const ended = (async () => {
     const { exitCode, error } = await shell.ended;
     if (error !== null) throw error;
-    if (exitCode !== 0) throw copyFailed(what, said);
+    if (exitCode !== 0) throw copyFailed(what, stderrTail);
   })();
   ended.catch(() => undefined);
   try {
@@ -136,7 +143,7 @@ function afterMark(mark: string): { readonly body: Transform; readonly begun: Pr
   return { body, begun: begun.promise };
 }
 
-function through(hash: Hash): Transform {
+function hashingStream(hash: Hash): Transform {
   return new Transform({
     transform(chunk: Buffer, _, done) {
       hash.update(chunk);
@@ -145,8 +152,8 @@ function through(hash: Hash): Transform {
   });
 }
 
-function changed(what: Message): FiredrillError {
-  return errorOf(
+function mismatchError(what: Message): FiredrillError {
+  return createError(
     "TOOL_FAILED",
     say`${what} failed: ${say`the copy differs from the file`}`,
     say`something wrote to the file meanwhile: try again when it is at rest`,
@@ -155,5 +162,5 @@ function changed(what: Message): FiredrillError {
 
 /** Error for a failed file read or write on the node. */
 function copyFailed(what: Message, stderr: string): FiredrillError {
-  return fileTrouble(what, stderr, say`the connection ended`);
+  return fileError(what, stderr, say`the connection ended`);
 }

@@ -1,6 +1,6 @@
 // Translates login failures from ssh, jump hosts and sudo into a cause and a fix.
 
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import { printArgv } from "../../../system/exec.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { sudoersLine, viaSsh } from "./command.ts";
@@ -17,15 +17,15 @@ export interface LoginTrouble {
 /** Stand-in for a sudo error when the shell belongs to a user other than root. */
 export const NOT_ROOT = "firedrill: not root";
 
-interface Known {
+interface KnownFailure {
   /** Matched against ssh's output. */
   readonly says: RegExp;
-  readonly tell: (way: SshNodeOptions, match: RegExpExecArray) => readonly [what: Message, cure: Message];
+  readonly tell: (ssh: SshNodeOptions, match: RegExpExecArray) => readonly [what: Message, cure: Message];
   readonly kind: "lasting" | "passing" | "silent";
 }
 
 /** First match wins, because a jump host's error arrives together with a closed-connection error. */
-const KNOWN: readonly Known[] = [
+const KNOWN_FAILURES: readonly KnownFailure[] = [
   {
     says: /No user exists for uid (\d+)/,
     tell: (_way, [, uid = ""]) => [
@@ -67,30 +67,30 @@ const KNOWN: readonly Known[] = [
   },
   {
     says: /REMOTE HOST IDENTIFICATION HAS CHANGED/,
-    tell: (way, { input }) => {
-      const known = /Host key for (\S+) has changed/.exec(input)?.[1] ?? way.host;
+    tell: (ssh, { input }) => {
+      const known = /Host key for (\S+) has changed/.exec(input)?.[1] ?? ssh.host;
       const file = /Offending \S+ key in (.+):\d+/.exec(input)?.[1];
       const remove = printArgv(["ssh-keygen", ...(file === undefined ? [] : ["-f", file]), "-R", known]);
       return [
         say`the host key of "${known}" is not the one that this machine knows`,
-        say`only if the host was rebuilt: ${remove}, then accept its new key: ${byHand(way)}`,
+        say`only if the host was rebuilt: ${remove}, then accept its new key: ${manualCommand(ssh)}`,
       ];
     },
     kind: "lasting",
   },
   {
     says: /Host key verification failed/,
-    tell: (way, { input }) => [
-      say`this machine does not know the host key of "${/host key is known for (\S+)/.exec(input)?.[1] ?? way.host}"`,
-      say`log in once by hand, compare the key and accept it: ${byHand(way)}`,
+    tell: (ssh, { input }) => [
+      say`this machine does not know the host key of "${/host key is known for (\S+)/.exec(input)?.[1] ?? ssh.host}"`,
+      say`log in once by hand, compare the key and accept it: ${manualCommand(ssh)}`,
     ],
     kind: "lasting",
   },
   {
     says: /^(?:(\S+): )?(Permission denied.*|.*Too many authentication failures.*)$/m,
-    tell: (way, [, who = way.host, said = ""]) => [
-      say`the login to "${who}" was refused: ${said.trim()}`,
-      say`check the user and the key: ${byHand(way)}; a key with a passphrase has to be in the agent: ssh-add`,
+    tell: (ssh, [, who = ssh.host, stderr = ""]) => [
+      say`the login to "${who}" was refused: ${stderr.trim()}`,
+      say`check the user and the key: ${manualCommand(ssh)}; a key with a passphrase has to be in the agent: ssh-add`,
     ],
     kind: "lasting",
   },
@@ -104,13 +104,16 @@ const KNOWN: readonly Known[] = [
   },
   {
     says: /stdio forwarding failed/,
-    tell: (way) => [say`"${way.host}" cannot be reached from its jump host`, say`see whether the machine runs and its sshd answers there`],
+    tell: (ssh) => [say`"${ssh.host}" cannot be reached from its jump host`, say`see whether the machine runs and its sshd answers there`],
     kind: "silent",
   },
   {
     // The connection was accepted but stayed silent: a jump host in front of a powered-off machine, or a hung one.
     says: /Connection timed out during banner exchange/,
-    tell: (way) => [say`"${way.host}" did not answer in time`, say`see whether it runs, and whether the address is right: ${byHand(way)}`],
+    tell: (ssh) => [
+      say`"${ssh.host}" did not answer in time`,
+      say`see whether it runs, and whether the address is right: ${manualCommand(ssh)}`,
+    ],
     kind: "silent",
   },
   {
@@ -124,9 +127,9 @@ const KNOWN: readonly Known[] = [
   },
   {
     says: /connect to host (\S+) port \d+: (.+)/,
-    tell: (way, [, address = "", why = ""]) => [
-      say`"${way.host}" cannot be reached at ${address}: ${why.trim()}`,
-      say`see whether it runs, and whether the address is right: ${byHand(way)}`,
+    tell: (ssh, [, address = "", why = ""]) => [
+      say`"${ssh.host}" cannot be reached at ${address}: ${why.trim()}`,
+      say`see whether it runs, and whether the address is right: ${manualCommand(ssh)}`,
     ],
     kind: "silent",
   },
@@ -142,8 +145,8 @@ const KNOWN: readonly Known[] = [
   },
   {
     says: /^(?:kex_exchange_identification|banner exchange|ssh_exchange_identification|Connection (?:closed|reset) by).*$/m,
-    tell: ({ host }, [said]) => [
-      say`"${host}" ended the connection before the login: ${said.trim()}`,
+    tell: ({ host }, [stderr]) => [
+      say`"${host}" ended the connection before the login: ${stderr.trim()}`,
       say`its sshd turns clients away after refused logins, or when many come at once: wait a minute, then try again`,
     ],
     kind: "passing",
@@ -151,24 +154,24 @@ const KNOWN: readonly Known[] = [
 ];
 
 /** Explains a failed login. `stderr` is null if the login timed out. */
-export function loginTrouble(way: SshNodeOptions, said: string | null): LoginTrouble {
-  for (const { says, tell, kind } of KNOWN) {
-    const match = says.exec(said ?? "");
-    if (match !== null) return { error: unreachable(...tell(way, match)), lasting: kind === "lasting", silent: kind === "silent" };
+export function loginTrouble(ssh: SshNodeOptions, stderr: string | null): LoginTrouble {
+  for (const { says, tell, kind } of KNOWN_FAILURES) {
+    const match = says.exec(stderr ?? "");
+    if (match !== null) return { error: unreachableError(...tell(ssh, match)), lasting: kind === "lasting", silent: kind === "silent" };
   }
-  const last = (said ?? "").trim().split("\n").at(-1) ?? "";
-  const { host } = way;
+  const last = (stderr ?? "").trim().split("\n").at(-1) ?? "";
+  const { host } = ssh;
   const what: Message =
-    said === null
+    stderr === null
       ? say`"${host}" did not answer in time`
       : say`"${host}" gave no root shell: ${last === "" ? say`the connection ended without a word` : last}`;
-  const cure: Message = say`try it by hand: ${`${byHand(way)} id`}`;
-  return { error: unreachable(what, cure), lasting: false, silent: said === null };
+  const cure: Message = say`try it by hand: ${`${manualCommand(ssh)} id`}`;
+  return { error: unreachableError(what, cure), lasting: false, silent: stderr === null };
 }
 
 /** Error for an sshd that allows no second session on a connection. */
 export function tooFewSessions({ host }: SshNodeOptions): FiredrillError {
-  return unreachable(
+  return unreachableError(
     say`sshd on "${host}" allows too few sessions for one connection`,
     say`set MaxSessions to 10 in its sshd_config, and reload it`,
   );
@@ -176,15 +179,15 @@ export function tooFewSessions({ host }: SshNodeOptions): FiredrillError {
 
 /** Error for a directory that would make the socket path too long. */
 export function pathTooLong(controlDir: string): FiredrillError {
-  return unreachable(...tooLong(controlDir));
+  return unreachableError(...tooLong(controlDir));
 }
 
 function tooLong(folder: string): readonly [what: Message, cure: Message] {
   return [say`the path "${folder}" is too long for the sockets of ssh`, say`set XDG_RUNTIME_DIR or TMPDIR to a folder with a shorter path`];
 }
 
-function unreachable(what: Message, cure: Message): FiredrillError {
-  return errorOf("TARGET_UNREACHABLE", what, cure);
+function unreachableError(what: Message, cure: Message): FiredrillError {
+  return createError("TARGET_UNREACHABLE", what, cure);
 }
 
 function sudoers(user: string | null): Message {
@@ -192,6 +195,6 @@ function sudoers(user: string | null): Message {
 }
 
 /** The ssh command to reproduce the problem by hand, without `sudo`. */
-function byHand(way: SshNodeOptions): string {
-  return viaSsh(way).replace(/ sudo$/, "");
+function manualCommand(ssh: SshNodeOptions): string {
+  return viaSsh(ssh).replace(/ sudo$/, "");
 }

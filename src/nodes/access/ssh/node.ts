@@ -1,16 +1,16 @@
 // Access to a machine through the user's own `ssh`, with their keys, jump hosts and host aliases.
 
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import { runTool } from "../../../system/exec.ts";
 import { readScript } from "../../../system/read-script.ts";
 import { SessionLost } from "../../../system/shell-session.ts";
 import { say } from "../../../text/say.ts";
 import { DeadlineError } from "../../../util/clock.ts";
-import { byScript, execScript } from "../by-script.ts";
+import { accessFromScript, execScript } from "../by-script.ts";
 import type { NodeAccess, NodePower, NodeResult } from "../node-access.ts";
 import { offCommand, powerByCommands } from "../power-commands.ts";
 import { SessionPool } from "../session-pool.ts";
-import { settingsArgs, viaSsh, type Way } from "./command.ts";
+import { type SshDestination, settingsArgs, viaSsh } from "./command.ts";
 import { SshConnection } from "./connection.ts";
 import { fetchFile, sendFile } from "./files.ts";
 import type { SshNodeOptions } from "./options.ts";
@@ -45,7 +45,7 @@ export function sshNode(options: SshNodeOptions): SshNode {
       return await sessions.run(text, args, timeoutMs, signal);
     } catch (error) {
       signal.throwIfAborted();
-      if (error instanceof SessionLost) throw lost(options, error.said);
+      if (error instanceof SessionLost) throw connectionLost(options, error.said);
       if (error instanceof DeadlineError) return null;
       throw error;
     }
@@ -59,7 +59,7 @@ export function sshNode(options: SshNodeOptions): SshNode {
   ): Promise<NodeResult> {
     const result = await run(text, args, timeoutMs, signal);
     if (result !== null) return result;
-    throw connection.trouble?.error ?? silent(options, timeoutMs);
+    throw connection.trouble?.error ?? timeoutError(options, timeoutMs);
   }
 
   async function power(signal: AbortSignal): Promise<NodePower> {
@@ -72,12 +72,12 @@ export function sshNode(options: SshNodeOptions): SshNode {
       if (options.power !== null && isSilent()) return "stopped";
       signal.throwIfAborted();
       // A login takes 30 s to time out, while the `isOff` command knows at once.
-      if ((await saidToBeOff?.(signal)) === true) return "stopped";
+      if ((await reportsOff?.(signal)) === true) return "stopped";
       throw error;
     }
   }
 
-  const saidToBeOff = offCommand(options);
+  const reportsOff = offCommand(options);
   const copying = { node, script, shell: async (signal: AbortSignal) => connection.bareShell(signal) };
   return {
     node,
@@ -88,10 +88,10 @@ export function sshNode(options: SshNodeOptions): SshNode {
       if (result !== null) return result;
       throw (
         connection.trouble?.error ??
-        errorOf("TIMED_OUT", say`"${argv[0] ?? ""}" on node "${node}" took longer than ${`${timeoutMs} ms`} and was ended`)
+        createError("TIMED_OUT", say`"${argv[0] ?? ""}" on node "${node}" took longer than ${`${timeoutMs} ms`} and was ended`)
       );
     },
-    ...byScript(node, script, "own"),
+    ...accessFromScript(node, script, "own"),
     fetchFile: async (path, localPath, signal) => {
       using _slot = await copies.take(signal);
       await fetchFile(copying, path, localPath, signal);
@@ -104,7 +104,7 @@ export function sshNode(options: SshNodeOptions): SshNode {
       const result = await script(OWN_CONNECTION, [], {}, signal);
       const [client = "", , server = "", port = ""] = result.stdout.trim().split(" ");
       if (port !== "") return [{ client, server, port: Number(port) }];
-      throw errorOf(
+      throw createError(
         "TOOL_FAILED",
         say`node "${node}" does not tell which connection is Firedrill's`,
         say`leave out drills that cut its network: they could cut off Firedrill, too`,
@@ -113,7 +113,7 @@ export function sshNode(options: SshNodeOptions): SshNode {
     power,
     // A node that still responds is not off, whatever the command reports.
     isOff:
-      saidToBeOff === null ? null : async (within) => (await saidToBeOff(within)) && (await power(within).catch(() => null)) !== "running",
+      reportsOff === null ? null : async (within) => (await reportsOff(within)) && (await power(within).catch(() => null)) !== "running",
     setPower: powerByCommands(options, power, async () => {
       sessions.closeAll();
       await connection.drop();
@@ -130,14 +130,14 @@ export function sshNode(options: SshNodeOptions): SshNode {
 const OWN_CONNECTION = readScript(import.meta.url, "own-connection.sh");
 
 /** Error for a connection lost mid-script. The script may have partly run, so it is not retried here. */
-function lost(options: SshNodeOptions, said: string): FiredrillError {
-  const what = say`the connection to node "${options.node}" was lost: ${said.trim().split("\n").at(-1) ?? ""}`;
-  return errorOf("TARGET_UNREACHABLE", what, say`see whether the machine runs: ${viaSsh(options)}`);
+function connectionLost(options: SshNodeOptions, stderr: string): FiredrillError {
+  const what = say`the connection to node "${options.node}" was lost: ${stderr.trim().split("\n").at(-1) ?? ""}`;
+  return createError("TARGET_UNREACHABLE", what, say`see whether the machine runs: ${viaSsh(options)}`);
 }
 
-function silent(options: SshNodeOptions, timeoutMs: number): FiredrillError {
+function timeoutError(options: SshNodeOptions, timeoutMs: number): FiredrillError {
   const what = say`node "${options.node}" did not answer within ${`${timeoutMs} ms`}`;
-  return errorOf("TARGET_UNREACHABLE", what, say`see whether it is busy or off: ${`${viaSsh(options)} uptime`}`);
+  return createError("TARGET_UNREACHABLE", what, say`see whether it is busy or off: ${`${viaSsh(options)} uptime`}`);
 }
 
 /** Reads the machine id and boot id, which Kubernetes also lists for each node. */
@@ -148,7 +148,7 @@ export async function readIdentity(
   const { stdout } = await access.script("cat /etc/machine-id; cat /proc/sys/kernel/random/boot_id", [], {}, signal);
   const [machineId = "", bootId = ""] = stdout.split("\n").map((line) => line.trim());
   if (machineId !== "" && bootId !== "") return { machineId, bootId };
-  throw errorOf("TOOL_FAILED", say`node "${access.node}" has no machine id`, say`give it one: systemd-machine-id-setup`);
+  throw createError("TOOL_FAILED", say`node "${access.node}" has no machine id`, say`give it one: systemd-machine-id-setup`);
 }
 
 /** A host's settings from the user's ssh configuration. */
@@ -161,7 +161,7 @@ export interface SshSettings {
 }
 
 /** Reads the settings for a host; connects to nothing. */
-export async function sshSettings(way: Way, signal: AbortSignal): Promise<SshSettings> {
+export async function sshSettings(way: SshDestination, signal: AbortSignal): Promise<SshSettings> {
   const { stdout } = await runTool("ssh", settingsArgs(way), { timeoutMs: 10_000 }, signal);
   const all = new Map(stdout.split("\n").map((line) => [line.split(" ")[0], line.slice(line.indexOf(" ") + 1).trim()]));
   const jump = all.get("proxyjump") ?? "none";

@@ -1,6 +1,6 @@
-import type { PowerWay } from "../power-commands.ts";
+import type { PowerOptions } from "../power-commands.ts";
 
-export interface SshNodeOptions extends PowerWay {
+export interface SshNodeOptions extends PowerOptions {
   /** The destination passed to `ssh`. */
   readonly host: string;
   readonly user: string | null;

@@ -42,7 +42,7 @@ export function certificateProcedures({ program, dataDir, serverUnit, apiServerC
     const options = { timeoutMs: SCRIPT_MS, what: say`copying certificates` };
     return runScript(machine, `umask 077\n${PKI_FUNCTIONS}\n"$@"`, [name, server, pkiAside(tag)], options, signal);
   };
-  const copyOf = (tag: string): string => printArgv([pkiAside(tag)]);
+  const copyPath = (tag: string): string => printArgv([pkiAside(tag)]);
   return {
     read: (machine, signal) => {
       const options = { timeoutMs: SCRIPT_MS, what: say`reading certificates` };
@@ -51,7 +51,7 @@ export function certificateProcedures({ program, dataDir, serverUnit, apiServerC
     staleHint: say`restart ${serverUnit}; its certificates are in ${`${server}/tls`}`,
     copyAside: {
       perform: ({ tag }, machine, signal) => call(machine, "copy_pki", tag, signal),
-      describe: ({ tag }, machine) => commandOn(machine, `cp -a ${server}/tls ${server}/cred ${server}/token ${copyOf(tag)}`),
+      describe: ({ tag }, machine) => commandOn(machine, `cp -a ${server}/tls ${server}/cred ${server}/token ${copyPath(tag)}`),
       needs: needsNothing,
     },
     renew: {
@@ -65,12 +65,12 @@ export function certificateProcedures({ program, dataDir, serverUnit, apiServerC
     bringBack: {
       perform: ({ tag }, machine, signal) => call(machine, "put_back", tag, signal),
       describe: ({ tag }, machine) =>
-        commandOn(machine, `cp -a ${copyOf(tag)}/. ${server} (only what differs), then rm -rf ${copyOf(tag)}`),
+        commandOn(machine, `cp -a ${copyPath(tag)}/. ${server} (only what differs), then rm -rf ${copyPath(tag)}`),
       needs: (_op, machine) => [needsPrograms(machine, ["cmp", "find"], say`put old certificates back`)],
     },
     discardAside: {
       perform: ({ tag }, machine, signal) => call(machine, "throw_away", tag, signal),
-      describe: ({ tag }, machine) => commandOn(machine, `rm -rf ${copyOf(tag)}`),
+      describe: ({ tag }, machine) => commandOn(machine, `rm -rf ${copyPath(tag)}`),
       needs: needsNothing,
     },
   };

@@ -4,9 +4,9 @@ import { expect, test } from "vitest";
 import { fakeNode } from "../../../../test/support/fake-node.ts";
 import { type ShellNode, shellNode } from "../../../../test/support/shell-node.ts";
 import { findNeeds } from "../../../operations/need-checks.ts";
-import { scanNode, setupOf } from "../../../targets/cluster/inspect/scan.ts";
-import { frontOf } from "../../../targets/cluster/operations/network/node-routes.ts";
-import { memberFrom } from "../../../targets/cluster/places.ts";
+import { nodeSetup, scanNode } from "../../../targets/cluster/inspect/scan.ts";
+import { frontAddresses } from "../../../targets/cluster/operations/network/node-routes.ts";
+import { buildMember } from "../../../targets/cluster/places.ts";
 import { chooseLayout } from "../index.ts";
 import { k3s } from "./index.ts";
 
@@ -36,7 +36,7 @@ Restart=always
 
 function on(node: ShellNode) {
   const layout = k3s(join(node.root, "data"));
-  const scan = () => scanNode(node.machine, setupOf(node.machine, layout, []), signal);
+  const scan = () => scanNode(node.machine, nodeSetup(node.machine, layout, []), signal);
   const etcd = layout.etcd.keeper({ machine: node.machine, service: layout.etcd.usual.service });
   return { ...node, layout, scan, etcd };
 }
@@ -79,7 +79,7 @@ test("a member is named after its node, and is found even with its data set asid
   const { layout, machine, write, root } = on(shellNode("k3s.service"));
   write({ "data/server/db/.fd-ab-1/member/member/wal": "", "data/server/db/.fd-ab-1/member/config": CONFIG });
   const found = await layout.etcd.find(machine, signal);
-  expect(found === null ? null : memberFrom(machine, found, layout)).toMatchObject({
+  expect(found === null ? null : buildMember(machine, found, layout)).toMatchObject({
     name: "node-1",
     dataDir: `${root}/data/server/db`,
     peerUrl: "https://10.9.0.1:2380",
@@ -162,5 +162,5 @@ test("certificates, credentials and token are restored, and only the drill's bac
 test("isolating an agent from the servers also blocks its join address", async () => {
   const { layout, machine, write } = on(shellNode("k3s-agent.service", false));
   write({ "data/agent/etc/k3s-agent-load-balancer.json": '{\n  "ServerURL": "https://192.0.2.9:6443",\n  "ServerAddresses": []\n}' });
-  expect(await frontOf(machine, layout, signal)).toEqual(["192.0.2.9"]);
+  expect(await frontAddresses(machine, layout, signal)).toEqual(["192.0.2.9"]);
 });

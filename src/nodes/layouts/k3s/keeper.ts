@@ -1,6 +1,6 @@
 // One systemd service supervises everything on a k3s or RKE2 node, so Firedrill holds that service down to keep any part down.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { NeedCheck } from "../../../operations/need-checks.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { monoMs } from "../../../util/clock.ts";
@@ -9,8 +9,8 @@ import type { NodeMachine } from "../../access/node-access.ts";
 import { needsPrograms } from "../../access/node-needs.ts";
 import { runScript } from "../../access/run-script.ts";
 import type { EtcdKeeper, Keeper } from "../keeper.ts";
-import { type Component, identityOf, named, processesOf, type Role, type Scanner, signalOnNode } from "../processes.ts";
-import { untilUnit } from "../systemd/units.ts";
+import { type Component, componentFields, processIdentity, type Role, type Scanner, scanProcesses, signalOnNode } from "../processes.ts";
+import { waitForUnit } from "../systemd/units.ts";
 import type { Flavour } from "./flavour.ts";
 import { serviceFunctions } from "./shell.ts";
 
@@ -43,18 +43,18 @@ export function serviceKeeper(flavour: Flavour, machine: NodeMachine, role: Role
     ...(role === "kubelet" && { faultNeeds: [needsAgent(flavour, machine)] }),
     stop: async (how, scanner, signal) => {
       const from = monoMs();
-      const was = await processesOf(on, scanner, signal);
+      const was = await scanProcesses(on, scanner, signal);
       await callService(machine, flavour, ["stop_service", how], say`stopping ${unit}`, signal);
       if (outlives) await endProcesses(on, how, scanner, signal);
-      await untilUnit(on, false, scanner, signal);
-      return { ...named(on), how, was: was.map(identityOf), tookMs: Math.round(monoMs() - from) };
+      await waitForUnit(on, false, scanner, signal);
+      return { ...componentFields(on), how, was: was.map(processIdentity), tookMs: Math.round(monoMs() - from) };
     },
     start: async (scanner, signal): Promise<Json> => {
       const from = monoMs();
       await callService(machine, flavour, ["release_service"], say`starting ${unit}`, signal);
-      await untilUnit(on, true, scanner, signal, START_MS);
-      const process = (await processesOf(on, scanner, signal)).map(identityOf).at(-1) ?? null;
-      return { ...named(on), process, tookMs: Math.round(monoMs() - from) };
+      await waitForUnit(on, true, scanner, signal, START_MS);
+      const process = (await scanProcesses(on, scanner, signal)).map(processIdentity).at(-1) ?? null;
+      return { ...componentFields(on), process, tookMs: Math.round(monoMs() - from) };
     },
     describeStop: (how) =>
       [
@@ -73,7 +73,7 @@ export function etcdKeeper(flavour: Flavour, machine: NodeMachine): EtcdKeeper {
   return {
     ...serviceKeeper(flavour, machine, "etcd"),
     whyNoStartWith,
-    startWith: () => Promise.reject(errorOf("TARGET_LACKS_CAPABILITY", whyNoStartWith)),
+    startWith: () => Promise.reject(createError("TARGET_LACKS_CAPABILITY", whyNoStartWith)),
     describeStartWith: (args) => `start etcd on ${machine.name} with ${args.join(" ")}`,
     program: async () => ({ version: null, image: null, whyNoImage: null, copy: null }),
     whyItMayStart: say`nothing holds ${serverUnit} back, so systemd may start it at any moment`,
@@ -84,7 +84,7 @@ export function etcdKeeper(flavour: Flavour, machine: NodeMachine): EtcdKeeper {
 
 /** With the kubelet gone, nothing starts them again. */
 async function endProcesses(on: Component, how: "term" | "kill", scanner: Scanner, signal: AbortSignal): Promise<void> {
-  for (const process of await processesOf(on, scanner, signal)) {
+  for (const process of await scanProcesses(on, scanner, signal)) {
     await signalOnNode(on.machine, process, how === "kill" ? "KILL" : "TERM", signal);
     if (process.stopped) await signalOnNode(on.machine, process, "CONT", signal);
   }

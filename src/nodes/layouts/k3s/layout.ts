@@ -1,6 +1,6 @@
 // Layout shared by k3s and RKE2.
 
-import { flagOf } from "../../../system/flag-of.ts";
+import { flagValue } from "../../../system/flag-of.ts";
 import { say } from "../../../text/say.ts";
 import { askMachine } from "../ask-machine.ts";
 import type { Service } from "../keeper.ts";
@@ -33,7 +33,7 @@ export function rancherLayout(flavour: Flavour, { kubectl, shell, lacks }: OwnPa
     stopsTogether: inService,
     keeper: (machine, role) => serviceKeeper(flavour, machine, role),
     etcd: {
-      find: async (machine, signal) => foundEtcd(await askMachine(machine, printEtcdArguments(flavour), signal), service),
+      find: async (machine, signal) => parseEtcdArguments(await askMachine(machine, printEtcdArguments(flavour), signal), service),
       keeper: ({ machine }) => etcdKeeper(flavour, machine),
       usual: { service, dataDir: `${dataDir}/server/db` },
       liveFolder: "etcd",
@@ -71,11 +71,11 @@ export function rancherLayout(flavour: Flavour, { kubectl, shell, lacks }: OwnPa
   };
 }
 
-function foundEtcd(printed: string, service: Service): FoundEtcd | null {
+function parseEtcdArguments(printed: string, service: Service): FoundEtcd | null {
   const args = printed.split("\n").filter((line) => line.startsWith("--"));
   if (args.length === 0) return null;
   const settings = ETCD_SETTINGS.flatMap((name) => {
-    const value = flagOf(args, name);
+    const value = flagValue(args, name);
     return value === undefined || IGNORED.has(name) ? [] : [[name, value] as const];
   });
   return { service, partial: false, settings: new Map(settings) };

@@ -2,7 +2,7 @@
 // arguments, so they inherit its settings and stop with it.
 
 import { isIPv6 } from "node:net";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
@@ -37,17 +37,17 @@ export function resetProcedures(flavour: Flavour): ResetProcedures {
   return {
     restore: async (machine, snapshot, timeoutMs, signal) => {
       const options = { timeoutMs, what: say`restoring the snapshot` };
-      const said = await runScript(
+      const output = await runScript(
         machine,
         `${serviceFunctions(flavour)}${RESET}`,
         [serverUnit, ...restoreArgs(snapshot)],
         options,
         signal,
       );
-      if (said === "reset") return;
-      throw errorOf(
+      if (output === "reset") return;
+      throw createError(
         "NOT_ACCOMPLISHED",
-        say`${title} did not restore the snapshot on "${machine.name}": ${said || say`it said nothing`}`,
+        say`${title} did not restore the snapshot on "${machine.name}": ${output || say`it said nothing`}`,
         say`read ${log} on that server. A snapshot restores only with the server token that it was taken with`,
       );
     },

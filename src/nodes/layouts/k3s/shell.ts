@@ -1,18 +1,18 @@
 // Scripts that inspect a k3s or RKE2 node and stop and start its service. `fd_data` is `server/db`.
 
 import { readScript } from "../../../system/read-script.ts";
-import { additionsOf, EDITED_FILE, HELD_FILE, SERVICE_FUNCTIONS } from "../systemd/unit-scripts.ts";
+import { dropInDir, EDITED_FILE, HELD_FILE, SERVICE_FUNCTIONS } from "../systemd/unit-scripts.ts";
 import type { Flavour } from "./flavour.ts";
 
 /** A server without etcd uses SQLite, another database or other servers' etcd. */
 const HAS_ETCD = readScript(import.meta.url, "has-etcd.sh");
 
 export function listProcesses({ listProcesses: list, serverUnit }: Flavour): string {
-  return `${HAS_ETCD}${list}\n${readScript(import.meta.url, "list-held.sh", { DROP_INS: additionsOf(serverUnit), HELD_FILE })}`;
+  return `${HAS_ETCD}${list}\n${readScript(import.meta.url, "list-held.sh", { DROP_INS: dropInDir(serverUnit), HELD_FILE })}`;
 }
 
 export function listEdited({ serverUnit }: Flavour): string {
-  return `[ ! -e ${additionsOf(serverUnit)}/${EDITED_FILE} ] || echo "o etcd"`;
+  return `[ ! -e ${dropInDir(serverUnit)}/${EDITED_FILE} ] || echo "o etcd"`;
 }
 
 /** Prints etcd's last start settings as arguments, with the client certificates rather than the peer ones. */
@@ -28,11 +28,11 @@ export function printEtcdArguments({ dataDir }: Flavour): string {
  * command may hold the cluster's token, so it stays on the node. `keep_running` drops the addition without a restart.
  */
 export function serviceFunctions({ serverUnit, agentUnit, beforeOtherData }: Flavour): string {
-  const additions = additionsOf(serverUnit);
-  return `${SERVICE_FUNCTIONS}${readScript(import.meta.url, "service-functions.sh", { SERVER_UNIT: serverUnit, AGENT_UNIT: agentUnit, EACH_DROP_INS: additionsOf("$fd_each"), HELD_FILE, DROP_INS: additions, BEFORE_OTHER_DATA: beforeOtherData, EDITED_FILE })}`;
+  const additions = dropInDir(serverUnit);
+  return `${SERVICE_FUNCTIONS}${readScript(import.meta.url, "service-functions.sh", { SERVER_UNIT: serverUnit, AGENT_UNIT: agentUnit, EACH_DROP_INS: dropInDir("$fd_each"), HELD_FILE, DROP_INS: additions, BEFORE_OTHER_DATA: beforeOtherData, EDITED_FILE })}`;
 }
 
 /** The undo timer's functions, except `bring_back_pki`. */
 export function undoTimerFunctions(flavour: Flavour): string {
-  return `${serviceFunctions(flavour)}${readScript(import.meta.url, "undo-functions.sh", { DROP_INS: additionsOf(flavour.serverUnit), HELD_FILE })}`;
+  return `${serviceFunctions(flavour)}${readScript(import.meta.url, "undo-functions.sh", { DROP_INS: dropInDir(flavour.serverUnit), HELD_FILE })}`;
 }

@@ -1,6 +1,6 @@
 // Reading, copying and renewing kubeadm's certificates.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { needsNothing } from "../../../operations/op-table.ts";
 import { printArgv } from "../../../system/exec.ts";
 import { say } from "../../../text/say.ts";
@@ -50,8 +50,12 @@ async function readPems(machine: NodeMachine, signal: AbortSignal): Promise<stri
   const { access } = machine;
   const read = await access.script(READ_CERTIFICATES, [PKI, KUBERNETES, KUBELET], { timeoutMs: 10_000 }, signal);
   if (read.exitCode !== 0) {
-    const said = read.stderr.trim().slice(-300);
-    throw errorOf("TOOL_FAILED", say`the certificates of "${machine.name}" cannot be read: ${said}`, say`look at ${PKI} on the node`);
+    const stderrTail = read.stderr.trim().slice(-300);
+    throw createError(
+      "TOOL_FAILED",
+      say`the certificates of "${machine.name}" cannot be read: ${stderrTail}`,
+      say`look at ${PKI} on the node`,
+    );
   }
   return read.stdout;
 }
@@ -63,7 +67,7 @@ async function renew(machine: NodeMachine, signal: AbortSignal): Promise<Readonl
     signal,
   );
   if (exitCode !== 0) {
-    throw errorOf(
+    throw createError(
       "TOOL_FAILED",
       say`"${RENEW.join(" ")}" on "${machine.name}" ended with exit code ${exitCode}: ${tail(stderr)}`,
       say`without the authority's key (an external authority) kubeadm cannot renew: see kubeadm certs check-expiration`,

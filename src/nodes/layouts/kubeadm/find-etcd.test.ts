@@ -4,14 +4,14 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { fakeNode } from "../../../../test/support/fake-node.ts";
-import { memberFrom } from "../../../targets/cluster/places.ts";
+import { buildMember } from "../../../targets/cluster/places.ts";
 import { chooseEtcd, FIND_ETCD, parseEtcds } from "./find-etcd.ts";
 import { kubeadm } from "./index.ts";
 
 const machine = fakeNode("store-1", { isNode: false, controlPlane: false, address: "10.0.0.1" });
 const member = (text: string) => {
   const found = chooseEtcd(parseEtcds(text));
-  return found === null ? null : memberFrom(machine, found, kubeadm);
+  return found === null ? null : buildMember(machine, found, kubeadm);
 };
 
 test("finds a custom-named service configured through its environment", () => {
@@ -45,7 +45,7 @@ test("the script runs in a POSIX shell", () => {
 });
 
 /** Runs the script against a fake machine made of these files. */
-function foundAmong(files: Readonly<Record<string, string>>) {
+function findInFiles(files: Readonly<Record<string, string>>) {
   const root = mkdtempSync(join(tmpdir(), "fd-find-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
   for (const [path, text] of Object.entries({ "proc/1/ns/net": "", "bin/systemctl": "#!/bin/sh", ...files })) {
@@ -66,18 +66,18 @@ const running = (args: string, group = "etcd.service") => ({
 
 test("parses space-separated flags and applies etcd's default data folder", () => {
   const args = "--client-cert-auth --name infra0 -advertise-client-urls http://127.0.0.1:4001";
-  expect(foundAmong(running(args))).toMatchObject({ name: "infra0", dataDir: "/srv/infra0.etcd", clientUrl: "http://10.0.0.1:4001" });
-  expect(foundAmong(running(`${args} --data-dir /data`))?.dataDir).toBe("/data");
+  expect(findInFiles(running(args))).toMatchObject({ name: "infra0", dataDir: "/srv/infra0.etcd", clientUrl: "http://10.0.0.1:4001" });
+  expect(findInFiles(running(`${args} --data-dir /data`))?.dataDir).toBe("/data");
 });
 
 test("a config file overrides all other settings", () => {
   const files = { ...running("--data-dir=/unused --config-file e.yml"), "proc/1/root/srv/e.yml": "name: 'infra1' # ours\n" };
-  expect(foundAmong(files)).toMatchObject({ name: "infra1", dataDir: "/srv/infra1.etcd" });
+  expect(findInFiles(files)).toMatchObject({ name: "infra1", dataDir: "/srv/infra1.etcd" });
 });
 
 test("only the kubelet's containers are static pods", () => {
-  expect(foundAmong(running("--name=a", "docker-1f.scope"))?.service).toBeNull();
-  expect(foundAmong(running("--name=a", "containerd.service\n1:cpu:/kubepods/1f"))?.service?.kind).toBe("static-pod");
+  expect(findInFiles(running("--name=a", "docker-1f.scope"))?.service).toBeNull();
+  expect(findInFiles(running("--name=a", "containerd.service\n1:cpu:/kubepods/1f"))?.service?.kind).toBe("static-pod");
 });
 
 test("finds a stopped unit with a bare etcd command that uses variables", () => {
@@ -87,6 +87,6 @@ is-enabled*) echo enabled ;;
 *ExecStart) echo '{ path=etcd ; argv[]=etcd --name \${NAME} $MORE ; ignore_errors=no }' ;;
 *Environment) echo NAME=infra2 MORE=--data-dir=/data ;;
 esac`;
-  const found = foundAmong({ "bin/systemctl": systemctl, "etc/systemd/system/store.service": "ExecStart=etcd --name\n" });
+  const found = findInFiles({ "bin/systemctl": systemctl, "etc/systemd/system/store.service": "ExecStart=etcd --name\n" });
   expect(found).toMatchObject({ name: "infra2", dataDir: "/data", service: { unit: "store.service" } });
 });

@@ -5,7 +5,7 @@ import { readScript } from "../../../system/read-script.ts";
 import type { NodeMachine } from "../../access/node-access.ts";
 import { askMachine } from "../ask-machine.ts";
 import { ETCD_SETTINGS, type EtcdSetting, type FoundEtcd } from "../layout.ts";
-import { additionsOf, HELD_FILE } from "../systemd/unit-scripts.ts";
+import { dropInDir, HELD_FILE } from "../systemd/unit-scripts.ts";
 import { HELD, MANIFESTS, ORIGINAL } from "./paths.ts";
 
 const VARIABLES = ETCD_SETTINGS.map((name) => `ETCD_${name.toUpperCase().replaceAll("-", "_")}`).join("\\|");
@@ -21,9 +21,9 @@ export const FIND_ETCD: string = readScript(import.meta.url, "scripts/find-etcd.
   ORIGINAL,
   HELD,
   MANIFESTS,
-  ALL_DROP_INS: additionsOf("*"),
+  ALL_DROP_INS: dropInDir("*"),
   HELD_FILE,
-  UNIT_DROP_INS: additionsOf("$unit"),
+  UNIT_DROP_INS: dropInDir("$unit"),
 });
 
 /** Finds a machine's etcd; null if it has none. Throws TARGET_UNREACHABLE if it is unreachable. */

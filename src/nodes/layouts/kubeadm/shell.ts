@@ -1,7 +1,7 @@
 // kubeadm's parts of the node inspection and undo timer scripts. `fd_service` is etcd's systemd unit, empty for a static pod.
 
 import { readScript } from "../../../system/read-script.ts";
-import { additionsOf, EDITED_FILE, HELD_FILE, SERVICE_FUNCTIONS, START_UNIT_WITH } from "../systemd/unit-scripts.ts";
+import { dropInDir, EDITED_FILE, HELD_FILE, SERVICE_FUNCTIONS, START_UNIT_WITH } from "../systemd/unit-scripts.ts";
 import { HELD, MANIFESTS, ORIGINAL, STATIC_PODS } from "./paths.ts";
 import { PKI_FUNCTIONS } from "./pki-scripts.ts";
 import { MANIFEST_FUNCTIONS, RUNTIME_FUNCTION, START_POD_WITH } from "./static-pod-scripts.ts";
@@ -17,12 +17,12 @@ export const LIST_PROCESSES: string = readScript(import.meta.url, "scripts/list-
   LIST_MANIFESTS: STATIC_PODS.map(
     ({ role, manifest }) => `[ -e ${MANIFESTS}/${manifest} ] && echo "m ${role}"\n[ -e ${HELD}/${manifest} ] && echo "h ${role}"`,
   ).join("\n"),
-  SERVICE_DROP_INS: additionsOf("$fd_service"),
+  SERVICE_DROP_INS: dropInDir("$fd_service"),
   HELD_FILE,
 });
 
 export const LIST_EDITED: string = `${STATIC_PODS.map(({ role, manifest }) => `[ -e ${ORIGINAL}/${manifest} ] && echo "o ${role}"`).join("\n")}
-for file in ${additionsOf("*")}/${EDITED_FILE}; do [ -e "$file" ] && echo "o etcd"; done`;
+for file in ${dropInDir("*")}/${EDITED_FILE}; do [ -e "$file" ] && echo "o etcd"; done`;
 
 export const PRINT_MANIFESTS: string = STATIC_PODS.map(
   ({ role, manifest }) => `echo "== manifest ${role}"; cat ${MANIFESTS}/${manifest} 2>/dev/null || cat ${HELD}/${manifest} 2>/dev/null`,
@@ -32,4 +32,4 @@ export const PRINT_PROGRAMS: string = readScript(import.meta.url, "scripts/print
 
 export const PRINT_ARGUMENTS: string = readScript(import.meta.url, "scripts/print-arguments.sh");
 
-export const UNDO_TIMER_FUNCTIONS: string = `${MANIFEST_FUNCTIONS}${SERVICE_FUNCTIONS}${START_POD_WITH}${START_UNIT_WITH}${RUNTIME_FUNCTION}${PKI_FUNCTIONS}${readScript(import.meta.url, "scripts/undo-functions.sh", { SERVICE_DROP_INS: additionsOf("$fd_service"), HELD_FILE, MANIFESTS })}`;
+export const UNDO_TIMER_FUNCTIONS: string = `${MANIFEST_FUNCTIONS}${SERVICE_FUNCTIONS}${START_POD_WITH}${START_UNIT_WITH}${RUNTIME_FUNCTION}${PKI_FUNCTIONS}${readScript(import.meta.url, "scripts/undo-functions.sh", { SERVICE_DROP_INS: dropInDir("$fd_service"), HELD_FILE, MANIFESTS })}`;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { commandOf, withArguments } from "./static-pod-args.ts";
+import { manifestCommand, withArguments } from "./static-pod-args.ts";
 
 const MANIFEST = `apiVersion: v1
 spec:
@@ -31,7 +31,7 @@ test("arguments with YAML syntax are quoted", () => {
 });
 
 test("the manifest's command is returned unquoted", () => {
-  expect(commandOf(withArguments(MANIFEST, ["--log-format={a: b}"]))).toEqual([
+  expect(manifestCommand(withArguments(MANIFEST, ["--log-format={a: b}"]))).toEqual([
     "etcd",
     "--initial-cluster=a=https://10.0.0.1:2380",
     "--name=a",

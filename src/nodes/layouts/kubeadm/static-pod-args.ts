@@ -1,5 +1,5 @@
 // Edits a static pod's arguments for one start, line by line so that the rest of the manifest is unchanged.
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 
 const PLAIN = /^[\w./:,=@%+-]+$/;
@@ -9,12 +9,12 @@ const PLAIN = /^[\w./:,=@%+-]+$/;
  * manifest isn't in kubeadm's format.
  */
 export function withArguments(manifest: string, args: readonly string[]): string {
-  const { lines, first, end, indent } = commandIn(manifest);
+  const { lines, first, end, indent } = locateCommand(manifest);
   const items = lines.slice(first, end);
   for (const arg of args) {
     const name = arg.split("=")[0] ?? arg;
     const item = `${indent}- ${PLAIN.test(arg) ? arg : JSON.stringify(arg)}`;
-    const at = items.findIndex((line) => nameOf(line) === name);
+    const at = items.findIndex((line) => flagName(line) === name);
     if (at < 0) items.push(item);
     else items[at] = item;
   }
@@ -22,8 +22,8 @@ export function withArguments(manifest: string, args: readonly string[]): string
 }
 
 /** The first container's command, as its process receives it. Throws like `withArguments`. */
-export function commandOf(manifest: string): readonly string[] {
-  const { lines, first, end } = commandIn(manifest);
+export function manifestCommand(manifest: string): readonly string[] {
+  const { lines, first, end } = locateCommand(manifest);
   return lines.slice(first, end).map((line) => {
     const item = line.replace(/^\s*- /, "").trim();
     if (item.startsWith('"')) return String(JSON.parse(item));
@@ -32,7 +32,7 @@ export function commandOf(manifest: string): readonly string[] {
 }
 
 /** Locates the argument list. */
-function commandIn(manifest: string): {
+function locateCommand(manifest: string): {
   readonly lines: readonly string[];
   readonly first: number;
   readonly end: number;
@@ -43,7 +43,7 @@ function commandIn(manifest: string): {
   const first = command + 1;
   const indent = /^(\s*)- \S/.exec(lines[first] ?? "")?.[1];
   if (command < 0 || indent === undefined) {
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`the manifest holds no list of arguments under \`command:\``,
       say`Firedrill edits manifests as kubeadm writes them: one argument a line`,
@@ -54,6 +54,6 @@ function commandIn(manifest: string): {
   return { lines, first, end, indent };
 }
 
-function nameOf(line: string): string {
+function flagName(line: string): string {
   return line.replace(/^\s*- ["']?/, "").split(/[=\s"']/)[0] ?? "";
 }

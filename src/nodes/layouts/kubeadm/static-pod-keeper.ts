@@ -55,7 +55,7 @@ export function etcdPodKeeper(machine: NodeMachine): EtcdKeeper {
       const then = joining ? "; once it has joined, the original is put back" : "";
       return `${machine.access.via} mv ${HELD}/${manifest} ${ORIGINAL}/${manifest}, and ${MANIFESTS}/${manifest} with ${args.join(" ")} in its place${then}`;
     },
-    program: (signal) => programOf(pod, signal),
+    program: (signal) => readEtcdProgram(pod, signal),
     whyItMayStart: say`its manifest is in place, so the kubelet may start etcd at any moment`,
     log: "/var/log/pods",
     shellName: "",
@@ -67,7 +67,7 @@ function staticPod(machine: NodeMachine, role: ControlPlaneRole): StaticPod {
 }
 
 /** The version comes from the image tag: "3.5.24" for etcd:3.5.24-0. */
-async function programOf({ machine, manifest }: StaticPod, signal: AbortSignal): Promise<EtcdProgram> {
+async function readEtcdProgram({ machine, manifest }: StaticPod, signal: AbortSignal): Promise<EtcdProgram> {
   const places = [`${HELD}/${manifest}`, `${MANIFESTS}/${manifest}`];
   const image = await runScript(machine, FIND_IMAGE, places, { timeoutMs: ASK_MS, what: say`reading etcd's manifest` }, signal);
   if (!IMAGE.test(image))

@@ -1,25 +1,34 @@
 // Stops a static pod by moving its manifest aside, so that the kubelet can't restart it, and starts it by moving the file back. Results are read
 // from the node's processes, because the API's mirror pods are stale.
 
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import { deadline, monoMs } from "../../../util/clock.ts";
 import type { Json } from "../../../util/json.ts";
 import { poll } from "../../../util/poll.ts";
 import { lastLine } from "../../access/run-script.ts";
-import { identityOf, type NodeProcess, named, ofRole, type ProcessScan, processesOf, type Scanner, signalOnNode } from "../processes.ts";
+import {
+  componentFields,
+  filterByRole,
+  type NodeProcess,
+  type ProcessScan,
+  processIdentity,
+  type Scanner,
+  scanProcesses,
+  signalOnNode,
+} from "../processes.ts";
 import { HELD, MANIFESTS, ORIGINAL } from "./paths.ts";
 import type { StaticPod } from "./static-pod.ts";
-import { commandOf, withArguments } from "./static-pod-args.ts";
+import { manifestCommand, withArguments } from "./static-pod-args.ts";
 import { EDIT_FUNCTION, MANIFEST_FUNCTIONS, THEN_KILL } from "./static-pod-scripts.ts";
-import { ANEW_MS, BUSY_MS, endOrphan, isRuntimeBusy, KUBELET_ANEW, nudge, nudgesAfterMs } from "./stuck-kubelet.ts";
+import { BUSY_MS, endOrphan, isRuntimeBusy, KUBELET_RESTART_MS, nudge, nudgesAfterMs, WITH_KUBELET_STOPPED } from "./stuck-kubelet.ts";
 
 /** A static pod has 30 s to stop (the default, which kubeadm keeps), and the kubelet rescans its folder at least every 20 s. */
 const STOP_BUDGET_MS = 75_000;
 /** Covers the kubelet's rescan (20 s), a kubelet restart and the container start. */
 const START_BUDGET_MS = 120_000;
 /** The kubelet may be between restarts (systemd waits up to 10 s), or its node may be booting. */
-const KUBELET_AWAY_MS = 15_000;
+const KUBELET_DOWN_MS = 15_000;
 const POLL_EVERY_MS = 150;
 /** A stuck kubelet stops nothing, so after this long Firedrill sends SIGTERM itself. */
 const TERM_AFTER_MS = 5_000;
@@ -32,7 +41,7 @@ const SETTLE_KILLED_MS = 2_000;
 export async function stopPod(pod: StaticPod, how: "term" | "kill", context: Scanner, signal: AbortSignal): Promise<Json> {
   const from = monoMs();
   const before = await context.scan(pod.machine, signal);
-  const was = ofRole(pod, before);
+  const was = filterByRole(pod, before);
   const manifest = await moveManifest("hold_manifest", pod, signal, { kills: how === "kill" ? was.at(-1) : undefined });
   const kubelet = before.processes.some(({ role, stopped }) => role === "kubelet" && !stopped);
   for (const process of was) {
@@ -43,19 +52,26 @@ export async function stopPod(pod: StaticPod, how: "term" | "kill", context: Sca
       if (process.stopped) await signalOnNode(pod.machine, process, "CONT", signal);
     }
   }
-  const goneMs = was.length === 0 && manifest === "already held" ? 0 : await untilGone(pod, how, context, signal);
-  return { ...named(pod), manifest, how, was: was.map(identityOf), goneMs: Math.round(goneMs), tookMs: Math.round(monoMs() - from) };
+  const goneMs = was.length === 0 && manifest === "already held" ? 0 : await waitForExit(pod, how, context, signal);
+  return {
+    ...componentFields(pod),
+    manifest,
+    how,
+    was: was.map(processIdentity),
+    goneMs: Math.round(goneMs),
+    tookMs: Math.round(monoMs() - from),
+  };
 }
 
-async function untilGone(pod: StaticPod, how: "term" | "kill", context: Scanner, signal: AbortSignal): Promise<number> {
+async function waitForExit(pod: StaticPod, how: "term" | "kill", context: Scanner, signal: AbortSignal): Promise<number> {
   const from = monoMs();
   let goneAt: number | null = null;
-  const told = new Set<string>();
+  const signalled = new Set<string>();
   using budget = deadline(say`the end of ${say`${pod.role} on ${pod.machine.name}`}`, STOP_BUDGET_MS, signal);
   try {
     return await poll(
       async (within) => {
-        const left = await processesOf(pod, context, within);
+        const left = await scanProcesses(pod, context, within);
         if (left.length === 0) {
           goneAt ??= monoMs();
           return monoMs() - goneAt >= (how === "kill" ? SETTLE_KILLED_MS : SETTLE_MS) ? goneAt - from : undefined;
@@ -65,8 +81,8 @@ async function untilGone(pod: StaticPod, how: "term" | "kill", context: Scanner,
         const late = monoMs() - from > TERM_AFTER_MS;
         for (const process of left) {
           if (how === "kill") await signalOnNode(pod.machine, process, "KILL", within);
-          else if (late && !told.has(identityOf(process))) {
-            told.add(identityOf(process));
+          else if (late && !signalled.has(processIdentity(process))) {
+            signalled.add(processIdentity(process));
             await signalOnNode(pod.machine, process, "TERM", within);
           }
         }
@@ -76,7 +92,7 @@ async function untilGone(pod: StaticPod, how: "term" | "kill", context: Scanner,
     );
   } catch (error) {
     if (!budget.expired()) throw error;
-    throw errorOf(
+    throw createError(
       "TIMED_OUT",
       say`${pod.role} on ${pod.machine.name} still runs ${`${STOP_BUDGET_MS / 1000} s`} after its manifest was taken away`,
       seeKubeletLog(pod),
@@ -92,22 +108,22 @@ async function untilGone(pod: StaticPod, how: "term" | "kill", context: Scanner,
 export async function startPod(pod: StaticPod, context: Scanner, signal: AbortSignal): Promise<Json> {
   const from = monoMs();
   const scan = await context.scan(pod.machine, signal);
-  let before = ofRole(pod, scan);
+  let before = filterByRole(pod, scan);
   const edited = before.length > 0 && (await isEdited(pod, signal));
   if (edited) {
     // Its log is synced, so nothing is lost. On SIGTERM etcd would wait 7 s (its request timeout) for open watches.
     await stopPod(pod, "kill", context, signal);
     before = [];
   }
-  const anew = before.length === 0 && (await endOrphan(pod, scan, signal));
-  const manifest = await moveManifest("release_manifest", pod, signal, { anew });
+  const restartsKubelet = before.length === 0 && (await endOrphan(pod, scan, signal));
+  const manifest = await moveManifest("release_manifest", pod, signal, { anew: restartsKubelet });
   if (manifest === "in place" && before.length > 0) {
-    return { ...named(pod), manifest, did: "nothing: it runs", process: before.map(identityOf).at(-1) ?? null };
+    return { ...componentFields(pod), manifest, did: "nothing: it runs", process: before.map(processIdentity).at(-1) ?? null };
   }
   const command = edited ? await commandInPlace(pod, signal) : null;
-  const process = await untilThere(pod, { mayEnd: before.length > 0, command, anew }, context, signal);
+  const process = await waitForProcess(pod, { mayEnd: before.length > 0, command, anew: restartsKubelet }, context, signal);
   return {
-    ...named(pod),
+    ...componentFields(pod),
     manifest,
     edited,
     process: process.identity,
@@ -121,11 +137,11 @@ async function isEdited(pod: StaticPod, signal: AbortSignal): Promise<boolean> {
 }
 
 async function commandInPlace({ machine, manifest }: StaticPod, signal: AbortSignal): Promise<readonly string[]> {
-  return commandOf((await machine.access.readFile(`${MANIFESTS}/${manifest}`, signal)).toString("utf8"));
+  return manifestCommand((await machine.access.readFile(`${MANIFESTS}/${manifest}`, signal)).toString("utf8"));
 }
 
 /** Criteria for recognising the newly started process. */
-interface Awaited {
+interface ExpectedProcess {
   /** An earlier process may be exiting, so it counts only after staying up for a while. */
   readonly mayEnd: boolean;
   /**
@@ -138,27 +154,27 @@ interface Awaited {
 }
 
 /** Waits until a process of this static pod runs. */
-async function untilThere(
+async function waitForProcess(
   pod: StaticPod,
-  { mayEnd, command, anew }: Awaited,
+  { mayEnd, command, anew: restartsKubelet }: ExpectedProcess,
   context: Scanner,
   signal: AbortSignal,
 ): Promise<{ readonly identity: string; readonly nudged: boolean }> {
   const from = monoMs();
-  let nudged = anew;
+  let nudged = restartsKubelet;
   let kubeletUp = from;
-  const nudgeAfter = [...nudgesAfterMs(pod, anew)];
+  const nudgeAfter = [...nudgesAfterMs(pod, restartsKubelet)];
   let since: { readonly identity: string; readonly at: number } | null = null;
   using budget = deadline(say`starting ${say`${pod.role} on ${pod.machine.name}`}{@wait}`, START_BUDGET_MS, signal);
   try {
     return await poll(
       async (within) => {
         const scan = await context.scan(pod.machine, within);
-        const process = ofRole(pod, scan).at(-1);
+        const process = filterByRole(pod, scan).at(-1);
         if (process === undefined) {
           since = null;
           kubeletUp = scan.processes.some(({ role, stopped }) => role === "kubelet" && !stopped) ? monoMs() : kubeletUp;
-          if (monoMs() - kubeletUp > KUBELET_AWAY_MS) throw noKubelet(pod, scan);
+          if (monoMs() - kubeletUp > KUBELET_DOWN_MS) throw noKubelet(pod, scan);
           const overdueMs = monoMs() - from - (nudgeAfter[0] ?? Number.POSITIVE_INFINITY);
           if (overdueMs > BUSY_MS || (overdueMs > 0 && !(await isRuntimeBusy(pod, within)))) {
             nudgeAfter.shift();
@@ -167,11 +183,11 @@ async function untilThere(
           }
           return undefined;
         }
-        if (command !== null && !(await runs(pod, process, command, within))) {
+        if (command !== null && !(await hasCommand(pod, process, command, within))) {
           await signalOnNode(pod.machine, process, "KILL", within);
           return undefined;
         }
-        const found = identityOf(process);
+        const found = processIdentity(process);
         if (since?.identity !== found) since = { identity: found, at: monoMs() };
         return !mayEnd || monoMs() - since.at >= SETTLE_MS ? { identity: found, nudged } : undefined;
       },
@@ -179,7 +195,7 @@ async function untilThere(
     );
   } catch (error) {
     if (!budget.expired()) throw error;
-    throw errorOf(
+    throw createError(
       "TIMED_OUT",
       say`${pod.role} on ${pod.machine.name} has no process ${`${START_BUDGET_MS / 1000} s`} after its manifest was put back`,
       seeKubeletLog(pod),
@@ -189,7 +205,7 @@ async function untilThere(
 }
 
 /** Whether a process was started with exactly this command; false if it has exited. */
-async function runs({ machine }: StaticPod, { pid }: NodeProcess, command: readonly string[], signal: AbortSignal): Promise<boolean> {
+async function hasCommand({ machine }: StaticPod, { pid }: NodeProcess, command: readonly string[], signal: AbortSignal): Promise<boolean> {
   const { exitCode, stdout } = await machine.access.script('tr "\\0" "\\n" < "/proc/$1/cmdline"', [`${pid}`], {}, signal);
   return exitCode === 0 && stdout.trimEnd() === command.join("\n");
 }
@@ -205,7 +221,7 @@ function noKubelet(pod: StaticPod, scan: ProcessScan): FiredrillError {
         say`the manifest of ${pod.role} on ${pod.machine.name} is in place, but the kubelet there is down, so nothing starts it`,
         say`start the kubelet: ${`${via} systemctl start kubelet`}`,
       ];
-  return errorOf("TARGET_FAILED_TO_START", what, cure);
+  return createError("TARGET_FAILED_TO_START", what, cure);
 }
 
 function seeKubeletLog({ machine }: StaticPod): Message {
@@ -216,16 +232,21 @@ async function moveManifest(
   what: "hold_manifest" | "release_manifest",
   pod: StaticPod,
   signal: AbortSignal,
-  { anew = false, kills }: { readonly anew?: boolean; readonly kills?: NodeProcess | undefined },
+  { anew: restartsKubelet = false, kills }: { readonly anew?: boolean; readonly kills?: NodeProcess | undefined },
 ): Promise<string> {
   const victim = kills === undefined ? [] : [`${kills.pid}`, kills.startTime];
-  const text = `${MANIFEST_FUNCTIONS}\n${anew ? KUBELET_ANEW : ""}${kills === undefined ? "" : THEN_KILL}${what} "$1"`;
-  const result = await pod.machine.access.script(text, [pod.manifest, ...victim], anew ? { timeoutMs: ANEW_MS } : {}, signal);
+  const text = `${MANIFEST_FUNCTIONS}\n${restartsKubelet ? WITH_KUBELET_STOPPED : ""}${kills === undefined ? "" : THEN_KILL}${what} "$1"`;
+  const result = await pod.machine.access.script(
+    text,
+    [pod.manifest, ...victim],
+    restartsKubelet ? { timeoutMs: KUBELET_RESTART_MS } : {},
+    signal,
+  );
   if (result.exitCode === 0) return result.stdout.trim();
-  const said = result.exitCode === 3 ? result.stdout : result.stderr;
-  throw errorOf(
+  const output = result.exitCode === 3 ? result.stdout : result.stderr;
+  throw createError(
     "TOOL_FAILED",
-    say`the manifest of ${pod.role} on ${pod.machine.name} could not be moved: ${lastLine(said)}`,
+    say`the manifest of ${pod.role} on ${pod.machine.name} could not be moved: ${lastLine(output)}`,
     say`look at /etc/kubernetes on that node: ${`${pod.machine.access.via} ls -la /etc/kubernetes/manifests`}`,
   );
 }
@@ -238,42 +259,47 @@ export async function startEditedPod(
   context: Scanner,
   signal: AbortSignal,
 ): Promise<string> {
-  const anew = await endOrphan(pod, scan, signal);
-  const command = await putEdited(pod, args, anew, signal);
-  return (await untilThere(pod, { mayEnd: false, command, anew }, context, signal)).identity;
+  const restartsKubelet = await endOrphan(pod, scan, signal);
+  const command = await putEdited(pod, args, restartsKubelet, signal);
+  return (await waitForProcess(pod, { mayEnd: false, command, anew: restartsKubelet }, context, signal)).identity;
 }
 
 /** Installs the edited manifest and returns its command. */
-async function putEdited(pod: StaticPod, args: readonly string[], anew: boolean, signal: AbortSignal): Promise<readonly string[]> {
+async function putEdited(
+  pod: StaticPod,
+  args: readonly string[],
+  restartsKubelet: boolean,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
   const { access } = pod.machine;
-  const text = withArguments((await manifestOf(pod, signal)).toString("utf8"), args);
+  const text = withArguments((await readManifest(pod, signal)).toString("utf8"), args);
   // Outside the manifests folder, because the kubelet runs everything in there.
   const file = `${ORIGINAL}/edited-${pod.manifest}`;
   const made = await access.script('mkdir -p -m 0700 "$1"', [ORIGINAL], {}, signal);
-  if (made.exitCode !== 0) throw notEdited(pod, lastLine(made.stderr));
+  if (made.exitCode !== 0) throw editError(pod, lastLine(made.stderr));
   await access.writeFile(file, text, 0o600, signal);
   const result = await access.script(
-    `${EDIT_FUNCTION}\n${anew ? KUBELET_ANEW : ""}edit_manifest "$1" "$2"`,
+    `${EDIT_FUNCTION}\n${restartsKubelet ? WITH_KUBELET_STOPPED : ""}edit_manifest "$1" "$2"`,
     [pod.manifest, file],
-    anew ? { timeoutMs: ANEW_MS } : {},
+    restartsKubelet ? { timeoutMs: KUBELET_RESTART_MS } : {},
     signal,
   );
-  if (result.exitCode !== 0) throw notEdited(pod, lastLine(result.stderr));
-  return commandOf(text);
+  if (result.exitCode !== 0) throw editError(pod, lastLine(result.stderr));
+  return manifestCommand(text);
 }
 
-async function manifestOf(pod: StaticPod, signal: AbortSignal): Promise<Buffer> {
+async function readManifest(pod: StaticPod, signal: AbortSignal): Promise<Buffer> {
   for (const folder of [ORIGINAL, HELD, MANIFESTS]) {
     const found = await pod.machine.access.script('[ -f "$1" ]', [`${folder}/${pod.manifest}`], {}, signal);
     if (found.exitCode === 0) return pod.machine.access.readFile(`${folder}/${pod.manifest}`, signal);
   }
-  throw notEdited(pod, say`there is none in ${[MANIFESTS, HELD, ORIGINAL].join(", ")}`);
+  throw editError(pod, say`there is none in ${[MANIFESTS, HELD, ORIGINAL].join(", ")}`);
 }
 
-function notEdited({ role, machine }: StaticPod, said: Text): FiredrillError {
-  return errorOf(
+function editError({ role, machine }: StaticPod, output: Text): FiredrillError {
+  return createError(
     "TOOL_FAILED",
-    say`the manifest of ${role} on ${machine.name} could not be edited: ${said}`,
+    say`the manifest of ${role} on ${machine.name} could not be edited: ${output}`,
     say`look at /etc/kubernetes on that node: ${`${machine.access.via} ls -laR /etc/kubernetes/firedrill`}`,
   );
 }

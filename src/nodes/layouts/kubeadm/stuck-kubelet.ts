@@ -22,19 +22,19 @@ const NUDGE_ETCD_AFTER_MS: readonly number[] = [2_500, 15_000, 60_000];
 export const BUSY_MS = 10_000;
 
 /** systemd kills a kubelet that does not end within 90 s (DefaultTimeoutStopSec). */
-export const ANEW_MS = 120_000;
+export const KUBELET_RESTART_MS = 120_000;
 
 /** Kubelet restart times, counted from the manifest's return. `restartsKubelet` means it was already restarted then. */
-export function nudgesAfterMs({ role }: StaticPod, anew: boolean): readonly number[] {
+export function nudgesAfterMs({ role }: StaticPod, restartsKubelet: boolean): readonly number[] {
   if (role !== "etcd") return NUDGE_AFTER_MS;
-  return anew ? NUDGE_ETCD_AFTER_MS.slice(1) : NUDGE_ETCD_AFTER_MS;
+  return restartsKubelet ? NUDGE_ETCD_AFTER_MS.slice(1) : NUDGE_ETCD_AFTER_MS;
 }
 
 /**
  * Command prefix that runs with the kubelet stopped; stopping it later, during creation of etcd's sandbox, loses that pod for a minute. It is one
  * script, so the kubelet comes back even if the runner dies. Allow it `KUBELET_RESTART_MS`, because a script that times out is killed.
  */
-export const KUBELET_ANEW: string = `${readScript(import.meta.url, "scripts/with-kubelet-stopped.sh")}with_kubelet_anew `;
+export const WITH_KUBELET_STOPPED: string = `${readScript(import.meta.url, "scripts/with-kubelet-stopped.sh")}with_kubelet_anew `;
 
 /** Kills the API server next to a stopped etcd. Returns true if a running kubelet was stuck on it and needs a restart. */
 export async function endOrphan(pod: StaticPod, scan: ProcessScan, signal: AbortSignal): Promise<boolean> {

@@ -1,6 +1,6 @@
 // Upgrades nodes with kubeadm and prepares the rollback.
 
-import { errorAs, errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError, recodeError } from "../../../core/errors.ts";
 import type { OpOf } from "../../../core/operations/index.ts";
 import type { Found, NeedCheck } from "../../../operations/need-checks.ts";
 import { printArgv } from "../../../system/exec.ts";
@@ -79,7 +79,7 @@ export const kubeadmUpgrade: UpgradeProcedures = {
   },
   etcdNeeds: (machine, dataDir) => [needsNodeSpace(machine, KUBEADM_COPIES, say`upgrade etcd`, (bytes) => bytes, [dataDir])],
   rollBackNeeds: (machine) => [needsImages(machine)],
-  stateOf,
+  stateOf: readUpgradeState,
   abort: (machine, signal) =>
     runScript(machine, UPGRADE_END_KUBEADM, [], { timeoutMs: SHORT_MS, what: say`ending a kubeadm that was left behind` }, signal),
   putBack,
@@ -88,15 +88,15 @@ export const kubeadmUpgrade: UpgradeProcedures = {
 };
 
 function planArgv({ binaries, version, ignorePreflight }: UpgradePlanOp): readonly string[] {
-  return [`${binaries}/kubeadm`, "upgrade", "plan", version, ...ignoring(ignorePreflight)];
+  return [`${binaries}/kubeadm`, "upgrade", "plan", version, ...ignorePreflightArgs(ignorePreflight)];
 }
 
 function kubeadmArgv({ binaries, version, first, ignorePreflight }: UpgradeNodeOp): readonly string[] {
   const own = first ? ["apply", version, "--yes"] : ["node"];
-  return [`${binaries}/kubeadm`, "upgrade", ...own, ...ignoring(ignorePreflight)];
+  return [`${binaries}/kubeadm`, "upgrade", ...own, ...ignorePreflightArgs(ignorePreflight)];
 }
 
-function ignoring(checks: readonly string[]): readonly string[] {
+function ignorePreflightArgs(checks: readonly string[]): readonly string[] {
   return checks.length === 0 ? [] : [`--ignore-preflight-errors=${checks.join(",")}`];
 }
 
@@ -112,7 +112,7 @@ async function lacksPrograms(
   return found === version ? null : say`kubeadm in ${binaries} is ${found}`;
 }
 
-function programsCure({ version, binaries }: Pick<UpgradePlanOp, "version" | "binaries">): Message {
+function programsHint({ version, binaries }: Pick<UpgradePlanOp, "version" | "binaries">): Message {
   return say`put kubeadm, kubelet and kubectl ${version} into ${binaries} on every node, or say where they are: with: { binaries: /FOLDER }`;
 }
 
@@ -120,7 +120,7 @@ function programsCure({ version, binaries }: Pick<UpgradePlanOp, "version" | "bi
 async function plan(op: UpgradePlanOp, machine: NodeMachine, signal: AbortSignal): Promise<Json> {
   const { version, binaries } = op;
   const why = await lacksPrograms(machine, op, signal);
-  if (why !== null) throw errorOf("TOOL_MISSING", say`"${machine.name}" cannot be upgraded to ${version}: ${why}`, programsCure(op));
+  if (why !== null) throw createError("TOOL_MISSING", say`"${machine.name}" cannot be upgraded to ${version}: ${why}`, programsHint(op));
   if (!machine.controlPlane) return { node: machine.name, binaries, version };
   const argv = planArgv(op);
   const planned = await runOn(machine, argv, PLAN_MS, signal);
@@ -128,14 +128,14 @@ async function plan(op: UpgradePlanOp, machine: NodeMachine, signal: AbortSignal
 }
 
 /** A kubeadm failure or timeout is what a rehearsal exists to find. */
-const FOUND: ReadonlySet<string> = new Set(["TOOL_FAILED", "TIMED_OUT"]);
+const FINDING_CODES: ReadonlySet<string> = new Set(["TOOL_FAILED", "TIMED_OUT"]);
 
 async function upgrade(op: UpgradeNodeOp, machine: NodeMachine, signal: AbortSignal): Promise<Json> {
   // Mark this first, so that a rollback always knows something may have changed.
   await runScript(machine, UPGRADE_BEGIN, [upgradeAside(op.tag)], { timeoutMs: SYSTEMCTL_MS, what: say`beginning an upgrade` }, signal);
   const argv = kubeadmArgv(op);
   const kubeadm = await runOn(machine, [...MARK, ...argv], op.timeoutMs, signal).catch((error: unknown) => {
-    throw error instanceof FiredrillError && FOUND.has(error.code) ? errorAs("NOT_ACCOMPLISHED", error) : error;
+    throw error instanceof FiredrillError && FINDING_CODES.has(error.code) ? recodeError("NOT_ACCOMPLISHED", error) : error;
   });
   await runScript(machine, UPGRADE_INSTALL, [op.binaries], { timeoutMs: COPY_MS, what: say`putting the new programs in place` }, signal);
   await restartKubelet(machine, signal);
@@ -154,9 +154,15 @@ async function putBack(machine: NodeMachine, tag: string, signal: AbortSignal): 
   await restartKubelet(machine, signal);
 }
 
-async function stateOf(machine: NodeMachine, tag: string, signal: AbortSignal): Promise<UpgradeState> {
-  const told = await runScript(machine, UPGRADE_STATE, [upgradeAside(tag)], { timeoutMs: SHORT_MS, what: say`looking for a copy` }, signal);
-  return told === "begun" || told === "copied" ? told : "none";
+async function readUpgradeState(machine: NodeMachine, tag: string, signal: AbortSignal): Promise<UpgradeState> {
+  const state = await runScript(
+    machine,
+    UPGRADE_STATE,
+    [upgradeAside(tag)],
+    { timeoutMs: SHORT_MS, what: say`looking for a copy` },
+    signal,
+  );
+  return state === "begun" || state === "copied" ? state : "none";
 }
 
 function needsNewPrograms(machine: NodeMachine, op: UpgradePlanOp | UpgradeNodeOp): NeedCheck {
@@ -166,7 +172,7 @@ function needsNewPrograms(machine: NodeMachine, op: UpgradePlanOp | UpgradeNodeO
     purpose: say`be upgraded`,
     find: async (signal): Promise<Found> => {
       const why = await lacksPrograms(machine, op, signal);
-      return why === null ? { ok: true, found: op.binaries } : { ok: false, found: why, cure: programsCure(op) };
+      return why === null ? { ok: true, found: op.binaries } : { ok: false, found: why, cure: programsHint(op) };
     },
   };
 }
@@ -200,7 +206,7 @@ async function runOn(machine: NodeMachine, argv: readonly string[], timeoutMs: n
   const result = await machine.access.exec(argv, { timeoutMs }, signal);
   if (result.exitCode === 0) return result;
   const command = printArgv(argv);
-  throw errorOf(
+  throw createError(
     "TOOL_FAILED",
     say`"${command}" on "${machine.name}" ended with exit code ${result.exitCode}: ${lastLines(result)}`,
     say`run it by hand on the node to see all of its output: ${`${machine.access.via} ${command}`}`,

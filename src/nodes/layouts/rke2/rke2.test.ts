@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { fakeNode } from "../../../../test/support/fake-node.ts";
 import { shellNode } from "../../../../test/support/shell-node.ts";
-import { scanNode, setupOf } from "../../../targets/cluster/inspect/scan.ts";
+import { nodeSetup, scanNode } from "../../../targets/cluster/inspect/scan.ts";
 import { rke2 } from "./index.ts";
 
 const signal = new AbortController().signal;
@@ -20,7 +20,7 @@ function server() {
   node.addProcess(104, "etcd", { cmdline: "etcd\0--data-dir=/cilium\0" });
   node.addProcess(105, "kube-apiserver", { inPod: true });
   const layout = rke2(dataDir);
-  const scan = () => scanNode(node.machine, setupOf(node.machine, layout, []), signal);
+  const scan = () => scanNode(node.machine, nodeSetup(node.machine, layout, []), signal);
   const running = async () => (await scan()).processes.map(({ role, pid }) => `${role} ${pid}`);
   return { ...node, layout, scan, running };
 }

@@ -1,8 +1,8 @@
 // Overrides etcd's settings for one start, in its environment, its command line, or both.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
-import { additionsOf, EDITED_ENVIRONMENT } from "./unit-scripts.ts";
+import { dropInDir, EDITED_ENVIRONMENT } from "./unit-scripts.ts";
 
 /** Contents of a unit's drop-in files. */
 export interface EditedUnit {
@@ -16,7 +16,7 @@ export interface EditedUnit {
  */
 export function editedUnit(unit: string, command: string, args: readonly string[]): EditedUnit {
   if (/\s--?config-file[=\s]/.test(command)) {
-    throw errorOf(
+    throw createError(
       "TARGET_LACKS_CAPABILITY",
       say`${unit} has its settings in a file, and reads no others`,
       say`leave out drills that start a member with other settings: replacing one, and forcing a new cluster`,
@@ -30,7 +30,7 @@ export function editedUnit(unit: string, command: string, args: readonly string[
     if (own.test(changed)) changed = changed.replace(own, () => ` --${name}=${value}`);
     else environment.push(`ETCD_${name.toUpperCase().replaceAll("-", "_")}="${value}"`);
   }
-  const lines = ["# Firedrill: other settings for one start.", "[Service]", `EnvironmentFile=${additionsOf(unit)}/${EDITED_ENVIRONMENT}`];
+  const lines = ["# Firedrill: other settings for one start.", "[Service]", `EnvironmentFile=${dropInDir(unit)}/${EDITED_ENVIRONMENT}`];
   if (changed !== command) lines.push("ExecStart=", `ExecStart=${changed}`);
   return { conf: `${lines.join("\n")}\n`, environment: `${environment.join("\n")}\n` };
 }

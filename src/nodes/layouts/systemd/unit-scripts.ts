@@ -11,7 +11,7 @@ export const EDITED_FILE = "firedrill-edited.conf";
 export const EDITED_ENVIRONMENT = "firedrill-edited.env";
 
 /** A unit's drop-in folder. */
-export function additionsOf(unit: string): string {
+export function dropInDir(unit: string): string {
   return `${UNITS}/${unit}.d`;
 }
 

@@ -1,15 +1,15 @@
 // Processes supervised by systemd: the kubelet, and etcd as a service. systemd restarts them when they exit, so stops go through it. Containers keep
 // running without their kubelet. etcd is also held down until it is started again.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { deadline, monoMs } from "../../../util/clock.ts";
 import type { Json } from "../../../util/json.ts";
 import { poll } from "../../../util/poll.ts";
 import { lastLine, runScript } from "../../access/run-script.ts";
-import { type Component, identityOf, processesOf, type Scanner } from "../processes.ts";
+import { type Component, processIdentity, type Scanner, scanProcesses } from "../processes.ts";
 import { editedUnit } from "./edited.ts";
-import { additionsOf, EDITED_ENVIRONMENT, EDITED_FILE, SERVICE_FUNCTIONS } from "./unit-scripts.ts";
+import { dropInDir, EDITED_ENVIRONMENT, EDITED_FILE, SERVICE_FUNCTIONS } from "./unit-scripts.ts";
 
 export interface Unit extends Component {
   readonly role: "kubelet" | "etcd";
@@ -27,7 +27,7 @@ export async function stopUnit(on: Unit, how: "term" | "kill", context: Scanner,
   const from = monoMs();
   const { machine, unit, role } = on;
   await requireSystemd(on, signal);
-  const was = await processesOf(on, context, signal);
+  const was = await scanProcesses(on, context, signal);
   if (role === "etcd") await service(on, "stop_unit", [how], signal);
   else {
     // Signalling a unit that isn't running may fail harmlessly. A paused one needs SIGCONT to handle SIGTERM.
@@ -35,8 +35,8 @@ export async function stopUnit(on: Unit, how: "term" | "kill", context: Scanner,
     if (was.length > 0) await machine.access.exec(["systemctl", "kill", "-s", first, unit], { timeoutMs: SYSTEMCTL_MS }, signal);
     await systemctl(on, "stop", signal);
   }
-  await untilUnit(on, false, context, signal);
-  return { node: machine.name, role, how, was: was.map(identityOf), tookMs: Math.round(monoMs() - from) };
+  await waitForUnit(on, false, context, signal);
+  return { node: machine.name, role, how, was: was.map(processIdentity), tookMs: Math.round(monoMs() - from) };
 }
 
 /** Starts the unit and waits for its process. An etcd with edited settings is stopped first. */
@@ -45,13 +45,13 @@ export async function startUnit(on: Unit, context: Scanner, signal: AbortSignal)
   const { machine, role } = on;
   await requireSystemd(on, signal);
   if (role === "etcd") {
-    const edited = await machine.access.script('[ -e "$1" ]', [`${additionsOf(on.unit)}/${EDITED_FILE}`], {}, signal);
+    const edited = await machine.access.script('[ -e "$1" ]', [`${dropInDir(on.unit)}/${EDITED_FILE}`], {}, signal);
     // Its log is synced, so nothing is lost.
     if (edited.exitCode === 0) await stopUnit(on, "kill", context, signal);
     await service(on, "release_unit", [], signal);
   } else await systemctl(on, "start", signal);
-  await untilUnit(on, true, context, signal);
-  const process = (await processesOf(on, context, signal)).map(identityOf).at(-1) ?? null;
+  await waitForUnit(on, true, context, signal);
+  const process = (await scanProcesses(on, context, signal)).map(processIdentity).at(-1) ?? null;
   return { node: machine.name, role, process, tookMs: Math.round(monoMs() - from) };
 }
 
@@ -62,13 +62,13 @@ export async function startEditedUnit(on: Unit, args: readonly string[], context
   // `{ path=/usr/bin/etcd ; argv[]=/usr/bin/etcd --name a ; ignore_errors=no ; … }`
   const shown = await runScript(machine, 'systemctl show -p ExecStart --value "$1"', [unit], ask, signal);
   const { conf, environment } = editedUnit(unit, /argv\[\]=(.*?) ; ignore_errors=/s.exec(shown)?.[1] ?? "", args);
-  const folder = additionsOf(unit);
+  const folder = dropInDir(unit);
   await runScript(machine, 'mkdir -p "$1"', [folder], { timeoutMs: ASK_MS, what: say`editing ${unit}` }, signal);
   await machine.access.writeFile(`${folder}/${EDITED_ENVIRONMENT}`, environment, 0o600, signal);
   await machine.access.writeFile(`${folder}/${EDITED_FILE}`, conf, 0o644, signal);
   await service(on, "edit_unit", [], signal);
-  await untilUnit(on, true, context, signal);
-  return (await processesOf(on, context, signal)).map(identityOf).at(-1) ?? "";
+  await waitForUnit(on, true, context, signal);
+  return (await scanProcesses(on, context, signal)).map(processIdentity).at(-1) ?? "";
 }
 
 /** The functions in SERVICE_FUNCTIONS, with their descriptions. */
@@ -90,7 +90,7 @@ async function service(
 }
 
 /** Waits until the unit's process is running, or gone. */
-export async function untilUnit(
+export async function waitForUnit(
   on: Component & Pick<Unit, "unit">,
   running: boolean,
   context: Scanner,
@@ -100,14 +100,14 @@ export async function untilUnit(
   const { machine, role } = on;
   using budget = deadline(say`${role} on ${machine.name}`, withinMs, signal);
   try {
-    await poll(async (within) => ((await processesOf(on, context, within)).length > 0 === running ? true : undefined), {
+    await poll(async (within) => ((await scanProcesses(on, context, within)).length > 0 === running ? true : undefined), {
       everyMs: POLL_EVERY_MS,
       signal: budget.signal,
     });
   } catch (error) {
     if (!budget.expired()) throw error;
     const time = `${withinMs / 1000} s`;
-    throw errorOf(
+    throw createError(
       "TIMED_OUT",
       running
         ? say`${role} on ${machine.name} is still down after ${time}`
@@ -123,7 +123,7 @@ async function systemctl(on: Unit, what: "stop" | "start", signal: AbortSignal):
   const result = await machine.access.exec(["systemctl", what, unit], { timeoutMs: SYSTEMCTL_MS }, signal);
   if (result.exitCode === 0) return;
   const command = `systemctl ${what} ${unit}`;
-  throw errorOf("TOOL_FAILED", say`${command} failed on "${machine.name}": ${lastLine(result.stderr)}`, seeStatus(on));
+  throw createError("TOOL_FAILED", say`${command} failed on "${machine.name}": ${lastLine(result.stderr)}`, seeStatus(on));
 }
 
 function seeStatus({ machine, unit }: Pick<Unit, "machine" | "unit">): Message {
@@ -132,7 +132,7 @@ function seeStatus({ machine, unit }: Pick<Unit, "machine" | "unit">): Message {
 
 async function requireSystemd({ machine, role }: Unit, signal: AbortSignal): Promise<void> {
   if ((await machine.access.tools(signal)).systemd) return;
-  throw errorOf(
+  throw createError(
     "TARGET_LACKS_CAPABILITY",
     say`node "${machine.name}" has no systemd, which is what keeps its ${role} up`,
     say`choose a node whose ${role} is a systemd unit, or pause it instead of stopping it`,

@@ -1,6 +1,6 @@
 // etcdctl calls against a disposable member.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
 import type { ScratchMember } from "./member.ts";
@@ -26,7 +26,7 @@ export async function readScratch(member: ScratchMember, prefix: string, last: b
   const result = await member.ctl(args, READ_MS, signal);
   const answer = parseJson(result.stdout);
   const header = isObject(answer) ? answer["header"] : undefined;
-  if (!isObject(answer) || !isObject(header)) throw errorOf("TOOL_FAILED", say`etcdctl answered "${result.stdout.slice(0, 200)}"`);
+  if (!isObject(answer) || !isObject(header)) throw createError("TOOL_FAILED", say`etcdctl answered "${result.stdout.slice(0, 200)}"`);
   const kvs: readonly unknown[] = Array.isArray(answer["kvs"]) ? answer["kvs"] : [];
   const first = kvs[0];
   return {

@@ -5,7 +5,7 @@ import type { ChildProcess } from "node:child_process";
 import { readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Isolation } from "../../../core/backup/inspection.ts";
-import { errorOf, errorText, FiredrillError } from "../../../core/errors.ts";
+import { createError, errorText, FiredrillError } from "../../../core/errors.ts";
 import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { runTool, type ToolResult } from "../../../system/exec.ts";
 import { relayIn } from "../../../system/sandbox/relay.ts";
@@ -50,7 +50,7 @@ export async function startScratchMember(tools: EtcdTools, folder: string, dataD
     why = started.why;
     if (!messageText(why).includes("address already in use")) return started;
   }
-  throw errorOf("PORT_TAKEN", say`no port of 127.0.0.1 stayed free long enough to start etcd: ${why}`, say`try again`);
+  throw createError("PORT_TAKEN", say`no port of 127.0.0.1 stayed free long enough to start etcd: ${why}`, say`try again`);
 }
 
 async function startOnce(tools: EtcdTools, folder: string, dataDir: string, signal: AbortSignal): Promise<ScratchStart> {
@@ -63,7 +63,7 @@ async function startOnce(tools: EtcdTools, folder: string, dataDir: string, sign
   const relay = sandbox.method === null ? null : await relayIn(folder, CLIENT_SOCKET);
   const url = `http://127.0.0.1:${relay?.port ?? (await freePort())}`;
   const [clients, peers] = relay === null ? [url, "http://127.0.0.1:0"] : [`unix://${CLIENT_SOCKET}`, `unix://${PEER_SOCKET}`];
-  await writeFile(config, JSON.stringify(configOf(clients, peers, dataDir)), { mode: 0o600 }).catch((error: unknown) => {
+  await writeFile(config, JSON.stringify(etcdConfig(clients, peers, dataDir)), { mode: 0o600 }).catch((error: unknown) => {
     relay?.[Symbol.dispose]();
     throw error;
   });
@@ -74,7 +74,7 @@ async function startOnce(tools: EtcdTools, folder: string, dataDir: string, sign
     await stopTied(child);
   };
   try {
-    await untilAnswers(child, url, timeForSize(database?.size ?? 0), signal);
+    await waitForHealth(child, url, timeForSize(database?.size ?? 0), signal);
     const ctl: ScratchMember["ctl"] = (args, timeoutMs, inner) =>
       runTool(tools.etcdctl, [`--endpoints=${url}`, ...args], { timeoutMs, env: etcdToolEnv() }, inner);
     return { member: { url, isolation: sandbox.isolation(), ctl, [Symbol.asyncDispose]: stop } };
@@ -90,7 +90,7 @@ async function startOnce(tools: EtcdTools, folder: string, dataDir: string, sign
 }
 
 /** JSON is valid YAML. With a config file etcd ignores ETCD_… variables, so the user's settings can't affect the test. */
-function configOf(url: string, peerUrl: string, dataDir: string): object {
+function etcdConfig(url: string, peerUrl: string, dataDir: string): object {
   return {
     name: SCRATCH_NAME,
     "data-dir": dataDir,
@@ -106,7 +106,7 @@ function configOf(url: string, peerUrl: string, dataDir: string): object {
   };
 }
 
-async function untilAnswers(child: ChildProcess, url: string, withinMs: number, signal: AbortSignal): Promise<void> {
+async function waitForHealth(child: ChildProcess, url: string, withinMs: number, signal: AbortSignal): Promise<void> {
   let failure: Message | null = null;
   child.once("error", (error) => {
     failure = say`etcd could not be started: ${error.message}`;
@@ -117,8 +117,8 @@ async function untilAnswers(child: ChildProcess, url: string, withinMs: number, 
   using limit = deadline(say`starting etcd on the restored data`, withinMs, signal);
   await poll(
     async (inner) => {
-      if (failure !== null) throw errorOf("TARGET_FAILED_TO_START", failure);
-      return (await answers(url, inner)) ? true : undefined;
+      if (failure !== null) throw createError("TARGET_FAILED_TO_START", failure);
+      return (await isResponding(url, inner)) ? true : undefined;
     },
     { everyMs: 25, signal: limit.signal },
   );
@@ -128,7 +128,7 @@ async function untilAnswers(child: ChildProcess, url: string, withinMs: number, 
  * etcd serves clients only once it is ready and has a leader, so any response will do, even health "false": alarms are part of a snapshot, and the
  * following reads show whether they matter.
  */
-async function answers(url: string, signal: AbortSignal): Promise<boolean> {
+async function isResponding(url: string, signal: AbortSignal): Promise<boolean> {
   try {
     // Node 20's fetch hangs when its first connection is closed at once, as the relay does until etcd listens.
     const { text } = await getPage({ url: new URL(`${url}/health`), deadlineMs: HEALTH_MS }, signal);

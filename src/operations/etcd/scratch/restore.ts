@@ -1,6 +1,6 @@
 import { stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { ToolResult } from "../../../system/exec.ts";
 import { openSandbox } from "../../../system/sandbox/sandbox.ts";
 import { etcdToolEnv } from "../../../system/tool-env.ts";
@@ -44,18 +44,18 @@ export async function readSnapshot(
   );
   // A version manager's shim calls a program that the sandbox doesn't show, which says nothing about the snapshot.
   if (result.exitCode === 126 || result.exitCode === 127)
-    throw errorOf(
+    throw createError(
       "TOOL_MISSING",
-      say`"${tool}" could not be started: ${failureOf(result)}`,
+      say`"${tool}" could not be started: ${describeToolFailure(result)}`,
       say`point FIREDRILL_ASSETS at the folder with the real programs`,
     );
   return result;
 }
 
 /** Describes an etcd program's failure, with its last output. */
-export function failureOf({ exitCode, stderrTail }: ToolResult): Message {
+export function describeToolFailure({ exitCode, stderrTail }: ToolResult): Message {
   // Go's panics end in a long trace; its first line says what happened.
   const panic = /^panic: .*$/m.exec(stderrTail)?.[0];
-  const said = panic ?? stderrTail.trim().split("\n").at(-1) ?? "";
-  return say`exit code ${String(exitCode)}: ${said}`;
+  const lastOutput = panic ?? stderrTail.trim().split("\n").at(-1) ?? "";
+  return say`exit code ${String(exitCode)}: ${lastOutput}`;
 }

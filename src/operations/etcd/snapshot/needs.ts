@@ -27,9 +27,9 @@ export const SCRATCH_LOG_BYTES: number = 128 * 1024 * 1024;
 export function snapshotNeeds(
   op: SnapshotOp,
   before: readonly Op[],
-  { tools, readState: look, scratchDir }: SnapshotNeeds,
+  { tools, readState: readState, scratchDir }: SnapshotNeeds,
 ): readonly NeedCheck[] {
-  const size = (signal: AbortSignal): Promise<number> => snapshotBytes("snapshot" in op ? op.snapshot : op.file, before, look, signal);
+  const size = (signal: AbortSignal): Promise<number> => snapshotBytes("snapshot" in op ? op.snapshot : op.file, before, readState, signal);
   switch (op.op) {
     case "snapshot.save":
       return [
@@ -54,15 +54,15 @@ export function snapshotNeeds(
 export async function snapshotBytes(
   file: string,
   before: readonly Op[],
-  look: SnapshotNeeds["readState"],
+  readState: SnapshotNeeds["readState"],
   signal: AbortSignal,
 ): Promise<number> {
   const maker = before.findLast((op) => (op.op === "snapshot.unpack" || op.op === "snapshot.raise") && op.file === file);
   if (maker?.op === "snapshot.unpack") return maker.sizeBytes ?? 0;
-  if (maker?.op === "snapshot.raise") return snapshotBytes(maker.snapshot, before, look, signal);
-  const there = await stat(file).catch(() => null);
-  if (there !== null) return there.size;
-  return databaseBytes(await look(signal));
+  if (maker?.op === "snapshot.raise") return snapshotBytes(maker.snapshot, before, readState, signal);
+  const existing = await stat(file).catch(() => null);
+  if (existing !== null) return existing.size;
+  return databaseBytes(await readState(signal));
 }
 
 /** Requires a snapshot restore tool on this machine. */
@@ -70,14 +70,14 @@ export function needsRestoreTool(tools: SnapshotNeeds["tools"]): NeedCheck {
   return needsTools(RESTORE_TOOL, say`restore a snapshot`, tools, snapshotTool);
 }
 
-function needsTools(what: Text, purpose: Message, tools: SnapshotNeeds["tools"], programOf: (tools: EtcdTools) => string): NeedCheck {
+function needsTools(what: Text, purpose: Message, tools: SnapshotNeeds["tools"], pickProgram: (tools: EtcdTools) => string): NeedCheck {
   return {
     on: THIS_MACHINE,
     what,
     purpose,
     find: async (signal) => {
       const found = await tools(signal);
-      return findFile(programOf(found), found.version);
+      return findFile(pickProgram(found), found.version);
     },
   };
 }

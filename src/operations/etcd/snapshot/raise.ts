@@ -5,7 +5,7 @@ import { constants } from "node:fs";
 import { copyFile, open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { readRevisions, setCompactedRevision } from "../../../clients/etcd/database.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { OpOf } from "../../../core/operations/index.ts";
 import { snapshotTool } from "../../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
@@ -18,7 +18,7 @@ import { fsyncFolder } from "../../../util/files/atomic-file.ts";
 import type { Json } from "../../../util/json.ts";
 import { saveCompacted } from "../scratch/calls.ts";
 import { startScratchMember } from "../scratch/member.ts";
-import { failureOf, restoreScratch } from "../scratch/restore.ts";
+import { describeToolFailure, restoreScratch } from "../scratch/restore.ts";
 import { readTrailer, renewTrailer } from "./trailer.ts";
 
 type RestoreOp = OpOf<"data.restore">;
@@ -43,10 +43,10 @@ export async function raiseSnapshot(
   const trailer = await readTrailer(op.snapshot, signal);
   if (!trailer.ok) {
     const broken: Message = say`snapshot "${op.snapshot}" cannot be restored: ${trailer.detail}`;
-    throw errorOf("SNAPSHOT_INVALID", broken, say`restore another one, and keep this file to find out what went wrong`);
+    throw createError("SNAPSHOT_INVALID", broken, say`restore another one, and keep this file to find out what went wrong`);
   }
   const before = await readRevisions(op.snapshot);
-  const revision = op.lastSeen === null ? before.revision + op.bumpRevision : pastEverything(op.lastSeen, before.revision);
+  const revision = op.lastSeen === null ? before.revision + op.bumpRevision : safeRevision(op.lastSeen, before.revision);
   const part = `${op.file}.part`;
   try {
     await requireSpace(dirname(op.file), trailer.sizeBytes);
@@ -54,7 +54,7 @@ export async function raiseSnapshot(
     if (!(await setCompactedRevision(part, revision))) {
       await compactOnce(op.snapshot, part, scratchDir, await tools(signal), signal);
       if (!(await setCompactedRevision(part, revision)))
-        throw errorOf("SNAPSHOT_INVALID", say`"${op.snapshot}" was compacted, and does not say so`);
+        throw createError("SNAPSHOT_INVALID", say`"${op.snapshot}" was compacted, and does not say so`);
     }
     await renewTrailer(part, signal);
     await rename(part, op.file);
@@ -76,7 +76,7 @@ export async function raiseSnapshot(
 }
 
 /** Plans a restore. If the restore tool can't raise the revision, adds a step that first writes a raised copy to `part`. */
-export function raisedFirst(
+export function planRaisedRestore(
   op: RestoreOp,
   part: string,
   canRaise: boolean,
@@ -84,7 +84,7 @@ export function raisedFirst(
   if (op.bumpRevision > 0 !== op.markCompacted) {
     const { bumpRevision, markCompacted } = op;
     const refused: Message = say`etcd refuses a restore with bumpRevision ${bumpRevision} and markCompacted ${String(markCompacted)}`;
-    throw errorOf("USAGE", refused, say`set both or neither`);
+    throw createError("USAGE", refused, say`set both or neither`);
   }
   if (op.bumpRevision === 0 || canRaise) return { raise: null, restore: op };
   const { snapshot, bumpRevision } = op;
@@ -103,7 +103,7 @@ export function describeRaise(op: RaiseOp): string {
   return `${printArgv(["cp", op.snapshot, op.file])}; raise the revision of the copy ${past} and mark all before as compacted, since this etcd has no --bump-revision`;
 }
 
-function pastEverything(seen: { readonly revision: number; readonly atMonoMs: number }, own: number): number {
+function safeRevision(seen: { readonly revision: number; readonly atMonoMs: number }, own: number): number {
   // The monotonic clock restarts on reboot.
   const seconds = Math.ceil(Math.max(0, monoMs() - seen.atMonoMs) / 1000) + 1;
   return Math.max(seen.revision, own) + seconds * MAX_WRITES_PER_SECOND;
@@ -115,10 +115,11 @@ async function compactOnce(snapshot: string, part: string, scratchDir: string, t
   await requireSpace(scratch.path, 2 * (await stat(snapshot)).size + HEADROOM_BYTES);
   const data = join(scratch.path, "data");
   const restored = await restoreScratch(snapshotTool(tools), snapshot, data, signal);
-  const started = restored.exitCode === 0 ? await startScratchMember(tools, scratch.path, data, signal) : { why: failureOf(restored) };
+  const started =
+    restored.exitCode === 0 ? await startScratchMember(tools, scratch.path, data, signal) : { why: describeToolFailure(restored) };
   if (!("member" in started)) {
     const broken: Message = say`snapshot "${snapshot}" cannot be restored: ${started.why}`;
-    throw errorOf("SNAPSHOT_INVALID", broken, say`verify the snapshot first: the drill etcd-snapshot does`);
+    throw createError("SNAPSHOT_INVALID", broken, say`verify the snapshot first: the drill etcd-snapshot does`);
   }
   await using member = started.member;
   const saved = join(scratch.path, "compacted.db");

@@ -13,8 +13,8 @@ const snapshot = Buffer.concat([body, createHash("sha256").update(body).digest()
 const sha256 = createHash("sha256").update(snapshot).digest("hex");
 
 /** Writes like etcdctl: in pieces under a temporary name, then renames. */
-async function write(name: string, bytes: Buffer, finish: (growing: string, whole: string) => void = renameSync): Promise<unknown> {
-  const [growing, whole] = [join(dir, `${name}.part`), join(dir, name)];
+async function write(name: string, bytes: Buffer, finish: (growing: string, finished: string) => void = renameSync): Promise<unknown> {
+  const [growing, finished] = [join(dir, `${name}.part`), join(dir, name)];
   const writing = (async () => {
     writeFileSync(growing, "");
     for (let at = 0; at < bytes.length; at += 700_001) {
@@ -23,16 +23,16 @@ async function write(name: string, bytes: Buffer, finish: (growing: string, whol
     }
     // Gives a reader on a busy machine time to catch up.
     await new Promise((resolve) => setTimeout(resolve, 500));
-    finish(growing, whole);
+    finish(growing, finished);
   })();
-  return readAsWritten(growing, whole, writing, never);
+  return readAsWritten(growing, finished, writing, never);
 }
 
 test("a snapshot is verified while it is written", async () => {
   // The finished file differs, so only the bytes read during the write can pass.
-  const keepInode = (growing: string, whole: string): void => {
-    renameSync(growing, whole);
-    writeFileSync(whole, "read again");
+  const keepInode = (growing: string, finished: string): void => {
+    renameSync(growing, finished);
+    writeFileSync(finished, "read again");
   };
   expect(await write("good", snapshot, keepInode)).toMatchObject({ ok: true, sha256, sizeBytes: snapshot.length });
   expect(await write("cut", snapshot.subarray(0, -512))).toMatchObject({ ok: false });

@@ -4,7 +4,7 @@
 import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { EtcdClients } from "../../../clients/etcd/client.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { etcdctlTls } from "../../../core/etcd/etcdctl.ts";
 import type { OpOf } from "../../../core/operations/index.ts";
 import type { Connection } from "../../../core/target/target.ts";
@@ -43,7 +43,7 @@ export async function saveSnapshot({ member, file }: SaveOp, context: SnapshotCo
     const [result, trailer] = await Promise.all([saving, readAsWritten(`${part}.part`, part, saving, signal)]);
     if (!trailer.ok) {
       const broken: Message = say`the snapshot of "${member}" that was just saved is broken: ${trailer.detail}`;
-      throw errorOf("SNAPSHOT_INVALID", broken, say`look at the disk and the log of that member, and save from another one`);
+      throw createError("SNAPSHOT_INVALID", broken, say`look at the disk and the log of that member, and save from another one`);
     }
     await using handle = await open(part, "r");
     // A snapshot holds every Secret of a cluster.
@@ -64,7 +64,7 @@ function saveArgv(member: string, file: string, context: SnapshotContext): reado
   const url = members.find(({ name }) => name === member)?.clientUrl;
   if (url === undefined) {
     const names = members.map(({ name }) => name).join(", ");
-    throw errorOf("NOTHING_PICKED", say`there is no member "${member}" to take a snapshot of`, say`members are ${names}`);
+    throw createError("NOTHING_PICKED", say`there is no member "${member}" to take a snapshot of`, say`members are ${names}`);
   }
   const certificates = Object.entries(etcdctlTls(tls)).map(([name, file]) => `--${name.toLowerCase()}=${file}`);
   return [context.tools.etcdctl, `--endpoints=${url}`, ...certificates, "snapshot", "save", file];
@@ -74,25 +74,25 @@ function saveArgv(member: string, file: string, context: SnapshotContext): reado
  * Verifies a snapshot while a program writes it sequentially to `growing` and then renames it to `finished`. If it was written any other way, reads
  * the finished file instead.
  */
-export async function readAsWritten(growing: string, whole: string, writing: Promise<unknown>, signal: AbortSignal): Promise<Trailer> {
+export async function readAsWritten(growing: string, finished: string, writing: Promise<unknown>, signal: AbortSignal): Promise<Trailer> {
   const tally = trailerTally();
   const piece = Buffer.allocUnsafe(PIECE_BYTES);
   let handle: FileHandle | null = null;
   try {
     for (let isWritten = false; ; ) {
       handle ??= await open(growing, "r").catch(() => null);
-      if (handle !== null) await readOn(handle, piece, tally.add);
+      if (handle !== null) await readAppended(handle, piece, tally.add);
       if (isWritten) break;
       isWritten = await Promise.race([writing.then(() => true), sleep(POLL_EVERY_MS, signal).then(() => false)]);
     }
-    return (await isSameFile(handle, whole)) ? tally.end() : await readTrailer(whole, signal);
+    return (await isSameFile(handle, finished)) ? tally.end() : await readTrailer(finished, signal);
   } finally {
     await handle?.close();
   }
 }
 
 /** Reads newly appended bytes, up to the current end of the file. */
-async function readOn(handle: FileHandle, piece: Buffer, add: (piece: Buffer) => void): Promise<void> {
+async function readAppended(handle: FileHandle, piece: Buffer, add: (piece: Buffer) => void): Promise<void> {
   for (let read = piece.length; read === piece.length; ) {
     read = (await handle.read(piece, 0, piece.length, null)).bytesRead;
     add(piece.subarray(0, read));

@@ -49,11 +49,11 @@ beforeEach(() => {
 
 const verify = async (file: string, sentinelPrefix: string | null = PREFIX, over: Partial<EtcdTools> = {}): Promise<SnapshotReport> =>
   verifySnapshot(file, { tools: { ...tools, ...over }, scratchDir, sentinelPrefix }, never);
-const okOf = (report: SnapshotReport): readonly string[] => report.steps.map((step) => `${step.name} ${step.ok}`);
-const detailOf = (report: SnapshotReport, name: string): string =>
+const stepResults = (report: SnapshotReport): readonly string[] => report.steps.map((step) => `${step.name} ${step.ok}`);
+const stepDetail = (report: SnapshotReport, name: string): string =>
   messageText(report.steps.find((step) => step.name === name)?.detail ?? "");
 /** Appends a valid trailer to invalid bytes, so that verification gets past its first step. */
-const sealed = (body: Buffer): Buffer => Buffer.concat([body, createHash("sha256").update(body).digest()]);
+const withTrailer = (body: Buffer): Buffer => Buffer.concat([body, createHash("sha256").update(body).digest()]);
 
 function variant(name: string, bytes: Buffer): string {
   const file = join(etcd.dir, name);
@@ -62,7 +62,7 @@ function variant(name: string, bytes: Buffer): string {
 }
 
 /** Wraps the snapshot tool, overriding one kind of call. */
-function lying(when: string, then: string): string {
+function overrideTool(when: string, then: string): string {
   // The sandbox shows a program's bin folder, wherever the real tool is installed.
   const bin = join(etcd.dir, "bin");
   const real = join(bin, "real");
@@ -114,9 +114,9 @@ test("saving from a member that does not answer fails and leaves nothing", async
 
 test("a good snapshot passes all five steps", async () => {
   const report = await verify(good);
-  expect(okOf(report)).toEqual(["trailer true", "status true", "restore true", "contents true", "sentinel true"]);
+  expect(stepResults(report)).toEqual(["trailer true", "status true", "restore true", "contents true", "sentinel true"]);
   expect(report).toMatchObject({ keys: 6, revision: 10, sentinelHighest: 12 });
-  expect(detailOf(report, "sentinel")).toBe("5 sentinel writes are in it, up to number 12");
+  expect(stepDetail(report, "sentinel")).toBe("5 sentinel writes are in it, up to number 12");
   expect(readdirSync(scratchDir)).toEqual([]);
   const evidence = await performSnapshotOp({ op: "snapshot.verify", file: good, sentinelPrefix: null }, context, never);
   expect(evidence).toMatchObject({ keys: 6, sentinelHighest: null, steps: { length: 5 } });
@@ -131,8 +131,8 @@ test.each([
 ])("step 1 fails for a file that is %s", async (name, make) => {
   const file = variant(name.replaceAll(" ", "-"), make());
   const report = await verify(file);
-  expect(okOf(report)).toEqual(["trailer false", "status false", "restore false", "contents false", "sentinel false"]);
-  expect(detailOf(report, "restore")).toBe('not tried, because "trailer" failed');
+  expect(stepResults(report)).toEqual(["trailer false", "status false", "restore false", "contents false", "sentinel false"]);
+  expect(stepDetail(report, "restore")).toBe('not tried, because "trailer" failed');
   const performing = performSnapshotOp({ op: "snapshot.verify", file, sentinelPrefix: PREFIX }, context, never);
   await expect(performing).rejects.toMatchObject({
     code: "SNAPSHOT_INVALID",
@@ -141,38 +141,38 @@ test.each([
 });
 
 test("step 1 fails for a missing file", async () => {
-  expect(okOf(await verify(join(etcd.dir, "nothing.db")))[0]).toBe("trailer false");
+  expect(stepResults(await verify(join(etcd.dir, "nothing.db")))[0]).toBe("trailer false");
 });
 
 test("step 2 fails for a file with a valid trailer but no database", async () => {
-  const report = await verify(variant("junk", sealed(Buffer.alloc(8192, "no database"))));
-  expect(okOf(report).slice(0, 3)).toEqual(["trailer true", "status false", "restore false"]);
-  expect(detailOf(report, "status")).toMatch(/^exit code [12]: /);
+  const report = await verify(variant("junk", withTrailer(Buffer.alloc(8192, "no database"))));
+  expect(stepResults(report).slice(0, 3)).toEqual(["trailer true", "status false", "restore false"]);
+  expect(stepDetail(report, "status")).toMatch(/^exit code [12]: /);
 });
 
 test("step 3 fails if the restore does, or if the member does not serve the result", async () => {
-  const refusing = await verify(good, PREFIX, { etcdutl: lying("*restore*", "echo refused >&2; exit 1") });
-  expect(okOf(refusing).slice(1, 4)).toEqual(["status true", "restore false", "contents false"]);
-  expect(detailOf(refusing, "restore")).toBe("exit code 1: refused");
+  const refusing = await verify(good, PREFIX, { etcdutl: overrideTool("*restore*", "echo refused >&2; exit 1") });
+  expect(stepResults(refusing).slice(1, 4)).toEqual(["status true", "restore false", "contents false"]);
+  expect(stepDetail(refusing, "restore")).toBe("exit code 1: refused");
   const dying = join(etcd.dir, "dying-etcd");
   writeFileSync(dying, "#!/bin/sh\necho cannot open database >&2\nexit 7\n");
   chmodSync(dying, 0o755);
   const report = await verify(good, PREFIX, { etcd: dying });
-  expect(okOf(report).slice(2, 4)).toEqual(["restore false", "contents false"]);
-  expect(detailOf(report, "restore")).toMatch(/etcd ended with exit code 7: cannot open database/);
+  expect(stepResults(report).slice(2, 4)).toEqual(["restore false", "contents false"]);
+  expect(stepDetail(report, "restore")).toMatch(/etcd ended with exit code 7: cannot open database/);
   expect(report.revision).toBe(10);
   expect(readdirSync(scratchDir)).toEqual([]);
 }, 60_000);
 
 test("step 4 fails on more keys or a different revision than the file reports", async () => {
-  const less = lying("*status*", `echo '{"revision":10,"totalKey":5}'`);
-  const later = lying("*status*", `echo '{"revision":11,"totalKey":6}'`);
+  const less = overrideTool("*status*", `echo '{"revision":10,"totalKey":5}'`);
+  const later = overrideTool("*status*", `echo '{"revision":11,"totalKey":6}'`);
   const more = await verify(good, PREFIX, { etcdutl: less });
-  expect(okOf(more).slice(2)).toEqual(["restore true", "contents false", "sentinel false"]);
-  expect(detailOf(more, "contents")).toBe(
+  expect(stepResults(more).slice(2)).toEqual(["restore true", "contents false", "sentinel false"]);
+  expect(stepDetail(more, "contents")).toBe(
     "the restored member has revision 10 and 6 keys, but the file says revision 10 and at most 5 keys",
   );
-  expect(okOf(await verify(good, PREFIX, { etcdutl: later })).slice(2, 4)).toEqual(["restore true", "contents false"]);
+  expect(stepResults(await verify(good, PREFIX, { etcdutl: later })).slice(2, 4)).toEqual(["restore true", "contents false"]);
 }, 60_000);
 
 test("step 4 passes when the newest record was compacted away and the tool reports the previous one", async () => {
@@ -182,18 +182,18 @@ test("step 4 passes when the newest record was compacted away and the tool repor
   await etcd.ctl("compact", "12", "--physical");
   await performSnapshotOp({ op: "snapshot.save", member: "m1", file }, context, never);
   // As etcdctl and etcdutl do up to 3.4.33 and 3.5.15.
-  const older = lying("*status*", `echo '{"revision":8,"totalKey":6}'`);
+  const older = overrideTool("*status*", `echo '{"revision":8,"totalKey":6}'`);
   const report = await verify(file, PREFIX, { etcdutl: older });
-  expect(okOf(report)).toEqual(["trailer true", "status true", "restore true", "contents true", "sentinel true"]);
+  expect(stepResults(report)).toEqual(["trailer true", "status true", "restore true", "contents true", "sentinel true"]);
   expect(report.revision).toBe(12);
 }, 60_000);
 
 test("step 5 fails on missing or malformed sentinel keys", async () => {
   const absent = await verify(good, "/firedrill/run-2/s/");
-  expect(okOf(absent).slice(3)).toEqual(["contents true", "sentinel false"]);
-  expect(detailOf(absent, "sentinel")).toBe('no key under "/firedrill/run-2/s/" is in it');
+  expect(stepResults(absent).slice(3)).toEqual(["contents true", "sentinel false"]);
+  expect(stepDetail(absent, "sentinel")).toBe('no key under "/firedrill/run-2/s/" is in it');
   expect(absent).toMatchObject({ keys: 6, sentinelHighest: null });
-  expect(detailOf(await verify(good, "/other/"), "sentinel")).toContain("does not end in a sequence number");
+  expect(stepDetail(await verify(good, "/other/"), "sentinel")).toContain("does not end in a sequence number");
 }, 60_000);
 
 test("aborting throws the reason and leaves no folder and no process", async () => {

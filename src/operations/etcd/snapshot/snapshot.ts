@@ -1,7 +1,7 @@
 // Snapshot operations.
 
 import { lstat, rm } from "node:fs/promises";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { Op } from "../../../core/operations/index.ts";
 import { snapshotTool } from "../../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
@@ -65,7 +65,7 @@ async function verify(file: string, sentinelPrefix: string | null, context: Snap
   const failed = report.steps.find((step) => !step.ok);
   if (failed !== undefined) {
     const fails: Message = say`snapshot "${file}" fails "${failed.name}": ${failed.detail}`;
-    throw errorOf("SNAPSHOT_INVALID", fails, say`do not rely on it: take another one, and keep this file to find out what went wrong`);
+    throw createError("SNAPSHOT_INVALID", fails, say`do not rely on it: take another one, and keep this file to find out what went wrong`);
   }
   return { ...asJson(report, tools), provedInMs: Math.round(monoMs() - startedMs) };
 }
@@ -87,7 +87,7 @@ function asJson(report: SnapshotReport, tools: EtcdTools): Readonly<Record<strin
 async function remove(file: string): Promise<Json> {
   const info = await lstat(file).catch(() => null);
   if (info !== null && !info.isFile())
-    throw errorOf("DATA_DIR_UNUSABLE", say`"${file}" is not a file`, say`name the file itself: a snapshot is one file`);
+    throw createError("DATA_DIR_UNUSABLE", say`"${file}" is not a file`, say`name the file itself: a snapshot is one file`);
   for (const path of [file, `${file}.part`, `${file}.part.part`]) await rm(path, { force: true });
   return { file, did: info === null ? "nothing: it was not there" : "removed" };
 }

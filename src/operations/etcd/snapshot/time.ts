@@ -5,7 +5,7 @@ import { openDatabase } from "../../../clients/etcd/database.ts";
 import { FiredrillError } from "../../../core/errors.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
 import { KUBE_PREFIXES } from "../namespace-objects.ts";
-import { bytesAt, fieldsOf } from "../stored-object.ts";
+import { protobufBytes, protobufFields } from "../stored-object.ts";
 
 /** Give up after this many records without a lease renewal. */
 const MAX_RECORDS = 50_000;
@@ -22,8 +22,10 @@ export async function readSnapshotTime(file: string): Promise<Date | null> {
     if (bucket === null) return null;
     let count = 0;
     for await (const { value: record } of pages.records(bucket, "descending")) {
-      const key = bytesAt(record, [KEY]).toString("utf8");
-      const renewed = KUBE_PREFIXES.some((prefix) => key.startsWith(`${prefix}/leases/`)) ? renewTime(bytesAt(record, [VALUE])) : null;
+      const key = protobufBytes(record, [KEY]).toString("utf8");
+      const renewed = KUBE_PREFIXES.some((prefix) => key.startsWith(`${prefix}/leases/`))
+        ? renewTime(protobufBytes(record, [VALUE]))
+        : null;
       if (renewed !== null || ++count >= MAX_RECORDS) return renewed;
     }
     return null;
@@ -37,7 +39,9 @@ function renewTime(lease: Buffer): Date | null {
   const isProtobuf = lease.toString("latin1", 0, 4) === "k8s\0";
   const json = isProtobuf ? undefined : parseJson(lease.toString("utf8"));
   const spec = isObject(json) ? json["spec"] : undefined;
-  const seconds = isProtobuf ? [...fieldsOf(bytesAt(lease.subarray(4), RENEW_TIME))].find(({ number }) => number === 1)?.value : undefined;
+  const seconds = isProtobuf
+    ? [...protobufFields(protobufBytes(lease.subarray(4), RENEW_TIME))].find(({ number }) => number === 1)?.value
+    : undefined;
   const at = new Date(isObject(spec) ? String(spec["renewTime"]) : (seconds ?? Number.NaN) * 1000);
   return Number.isNaN(at.getTime()) ? null : at;
 }

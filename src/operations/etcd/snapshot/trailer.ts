@@ -25,12 +25,12 @@ export async function readTrailer(file: string, signal: AbortSignal): Promise<Tr
   if (info === null) return { sizeBytes: 0, sha256: "", ok: false, detail: say`there is no file "${file}"` };
   if (!info.isFile()) return { sizeBytes: 0, sha256: "", ok: false, detail: say`"${file}" is not a file` };
   const tally = trailerTally();
-  for await (const piece of piecesOf(file, Number.POSITIVE_INFINITY, signal)) tally.add(piece);
+  for await (const piece of readChunks(file, Number.POSITIVE_INFINITY, signal)) tally.add(piece);
   return tally.end();
 }
 
 /** Reads a file through byte `end`, inclusive. On abort, throws the signal's reason instead of the stream's own error. */
-async function* piecesOf(file: string, end: number, signal: AbortSignal): AsyncGenerator<Buffer> {
+async function* readChunks(file: string, end: number, signal: AbortSignal): AsyncGenerator<Buffer> {
   try {
     for await (const piece of createReadStream(file, { end, highWaterMark: 1 << 20, signal })) yield piece as Buffer;
   } catch (error) {
@@ -61,7 +61,7 @@ export function trailerTally(): { readonly add: (piece: Buffer) => void; readonl
     },
     end: () => {
       const sha256 = body.copy().update(held).digest("hex");
-      return { sizeBytes, sha256, ...judged(sizeBytes, held.toString("hex"), body.digest("hex")) };
+      return { sizeBytes, sha256, ...checkTrailer(sizeBytes, held.toString("hex"), body.digest("hex")) };
     },
   };
 }
@@ -71,12 +71,12 @@ export async function renewTrailer(file: string, signal: AbortSignal): Promise<v
   await using handle = await open(file, "r+");
   const end = (await handle.stat()).size - TRAILER_BYTES;
   const body = createHash("sha256");
-  for await (const piece of piecesOf(file, end - 1, signal)) body.update(piece);
+  for await (const piece of readChunks(file, end - 1, signal)) body.update(piece);
   await handle.write(body.digest(), 0, TRAILER_BYTES, end);
   await handle.sync();
 }
 
-function judged(sizeBytes: number, trailer: string, computed: string): Pick<Trailer, "ok" | "detail"> {
+function checkTrailer(sizeBytes: number, trailer: string, computed: string): Pick<Trailer, "ok" | "detail"> {
   if (sizeBytes === 0) return { ok: false, detail: say`the file is empty` };
   if (sizeBytes <= TRAILER_BYTES || sizeBytes % ALIGN_BYTES !== TRAILER_BYTES) {
     return {

@@ -17,11 +17,11 @@ import { monoMs } from "../../../util/clock.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
 import { readScratch } from "../scratch/calls.ts";
 import { type ScratchMember, startScratchMember } from "../scratch/member.ts";
-import { failureOf, readSnapshot, restoreScratch } from "../scratch/restore.ts";
+import { describeToolFailure, readSnapshot, restoreScratch } from "../scratch/restore.ts";
 import { readTrailer } from "./trailer.ts";
 
 /** One verification step. A step skipped after an earlier failure is not ok, and its detail explains why. */
-export interface LadderStep {
+export interface VerificationStep {
   readonly name: string;
   readonly ok: boolean;
   readonly detail: Message;
@@ -38,7 +38,7 @@ export interface SnapshotReport {
   /** Keys that a client of the restored snapshot can read; null when it was not restored. */
   readonly keys: number | null;
   /** Always all five, in order: trailer, status, restore, contents, sentinel. */
-  readonly steps: readonly LadderStep[];
+  readonly steps: readonly VerificationStep[];
   /** Highest sequence number found under the sentinel prefix. */
   readonly sentinelHighest: number | null;
   /** Monotonic time at which a member served the restored data. Null if none did. */
@@ -58,7 +58,7 @@ export interface VerifyOptions {
 
 /** Two fully preallocated WAL segments (etcd's SegmentSizeBytes, 64 MB): the restored one and the next. */
 const HEADROOM_BYTES = 128 * 1024 * 1024;
-const RUNGS = ["trailer", "status", "restore", "contents", "sentinel"] as const;
+const STEP_NAMES = ["trailer", "status", "restore", "contents", "sentinel"] as const;
 
 /**
  * Runs and reports every verification step. A bad snapshot yields a report; only other problems throw (no tool, no space, abort). Leaves no process
@@ -68,28 +68,28 @@ export async function verifySnapshot(file: string, options: VerifyOptions, signa
   const tool = snapshotTool(options.tools);
   const trailer = await readTrailer(file, signal);
   const about = { file, sizeBytes: trailer.sizeBytes, sha256: trailer.sha256 };
-  const steps: LadderStep[] = [{ name: "trailer", ok: trailer.ok, detail: trailer.detail }];
+  const steps: VerificationStep[] = [{ name: "trailer", ok: trailer.ok, detail: trailer.detail }];
   const none = { revision: null, keys: null, sentinelHighest: null, servedAtMs: null };
-  if (!trailer.ok) return { ...about, ...none, isolation: null, steps: filled(steps) };
+  if (!trailer.ok) return { ...about, ...none, isolation: null, steps: withSkippedSteps(steps) };
 
   await using scratch = await openScratchFolder(options.scratchDir);
   const base = { ...about, isolation: (await openSandbox(scratch.path, signal)).isolation() };
   const status = await readStatus(tool, file, scratch.path, signal);
   steps.push(status.step);
   const { revision } = status;
-  if (!status.step.ok || revision === null) return { ...base, ...none, steps: filled(steps) };
+  if (!status.step.ok || revision === null) return { ...base, ...none, steps: withSkippedSteps(steps) };
 
   await requireSpace(scratch.path, (await stat(file)).size + HEADROOM_BYTES);
   const data = join(scratch.path, "data");
   const restored = await restore(tool, file, data, signal);
   // A database too damaged for this will fail at start-up, with etcd's own message.
-  if (restored.ok) await orLine(signal, async () => ({ done: await disableAuthentication(join(data, "member", "snap", "db")) }));
+  if (restored.ok) await resultOrReason(signal, async () => ({ done: await disableAuthentication(join(data, "member", "snap", "db")) }));
   const started = restored.ok ? await startScratchMember(options.tools, scratch.path, data, signal) : { why: "" };
   if (!("member" in started)) {
     steps.push(
       restored.ok ? { ...restored, ok: false, detail: say`it was restored, but a member does not serve it: ${started.why}` } : restored,
     );
-    return { ...base, ...none, revision, steps: filled(steps) };
+    return { ...base, ...none, revision, steps: withSkippedSteps(steps) };
   }
   await using member = started.member;
   const servedAtMs = monoMs();
@@ -97,7 +97,7 @@ export async function verifySnapshot(file: string, options: VerifyOptions, signa
 
   const contents = await compareContents(member, { revision, totalKey: status.totalKey }, signal);
   steps.push(contents.step);
-  if (!contents.step.ok) return { ...base, ...none, revision, keys: contents.keys, servedAtMs, steps: filled(steps) };
+  if (!contents.step.ok) return { ...base, ...none, revision, keys: contents.keys, servedAtMs, steps: withSkippedSteps(steps) };
   await options.whileServed?.(member);
   const sentinel = await readSentinel(member, options.sentinelPrefix, signal);
   steps.push(sentinel.step);
@@ -105,7 +105,7 @@ export async function verifySnapshot(file: string, options: VerifyOptions, signa
 }
 
 interface Status {
-  readonly step: LadderStep;
+  readonly step: VerificationStep;
   readonly revision: number | null;
   readonly totalKey: number;
 }
@@ -118,14 +118,14 @@ async function readStatus(tool: string, file: string, folder: string, signal: Ab
     revision: null,
     totalKey: 0,
   });
-  if (result.exitCode !== 0) return failed(failureOf(result));
+  if (result.exitCode !== 0) return failed(describeToolFailure(result));
   const answer = parseJson(result.stdout);
   const newest = isObject(answer) ? answer["revision"] : undefined;
   const totalKey = isObject(answer) ? answer["totalKey"] : undefined;
   if (typeof newest !== "number" || typeof totalKey !== "number") return failed(say`it does not name a revision and a number of keys`);
   // Up to 3.4.33 and 3.5.15, a compaction that ends on a deletion removes its record, so the tool reports the previous one. A member resumes from
   // the compacted revision.
-  const own = await orLine(signal, () => readRevisions(file));
+  const own = await resultOrReason(signal, () => readRevisions(file));
   const revision = Math.max(newest, "why" in own ? 0 : (own.compacted ?? 0));
   return {
     step: { name: "status", ok: true, detail: say`revision ${revision}, ${totalKey} keys or records`, argv: result.argv },
@@ -134,13 +134,13 @@ async function readStatus(tool: string, file: string, folder: string, signal: Ab
   };
 }
 
-async function restore(tool: string, file: string, data: string, signal: AbortSignal): Promise<LadderStep> {
+async function restore(tool: string, file: string, data: string, signal: AbortSignal): Promise<VerificationStep> {
   const result = await restoreScratch(tool, file, data, signal);
   const ok = result.exitCode === 0;
   return {
     name: "restore",
     ok,
-    detail: ok ? say`restored` : failureOf(result),
+    detail: ok ? say`restored` : describeToolFailure(result),
     argv: result.argv,
   };
 }
@@ -153,8 +153,8 @@ async function compareContents(
   member: ScratchMember,
   file: { readonly revision: number; readonly totalKey: number },
   signal: AbortSignal,
-): Promise<{ readonly step: LadderStep; readonly keys: number | null }> {
-  const all = await orLine(signal, () => readScratch(member, "", false, signal));
+): Promise<{ readonly step: VerificationStep; readonly keys: number | null }> {
+  const all = await resultOrReason(signal, () => readScratch(member, "", false, signal));
   if ("why" in all) return { step: { name: "contents", ok: false, detail: say`it cannot be read: ${all.why}` }, keys: null };
   const ok = all.revision === file.revision && all.count <= file.totalKey;
   const counts = { revision: all.revision, keys: all.count, told: file.revision, most: file.totalKey };
@@ -168,9 +168,9 @@ async function readSentinel(
   member: ScratchMember,
   prefix: string | null,
   signal: AbortSignal,
-): Promise<{ readonly step: LadderStep; readonly highest: number | null }> {
+): Promise<{ readonly step: VerificationStep; readonly highest: number | null }> {
   if (prefix === null) return { step: { name: "sentinel", ok: true, detail: say`no sentinel was asked for` }, highest: null };
-  const found = await orLine(signal, () => readScratch(member, prefix, true, signal));
+  const found = await resultOrReason(signal, () => readScratch(member, prefix, true, signal));
   if ("why" in found) return { step: { name: "sentinel", ok: false, detail: say`it cannot be read: ${found.why}` }, highest: null };
   const no = (detail: Message) => ({ step: { name: "sentinel", ok: false, detail, argv: found.argv }, highest: null });
   if (found.first === null) return no(say`no key under "${prefix}" is in it`);
@@ -184,9 +184,9 @@ async function readSentinel(
 }
 
 /** Returns the result, or the reason for a FiredrillError. */
-async function orLine<T extends object>(signal: AbortSignal, look: () => Promise<T>): Promise<T | { readonly why: Text }> {
+async function resultOrReason<T extends object>(signal: AbortSignal, action: () => Promise<T>): Promise<T | { readonly why: Text }> {
   try {
-    return await look();
+    return await action();
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof FiredrillError) return { why: errorText(error) };
@@ -194,7 +194,7 @@ async function orLine<T extends object>(signal: AbortSignal, look: () => Promise
   }
 }
 
-function filled(steps: readonly LadderStep[]): readonly LadderStep[] {
+function withSkippedSteps(steps: readonly VerificationStep[]): readonly VerificationStep[] {
   const failed = steps.find((step) => !step.ok)?.name ?? "an earlier step";
-  return RUNGS.map((name, index) => steps[index] ?? { name, ok: false, detail: say`not tried, because "${failed}" failed` });
+  return STEP_NAMES.map((name, index) => steps[index] ?? { name, ok: false, detail: say`not tried, because "${failed}" failed` });
 }

@@ -5,7 +5,7 @@ import { FiredrillError } from "../../../core/errors.ts";
  * The minor release of a snapshot's format, such as "3.6", or null if it is not recorded. Source: etcd server/storage/schema, `storageVersion` in
  * the bucket `meta` since 3.6, and `clusterVersion` in `cluster` since 3.5.
  */
-export async function writtenBy(snapshot: string): Promise<string | null> {
+export async function snapshotFormatVersion(snapshot: string): Promise<string | null> {
   try {
     await using pages = await openDatabase(snapshot);
     for (const [name, key] of [

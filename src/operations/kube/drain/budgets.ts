@@ -1,7 +1,7 @@
 // Watches the PodDisruptionBudgets relevant to a drain.
 import type { KubeClient } from "../../../core/kube/client.ts";
-import { objectName, type Pod, type PodDisruptionBudget, selectorFits } from "../../../core/kube/objects.ts";
-import { together } from "../../../util/together.ts";
+import { objectName, type Pod, type PodDisruptionBudget, selectorMatches } from "../../../core/kube/objects.ts";
+import { combineDisposables } from "../../../util/together.ts";
 
 export interface Budgets extends Disposable {
   /** The budgets whose selectors match a pod. */
@@ -39,8 +39,8 @@ export function followBudgets(
       { namespace },
       {
         onSync: ({ items }) => {
-          const there = new Set(items.map(objectName));
-          for (const name of budgets.keys()) if (name.startsWith(`${namespace}/`) && !there.has(name)) budgets.delete(name);
+          const listed = new Set(items.map(objectName));
+          for (const name of budgets.keys()) if (name.startsWith(`${namespace}/`) && !listed.has(name)) budgets.delete(name);
           for (const item of items) keep(item);
           changed(null);
         },
@@ -51,11 +51,11 @@ export function followBudgets(
         },
       },
     );
-  const watches = together(known === null ? [] : namespaces.map(follow));
+  const watches = combineDisposables(known === null ? [] : namespaces.map(follow));
   return {
     guarding: (pod) =>
       [...budgets.values()].filter(
-        ({ metadata, spec }) => metadata.namespace === pod.metadata.namespace && selectorFits(spec?.selector, pod.metadata.labels),
+        ({ metadata, spec }) => metadata.namespace === pod.metadata.namespace && selectorMatches(spec?.selector, pod.metadata.labels),
       ),
     get: (name) => budgets.get(name),
     minHealthy: (name) => healthy.get(name) ?? null,
@@ -64,7 +64,7 @@ export function followBudgets(
 }
 
 /** Explains, with its numbers, why a budget blocks eviction. */
-export function whyNot(budget: PodDisruptionBudget): string {
+export function explainBudgetBlock(budget: PodDisruptionBudget): string {
   const name = `PodDisruptionBudget ${objectName(budget)}`;
   const { observedGeneration = -1, disruptionsAllowed = 0, currentHealthy = 0, desiredHealthy = 0, expectedPods = 0 } = budget.status ?? {};
   if (observedGeneration < (budget.metadata.generation ?? 0)) return `${name} has not been looked at by the controller manager`;

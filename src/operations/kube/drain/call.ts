@@ -1,7 +1,7 @@
 // Sends one eviction and interprets the response for the drain.
 import { errorLine, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
-import { type KubeStatus, kubeStatusOf } from "../../../core/kube/status.ts";
+import { type KubeStatus, kubeErrorStatus } from "../../../core/kube/status.ts";
 
 /**
  * Timeout of one call. A webhook gets up to 30 s (timeoutSeconds), and the API server then retries a budget conflict up to 20 times, 500 ms apart
@@ -9,7 +9,7 @@ import { type KubeStatus, kubeStatusOf } from "../../../core/kube/status.ts";
  */
 const CALL_DEADLINE_MS = 45_000;
 
-export type Answer =
+export type EvictionOutcome =
   | { readonly kind: "accepted" }
   /** The pod is gone, or was replaced by one with the same name. */
   | { readonly kind: "gone" }
@@ -27,12 +27,12 @@ export type Answer =
   | { readonly kind: "never"; readonly says: string };
 
 /** Makes one attempt. Throws errors that end the entire drain: no permission, rejected credentials or an abort. */
-export async function askToGo(
+export async function requestEviction(
   kube: KubeClient,
   pod: { readonly namespace: string; readonly name: string; readonly uid: string },
   how: { readonly disableEviction: boolean; readonly gracePeriodSeconds: number | null },
   signal: AbortSignal,
-): Promise<Answer> {
+): Promise<EvictionOutcome> {
   const grace = how.gracePeriodSeconds === null ? {} : { gracePeriodSeconds: how.gracePeriodSeconds };
   const query = { deadlineMs: CALL_DEADLINE_MS, ...grace };
   try {
@@ -42,33 +42,33 @@ export async function askToGo(
     return done ? { kind: "accepted" } : { kind: "gone" };
   } catch (error) {
     signal.throwIfAborted();
-    const status = kubeStatusOf(error);
+    const status = kubeErrorStatus(error);
     if (status === undefined || !(error instanceof FiredrillError)) throw error;
-    return meaningOf(error, status);
+    return classifyRefusal(error, status);
   }
 }
 
-function meaningOf(error: FiredrillError, status: KubeStatus): Answer {
-  const says = status.message === "" ? errorLine(error) : status.message;
+function classifyRefusal(error: FiredrillError, status: KubeStatus): EvictionOutcome {
+  const message = status.message === "" ? errorLine(error) : status.message;
   const afterMs = status.retryAfterS === null ? null : status.retryAfterS * 1000;
   const cause = (reason: string): { readonly message: string } | undefined => status.causes.find((each) => each.reason === reason);
   // Check this first, because a webhook can return any status code.
-  const denied = /(admission webhook "[^"]*" denied the request|failed calling webhook ).*/s.exec(says);
+  const denied = /(admission webhook "[^"]*" denied the request|failed calling webhook ).*/s.exec(message);
   if (denied !== null) return { kind: "denied", says: denied[0], afterMs };
   if (status.code === 404) return { kind: "gone" };
   if (status.code === 429) {
     const budget = cause("DisruptionBudget");
-    if (budget !== undefined || /disruption budget/.test(says)) return { kind: "budget", says: budget?.message ?? says, afterMs };
-    return { kind: "busy", says, afterMs: afterMs ?? 1000 };
+    if (budget !== undefined || /disruption budget/.test(message)) return { kind: "budget", says: budget?.message ?? message, afterMs };
+    return { kind: "busy", says: message, afterMs: afterMs ?? 1000 };
   }
   // Clears once the disruption controller catches up.
-  if (status.code === 403 && /disruptions allowed is negative|DisruptedPods map too big/.test(says))
-    return { kind: "budget", says, afterMs };
+  if (status.code === 403 && /disruptions allowed is negative|DisruptedPods map too big/.test(message))
+    return { kind: "budget", says: message, afterMs };
   // The namespace controller is going to delete the pod itself.
-  if (status.code === 403 && cause("NamespaceTerminating") !== undefined) return { kind: "again", says };
+  if (status.code === 403 && cause("NamespaceTerminating") !== undefined) return { kind: "again", says: message };
   if (error.code === "KUBE_FORBIDDEN" || error.code === "KUBE_UNAUTHORIZED") throw error;
   if (error.code === "KUBE_UNREACHABLE" && status.code === 0) return { kind: "silence", says: errorLine(error) };
-  if (status.code === 500 && /more than one PodDisruptionBudget/.test(says)) return { kind: "never", says };
-  if (status.code === 409 || status.code >= 500) return { kind: "again", says };
+  if (status.code === 500 && /more than one PodDisruptionBudget/.test(message)) return { kind: "never", says: message };
+  if (status.code === 409 || status.code >= 500) return { kind: "again", says: message };
   return { kind: "never", says: errorLine(error) };
 }

@@ -214,7 +214,7 @@ describe("errors", () => {
 
 describe("waiting for termination", () => {
   /** A fake API whose evicted pods stay terminating until they are dropped. */
-  function slowly(kube: FakeKube, finalizers: readonly string[] = []): FakeKube {
+  function withSlowTermination(kube: FakeKube, finalizers: readonly string[] = []): FakeKube {
     return {
       ...kube,
       evict: async ({ namespace, name, uid }, query) => {
@@ -232,7 +232,7 @@ describe("waiting for termination", () => {
 
   test("an evicted pod is waited for, and not evicted again", async () => {
     const kube = cluster(many(2));
-    const draining = drain(slowly(kube));
+    const draining = drain(withSlowTermination(kube));
     await sleep(200, never);
     kube.drop("pods", "demo", "web-0");
     kube.drop("pods", "demo", "web-1");
@@ -253,22 +253,22 @@ describe("waiting for termination", () => {
 
   test("a finalizer that never ends is named", async () => {
     const kube = cluster(many(1));
-    const result = await drain(slowly(kube, ["example.org/hold"]), { timeoutMs: 200 });
+    const result = await drain(withSlowTermination(kube, ["example.org/hold"]), { timeoutMs: 200 });
     expect(result.complete).toBe(false);
     expect(result.blocked).toEqual([{ pod: "demo/web-0", why: "is being deleted, and held by the finalizers example.org/hold" }]);
   });
 
   test("a pod whose kubelet does nothing is named with its grace period", async () => {
-    const result = await drain(slowly(cluster(many(1))), { timeoutMs: 200 });
+    const result = await drain(withSlowTermination(cluster(many(1))), { timeoutMs: 200 });
     expect(result.blocked[0]?.why).toBe("is being deleted, and its kubelet has not ended it yet (its grace period is 30 s)");
   });
 
   test("an already terminating pod is waited for, and evicted only to shorten its grace period", async () => {
     const leaving = pod("web-0", { meta: { deletionTimestamp: "2026-01-01T00:00:00Z" } });
     const kube = cluster([leaving]);
-    expect(await drain(slowly(kube), { timeoutMs: 150 })).toMatchObject({ complete: false });
+    expect(await drain(withSlowTermination(kube), { timeoutMs: 150 })).toMatchObject({ complete: false });
     expect(evictions(kube)).toEqual([]);
-    await drain(slowly(kube), { timeoutMs: 150, gracePeriodSeconds: 1 });
+    await drain(withSlowTermination(kube), { timeoutMs: 150, gracePeriodSeconds: 1 });
     expect(evictions(kube)).toEqual(["evict pods demo/web-0 grace 1"]);
   });
 
@@ -292,7 +292,7 @@ describe("waiting for termination", () => {
   test("a lost watch falls back to lists", async () => {
     const kube = cluster(many(1));
     const deaf: FakeKube = {
-      ...slowly(kube),
+      ...withSlowTermination(kube),
       watch: (_resource, _query, handlers) => {
         queueMicrotask(() => handlers.onState?.("lost", "connection refused"));
         return { [Symbol.dispose]: () => undefined };

@@ -3,13 +3,13 @@
 import type { KubeClient } from "../../../core/kube/client.ts";
 import type { DrainConsent } from "../../../core/kube/drain-filter.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
-import { together } from "../../../util/together.ts";
+import { combineDisposables } from "../../../util/together.ts";
 import { followBudgets } from "./budgets.ts";
-import { type Answer, askToGo } from "./call.ts";
+import { type EvictionOutcome, requestEviction } from "./call.ts";
 import { LANE_TUNING, type Lanes, type LaneTuning, openLanes } from "./lanes.ts";
 import { planDrain } from "./plan.ts";
-import { followNode, type Leaver, leaver } from "./pods.ts";
-import { type DrainResult, type NodeDrained, resultOf } from "./result.ts";
+import { followNode, type PodEviction, podEviction } from "./pods.ts";
+import { buildDrainResult, type DrainResult, type NodeDrained } from "./result.ts";
 
 export type { DrainResult } from "./result.ts";
 
@@ -48,32 +48,32 @@ export async function drainNodes(
   const plan = await planDrain(kube, names, options, signal);
   const namespaces = [...new Set(plan.nodes.flatMap(({ evict }) => evict.map(({ metadata }) => metadata.namespace ?? "")))];
   const bell = openBell();
-  let news: (budget: string | null) => void = () => undefined;
+  let onBudgetChange: (budget: string | null) => void = () => undefined;
   // Plain deletes bypass budgets.
   using budgets = followBudgets(kube, namespaces, options.disableEviction ? null : plan.budgets, (budget) => {
-    news(budget);
+    onBudgetChange(budget);
     bell.ring();
   });
   const drains = plan.nodes.map((node): NodeDrained => {
-    const leavers = node.evict.map((pod) => leaver(node.node, pod, options.gracePeriodSeconds));
+    const leavers = node.evict.map((pod) => podEviction(node.node, pod, options.gracePeriodSeconds));
     const skipped = new Set(node.skipped.map(({ uid }) => uid));
     return { ...node, leavers, pods: followNode(kube, node, leavers, skipped, bell.ring) };
   });
-  using _pods = together(drains.map(({ pods }) => pods));
+  using _pods = combineDisposables(drains.map(({ pods }) => pods));
   const nodeGone = new Map(drains.map(({ node, pods }) => [node, pods.nodeGone]));
-  const isOver = (one: Leaver): boolean => one.goneMs !== null || one.hopeless || nodeGone.get(one.node)?.() === true;
+  const isOver = (one: PodEviction): boolean => one.goneMs !== null || one.hopeless || nodeGone.get(one.node)?.() === true;
   const all = drains.flatMap(({ leavers }) => leavers);
   const lanes = openLanes(all, budgets, (one) => isOver(one) || (one.acceptedMs !== null && !one.shorten), tuning);
-  news = lanes.changed;
+  onBudgetChange = lanes.changed;
   await evictAll({ kube, all, lanes, isOver, bell, endsMs: startedMs + options.timeoutMs, options }, signal);
-  return drains.map((drain) => resultOf(drain, { budgets, lanes, startedMs, endedMs: monoMs() }));
+  return drains.map((drain) => buildDrainResult(drain, { budgets, lanes, startedMs, endedMs: monoMs() }));
 }
 
 interface Work {
   readonly kube: KubeClient;
-  readonly all: readonly Leaver[];
+  readonly all: readonly PodEviction[];
   readonly lanes: Lanes;
-  readonly isOver: (one: Leaver) => boolean;
+  readonly isOver: (one: PodEviction) => boolean;
   readonly bell: Bell;
   readonly endsMs: number;
   readonly options: DrainOptions;
@@ -82,20 +82,20 @@ interface Work {
 /** Runs until every pod is finished or the timeout is reached. */
 async function evictAll({ kube, all, lanes, isOver, bell, endsMs, options }: Work, signal: AbortSignal): Promise<void> {
   const calls = new AbortController();
-  const flying = new Set<Promise<void>>();
+  const inFlight = new Set<Promise<void>>();
   let broken: Error | null = null;
   const abort = (): void => {
     calls.abort(signal.reason);
     bell.ring();
   };
   signal.addEventListener("abort", abort);
-  const ask = async (one: Leaver): Promise<void> => {
+  const ask = async (one: PodEviction): Promise<void> => {
     const [namespace = "", name = ""] = one.name.split("/");
     one.askedMs = monoMs();
     try {
-      const answer = await askToGo(kube, { namespace, name, uid: one.uid }, options, calls.signal);
+      const answer = await requestEviction(kube, { namespace, name, uid: one.uid }, options, calls.signal);
       one.askedMs = null;
-      note(one, answer);
+      recordOutcome(one, answer);
       lanes.answered(one, answer);
     } catch (error) {
       // Ignore errors from calls aborted by the end of the drain.
@@ -109,21 +109,21 @@ async function evictAll({ kube, all, lanes, isOver, bell, endsMs, options }: Wor
       if (broken !== null || signal.aborted || leftMs <= 0 || all.every(isOver)) break;
       const { go, againMs } = lanes.next();
       for (const one of go) {
-        const call = ask(one).finally(() => flying.delete(call));
-        flying.add(call);
+        const call = ask(one).finally(() => inFlight.delete(call));
+        inFlight.add(call);
       }
       await bell.wait(Math.min(leftMs, againMs, 60_000));
     }
   } finally {
     signal.removeEventListener("abort", abort);
     calls.abort(new Error("the drain is over"));
-    await Promise.all(flying);
+    await Promise.all(inFlight);
   }
   signal.throwIfAborted();
   if (broken !== null) throw broken as Error;
 }
 
-function note(one: Leaver, answer: Answer): void {
+function recordOutcome(one: PodEviction, answer: EvictionOutcome): void {
   switch (answer.kind) {
     case "accepted":
       one.acceptedMs ??= monoMs();

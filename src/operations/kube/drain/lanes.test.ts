@@ -1,23 +1,23 @@
 import { expect, test } from "vitest";
-import { objectName, type Pod, type PodDisruptionBudget, selectorFits } from "../../../core/kube/objects.ts";
+import { objectName, type Pod, type PodDisruptionBudget, selectorMatches } from "../../../core/kube/objects.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
 import { LANE_TUNING, type LaneTuning, openLanes } from "./lanes.ts";
-import { type Leaver, leaver } from "./pods.ts";
+import { type PodEviction, podEviction } from "./pods.ts";
 
 const never = new AbortController().signal;
 const SLOW: LaneTuning = { ...LANE_TUNING, askAgainMs: 60_000, asleepAfterMs: 60_000, pauseMs: 10 };
 const REFUSED = { kind: "budget", says: "not now", afterMs: null } as const;
 
-const pods = (app: string, count: number): readonly Leaver[] =>
+const pods = (app: string, count: number): readonly PodEviction[] =>
   Array.from({ length: count }, (_, index) => {
     const metadata = { name: `${app}-${index}`, namespace: "demo", uid: `${app}-${index}`, labels: { app } };
     const pod: Pod = { metadata, status: { phase: "Running", conditions: [{ type: "Ready", status: "True" }] } };
-    return leaver("node-1", pod, null);
+    return podEviction("node-1", pod, null);
   });
 
 /** Opens lanes over budgets whose numbers the test controls. */
-function lanesOf(
-  leavers: readonly Leaver[],
+function testLanes(
+  leavers: readonly PodEviction[],
   allowed: Record<string, number>,
   tuning: LaneTuning,
   granted: ReadonlySet<string> = new Set(),
@@ -37,7 +37,7 @@ function lanesOf(
   const lanes = openLanes(
     leavers,
     {
-      guarding: ({ metadata }) => all().filter(({ spec }) => selectorFits(spec?.selector, metadata.labels)),
+      guarding: ({ metadata }) => all().filter(({ spec }) => selectorMatches(spec?.selector, metadata.labels)),
       get: (name) => all().find((budget) => objectName(budget) === name),
     },
     ({ acceptedMs }) => acceptedMs !== null,
@@ -46,7 +46,7 @@ function lanesOf(
   return {
     ...lanes,
     go: () => lanes.next().go.map(({ name }) => name),
-    accept: (one: Leaver | undefined) => {
+    accept: (one: PodEviction | undefined) => {
       if (one === undefined) throw new Error("nobody to accept");
       one.acceptedMs = monoMs();
       lanes.answered(one, { kind: "accepted" });
@@ -55,7 +55,7 @@ function lanesOf(
 }
 
 test("pods without a budget are evicted concurrently, and each budget's lane makes one call at a time", () => {
-  const lanes = lanesOf([...pods("free", 40), ...pods("a", 3), ...pods("b", 3)], { a: 3, b: 3 }, SLOW);
+  const lanes = testLanes([...pods("free", 40), ...pods("a", 3), ...pods("b", 3)], { a: 3, b: 3 }, SLOW);
   const go = lanes.go();
   expect(go.filter((name) => name.startsWith("demo/free"))).toHaveLength(32);
   expect(go.slice(32)).toEqual(["demo/a-0", "demo/b-0"]);
@@ -65,7 +65,7 @@ test("pods without a budget are evicted concurrently, and each budget's lane mak
 test("a lane sends no more evictions than its budget allows, until the budget is updated", () => {
   const leavers = pods("a", 5);
   const allowed = { a: 2 };
-  const lanes = lanesOf(leavers, allowed, SLOW);
+  const lanes = testLanes(leavers, allowed, SLOW);
   expect(lanes.go()).toEqual(["demo/a-0"]);
   lanes.accept(leavers[0]);
   expect(lanes.go()).toEqual(["demo/a-1"]);
@@ -78,7 +78,7 @@ test("a lane sends no more evictions than its budget allows, until the budget is
 });
 
 test("stalled calls do not block their lane, up to a limit", async () => {
-  const lanes = lanesOf(pods("a", 9), { a: 9 }, { ...SLOW, asleepAfterMs: 5, perBudget: 3 });
+  const lanes = testLanes(pods("a", 9), { a: 9 }, { ...SLOW, asleepAfterMs: 5, perBudget: 3 });
   const gone: string[] = [];
   for (let round = 0; round < 6; round++) {
     gone.push(...lanes.go());
@@ -89,7 +89,7 @@ test("stalled calls do not block their lane, up to a limit", async () => {
 
 test("the next call may start once the budget has recorded the previous eviction", () => {
   const granted = new Set<string>();
-  const lanes = lanesOf(pods("a", 3), { a: 3 }, SLOW, granted);
+  const lanes = testLanes(pods("a", 3), { a: 3 }, SLOW, granted);
   expect(lanes.go()).toEqual(["demo/a-0"]);
   lanes.changed("demo/a");
   expect(lanes.go()).toEqual([]);
@@ -106,7 +106,7 @@ test("the next call may start once the budget has recorded the previous eviction
 test("after a refusal the lane waits for a budget update, unless one arrived during the call", () => {
   const [one, two] = pods("a", 2);
   const leavers = [one, two].filter((each) => each !== undefined);
-  const lanes = lanesOf(leavers, { a: 1 }, SLOW);
+  const lanes = testLanes(leavers, { a: 1 }, SLOW);
   expect(lanes.go()).toEqual(["demo/a-0"]);
   if (one !== undefined) lanes.answered(one, REFUSED);
   expect(lanes.go()).toEqual([]);
@@ -120,7 +120,7 @@ test("after a refusal the lane waits for a budget update, unless one arrived dur
 
 test("without updates a budget is retried after a delay, one call at a time", async () => {
   const leavers = pods("a", 2);
-  const lanes = lanesOf(leavers, { a: 0 }, { ...SLOW, askAgainMs: 20 });
+  const lanes = testLanes(leavers, { a: 0 }, { ...SLOW, askAgainMs: 20 });
   expect(lanes.next()).toMatchObject({ go: [], againMs: expect.any(Number) as number });
   await sleep(25, never);
   expect(lanes.go()).toEqual(["demo/a-0"]);
@@ -131,7 +131,7 @@ test("without updates a budget is retried after a delay, one call at a time", as
 test("a pod refused by an unknown budget joins its lane once the budget appears, with no extra delay", () => {
   const leavers = pods("a", 1);
   const allowed: Record<string, number> = {};
-  const lanes = lanesOf(leavers, allowed, SLOW);
+  const lanes = testLanes(leavers, allowed, SLOW);
   expect(lanes.go()).toEqual(["demo/a-0"]);
   const [one] = leavers;
   if (one === undefined) throw new Error("no pod");
@@ -145,7 +145,7 @@ test("a pod refused by an unknown budget joins its lane once the budget appears,
 
 test("while the API is unresponsive, one call at a time checks for recovery", async () => {
   const leavers = pods("free", 4);
-  const lanes = lanesOf(leavers, {}, SLOW);
+  const lanes = testLanes(leavers, {}, SLOW);
   expect(lanes.go()).toHaveLength(4);
   for (const one of leavers) lanes.answered(one, { kind: "silence", says: "connection refused" });
   expect(lanes.silence()).toBe("connection refused");

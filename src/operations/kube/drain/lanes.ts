@@ -3,12 +3,12 @@
 // Evictions under one budget collide inside the API server: each writes the budget's status, as does the disruption controller, and the loser sleeps
 // 500 ms before retrying. So each budget has a lane. Its next call starts once the previous one has returned, has been recorded in the budget, or
 // has taken so long that it must be sleeping. See src/targets/README.md for the reasons.
-import { allowedNow, goesUnhealthy, needsNoBudget } from "../../../core/kube/budget-rules.ts";
+import { allowedDisruptions, canEvictUnready, needsNoBudget } from "../../../core/kube/budget-rules.ts";
 import { objectName, type Pod } from "../../../core/kube/objects.ts";
 import { monoMs } from "../../../util/clock.ts";
 import type { Budgets } from "./budgets.ts";
-import type { Answer } from "./call.ts";
-import type { Leaver } from "./pods.ts";
+import type { EvictionOutcome } from "./call.ts";
+import type { PodEviction } from "./pods.ts";
 
 export interface LaneTuning {
   /** Concurrent calls for pods without a budget. */
@@ -41,9 +41,9 @@ interface Flight {
 interface Lane {
   /** Namespaced name of the budget, or null for pods without one. */
   readonly budget: string | null;
-  readonly waiting: Leaver[];
+  readonly waiting: PodEviction[];
   /** Calls in flight. */
-  readonly flying: Map<Leaver, Flight>;
+  readonly flying: Map<PodEviction, Flight>;
   /** Number of evictions that we expect the budget to allow. */
   credit: number;
   /** Time of the budget's last update. */
@@ -51,12 +51,12 @@ interface Lane {
   askAgainMs: number;
 }
 
-type Picked = { readonly one: Leaver; readonly pays: boolean } | { readonly one?: undefined; readonly again: number };
+type Picked = { readonly one: PodEviction; readonly pays: boolean } | { readonly one?: undefined; readonly again: number };
 
 export interface Lanes {
   /** The pods to evict now, each dequeued until `answered`, and the delay until the next check. */
-  readonly next: () => { readonly go: readonly Leaver[]; readonly againMs: number };
-  readonly answered: (one: Leaver, answer: Answer) => void;
+  readonly next: () => { readonly go: readonly PodEviction[]; readonly againMs: number };
+  readonly answered: (one: PodEviction, answer: EvictionOutcome) => void;
   /** Reports a change to one budget, or with null to the set of budgets. */
   readonly changed: (budget: string | null) => void;
   /** The error while the API is unresponsive, otherwise null. */
@@ -65,20 +65,20 @@ export interface Lanes {
 
 /** Sorts pods into lanes. `isDone` is true for a pod that needs no further call. */
 export function openLanes(
-  leavers: readonly Leaver[],
+  leavers: readonly PodEviction[],
   budgets: Pick<Budgets, "guarding" | "get">,
-  isDone: (one: Leaver) => boolean,
+  isDone: (one: PodEviction) => boolean,
   tuning: LaneTuning = LANE_TUNING,
 ): Lanes {
   const lanes = new Map<string | null, Lane>();
-  const laneOf = new Map<Leaver, Lane>();
+  const laneByPod = new Map<PodEviction, Lane>();
   let silentFor = 0;
   let silence: string | null = null;
   let pausedUntilMs = 0;
   let inFlight = 0;
 
   const laneFor = (budget: string | null): Lane => {
-    const found = lanes.get(budget) ?? { budget, waiting: [], flying: new Map<Leaver, Flight>(), credit: 0, newsMs: 0, askAgainMs: 0 };
+    const found = lanes.get(budget) ?? { budget, waiting: [], flying: new Map<PodEviction, Flight>(), credit: 0, newsMs: 0, askAgainMs: 0 };
     if (!lanes.has(budget)) {
       lanes.set(budget, found);
       refill(found);
@@ -87,22 +87,22 @@ export function openLanes(
   };
   const refill = (lane: Lane): void => {
     lane.newsMs = monoMs();
-    lane.credit = lane.budget === null ? Number.POSITIVE_INFINITY : allowedNow(budgets.get(lane.budget));
+    lane.credit = lane.budget === null ? Number.POSITIVE_INFINITY : allowedDisruptions(budgets.get(lane.budget));
   };
-  const queue = (one: Leaver, refusedByBudget: boolean): void => {
+  const queue = (one: PodEviction, refusedByBudget: boolean): void => {
     const guarding = budgets.guarding(one.pod).map(objectName);
     // The API server refuses to evict a pod with several budgets, which one immediate call will confirm.
     const lane = laneFor(guarding.length === 1 && (refusedByBudget || !needsNoBudget(one.pod)) ? (guarding[0] ?? null) : null);
-    laneOf.set(one, lane);
+    laneByPod.set(one, lane);
     lane.waiting.push(one);
   };
-  const take = (lane: Lane, one: Leaver, nowMs: number): Leaver => {
+  const take = (lane: Lane, one: PodEviction, nowMs: number): PodEviction => {
     lane.waiting.splice(lane.waiting.indexOf(one), 1);
     lane.flying.set(one, { startedMs: nowMs, granted: false });
     inFlight += 1;
     return one;
   };
-  const unhealthy = (lane: Lane, pod: Pod): boolean => lane.budget !== null && goesUnhealthy(pod, budgets.get(lane.budget));
+  const unhealthy = (lane: Lane, pod: Pod): boolean => lane.budget !== null && canEvictUnready(pod, budgets.get(lane.budget));
 
   /** Picks a lane's next pod and whether it uses budget credit, or else the delay until the next check. */
   const pick = (lane: Lane, nowMs: number): Picked => {
@@ -134,13 +134,13 @@ export function openLanes(
     next: () => {
       const nowMs = monoMs();
       if (pausedUntilMs > nowMs) return { go: [], againMs: pausedUntilMs - nowMs };
-      const go: Leaver[] = [];
+      const go: PodEviction[] = [];
       let soonestMs = Number.POSITIVE_INFINITY;
       // While the API is unresponsive, one call at a time checks for recovery.
-      const most = silence === null ? tuning.total : 1;
+      const maxInFlight = silence === null ? tuning.total : 1;
       for (const lane of lanes.values()) {
         for (;;) {
-          if (inFlight >= most) break;
+          if (inFlight >= maxInFlight) break;
           const picked = pick(lane, nowMs);
           if (picked.one === undefined) {
             soonestMs = Math.min(soonestMs, picked.again);
@@ -155,7 +155,7 @@ export function openLanes(
     },
     answered: (one, answer) => {
       const nowMs = monoMs();
-      const lane = laneOf.get(one);
+      const lane = laneByPod.get(one);
       const askedMs = lane?.flying.get(one)?.startedMs ?? nowMs;
       lane?.flying.delete(one);
       inFlight -= 1;
@@ -175,7 +175,7 @@ export function openLanes(
         if (lane !== undefined && lane.budget !== null && !unhealthy(lane, one.pod)) lane.credit += 1;
       }
       if (!isDone(one)) queue(one, answer.kind === "budget");
-      const now = laneOf.get(one);
+      const now = laneByPod.get(one);
       if (answer.kind === "budget" && now !== undefined) {
         const afterMs = answer.afterMs ?? tuning.askAgainMs;
         // A budget update wakes its lane. A pod without a lane, or one that bypasses the credit, needs its own delay.
@@ -190,9 +190,9 @@ export function openLanes(
       if (budget === null) {
         const waiting = touched.flatMap((lane) => lane.waiting.splice(0));
         for (const one of waiting) {
-          const before = laneOf.get(one);
+          const before = laneByPod.get(one);
           queue(one, one.refused > 0);
-          if (laneOf.get(one) !== before) one.notBeforeMs = 0;
+          if (laneByPod.get(one) !== before) one.notBeforeMs = 0;
         }
       }
       for (const lane of touched) {

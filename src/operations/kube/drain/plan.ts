@@ -1,11 +1,11 @@
 // Plans a drain: which pods are evicted, which stay, and whether it may start at all.
 
 import { retryingCall } from "../../../clients/kube/retry.ts";
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
-import { controllerOf, type DrainConsent, drainFilter } from "../../../core/kube/drain-filter.ts";
+import { controllingOwner, type DrainConsent, drainFilter } from "../../../core/kube/drain-filter.ts";
 import { type Node, objectName, type Pod, type PodDisruptionBudget } from "../../../core/kube/objects.ts";
-import { some } from "../../../text/lists.ts";
+import { abbreviateList } from "../../../text/lists.ts";
 import { type Message, messageText, say } from "../../../text/say.ts";
 
 /** A list of pods may be long. */
@@ -37,33 +37,33 @@ export async function planDrain(
   consent: DrainConsent & { readonly timeoutMs: number },
   signal: AbortSignal,
 ): Promise<DrainPlan> {
-  const look = <T>(what: Message, call: (signal: AbortSignal) => Promise<T>): Promise<T> =>
+  const withRetries = <T>(what: Message, call: (signal: AbortSignal) => Promise<T>): Promise<T> =>
     retryingCall(what, signal, call, consent.timeoutMs);
   const seen = await Promise.all(
     names.map(async (node) => {
       const [found, pods] = await Promise.all([
-        look(say`reading node ${node}`, (limit) => kube.get<Node>("nodes", node, {}, limit)),
-        look(say`listing the pods of node ${node}`, (limit) =>
+        withRetries(say`reading node ${node}`, (limit) => kube.get<Node>("nodes", node, {}, limit)),
+        withRetries(say`listing the pods of node ${node}`, (limit) =>
           kube.list<Pod>("pods", { fieldSelector: `spec.nodeName=${node}`, deadlineMs: LIST_DEADLINE_MS }, limit),
         ),
       ]);
       return { node, exists: found !== null, pods: pods.items };
     }),
   );
-  const daemonSetExists = await look(say`reading DaemonSets`, (limit) =>
-    daemonSetsOf(
+  const daemonSetExists = await withRetries(say`reading DaemonSets`, (limit) =>
+    findExistingDaemonSets(
       kube,
       seen.flatMap(({ pods }) => pods),
       limit,
     ),
   );
-  const nodes = seen.map(({ node, exists, pods }) => sorted(node, exists, pods, { ...consent, daemonSetExists }));
+  const nodes = seen.map(({ node, exists, pods }) => planNode(node, exists, pods, { ...consent, daemonSetExists }));
   const namespaces = new Set(nodes.flatMap(({ evict }) => evict.map(({ metadata }) => metadata.namespace ?? "")));
-  const budgets = await look(say`listing PodDisruptionBudgets`, (limit) => budgetsOf(kube, [...namespaces], limit));
+  const budgets = await withRetries(say`listing PodDisruptionBudgets`, (limit) => listBudgets(kube, [...namespaces], limit));
   return { nodes, budgets };
 }
 
-function sorted(node: string, exists: boolean, pods: readonly Pod[], options: Parameters<typeof drainFilter>[1]): NodePlan {
+function planNode(node: string, exists: boolean, pods: readonly Pod[], options: Parameters<typeof drainFilter>[1]): NodePlan {
   const evict: Pod[] = [];
   const skipped: Skipped[] = [];
   const refused: { readonly pod: string; readonly why: Message; readonly consent: keyof DrainConsent }[] = [];
@@ -76,35 +76,35 @@ function sorted(node: string, exists: boolean, pods: readonly Pod[], options: Pa
   if (refused.length === 0) return { node, exists, evict, skipped };
   const named = refused.map(({ pod, why, consent }): Message => say`${say`${pod} ${why}`} (${consent})`);
   const parameters = [...new Set(refused.map(({ consent }) => `${consent}: true`))].join(", ");
-  throw errorOf(
+  throw createError(
     "DRAIN_REFUSED",
-    say`node "${node}" holds pods that may not be evicted without consent: ${some(named, 5)}`,
+    say`node "${node}" holds pods that may not be evicted without consent: ${abbreviateList(named, 5)}`,
     say`set ${parameters} if that is meant; nothing was evicted`,
   );
 }
 
 /** Checks which of the DaemonSets that own these pods still exist. */
-async function daemonSetsOf(
+async function findExistingDaemonSets(
   kube: KubeClient,
   pods: readonly Pod[],
   signal: AbortSignal,
 ): Promise<(namespace: string, name: string) => boolean> {
   const named = new Map<string, { readonly namespace: string; readonly name: string }>();
   for (const pod of pods) {
-    const owner = controllerOf(pod);
+    const owner = controllingOwner(pod);
     const namespace = pod.metadata.namespace ?? "";
     if (owner?.kind === "DaemonSet") named.set(`${namespace}/${owner.name}`, { namespace, name: owner.name });
   }
-  const there = new Set<string>();
+  const existing = new Set<string>();
   await Promise.all(
     [...named].map(async ([key, { namespace, name }]) => {
-      if ((await kube.get("daemonsets", name, { namespace }, signal)) !== null) there.add(key);
+      if ((await kube.get("daemonsets", name, { namespace }, signal)) !== null) existing.add(key);
     }),
   );
-  return (namespace, name) => there.has(`${namespace}/${name}`);
+  return (namespace, name) => existing.has(`${namespace}/${name}`);
 }
 
-async function budgetsOf(
+async function listBudgets(
   kube: KubeClient,
   namespaces: readonly string[],
   signal: AbortSignal,

@@ -3,11 +3,11 @@ import { FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { type KubeObject, objectName, type Pod } from "../../../core/kube/objects.ts";
 import { every, monoMs } from "../../../util/clock.ts";
-import { together } from "../../../util/together.ts";
-import type { Answer } from "./call.ts";
+import { combineDisposables } from "../../../util/together.ts";
+import type { EvictionOutcome } from "./call.ts";
 
 /** The state of one pod's eviction, updated from the watch and from call responses. */
-export interface Leaver {
+export interface PodEviction {
   readonly node: string;
   readonly name: string;
   readonly uid: string;
@@ -23,7 +23,7 @@ export interface Leaver {
   /** Times an admission webhook refused it. */
   denied: number;
   /** The kind and message of the last failed call. */
-  last: Exclude<Answer["kind"], "accepted" | "gone"> | null;
+  last: Exclude<EvictionOutcome["kind"], "accepted" | "gone"> | null;
   says: string | null;
   /** Start time of the call in flight. */
   askedMs: number | null;
@@ -34,7 +34,7 @@ export interface Leaver {
 }
 
 /** The initial state for a pod that is to be evicted. */
-export function leaver(node: string, pod: Pod, gracePeriodSeconds: number | null): Leaver {
+export function podEviction(node: string, pod: Pod, gracePeriodSeconds: number | null): PodEviction {
   const terminating = pod.metadata.deletionTimestamp !== undefined;
   return {
     node,
@@ -73,7 +73,7 @@ const SILENT_MS = 10_000;
 export function followNode(
   kube: KubeClient,
   { node, exists }: { readonly node: string; readonly exists: boolean },
-  leavers: readonly Leaver[],
+  leavers: readonly PodEviction[],
   others: ReadonlySet<string>,
   changed: () => void,
 ): NodePods {
@@ -82,8 +82,8 @@ export function followNode(
   const ended = new AbortController();
   let nodeGone = !exists;
   let lost: string | null = null;
-  let newsMs = monoMs();
-  const seen = (pod: Pod): void => {
+  let updatedMs = monoMs();
+  const observe = (pod: Pod): void => {
     const uid = pod.metadata.uid ?? "";
     const found = byUid.get(uid);
     if (found === undefined) {
@@ -93,25 +93,25 @@ export function followNode(
     found.pod = pod;
     if (pod.metadata.deletionTimestamp !== undefined) found.acceptedMs ??= monoMs();
   };
-  const gone = (uid: string): void => {
+  const markGone = (uid: string): void => {
     const found = byUid.get(uid);
     if (found !== undefined) found.goneMs ??= monoMs();
     arrived.delete(uid);
   };
   const sync = (pods: readonly Pod[]): void => {
-    newsMs = monoMs();
+    updatedMs = monoMs();
     const there = new Set(pods.map(({ metadata }) => metadata.uid ?? ""));
-    for (const uid of [...byUid.keys(), ...arrived.keys()]) if (!there.has(uid)) gone(uid);
-    for (const pod of pods) seen(pod);
+    for (const uid of [...byUid.keys(), ...arrived.keys()]) if (!there.has(uid)) markGone(uid);
+    for (const pod of pods) observe(pod);
     changed();
   };
   const query = { fieldSelector: `spec.nodeName=${node}` };
   const pods = kube.watch<Pod>("pods", query, {
     onSync: ({ items }) => sync(items),
     onEvent: (type, pod) => {
-      newsMs = monoMs();
-      if (type === "DELETED") gone(pod.metadata.uid ?? "");
-      else seen(pod);
+      updatedMs = monoMs();
+      if (type === "DELETED") markGone(pod.metadata.uid ?? "");
+      else observe(pod);
       changed();
     },
     onState: (state, why) => {
@@ -125,7 +125,7 @@ export function followNode(
       changed();
     }
   };
-  const itself = kube.watch<KubeObject>(
+  const nodeWatch = kube.watch<KubeObject>(
     "nodes",
     { fieldSelector: `metadata.name=${node}` },
     { onSync: ({ items }) => setNode(items.length > 0), onEvent: (type) => setNode(type !== "DELETED") },
@@ -142,11 +142,11 @@ export function followNode(
       listing = false;
     }
   };
-  const helpOut = every(LOST_MS / 2, () => {
+  const listFallback = every(LOST_MS / 2, () => {
     const waiting = leavers.some(({ acceptedMs, goneMs }) => acceptedMs !== null && goneMs === null);
-    if (!listing && waiting && monoMs() - newsMs >= (lost === null ? SILENT_MS : LOST_MS)) void list();
+    if (!listing && waiting && monoMs() - updatedMs >= (lost === null ? SILENT_MS : LOST_MS)) void list();
   });
-  const all = together([pods, itself, helpOut, { [Symbol.dispose]: () => ended.abort() }]);
+  const all = combineDisposables([pods, nodeWatch, listFallback, { [Symbol.dispose]: () => ended.abort() }]);
   return {
     nodeGone: () => nodeGone,
     arrived: () => [...arrived.values()],

@@ -3,14 +3,14 @@ import { unhealthyCure } from "../../../core/kube/budget-rules.ts";
 import { objectName } from "../../../core/kube/objects.ts";
 import { monoMs } from "../../../util/clock.ts";
 import { formatDuration } from "../../../util/duration.ts";
-import { type Budgets, whyNot } from "./budgets.ts";
+import { type Budgets, explainBudgetBlock } from "./budgets.ts";
 import type { Lanes } from "./lanes.ts";
 import type { NodePlan } from "./plan.ts";
-import type { Leaver, NodePods } from "./pods.ts";
+import type { NodePods, PodEviction } from "./pods.ts";
 
 /** A node in a drain. */
 export interface NodeDrained extends NodePlan {
-  readonly leavers: readonly Leaver[];
+  readonly leavers: readonly PodEviction[];
   readonly pods: NodePods;
 }
 
@@ -43,9 +43,9 @@ export type DrainResult = {
 /** A call that takes this long counts as hung. */
 const UNANSWERED_MS = 3000;
 /** Maximum number of pods listed individually. */
-const TOLD = 200;
+const MAX_LISTED = 200;
 
-export function resultOf(
+export function buildDrainResult(
   { node, exists, leavers, pods, skipped }: NodeDrained,
   seen: { readonly budgets: Budgets; readonly lanes: Lanes; readonly startedMs: number; readonly endedMs: number },
 ): DrainResult {
@@ -59,11 +59,11 @@ export function resultOf(
     node,
     nodeGone,
     evicted: leavers.length - left.length,
-    skipped: skipped.slice(0, TOLD).map(({ pod, why }) => ({ pod, why })),
+    skipped: skipped.slice(0, MAX_LISTED).map(({ pod, why }) => ({ pod, why })),
     refusedOnce: leavers.reduce((sum, { refused }) => sum + refused, 0),
     tookMs: Math.round(endedMs - startedMs),
     pods: leavers
-      .slice(0, TOLD)
+      .slice(0, MAX_LISTED)
       .map(({ name, uid, acceptedMs, goneMs }) => ({ pod: name, uid, acceptedMs: since(acceptedMs), goneMs: since(goneMs) })),
     podCount: leavers.length,
     budgets: [...names].map((pdb) => ({
@@ -71,14 +71,14 @@ export function resultOf(
       minHealthySeen: budgets.minHealthy(pdb),
       desiredHealthy: budgets.get(pdb)?.status?.desiredHealthy ?? null,
     })),
-    blocked: nodeGone ? [] : left.slice(0, TOLD).map((one) => ({ pod: one.name, why: whyLeft(one, pods, budgets, lanes) })),
-    arrived: pods.arrived().slice(0, TOLD).map(objectName),
+    blocked: nodeGone ? [] : left.slice(0, MAX_LISTED).map((one) => ({ pod: one.name, why: explainBlocked(one, pods, budgets, lanes) })),
+    arrived: pods.arrived().slice(0, MAX_LISTED).map(objectName),
   };
 }
 
 /** Explains why a pod remains: what delays its deletion, or else what blocked its eviction. */
-function whyLeft(one: Leaver, pods: NodePods, budgets: Budgets, lanes: Lanes): string {
-  if (one.acceptedMs !== null) return whyNotGone(one, pods);
+function explainBlocked(one: PodEviction, pods: NodePods, budgets: Budgets, lanes: Lanes): string {
+  if (one.acceptedMs !== null) return explainTerminating(one, pods);
   const guarding = budgets.guarding(one.pod);
   if (one.hopeless && guarding.length > 1) {
     return `${guarding.length} PodDisruptionBudgets guard it (${guarding.map(objectName).join(", ")}), and the API evicts no pod that has more than one`;
@@ -95,10 +95,10 @@ function whyLeft(one: Leaver, pods: NodePods, budgets: Budgets, lanes: Lanes): s
   if (budget === undefined || guarding.length > 1 || one.last === "again" || one.last === "busy")
     return one.says ?? "its turn had not come";
   const cure = unhealthyCure(one.pod, budget);
-  return cure === "" ? whyNot(budget) : `${whyNot(budget)}; ${cure}`;
+  return cure === "" ? explainBudgetBlock(budget) : `${explainBudgetBlock(budget)}; ${cure}`;
 }
 
-function whyNotGone({ pod }: Leaver, pods: NodePods): string {
+function explainTerminating({ pod }: PodEviction, pods: NodePods): string {
   const { finalizers = [], deletionGracePeriodSeconds } = pod.metadata;
   const lost = pods.lost();
   const unseen = lost === null ? "" : `; the watch of the node's pods is lost: ${lost}`;

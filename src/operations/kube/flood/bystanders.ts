@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { openTransport } from "../../../clients/kube/transport.ts";
 import { bystanderGroup, type FloodWindow } from "../../../core/kube/flood.ts";
 import { monoMs } from "../../../util/clock.ts";
-import { RENEWAL_MS, type Sample, servedOf } from "./rise.ts";
+import { RENEWAL_MS, type Sample, summarizeRequests } from "./rise.ts";
 import type { FloodSettings } from "./settings.ts";
 
 const LEASE = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler";
@@ -72,7 +72,7 @@ export function openBystanders({ connection, tag }: FloodSettings, onRefused: ()
         await sleep(Math.max(0, startedMs + (sample + 1) * EVERY_MS - monoMs()));
       }
       const nowMs = monoMs();
-      return { ordinary: servedOf(ordinary.shots, nowMs), leader: servedOf(leader.shots, nowMs) };
+      return { ordinary: summarizeRequests(ordinary.shots, nowMs), leader: summarizeRequests(leader.shots, nowMs) };
     },
   };
 }

@@ -10,14 +10,14 @@ import type { FloodSettings } from "./settings.ts";
 export const COUNTERS = { wanted: 0, answered: 1, rejected: 2, failed: 3 } as const;
 
 /** The requests of a typical per-node telemetry agent, which lists and then watches. */
-const ASKED = [
+const REQUEST_PATHS = [
   "/api/v1/nodes",
   "/api/v1/pods",
   "/api/v1/nodes?watch=true&resourceVersion=0&timeoutSeconds=1",
   "/api/v1/pods?watch=true&resourceVersion=0&timeoutSeconds=1",
 ] as const;
 const GIVE_UP_MS = 30_000;
-const YIELDING = 10;
+const NICE_VALUE = 10;
 const POLL_EVERY_MS = 100;
 /** After a failure, and after a 429, whose Retry-After is a second. */
 const PAUSE_MS = 1000;
@@ -25,12 +25,12 @@ const PAUSE_MS = 1000;
 /** Runs the requested number of clients until the process ends. */
 export async function runClients({ connection, tag }: FloodSettings, counters: Int32Array): Promise<never> {
   // Applies to this thread only, so that the measuring thread has priority.
-  setPriority(YIELDING);
+  setPriority(NICE_VALUE);
   const transport = openTransport(connection);
   await transport.ready();
   const servers = connection.servers.map(({ name }) => name);
   const ask = async (client: number, turn: number): Promise<number> => {
-    const path = ASKED[(client + turn) % ASKED.length] ?? ASKED[0];
+    const path = REQUEST_PATHS[(client + turn) % REQUEST_PATHS.length] ?? REQUEST_PATHS[0];
     const server = servers[(client + turn) % servers.length] ?? null;
     const permission = { verb: "list", resource: "nodes", namespace: null };
     const headers = {
@@ -60,7 +60,7 @@ export async function runClients({ connection, tag }: FloodSettings, counters: I
 }
 
 /** Returns a function that reports the rates since its last call. */
-export function ratesOf(counters: Int32Array): () => { readonly requestsPerS: number; readonly rejectedPercent: number } {
+export function rateMeter(counters: Int32Array): () => { readonly requestsPerS: number; readonly rejectedPercent: number } {
   const read = (): readonly number[] => [counters[1] ?? 0, counters[2] ?? 0, counters[3] ?? 0];
   let last = { atMs: monoMs(), counts: read() };
   return () => {

@@ -4,10 +4,17 @@ import { once } from "node:events";
 import { execPath } from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import { type Asked, type FakeApiServer, fakeApiServer, reply, type TestPki, testPki } from "../../../../test/support/fake-apiserver.ts";
+import {
+  type FakeApiServer,
+  fakeApiServer,
+  type ReceivedRequest,
+  reply,
+  type TestPki,
+  testPki,
+} from "../../../../test/support/fake-apiserver.ts";
 import { programFile } from "../../../util/files/package-files.ts";
 import { endFlood, startFlood } from "./process.ts";
-import { isFelt, isLeaderStarved, type Sample, servedOf } from "./rise.ts";
+import { hasImpact, isLeaderStarved, type Sample, summarizeRequests } from "./rise.ts";
 import type { FloodSettings } from "./settings.ts";
 
 const never = new AbortController().signal;
@@ -35,7 +42,7 @@ const settings = (more: Partial<FloodSettings> = {}): FloodSettings => ({
   lastsMs: 60_000,
   ...more,
 });
-const floods = ({ headers }: Asked): boolean => headers["impersonate-group"] === `firedrill:flood:${TAG}`;
+const floods = ({ headers }: ReceivedRequest): boolean => headers["impersonate-group"] === `firedrill:flood:${TAG}`;
 const countNew = async (): Promise<number> => {
   const before = server.asked.length;
   await sleep(400);
@@ -80,7 +87,7 @@ test("stops ramping up when an ordinary client is rejected", async () => {
 });
 
 /** Spawned directly, so that the test can close its stdin as a dying runner would. */
-function started(more: Partial<FloodSettings> = {}): ChildProcess {
+function spawnFlood(more: Partial<FloodSettings> = {}): ChildProcess {
   server.asked.length = 0;
   server.answer = serve;
   const child = spawn(execPath, [programFile("targets/kube/flood")], { stdio: ["pipe", "ignore", "inherit"] });
@@ -92,7 +99,7 @@ test.each([
   ["whoever started it is gone", async (child: ChildProcess) => child.stdin?.destroy()],
   ["its rights are taken away", async () => (server.answer = (_asked, response) => reply(response, 403, {}))],
 ])("ends when %s", async (_when, happen) => {
-  const child = started();
+  const child = spawnFlood();
   await untilAsked();
   const ended = once(child, "exit");
   await happen(child);
@@ -101,7 +108,7 @@ test.each([
 });
 
 test("ends by itself when its time is over", async () => {
-  const child = started({ lastsMs: 500 });
+  const child = spawnFlood({ lastsMs: 500 });
   expect(await once(child, "exit")).toEqual([0, null]);
 });
 
@@ -113,15 +120,15 @@ test("reports why it could not start", async () => {
 
 test("a pending request counts its wait so far, and slowness is relative to the baseline", () => {
   const sample = (tookMs: number | null, outcome: Sample["outcome"]): Sample => ({ startedMs: 0, tookMs, outcome });
-  const served = servedOf([sample(5, "ok"), sample(7, "rejected"), sample(null, null)], 6000);
+  const served = summarizeRequests([sample(5, "ok"), sample(7, "rejected"), sample(null, null)], 6000);
   expect(served).toEqual({ p99Ms: 6000, requests: 3, rejected: 1, failed: 0 });
   const window = (p99Ms: number, rejected = 0) => {
     const one = { p99Ms, requests: 30, rejected, failed: 0 };
     return { clients: 8, requestsPerS: 8, rejectedPercent: 0, ordinary: one, leader: one };
   };
-  expect(isFelt(window(10), window(1200))).toBe(true);
-  expect(isFelt(window(10), window(900))).toBe(false);
-  expect(isFelt(window(500), window(1200))).toBe(false);
-  expect(isFelt(window(10), window(10, 1))).toBe(true);
+  expect(hasImpact(window(10), window(1200))).toBe(true);
+  expect(hasImpact(window(10), window(900))).toBe(false);
+  expect(hasImpact(window(500), window(1200))).toBe(false);
+  expect(hasImpact(window(10), window(10, 1))).toBe(true);
   expect([window(4000), window(5000), window(10, 30)].map(isLeaderStarved)).toEqual([false, true, true]);
 });

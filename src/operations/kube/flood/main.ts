@@ -6,12 +6,12 @@ import { isMainThread, workerData } from "node:worker_threads";
 import type { FloodWindow } from "../../../core/kube/flood.ts";
 import { listenToParent, startThread } from "../../../util/thread.ts";
 import { openBystanders } from "./bystanders.ts";
-import { COUNTERS, ratesOf, runClients } from "./clients.ts";
-import { isFelt, isLeaderStarved } from "./rise.ts";
+import { COUNTERS, rateMeter, runClients } from "./clients.ts";
+import { hasImpact, isLeaderStarved } from "./rise.ts";
 import type { FloodLine, FloodSettings } from "./settings.ts";
 
 /** Consecutive windows that must show an impact. A single one may be a hiccup. */
-const TWICE = 2;
+const CONFIRMING_WINDOWS = 2;
 /** Windows to measure at the maximum client count before concluding that there is no impact, since effects lag. */
 const LAST_WINDOWS = 5;
 
@@ -19,7 +19,7 @@ function end(): never {
   process.exit(0);
 }
 
-function tell(line: FloodLine): void {
+function report(line: FloodLine): void {
   process.stdout.write(`${JSON.stringify(line)}\n`);
 }
 
@@ -30,26 +30,26 @@ async function flood(settings: FloodSettings): Promise<never> {
   startThread(fileURLToPath(import.meta.url), { workerData: { settings, counters } }).worker.on("error", (error) => {
     throw error;
   });
-  const rates = ratesOf(counters);
+  const rates = rateMeter(counters);
   const watch = async (clients: number): Promise<FloodWindow> => {
     Atomics.store(counters, COUNTERS.wanted, clients);
     const served = await bystanders.watch(settings.windowMs);
     const window = { clients, ...rates(), ...served };
-    tell({ window });
+    report({ window });
     return window;
   };
   const before = await watch(0);
   let now = before;
   let enough = 0;
   let last = 0;
-  for (let clients = Math.min(settings.from, settings.clients); enough < TWICE; ) {
+  for (let clients = Math.min(settings.from, settings.clients); enough < CONFIRMING_WINDOWS; ) {
     now = await watch(clients);
-    enough = isFelt(before, now) && (!settings.starveLeaders || isLeaderStarved(now)) ? enough + 1 : 0;
+    enough = hasImpact(before, now) && (!settings.starveLeaders || isLeaderStarved(now)) ? enough + 1 : 0;
     if (enough > 0) continue;
     if (clients === settings.clients && ++last >= LAST_WINDOWS) break;
     clients = Math.min(clients * 2, settings.clients);
   }
-  tell({ risen: { before, during: now, felt: isFelt(before, now) } });
+  report({ risen: { before, during: now, felt: hasImpact(before, now) } });
   for (;;) await watch(now.clients);
 }
 
@@ -61,7 +61,7 @@ if (isMainThread) {
     const settings = JSON.parse(line) as FloodSettings;
     setTimeout(end, settings.lastsMs);
     flood(settings).catch((error: unknown) => {
-      tell({ problem: error instanceof Error ? error.message : String(error) });
+      report({ problem: error instanceof Error ? error.message : String(error) });
       setTimeout(end, 100);
     });
   });

@@ -4,7 +4,7 @@ import { retryingCall } from "../../../clients/kube/retry.ts";
 import { type KubeClient, type KubeConnection, STEP_LABEL } from "../../../core/kube/client.ts";
 import { bystanderGroup, floodGroup, floodName } from "../../../core/kube/flood.ts";
 import type { KubeObject, KubeResource } from "../../../core/kube/objects.ts";
-import { kubeStatusOf } from "../../../core/kube/status.ts";
+import { kubeErrorStatus } from "../../../core/kube/status.ts";
 import type { OpOf } from "../../../core/operations/index.ts";
 import { say } from "../../../text/say.ts";
 import type { Json } from "../../../util/json.ts";
@@ -24,9 +24,9 @@ export async function flood(op: FloodOp, kube: KubeClient, connection: KubeConne
     if (resource === "flowschemas" && !exempt) continue;
     await retryingCall(say`adding ${resource} ${floodName(tag)}`, signal, async (limit) => {
       try {
-        await kube.create(resource, objectOf(resource, tag), {}, limit);
+        await kube.create(resource, floodManifest(resource, tag), {}, limit);
       } catch (error) {
-        if (kubeStatusOf(error)?.reason !== "AlreadyExists") throw error;
+        if (kubeErrorStatus(error)?.reason !== "AlreadyExists") throw error;
       }
     });
   }
@@ -44,14 +44,14 @@ export async function stopFlood(tag: string, kube: KubeClient, signal: AbortSign
   for (const resource of FLOOD_RESOURCES) {
     await retryingCall(say`removing ${resource} ${floodName(tag)}`, signal, async (limit) => {
       const server = kube.servers[attempt++ % kube.servers.length];
-      const there = await kube.remove(resource, floodName(tag), server === undefined ? {} : { server }, limit);
-      if (there) removed.push(resource);
+      const existed = await kube.remove(resource, floodName(tag), server === undefined ? {} : { server }, limit);
+      if (existed) removed.push(resource);
     });
   }
   return { removed, last };
 }
 
-function objectOf(resource: KubeResource, tag: string): KubeObject {
+function floodManifest(resource: KubeResource, tag: string): KubeObject {
   const name = floodName(tag);
   const metadata = { name, labels: { "app.kubernetes.io/managed-by": "firedrill", [STEP_LABEL]: tag } };
   const group = (of: string) => ({ kind: "Group", apiGroup: ROLES, name: of });

@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { execPath } from "node:process";
 import { createInterface } from "node:readline";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { FloodEvidence, FloodWindow } from "../../../core/kube/flood.ts";
 import { say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
@@ -30,23 +30,23 @@ export async function startFlood(settings: FloodSettings, withinMs: number, sign
   const flood: Flood = { process, ended, last: null };
   floods.set(settings.tag, flood);
   const risen = deferred<FloodEvidence>();
-  let said = "";
+  let errorOutput = "";
   process.stderr.on("data", (piece: Buffer) => {
-    said = `${said}${piece.toString("utf8")}`.slice(-2000);
+    errorOutput = `${errorOutput}${piece.toString("utf8")}`.slice(-2000);
   });
   // If the process has already exited, the close handler reports that.
   process.stdin.on("error", () => undefined);
   process.stdin.write(`${JSON.stringify(settings)}\n`);
   createInterface({ input: process.stdout }).on("line", (line) => {
-    const told = parseJson(line) as FloodLine | undefined;
-    if (!isObject(told)) return;
-    if ("window" in told) flood.last = told.window;
-    else if ("risen" in told) risen.resolve(told.risen);
-    else said = told.problem;
+    const message = parseJson(line) as FloodLine | undefined;
+    if (!isObject(message)) return;
+    if ("window" in message) flood.last = message.window;
+    else if ("risen" in message) risen.resolve(message.risen);
+    else errorOutput = message.problem;
   });
   process.once("close", () => {
-    const why = said.trim().split("\n").at(-1) ?? "";
-    risen.reject(errorOf("TARGET_FAILED_TO_START", say`the flood ended by itself${why === "" ? "" : `: ${why}`}`));
+    const why = errorOutput.trim().split("\n").at(-1) ?? "";
+    risen.reject(createError("TARGET_FAILED_TO_START", say`the flood ended by itself${why === "" ? "" : `: ${why}`}`));
   });
   using limit = deadline(say`the flood to rise`, withinMs, signal);
   try {

@@ -1,5 +1,5 @@
 // Pure functions that decide from measurements whether a flood is strong enough.
-import type { FloodWindow, Served } from "../../../core/kube/flood.ts";
+import type { ClientStats, FloodWindow } from "../../../core/kube/flood.ts";
 
 /** Kubernetes' own SLO for calls (sig-scalability, API call latency). */
 const SLOW_MS = 1000;
@@ -9,7 +9,7 @@ const TIMES_SLOWER = 3;
 export const RENEWAL_MS = 5000;
 
 /** Whether the flood affects an ordinary client. */
-export function isFelt(before: FloodWindow, now: FloodWindow): boolean {
+export function hasImpact(before: FloodWindow, now: FloodWindow): boolean {
   const { p99Ms, rejected } = now.ordinary;
   return (p99Ms > SLOW_MS && p99Ms > before.ordinary.p99Ms * TIMES_SLOWER) || (rejected > 0 && before.ordinary.rejected === 0);
 }
@@ -27,7 +27,7 @@ export interface Sample {
 }
 
 /** Summarises these requests. A pending one counts with its wait so far. */
-export function servedOf(samples: readonly Sample[], nowMs: number): Served {
+export function summarizeRequests(samples: readonly Sample[], nowMs: number): ClientStats {
   const times = samples.map(({ startedMs, tookMs }) => tookMs ?? nowMs - startedMs).toSorted((a, b) => a - b);
   const count = (outcome: Sample["outcome"]): number => samples.filter((sample) => sample.outcome === outcome).length;
   return {

@@ -3,7 +3,7 @@
 import { type KubeClient, STEP_LABEL } from "../../../core/kube/client.ts";
 import { floodName } from "../../../core/kube/flood.ts";
 import type { KubeObject } from "../../../core/kube/objects.ts";
-import { recorded } from "../../../core/records/recorded.ts";
+import { recordField } from "../../../core/records/recorded.ts";
 import type { Residue } from "../../../core/target/target.ts";
 import { say } from "../../../text/say.ts";
 import { groupBy } from "../../../util/group-by.ts";
@@ -30,7 +30,7 @@ export async function findFloods(
     const isOurs = objects.some(({ name }) => name === floodName(tag));
     return {
       kind: "flood",
-      ...recorded("what", say`rights of simulated clients (${what}) of the step ${tag}`),
+      ...recordField("what", say`rights of simulated clients (${what}) of the step ${tag}`),
       fix: isOurs ? [{ op: "kube.endFlood", tag }] : [],
     };
   });

@@ -14,16 +14,16 @@ import { type KubeObject, type Namespace, type Node, objectName, type Workload }
 import type { Permission } from "../../../core/kube/permission.ts";
 import { WEBHOOK_CONFIGURATIONS } from "../../../core/kube/webhooks.ts";
 import type { Op } from "../../../core/operations/index.ts";
-import { inOne, recorded } from "../../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../../core/records/recorded.ts";
 import type { Residue } from "../../../core/target/target.ts";
 import { say } from "../../../text/say.ts";
 import { findStrayCanaries, strayResidue } from "../canaries.ts";
 import { FLOOD_RESOURCES } from "../flood/ops.ts";
-import { heldBy } from "../namespace-held.ts";
+import { findDeletionBlocker } from "../namespace-held.ts";
 import { removedLabels } from "../node-label.ts";
 import { findFences } from "../restore/velero/fence.ts";
 import { findFloods } from "./flood.ts";
-import { findHeldWebhooks, pastWebhooks } from "./webhooks.ts";
+import { findHeldWebhooks, withWebhookBypass } from "./webhooks.ts";
 
 /** Permissions that `findKubeResidue` needs. */
 export const RESIDUE_PERMISSIONS: readonly Permission[] = [
@@ -45,7 +45,7 @@ export const RESIDUE_PERMISSIONS: readonly Permission[] = [
 /** Nodes cordoned, workloads scaled and namespaces created by a drill. Throws if the API does not answer. */
 export async function findKubeResidue(kube: KubeClient, ignoreTags: readonly string[], signal: AbortSignal): Promise<readonly Residue[]> {
   const held = { labelSelector: STEP_LABEL };
-  const counts = (object: KubeObject): boolean => !isIgnored(stepOf(object), ignoreTags);
+  const counts = (object: KubeObject): boolean => !isIgnored(stepTag(object), ignoreTags);
   const [nodes, unlabelled, fenced, deployments, statefulSets, namespaces, strays, webhooks, floods, policies] = await Promise.all([
     kube.list<Node>("nodes", held, signal),
     kube.list<Node>("nodes", { labelSelector: UNLABELLED_LABEL }, signal),
@@ -67,7 +67,7 @@ export async function findKubeResidue(kube: KubeClient, ignoreTags: readonly str
     ...floods,
     ...nodes.items.filter(counts).map(nodeResidue),
     ...unlabelled.items.flatMap((node) => labelsResidue(node, ignoreTags)),
-    ...fenced.items.filter((node) => !isIgnored(fenceOf(node), ignoreTags)).map(fenceResidue),
+    ...fenced.items.filter((node) => !isIgnored(fenceTag(node), ignoreTags)).map(fenceResidue),
     ...scaled,
     // Webhooks come after the workloads that serve them.
     ...webhooks,
@@ -80,7 +80,7 @@ export async function findKubeResidue(kube: KubeClient, ignoreTags: readonly str
   ];
 }
 
-function stepOf({ metadata }: KubeObject): string {
+function stepTag({ metadata }: KubeObject): string {
   return metadata.labels?.[STEP_LABEL] ?? "";
 }
 
@@ -101,33 +101,33 @@ function labelsResidue(node: Node, ignoreTags: readonly string[]): readonly Resi
   const taken = Object.entries(removedLabels(node));
   const fix = taken.map(([key, value]): Op => ({ op: "kube.labelNode", node: name, key, value, tag }));
   const names = taken.map(([key]) => key).join(", ");
-  return [{ kind: "node-label", ...recorded("what", say`node ${name} is without labels that the step ${tag} removed: ${names}`), fix }];
+  return [{ kind: "node-label", ...recordField("what", say`node ${name} is without labels that the step ${tag} removed: ${names}`), fix }];
 }
 
 function nodeResidue(node: Node): Residue {
   const { name } = node.metadata;
   return {
     kind: "node-cordoned",
-    ...recorded(
+    ...recordField(
       "what",
       node.spec?.unschedulable === true
-        ? say`node ${name} is cordoned by the step ${stepOf(node)}`
-        : say`node ${name} is marked by the step ${stepOf(node)}`,
+        ? say`node ${name} is cordoned by the step ${stepTag(node)}`
+        : say`node ${name} is marked by the step ${stepTag(node)}`,
     ),
-    fix: [{ op: "kube.cordon", node: name, unschedulable: false, tag: stepOf(node) }],
+    fix: [{ op: "kube.cordon", node: name, unschedulable: false, tag: stepTag(node) }],
   };
 }
 
-function fenceOf({ metadata }: KubeObject): string {
+function fenceTag({ metadata }: KubeObject): string {
   return metadata.labels?.[FENCE_LABEL] ?? "";
 }
 
 /** Stopped machines are started first, by the residue found on the machines themselves. */
 function fenceResidue(node: Node): Residue {
-  const [{ name }, tag] = [node.metadata, fenceOf(node)];
+  const [{ name }, tag] = [node.metadata, fenceTag(node)];
   return {
     kind: "node-fenced",
-    ...recorded("what", say`node ${name} is tainted as out of service by the step ${tag}`),
+    ...recordField("what", say`node ${name} is tainted as out of service by the step ${tag}`),
     fix: [{ op: "node.unfence", node: name, tag }],
   };
 }
@@ -140,15 +140,15 @@ async function scaledResidue(
 ): Promise<Residue> {
   const { name, namespace = "default", annotations } = workload.metadata;
   const noted = annotations?.[REPLICAS_ANNOTATION] ?? "";
-  const what = say`${resource === "deployments" ? "Deployment" : "StatefulSet"} ${objectName(workload)} is scaled to ${workload.spec?.replicas ?? 1} by the step ${stepOf(workload)}`;
+  const what = say`${resource === "deployments" ? "Deployment" : "StatefulSet"} ${objectName(workload)} is scaled to ${workload.spec?.replicas ?? 1} by the step ${stepTag(workload)}`;
   // Without a valid recorded count, an operator has to choose one.
   if (!/^\d{1,9}$/.test(noted))
-    return { kind: "scaled", ...recorded("what", inOne(what, say`how many replicas it had is not noted on it`)), fix: [] };
+    return { kind: "scaled", ...recordField("what", joinClauses(what, say`how many replicas it had is not noted on it`)), fix: [] };
   const back: Op = { op: "kube.scale", resource, namespace, name, replicas: Number(noted), tag: null };
   return {
     kind: "scaled",
-    ...recorded("what", inOne(what, say`it had ${noted}`)),
-    fix: await pastWebhooks(workload, back, kube, signal),
+    ...recordField("what", joinClauses(what, say`it had ${noted}`)),
+    fix: await withWebhookBypass(workload, back, kube, signal),
   };
 }
 
@@ -156,23 +156,26 @@ async function scaledResidue(
 function namespaceResidue(namespace: Namespace): Residue {
   const { name, labels, annotations, deletionTimestamp } = namespace.metadata;
   const what = say`namespace ${name} of the run ${labels?.[RUN_LABEL] ?? ""}`;
-  const told = (says: Parameters<typeof recorded>[1], fix: Residue["fix"]): Residue => ({
+  const toResidue = (says: Parameters<typeof recordField>[1], fix: Residue["fix"]): Residue => ({
     kind: "namespace",
-    ...recorded("what", says),
+    ...recordField("what", says),
     fix,
   });
   // We did not label a namespace with another name, and it could contain anything.
-  if (!name.startsWith("firedrill-")) return told(what, []);
+  if (!name.startsWith("firedrill-")) return toResidue(what, []);
   if (deletionTimestamp !== undefined) {
-    const held = heldBy(namespace);
+    const held = findDeletionBlocker(namespace);
     return {
-      ...told(held === null ? say`Kubernetes is still deleting ${what}` : say`Kubernetes can't delete ${what} yet: ${held.why}`, []),
+      ...toResidue(held === null ? say`Kubernetes is still deleting ${what}` : say`Kubernetes can't delete ${what} yet: ${held.why}`, []),
       harmless: true,
     };
   }
   const velero = annotations?.[VELERO_ANNOTATION];
-  if (velero !== undefined) return { ...told(what, [{ op: "kube.discardVeleroCopy", tag: stepOf(namespace), velero }]), kind: "copy" };
+  if (velero !== undefined)
+    return { ...toResidue(what, [{ op: "kube.discardVeleroCopy", tag: stepTag(namespace), velero }]), kind: "copy" };
   const fix: Residue["fix"] = [{ op: "kube.deleteNamespace", name }];
   const kept = annotations?.[KEPT_ANNOTATION];
-  return kept === undefined ? told(what, fix) : { ...told(say`Kubernetes refused to delete ${what}: ${kept}`, fix), harmless: true };
+  return kept === undefined
+    ? toResidue(what, fix)
+    : { ...toResidue(say`Kubernetes refused to delete ${what}: ${kept}`, fix), harmless: true };
 }

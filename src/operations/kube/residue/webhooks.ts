@@ -1,12 +1,12 @@
 // Finds webhooks that drills added or opened, and handles workloads whose own webhooks would block their recovery.
 
-import { passesByItself } from "../../../clients/kube/retry.ts";
+import { transientStatus } from "../../../clients/kube/retry.ts";
 import { type KubeClient, STEP_LABEL, WEBHOOKS_ANNOTATION } from "../../../core/kube/client.ts";
 import type { Workload } from "../../../core/kube/objects.ts";
-import { deadWebhookName, failClosedWithout, WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../../core/kube/webhooks.ts";
-import { throughWebhooks } from "../../../core/operations/builders.ts";
+import { deadWebhookName, findFailClosedWebhooks, WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../../core/kube/webhooks.ts";
+import { withWebhooksOpen } from "../../../core/operations/builders.ts";
 import type { Op } from "../../../core/operations/index.ts";
-import { recorded } from "../../../core/records/recorded.ts";
+import { recordField } from "../../../core/records/recorded.ts";
 import type { Residue } from "../../../core/target/target.ts";
 import { say } from "../../../text/say.ts";
 
@@ -20,7 +20,7 @@ export async function findHeldWebhooks(
     WEBHOOK_CONFIGURATIONS.map((resource) =>
       unlessRefused([], signal, async () => {
         const { items } = await kube.list<WebhookConfiguration>(resource, { labelSelector: STEP_LABEL }, signal);
-        return items.filter(counts).map((configuration) => residueOf(resource, configuration));
+        return items.filter(counts).map((configuration) => webhookResidue(resource, configuration));
       }),
     ),
   );
@@ -28,21 +28,21 @@ export async function findHeldWebhooks(
 }
 
 /** Wraps `back` in operations that open and close the webhooks served only by this workload's pods. */
-export async function pastWebhooks(workload: Workload, back: Op, kube: KubeClient, signal: AbortSignal): Promise<readonly Op[]> {
-  const closed = await unlessRefused([], signal, async () => failClosedWithout(workload, kube, signal));
-  return throughWebhooks(closed, back, workload.metadata.labels?.[STEP_LABEL] ?? "");
+export async function withWebhookBypass(workload: Workload, back: Op, kube: KubeClient, signal: AbortSignal): Promise<readonly Op[]> {
+  const closed = await unlessRefused([], signal, async () => findFailClosedWebhooks(workload, kube, signal));
+  return withWebhooksOpen(closed, back, workload.metadata.labels?.[STEP_LABEL] ?? "");
 }
 
-function residueOf(resource: (typeof WEBHOOK_CONFIGURATIONS)[number], { metadata }: WebhookConfiguration): Residue {
+function webhookResidue(resource: (typeof WEBHOOK_CONFIGURATIONS)[number], { metadata }: WebhookConfiguration): Residue {
   const { name, labels, annotations } = metadata;
   const tag = labels?.[STEP_LABEL] ?? "";
   if (annotations?.[WEBHOOKS_ANNOTATION] !== undefined) {
-    const what = recorded("what", say`webhooks of ${name} let everything pass that they cannot check, opened by the step ${tag}`);
+    const what = recordField("what", say`webhooks of ${name} let everything pass that they cannot check, opened by the step ${tag}`);
     return { kind: "webhook", ...what, tag, fix: [{ op: "kube.closeWebhooks", resource, name }] };
   }
   // A webhook with another name is not ours, even if it carries our label.
   const fix: readonly Op[] = name === deadWebhookName(tag) ? [{ op: "kube.removeWebhook", tag }] : [];
-  return { kind: "webhook", ...recorded("what", say`webhook ${name} of the step ${tag} refuses every new pod`), fix };
+  return { kind: "webhook", ...recordField("what", say`webhook ${name} of the step ${tag} refuses every new pod`), fix };
 }
 
 /** The result of `ask`, or `otherwise` on a permanent error. */
@@ -51,7 +51,7 @@ export async function unlessRefused<T>(otherwise: T, signal: AbortSignal, ask: (
     return await ask();
   } catch (error) {
     signal.throwIfAborted();
-    if (passesByItself(error) !== undefined) throw error;
+    if (transientStatus(error) !== undefined) throw error;
     return otherwise;
   }
 }

@@ -1,8 +1,8 @@
 // Saves a namespace's objects to a file, to compare a rebuild against and to restore whatever git lacks.
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
-import { kindsOf, pagesOf, said } from "../../../clients/kube/inventory.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { discoverKinds, listPages, responseMessage } from "../../../clients/kube/inventory.ts";
+import { createError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import type { KubeObject } from "../../../core/kube/objects.ts";
 import { joinTexts } from "../../../text/lists.ts";
@@ -29,30 +29,30 @@ export interface KeptObject {
 
 const PAGE = 500;
 /** Created by Kubernetes itself, plus Jobs, which must not run twice. */
-const OF_THE_CLUSTER = /^(Endpoints|Job) |^ConfigMap .*\/kube-root-ca\.crt$|^ServiceAccount .*\/default$/;
-const MADE_SECRETS = new Set(["helm.sh/release.v1", "kubernetes.io/service-account-token"]);
+const NOT_KEPT = /^(Endpoints|Job) |^ConfigMap .*\/kube-root-ca\.crt$|^ServiceAccount .*\/default$/;
+const GENERATED_SECRETS = new Set(["helm.sh/release.v1", "kubernetes.io/service-account-token"]);
 /** Created first, because other objects are rejected without them. */
 const FIRST = /^(Namespace|ServiceAccount|Role) /;
 
 /** Lists the objects that users applied. Owned objects are left to their controllers. */
-export async function objectsIn(namespace: string, kube: KubeClient, signal: AbortSignal): Promise<readonly KeptObject[]> {
+export async function listAppliedObjects(namespace: string, kube: KubeClient, signal: AbortSignal): Promise<readonly KeptObject[]> {
   const own = await kube.get("namespaces", namespace, {}, signal);
   if (own === null) return [];
   const found: KeptObject[] = [{ what: `Namespace ${namespace}`, path: "/api/v1/namespaces", object: own }];
   for (const {
     kind,
     paths: [path = ""],
-  } of await kindsOf(kube, signal, namespace)) {
-    for await (const page of pagesOf(kube, path, PAGE, signal))
+  } of await discoverKinds(kube, signal, namespace)) {
+    for await (const page of listPages(kube, path, PAGE, signal))
       found.push(...(page as readonly Stored[]).map((object) => ({ what: `${kind} ${namespace}/${object.metadata.name}`, path, object })));
   }
   return found.filter(
-    ({ what, object }) => !object.metadata.ownerReferences?.length && !OF_THE_CLUSTER.test(what) && !MADE_SECRETS.has(object.type ?? ""),
+    ({ what, object }) => !object.metadata.ownerReferences?.length && !NOT_KEPT.test(what) && !GENERATED_SECRETS.has(object.type ?? ""),
   );
 }
 
 export async function keepObjects({ namespace, file }: Place, kube: KubeClient, signal: AbortSignal): Promise<Json> {
-  const objects = await objectsIn(namespace, kube, signal);
+  const objects = await listAppliedObjects(namespace, kube, signal);
   makeFolder(dirname(file), 0o700);
   writeFileAtomic(file, JSON.stringify(objects));
   return { objects: objects.length };
@@ -67,21 +67,21 @@ export async function bringObjectsBack({ namespace, file }: Place, kube: KubeCli
   const isSettled = async (): Promise<true | undefined> =>
     (await kube.get("namespaces", namespace, {}, signal))?.metadata.deletionTimestamp === undefined || undefined;
   await poll(isSettled, { everyMs: 500, signal });
-  const there = new Set((await objectsIn(namespace, kube, signal)).map(({ what }) => what));
-  const missing = readKept(file).filter(({ what }) => !there.has(what));
+  const present = new Set((await listAppliedObjects(namespace, kube, signal)).map(({ what }) => what));
+  const missing = readKept(file).filter(({ what }) => !present.has(what));
   const refused: string[] = [];
   for (const { what, path, object } of missing.toSorted((a, b) => Number(FIRST.test(b.what)) - Number(FIRST.test(a.what)))) {
-    const { status, body } = await kube.raw(path, { post: creatable(what, object) }, signal);
-    if (status >= 300 && status !== 409) refused.push(`${what}: ${said(parseJson(body), status)}`);
+    const { status, body } = await kube.raw(path, { post: toCreatable(what, object) }, signal);
+    if (status >= 300 && status !== 409) refused.push(`${what}: ${responseMessage(parseJson(body), status)}`);
   }
   if (refused.length > 0)
-    throw errorOf("KUBE_CALL_FAILED", say`not put back: ${joinTexts(refused.slice(0, 5), ";")}`, say`create them by hand from ${file}`);
+    throw createError("KUBE_CALL_FAILED", say`not put back: ${joinTexts(refused.slice(0, 5), ";")}`, say`create them by hand from ${file}`);
   rmSync(file);
   return { created: missing.length };
 }
 
 /** Strips the fields that the cluster assigned. */
-function creatable(what: string, { metadata: { name, namespace, labels, annotations = {} }, spec, ...rest }: Stored): object {
+function toCreatable(what: string, { metadata: { name, namespace, labels, annotations = {} }, spec, ...rest }: Stored): object {
   const own = Object.entries(annotations).filter(([key]) => !/^(pv|volume)\.(beta\.)?kubernetes\.io\//.test(key));
   const assigned: Readonly<Record<string, readonly string[]>> = {
     Service: spec?.clusterIP === "None" ? [] : ["clusterIP", "clusterIPs"],

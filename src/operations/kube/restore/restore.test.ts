@@ -7,7 +7,7 @@ import type { KubeObject } from "../../../core/kube/objects.ts";
 import { KubeError } from "../../../core/kube/status.ts";
 import { say } from "../../../text/say.ts";
 import { findKubeResidue } from "../residue/residue.ts";
-import { progressOf } from "./gitops.ts";
+import { syncProgress } from "./gitops.ts";
 import { discardVeleroCopy } from "./velero/discard.ts";
 import { raiseFence } from "./velero/fence.ts";
 
@@ -90,7 +90,7 @@ test("an Application for another cluster is not synced, and an earlier success d
       status,
     } as KubeObject);
   const appliers = await findAppliers(kube, ["shop"], signal);
-  expect(appliers.map((each) => [each.name, progressOf(each, "ours").state])).toEqual([["Application argocd/here", "unasked"]]);
+  expect(appliers.map((each) => [each.name, syncProgress(each, "ours").state])).toEqual([["Application argocd/here", "unasked"]]);
 });
 
 test("a cluster without admission policies is refused", async () => {

@@ -1,12 +1,12 @@
 // Scratch namespaces for a restored copy, fenced while they are still empty.
 
 import { EXCLUDED_LABEL } from "../../../core/backup/velero.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { CANARY_RESOURCES, restrictedPod } from "../../../core/kube/canaries.ts";
 import { type KubeClient, RUN_LABEL, STEP_LABEL, VELERO_ANNOTATION } from "../../../core/kube/client.ts";
-import { conditionOf, isPodHealthy, type Pod } from "../../../core/kube/objects.ts";
-import { outputIn } from "../../../core/kube/pod-output.ts";
-import { kubeStatusOf } from "../../../core/kube/status.ts";
+import { findCondition, isPodHealthy, type Pod } from "../../../core/kube/objects.ts";
+import { runInPod } from "../../../core/kube/pod-output.ts";
+import { kubeErrorStatus } from "../../../core/kube/status.ts";
 import type { OpOf } from "../../../core/operations/index.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, sleep } from "../../../util/clock.ts";
@@ -27,8 +27,8 @@ export async function makeScratch(op: Copy, names: readonly string[], kube: Kube
   for (const name of names) {
     const metadata = { name, labels, annotations: { [VELERO_ANNOTATION]: op.velero } };
     await kube.create("namespaces", { metadata }, {}, signal).catch((error: unknown) => {
-      if (kubeStatusOf(error)?.code !== 409) throw error;
-      throw errorOf(
+      if (kubeErrorStatus(error)?.code !== 409) throw error;
+      throw createError(
         "GUARD_REFUSED",
         say`namespace "${name}" exists already`,
         say`wait until it is deleted, or run: firedrill recover --sweep`,
@@ -61,29 +61,29 @@ async function proveFence(
   let pod: Pod | null = null;
   for (; pod === null || !isPodHealthy(pod); await sleep(POLL_EVERY_MS, signal)) {
     if (starting.expired())
-      throw errorOf(
+      throw createError(
         "CANARY_REFUSED",
-        say`pod ${name} is not ready: ${whyNotReady(pod)}`,
+        say`pod ${name} is not ready: ${podNotReadyReason(pod)}`,
         say`name an image that the nodes can get: --image IMAGE`,
       );
     pod = await kube.get<Pod>("pods", name, { namespace }, signal);
     // Refused until the namespace has its service account.
     if (pod === null)
       await kube.create("pods", { metadata: { name, namespace }, spec }, {}, signal).catch((error: unknown) => {
-        if (kubeStatusOf(error)?.message.includes("service account") !== true) throw error;
+        if (kubeErrorStatus(error)?.message.includes("service account") !== true) throw error;
       });
   }
   const canary = pod;
   const isOpen = async (): Promise<boolean> =>
-    (await outputIn(kube, canary, { argv: ["sh", "-c", REACH], withinMs: 10_000 }, signal)) === "open";
+    (await runInPod(kube, canary, { argv: ["sh", "-c", REACH], withinMs: 10_000 }, signal)) === "open";
   const cure = say`leave its pods idle, or restore into a test cluster with workloads: open`;
   if (!(await isOpen()))
-    throw errorOf("GUARD_REFUSED", say`the copy's isolation can't be proved: a pod reaches no API server even without it`, cure);
+    throw createError("GUARD_REFUSED", say`the copy's isolation can't be proved: a pod reaches no API server even without it`, cure);
   await fence();
   using applying = deadline(say`the network policy`, POLICY_MS, signal);
   for (let shut = 0; shut < 2; await sleep(POLL_EVERY_MS, signal)) {
     if (applying.expired())
-      throw errorOf("GUARD_REFUSED", say`this cluster doesn't enforce network policies, so the copy could reach live systems`, cure);
+      throw createError("GUARD_REFUSED", say`this cluster doesn't enforce network policies, so the copy could reach live systems`, cure);
     shut = (await isOpen()) ? 0 : shut + 1;
   }
   await kube.remove("pods", name, { namespace }, signal);
@@ -98,13 +98,13 @@ export function containerStates(pod: Pod | null): ContainerStates {
 }
 
 /** The reason a pod is not ready, in the cluster's own words. */
-export function whyNotReady(pod: Pod | null): string {
+export function podNotReadyReason(pod: Pod | null): string {
   const states = containerStates(pod)
     .filter(({ ready }) => !ready)
     .map(({ state }) => state?.waiting ?? state?.terminated);
-  const unscheduled = conditionOf(pod ?? {}, "PodScheduled")?.message;
-  const said = states.map((state) => [state?.reason, state?.message].filter(Boolean).join(": ")).find(Boolean);
-  return unscheduled ?? said ?? conditionOf(pod ?? {}, "Ready")?.message ?? pod?.status?.phase ?? "Pending";
+  const unscheduled = findCondition(pod ?? {}, "PodScheduled")?.message;
+  const reason = states.map((state) => [state?.reason, state?.message].filter(Boolean).join(": ")).find(Boolean);
+  return unscheduled ?? reason ?? findCondition(pod ?? {}, "Ready")?.message ?? pod?.status?.phase ?? "Pending";
 }
 
 /** The name of the object that requests a restore from an operator. */

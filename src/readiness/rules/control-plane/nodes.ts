@@ -1,5 +1,5 @@
 import { oneOrMany, say } from "../../../text/say.ts";
-import { capped } from "../../../util/capped.ts";
+import { capNames } from "../../../util/capped.ts";
 import { defineRule } from "../../rule.ts";
 
 export const controlPlaneNodes = defineRule({
@@ -19,7 +19,7 @@ export const controlPlaneNodes = defineRule({
       : [
           {
             subject: "",
-            what: say`There ${oneOrMany(all.length, "is 1 control plane node", "are # control plane nodes")}: ${capped(all.map(({ name }) => name))}.`,
+            what: say`There ${oneOrMany(all.length, "is 1 control plane node", "are # control plane nodes")}: ${capNames(all.map(({ name }) => name))}.`,
           },
         ];
   },

@@ -1,9 +1,9 @@
 import { say } from "../../../text/say.ts";
-import { capped } from "../../../util/capped.ts";
+import { capNames } from "../../../util/capped.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import { defineRule } from "../../rule.ts";
 
-const FEWEST = 3;
+const MIN_NODES = 3;
 
 export const controlPlaneZones = defineRule({
   id: "control-plane-zones",
@@ -15,7 +15,7 @@ export const controlPlaneZones = defineRule({
   source: "https://kubernetes.io/docs/setup/best-practices/multiple-zones/",
   judge: ({ planes: { all, oneMachine } }) => {
     if (oneMachine) return [{ unchecked: say`everything runs on this one machine` }];
-    if (all.length < FEWEST) return [{ unchecked: say`fewer than three control plane nodes show in the API` }];
+    if (all.length < MIN_NODES) return [{ unchecked: say`fewer than three control plane nodes show in the API` }];
     if (all.some(({ zone }) => zone === null))
       return [{ unchecked: say`control plane nodes have no label topology.kubernetes.io/zone: label them with their zone, rack or host` }];
     return [...groupBy(all, ({ zone }) => zone ?? "")].flatMap(([zone, planes]) =>
@@ -26,7 +26,7 @@ export const controlPlaneZones = defineRule({
             {
               subject: zone,
               what: say`Zone ${zone} holds ${planes.length} of ${all.length} control plane nodes.`,
-              evidence: [capped(planes.map(({ name }) => name))],
+              evidence: [capNames(planes.map(({ name }) => name))],
             },
           ],
     );

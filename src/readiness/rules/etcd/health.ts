@@ -1,6 +1,6 @@
 import { CAUGHT_UP_ENTRIES } from "../../../core/target/view.ts";
 import { counted, say } from "../../../text/say.ts";
-import { defineRule, type Found } from "../../rule.ts";
+import { defineRule, type RuleFinding } from "../../rule.ts";
 
 export const etcdHealth = defineRule({
   id: "etcd-health",
@@ -15,7 +15,7 @@ export const etcdHealth = defineRule({
     if (asked.length === 0)
       return [{ unchecked: say`etcd cannot be asked from here: add its hosts or endpoints to firedrill.config.yaml` }];
     const newest = Math.max(...asked.map(({ raftIndex }) => raftIndex ?? 0));
-    const found = asked.flatMap((member): readonly Found[] => {
+    const found = asked.flatMap((member): readonly RuleFinding[] => {
       const { name, answers, learner, alarms, raftIndex } = member;
       if (!answers) return [{ subject: name, what: say`${name} does not answer.` }];
       const behind = raftIndex === null ? 0 : newest - raftIndex;

@@ -1,8 +1,8 @@
 import { counted, say } from "../../../text/say.ts";
-import { capped } from "../../../util/capped.ts";
+import { capNames } from "../../../util/capped.ts";
 import { defineRule } from "../../rule.ts";
 
-const FEWEST = 3;
+const MIN_MEMBERS = 3;
 
 export const etcdMembers = defineRule({
   id: "etcd-members",
@@ -18,12 +18,12 @@ export const etcdMembers = defineRule({
       ...etcd.strays.filter(({ learner }) => !learner),
     ].map(({ name }) => name);
     const count = voters.length;
-    if (count >= FEWEST && count % 2 === 1) return [];
-    const severity = count >= FEWEST ? "medium" : "high";
+    if (count >= MIN_MEMBERS && count % 2 === 1) return [];
+    const severity = count >= MIN_MEMBERS ? "medium" : "high";
     const what =
       count < 3
         ? say`etcd has ${counted(count, "member")} and survives no failure.`
         : say`etcd has ${counted(count, "member")} and survives the loss of ${Math.floor((count - 1) / 2)}.`;
-    return [{ subject: "", severity, what, evidence: [capped(voters)] }];
+    return [{ subject: "", severity, what, evidence: [capNames(voters)] }];
   },
 });

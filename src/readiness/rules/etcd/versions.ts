@@ -1,10 +1,10 @@
 import { say } from "../../../text/say.ts";
-import { capped } from "../../../util/capped.ts";
-import { defineRule, type Found } from "../../rule.ts";
+import { capNames } from "../../../util/capped.ts";
+import { defineRule, type RuleFinding } from "../../rule.ts";
 import { isOlder, parseVersion } from "../../versions.ts";
 
 /** Oldest etcd that kubeadm accepts, from each Kubernetes release on: cmd/kubeadm/app/constants, MinExternalEtcdVersion. */
-const WANTED = [
+const MIN_ETCD_VERSIONS = [
   { since: "1.34.2", etcd: "3.5.24" },
   { since: "1.34.0", etcd: "3.5.21" },
   { since: "1.33.6", etcd: "3.5.24" },
@@ -16,7 +16,7 @@ const WANTED = [
 ] as const;
 
 /** First patch release from which upgrading to the next minor version is safe: etcd.io, upgrade_3_6 and upgrade_3_7. */
-const TRAPS = [
+const UPGRADE_PREREQUISITES = [
   { minor: 5, next: "3.6", first: "3.5.32" },
   { minor: 6, next: "3.7", first: "3.6.11" },
 ] as const;
@@ -33,7 +33,7 @@ export const etcdVersions = defineRule({
     const versions = [...new Set(members.flatMap(({ version }) => version ?? []))].toSorted((a, b) => (isOlder(a, b) ? -1 : 1));
     const [oldest] = versions;
     if (oldest === undefined) return [];
-    const found: Found[] = [];
+    const found: RuleFinding[] = [];
     if (versions.length > 1) {
       const evidence = members.map(({ name, version }) => `${name} ${version ?? "?"}`);
       found.push({ subject: "mixed", what: say`Members run different versions: ${versions.join(", ")}.`, evidence });
@@ -41,17 +41,17 @@ export const etcdVersions = defineRule({
     // etcd's own warning about 3.5.0 to 3.5.2.
     const corrupting = members.filter(({ version }) => /^3\.5\.[0-2]$/.test(version ?? ""));
     if (corrupting.length > 0) {
-      const names = capped(corrupting.map(({ name }) => name));
+      const names = capNames(corrupting.map(({ name }) => name));
       found.push({
         subject: "corrupting",
         severity: "high",
         what: say`${names}: etcd ${corrupting[0]?.version ?? ""} can corrupt data when it is killed.`,
       });
     }
-    const wanted = parseVersion(kubernetes) === null ? undefined : WANTED.find(({ since }) => !isOlder(kubernetes, since));
+    const wanted = parseVersion(kubernetes) === null ? undefined : MIN_ETCD_VERSIONS.find(({ since }) => !isOlder(kubernetes, since));
     if (wanted !== undefined && isOlder(oldest, wanted.etcd))
       found.push({ subject: "too-old", what: say`etcd ${oldest} is older than Kubernetes ${kubernetes} wants (${wanted.etcd}).` });
-    const trap = TRAPS.find(({ minor: at, first }) => parseVersion(oldest)?.minor === at && isOlder(oldest, first));
+    const trap = UPGRADE_PREREQUISITES.find(({ minor: at, first }) => parseVersion(oldest)?.minor === at && isOlder(oldest, first));
     if (trap !== undefined)
       found.push({
         subject: "upgrade",

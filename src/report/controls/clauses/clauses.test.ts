@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { failedRecord, killedRecord, passedRecord } from "../../../../test/fixtures/record.ts";
 import { entry, startedAs } from "../../../../test/support/index-entries.ts";
-import { all, parseMarkup, textOf, unsafeCharacters } from "../../../../test/support/markup-check.ts";
+import { all, parseMarkup, textContent, unsafeCharacters } from "../../../../test/support/markup-check.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { CHINESE } from "../../../text/languages.ts";
 import { messageText } from "../../../text/say.ts";
@@ -32,8 +32,8 @@ function model(input: Partial<IndexInput>, scope: Partial<ClausesScope> = {}): C
 }
 
 function cells(of: ClausesModel, heading: string): readonly string[] {
-  const row = all(parseMarkup(renderClauses(of), true), "tr").find((each) => textOf(each).startsWith(heading));
-  return row === undefined ? [] : all(row, "td").map(textOf);
+  const row = all(parseMarkup(renderClauses(of), true), "tr").find((each) => textContent(each).startsWith(heading));
+  return row === undefined ? [] : all(row, "td").map(textContent);
 }
 
 test("passed and failed runs are listed by quarter, and attempts without a result are omitted", () => {

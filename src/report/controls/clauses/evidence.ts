@@ -28,7 +28,7 @@ function trait(id: RunTrait, title: Message): EvidenceKind {
   return { title, inRun: ({ record }) => record.traits.includes(id) };
 }
 
-function measured(kind: string, title: Message): EvidenceKind {
+function objectiveEvidence(kind: string, title: Message): EvidenceKind {
   return { title, inRun: ({ record }) => record.objectives.some((each) => each.kind.startsWith(kind) && each.verdict !== "inconclusive") };
 }
 
@@ -55,9 +55,9 @@ export const EVIDENCE = {
   redundancy: trait("redundancyRestored", say`Redundancy lost and regained`),
   normal: trait("normalRestored", say`Return to normal checked`),
   journal: trait("journalSealed", say`Sealed journal`),
-  rto: measured("rto", say`Recovery time compared with a limit`),
-  rpo: measured("rpo", say`Data loss compared with a limit`),
-  alarm: measured("detection", say`Time to alarm compared with a limit`),
+  rto: objectiveEvidence("rto", say`Recovery time compared with a limit`),
+  rpo: objectiveEvidence("rpo", say`Data loss compared with a limit`),
+  alarm: objectiveEvidence("detection", say`Time to alarm compared with a limit`),
   scenario: { title: say`Exercise scenario`, stated: ({ stated }) => stated.scenario },
   risk: { title: say`Risk behind the scenario`, stated: ({ stated }) => stated.risk },
   participants: { title: say`Participants and roles`, stated: ({ stated }) => stated.participants },

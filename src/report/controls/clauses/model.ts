@@ -1,17 +1,17 @@
 // Summarizes a period's runs and exercises by scenario, playbook and clause. Pure.
 
 import type { Outcome } from "../../../core/outcome.ts";
-import { placeOf } from "../../../core/records/subject.ts";
+import { targetArgument } from "../../../core/records/subject.ts";
 import { type Message, messageJson, type Text } from "../../../text/say.ts";
 import type { IndexEntry } from "../../history/attempts.ts";
 import type { IndexExercise } from "../../history/exercises.ts";
 import { type OpenFinding, openFindings } from "../../history/findings.ts";
 import type { IndexInput } from "../../history/model.ts";
-import { isWithin, lastDayOf, type Period } from "../../history/quarter.ts";
+import { isWithin, type Period, periodLastDay } from "../../history/quarter.ts";
 import type { KnownDrill } from "../coverage.ts";
 import { type DrilledRun, EVIDENCE, type EvidenceId, type EvidenceKind, SCENARIOS } from "./evidence.ts";
 import { FRAMEWORKS, type Framework } from "./frameworks.ts";
-import { type Standing, standingsOf } from "./standing.ts";
+import { type ClausePlaybookStatus, clausePlaybookStatuses } from "./standing.ts";
 
 export interface ClausesScope {
   readonly period: Period;
@@ -29,7 +29,7 @@ export interface Source {
   readonly stated?: readonly string[];
 }
 
-export interface Found {
+export interface FoundEvidence {
   readonly title: Message;
   /** In the period, oldest first. */
   readonly sources: readonly Source[];
@@ -44,9 +44,9 @@ export interface ClausesModel {
   readonly clusters: readonly string[];
   readonly results: readonly Source[];
   readonly problems: readonly Text[];
-  readonly evidence: Readonly<Record<EvidenceId, Found>>;
+  readonly evidence: Readonly<Record<EvidenceId, FoundEvidence>>;
   readonly neverExercised: readonly EvidenceId[];
-  readonly standings: readonly Standing[];
+  readonly standings: readonly ClausePlaybookStatus[];
   readonly exercises: readonly IndexExercise[];
   readonly findings: readonly OpenFinding[];
   readonly frameworks: readonly Framework[];
@@ -56,12 +56,12 @@ export const SCENARIO_IDS = Object.keys(SCENARIOS) as readonly EvidenceId[];
 
 /** Ignores runs after the period, so a late drill doesn't count for a past quarter. */
 export function clausesModel(input: IndexInput, { period, cluster, frameworks = FRAMEWORKS }: ClausesScope): ClausesModel {
-  const asOf = input.asOf < lastDayOf(period) ? input.asOf : lastDayOf(period);
-  const counts = (startedAt: string, on: string): boolean => startedAt < period.until && (cluster ?? on) === on;
+  const asOf = input.asOf < periodLastDay(period) ? input.asOf : periodLastDay(period);
+  const isInScope = (startedAt: string, on: string): boolean => startedAt < period.until && (cluster ?? on) === on;
   const runs = input.runs
-    .filter(({ record }) => counts(record.startedAt, placeOf(record.target)))
+    .filter(({ record }) => isInScope(record.startedAt, targetArgument(record.target)))
     .sort((a, b) => oldestFirst(a.record, b.record));
-  const exercises = (input.exercises ?? []).filter((each) => counts(each.startedAt, each.cluster)).sort(oldestFirst);
+  const exercises = (input.exercises ?? []).filter((each) => isInScope(each.startedAt, each.cluster)).sort(oldestFirst);
   const drilled = runs.filter(({ record }) => record.hasResult).map((run) => withDrills(run, input.drills ?? []));
   const ids = new Set(drilled.map(({ record }) => record.run));
   // An exercise that drilled nothing is only a statement of intent.
@@ -73,12 +73,12 @@ export function clausesModel(input: IndexInput, { period, cluster, frameworks = 
     period,
     asOf,
     recordsSince: runs[0]?.record.startedAt ?? null,
-    clusters: [...new Set(results.map(({ record }) => placeOf(record.target)))],
-    results: results.map(sourceOf),
+    clusters: [...new Set(results.map(({ record }) => targetArgument(record.target)))],
+    results: results.map(runSource),
     problems: input.problems ?? [],
     evidence,
     neverExercised: SCENARIO_IDS.filter((id) => evidence[id].sources.length === 0 && evidence[id].lastBefore === null),
-    standings: standingsOf(runs, exercises, input.planned ?? [], asOf, input.retirements ?? []),
+    standings: clausePlaybookStatuses(runs, exercises, input.planned ?? [], asOf, input.retirements ?? []),
     exercises: exercises.filter(({ startedAt }) => isWithin(period, startedAt)),
     findings: openFindings(runs, exercises, asOf),
     frameworks,
@@ -94,18 +94,18 @@ function withDrills(run: IndexEntry, known: readonly KnownDrill[]): DrilledRun {
   return { ...run, drills: known.filter(({ id }) => done.some(({ drill }) => drill === id)) };
 }
 
-export function sourceOf({ dir, record: { startedAt, outcome, target } }: IndexEntry): Source {
+export function runSource({ dir, record: { startedAt, outcome, target } }: IndexEntry): Source {
   return { dir, startedAt, outcome, disposable: target.disposable };
 }
 
-function find(kind: EvidenceKind, runs: readonly DrilledRun[], exercises: readonly IndexExercise[], period: Period): Found {
+function find(kind: EvidenceKind, runs: readonly DrilledRun[], exercises: readonly IndexExercise[], period: Period): FoundEvidence {
   const inExercises = exercises.flatMap((exercise): readonly Source[] => {
     const { dir, startedAt, outcome, disposable } = exercise;
     const stated = kind.stated?.(exercise) ?? [];
     return stated.length > 0 || kind.inReview?.(exercise) === true ? [{ dir, startedAt, outcome, disposable, stated }] : [];
   });
   const inRuns = runs.filter((run) => (kind.inRun ?? kind.inReview)?.(run) === true);
-  const all = [...inRuns.map(sourceOf), ...inExercises].sort(oldestFirst);
+  const all = [...inRuns.map(runSource), ...inExercises].sort(oldestFirst);
   return {
     title: kind.title,
     sources: all.filter(({ startedAt }) => isWithin(period, startedAt)),
@@ -120,7 +120,7 @@ export function clausesJson({ period: { from, until }, standings, exercises, ...
       name: playbook,
       cluster,
       subject,
-      lastResult: lastResult?.entry == null ? null : sourceOf(lastResult.entry),
+      lastResult: lastResult?.entry == null ? null : runSource(lastResult.entry),
       nextDue,
       overdue,
       overdueDays,

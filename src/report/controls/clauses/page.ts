@@ -1,10 +1,10 @@
 // The auditor's page: gaps first, then scenarios by quarter, each playbook's status, and the clauses.
-import { known } from "../../../text/layout.ts";
-import { joinTexts, listNames, some } from "../../../text/lists.ts";
+import { storedEnglish } from "../../../text/layout.ts";
+import { abbreviateList, joinTexts, listNames } from "../../../text/lists.ts";
 import { counted, ENGLISH, type Language, say, type Text } from "../../../text/say.ts";
 import { cadenceText, NO_VALUE } from "../../format.ts";
 import { findingsSection } from "../../history/coverage.ts";
-import { quarterOf } from "../../history/due.ts";
+import { quarterName } from "../../history/due.ts";
 import { exercisesSection } from "../../history/exercises.ts";
 import { problemsNote } from "../../history/page.ts";
 import { attemptLink, dayLink, dueCell, outcomesText, rowBadge } from "../../history/playbook.ts";
@@ -14,8 +14,8 @@ import { htmlPage } from "../../html/page.ts";
 import { type Cell, list, outcomeBadge, paragraph, section, table, withNote } from "../../html/parts.ts";
 import { EVIDENCE, type EvidenceId } from "./evidence.ts";
 import type { Clause, Framework } from "./frameworks.ts";
-import { type ClausesModel, type Found, SCENARIO_IDS, type Source } from "./model.ts";
-import type { Standing } from "./standing.ts";
+import { type ClausesModel, type FoundEvidence, SCENARIO_IDS, type Source } from "./model.ts";
+import type { ClausePlaybookStatus } from "./standing.ts";
 
 /** As many as fit on A4; earlier quarters share the first column. */
 const MAX_QUARTERS = 6;
@@ -30,7 +30,7 @@ export function renderClauses(model: ClausesModel, language: Language = ENGLISH)
 ${paragraph(headline)}${list(gaps)}<p class="source soft">${say`This page points to evidence; you judge whether it is enough. Clauses are paraphrased, and only those about recovery testing are listed.`} ${since !== undefined && say`The records in this folder begin on ${since}.`}</p>
 ${problemsNote(model.problems)}</header>
 <main id="main">
-${scenariosSection(model)}${model.standings.length > 0 && standingsSection(model.standings)}${exercisesSection(model.exercises)}${findingsSection(model.findings)}${model.frameworks.map((each, index) => frameworkSection(each, index, model))}</main>
+${scenariosSection(model)}${model.standings.length > 0 && playbooksSection(model.standings)}${exercisesSection(model.exercises)}${findingsSection(model.findings)}${model.frameworks.map((each, index) => frameworkSection(each, index, model))}</main>
 `;
   return htmlPage(title, body, language);
 }
@@ -42,10 +42,10 @@ export function clausesSummary({ results, clusters, evidence, neverExercised, st
   return [
     results.length === 0
       ? say`No drill has a result in this period.`
-      : say`${counted(results.length, "drill")} on ${some(clusters)}: ${outcomesText(results)}.`,
+      : say`${counted(results.length, "drill")} on ${abbreviateList(clusters)}: ${outcomesText(results)}.`,
     ...gap(say`Never exercised`, titles(neverExercised)),
     ...gap(say`Not exercised in this period`, titles(earlier)),
-    ...gap(say`Only on disposable clusters`, titles(SCENARIO_IDS.filter((id) => onlyDisposable(evidence[id].sources)))),
+    ...gap(say`Only on disposable clusters`, titles(SCENARIO_IDS.filter((id) => isDisposableOnly(evidence[id].sources)))),
     ...scheduleGaps(standings),
   ];
 }
@@ -54,37 +54,37 @@ function gap(what: Text, names: readonly Text[]): readonly Text[] {
   return names.length === 0 ? [] : [say`${what}: ${listNames(names)}`];
 }
 
-function scheduleGaps(standings: readonly Standing[]): readonly Text[] {
-  const named = (what: Text, matches: (standing: Standing) => boolean): readonly Text[] => {
+function scheduleGaps(standings: readonly ClausePlaybookStatus[]): readonly Text[] {
+  const gapFor = (what: Text, matches: (standing: ClausePlaybookStatus) => boolean): readonly Text[] => {
     const names = [...new Set(standings.filter(matches).map(({ history }) => history.playbook))];
-    return names.length === 0 ? [] : gap(what, [some(names)]);
+    return names.length === 0 ? [] : gap(what, [abbreviateList(names)]);
   };
   return [
-    ...named(say`Last result not a pass`, ({ history }) => history.lastResult !== history.lastPass),
-    ...named(say`Overdue`, ({ history }) => history.overdue && history.overdueDays !== null),
-    ...named(say`Overdue because it never passed`, ({ history }) => history.overdue && history.overdueDays === null),
-    ...named(say`Changed since the last result`, ({ changedSince }) => changedSince.length > 0),
+    ...gapFor(say`Last result not a pass`, ({ history }) => history.lastResult !== history.lastPass),
+    ...gapFor(say`Overdue`, ({ history }) => history.overdue && history.overdueDays !== null),
+    ...gapFor(say`Overdue because it never passed`, ({ history }) => history.overdue && history.overdueDays === null),
+    ...gapFor(say`Changed since the last result`, ({ changedSince }) => changedSince.length > 0),
   ];
 }
 
-function onlyDisposable(sources: readonly Source[]): boolean {
+function isDisposableOnly(sources: readonly Source[]): boolean {
   return sources.length > 0 && sources.every(({ disposable }) => disposable);
 }
 
 function disposableNote(sources: readonly Source[]): Markup | false {
-  return onlyDisposable(sources) && markup`<small class="inconclusive">${say`Only on disposable clusters`}</small>`;
+  return isDisposableOnly(sources) && markup`<small class="inconclusive">${say`Only on disposable clusters`}</small>`;
 }
 
 function scenariosSection({ period, asOf, evidence }: ClausesModel): Markup {
   const all = quartersBetween(period.from, asOf);
   const quarters = all.slice(-MAX_QUARTERS);
-  const columnOf = ({ startedAt }: Source): number => Math.max(0, quarters.indexOf(quarterOf(startedAt)));
+  const columnIndex = ({ startedAt }: Source): number => Math.max(0, quarters.indexOf(quarterName(startedAt)));
   const titles = quarters.map((quarter, index) => (index === 0 && all[0] !== quarter ? `${all[0]}–${quarter}` : quarter));
-  const row = ({ title, sources, lastBefore }: Found): readonly Cell[] => {
+  const row = ({ title, sources, lastBefore }: FoundEvidence): readonly Cell[] => {
     const last = sources.at(-1) ?? lastBefore;
     return [
       title,
-      ...quarters.map((_, index) => tally(sources.filter((source) => columnOf(source) === index))),
+      ...quarters.map((_, index) => tally(sources.filter((source) => columnIndex(source) === index))),
       last?.outcome == null
         ? markup`<strong class="missed">${say`✗ never exercised`}</strong>`
         : withNote(outcomeBadge(last.outcome), dayLink(last)),
@@ -105,8 +105,8 @@ function tally(sources: readonly Source[]): Cell {
   return markup`<span class="${worst ?? "passed"}">${outcomesText(sources)}</span>${disposableNote(sources)}`;
 }
 
-function standingsSection(standings: readonly Standing[]): Markup {
-  const urgency = ({ history, changedSince }: Standing): number => (history.overdue ? 0 : changedSince.length > 0 ? 1 : 2);
+function playbooksSection(standings: readonly ClausePlaybookStatus[]): Markup {
+  const urgency = ({ history, changedSince }: ClausePlaybookStatus): number => (history.overdue ? 0 : changedSince.length > 0 ? 1 : 2);
   return section("playbooks", say`Playbooks`, [
     table({
       caption: say`Each playbook on each cluster. A change to a cluster shows once a later run has seen it.`,
@@ -114,7 +114,10 @@ function standingsSection(standings: readonly Standing[]): Markup {
       rows: standings
         .toSorted((a, b) => urgency(a) - urgency(b))
         .map(({ cluster, history, changedSince }) => [
-          withNote(known(history.title), listNames([history.playbook, cluster ?? "", history.subject].filter((part) => part !== ""))),
+          withNote(
+            storedEnglish(history.title),
+            listNames([history.playbook, cluster ?? "", history.subject].filter((part) => part !== "")),
+          ),
           history.lastResult === null ? say`no result yet` : withNote(rowBadge(history.lastResult), attemptLink(history.lastResult)),
           withNote(dueCell(history), history.cadence === null ? say`no schedule` : cadenceText(history.cadence)),
           changedSince.length === 0 ? NO_VALUE : joinTexts(changedSince, ";"),
@@ -141,7 +144,7 @@ function clauseRow(clause: Clause, { evidence, standings }: ClausesModel): reado
     .map((id) => evidence[id])
     .filter(({ sources }) => sources.length === 0)
     .map(({ title, lastBefore }) => withNote(title, lastBefore === null ? say`none on record` : sayMarkup`last on ${dayLink(lastBefore)}`));
-  const found = clause.evidence.flatMap((id) => onRecord(id, evidence[id]) ?? []);
+  const found = clause.evidence.flatMap((id) => evidenceCell(id, evidence[id]) ?? []);
   return [
     withNote(clause.id, clause.about),
     found.length === 0 ? markup`<span class="soft">${say`none on record`}</span>` : lines(found),
@@ -158,11 +161,11 @@ function lines(items: readonly Cell[]): Cell {
   return items.length === 0 ? "" : markup`${items.map((item) => markup`<div>${item}</div>`)}`;
 }
 
-function onRecord(id: EvidenceId, { title, sources }: Found): Markup | null {
+function evidenceCell(id: EvidenceId, { title, sources }: FoundEvidence): Markup | null {
   const last = sources.at(-1);
   if (last === undefined) return null;
   const stated = [...new Set(sources.toReversed().flatMap((source) => source.stated ?? []))].map((text) => say`"${text}"`);
   const count = "inReview" in EVIDENCE[id] ? say`${counted(sources.length, "review")}` : outcomesText(sources);
-  const detail = stated.length > 0 ? say`as stated: ${some(stated)}` : count;
+  const detail = stated.length > 0 ? say`as stated: ${abbreviateList(stated)}` : count;
   return markup`${withNote(title, sayMarkup`${detail}; last on ${dayLink(last)}`)}${disposableNote(sources)}`;
 }

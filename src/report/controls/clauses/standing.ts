@@ -1,15 +1,15 @@
 // Status of each playbook per cluster, because a pass on staging does not affect when production is due.
-import { placeOf } from "../../../core/records/subject.ts";
-import { known } from "../../../text/layout.ts";
+import { targetArgument } from "../../../core/records/subject.ts";
+import { storedEnglish } from "../../../text/layout.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import type { IndexEntry } from "../../history/attempts.ts";
 import type { IndexExercise } from "../../history/exercises.ts";
-import { historiesOf, type PlannedPlaybook, type PlaybookHistory } from "../../history/history.ts";
+import { buildHistories, type PlannedPlaybook, type PlaybookHistory } from "../../history/history.ts";
 import type { Retirement } from "../../history/subjects.ts";
 import type { RunSummary } from "../../history/summary.ts";
 
-export interface Standing {
+export interface ClausePlaybookStatus {
   /** null: the playbook is planned and never ran. */
   readonly cluster: string | null;
   readonly history: PlaybookHistory;
@@ -18,19 +18,19 @@ export interface Standing {
 }
 
 /** `runs` and `exercises` come oldest first. */
-export function standingsOf(
+export function clausePlaybookStatuses(
   runs: readonly IndexEntry[],
   exercises: readonly IndexExercise[],
   planned: readonly PlannedPlaybook[],
   asOf: string,
   retirements: readonly Retirement[],
-): readonly Standing[] {
-  const tried = [...groupBy(runs, ({ record }) => placeOf(record.target))].flatMap(([cluster, own]) => {
+): readonly ClausePlaybookStatus[] {
+  const tried = [...groupBy(runs, ({ record }) => targetArgument(record.target))].flatMap(([cluster, own]) => {
     // Refused runs count here: they saw the cluster too.
     const newest = own.findLast(({ record }) => Object.keys(record.versions).length > 0)?.record;
-    return historiesOf({ runs: own, attempts: [], planned, asOf, retirements })
+    return buildHistories({ runs: own, attempts: [], planned, asOf, retirements })
       .filter(({ rows }) => rows.length > 0)
-      .map((history): Standing => {
+      .map((history): ClausePlaybookStatus => {
         const then = history.lastResult?.entry?.record;
         if (then === undefined) return { cluster, history, changedSince: [] };
         const digest = planned.find(({ name }) => name === history.playbook)?.sha256 ?? history.last?.entry?.record.playbook.sha256;
@@ -41,7 +41,7 @@ export function standingsOf(
   const untried = planned.filter(({ name }) => !tried.some(({ history }) => history.playbook === name));
   return [
     ...tried,
-    ...historiesOf({ runs: [], attempts: [], planned: untried, asOf }).map((history) => ({ cluster: null, history, changedSince: [] })),
+    ...buildHistories({ runs: [], attempts: [], planned: untried, asOf }).map((history) => ({ cluster: null, history, changedSince: [] })),
   ];
 }
 
@@ -51,7 +51,7 @@ function clusterChanges(then: RunSummary, now: RunSummary): readonly Text[] {
   const current = { ...now.versions, ...now.constants };
   const changes = Object.entries({ ...then.versions, ...then.constants }).flatMap(([name, before]) => {
     const after = current[name] ?? before;
-    return after === before ? [] : [change(known(name), before, after)];
+    return after === before ? [] : [change(storedEnglish(name), before, after)];
   });
   return then.target.fingerprint === now.target.fingerprint ? changes : [say`the cluster was replaced`, ...changes];
 }
@@ -64,5 +64,5 @@ function planChanges(then: RunSummary, exercises: readonly IndexExercise[]): rea
 }
 
 function change(what: Text, before: string, after: string): Text {
-  return say`${what}: ${known(before)} → ${known(after)}`;
+  return say`${what}: ${storedEnglish(before)} → ${storedEnglish(after)}`;
 }

@@ -30,10 +30,10 @@ function verdictBody(verdict: BackupVerdict): readonly (Markup | false)[] {
 }
 
 function answerRow(each: BackupAnswer): readonly Cell[] {
-  const look = ANSWER_VERDICT[each.answer];
+  const answerVerdict = ANSWER_VERDICT[each.answer];
   return [
     QUESTION_TEXT[each.question],
-    markup`<span class="badge ${look}"><span aria-hidden="true">${VERDICT_SIGN[look]}</span> ${ANSWER_TEXT[each.answer]}</span>`,
+    markup`<span class="badge ${answerVerdict}"><span aria-hidden="true">${VERDICT_SIGN[answerVerdict]}</span> ${ANSWER_TEXT[each.answer]}</span>`,
     markup`<div>${evidenceSentences(each).map((text) => markup`<div>${text}</div>`)}</div>`,
   ];
 }

@@ -5,26 +5,26 @@ import { recordedText } from "../../../core/records/recorded.ts";
 import { formatCount } from "../../../text/count.ts";
 import { say } from "../../../text/say.ts";
 import { backupVerdicts } from "../../backup/answers.ts";
-import { backupFacts, type Rehearsed, rehearsedIn } from "../../backup/facts.ts";
+import { backupFacts, type RehearsedBackup, rehearsedBackups } from "../../backup/facts.ts";
 import { formatInstant, NO_VALUE } from "../../format.ts";
 import type { Markup } from "../../html/markup.ts";
-import { code, facts, holdsBadge, type Part, table, unfold } from "../../html/parts.ts";
+import { code, facts, type Part, passFailBadge, table, unfold } from "../../html/parts.ts";
 
 export function backupPart(record: RunRecord): Part | null {
-  const all = rehearsedIn(record);
+  const all = rehearsedBackups(record);
   const [first] = all;
   if (first === undefined) return null;
   const restores = all.every(({ found }) => found.problem === null);
   return {
     id: "backup",
     title: say`Backup`,
-    finding: backupVerdicts(record).length > 0 ? first.found.source : holdsBadge(restores, first.found.source, say`It doesn't restore.`),
+    finding: backupVerdicts(record).length > 0 ? first.found.source : passFailBadge(restores, first.found.source, say`It doesn't restore.`),
     isOpen: backupVerdicts(record).length === 0,
-    body: all.flatMap((each) => bodyOf(each)),
+    body: all.flatMap((each) => backupBody(each)),
   };
 }
 
-function bodyOf(rehearsed: Rehearsed): readonly (Markup | false)[] {
+function backupBody(rehearsed: RehearsedBackup): readonly (Markup | false)[] {
   const { found } = rehearsed;
   const expired = found.kubernetes?.certificates?.expired ?? [];
   return [
@@ -38,7 +38,7 @@ function bodyOf(rehearsed: Rehearsed): readonly (Markup | false)[] {
         columns: [{ title: say`Where` }, { title: say`Valid until` }],
         rows: expired.map(({ where, notAfter }) => [where, formatInstant(notAfter)]),
       }),
-    found.kubernetes !== null && Object.keys(found.kubernetes.objects).length > 0 && unfold(say`Objects by kind`, kinds(rehearsed)),
+    found.kubernetes !== null && Object.keys(found.kubernetes.objects).length > 0 && unfold(say`Objects by kind`, kindsTable(rehearsed)),
     found.steps.length > 0 &&
       unfold(
         say`Checks`,
@@ -48,7 +48,7 @@ function bodyOf(rehearsed: Rehearsed): readonly (Markup | false)[] {
           columns: [{ title: say`What` }, { title: say`Result` }],
           rows: found.steps.map((step) => {
             const detail = recordedText(step.detail, step.message);
-            return [step.name, holdsBadge(step.ok, detail, detail)];
+            return [step.name, passFailBadge(step.ok, detail, detail)];
           }),
         }),
       ),
@@ -56,7 +56,7 @@ function bodyOf(rehearsed: Rehearsed): readonly (Markup | false)[] {
 }
 
 /** Object counts by kind, with differing kinds first. */
-function kinds({ found: { kubernetes }, comparedWith }: Rehearsed): Markup {
+function kindsTable({ found: { kubernetes }, comparedWith }: RehearsedBackup): Markup {
   if (kubernetes === null) return table({ caption: say`Objects by kind`, columns: [], rows: [] });
   const apart = comparedWith === null ? [] : differences(kubernetes, comparedWith);
   const named = new Set(apart.map(({ kind }) => kind));

@@ -6,7 +6,7 @@ import { counted, say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { formatJson, guardName, NO_VALUE } from "../../format.ts";
 import { type Markup, markup } from "../../html/markup.ts";
-import { type Cell, holdsBadge, type Part, table, verdictBadge, withNote } from "../../html/parts.ts";
+import { type Cell, type Part, passFailBadge, table, verdictBadge, withNote } from "../../html/parts.ts";
 import { WHEN_TEXT } from "../../terms.ts";
 
 const PHASE_ORDER: readonly AssertionChecked["phase"][] = ["before", "during", "after"];
@@ -20,12 +20,12 @@ export function checksPart(record: RunRecord): Part | null {
     title: say`Checks and guards`,
     finding:
       assertions.length === 0
-        ? holdsBadge(
+        ? passFailBadge(
             guards.every(({ ok }) => ok),
             say`allowed`,
             say`refused{@guard}`,
           )
-        : holdsBadge(
+        : passFailBadge(
             failed === 0,
             say`${counted(assertions.length, "check")} passed`,
             say`${formatCount(failed)} of ${counted(assertions.length, "check")} failed`,
@@ -62,13 +62,13 @@ function checkRow(assertion: AssertionChecked, step: string | null): readonly Ce
   return [
     withNote(assertion.title, params === "{}" || params === "null" ? assertion.assertion : `${assertion.assertion} ${params}`),
     step === null ? when : say`${when} (${step})`,
-    assertion.unclear === true ? verdictBadge("inconclusive") : holdsBadge(assertion.ok, say`passed`, say`failed`),
+    assertion.unclear === true ? verdictBadge("inconclusive") : passFailBadge(assertion.ok, say`passed`, say`failed`),
     assertion.observed,
-    took(assertion),
+    durationCell(assertion),
   ];
 }
 
-function took({ ok, tookMs, withinMs }: AssertionChecked): Text {
+function durationCell({ ok, tookMs, withinMs }: AssertionChecked): Text {
   if (tookMs !== null) return formatDuration(tookMs);
   return ok ? NO_VALUE : say`not within ${formatDuration(withinMs)}`;
 }
@@ -78,6 +78,6 @@ function guardTable(record: RunRecord): Markup {
     caption: say`Guards that could refuse or stop the run`,
     captionHidden: true,
     columns: [{ title: say`Guard` }, { title: say`Result` }, { title: say`Reason` }],
-    rows: record.guards.map((guard) => [guardName(guard.guard), holdsBadge(guard.ok, say`allowed`, say`refused{@guard}`), guard.detail]),
+    rows: record.guards.map((guard) => [guardName(guard.guard), passFailBadge(guard.ok, say`allowed`, say`refused{@guard}`), guard.detail]),
   })}`;
 }

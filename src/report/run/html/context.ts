@@ -1,13 +1,13 @@
 // Context for the measurements: settings and versions, who ran the drill, deviations from the plan, and leftovers.
 import { measuresCluster } from "../../../core/records/event.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
-import { damageIn, type Residue } from "../../../core/target/target.ts";
-import { wordOf } from "../../../text/layout.ts";
+import { harmfulResidue, type Residue } from "../../../core/target/target.ts";
+import { lookUpWord } from "../../../text/layout.ts";
 import { listNames } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { cadenceText, environmentMeaning, formatInstant, formatJson, NO_VALUE } from "../../format.ts";
 import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
-import { type Cell, code, facts, holdsBadge, list, type Part, paragraph, table } from "../../html/parts.ts";
+import { type Cell, code, facts, list, type Part, paragraph, passFailBadge, table } from "../../html/parts.ts";
 
 const PRECAUTIONS_TEXT = {
   identity: say`Cluster identity`,
@@ -68,7 +68,7 @@ export function runPart(record: RunRecord): Part {
         [say`Target`, say`${target.name} (${target.type}), ${environmentMeaning(target)}`],
         [say`Approval`, approval(record)],
         ...guards.flatMap(({ guard, detail }): (readonly [Text, Cell])[] =>
-          Object.hasOwn(PRECAUTIONS_TEXT, guard) ? [[wordOf(PRECAUTIONS_TEXT, guard), detail]] : [],
+          Object.hasOwn(PRECAUTIONS_TEXT, guard) ? [[lookUpWord(PRECAUTIONS_TEXT, guard), detail]] : [],
         ),
         [say`Playbook`, playbook.file],
         ...optional.flatMap(([name, value]) => (value === null || value === "" ? [] : [[name, value] as const])),
@@ -99,14 +99,14 @@ export function residuePart(record: RunRecord): Part | null {
   const found = record.residue ?? [];
   const deviations = record.notes.filter(({ kind }) => kind === "deviation").map((note) => note.text);
   const other = record.notes.filter(({ kind }) => kind !== "deviation").map((note) => say`${note.kind}: ${note.text}{@note}`);
-  const isDamaged = damageIn(found).length > 0;
+  const isDamaged = harmfulResidue(found).length > 0;
   if (record.steps.length === 0 && found.length + record.notes.length === 0) return null;
   const count = deviations.length + found.length;
   const unseen = record.residue === null && say`The run ended before Firedrill could look for leftovers.`;
   return {
     id: "residue",
     title: say`Deviations and leftovers`,
-    finding: unseen !== false ? unseen : count === 0 ? say`none` : holdsBadge(!isDamaged, String(count), String(count)),
+    finding: unseen !== false ? unseen : count === 0 ? say`none` : passFailBadge(!isDamaged, String(count), String(count)),
     isOpen: isDamaged,
     body: [
       list(deviations),

@@ -1,12 +1,12 @@
 // Report section on whether acknowledged writes survived.
 import type { SentinelCheck } from "../../../core/records/event.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
-import { ledgerFinding, someNumbers } from "../../../measure/ledgers.ts";
+import { ledgerFinding, truncateRanges } from "../../../measure/ledgers.ts";
 import { formatCount } from "../../../text/count.ts";
 import { listNames } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
-import { type Cell, code, facts, holdsBadge, type Part, paragraph, table } from "../../html/parts.ts";
+import { type Cell, code, facts, type Part, paragraph, passFailBadge, table } from "../../html/parts.ts";
 import { dataFinding } from "../data-finding.ts";
 
 export function dataPart(record: RunRecord): Part | null {
@@ -28,8 +28,8 @@ export function dataPart(record: RunRecord): Part | null {
       facts([
         [say`Last acknowledged revision`, formatCount(data.highestAckedRevision)],
         [say`Revision at the check`, formatCount(data.revisionNow)],
-        [say`Revision went backwards`, holdsBadge(!data.wentBackwards, say`no`, say`yes: watch caches can't notice the change`)],
-        [say`Members hold the same data (HashKV)`, markup`${holdsBadge(data.hashesAgree, say`yes`, say`no`)} ${hashes(data)}`],
+        [say`Revision went backwards`, passFailBadge(!data.wentBackwards, say`no`, say`yes: watch caches can't notice the change`)],
+        [say`Members hold the same data (HashKV)`, markup`${passFailBadge(data.hashesAgree, say`yes`, say`no`)} ${hashes(data)}`],
       ]),
     ],
   };
@@ -38,11 +38,11 @@ export function dataPart(record: RunRecord): Part | null {
 export function ledgerParts({ ledgers = [] }: RunRecord): readonly Part[] {
   return ledgers.map((check) => {
     const { probe, complete, acked, failed, indeterminate, landed, lost, doubled, reordered, stale, numbers } = check;
-    const named = (meaning: Text, which: string): Text => (which === "" ? meaning : say`${meaning}: ${someNumbers(which)}`);
+    const withNumbers = (meaning: Text, which: string): Text => (which === "" ? meaning : say`${meaning}: ${truncateRanges(which)}`);
     const readBack = [
-      [say`Lost`, bad(lost), named(say`acknowledged and missing`, numbers.lost)],
-      [say`Doubled`, bad(doubled), named(say`present more than once`, numbers.doubled)],
-      [say`Reordered`, bad(reordered), named(say`stored before an earlier write`, numbers.reordered)],
+      [say`Lost`, badCount(lost), withNumbers(say`acknowledged and missing`, numbers.lost)],
+      [say`Doubled`, badCount(doubled), withNumbers(say`present more than once`, numbers.doubled)],
+      [say`Reordered`, badCount(reordered), withNumbers(say`stored before an earlier write`, numbers.reordered)],
       [say`Stale`, formatCount(stale), say`not yet seen by a read right after the acknowledgement; no error`],
       [say`Unanswered but present`, formatCount(landed), say`written without an acknowledgement; no error`],
     ];
@@ -68,7 +68,7 @@ export function ledgerParts({ ledgers = [] }: RunRecord): readonly Part[] {
   });
 }
 
-function bad(count: number): Cell {
+function badCount(count: number): Cell {
   return count > 0 ? markup`<strong class="missed">✗ ${formatCount(count)}</strong>` : "0";
 }
 
@@ -96,8 +96,8 @@ function countRows(data: SentinelCheck): readonly (readonly Cell[])[] {
     [say`Sent`, formatCount(data.acked + data.failed + data.indeterminate), say`all writes`],
     [say`Acknowledged`, formatCount(data.acked), say`etcd promised to keep them`],
     [say`Present`, formatCount(data.present), say`found by the check`],
-    [say`Lost`, bad(data.lost), say`acknowledged and missing`],
-    [say`Changed`, bad(data.mismatched), say`present with another value or an older revision`],
+    [say`Lost`, badCount(data.lost), say`acknowledged and missing`],
+    [say`Changed`, badCount(data.mismatched), say`present with another value or an older revision`],
     [say`Failed{@calls}`, formatCount(data.failed), say`etcd said no`],
     [say`Unanswered`, formatCount(data.indeterminate), say`no answer in time: written or not`],
     [say`Unanswered but present`, formatCount(data.landed), say`written without an acknowledgement; no error`],

@@ -3,7 +3,7 @@ import type { RunRecord } from "../../../core/records/record.ts";
 import { counted, type Message, say, type Text } from "../../../text/say.ts";
 import { formatInstant } from "../../format.ts";
 import { markup, sayMarkup } from "../../html/markup.ts";
-import { type Cell, code, holdsBadge, list, type Part, paragraph, unfold } from "../../html/parts.ts";
+import { type Cell, code, list, type Part, paragraph, passFailBadge, unfold } from "../../html/parts.ts";
 
 /** Small enough to read before it is run. */
 const CHAIN_CHECK = `python3 - events.jsonl <<'END'
@@ -35,7 +35,7 @@ export function evidencePart(record: RunRecord): Part {
   return {
     id: "evidence",
     title: say`Evidence, and how to check it`,
-    finding: complete ? holdsBadge(true, say`sealed, chain intact`, "") : holdsBadge(false, "", journal.problem ?? say`not sealed`),
+    finding: complete ? passFailBadge(true, say`sealed, chain intact`, "") : passFailBadge(false, "", journal.problem ?? say`not sealed`),
     body: [
       markup`<dl class="evidence">${digests(record).map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
 `,

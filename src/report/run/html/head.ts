@@ -3,14 +3,14 @@ import type { RunRecord } from "../../../core/records/record.ts";
 import { reword, upperFirst } from "../../../text/layout.ts";
 import { type Language, say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
-import { environmentWord, formatInstant, furtherReasons, OUTCOME_SIGN, sentenceAlone, unbroken } from "../../format.ts";
+import { bareVerdict, environmentWord, formatInstant, furtherReasons, nonBreaking, OUTCOME_SIGN } from "../../format.ts";
 import { clip } from "../../html/escape.ts";
 import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
 import { code, list, paragraph } from "../../html/parts.ts";
 import { OUTCOME_MEANING_TEXT, OUTCOME_TEXT } from "../../terms.ts";
 import { nextStep } from "../next-step.ts";
 
-const LONGEST_TITLE = 160;
+const MAX_TITLE_LENGTH = 160;
 
 /** Title, verdict, and when and where it was. */
 export function headSection(record: RunRecord, title: string, language: Language): Markup {
@@ -18,13 +18,13 @@ export function headSection(record: RunRecord, title: string, language: Language
   const operator = approval?.operator.name ?? run.operator;
   return markup`<header id="top">
 <p class="top"><span>${say`Firedrill report`}</span> <span class="tag${!run.target.disposable && " live"}">${environmentWord(run.target)}</span> ${!run.target.throwAway && markup`<strong>${run.target.type}:${run.target.name}</strong> `}<span class="id">${sayMarkup`run ${code(run.run)}`}</span></p>
-<h1>${clip(title, LONGEST_TITLE)}</h1>
-${verdictBox(record, language)}${incomplete(record)}<p class="when">${record.finishedAt === null ? sayMarkup`${formatInstant(record.startedAt)} · recorded for ${formatDuration(record.durationMs)}, never finished · run by ${operator} on ${run.host.name}` : sayMarkup`${formatInstant(record.startedAt)} · took ${formatDuration(record.durationMs)} · run by ${operator} on ${run.host.name}`}${approval !== undefined && markup` · ${say`approved by ${approval.approver.name}`}`}</p>
+<h1>${clip(title, MAX_TITLE_LENGTH)}</h1>
+${verdictBox(record, language)}${incompleteNote(record)}<p class="when">${record.finishedAt === null ? sayMarkup`${formatInstant(record.startedAt)} · recorded for ${formatDuration(record.durationMs)}, never finished · run by ${operator} on ${run.host.name}` : sayMarkup`${formatInstant(record.startedAt)} · took ${formatDuration(record.durationMs)} · run by ${operator} on ${run.host.name}`}${approval !== undefined && markup` · ${say`approved by ${approval.approver.name}`}`}</p>
 </header>
 `;
 }
 
-function incomplete(record: RunRecord): Markup | false {
+function incompleteNote(record: RunRecord): Markup | false {
   if (record.complete) return false;
   const why = reword(record.journal.problem ?? say`the runner died, or is still running`, upperFirst);
   return markup`<div class="alarm incomplete" role="note"><strong>${say`Incomplete record`}</strong>${paragraph(say`${why}. This report covers the run up to that point; the verdict is not final.`)}</div>
@@ -43,19 +43,19 @@ function verdictBox(record: RunRecord, language: Language): Markup {
   // For passed and failed runs, the objectives below explain the outcome.
   const meaning = !leftBroken && outcome !== "passed" && outcome !== "failed" && OUTCOME_MEANING_TEXT[outcome];
   return markup`<div class="verdict ${leftBroken ? "broken" : outcome}"><span class="sign" aria-hidden="true">${leftBroken ? "✗" : OUTCOME_SIGN[outcome]}</span><div><strong class="word">${leftBroken ? say`Still broken · ${word}` : word}</strong>
-<span class="sentence">${unbroken(sentenceAlone(record, language))}</span>${repair}${meaning !== false && markup` <span class="meaning">${meaning}</span>`}${list(reasons(record, language))}${next !== null && markup` <span class="meaning">${next}</span>`}</div></div>
+<span class="sentence">${nonBreaking(bareVerdict(record, language))}</span>${repair}${meaning !== false && markup` <span class="meaning">${meaning}</span>`}${list(reasons(record, language))}${next !== null && markup` <span class="meaning">${next}</span>`}</div></div>
 `;
 }
 
 /** Reasons that neither the headline nor an objective already gives. */
 function reasons(record: RunRecord, language: Language): readonly Text[] {
   const { aborted, objectives, outcome, verdict } = record;
-  const said = new Set(objectives.map(({ because }) => because));
-  const further = furtherReasons(record, language).filter((reason) => !said.has(reason));
-  const isTold = aborted === null || outcome === "refused" || [verdict, ...further].some((reason) => reason.includes(aborted.reason));
+  const shown = new Set(objectives.map(({ because }) => because));
+  const further = furtherReasons(record, language).filter((reason) => !shown.has(reason));
+  const isReported = aborted === null || outcome === "refused" || [verdict, ...further].some((reason) => reason.includes(aborted.reason));
   return [
     ...further,
-    ...(isTold ? [] : [say`Stopped by ${aborted.by}: ${aborted.reason}`]),
+    ...(isReported ? [] : [say`Stopped by ${aborted.by}: ${aborted.reason}`]),
     ...(record.recoveredLater && !record.leftBroken ? [say`Don't compare these times with those of an undisturbed run.`] : []),
   ];
 }

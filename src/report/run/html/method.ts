@@ -8,7 +8,7 @@ import type { Json } from "../../../util/json.ts";
 import { effectWord, formatJson, formatMoment } from "../../format.ts";
 import { clip } from "../../html/escape.ts";
 import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
-import { type Cell, code, holdsBadge, type Part, paragraph, table, unfold } from "../../html/parts.ts";
+import { type Cell, code, type Part, paragraph, passFailBadge, table, unfold } from "../../html/parts.ts";
 import { isUnconfirmed } from "../phases.ts";
 
 const ACT_TEXT = {
@@ -27,9 +27,9 @@ const STEP_TEXT = {
 };
 
 /** Longer evidence is truncated; the journal has all of it. */
-const LONGEST_EVIDENCE = 240;
+const MAX_EVIDENCE_LENGTH = 240;
 /** Longer commands are collapsed. */
-const LONGEST_COMMAND = 140;
+const MAX_COMMAND_LENGTH = 140;
 /** Limit on commands shown per step; run.json has all. */
 const MAX_SHOWN = 200;
 
@@ -45,7 +45,7 @@ export function methodPart({ steps }: RunRecord): Part | null {
     finding:
       undone.length === 0
         ? say`${counted(steps.filter(({ faultAtMs }) => faultAtMs !== null).length, "fault")}`
-        : holdsBadge(isUndone, say`Undone and verified`, say`Undo not verified`),
+        : passFailBadge(isUndone, say`Undone and verified`, say`Undo not verified`),
     isOpen: !isUndone || steps.some(({ problem }) => problem !== null),
     body: shown.map(stepPart),
   };
@@ -89,23 +89,23 @@ function actRow(act: Act, step: StepResult): readonly Cell[] {
     formatMoment(act.startedAtMs),
     formatDuration(act.tookMs),
     markup`${command(act.exact)}<small>${evidence(act.evidence)}</small>`,
-    holdsBadge(act.ok, say`done`, say`failed{@call}`),
+    passFailBadge(act.ok, say`done`, say`failed{@call}`),
   ];
 }
 
 /** A long command is collapsed to its beginning. */
 function command(exact: string): Markup {
-  if (exact.length <= LONGEST_COMMAND) return markup`<code class="line">${exact}</code>`;
-  const start = Array.from(exact).slice(0, LONGEST_COMMAND).join("");
+  if (exact.length <= MAX_COMMAND_LENGTH) return markup`<code class="line">${exact}</code>`;
+  const start = Array.from(exact).slice(0, MAX_COMMAND_LENGTH).join("");
   return markup`<details><summary><code class="line">${start}…</code></summary><code>${exact}</code></details>`;
 }
 
 /** An act's evidence, without the fields that its command already shows. */
 function evidence(value: Json): Cell {
   if (value === null || value === "") return "";
-  if (typeof value !== "object" || isList(value)) return clip(formatJson(value), LONGEST_EVIDENCE);
+  if (typeof value !== "object" || isList(value)) return clip(formatJson(value), MAX_EVIDENCE_LENGTH);
   const entries = Object.entries(value).filter(([name]) => name !== "argv" && name !== "member");
-  return clip(entries.map(([name, inner]) => `${name}: ${formatJson(inner)}`).join(", "), LONGEST_EVIDENCE);
+  return clip(entries.map(([name, inner]) => `${name}: ${formatJson(inner)}`).join(", "), MAX_EVIDENCE_LENGTH);
 }
 
 function isList(value: Json): value is readonly Json[] {
@@ -117,24 +117,24 @@ function effectPart(step: StepResult, effect: NonNullable<StepResult["effect"]>)
   const words = effect.atMs === undefined ? word : say`${word} at ${formatMoment(effect.atMs)}`;
   const badge = isUnconfirmed(step)
     ? markup`<span class="badge inconclusive"><span aria-hidden="true">?</span> ${words}</span>`
-    : holdsBadge(effect.proved, words, words);
+    : passFailBadge(effect.proved, words, words);
   const { before, after } = effect;
-  const seen = table({
+  const stateTable = table({
     caption: say`The target before and after the fault`,
     captionHidden: true,
     columns: [{ title: say`When` }, { title: say`Observed{@state}` }],
     rows: [
-      [say`before{@fault}`, code(clip(formatJson(before), LONGEST_EVIDENCE))],
-      [say`after{@fault}`, code(clip(formatJson(after), LONGEST_EVIDENCE))],
+      [say`before{@fault}`, code(clip(formatJson(before), MAX_EVIDENCE_LENGTH))],
+      [say`after{@fault}`, code(clip(formatJson(after), MAX_EVIDENCE_LENGTH))],
     ],
   });
   return markup`<p>${sayMarkup`${badge}: ${effect.because}`}</p>
-${(before !== null || after !== null) && unfold(say`The target before and after`, seen)}`;
+${(before !== null || after !== null) && unfold(say`The target before and after`, stateTable)}`;
 }
 
 /** Shows the reason only if the undo was not verified. */
 function undoPart(undo: NonNullable<StepResult["undo"]>): Markup {
-  const badge = holdsBadge(undo.verified, say`Undone and verified`, say`Undo not verified`);
-  return markup`<p>${undo.verified ? badge : sayMarkup`${badge}: ${clip(undo.because, LONGEST_EVIDENCE)}`}</p>
+  const badge = passFailBadge(undo.verified, say`Undone and verified`, say`Undo not verified`);
+  return markup`<p>${undo.verified ? badge : sayMarkup`${badge}: ${clip(undo.because, MAX_EVIDENCE_LENGTH)}`}</p>
 `;
 }

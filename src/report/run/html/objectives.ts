@@ -2,7 +2,7 @@
 import type { ObjectiveResult, RunRecord } from "../../../core/records/record.ts";
 import { listNames } from "../../../text/lists.ts";
 import { type Language, say, type Text } from "../../../text/say.ts";
-import { furtherReasons, promiseLimit, unbroken } from "../../format.ts";
+import { furtherReasons, nonBreaking, promiseLimit } from "../../format.ts";
 import { type Markup, markup, NOTHING } from "../../html/markup.ts";
 import { facts, section, unfold, verdictBadge } from "../../html/parts.ts";
 import { paint, VERDICT_PAINT } from "../../svg/defs.ts";
@@ -19,20 +19,20 @@ const ALARM_TEXT = {
 export function objectivesSection(record: RunRecord, language: Language): Markup | null {
   const { objectives, outcome } = record;
   if (objectives.length === 0 || outcome === "refused") return null;
-  const unsaid = new Set(furtherReasons(record, language));
+  const extraReasons = new Set(furtherReasons(record, language));
   return section("objectives", say`Objectives`, [
-    markup`<ul class="goals" role="list">${objectives.map((objective) => card(objective, unsaid))}</ul>
+    markup`<ul class="goals" role="list">${objectives.map((objective) => card(objective, extraReasons))}</ul>
 `,
     unfold(say`Where these limits come from`, facts(objectives.map(({ spec }) => [spec.id, spec.source ?? say`no source given`]))),
   ]);
 }
 
-function card(objective: ObjectiveResult, unsaid: ReadonlySet<string>): Markup {
+function card(objective: ObjectiveResult, extraReasons: ReadonlySet<string>): Markup {
   const { because, fault, measured, promise, spec } = objective;
   // A met objective needs no reason, and the headline already gives the worst one.
-  const why = objective.verdict !== "met" && unsaid.has(because) && markup`<small class="why">${because}</small>`;
+  const why = objective.verdict !== "met" && extraReasons.has(because) && markup`<small class="why">${because}</small>`;
   return markup`<li><span class="goal">${goalName(objective)} <small>${listNames(spec.probes)}</small>${fault !== undefined && markup` <small class="fault">${fault}</small>`}</span>
-<span><span class="measured">${unbroken(measured)}</span> <span class="against">${verdictBadge(objective.verdict)} <small>${promise}</small></span></span>${bullet(objective)}${why}</li>
+<span><span class="measured">${nonBreaking(measured)}</span> <span class="against">${verdictBadge(objective.verdict)} <small>${promise}</small></span></span>${bullet(objective)}${why}</li>
 `;
 }
 
@@ -67,7 +67,7 @@ function bullet(objective: ObjectiveResult): Markup {
   if (value <= 0 && (isShare || limit <= 0)) return NOTHING;
   const end = Math.max(limit, value) * 1.15;
   const share = (of: number): number => Math.round((Math.max(0, of) / end) * 1000) / 10;
-  const look = verdict === "met" ? "b-met" : verdict === "missed" ? "b-missed" : "b-open";
+  const barClass = verdict === "met" ? "b-met" : verdict === "missed" ? "b-missed" : "b-open";
   // Decorative only; the numbers are next to it.
-  return markup`<svg class="bullet" aria-hidden="true" width="100%" height="10"><rect class="b-room" x="0" y="2" width="100%" height="6" ${paint("grey")}/><rect class="${look}" x="0" y="2" width="${Math.max(0.8, share(value))}%" height="6" ${paint(VERDICT_PAINT[verdict])}/><line class="b-limit" x1="${share(limit)}%" x2="${share(limit)}%" y1="0" y2="10" ${paint("line")}/></svg>`;
+  return markup`<svg class="bullet" aria-hidden="true" width="100%" height="10"><rect class="b-room" x="0" y="2" width="100%" height="6" ${paint("grey")}/><rect class="${barClass}" x="0" y="2" width="${Math.max(0.8, share(value))}%" height="6" ${paint(VERDICT_PAINT[verdict])}/><line class="b-limit" x1="${share(limit)}%" x2="${share(limit)}%" y1="0" y2="10" ${paint("line")}/></svg>`;
 }

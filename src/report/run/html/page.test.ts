@@ -10,7 +10,7 @@ import {
   RECORDS,
   refusedRecord,
 } from "../../../../test/fixtures/record.ts";
-import { all, type Element, parseMarkup, textOf, unsafeCharacters } from "../../../../test/support/markup-check.ts";
+import { all, type Element, parseMarkup, textContent, unsafeCharacters } from "../../../../test/support/markup-check.ts";
 import { printedRun } from "../../../../test/support/printed-run.ts";
 import { type Behaviour, crashRun, FAILED, NOT_SAMPLED, row } from "../../../../test/support/synthetic-run.ts";
 import type { Act } from "../../../core/records/event.ts";
@@ -22,7 +22,7 @@ function page(record: RunRecord): Element {
 }
 
 function sectionText(root: Element, id: string): string {
-  return textOf(all(root, "section").find((section) => section.attributes["id"] === id) ?? { name: "", attributes: {}, children: [] });
+  return textContent(all(root, "section").find((section) => section.attributes["id"] === id) ?? { name: "", attributes: {}, children: [] });
 }
 
 describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
@@ -57,8 +57,8 @@ describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
     for (const svg of all(root, "svg")) {
       if (svg.attributes["aria-hidden"] === "true") continue;
       expect(svg.attributes["role"]).toBe("img");
-      expect(textOf(all(svg, "title")[0] ?? svg)).not.toBe("");
-      expect(textOf(all(svg, "desc")[0] ?? svg).length).toBeGreaterThan(20);
+      expect(textContent(all(svg, "title")[0] ?? svg)).not.toBe("");
+      expect(textContent(all(svg, "desc")[0] ?? svg).length).toBeGreaterThan(20);
     }
     for (const element of elements(root)) {
       for (const id of (element.attributes["aria-labelledby"] ?? "").split(" ")) if (id !== "") expect(ids).toContain(id);
@@ -94,16 +94,16 @@ describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
   test("shows its outcome, environment and headline", () => {
     const record = make();
     const root = page(record);
-    const header = textOf(all(root, "header")[0] ?? root).replaceAll("\u00a0", " ");
+    const header = textContent(all(root, "header")[0] ?? root).replaceAll("\u00a0", " ");
     expect(header).toContain(record.outcome);
     expect(header).toContain(record.run.target.disposable ? "disposable" : "not disposable");
     expect(header.toLowerCase()).toContain(record.verdict.toLowerCase().replace(`${record.outcome}: `, ""));
-    expect(textOf(all(root, "title")[0] ?? root)).toContain(record.outcome);
+    expect(textContent(all(root, "title")[0] ?? root)).toContain(record.outcome);
   });
 
   test("repeats no sentence in its header", () => {
     const root = page(make());
-    const header = textOf(all(root, "header")[0] ?? root).replaceAll("\u00a0", " ");
+    const header = textContent(all(root, "header")[0] ?? root).replaceAll("\u00a0", " ");
     const sentences = header.split(/(?<=[.:]) /).filter((sentence) => sentence.length > 20);
     expect(new Set(sentences).size).toBe(sentences.length);
   });
@@ -139,7 +139,7 @@ describe("page content", () => {
   });
 
   test("the chart's description has the verdict, phases and moments", () => {
-    const desc = textOf(all(page(passedRecord()), "desc")[0] ?? { name: "", attributes: {}, children: [] });
+    const desc = textContent(all(page(passedRecord()), "desc")[0] ?? { name: "", attributes: {}, children: [] });
     for (const part of [
       "1.24 s ± 20 ms",
       "baseline from +0.04 s to +3.21 s",
@@ -153,8 +153,8 @@ describe("page content", () => {
   });
 
   test("only a short outage gets a close-up", () => {
-    expect(textOf(page(passedRecord()))).toContain("around the fault");
-    expect(textOf(page(failedRecord()))).not.toContain("around the fault");
+    expect(textContent(page(passedRecord()))).toContain("around the fault");
+    expect(textContent(page(failedRecord()))).not.toContain("around the fault");
   });
 
   test("unsampled time is hatched in the chart and its legend", () => {
@@ -170,9 +170,9 @@ describe("page content", () => {
     expect(
       elements(figure)
         .filter((element) => element.attributes["class"] === "holder")
-        .map(textOf),
+        .map(textContent),
     ).toEqual(["m2", "m3"]);
-    expect(textOf(figure)).toContain("etcd leader: m3, term 3; it was m2");
+    expect(textContent(figure)).toContain("etcd leader: m3, term 3; it was m2");
   });
 
   test("four recoveries are timed from the fault and the repair, with the settings they depend on", () => {
@@ -195,7 +195,7 @@ describe("page content", () => {
   });
 
   test("a run left broken leads with that and the recover command", () => {
-    const text = textOf(all(page(leftBrokenRecord()), "header")[0] ?? page(leftBrokenRecord()));
+    const text = textContent(all(page(leftBrokenRecord()), "header")[0] ?? page(leftBrokenRecord()));
     expect(text).toContain("Still broken");
     expect(text).toContain("firedrill recover 20261121T090000Z-etcd-leader-crash-7f3a9c");
   });
@@ -203,16 +203,16 @@ describe("page content", () => {
   test("a killed run explains that its record is incomplete and its fault was not undone", () => {
     const root = page(killedRecord());
     const alarm = elements(root).find((element) => element.attributes["class"] === "alarm incomplete");
-    expect(textOf(alarm ?? root)).toMatch(/^Incomplete recordThe journal ends without a seal\. /);
-    expect(textOf(all(root, "title")[0] ?? root)).toContain("incomplete record");
-    for (const part of ["fault, not undone", "before Firedrill could look for leftovers"]) expect(textOf(root)).toContain(part);
+    expect(textContent(alarm ?? root)).toMatch(/^Incomplete recordThe journal ends without a seal\. /);
+    expect(textContent(all(root, "title")[0] ?? root)).toContain("incomplete record");
+    for (const part of ["fault, not undone", "before Firedrill could look for leftovers"]) expect(textContent(root)).toContain(part);
   });
 
   test("a refused run has no chart and gives the reason", () => {
     const root = page(refusedRecord());
     expect(all(root, "figure")).toEqual([]);
     expect(sectionText(root, "checks")).toContain("2 of 3 members would be down at once");
-    expect(textOf(all(root, "header")[0] ?? root)).toContain("not disposable");
+    expect(textContent(all(root, "header")[0] ?? root)).toContain("not disposable");
   });
 
   test("deviations, leftovers and failed steady-state checks are shown", () => {
@@ -231,7 +231,7 @@ describe("page content", () => {
   test("the operator, approval and digests are shown", () => {
     const base = passedRecord();
     const root = page(base);
-    expect(textOf(all(root, "header")[0] ?? root)).toContain("run by ana on runner-1");
+    expect(textContent(all(root, "header")[0] ?? root)).toContain("run by ana on runner-1");
     expect(sectionText(root, "run")).toContain("not needed: the cluster is disposable");
     for (const part of [base.journal.head, base.run.playbook.sha256, base.planDigest ?? "none"])
       expect(sectionText(root, "evidence")).toContain(part);
@@ -253,9 +253,9 @@ describe("page content", () => {
     if (first === undefined) throw new Error("no step");
     const acts = Array.from({ length: 500 }, (_, index) => ({ ...(first.acts[0] as Act), exact: `kill ${index} ${"-x ".repeat(200)}end` }));
     const root = page({ ...base, steps: [{ ...first, acts }] });
-    const details = all(root, "details").findLast((element) => textOf(element).includes("kill 0 "));
-    expect(textOf(all(details ?? root, "summary")[0] ?? root)).toMatch(/^kill 0 .{130,140}…$/);
-    expect(textOf(details ?? root)).toMatch(/end$/);
+    const details = all(root, "details").findLast((element) => textContent(element).includes("kill 0 "));
+    expect(textContent(all(details ?? root, "summary")[0] ?? root)).toMatch(/^kill 0 .{130,140}…$/);
+    expect(textContent(details ?? root)).toMatch(/end$/);
     expect(sectionText(root, "method")).toContain("300 more commands of this step are in run.json");
   });
 });

@@ -1,7 +1,7 @@
 // One run as one page. Pure: the same record gives the same bytes.
 import type { RunRecord } from "../../../core/records/record.ts";
 import { ENGLISH, type Language, say } from "../../../text/say.ts";
-import { onlyRehearsed } from "../../backup/facts.ts";
+import { isRehearsalOnly } from "../../backup/facts.ts";
 import { OUTCOME_SIGN } from "../../format.ts";
 import { type Markup, markup } from "../../html/markup.ts";
 import { htmlPage } from "../../html/page.ts";
@@ -49,7 +49,7 @@ export function renderHtml(record: RunRecord, options: HtmlOptions): string {
     evidencePart(record),
   ].filter((part) => part !== null);
   const body = markup`${textures()}${headSection(record, title, language)}${contents(parts)}<main id="main">
-${backupVerdictSection(record)}${objectivesSection(record, language)}${onlyRehearsed(record) ? "" : pictureSection(record)}${parts.map(foldedPart)}</main>
+${backupVerdictSection(record)}${objectivesSection(record, language)}${isRehearsalOnly(record) ? "" : pictureSection(record)}${parts.map(foldedPart)}</main>
 `;
   const [sign, outcome] = [OUTCOME_SIGN[record.outcome], OUTCOME_TEXT[record.outcome]];
   const windowTitle = record.complete ? say`${sign} ${outcome}: ${title}` : say`${sign} ${outcome}, incomplete record: ${title}`;

@@ -12,12 +12,12 @@ import { type Markup, markup } from "../../html/markup.ts";
 import { section, unfold } from "../../html/parts.ts";
 import { chartKey, shareCharts } from "../../svg/customers.ts";
 import { paint, UNSAMPLED_FILL } from "../../svg/defs.ts";
-import { leaderInWords } from "../../svg/leaders.ts";
+import { describeLeaders } from "../../svg/leaders.ts";
 import { drawnRows, endpointRows, rowsWhere } from "../../svg/rows.ts";
 import type { Span } from "../../svg/scale.ts";
 import { type NumberedMoment, timeline } from "../../svg/timeline.ts";
 import { recoveryName } from "../../terms.ts";
-import { faultBands, isUnconfirmed, momentsOf, phasesOf, runSpan } from "../phases.ts";
+import { faultBands, isUnconfirmed, runMoments, runPhases, runSpan } from "../phases.ts";
 
 /** An outage shorter than this share of the run also gets a close-up. */
 const CLOSE_UP_BELOW = 0.15;
@@ -26,17 +26,17 @@ const MAX_MARKS = 20;
 
 export function pictureSection(record: RunRecord): Markup | null {
   const rows = drawnRows(record);
-  if (rows.length === 0 && momentsOf(record).length === 0) return null;
+  if (rows.length === 0 && runMoments(record).length === 0) return null;
   const span = runSpan(record);
-  const marks = numbered(record);
+  const marks = numberMoments(record);
   const closeUp = closeUpSpan(record, span);
   // A lease that stayed with its holder would be a row of hatching; the description has it.
   const leaders = record.leaders.filter(({ of, spans }) => of === "etcd" || spans.some(({ holder }) => holder !== spans[0]?.holder));
   const each = endpointRows(record);
-  const description = inWords(record, marks);
+  const description = describeChart(record, marks);
   return section("picture", say`What happened{@picture}`, [
     markup`<figure>${timeline({ record, span, originMs: 0, id: "run-line", title: say`The run on one time axis`, description, marks, leaders, charts: shareCharts(record), rows })}
-${key(record, leaders.length > 0)}${marksList(marks)}<figcaption>${caption(record, rows.length)}</figcaption></figure>
+${legend(record, leaders.length > 0)}${marksList(marks)}<figcaption>${caption(record, rows.length)}</figcaption></figure>
 `,
     each.rows.length > 0 && endpointsFigure(record, span, each),
     closeUp !== null && closeUpFigure(record, closeUp, marks),
@@ -85,14 +85,14 @@ interface CloseUp {
 
 /** The span around the fault with the longest outage, if that is too short to see in the main chart. */
 function closeUpSpan(record: RunRecord, span: Span): CloseUp | null {
-  const whole = span.toMs - span.fromMs;
+  const totalMs = span.toMs - span.fromMs;
   const outages = record.steps.flatMap((step) => {
     const restored = step.recoveries.find((recovery) => recovery.kind === "serviceRestored");
     if (step.faultAtMs === null || restored?.measured == null || restored.neverLost) return [];
     return [{ step, faultAtMs: step.faultAtMs, measured: restored.measured, name: recoveryName(restored) }];
   });
   const longest = outages.toSorted((a, b) => b.measured.valueMs - a.measured.valueMs)[0];
-  if (longest === undefined || longest.measured.valueMs <= 0 || longest.measured.valueMs > whole * CLOSE_UP_BELOW) return null;
+  if (longest === undefined || longest.measured.valueMs <= 0 || longest.measured.valueMs > totalMs * CLOSE_UP_BELOW) return null;
   const { valueMs } = longest.measured;
   return {
     step: longest.step,
@@ -105,16 +105,16 @@ function closeUpSpan(record: RunRecord, span: Span): CloseUp | null {
   };
 }
 
-function numbered(record: RunRecord): readonly NumberedMoment[] {
-  const all = momentsOf(record);
+function numberMoments(record: RunRecord): readonly NumberedMoment[] {
+  const all = runMoments(record);
   const kept = all.length <= MAX_MARKS ? all : all.filter(({ kind }) => kind === "fault" || kind === "repaired" || kind === "alarm");
   return kept.map((moment, index) => ({ ...moment, number: index + 1 }));
 }
 
-function inWords(record: RunRecord, marks: readonly NumberedMoment[]): Text {
-  const phases = phasesOf(record).map((phase) => say`${phase.label} from ${formatMoment(phase.fromMs)} to ${formatMoment(phase.toMs)}`);
+function describeChart(record: RunRecord, marks: readonly NumberedMoment[]): Text {
+  const phases = runPhases(record).map((phase) => say`${phase.label} from ${formatMoment(phase.fromMs)} to ${formatMoment(phase.toMs)}`);
   const moments = marks.map((mark) => say`${mark.text} at ${formatMoment(mark.atMs)}`);
-  const rows = [...record.leaders.map(leaderInWords), ...drawnRows(record).map(({ words }) => words)];
+  const rows = [...record.leaders.map(describeLeaders), ...drawnRows(record).map(({ words }) => words)];
   return joinWith(
     [
       say`${record.verdict} Phases: ${joinTexts(phases, ";")}.`,
@@ -134,7 +134,7 @@ function marksList(marks: readonly NumberedMoment[]): Markup | false {
 `;
 }
 
-function key(record: RunRecord, hasLeaders: boolean): Markup | false {
+function legend(record: RunRecord, hasLeaders: boolean): Markup | false {
   if (record.probes.length === 0) return false;
   const item = (shape: Markup, words: Text): Markup =>
     markup`<li><svg aria-hidden="true" width="26" height="14">${shape}</svg>${words}</li>`;

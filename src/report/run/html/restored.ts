@@ -1,37 +1,42 @@
 // Items that were and weren't restored from a backup of the user's data, or from git.
 
-import { type Restored, type Thing, thingsThatAre } from "../../../core/backup/restored.ts";
+import { itemsWithState, type RestoredItem, type RestoreSummary } from "../../../core/backup/restored.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { recordedText } from "../../../core/records/recorded.ts";
 import { joinTexts } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { backupVerdicts } from "../../backup/answers.ts";
-import { itemCounts, restoredFacts, restoredIn } from "../../backup/facts.ts";
+import { itemCounts, restoredCopies, restoredFacts } from "../../backup/facts.ts";
 import type { Markup } from "../../html/markup.ts";
-import { facts, holdsBadge, type Part, table, unfold } from "../../html/parts.ts";
+import { facts, type Part, passFailBadge, table, unfold } from "../../html/parts.ts";
 
 export function restoredPart(record: RunRecord): Part | null {
-  const all = restoredIn(record);
+  const all = restoredCopies(record);
   if (all.length === 0) return null;
   // The five answers are the verdict; a tick here would contradict a "no" there.
   const isJudged = backupVerdicts(record).length > 0;
-  const missing = all.flatMap((each) => thingsThatAre("missing", each)).length;
+  const missing = all.flatMap((each) => itemsWithState("missing", each)).length;
   return {
     id: "restored",
     title: say`What came back`,
     finding: isJudged
       ? joinTexts(all.map(itemCounts), ";")
-      : holdsBadge(missing === 0, say`Nothing is missing.`, say`${counted(missing, "item")} missing.`),
+      : passFailBadge(missing === 0, say`Nothing is missing.`, say`${counted(missing, "item")} missing.`),
     isOpen: !isJudged || missing > 0,
-    body: all.flatMap(bodyOf),
+    body: all.flatMap(restoredBody),
   };
 }
 
-function bodyOf(found: Restored): readonly (Markup | false)[] {
-  const tableOf = (state: Thing["state"], caption: Text): Markup | false => {
-    const rows = thingsThatAre(state, found).map(({ what, note, message }) => [what, recordedText(note, message)]);
+function restoredBody(found: RestoreSummary): readonly (Markup | false)[] {
+  const stateTable = (state: RestoredItem["state"], caption: Text): Markup | false => {
+    const rows = itemsWithState(state, found).map(({ what, note, message }) => [what, recordedText(note, message)]);
     const made = table({ caption, captionHidden: state !== "missing", columns: [{ title: say`What` }, { title: say`Result` }], rows });
     return rows.length > 0 && (state === "missing" ? made : unfold(caption, made));
   };
-  return [facts(restoredFacts(found)), tableOf("missing", say`Missing`), tableOf("leftOut", say`Left out`), tableOf("back", say`Back`)];
+  return [
+    facts(restoredFacts(found)),
+    stateTable("missing", say`Missing`),
+    stateTable("leftOut", say`Left out`),
+    stateTable("back", say`Back`),
+  ];
 }

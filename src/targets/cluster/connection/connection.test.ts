@@ -7,7 +7,7 @@ import { kubeconfigText } from "../../../clients/kube/kubeconfig-text.ts";
 import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
 import { messageText } from "../../../text/say.ts";
 import { createPki, type Pki } from "../../local/pki.ts";
-import { type ClusterAccess, connectCluster, type KubeWay } from "./connection.ts";
+import { type ClusterAccess, connectCluster, type KubeEndpoint } from "./connection.ts";
 
 const never = new AbortController().signal;
 const dir = mkdtempSync(join(tmpdir(), "firedrill-connection-"));
@@ -44,7 +44,7 @@ function controlPlane(name: string): FakeNode {
   node.onScript = () => `== manifest\na name=${name}`;
   return node;
 }
-const connect = async (own: Partial<KubeWay> = {}): Promise<ClusterAccess> => {
+const connect = async (own: Partial<KubeEndpoint> = {}): Promise<ClusterAccess> => {
   const kube = { front: "https://127.0.0.1:4711", kubeconfig: null, context: null, ...own };
   open = await connectCluster({ name: "drill", layout: kubeadm, machines: nodes, kube, dir: home }, never);
   return open;

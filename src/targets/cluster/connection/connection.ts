@@ -5,7 +5,7 @@ import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { readKubeconfig } from "../../../clients/kube/config.ts";
 import { kubeconfigText } from "../../../clients/kube/kubeconfig-text.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { KubeConnection } from "../../../core/kube/client.ts";
 import type { Connection } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
@@ -16,10 +16,10 @@ import { say, type Text } from "../../../text/say.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
 import { savedBytes } from "../../../util/files/decode-text.ts";
-import type { ClusterMember, LookedMember } from "../context.ts";
+import type { ClusterMember, LocatedMember } from "../context.ts";
 import { apiUrl } from "../places.ts";
 import { withSettings } from "./control-planes.ts";
-import { certificate, type EtcdWay, etcdAccess } from "./etcd-access.ts";
+import { type EtcdEndpoints, etcdAccess, parseCertificate } from "./etcd-access.ts";
 import { type NodeFiles, openNodeFiles } from "./node-files.ts";
 
 /** A cluster's credentials and discovered topology. */
@@ -29,14 +29,14 @@ export interface ClusterAccess extends AsyncDisposable {
   readonly machines: readonly NodeMachine[];
   /** Members on reachable machines, and all members. If there are none, `limits` gives the reason. */
   readonly members: readonly ClusterMember[];
-  readonly all: readonly LookedMember[];
+  readonly all: readonly LocatedMember[];
   /** Digest of the cluster's CA certificate: the same from any runner. */
   readonly fingerprint: string;
   readonly limits: readonly Text[];
 }
 
 /** Settings for reaching the Kubernetes API from this machine. */
-export interface KubeWay {
+export interface KubeEndpoint {
   /** The URL that clients use: a load balancer, or the only API server. */
   readonly front: string;
   /** Null reads the distribution's admin kubeconfig from a control plane node. */
@@ -50,9 +50,9 @@ export interface ClusterAccessOptions {
   readonly layout: Layout;
   readonly machines: readonly NodeMachine[];
   /** Null for standalone etcd. */
-  readonly kube: KubeWay | null;
+  readonly kube: KubeEndpoint | null;
   /** If absent, etcd is discovered on the machines. */
-  readonly etcd?: EtcdWay;
+  readonly etcd?: EtcdEndpoints;
   /** Private parent of the keys folder. */
   readonly dir: string;
 }
@@ -62,7 +62,7 @@ export async function connectCluster(options: ClusterAccessOptions, signal: Abor
   await mkdir(options.dir, { recursive: true, mode: 0o700 });
   const scratch = await openScratchFolder(join(options.dir, "keys"));
   try {
-    const found = await lookForEtcd(options, signal);
+    const found = await discoverEtcd(options, signal);
     const machines = await withSettings(options, ({ name }) => found.has(name), signal);
     const controlPlanes = machines.filter(({ controlPlane }) => controlPlane);
     const files = controlPlanes.length === 0 ? null : openNodeFiles(controlPlanes, ({ name }) => found.has(name), scratch.path);
@@ -70,7 +70,7 @@ export async function connectCluster(options: ClusterAccessOptions, signal: Abor
     const { dir, layout, etcd: way } = options;
     // With a given kubeconfig, external etcd can be repaired even while every control plane node is off.
     const unread = files === null || (options.kube?.kubeconfig != null && !controlPlanes.some(({ name }) => found.has(name)));
-    const fingerprint = unread ? await fingerprintFrom(kube, way, found, machines, signal) : await fingerprintOf(files, layout, signal);
+    const fingerprint = unread ? await fallbackFingerprint(kube, way, found, machines, signal) : await caFingerprint(files, layout, signal);
     const etcd = await etcdAccess({ layout, machines, found, way, dir, folder: scratch.path }, signal);
     return {
       connection: {
@@ -92,7 +92,7 @@ export async function connectCluster(options: ClusterAccessOptions, signal: Abor
 }
 
 /** The etcd on each responding machine. */
-async function lookForEtcd(
+async function discoverEtcd(
   { layout, machines }: ClusterAccessOptions,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, FoundEtcd | null>> {
@@ -113,7 +113,7 @@ async function lookForEtcd(
 
 async function kubeConnection(
   options: ClusterAccessOptions,
-  { front, kubeconfig, context }: KubeWay,
+  { front, kubeconfig, context }: KubeEndpoint,
   controlPlanes: readonly NodeMachine[],
   files: NodeFiles | null,
   folder: string,
@@ -126,7 +126,7 @@ async function kubeConnection(
       : controlPlanes.map((machine) => ({ name: componentName("apiserver", machine.name), url: apiUrl(machine) }));
   if (kubeconfig !== null) return { kubeconfig, context, servers, front };
   if (files !== null) return { kubeconfig: await adminKubeconfig(options, front, files, folder, signal), context, servers, front };
-  throw errorOf(
+  throw createError(
     "KUBECONFIG_INVALID",
     say`there is no kubeconfig for cluster "${options.name}"`,
     say`name one in its profile: without a control plane node to read, there is none to be found`,
@@ -134,9 +134,9 @@ async function kubeConnection(
 }
 
 /** Fingerprint without control plane access: the kubeconfig's CA, or etcd's. */
-async function fingerprintFrom(
+async function fallbackFingerprint(
   kube: KubeConnection | null,
-  etcd: EtcdWay | undefined,
+  etcd: EtcdEndpoints | undefined,
   found: ReadonlyMap<string, FoundEtcd | null>,
   machines: readonly NodeMachine[],
   signal: AbortSignal,
@@ -144,37 +144,37 @@ async function fingerprintFrom(
   if (kube !== null) {
     const ca = await (await readKubeconfig(kube)).authority();
     // Without its own CA the server is publicly trusted, so its address identifies it.
-    return ca === null ? sha256(kube.front) : sha256(certificate(ca, kube.kubeconfig).raw);
+    return ca === null ? sha256(kube.front) : sha256(parseCertificate(ca, kube.kubeconfig).raw);
   }
-  if (etcd?.caFile !== undefined) return sha256(certificate(savedBytes(await readFile(etcd.caFile)), etcd.caFile).raw);
+  if (etcd?.caFile !== undefined) return sha256(parseCertificate(savedBytes(await readFile(etcd.caFile)), etcd.caFile).raw);
   // A restore changes etcd's cluster id, so without TLS only its addresses identify it.
   if (etcd !== undefined) return sha256(etcd.endpoints.toSorted().join(","));
   for (const { name, access } of machines) {
     const file = found.get(name)?.settings.get("trusted-ca-file");
-    if (file !== undefined) return sha256(certificate(await access.readFile(file, signal), file).raw);
+    if (file !== undefined) return sha256(parseCertificate(await access.readFile(file, signal), file).raw);
   }
   if (machines.length > 0) {
     const nodes = machines.map(({ name }) => `"${name}"`).join(", ");
-    throw errorOf("TARGET_UNREACHABLE", say`none of etcd's machines answers (${nodes})`, say`start one of them`);
+    throw createError("TARGET_UNREACHABLE", say`none of etcd's machines answers (${nodes})`, say`start one of them`);
   }
-  throw errorOf(
+  throw createError(
     "TARGET_UNREACHABLE",
     say`there is no kubeconfig, no machine and no etcd endpoint to begin with`,
     say`name one of them in the profile`,
   );
 }
 
-async function fingerprintOf(files: NodeFiles, { paths }: Layout, signal: AbortSignal): Promise<string> {
+async function caFingerprint(files: NodeFiles, { paths }: Layout, signal: AbortSignal): Promise<string> {
   const file = `${paths.keyPairs.authority}.crt`;
   const ca = await files.first([file], signal);
   if (ca === null) {
-    throw errorOf(
+    throw createError(
       "TARGET_UNREACHABLE",
       say`there is no "${file}" on any control plane node that answers`,
       say`only clusters made by kubeadm, k3s or RKE2 can be drilled this way`,
     );
   }
-  return sha256(certificate(ca, file).raw);
+  return sha256(parseCertificate(ca, file).raw);
 }
 
 async function adminKubeconfig(
@@ -193,7 +193,7 @@ async function adminKubeconfig(
     writeFileAtomic(file, kubeconfigText({ name, server: front, ca, cert, key }));
     return file;
   }
-  throw errorOf(
+  throw createError(
     "KUBECONFIG_INVALID",
     say`"${paths.adminKubeconfigs[0]}" on the control plane nodes holds no client certificate`,
     say`write it again with: kubeadm kubeconfig user, or kubeadm init phase kubeconfig admin`,

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { z } from "zod";
 import type { ControlPlaneSettings, NodeMachine } from "../../../nodes/access/node-access.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
-import { flagOf } from "../../../system/flag-of.ts";
-import { hostOf, isLocalHost } from "../../../util/address.ts";
+import { flagValue } from "../../../system/flag-of.ts";
+import { isLocalHost, urlHost } from "../../../util/address.ts";
 import { parseNodeFacts } from "../inspect/facts-node.ts";
 import { recall, remember } from "./remembered.ts";
 
@@ -28,8 +28,8 @@ export async function readSettings(
   if (args.length === 0) return undefined;
   return {
     hostName: text.slice(0, text.indexOf("\n")).toLowerCase(),
-    apiPort: Number(flagOf(args, "secure-port")) || null,
-    etcdServers: flagOf(args, "etcd-servers")?.split(",") ?? [],
+    apiPort: Number(flagValue(args, "secure-port")) || null,
+    etcdServers: flagValue(args, "etcd-servers")?.split(",") ?? [],
   };
 }
 
@@ -58,6 +58,6 @@ export async function withSettings(
 
 /** Whether a URL that is dialled on `from` leads to `to`. */
 export function leadsTo(url: string, from: NodeMachine, to: NodeMachine): boolean {
-  const host = hostOf(url);
+  const host = urlHost(url);
   return isLocalHost(host) ? from.name === to.name : [to.address, to.name, to.settings?.hostName].includes(host);
 }

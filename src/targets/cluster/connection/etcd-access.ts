@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { z } from "zod";
 import { connectEtcd } from "../../../clients/etcd/client.ts";
 import type { ExpectedMember } from "../../../clients/etcd/view.ts";
-import { errorOf, errorText } from "../../../core/errors.ts";
+import { createError, errorText } from "../../../core/errors.ts";
 import type { Connection } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { serviceSchema } from "../../../nodes/layouts/keeper.ts";
@@ -14,13 +14,13 @@ import type { FoundEtcd, Layout } from "../../../nodes/layouts/layout.ts";
 import { isMessage, type Message, say, type Text } from "../../../text/say.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
-import type { ClusterMember, FoundMember, LookedMember } from "../context.ts";
-import { memberAt, memberFrom } from "../places.ts";
+import type { ClusterMember, FoundMember, LocatedMember } from "../context.ts";
+import { buildMember, defaultMember } from "../places.ts";
 import { openNodeFiles } from "./node-files.ts";
 import { recall, remember } from "./remembered.ts";
 
 /** The profile's settings for reaching etcd. File paths are local. */
-export interface EtcdWay {
+export interface EtcdEndpoints {
   readonly endpoints: readonly string[];
   readonly caFile?: string | undefined;
   readonly certFile?: string | undefined;
@@ -31,7 +31,7 @@ export interface EtcdAccess {
   /** Members that can be stopped and started. */
   readonly members: readonly ClusterMember[];
   /** All members, as clients know them. */
-  readonly all: readonly LookedMember[];
+  readonly all: readonly LocatedMember[];
   readonly tls: Connection["tls"];
   readonly limits: readonly Text[];
 }
@@ -41,7 +41,7 @@ export interface EtcdAccessOptions {
   readonly machines: readonly NodeMachine[];
   /** The etcd on each responding machine; null if it has none. */
   readonly found: ReadonlyMap<string, FoundEtcd | null>;
-  readonly way: EtcdWay | undefined;
+  readonly way: EtcdEndpoints | undefined;
   /** The target's folder, where results are cached. */
   readonly dir: string;
   /** Folder for keys. */
@@ -53,12 +53,12 @@ const CALL_MS = 2_000;
 export async function etcdAccess(options: EtcdAccessOptions, signal: AbortSignal): Promise<EtcdAccess> {
   const { way, dir } = options;
   const file = join(dir, "etcd.json");
-  const members = distinct(membersOn(options, recall(file, knownSchema) ?? []));
+  const members = withUniqueNames(membersOn(options, recall(file, knownSchema) ?? []));
   const given = way?.caFile === undefined ? null : { caFile: way.caFile, certFile: way.certFile, keyFile: way.keyFile };
   if (members.length === 0) {
     if (way === undefined)
-      return without(say`no etcd runs on a machine that Firedrill gets to: name its hosts, or its endpoints, in the profile`);
-    const all = await membersBehind(way.endpoints, given, dir);
+      return noEtcdAccess(say`no etcd runs on a machine that Firedrill gets to: name its hosts, or its endpoints, in the profile`);
+    const all = await listMembers(way.endpoints, given, dir);
     return {
       members: [],
       all,
@@ -68,20 +68,20 @@ export async function etcdAccess(options: EtcdAccessOptions, signal: AbortSignal
   }
   remember(
     file,
-    members.map(({ machine, ...member }): Known => ({ ...member, machine: machine.name })),
+    members.map(({ machine, ...member }): CachedMember => ({ ...member, machine: machine.name })),
   );
-  const tls = given ?? (await tlsFrom(members, options, signal));
-  if (tls !== null && isMessage(tls)) return without(tls);
+  const tls = given ?? (await readTlsFiles(members, options, signal));
+  if (tls !== null && isMessage(tls)) return noEtcdAccess(tls);
   const kept = members.flatMap(({ service, ...member }) => (service === null ? [] : [{ ...member, service }]));
   const all = members.map(({ service, ...member }) => (service === null ? member : { ...member, service }));
   return { members: kept, all, tls, limits: [] };
 }
 
-function without(why: Message): EtcdAccess {
+function noEtcdAccess(why: Message): EtcdAccess {
   return { members: [], all: [], tls: null, limits: [say`No etcd drills: ${why}.`] };
 }
 
-function membersOn({ layout, machines, found }: EtcdAccessOptions, known: readonly Known[]): readonly FoundMember[] {
+function membersOn({ layout, machines, found }: EtcdAccessOptions, known: readonly CachedMember[]): readonly FoundMember[] {
   const planes = machines.filter(({ controlPlane, name }) => controlPlane && found.has(name));
   const services = planes.flatMap(({ name }) => found.get(name)?.service ?? []);
   const stacked = planes.length === 0 || services.some(layout.etcd.isStacked);
@@ -89,21 +89,21 @@ function membersOn({ layout, machines, found }: EtcdAccessOptions, known: readon
     const etcd = found.get(machine.name);
     const before = known.find((each) => each.machine === machine.name);
     const hidden = before !== undefined && etcd?.partial === true;
-    if (etcd !== undefined && !hidden) return etcd === null ? [] : [memberFrom(machine, etcd, layout)];
+    if (etcd !== undefined && !hidden) return etcd === null ? [] : [buildMember(machine, etcd, layout)];
     if (before !== undefined) return [{ ...before, machine }];
     // An unresponsive machine is assumed to be like the others.
-    return machine.controlPlane && stacked ? [memberAt(machine, layout)] : [];
+    return machine.controlPlane && stacked ? [defaultMember(machine, layout)] : [];
   });
 }
 
 /** Makes names unique, since etcd allows duplicates. */
-function distinct(members: readonly FoundMember[]): readonly FoundMember[] {
+function withUniqueNames(members: readonly FoundMember[]): readonly FoundMember[] {
   const count = (name: string): number => members.filter((each) => each.name === name).length;
   return members.map((member) => (count(member.name) === 1 ? member : { ...member, name: member.machine.name }));
 }
 
 /** Returns the TLS files, or a message naming what is missing. */
-async function tlsFrom(
+async function readTlsFiles(
   members: readonly FoundMember[],
   { layout, found, folder }: EtcdAccessOptions,
   signal: AbortSignal,
@@ -117,15 +117,15 @@ async function tlsFrom(
   const place = (setting: "trusted-ca-file" | "cert-file" | "key-file", usual: string) => (machine: NodeMachine) =>
     found.get(machine.name)?.settings.get(setting) ?? usual;
   const { etcdAuthority, etcdServer } = layout.paths.keyPairs;
-  const caOf = place("trusted-ca-file", `${etcdAuthority}.crt`);
-  const [certOf, keyOf] = [place("cert-file", `${etcdServer}.crt`), place("key-file", `${etcdServer}.key`)];
-  const cas = await files.each(caOf, signal);
+  const caPath = place("trusted-ca-file", `${etcdAuthority}.crt`);
+  const [certPath, keyPath] = [place("cert-file", `${etcdServer}.crt`), place("key-file", `${etcdServer}.key`)];
+  const cas = await files.each(caPath, signal);
   const [ca] = cas;
   if (ca === undefined) return say`the certificate authority of etcd cannot be read`;
-  if (cas.some((each) => sha256(certificate(each, "etcd's authority").raw) !== sha256(certificate(ca, "etcd's authority").raw)))
+  if (cas.some((each) => sha256(parseCertificate(each, "etcd's authority").raw) !== sha256(parseCertificate(ca, "etcd's authority").raw)))
     return say`its members have different certificate authorities`;
   const pair = await files.pair((machine) => {
-    const [cert, key] = [certOf(machine), keyOf(machine)];
+    const [cert, key] = [certPath(machine), keyPath(machine)];
     // kubeadm's health check certificate is client-only; the server's also works as a client certificate.
     const health = join(dirname(cert), "healthcheck-client");
     return [[`${health}.crt`, `${health}.key`] as const, [cert, key] as const];
@@ -139,16 +139,16 @@ async function tlsFrom(
 }
 
 /** Parses a certificate. `file` names its source in errors. */
-export function certificate(pem: Buffer, file: string): X509Certificate {
+export function parseCertificate(pem: Buffer, file: string): X509Certificate {
   try {
     return new X509Certificate(pem);
   } catch (error) {
-    throw errorOf("TARGET_UNREACHABLE", say`"${file}" is not a valid certificate: ${errorText(error)}`, undefined, error);
+    throw createError("TARGET_UNREACHABLE", say`"${file}" is not a valid certificate: ${errorText(error)}`, undefined, error);
   }
 }
 
 /** The members behind a profile's endpoints, as the first responding one lists them. Uses the cached list if none responds. */
-async function membersBehind(endpoints: readonly string[], tls: Connection["tls"], dir: string): Promise<readonly ExpectedMember[]> {
+async function listMembers(endpoints: readonly string[], tls: Connection["tls"], dir: string): Promise<readonly ExpectedMember[]> {
   const members = endpoints.map((url) => ({ name: url, clientUrl: url }));
   using clients = connectEtcd({ members, tls, kube: null });
   const ids = new Map<string, string>();
@@ -191,4 +191,4 @@ const knownSchema = z.array(
     peerUrl: z.string(),
   }),
 );
-type Known = z.output<typeof knownSchema>[number];
+type CachedMember = z.output<typeof knownSchema>[number];

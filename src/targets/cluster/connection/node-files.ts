@@ -2,7 +2,7 @@
 // node can still be powered on again.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
@@ -30,7 +30,9 @@ export function openNodeFiles(machines: readonly NodeMachine[], answers: (machin
   const read = async (machine: NodeMachine, path: string, outer: AbortSignal): Promise<Buffer | null> => {
     using limit = deadline(say`reading ${path} on ${machine.name}`, READ_MS, outer);
     try {
-      return answering.length > 0 ? await machine.access.readFile(path, limit.signal) : await fetched(machine, path, folder, limit.signal);
+      return answering.length > 0
+        ? await machine.access.readFile(path, limit.signal)
+        : await fetchBytes(machine, path, folder, limit.signal);
     } catch (error) {
       outer.throwIfAborted();
       // Missing or unreachable; another node may have it.
@@ -45,7 +47,7 @@ export function openNodeFiles(machines: readonly NodeMachine[], answers: (machin
         const bytes = await read(machine, path, outer);
         if (bytes !== null) return bytes;
       }
-    if (answering.length === 0) throw unreachable(machines, lastError);
+    if (answering.length === 0) throw unreachableError(machines, lastError);
     return null;
   };
   return {
@@ -63,7 +65,7 @@ export function openNodeFiles(machines: readonly NodeMachine[], answers: (machin
   };
 }
 
-async function fetched({ access }: NodeMachine, path: string, folder: string, signal: AbortSignal): Promise<Buffer> {
+async function fetchBytes({ access }: NodeMachine, path: string, folder: string, signal: AbortSignal): Promise<Buffer> {
   const local = join(folder, `fetched-${randomHex(8)}`);
   try {
     await access.fetchFile(path, local, signal);
@@ -73,10 +75,10 @@ async function fetched({ access }: NodeMachine, path: string, folder: string, si
   }
 }
 
-function unreachable(machines: readonly NodeMachine[], cause: unknown): FiredrillError {
+function unreachableError(machines: readonly NodeMachine[], cause: unknown): FiredrillError {
   const names = machines.map(({ name }) => `"${name}"`).join(", ");
-  const nobody: Message = say`no control plane node answers (${names})`;
-  if (!(cause instanceof FiredrillError)) return errorOf("TARGET_UNREACHABLE", nobody, say`start one of them`, cause);
-  const what: Message = say`${nobody}: ${cause.said}`;
-  return errorOf("TARGET_UNREACHABLE", what, cause.cure ?? say`start one of them`, cause);
+  const noResponse: Message = say`no control plane node answers (${names})`;
+  if (!(cause instanceof FiredrillError)) return createError("TARGET_UNREACHABLE", noResponse, say`start one of them`, cause);
+  const what: Message = say`${noResponse}: ${cause.said}`;
+  return createError("TARGET_UNREACHABLE", what, cause.cure ?? say`start one of them`, cause);
 }

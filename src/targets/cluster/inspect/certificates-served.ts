@@ -5,29 +5,29 @@ import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 
 const HANDSHAKE_MS = 2000;
 
-export interface Served {
+export interface ServedCertificate {
   readonly serial: string;
   readonly notAfter: string;
 }
 
 /** The certificate on a node's port, fetched from here or, if unreachable, from the node itself. Null without a response. */
-export async function servedBy(machine: NodeMachine, port: number, signal: AbortSignal): Promise<Served | null> {
+export async function fetchServedCertificate(machine: NodeMachine, port: number, signal: AbortSignal): Promise<ServedCertificate | null> {
   const direct = await handshake(machine.address, port, signal);
   if (direct !== "unreachable") return direct;
   const argv = ["openssl", "s_client", "-connect", `${machine.address}:${port}`];
   const asked = await machine.access.exec(argv, { input: "", timeoutMs: HANDSHAKE_MS * 2 }, signal).catch(() => null);
   signal.throwIfAborted();
   const pem = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/.exec(asked?.stdout ?? "")?.[0];
-  return pem === undefined ? null : facts(new X509Certificate(pem));
+  return pem === undefined ? null : summarize(new X509Certificate(pem));
 }
 
 /** Null if nothing listens or no certificate is presented; "unreachable" if there is no route from here. */
-async function handshake(host: string, port: number, signal: AbortSignal): Promise<Served | null | "unreachable"> {
+async function handshake(host: string, port: number, signal: AbortSignal): Promise<ServedCertificate | null | "unreachable"> {
   signal.throwIfAborted();
   return new Promise((resolve) => {
     // No verification is needed: nothing is sent or trusted, and only the certificate is read.
     const socket = connect({ host, port, rejectUnauthorized: false, timeout: HANDSHAKE_MS });
-    const end = (found: Served | null | "unreachable"): void => {
+    const end = (found: ServedCertificate | null | "unreachable"): void => {
       socket.destroy();
       signal.removeEventListener("abort", aborted);
       resolve(found);
@@ -37,7 +37,7 @@ async function handshake(host: string, port: number, signal: AbortSignal): Promi
     const refused = new Set(["ECONNREFUSED", "ECONNRESET"]);
     socket.once("secureConnect", () => {
       const certificate = socket.getPeerX509Certificate();
-      end(certificate === undefined ? null : facts(certificate));
+      end(certificate === undefined ? null : summarize(certificate));
     });
     socket.once("timeout", () => end("unreachable"));
     socket.once("close", () => end(null));
@@ -45,7 +45,7 @@ async function handshake(host: string, port: number, signal: AbortSignal): Promi
   });
 }
 
-function facts(certificate: X509Certificate): Served {
+function summarize(certificate: X509Certificate): ServedCertificate {
   return { serial: certificate.serialNumber, notAfter: validUntil(certificate) };
 }
 

@@ -10,8 +10,8 @@ import { READ_CERTIFICATES } from "../../../nodes/layouts/kubeadm/pki-scripts.ts
 import { runTool } from "../../../system/exec.ts";
 import { createPki, type Pki } from "../../local/pki.ts";
 import type { ClusterMember } from "../context.ts";
-import { parseCertificates, rotationOf, servedAt } from "./certificates.ts";
-import { servedBy } from "./certificates-served.ts";
+import { parseCertificates, rotationConstants, servedCertificate } from "./certificates.ts";
+import { fetchServedCertificate } from "./certificates-served.ts";
 
 const signal = new AbortController().signal;
 let root = "";
@@ -80,15 +80,18 @@ test("reads a port's certificate even if it requires a client one, and null for 
   const port = typeof address === "object" && address !== null ? address.port : 0;
   // Only the address is used while the port is reachable from here.
   const machine = { address: "127.0.0.1" } as NodeMachine;
-  expect(await servedBy(machine, port, signal)).toEqual({ serial: own.serialNumber, notAfter: new Date(own.validTo).toISOString() });
+  expect(await fetchServedCertificate(machine, port, signal)).toEqual({
+    serial: own.serialNumber,
+    notAfter: new Date(own.validTo).toISOString(),
+  });
   const at = (client: number, peer: number) => [
     { machine, clientUrl: `https://127.0.0.1:${client}`, peerUrl: `https://127.0.0.1:${peer}` } as ClusterMember,
   ];
-  expect(await servedAt(machine, "etcd-server", at(port, 0), signal)).toMatchObject({ serial: own.serialNumber });
-  expect(await servedAt(machine, "etcd-peer", at(0, port), signal)).toMatchObject({ serial: own.serialNumber });
+  expect(await servedCertificate(machine, "etcd-server", at(port, 0), signal)).toMatchObject({ serial: own.serialNumber });
+  expect(await servedCertificate(machine, "etcd-peer", at(0, port), signal)).toMatchObject({ serial: own.serialNumber });
   server.close();
   await once(server, "close");
-  expect(await servedBy(machine, port, signal)).toBeNull();
+  expect(await fetchServedCertificate(machine, port, signal)).toBeNull();
 });
 
 test("a port that is unreachable from here is queried from the node", async () => {
@@ -100,16 +103,16 @@ test("a port that is unreachable from here is queried from the node", async () =
   };
   // An unresolvable name fails before any connection can be refused.
   const machine = { address: "no-such-host.invalid", access: { exec } } as unknown as NodeMachine;
-  expect((await servedBy(machine, 6443, signal))?.serial).toBe(new X509Certificate(pem).serialNumber);
+  expect((await fetchServedCertificate(machine, 6443, signal))?.serial).toBe(new X509Certificate(pem).serialNumber);
   expect(asked).toEqual([["openssl", "s_client", "-connect", "no-such-host.invalid:6443"]]);
 });
 
 test("rotation is off unless the kubelet's configuration enables it", () => {
-  expect(rotationOf("rotateCertificates: true\nstaticPodPath: x\n")).toEqual({
+  expect(rotationConstants("rotateCertificates: true\nstaticPodPath: x\n")).toEqual({
     "kubelet client certificate rotation": "on",
     "kubelet serving certificate": "self-signed, not rotated",
   });
-  expect(rotationOf("serverTLSBootstrap: true\n")).toEqual({
+  expect(rotationConstants("serverTLSBootstrap: true\n")).toEqual({
     "kubelet client certificate rotation": "off",
     "kubelet serving certificate": "from the cluster's authority, rotated",
   });

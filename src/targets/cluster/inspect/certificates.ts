@@ -1,19 +1,23 @@
 // Reads a node's certificates. The script prints only certificates, so no key leaves the node.
 
 import { X509Certificate } from "node:crypto";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { NodeCertificate } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { say } from "../../../text/say.ts";
 import type { ClusterMember, Places } from "../context.ts";
 import { apiPort, clientEnd, ETCD_CLIENT_PORT, ETCD_PEER_PORT, type PeerEnd, peerEnd } from "../places.ts";
-import { servedBy, validUntil } from "./certificates-served.ts";
+import { fetchServedCertificate, validUntil } from "./certificates-served.ts";
 
 const KUBELET_PORT = 10_250;
 
 /** The endpoint that presents a certificate. The controller manager and scheduler self-sign one at each start, outside kubeadm. */
-function endpointOf(machine: NodeMachine, name: string, members: readonly ClusterMember[]): Pick<PeerEnd, "address" | "port"> | null {
+function certificateEndpoint(
+  machine: NodeMachine,
+  name: string,
+  members: readonly ClusterMember[],
+): Pick<PeerEnd, "address" | "port"> | null {
   const { address } = machine;
   const member = members.find((each) => each.machine.name === machine.name);
   if (name === "apiserver") return { address, port: apiPort(machine) };
@@ -34,7 +38,7 @@ export async function readCertificates(
   const files = await readCertificateFiles(machine, layout, signal);
   return Promise.all(
     files.map(async (file) => {
-      const served = await servedAt(machine, file.name, members, signal);
+      const served = await servedCertificate(machine, file.name, members, signal);
       return { ...file, servedSerial: served?.serial ?? null, servedNotAfter: served?.notAfter ?? null };
     }),
   );
@@ -46,14 +50,14 @@ export async function readCertificateFiles(machine: NodeMachine, layout: Layout,
 }
 
 /** The certificate currently served for `name`; null if it has no port or nothing responds. */
-export async function servedAt(
+export async function servedCertificate(
   machine: NodeMachine,
   name: string,
   members: Places["members"],
   signal: AbortSignal,
 ): Promise<{ readonly serial: string; readonly notAfter: string } | null> {
-  const at = endpointOf(machine, name, members ?? []);
-  return at === null ? null : servedBy({ ...machine, address: at.address }, at.port, signal);
+  const at = certificateEndpoint(machine, name, members ?? []);
+  return at === null ? null : fetchServedCertificate({ ...machine, address: at.address }, at.port, signal);
 }
 
 /** Parses the output of READ_CERTIFICATES. Only a file's first certificate counts; the rest are its CAs. */
@@ -65,16 +69,16 @@ export function parseCertificates(text: string): readonly CertificateFile[] {
       const [, name, file] = /^(\S+) (.+)$/m.exec(part) ?? [];
       const pem = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/.exec(part)?.[0];
       if (name === undefined || file === undefined || pem === undefined) return [];
-      const certificate = parsed(pem, file);
+      const certificate = parsePem(pem, file);
       return [{ name, file, notAfter: validUntil(certificate), serial: certificate.serialNumber, authority: certificate.ca }];
     });
 }
 
-function parsed(pem: string, file: string): X509Certificate {
+function parsePem(pem: string, file: string): X509Certificate {
   try {
     return new X509Certificate(pem);
   } catch (error) {
-    throw errorOf(
+    throw createError(
       "TOOL_FAILED",
       say`"${file}" on the node is not a valid certificate`,
       say`look at it with: openssl x509 -noout -text -in FILE`,
@@ -84,7 +88,7 @@ function parsed(pem: string, file: string): X509Certificate {
 }
 
 /** The kubelet's certificate rotation settings, as report constants. Both default to off (kubelet.config.k8s.io/v1beta1). */
-export function rotationOf(config: string): Readonly<Record<string, string>> {
+export function rotationConstants(config: string): Readonly<Record<string, string>> {
   const on = (setting: string): boolean => new RegExp(`^${setting}:\\s*true\\s*$`, "m").test(config);
   return {
     "kubelet client certificate rotation": on("rotateCertificates") ? "on" : "off",

@@ -39,16 +39,16 @@ export async function readWithCrictl(access: NodeAccess, signal: AbortSignal): P
   const ids = listed.stdout.split("\n").filter((id) => /^[0-9a-f]+$/.test(id));
   if (ids.length === 0) return [];
   const { stdout } = await access.exec(["crictl", "inspect", "-o", "json", ...ids], { timeoutMs: CRICTL_MS }, signal);
-  const found = inspected(stdout);
+  const found = parseCrictlInspect(stdout);
   const starts = await access.script(
     STARTS,
     found.map(({ pid }) => String(pid)),
     { timeoutMs: CRICTL_MS },
     signal,
   );
-  const startOf = new Map(starts.stdout.split("\n").map((line) => [Number(line.split(" ")[0]), line.split(" ")[1] ?? ""]));
+  const startTimes = new Map(starts.stdout.split("\n").map((line) => [Number(line.split(" ")[0]), line.split(" ")[1] ?? ""]));
   return found.flatMap((each) => {
-    const startTime = startOf.get(each.pid);
+    const startTime = startTimes.get(each.pid);
     return startTime === undefined ? [] : [{ ...each, startTime }];
   });
 }
@@ -56,8 +56,8 @@ export async function readWithCrictl(access: NodeAccess, signal: AbortSignal): P
 const STARTS = readScript(import.meta.url, "start-times.sh");
 
 /** Parses `crictl inspect`, which prints a JSON array since 1.30 and concatenated objects before. */
-export function inspected(text: string): readonly Omit<NodeContainer, "startTime">[] {
-  const whole =
+export function parseCrictlInspect(text: string): readonly Omit<NodeContainer, "startTime">[] {
+  const json =
     parseJson(text) ??
     parseJson(
       `[${text
@@ -65,7 +65,7 @@ export function inspected(text: string): readonly Omit<NodeContainer, "startTime
         .replace(/^\}\s*\{$/gm, "},{")
         .replace(/^\}\n\{/gm, "},\n{")}]`,
     );
-  const list: readonly unknown[] = Array.isArray(whole) ? whole : [whole];
+  const list: readonly unknown[] = Array.isArray(json) ? json : [json];
   return list.flatMap((each): readonly Omit<NodeContainer, "startTime">[] => {
     const status = isObject(each) && isObject(each["status"]) ? each["status"] : {};
     const info = isObject(each) && isObject(each["info"]) ? each["info"] : {};

@@ -38,7 +38,7 @@ true
 export async function readNodeFacts(machine: NodeMachine, setup: NodeSetup, signal: AbortSignal): Promise<NodeFacts | null> {
   try {
     const scan = await scanNode(machine, setup, signal);
-    const { stdout } = await machine.access.script(factsScript(setup.layout), pidsOf(scan), { timeoutMs: DEADLINE_MS }, signal);
+    const { stdout } = await machine.access.script(factsScript(setup.layout), rolePidArgs(scan), { timeoutMs: DEADLINE_MS }, signal);
     return parseNodeFacts(machine.name, stdout);
   } catch {
     signal.throwIfAborted();
@@ -46,7 +46,7 @@ export async function readNodeFacts(machine: NodeMachine, setup: NodeSetup, sign
   }
 }
 
-function pidsOf({ processes }: NodeScan): readonly string[] {
+function rolePidArgs({ processes }: NodeScan): readonly string[] {
   return processes.flatMap(({ role, pid }) => (role === "kubelet" ? [] : [role, String(pid)]));
 }
 
@@ -58,20 +58,20 @@ export function parseNodeFacts(node: string, text: string): NodeFacts {
     if (line.startsWith("== ")) name = line.slice(3);
     else sections.set(name, [...(sections.get(name) ?? []), line]);
   }
-  const linesOf = (section: string): readonly string[] => sections.get(section) ?? [];
+  const sectionLines = (section: string): readonly string[] => sections.get(section) ?? [];
   return {
     node,
-    kubelet: /v(\d+\.\d+\.\d+\S*)/.exec(linesOf("kubelet").join(" "))?.[1],
-    containerd: /\sv?(\d+\.\d+\.\d+\S*)/.exec(linesOf("containerd").join(" "))?.[1],
-    crio: /(\d+\.\d+\.\d+\S*)/.exec(linesOf("crio").join(" "))?.[1],
+    kubelet: /v(\d+\.\d+\.\d+\S*)/.exec(sectionLines("kubelet").join(" "))?.[1],
+    containerd: /\sv?(\d+\.\d+\.\d+\S*)/.exec(sectionLines("containerd").join(" "))?.[1],
+    crio: /(\d+\.\d+\.\d+\S*)/.exec(sectionLines("crio").join(" "))?.[1],
     // containerd 1 has `sandbox_image`. containerd 2 has `sandbox` among its pinned images, and `crictl info` no longer reports it.
-    pauseImage: linesOf("runtime").flatMap((line) => /^\s*sandbox(?:_image)?\s*=\s*["']([^"']+)["']/.exec(line)?.[1] ?? [])[0],
-    kubeletConfig: linesOf("config").join("\n").trim(),
+    pauseImage: sectionLines("runtime").flatMap((line) => /^\s*sandbox(?:_image)?\s*=\s*["']([^"']+)["']/.exec(line)?.[1] ?? [])[0],
+    kubeletConfig: sectionLines("config").join("\n").trim(),
     args: (role) => {
-      const live = linesOf(`args ${role}`).flatMap((each) => (each === "" ? [] : [asFlag(each)]));
-      return live.length > 0 ? live : manifestArgs(linesOf(`manifest ${role}`));
+      const live = sectionLines(`args ${role}`).flatMap((each) => (each === "" ? [] : [asFlag(each)]));
+      return live.length > 0 ? live : manifestArgs(sectionLines(`manifest ${role}`));
     },
-    image: (role) => linesOf(`manifest ${role}`).flatMap((line) => /^\s+image: (\S+)/.exec(line)?.[1] ?? [])[0],
+    image: (role) => sectionLines(`manifest ${role}`).flatMap((line) => /^\s+image: (\S+)/.exec(line)?.[1] ?? [])[0],
   };
 }
 
@@ -88,7 +88,7 @@ function asFlag(line: string): string {
 }
 
 /** Top-level settings of a kubelet's configuration, as they are written. */
-export function settingsOf(config: string): ReadonlyMap<string, string> {
+export function parseKubeletSettings(config: string): ReadonlyMap<string, string> {
   return new Map(
     [...config.matchAll(/^([A-Za-z][A-Za-z0-9]*): +(\S.*)$/gm)].map(([, name = "", value = ""]) => [name, value.replace(/^"(.*)"$/, "$1")]),
   );

@@ -3,7 +3,7 @@ import { fakeKube } from "../../../../test/support/fake-kube.ts";
 import { fakeNode } from "../../../../test/support/fake-node.ts";
 import type { EtcdClients } from "../../../clients/etcd/client.ts";
 import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
-import { clusterFacts, constantsOf } from "./facts.ts";
+import { clusterFacts, nodeConstants } from "./facts.ts";
 import { parseNodeFacts } from "./facts-node.ts";
 
 const never = new AbortController().signal;
@@ -44,7 +44,7 @@ kube-controller-manager
 const RUNNING = { kubernetes: "1.34.4", etcd: "3.6.16" };
 
 test("settings are those of the running process, not of a manifest that was changed after it started", () => {
-  expect(constantsOf([parseNodeFacts("cp-1", OUTPUT)], RUNNING)).toMatchObject({
+  expect(nodeConstants([parseNodeFacts("cp-1", OUTPUT)], RUNNING)).toMatchObject({
     "etcd election timeout": "5000 ms (each member waits 1 to 2 times that)",
     "etcd heartbeat interval": "500 ms",
     "controller manager lease duration": "30 s",
@@ -58,12 +58,12 @@ test("settings are those of the running process, not of a manifest that was chan
     "kubelet static pod path": "/etc/kubernetes/manifests",
     "kubelet client certificate rotation": "on",
   });
-  expect(constantsOf([], { kubernetes: "1.31.9", etcd: "" })["node monitor grace period"]).toBe("40 s");
+  expect(nodeConstants([], { kubernetes: "1.31.9", etcd: "" })["node monitor grace period"]).toBe("40 s");
 });
 
 test("settings come from the manifest when no process is running", () => {
   const stopped = parseNodeFacts("cp-1", OUTPUT.slice(0, OUTPUT.indexOf("== args etcd")));
-  expect(constantsOf([stopped], RUNNING)).toMatchObject({
+  expect(nodeConstants([stopped], RUNNING)).toMatchObject({
     "etcd election timeout": "3000 ms (each member waits 1 to 2 times that)",
     "node monitor grace period": "99 s",
   });
@@ -71,7 +71,7 @@ test("settings come from the manifest when no process is running", () => {
 
 test("describes API servers bound to several members or to an external one", () => {
   const bound = (servers: string) =>
-    constantsOf([parseNodeFacts("cp-1", OUTPUT.replace("https://127.0.0.1:2379", servers))], RUNNING)["API server binding"];
+    nodeConstants([parseNodeFacts("cp-1", OUTPUT.replace("https://127.0.0.1:2379", servers))], RUNNING)["API server binding"];
   expect(bound("https://10.0.0.1:2379,https://10.0.0.2:2379")).toBe("each to every etcd member");
   expect(bound("https://etcd.example.com:2379")).toBe("https://etcd.example.com:2379");
 });

@@ -2,19 +2,19 @@
 
 import type { EtcdClients } from "../../../clients/etcd/client.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
-import { joinLimits, limitsOf } from "../../../core/limits.ts";
+import { joinLimits, toLimits } from "../../../core/limits.ts";
 import type { TargetFacts } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import type { ControlPlaneRole } from "../../../nodes/layouts/processes.ts";
 import { controlPlaneConstants, duration, etcdConstants } from "../../../system/constants.ts";
-import { flagOf } from "../../../system/flag-of.ts";
+import { flagValue } from "../../../system/flag-of.ts";
 import type { Text } from "../../../text/say.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
 import type { ClusterMember } from "../context.ts";
-import { rotationOf } from "./certificates.ts";
-import { type NodeFacts, readNodeFacts, settingsOf } from "./facts-node.ts";
-import { setupOf } from "./scan.ts";
+import { rotationConstants } from "./certificates.ts";
+import { type NodeFacts, parseKubeletSettings, readNodeFacts } from "./facts-node.ts";
+import { nodeSetup } from "./scan.ts";
 
 const CALL_MS = 2000;
 
@@ -36,7 +36,7 @@ export async function clusterFacts(
   signal: AbortSignal,
 ): Promise<TargetFacts> {
   const [nodes, etcd, kubernetes] = await Promise.all([
-    Promise.all(machines.map(async (machine) => readNodeFacts(machine, setupOf(machine, layout, members), signal))),
+    Promise.all(machines.map(async (machine) => readNodeFacts(machine, nodeSetup(machine, layout, members), signal))),
     etcdVersions(clients),
     serverVersion(kube, signal),
   ]);
@@ -46,18 +46,18 @@ export async function clusterFacts(
   const kubelet = versions(onNodes.map((node) => node.kubelet));
   const version = kubernetes ?? versions(found.flatMap((node) => node.image("apiserver")?.split(":v").at(-1) ?? []));
   const facts: TargetFacts = {
-    versions: known({
+    versions: omitUndefined({
       kubernetes: version,
       etcd,
       kubelet,
       containerd: versions(onNodes.map((node) => node.containerd)),
       "cri-o": versions(onNodes.map((node) => node.crio)),
     }),
-    constants: constantsOf(found, { kubernetes: kube === null ? null : (version ?? kubelet ?? ""), etcd: etcd ?? "" }),
-    ...limitsOf(...limits),
-    sources: known({ kubernetes: sourceOf(found, layout, "apiserver"), etcd: sourceOf(found, layout, "etcd") }),
+    constants: nodeConstants(found, { kubernetes: kube === null ? null : (version ?? kubelet ?? ""), etcd: etcd ?? "" }),
+    ...toLimits(...limits),
+    sources: omitUndefined({ kubernetes: imageSource(found, layout, "apiserver"), etcd: imageSource(found, layout, "etcd") }),
   };
-  const pauseImage = pauseImageOf(found);
+  const pauseImage = commonPauseImage(found);
   return {
     ...(pauseImage === undefined ? {} : { pauseImage }),
     versions: { ...facts.versions, ...extra.versions },
@@ -68,27 +68,27 @@ export async function clusterFacts(
 }
 
 /** An image that pods can use without a pull; undefined if no node reports one. */
-export async function pauseImageOn(machines: readonly NodeMachine[], layout: Layout, signal: AbortSignal): Promise<string | undefined> {
-  const nodes = await Promise.all(machines.map(async (machine) => readNodeFacts(machine, setupOf(machine, layout, []), signal)));
-  return pauseImageOf(nodes.filter((node) => node !== null));
+export async function readPauseImage(machines: readonly NodeMachine[], layout: Layout, signal: AbortSignal): Promise<string | undefined> {
+  const nodes = await Promise.all(machines.map(async (machine) => readNodeFacts(machine, nodeSetup(machine, layout, []), signal)));
+  return commonPauseImage(nodes.filter((node) => node !== null));
 }
 
 /** The most common pause image, since nodes differ mid-upgrade. */
-function pauseImageOf(nodes: readonly Pick<NodeFacts, "pauseImage">[]): string | undefined {
+function commonPauseImage(nodes: readonly Pick<NodeFacts, "pauseImage">[]): string | undefined {
   const images = nodes.flatMap((node) => node.pauseImage ?? []);
   const count = (image: string): number => images.filter((each) => each === image).length;
   return [...new Set(images)].toSorted((a, b) => count(b) - count(a))[0];
 }
 
 /** Constants of the nodes that responded. */
-export function constantsOf(
+export function nodeConstants(
   nodes: readonly NodeFacts[],
   running: { readonly kubernetes: string | null; readonly etcd: string },
 ): TargetFacts["constants"] {
   // kubeadm gives all control plane nodes the same settings, so use the first with the role.
   const args = (role: ControlPlaneRole): readonly string[] => nodes.map((node) => node.args(role)).find((each) => each.length > 0) ?? [];
   const etcdArgs = args("etcd");
-  const servers = (flagOf(args("apiserver"), "etcd-servers") ?? "").split(",").filter((url) => url !== "");
+  const servers = (flagValue(args("apiserver"), "etcd-servers") ?? "").split(",").filter((url) => url !== "");
   const kubelet = nodes.find(({ kubeletConfig }) => kubeletConfig !== "")?.kubeletConfig;
   return {
     ...(etcdArgs.length === 0 ? {} : etcdConstants(etcdArgs, running.etcd)),
@@ -110,23 +110,23 @@ export function constantsOf(
 
 /** Defaults from pkg/kubelet/apis/config/v1beta1/defaults.go. */
 function kubeletConstants(text: string): TargetFacts["constants"] {
-  const config = settingsOf(text);
+  const config = parseKubeletSettings(text);
   return {
     "node lease duration": `${config.get("nodeLeaseDurationSeconds") ?? 40} s`,
     "kubelet status update frequency": duration(config.get("nodeStatusUpdateFrequency"), "10s"),
     "kubelet file check frequency": duration(config.get("fileCheckFrequency"), "20s"),
     "kubelet static pod path": config.get("staticPodPath") ?? "none",
-    ...rotationOf(text),
+    ...rotationConstants(text),
   };
 }
 
-function sourceOf(nodes: readonly NodeFacts[], { paths }: Layout, role: ControlPlaneRole): string | undefined {
+function imageSource(nodes: readonly NodeFacts[], { paths }: Layout, role: ControlPlaneRole): string | undefined {
   const image = nodes.map((node) => node.image(role)).find((each) => each !== undefined);
   return image === undefined ? undefined : `${image} (${paths.manifests})`;
 }
 
 async function etcdVersions(clients: EtcdClients): Promise<string | undefined> {
-  const said = await Promise.all(
+  const replies = await Promise.all(
     clients.names.map(async (name) =>
       clients
         .of(name)
@@ -134,12 +134,12 @@ async function etcdVersions(clients: EtcdClients): Promise<string | undefined> {
         .catch(() => null),
     ),
   );
-  return versions(said.map((status) => status?.version));
+  return versions(replies.map((status) => status?.version));
 }
 
 async function serverVersion(kube: KubeClient | null, signal: AbortSignal): Promise<string | undefined> {
   if (kube === null) return undefined;
-  const said = await Promise.all(
+  const replies = await Promise.all(
     kube.servers.map(async (server) => {
       const answer = await kube.raw("/version", { server, deadlineMs: CALL_MS }, signal).catch(() => null);
       const body = answer === null ? null : parseJson(answer.body);
@@ -147,7 +147,7 @@ async function serverVersion(kube: KubeClient | null, signal: AbortSignal): Prom
     }),
   );
   signal.throwIfAborted();
-  return versions(said);
+  return versions(replies);
 }
 
 /** Joins the distinct versions; there are several mid-upgrade. */
@@ -158,6 +158,6 @@ function versions(found: readonly (string | undefined)[]): string | undefined {
   return all.length === 0 ? undefined : all.join(", ");
 }
 
-function known(record: Readonly<Record<string, string | undefined>>): Readonly<Record<string, string>> {
+function omitUndefined(record: Readonly<Record<string, string | undefined>>): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(record).flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])));
 }

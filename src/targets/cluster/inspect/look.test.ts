@@ -2,13 +2,13 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type FakeKube, fakeKube } from "../../../../test/support/fake-kube.ts";
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
 import type { EtcdClients, MemberStatus } from "../../../clients/etcd/client.ts";
-import { errorOf } from "../../../core/errors.ts";
-import { componentOf } from "../../../core/kube/client.ts";
-import { memberOf } from "../../../core/target/view.ts";
+import { createError } from "../../../core/errors.ts";
+import { findComponent } from "../../../core/kube/client.ts";
+import { findMember } from "../../../core/target/view.ts";
 import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
 import { say } from "../../../text/say.ts";
 import { deferred } from "../../../util/deferred.ts";
-import { memberAt } from "../places.ts";
+import { defaultMember } from "../places.ts";
 import { type ClusterReader, createClusterReader, leaseHolder } from "./look.ts";
 
 const never = new AbortController().signal;
@@ -49,7 +49,13 @@ const clients = {
     };
     const members = nodes
       .filter(({ controlPlane }) => controlPlane)
-      .map((node) => ({ id: id(node.name), name: node.name, peerUrls: [memberAt(node, kubeadm).peerUrl], clientUrls: [], learner: false }));
+      .map((node) => ({
+        id: id(node.name),
+        name: node.name,
+        peerUrls: [defaultMember(node, kubeadm).peerUrl],
+        clientUrls: [],
+        learner: false,
+      }));
     return { status: async () => status, memberList: async () => ({ clusterId: "c", members }) };
   },
 } as unknown as EtcdClients;
@@ -62,7 +68,7 @@ beforeEach(() => {
   ];
   for (const node of nodes) says(node.name, node.controlPlane ? CONTROL_PLANE : [BOOT, "p kubelet 5 50 S"]);
   kube = fakeKube(NODES.map((name) => `apiserver-${name}`));
-  const members = nodes.filter(({ controlPlane }) => controlPlane).map((node) => memberAt(node, kubeadm));
+  const members = nodes.filter(({ controlPlane }) => controlPlane).map((node) => defaultMember(node, kubeadm));
   looking = createClusterReader({ layout: kubeadm, machines: nodes, members, clients, kube });
 });
 afterEach(() => looking[Symbol.dispose]());
@@ -82,14 +88,14 @@ test("a healthy cluster names members and components after their nodes", async (
     ["cp-2", 10, true, "https://10.0.0.2:2379"],
     ["cp-3", 10, true, "https://10.0.0.3:2379"],
   ]);
-  expect(componentOf(view.kube, "apiserver-cp-2")).toMatchObject({
+  expect(findComponent(view.kube, "apiserver-cp-2")).toMatchObject({
     ready: true,
     url: "https://10.0.0.2:6443",
     etcd: ["cp-2"],
     startTime: "101",
   });
   expect(view.kube?.components.map(({ name }) => name).filter((name) => name.endsWith("w-1"))).toEqual(["kubelet-w-1"]);
-  expect(componentOf(view.kube, "kubelet-w-1")).toMatchObject({ nodes: ["w-1"], ready: null });
+  expect(findComponent(view.kube, "kubelet-w-1")).toMatchObject({ nodes: ["w-1"], ready: null });
   expect(view.machines?.map(({ name, power, boot }) => [name, power, boot])).toEqual(
     [...NODES, "w-1"].map((name) => [name, "running", "boot:1"]),
   );
@@ -107,8 +113,8 @@ test("a dead or paused process is reported as such, even if its server just resp
     CONTROL_PLANE.map((line) => line.replace("p apiserver 11 101 S", "p apiserver 11 101 T")),
   );
   const view = await look();
-  expect(memberOf(view, "cp-2")).toMatchObject({ running: false, pid: null, answers: false, id: "a2" });
-  expect(componentOf(view.kube, "apiserver-cp-3")).toMatchObject({ running: true, paused: true, ready: false });
+  expect(findMember(view, "cp-2")).toMatchObject({ running: false, pid: null, answers: false, id: "a2" });
+  expect(findComponent(view.kube, "apiserver-cp-3")).toMatchObject({ running: true, paused: true, ready: false });
   expect(view.leader).toBe("cp-1");
 });
 
@@ -120,7 +126,7 @@ test("a member that was up is queried at once, and a down one only after its pro
   await look();
   expect(asked.toSorted()).toEqual(["cp-1", "cp-3"]);
   says("cp-2", CONTROL_PLANE);
-  expect(memberOf(await look(), "cp-2")?.answers).toBe(true);
+  expect(findMember(await look(), "cp-2")?.answers).toBe(true);
 });
 
 describe("an unavailable machine", () => {
@@ -131,20 +137,20 @@ describe("an unavailable machine", () => {
     asked = [];
     const view = await look();
     expect(view.machines?.find(({ name }) => name === "cp-3")).toMatchObject({ power: "paused", boot: null });
-    expect(memberOf(view, "cp-3")).toMatchObject({ running: true, paused: true, pid: 10, startTime: "100", answers: false });
-    expect(componentOf(view.kube, "kubelet-cp-3")).toMatchObject({ running: true, paused: true });
+    expect(findMember(view, "cp-3")).toMatchObject({ running: true, paused: true, pid: 10, startTime: "100", answers: false });
+    expect(findComponent(view.kube, "kubelet-cp-3")).toMatchObject({ running: true, paused: true });
     expect(asked).not.toContain("cp-3");
   });
 
   test("a machine frozen before the first read is assumed to have paused processes", async () => {
     nodeOf("cp-3").power = "paused";
-    expect(memberOf(await look(), "cp-3")).toMatchObject({ running: true, paused: true, pid: null });
+    expect(findMember(await look(), "cp-3")).toMatchObject({ running: true, paused: true, pid: null });
   });
 
   test("a stopped machine runs nothing, and its power state is cached until it is changed", async () => {
     await look();
     nodeOf("w-1").power = "stopped";
-    expect(componentOf((await look()).kube, "kubelet-w-1")).toMatchObject({ running: false, pid: null });
+    expect(findComponent((await look()).kube, "kubelet-w-1")).toMatchObject({ running: false, pid: null });
     const before = nodeOf("w-1").calls.filter((call) => call === "power").length;
     nodeOf("w-1").power = "running";
     expect((await look()).machines?.at(-1)?.power).toBe("stopped");
@@ -158,15 +164,15 @@ describe("an unavailable machine", () => {
     nodeOf("cp-2").silent = true;
     const view = await look();
     expect(view.machines?.find(({ name }) => name === "cp-2")?.power).toBe("silent");
-    expect(memberOf(view, "cp-2")).toMatchObject({ running: true, paused: false, pid: 10, answers: true });
-    expect(componentOf(view.kube, "apiserver-cp-2")).toMatchObject({ running: true, ready: true });
+    expect(findMember(view, "cp-2")).toMatchObject({ running: true, paused: false, pid: 10, answers: true });
+    expect(findComponent(view.kube, "apiserver-cp-2")).toMatchObject({ running: true, ready: true });
   });
 
   test("a silent machine reports why its power state is unknown", async () => {
     await look();
     nodeOf("cp-2").power = "stopped";
     nodeOf("cp-2").onPower = async () => {
-      throw errorOf("TARGET_UNREACHABLE", say`the docker daemon does not answer`);
+      throw createError("TARGET_UNREACHABLE", say`the docker daemon does not answer`);
     };
     await expect
       .poll(async () => (await look()).machines?.[1], { timeout: 5000 })
@@ -191,7 +197,7 @@ describe("an unavailable machine", () => {
     nodeOf("cp-1").power = "gone";
     const view = await look();
     expect(view.machines?.[0]).toMatchObject({ power: "gone", boot: null });
-    expect(memberOf(view, "cp-1")?.running).toBe(false);
+    expect(findMember(view, "cp-1")?.running).toBe(false);
   });
 });
 
@@ -255,7 +261,13 @@ test("host names and each API server's etcd come from the node's settings", asyn
     ...nodeOf(`cp-${at + 1}`),
     settings: { hostName: `vm${at}`, apiPort: null, etcdServers },
   }));
-  using own = createClusterReader({ layout: kubeadm, machines, members: machines.map((node) => memberAt(node, kubeadm)), clients, kube });
+  using own = createClusterReader({
+    layout: kubeadm,
+    machines,
+    members: machines.map((node) => defaultMember(node, kubeadm)),
+    clients,
+    kube,
+  });
   expect((await own.readState(never)).kube?.components.slice(0, 3).map(({ etcd }) => etcd)).toEqual([["cp-1"], ["cp-1", "cp-2"], NODES]);
   expect(leaseHolder("scheduler", "VM1_6d1f", machines)).toBe("scheduler-cp-2");
 });

@@ -2,24 +2,24 @@
 // time is first checked on its machine, so that a dead process slows only one read.
 
 import type { EtcdClients } from "../../../clients/etcd/client.ts";
-import { askMember, askStrays, combine, type Said, type SeenProcess } from "../../../clients/etcd/view.ts";
-import { askStanding, type Standing, type StatusOptions } from "../../../clients/kube/control-plane-status.ts";
+import { askMember, askStrays, buildEtcdView, type MemberReply, type ObservedProcess } from "../../../clients/etcd/view.ts";
+import { type ControlPlaneStatus, readControlPlaneStatus, type StatusOptions } from "../../../clients/kube/control-plane-status.ts";
 import type { KubeClient, KubeComponentView, KubeRole, KubeView, LeaseView } from "../../../core/kube/client.ts";
 import type { ClusterView, LinkView } from "../../../core/target/view.ts";
-import { type NodeMachine, presenceOn, type Workers } from "../../../nodes/access/node-access.ts";
+import { type NodeMachine, nodePresence, type Workers } from "../../../nodes/access/node-access.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { componentName, type Role } from "../../../nodes/layouts/processes.ts";
-import { together } from "../../../util/together.ts";
+import { combineDisposables } from "../../../util/together.ts";
 import { leadsTo } from "../connection/control-planes.ts";
-import type { LookedMember } from "../context.ts";
+import type { LocatedMember } from "../context.ts";
 import { apiUrl } from "../places.ts";
-import { type MachineWatch, type SeenMachine, watchMachine } from "./machines.ts";
-import { setupOf } from "./scan.ts";
+import { type MachineState, type MachineWatch, watchMachine } from "./machines.ts";
+import { nodeSetup } from "./scan.ts";
 
 export interface ReadOptions {
   readonly layout: Layout;
   readonly machines: readonly NodeMachine[];
-  readonly members: readonly LookedMember[];
+  readonly members: readonly LocatedMember[];
   readonly workers?: Workers | undefined;
   readonly clients: EtcdClients;
   /** Null for standalone etcd. */
@@ -38,7 +38,7 @@ const CONTROL_PLANE: readonly Exclude<KubeRole, "kubelet">[] = ["apiserver", "co
 
 /** Sends no requests until the first read. */
 export function createClusterReader({ layout, machines, members, clients, kube, workers }: ReadOptions): ClusterReader {
-  const watches = machines.map((machine) => ({ machine, watch: watchMachine(machine, setupOf(machine, layout, members)) }));
+  const watches = machines.map((machine) => ({ machine, watch: watchMachine(machine, nodeSetup(machine, layout, members)) }));
   const planes = watches.filter(({ machine }) => machine.controlPlane);
 
   const holders: StatusOptions["holders"] =
@@ -46,7 +46,7 @@ export function createClusterReader({ layout, machines, members, clients, kube, 
     (identity) =>
       leaseHolder(role, identity, machines);
 
-  const look = async (signal: AbortSignal): Promise<ClusterView> => {
+  const readView = async (signal: AbortSignal): Promise<ClusterView> => {
     const seen = new Map(watches.map(({ machine, watch }) => [machine.name, { watch, now: watch.readState(signal) }]));
     /** Whether to query a server: at once if it was up before, else only if the scan finds it up. */
     const isUp = (node: string, role: Role): boolean | Promise<boolean> => {
@@ -61,67 +61,67 @@ export function createClusterReader({ layout, machines, members, clients, kube, 
       );
     };
     /** Without known control plane machines, the front represents all API servers. */
-    const serversOf = ({ servers }: KubeClient): StatusOptions["servers"] =>
+    const apiServers = ({ servers }: KubeClient): StatusOptions["servers"] =>
       planes.length === 0
         ? servers.map((name) => ({ name, up: true }))
         : planes.map(({ machine }) => ({ name: componentName("apiserver", machine.name), up: isUp(machine.name, "apiserver") }));
-    const answers = new Map<string, Said>();
+    const answers = new Map<string, MemberReply>();
     const [standing, all] = await Promise.all([
-      kube === null ? null : askStanding({ kube, servers: serversOf(kube), holders }, signal),
+      kube === null ? null : readControlPlaneStatus({ kube, servers: apiServers(kube), holders }, signal),
       Promise.all([...seen.values()].map(({ now }) => now)),
       ...members.map(async ({ name, machine, service }) => {
-        const said =
+        const reply =
           machine === undefined || service === undefined || (await isUp(machine.name, "etcd")) ? await askMember(clients, name) : undefined;
-        if (said !== undefined) answers.set(name, said);
+        if (reply !== undefined) answers.set(name, reply);
       }),
     ]);
     signal.throwIfAborted();
     if (workers !== undefined) {
-      const replaced = machines.filter((machine) => presenceOn(machine) === "replaced").map(({ name }) => name);
+      const replaced = machines.filter((machine) => nodePresence(machine) === "replaced").map(({ name }) => name);
       const left = all.filter(({ machine }) => !replaced.includes(machine.name));
       return { ...(await withStrays(left, answers, standing)), hiddenApi: { port: workers.api.port }, replaced };
     }
     return withStrays(all, answers, standing);
   };
   const withStrays = async (
-    all: readonly SeenMachine[],
-    answers: ReadonlyMap<string, Said>,
-    standing: Standing | null,
+    all: readonly MachineState[],
+    answers: ReadonlyMap<string, MemberReply>,
+    standing: ControlPlaneStatus | null,
   ): Promise<ClusterView> => {
-    const view = viewOf(members, all, answers, standing);
-    const whole = view.strays === undefined ? view : viewOf(members, all, answers, standing, await askStrays(clients, view));
-    return layout.stopsTogether.length === 0 ? whole : { ...whole, stopsTogether: layout.stopsTogether };
+    const view = buildView(members, all, answers, standing);
+    const fullView = view.strays === undefined ? view : buildView(members, all, answers, standing, await askStrays(clients, view));
+    return layout.stopsTogether.length === 0 ? fullView : { ...fullView, stopsTogether: layout.stopsTogether };
   };
   return {
-    readState: look,
+    readState: readView,
     forget: (node) => watches.find(({ machine }) => machine.name === node)?.watch.forget(),
-    [Symbol.dispose]: () => together(watches.map(({ watch }) => watch))[Symbol.dispose](),
+    [Symbol.dispose]: () => combineDisposables(watches.map(({ watch }) => watch))[Symbol.dispose](),
   };
 }
 
 /** Builds the view from scans and replies. */
-export function viewOf(
-  members: readonly LookedMember[],
-  machines: readonly SeenMachine[],
-  answers: ReadonlyMap<string, Said>,
-  standing: Standing | null,
-  strayAnswers: readonly Said[] = [],
+export function buildView(
+  members: readonly LocatedMember[],
+  machines: readonly MachineState[],
+  answers: ReadonlyMap<string, MemberReply>,
+  standing: ControlPlaneStatus | null,
+  strayAnswers: readonly MemberReply[] = [],
 ): ClusterView {
-  const seenOf = (node: string): SeenMachine | undefined => machines.find(({ machine }) => machine.name === node);
+  const findMachine = (node: string): MachineState | undefined => machines.find(({ machine }) => machine.name === node);
   const processes = members.map(({ name, machine, service }) =>
     // Without a process to scan for, a reply is the only evidence.
     machine === undefined || service === undefined
       ? { ...NONE, name, running: answers.has(name) }
-      : named(name, processOn(seenOf(machine.name), "etcd"), answers.has(name)),
+      : named(name, processOn(findMachine(machine.name), "etcd"), answers.has(name)),
   );
   // A reply is stale if its process was then found dead or paused.
-  const standingAnswers = [...answers].filter(([name]) => processes.some((each) => each.name === name && each.running && !each.paused));
-  const etcd = combine(members, processes, new Map(standingAnswers), strayAnswers);
+  const liveAnswers = [...answers].filter(([name]) => processes.some((each) => each.name === name && each.running && !each.paused));
+  const etcd = buildEtcdView(members, processes, new Map(liveAnswers), strayAnswers);
   const on = new Map(members.map(({ name, machine }) => [name, machine?.name]));
   return {
     ...etcd,
     members: etcd.members.map((member) => ({ ...member, machine: on.get(member.name) ?? null })),
-    links: linksOf(members, seenOf),
+    links: linkViews(members, findMachine),
     kube: standing === null ? null : kubeView(machines, members, standing),
     machines: machines.map(({ machine, power, scan, last, why }) => ({
       name: machine.name,
@@ -137,7 +137,7 @@ export function viewOf(
   };
 }
 
-function kubeView(machines: readonly SeenMachine[], members: readonly LookedMember[], { ready, leases }: Standing): KubeView {
+function kubeView(machines: readonly MachineState[], members: readonly LocatedMember[], { ready, leases }: ControlPlaneStatus): KubeView {
   const fronts = machines.some(({ machine }) => machine.controlPlane) ? [] : [...ready].map(([name, answers]) => frontView(name, answers));
   const onNodes = machines.filter(({ machine }) => machine.isNode);
   const components = onNodes.flatMap((seen) => {
@@ -146,16 +146,16 @@ function kubeView(machines: readonly SeenMachine[], members: readonly LookedMemb
     return roles.map((role): KubeComponentView => {
       const name = componentName(role, node);
       const isServer = role === "apiserver";
-      const said = ready.get(name) === true;
-      const process = named(name, processOn(seen, role), isServer && said);
+      const reply = ready.get(name) === true;
+      const process = named(name, processOn(seen, role), isServer && reply);
       return {
         ...process,
         role,
         // Restart counts are in the API's pod status, which this read doesn't fetch.
         restarts: null,
         url: isServer ? apiUrl(seen.machine) : null,
-        ready: isServer ? said && process.running && !process.paused : null,
-        etcd: isServer ? boundTo(members, seen.machine) : [],
+        ready: isServer ? reply && process.running && !process.paused : null,
+        etcd: isServer ? boundMembers(members, seen.machine) : [],
         nodes: role === "kubelet" ? [node] : [],
       };
     });
@@ -177,7 +177,7 @@ function frontView(name: string, ready: boolean): KubeComponentView {
 }
 
 /** The members named in an API server's arguments. Without arguments, kubeadm's default: the local member, else all. */
-function boundTo(members: readonly LookedMember[], node: NodeMachine): readonly string[] {
+function boundMembers(members: readonly LocatedMember[], node: NodeMachine): readonly string[] {
   const named = (node.settings?.etcdServers ?? []).flatMap((url) => {
     const behind = members.filter(({ clientUrl, machine }) => clientUrl === url || (machine !== undefined && leadsTo(url, node, machine)));
     // An address that matches no member is a load balancer or an alias for any of them.
@@ -190,9 +190,9 @@ function boundTo(members: readonly LookedMember[], node: NodeMachine): readonly 
 const ROLE_ORDER: readonly KubeRole[] = [...CONTROL_PLANE, "kubelet"];
 
 /** Every directed pair. Traffic is counted on a node only while it is slowed: `blocked` is what the rules dropped. */
-function linksOf(members: readonly LookedMember[], seenOf: (node: string) => SeenMachine | undefined): readonly LinkView[] {
+function linkViews(members: readonly LocatedMember[], findMachine: (node: string) => MachineState | undefined): readonly LinkView[] {
   return members.flatMap(({ name: to, machine }) => {
-    const seen = machine === undefined ? undefined : seenOf(machine.name);
+    const seen = machine === undefined ? undefined : findMachine(machine.name);
     const { linkCuts: cuts = [], linkDelays: delays = [] } = seen?.scan ?? seen?.last ?? {};
     return members
       .filter(({ name }) => name !== to)
@@ -205,11 +205,11 @@ function linksOf(members: readonly LookedMember[], seenOf: (node: string) => See
   });
 }
 
-type Found = Omit<SeenProcess, "name"> & { readonly known: boolean };
+type Found = Omit<ObservedProcess, "name"> & { readonly known: boolean };
 const NONE = { running: false, paused: false, pid: null, startTime: null } as const;
 
 /** A role's process on a machine. `known` is false if the machine never responded. */
-function processOn(seen: SeenMachine | undefined, role: Role): Found {
+function processOn(seen: MachineState | undefined, role: Role): Found {
   if (seen === undefined || seen.power === "stopped" || seen.power === "gone") return { ...NONE, known: true };
   const scan = seen.scan ?? seen.last;
   // Nothing was done to a node that was never entered.
@@ -227,7 +227,7 @@ function mayAnswer({ running, paused, known }: Found): boolean {
   return (running && !paused) || !known;
 }
 
-function named(name: string, { known, ...process }: Found, answers: boolean): SeenProcess {
+function named(name: string, { known, ...process }: Found, answers: boolean): ObservedProcess {
   // Without a scan, a reply proves that it runs.
   return { name, ...process, running: process.running || (!known && answers) };
 }

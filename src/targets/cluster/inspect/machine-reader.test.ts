@@ -9,17 +9,17 @@ import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
 import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
 import { messageText } from "../../../text/say.ts";
 import { processStartTime } from "../../../util/process-identity.ts";
-import { capabilitiesOf } from "../capabilities.ts";
-import { CONTAINERS_SCRIPT, inspected, parseContainers } from "./containers.ts";
+import { detectCapabilities } from "../capabilities.ts";
+import { CONTAINERS_SCRIPT, parseContainers, parseCrictlInspect } from "./containers.ts";
 import { clusterMachineReader } from "./machine-reader.ts";
 
 const never = new AbortController().signal;
 
 /** A reader for nodes whose scripts and addresses are all local. */
-function reading(nodes: readonly FakeNode[]): ReturnType<typeof clusterMachineReader> {
+function localReader(nodes: readonly FakeNode[]): ReturnType<typeof clusterMachineReader> {
   return clusterMachineReader({ layout: kubeadm, machineOf: (name) => nodes.find((node) => node.name === name) ?? fakeNode("none") });
 }
-function here(name: string, path = process.env["PATH"] ?? ""): FakeNode {
+function localNode(name: string, path = process.env["PATH"] ?? ""): FakeNode {
   const node = fakeNode(name, { address: "127.0.0.1" });
   node.onScript = (text, args) => {
     try {
@@ -65,9 +65,9 @@ test("parses old and new crictl output for several containers", () => {
     status: { id, labels: { "io.kubernetes.pod.name": "p", "io.kubernetes.pod.namespace": "n", "io.kubernetes.container.name": "c" } },
   });
   const expected = ["a1", "b2"].map((id) => ({ id, pid: 7, namespace: "n", pod: "p", container: "c" }));
-  expect(inspected(JSON.stringify([one("a1"), one("b2")]))).toEqual(expected);
-  expect(inspected(`${JSON.stringify(one("a1"), null, 2)}\n${JSON.stringify(one("b2"), null, 2)}\n`)).toEqual(expected);
-  expect(inspected("")).toEqual([]);
+  expect(parseCrictlInspect(JSON.stringify([one("a1"), one("b2")]))).toEqual(expected);
+  expect(parseCrictlInspect(`${JSON.stringify(one("a1"), null, 2)}\n${JSON.stringify(one("b2"), null, 2)}\n`)).toEqual(expected);
+  expect(parseCrictlInspect("")).toEqual([]);
 });
 
 test("reaches an open port but not a closed one, and reports a missing client", async () => {
@@ -75,21 +75,21 @@ test("reaches an open port but not a closed one, and reports a missing client", 
   await promisify(server.once.bind(server) as (event: string, done: () => void) => void)("listening");
   const { port } = server.address() as { port: number };
   try {
-    expect(await reading([here("a"), here("b")]).reaches("a", "b", port, 2000, never)).toBe(true);
-    await expect(reading([here("a", "/nowhere"), here("b")]).reaches("a", "b", port, 2000, never)).rejects.toMatchObject({
+    expect(await localReader([localNode("a"), localNode("b")]).reaches("a", "b", port, 2000, never)).toBe(true);
+    await expect(localReader([localNode("a", "/nowhere"), localNode("b")]).reaches("a", "b", port, 2000, never)).rejects.toMatchObject({
       code: "TOOL_MISSING",
     });
   } finally {
     await promisify(server.close.bind(server))();
   }
-  expect(await reading([here("a"), here("b")]).reaches("a", "b", port, 2000, never)).toBe(false);
+  expect(await localReader([localNode("a"), localNode("b")]).reaches("a", "b", port, 2000, never)).toBe(false);
 });
 
 test("capabilities follow from the nodes, and an unresponsive node is assumed to match the others", async () => {
   const nodes = [fakeNode("cp-1"), fakeNode("cp-2"), fakeNode("w-1", { controlPlane: false })];
   const ask = async (machines: readonly FakeNode[], hasEtcd = true) => {
     const etcdOn = hasEtcd ? machines.filter(({ controlPlane }) => controlPlane).map(({ name }) => name) : [];
-    return capabilitiesOf({ machines, hasKube: true, hasEtcd, etcdOn, canAsk: false }, never);
+    return detectCapabilities({ machines, hasKube: true, hasEtcd, etcdOn, canAsk: false }, never);
   };
   const off = fakeNode("cp-3");
   off.power = "stopped";
@@ -120,7 +120,7 @@ test("capabilities follow from the nodes, and an unresponsive node is assumed to
   for (const each of ["etcd", "etcdProcess", "etcdData", "peerNetwork", "peerDelay"] as const)
     expect(none.capabilities.has(each)).toBe(false);
   const stores = [fakeNode("s-1", { isNode: false, controlPlane: false })];
-  const alone = await capabilitiesOf({ machines: stores, hasKube: false, hasEtcd: true, etcdOn: ["s-1"], canAsk: true }, never);
+  const alone = await detectCapabilities({ machines: stores, hasKube: false, hasEtcd: true, etcdOn: ["s-1"], canAsk: true }, never);
   expect([...alone.capabilities].toSorted()).toEqual([
     "command",
     "etcd",
@@ -131,7 +131,7 @@ test("capabilities follow from the nodes, and an unresponsive node is assumed to
     "peerDelay",
     "peerNetwork",
   ]);
-  const api = await capabilitiesOf({ machines: [], hasKube: true, hasEtcd: false, etcdOn: [], canAsk: false }, never);
+  const api = await detectCapabilities({ machines: [], hasKube: true, hasEtcd: false, etcdOn: [], canAsk: false }, never);
   expect([...api.capabilities].toSorted()).toEqual(["command", "kube"]);
   expect(messageText(api.lacks.get("kubelet") ?? "")).toBe("no node's machine can be reached");
 });
@@ -140,6 +140,6 @@ test("a machine that let its login time out is not waited for again", async () =
   const node = fakeNode("cp-1");
   const tools = vi.fn(node.access.tools);
   const machines = [{ ...node, access: { ...node.access, tools }, wasSilent: true as const }];
-  await capabilitiesOf({ machines, hasKube: true, hasEtcd: true, etcdOn: [], canAsk: false }, never);
+  await detectCapabilities({ machines, hasKube: true, hasEtcd: true, etcdOn: [], canAsk: false }, never);
   expect(tools).not.toHaveBeenCalled();
 });

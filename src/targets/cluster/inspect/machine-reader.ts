@@ -1,6 +1,6 @@
 // On-demand reads on nodes, beyond the regular scan: containers and reachability.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { HIDDEN_CONTROL_PLANE, isNodePod } from "../../../core/kube/node-pods.ts";
 import type { MachineReader, NodeContainer } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
@@ -42,7 +42,7 @@ export function clusterMachineReader({ layout, machineOf, workers, members = [] 
     if (exitCode === 0) return parseContainers(stdout);
     const found = await readWithCrictl(access, signal);
     if (found !== null) return found;
-    throw errorOf(
+    throw createError(
       "TARGET_UNREACHABLE",
       say`the containers of node "${node}" cannot be listed`,
       say`neither containerd's state folder nor crictl was found on it`,
@@ -63,7 +63,7 @@ export function clusterMachineReader({ layout, machineOf, workers, members = [] 
       const args = [address, String(port), (withinMs / 1000).toFixed(1)];
       const { exitCode } = await machineOf(from).access.script(REACH, args, { timeoutMs: withinMs + REACH_MARGIN_MS }, signal);
       if (exitCode === NO_CLIENT)
-        throw errorOf(
+        throw createError(
           "TOOL_MISSING",
           say`node "${from}" has no program to try a TCP port with`,
           say`install one of bash, nc, perl or curl on it`,

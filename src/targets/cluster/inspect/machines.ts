@@ -3,7 +3,7 @@
 
 import { FiredrillError } from "../../../core/errors.ts";
 import type { MachineView } from "../../../core/target/view.ts";
-import { type NodeMachine, type NodePower, presenceOn } from "../../../nodes/access/node-access.ts";
+import { type NodeMachine, type NodePower, nodePresence } from "../../../nodes/access/node-access.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../util/clock.ts";
 import { deferred } from "../../../util/deferred.ts";
@@ -23,7 +23,7 @@ const POD_SCAN_EVERY_MS = 1000;
 const POD_ANSWER_MS = 6000;
 
 /** One machine's state in a read. */
-export interface SeenMachine {
+export interface MachineState {
   readonly machine: NodeMachine;
   readonly power: MachineView["power"];
   /** Null if it wasn't scanned or didn't respond. */
@@ -36,7 +36,7 @@ export interface SeenMachine {
 
 /** Polls one machine. */
 export interface MachineWatch extends Disposable {
-  readonly readState: (signal: AbortSignal) => Promise<SeenMachine>;
+  readonly readState: (signal: AbortSignal) => Promise<MachineState>;
   /** The previous read's scan; null if the machine didn't respond, "off" if it is known not to run. */
   readonly before: () => NodeScan | "off" | null;
   /** Drops the cached power state after it was changed. */
@@ -52,7 +52,7 @@ export function watchMachine(machine: NodeMachine, setup: NodeSetup): MachineWat
   /** Incremented when an older power reply becomes stale: the machine responded, or its power was changed. */
   let era = 0;
   /** The last power query's error. */
-  let unasked: string | null = null;
+  let powerError: string | null = null;
   let scanning: Promise<NodeScan | null> | null = null;
   let queued: Promise<NodeScan | null> | null = null;
   let asking: Promise<NodePower | null> | null = null;
@@ -61,7 +61,7 @@ export function watchMachine(machine: NodeMachine, setup: NodeSetup): MachineWat
   const answerMs = byPod ? POD_ANSWER_MS : ANSWER_MS;
   let scannedMs = Number.NEGATIVE_INFINITY;
   const begin = (): Promise<NodeScan | null> => {
-    if (presenceOn(machine) !== "inside") return Promise.resolve(null);
+    if (nodePresence(machine) !== "inside") return Promise.resolve(null);
     scannedMs = monoMs();
     scanning = scanNode(machine, setup, own.signal, GIVE_UP_MS)
       // The power state decides what a failed scan means.
@@ -82,66 +82,66 @@ export function watchMachine(machine: NodeMachine, setup: NodeSetup): MachineWat
     return queued;
   };
   const askPower = (): Promise<NodePower | null> => {
-    asking ??= powerOf(machine, own.signal, era).finally(() => {
+    asking ??= queryPower(machine, own.signal, era).finally(() => {
       asking = null;
     });
     return asking;
   };
   /** Queries the power state and caches it briefly. Null if unknown or already stale. */
-  const powerOf = async ({ access, name }: NodeMachine, signal: AbortSignal, asked: number): Promise<NodePower | null> => {
+  const queryPower = async ({ access, name }: NodeMachine, signal: AbortSignal, asked: number): Promise<NodePower | null> => {
     using limit = deadline(say`power of ${name}`, GIVE_UP_MS, signal);
     const power = await access.power(limit.signal).catch((error: unknown) => {
-      unasked = error instanceof FiredrillError ? error.message : null;
+      powerError = error instanceof FiredrillError ? error.message : null;
       return null;
     });
-    if (power !== null) unasked = null;
+    if (power !== null) powerError = null;
     if (asked !== era) return null;
     off = power === null || power === "running" ? null : { power, atMs: monoMs() };
     return power;
   };
   const isOff = (): boolean => off !== null && monoMs() - off.atMs < OFF_FRESH_MS;
-  const seen = (power: SeenMachine["power"], found: NodeScan | null): SeenMachine => {
+  const recordState = (power: MachineState["power"], found: NodeScan | null): MachineState => {
     answered = found !== null;
     // Its processes are gone.
     if (power === "stopped" || power === "gone") last = null;
     if (found !== null) {
       last = found;
-      unasked = null;
+      powerError = null;
       forget();
     }
-    return { machine, power, scan: found, last, why: power === "silent" ? unasked : null };
+    return { machine, power, scan: found, last, why: power === "silent" ? powerError : null };
   };
   const forget = (): void => {
     era += 1;
     off = null;
   };
-  const look = async (signal: AbortSignal): Promise<SeenMachine> => {
-    if (presenceOn(machine) !== "inside") return { machine, power: "running", scan: null, last: null, why: null };
-    if (off !== null && isOff()) return seen(off.power, null);
+  const readMachine = async (signal: AbortSignal): Promise<MachineState> => {
+    if (nodePresence(machine) !== "inside") return { machine, power: "running", scan: null, last: null, why: null };
+    if (off !== null && isOff()) return recordState(off.power, null);
     using limit = deadline(say`a look at ${machine.name}`, answerMs, signal);
-    using whole = deadline(say`power of ${machine.name}`, answerMs + POWER_MS, signal);
-    const asked = Promise.race([scan(), aborted(limit.signal)]);
+    using powerLimit = deadline(say`power of ${machine.name}`, answerMs + POWER_MS, signal);
+    const asked = Promise.race([scan(), whenAborted(limit.signal)]);
     // If it didn't respond last time, query its power at once.
     const early = answered ? null : askPower();
     const first = await Promise.race([asked, ...(early === null ? [] : [early.then(async (power) => power ?? (await asked))])]);
     signal.throwIfAborted();
-    if (typeof first === "string" && first !== "running") return seen(first, null);
+    if (typeof first === "string" && first !== "running") return recordState(first, null);
     const found = await asked;
     signal.throwIfAborted();
-    if (found !== null) return seen("running", found);
-    const power = await Promise.race([early ?? askPower(), aborted(whole.signal)]);
+    if (found !== null) return recordState("running", found);
+    const power = await Promise.race([early ?? askPower(), whenAborted(powerLimit.signal)]);
     signal.throwIfAborted();
-    return seen(power === null || power === "running" ? "silent" : power, null);
+    return recordState(power === null || power === "running" ? "silent" : power, null);
   };
   return {
-    readState: look,
+    readState: readMachine,
     before: () => (isOff() ? "off" : answered ? last : null),
     forget,
     [Symbol.dispose]: () => own.abort(new Error("the target was let go of")),
   };
 }
 
-async function aborted(signal: AbortSignal): Promise<null> {
+async function whenAborted(signal: AbortSignal): Promise<null> {
   const ended = deferred<null>();
   if (signal.aborted) return null;
   signal.addEventListener("abort", () => ended.resolve(null), { once: true });

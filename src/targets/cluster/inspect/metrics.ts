@@ -2,7 +2,7 @@
 // only listen locally.
 
 import type { EtcdClients } from "../../../clients/etcd/client.ts";
-import { apiServerPages, getThroughApi, kubeletPages, METRICS_MS, pageOf } from "../../../clients/kube/metrics.ts";
+import { apiServerPages, fetchMetricsPage, getThroughApi, kubeletPages, METRICS_MS } from "../../../clients/kube/metrics.ts";
 import { errorLine, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import type { KubeObject } from "../../../core/kube/objects.ts";
@@ -35,7 +35,7 @@ export function clusterMetrics(options: {
   readonly kube: KubeClient | null;
 }): ReadMetrics {
   const { layout, machines, clients, kube } = options;
-  const ofMember = (name: string, signal: AbortSignal): Promise<string> => {
+  const memberMetrics = (name: string, signal: AbortSignal): Promise<string> => {
     const machine = options.members?.find((member) => member.name === name)?.machine;
     const { metricsUrl } = layout.etcd;
     if (metricsUrl === undefined || machine === undefined) return clients.of(name).metrics(METRICS_MS);
@@ -45,7 +45,7 @@ export function clusterMetrics(options: {
   const read: ReadMetrics = async (component, process, signal) => {
     if (component === "etcd") {
       const members = clients.names.filter((name) => process === null || name === process);
-      return Promise.all(members.map((name) => pageOf(name, () => ofMember(name, signal), signal)));
+      return Promise.all(members.map((name) => fetchMetricsPage(name, () => memberMetrics(name, signal), signal)));
     }
     if (kube === null) return [];
     if (component === "apiserver") return apiServerPages(kube, process, signal);
@@ -54,7 +54,9 @@ export function clusterMetrics(options: {
     if (planes.length === 0) return podPages(kube, component, process, signal);
     const wanted = planes.filter(({ name }) => process === null || process === componentName(component, name));
     return Promise.all(
-      wanted.map((machine) => pageOf(componentName(component, machine.name), () => onNode(machine, layout, component, signal), signal)),
+      wanted.map((machine) =>
+        fetchMetricsPage(componentName(component, machine.name), () => nodeMetrics(machine, layout, component, signal), signal),
+      ),
     );
   };
   return async (component, process, signal) => {
@@ -69,7 +71,7 @@ export function clusterMetrics(options: {
   };
 }
 
-async function onNode(
+async function nodeMetrics(
   { access, name }: NodeMachine,
   { paths, serverProcess }: Layout,
   role: NodeRole,
@@ -100,5 +102,5 @@ async function podPages(kube: KubeClient, role: NodeRole, process: string | null
       throw new Error("it shows its metrics only on its own node: give the cluster's profile a way to that node (ssh)");
     });
   };
-  return Promise.all(pods.map((pod) => pageOf(pod, () => read(pod), signal)));
+  return Promise.all(pods.map((pod) => fetchMetricsPage(pod, () => read(pod), signal)));
 }

@@ -1,6 +1,6 @@
 // Tests pod-to-pod reachability, because a node's own traffic takes different routes from its pods'.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { PodAddress } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { readScript } from "../../../system/read-script.ts";
@@ -26,7 +26,7 @@ export async function podsReachedFrom(
   const args = [`${pid}`, (withinMs / 1000).toFixed(1), ...pods.flatMap(({ address, port }) => [address, `${port}`])];
   const { exitCode, stdout } = await machine.access.script(REACH_PODS, args, { timeoutMs: withinMs + MARGIN_MS }, signal);
   if (exitCode === NO_TOOLS) {
-    throw errorOf(
+    throw createError(
       "TOOL_MISSING",
       say`node "${machine.name}" lacks nsenter, bash or timeout, so no pod can be dialled from a pod there`,
       say`install util-linux, bash and coreutils on it`,

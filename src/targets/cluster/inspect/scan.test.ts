@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { usualSetup } from "../../../../test/support/cluster-places.ts";
+import { defaultNodeSetup } from "../../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../../test/support/fake-node.ts";
 import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
 import { parseScan, scanNode } from "./scan.ts";
@@ -65,11 +65,11 @@ test("sums iptables and nft rules by tag and ignores foreign rules", () => {
 test("a scan fails if it has no boot line or its rules are unreadable", async () => {
   const node = fakeNode("cp-1");
   node.onScript = () => "p etcd 90 501 S";
-  await expect(scanNode(node, usualSetup(node), never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
+  await expect(scanNode(node, defaultNodeSetup(node), never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
   node.onScript = () => `${BOOT}\nx iptables-save`;
-  await expect(scanNode(node, usualSetup(node), never)).rejects.toThrow(/rules on node "cp-1" cannot be read: iptables-save/);
+  await expect(scanNode(node, defaultNodeSetup(node), never)).rejects.toThrow(/rules on node "cp-1" cannot be read: iptables-save/);
   node.onScript = () => BOOT;
-  await expect(scanNode(node, usualSetup(node), never)).resolves.toMatchObject({ boot: "11-22:7", cuts: [] });
+  await expect(scanNode(node, defaultNodeSetup(node), never)).resolves.toMatchObject({ boot: "11-22:7", cuts: [] });
 });
 
 test("the script runs in a POSIX shell and finds nothing on a non-node", () => {

@@ -1,13 +1,13 @@
 // Scans a node's machine with one short script.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { ruleComment } from "../../../nodes/layouts/own-paths.ts";
 import { CONTROL_PLANE_ROLES, type NodeProcess, type Role } from "../../../nodes/layouts/processes.ts";
 import { say } from "../../../text/say.ts";
 import type { ClusterMember, NodeScan } from "../context.ts";
-import { packetsOf } from "../operations/network/rules.ts";
+import { rulePackets } from "../operations/network/rules.ts";
 import { scanScript } from "./scan-script.ts";
 
 const SCAN_DEADLINE_MS = 5000;
@@ -28,7 +28,7 @@ export interface NodeSetup {
 const PLACE = "fd_service=$1 fd_data=$2\n";
 
 /** Falls back to the distribution's defaults where no etcd was found, since one may still start. */
-export function setupOf(machine: NodeMachine, layout: Layout, members: readonly Partial<ClusterMember>[]): NodeSetup {
+export function nodeSetup(machine: NodeMachine, layout: Layout, members: readonly Partial<ClusterMember>[]): NodeSetup {
   const { usual, keeper } = layout.etcd;
   const { service = usual.service, dataDir = usual.dataDir } = members.find((member) => member.machine?.name === machine.name) ?? {};
   return { layout, service: keeper({ machine, service }).shellName, dataDir };
@@ -44,7 +44,7 @@ export async function scanNode(
   const { exitCode, stdout } = await machine.access.script(`${PLACE}${scanScript(layout)}`, [service, dataDir], { timeoutMs }, signal);
   const scan = exitCode === 0 ? parseScan(stdout) : null;
   if (scan === null) {
-    throw errorOf(
+    throw createError(
       "TARGET_UNREACHABLE",
       say`node "${machine.name}" does not say which processes it runs (exit code ${exitCode})`,
       say`see what is wrong with it: ${`${machine.access.via} sh -c 'ls /proc'`}`,
@@ -52,7 +52,7 @@ export async function scanNode(
   }
   const unread = stdout.split("\n").find((line) => line.startsWith("x "));
   if (unread !== undefined) {
-    throw errorOf(
+    throw createError(
       "TARGET_UNREACHABLE",
       say`the packet filter's rules on node "${machine.name}" cannot be read: ${unread.slice(2)}`,
       say`a rule of a drill may be in it: see with iptables-save and nft list ruleset on the node`,
@@ -75,16 +75,19 @@ export function parseScan(text: string): NodeScan | null {
       .toSorted((a, b) => Number(a.startTime) - Number(b.startTime)),
     manifests: controlPlaneRoles(of("m")),
     held: controlPlaneRoles(of("h")),
-    dataAsides: asidesIn(of("d")),
+    dataAsides: parseAsides(of("d")),
     pkiAsides: of("k"),
-    cuts: summed(rules.filter(({ tag }) => !tag.startsWith(LINK) && !tag.startsWith(DELAY))).map(([tag, packets]) => ({ tag, packets })),
-    linkCuts: summed(rules.filter(({ tag }) => tag.startsWith(LINK))).map(([tag, packets]) => ({ from: tag.slice(LINK.length), packets })),
+    cuts: sumByTag(rules.filter(({ tag }) => !tag.startsWith(LINK) && !tag.startsWith(DELAY))).map(([tag, packets]) => ({ tag, packets })),
+    linkCuts: sumByTag(rules.filter(({ tag }) => tag.startsWith(LINK))).map(([tag, packets]) => ({
+      from: tag.slice(LINK.length),
+      packets,
+    })),
     linkDelays: of("l").flatMap((line) => parseDelay(line) ?? []),
   };
 }
 
 /** Parses `DATA/.TAG`, or `DATA.TAG` from earlier versions, whose unfinished work has a suffix and belongs to the same tag. */
-function asidesIn(folders: readonly string[]): NodeScan["dataAsides"] {
+function parseAsides(folders: readonly string[]): NodeScan["dataAsides"] {
   const found = new Map<string, string>();
   for (const folder of folders) {
     const path = folder.replace(/\.(part|discarded)$/, "");
@@ -121,10 +124,10 @@ function controlPlaneRoles(names: readonly string[]): NodeScan["manifests"] {
 function parseRule(rule: string): { readonly tag: string; readonly packets: number } | null {
   const tag = OUR_COMMENT.exec(rule)?.[1];
   if (tag === undefined) return null;
-  return { tag, packets: packetsOf(rule) };
+  return { tag, packets: rulePackets(rule) };
 }
 
-function summed(rules: readonly { readonly tag: string; readonly packets: number }[]): readonly (readonly [string, number])[] {
+function sumByTag(rules: readonly { readonly tag: string; readonly packets: number }[]): readonly (readonly [string, number])[] {
   const sums = new Map<string, number>();
   for (const { tag, packets } of rules) sums.set(tag, (sums.get(tag) ?? 0) + packets);
   return [...sums];

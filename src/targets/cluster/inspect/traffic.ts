@@ -1,6 +1,6 @@
 // Inspects and tests the connections of a node and its pods, using the node's own programs.
 
-import { type Dialled, type Endpoint, NODE_NETWORK, type TrafficReader } from "../../../core/kube/traffic.ts";
+import { type DialResult, type Endpoint, NODE_NETWORK, type TrafficReader } from "../../../core/kube/traffic.ts";
 import type { MachineReader } from "../../../core/target/target.ts";
 import { runScript } from "../../../nodes/access/run-script.ts";
 import { readScript } from "../../../system/read-script.ts";
@@ -8,8 +8,8 @@ import { say } from "../../../text/say.ts";
 import { isAddress } from "../../../util/ip.ts";
 import type { Places } from "../context.ts";
 import { LIST_RULES, OPEN_NETWORK } from "../operations/dependencies/scripts.ts";
-import { frontOf } from "../operations/network/node-routes.ts";
-import { packetsOf } from "../operations/network/rules.ts";
+import { frontAddresses } from "../operations/network/node-routes.ts";
+import { rulePackets } from "../operations/network/rules.ts";
 
 const ASK_MS = 45_000;
 
@@ -51,12 +51,12 @@ export function trafficReader(
     controlAddresses: async (node, signal) => {
       const machine = machineOf(node);
       const own = await machine.access.ownConnections(signal);
-      return [...own.flatMap(({ client, server }) => [client, server]), ...(await frontOf(machine, layout, signal))];
+      return [...own.flatMap(({ client, server }) => [client, server]), ...(await frontAddresses(machine, layout, signal))];
     },
     caught: async (node, tag, signal) => {
       const packets: Record<string, number> = {};
       for (const [, network = "", rule = ""] of (await ask(node, LIST_RULES, [tag], signal)).matchAll(/^(\w+) (.*)$/gm))
-        packets[network] = (packets[network] ?? 0) + packetsOf(rule);
+        packets[network] = (packets[network] ?? 0) + rulePackets(rule);
       return packets;
     },
   };
@@ -70,7 +70,7 @@ export function parsePeer(text: string): Endpoint {
   return { address, port: Number.parseInt(port, 16) };
 }
 
-function parseDial(output: string, withinMs: number): Dialled {
+function parseDial(output: string, withinMs: number): DialResult {
   if (output === "dialling\nexit 124") return { result: "silent", ms: withinMs };
   const ms = Math.round(Number(/^took ([\d.]+)$/m.exec(output)?.[1] ?? 0) * 1000);
   if (output.endsWith("exit 0")) return { result: "connected", ms };

@@ -10,7 +10,7 @@ import type { Json } from "../../../util/json.ts";
 import type { ClusterContext, ClusterMember, NodeScan } from "../context.ts";
 
 /** The operations of a family of core/operations, without those that only call the Kubernetes API. */
-export type NamesOf<Operations extends readonly { readonly name: Op["op"] }[]> = Exclude<Operations[number]["name"], KubeOp["op"]>;
+export type OperationNames<Operations extends readonly { readonly name: Op["op"] }[]> = Exclude<Operations[number]["name"], KubeOp["op"]>;
 
 /** Performs any operation; used by composite operations. */
 export type Perform = (op: Op, signal: AbortSignal) => Promise<Json>;
@@ -63,7 +63,7 @@ export function byGuardian(): null {
 }
 
 /** For a wait that an undo timer can skip. */
-export function skipped(): NodeWork {
+export function skipOnNode(): NodeWork {
   return { calls: [] };
 }
 

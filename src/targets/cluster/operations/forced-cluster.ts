@@ -1,7 +1,7 @@
 // Until it has all its voters again, a cluster made by --force-new-cluster or --cluster-reset has a quorum without the other members, and they have
 // one on their old data. A marker on the machines covers that window, during which no undo starts old data while a member may still run.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { runScript } from "../../../nodes/access/run-script.ts";
 import { FORCED_MARK, UNDO_TIMERS_DIR } from "../../../nodes/layouts/own-paths.ts";
 import { say } from "../../../text/say.ts";
@@ -20,14 +20,14 @@ export function guardForcedCluster(context: Pick<ClusterContext, "machines" | "m
   const asides = new Map<string, string>();
   const [toPromote, notStopped] = [new Set<string>(), new Set<string>()];
   const refusals = new Map<string, Error>();
-  const markOf = (member: string, tag: string): string => `${memberOf(member).dataDir}/.${tag}/${FORCED_MARK}`;
+  const markPath = (member: string, tag: string): string => `${memberOf(member).dataDir}/.${tag}/${FORCED_MARK}`;
 
   const onMachines = async (script: string, signal: AbortSignal): Promise<void> => {
     const options = { timeoutMs: MARK_MS, what: say`marking the forced etcd cluster` };
     const hosts = new Set([...asides.keys()].map((member) => memberOf(member).machine.name));
     const planes = context.machines.filter(({ controlPlane, name }) => controlPlane && !hosts.has(name));
     await Promise.all([
-      ...[...asides].map(([member, tag]) => runScript(memberOf(member).machine, script, [markOf(member, tag)], options, signal)),
+      ...[...asides].map(([member, tag]) => runScript(memberOf(member).machine, script, [markPath(member, tag)], options, signal)),
       Promise.allSettled(planes.map((machine) => runScript(machine, script, [], options, signal))),
     ]);
   };
@@ -44,9 +44,9 @@ export function guardForcedCluster(context: Pick<ClusterContext, "machines" | "m
     toPromote.clear();
     refusals.delete(member);
     if (notStopped.size === 0) return;
-    const mark = markOf(member, tag);
+    const mark = markPath(member, tag);
     if ((await memberOf(member).machine.access.script('[ -e "$1" ]', [mark], { timeoutMs: MARK_MS }, signal)).exitCode !== 0) return;
-    const refusal = errorOf(
+    const refusal = createError(
       "DATA_DIR_UNUSABLE",
       say`"${member}" stays down: ${[...notStopped].join(", ")} could not be stopped and may still serve the forced cluster`,
       say`run firedrill recover once every member can be reached. If a machine is gone for good, first delete ${mark} on the others`,

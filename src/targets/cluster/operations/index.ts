@@ -2,7 +2,7 @@
 
 import type { Op } from "../../../core/operations/index.ts";
 import type { Need } from "../../../core/target/need.ts";
-import { needsOf } from "../../../operations/op-table.ts";
+import { checkOpNeeds } from "../../../operations/op-table.ts";
 import type { ClusterContext } from "../context.ts";
 import { certificateFamily } from "./certificates/index.ts";
 import { dataFamily } from "./data/index.ts";
@@ -31,7 +31,7 @@ export interface ClusterOperations {
 export function clusterOperations(context: ClusterContext): ClusterOperations {
   const perform: Perform = guardForcedCluster(context, async (op, signal) => {
     signal.throwIfAborted();
-    return entryOf(op).perform(op, signal);
+    return findEntry(op).perform(op, signal);
   });
   const families: Family[] = [];
   const register = <F extends Family>(family: F): F["operations"] => {
@@ -53,13 +53,13 @@ export function clusterOperations(context: ClusterContext): ClusterOperations {
     ...sharedOperations(context, perform),
   };
   // The table's type guarantees that each entry accepts the operation it is keyed by.
-  const entryOf = ({ op }: Op) => table[op] as ClusterEntry<Op>;
+  const findEntry = ({ op }: Op) => table[op] as ClusterEntry<Op>;
   return {
     families,
     perform,
-    describe: (op) => entryOf(op).describe(op),
-    needs: (ops, signal) => needsOf(table, ops, signal),
-    undoTimer: (op) => entryOf(op).undoTimer(op),
+    describe: (op) => findEntry(op).describe(op),
+    needs: (ops, signal) => checkOpNeeds(table, ops, signal),
+    undoTimer: (op) => findEntry(op).undoTimer(op),
     shell: families.flatMap(({ shell }) => shell ?? []).join("\n"),
   };
 }

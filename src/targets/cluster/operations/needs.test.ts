@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { kubeadmPlaces } from "../../../../test/support/cluster-places.ts";
 import { type FakeNode, fakeNode } from "../../../../test/support/fake-node.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { Op } from "../../../core/operations/index.ts";
 import type { Need } from "../../../core/target/need.ts";
 import { say } from "../../../text/say.ts";
@@ -44,14 +44,14 @@ function shell(before: string): FakeNode["onScript"] {
 }
 
 /** On a runner without etcd, with a database of 1 GiB in the cluster. */
-async function needsOf(...ops: readonly Op[]): Promise<readonly Need[]> {
+async function checkNeeds(...ops: readonly Op[]): Promise<readonly Need[]> {
   const context = {
     ...kubeadmPlaces(nodes),
     dir: root,
     clients: {},
     connection: () => ({ members: [], tls: null, kube: null }),
     readState: async () => ({ members: [{ dbSizeBytes: GIB }] }),
-    tools: async () => Promise.reject(errorOf("TOOL_MISSING", say`the runner has no etcd`)),
+    tools: async () => Promise.reject(createError("TOOL_MISSING", say`the runner has no etcd`)),
   } as unknown as ClusterContext;
   return clusterOperations(context).needs(ops, signal);
 }
@@ -69,7 +69,7 @@ const restore = (member: string): Op => ({
 test("a restore needs its tool and enough space on every node, even before the snapshot exists", async () => {
   const full = "df() { echo head; echo 'disk 9 9 1000 9% /'; }\n";
   for (const node of nodes) node.onScript = shell(full);
-  const missing = (await needsOf(restore("cp-1"), restore("cp-2"))).filter(({ ok }) => !ok);
+  const missing = (await checkNeeds(restore("cp-1"), restore("cp-2"))).filter(({ ok }) => !ok);
   const lacks = "no etcdutl on its PATH; no etcd manifest that names an image; this machine has no etcd either";
   expect(missing.map(({ on, what, found }) => [on, what, found])).toEqual([
     ["cp-1", "etcd's restore tool", lacks],
@@ -82,7 +82,7 @@ test("a restore needs its tool and enough space on every node, even before the s
 test("a compressed backup needs space for its unpacked size", async () => {
   const file = join(root, "not-taken-yet.db");
   const unpack: Op = { op: "snapshot.unpack", backup: "a.gz", packing: "gzip", sizeBytes: 3 * GIB, file };
-  const rooms = (await needsOf(unpack, restore("cp-1"))).map(({ on, what }) => `${on}: ${what}`).filter((need) => need.includes("GiB"));
+  const rooms = (await checkNeeds(unpack, restore("cp-1"))).map(({ on, what }) => `${on}: ${what}`).filter((need) => need.includes("GiB"));
   expect(rooms).toEqual([`this machine: 3 GiB in ${root}`, "cp-1: 6.1 GiB in /var/lib/etcd"]);
 });
 
@@ -93,22 +93,22 @@ test("programs that an undo runs are required on its node", async () => {
     { op: "pki.renew", node: "cp-1" },
     { op: "pki.bringBack", node: "cp-1", tag: "fd-a-1" },
   ];
-  expect(await needsOf(...ops)).toMatchObject([
+  expect(await checkNeeds(...ops)).toMatchObject([
     { on: "cp-1", what: "kubeadm", ok: false, found: "there is no kubeadm" },
     { on: "cp-1", what: "cmp, find", ok: false, found: "there is no cmp" },
   ]);
-  expect(await needsOf({ op: "data.flip", member: "cp-2", marker: "a".repeat(16) })).toMatchObject([{ ok: true }]);
+  expect(await checkNeeds({ op: "data.flip", member: "cp-2", marker: "a".repeat(16) })).toMatchObject([{ ok: true }]);
 });
 
 test("an upgrade needs the new programs in the right version, and its rollback a restore tool", async () => {
   const binaries = join(root, "new");
   const op: Op = { op: "upgrade.plan", node: "cp-1", version: "v1.34.4", binaries, ignorePreflight: [] };
-  expect(await needsOf(op)).toMatchObject([{ ok: false, found: expect.stringContaining("has no kubeadm") as string }]);
+  expect(await checkNeeds(op)).toMatchObject([{ ok: false, found: expect.stringContaining("has no kubeadm") as string }]);
   mkdirSync(binaries);
   for (const name of ["kubeadm", "kubelet", "kubectl"]) writeFileSync(join(binaries, name), "#!/bin/sh\necho v1.34.3\n", { mode: 0o755 });
-  expect(await needsOf(op)).toMatchObject([{ ok: false, found: `kubeadm in ${binaries} is v1.34.3` }]);
+  expect(await checkNeeds(op)).toMatchObject([{ ok: false, found: `kubeadm in ${binaries} is v1.34.3` }]);
   const back: Op = { op: "upgrade.rollBack", tag: "fd-a-1", controlPlanes: ["cp-2"], workers: ["cp-1"], snapshot: "x.db", bumpRevision: 1 };
-  const missing = (await needsOf(back)).filter(({ ok }) => !ok);
+  const missing = (await checkNeeds(back)).filter(({ ok }) => !ok);
   expect(missing.map(({ on, what }) => [on, what])).toEqual([
     ["cp-1", "etcd's restore tool"],
     ["cp-2", "etcd's restore tool"],
@@ -117,7 +117,7 @@ test("an upgrade needs the new programs in the right version, and its rollback a
 
 test("a command's program must exist for the undo too, unless an earlier command may create it", async () => {
   const run = (...argv: string[]): Op => ({ op: "command.run", argv, timeoutMs: 1000 });
-  const needs = await needsOf(run("sh", "-c", "echo > made.sh"), run("./made.sh"), run("./never-made.sh"), run("no-such-program"));
+  const needs = await checkNeeds(run("sh", "-c", "echo > made.sh"), run("./made.sh"), run("./never-made.sh"), run("no-such-program"));
   expect(needs.map(({ what, ok }) => [what, ok])).toEqual([
     ['"sh"', true],
     ['"./never-made.sh"', false],

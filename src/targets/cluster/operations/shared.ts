@@ -1,36 +1,36 @@
 // Operations that touch no node: they use etcd's or Kubernetes' API, or run on the runner's machine, as on any target.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { floodName } from "../../../core/kube/flood.ts";
 import { deadWebhookName } from "../../../core/kube/webhooks.ts";
 import { backupOperations } from "../../../core/operations/backups.ts";
-import { factsOf, type Op, type OpOf } from "../../../core/operations/index.ts";
+import { type Op, type OpOf, opFacts } from "../../../core/operations/index.ts";
 import { customOps } from "../../../operations/custom-ops.ts";
 import { etcdOps } from "../../../operations/etcd/ops.ts";
 import { FLOOD_RESOURCES } from "../../../operations/kube/flood/ops.ts";
 import { kubeOps } from "../../../operations/kube/ops.ts";
-import { needsNothing, type OpEntry, type OpTable, wholeFamily } from "../../../operations/op-table.ts";
+import { familyEntries, needsNothing, type OpEntry, type OpTable } from "../../../operations/op-table.ts";
 import { say } from "../../../text/say.ts";
-import { type ClusterContext, kubeOf } from "../context.ts";
+import { type ClusterContext, requireKube } from "../context.ts";
 import { etcdWork } from "../undo-timers/etcd-calls.ts";
-import { byControlPlane, type Family, type NodeWork, type Perform, skipped } from "./family.ts";
+import { byControlPlane, type Family, type NodeWork, type Perform, skipOnNode } from "./family.ts";
 
 /** Backups are booted outside any cluster. */
-const elsewhere: OpEntry<Op> = {
+const unsupportedBackupOp: OpEntry<Op> = {
   perform: async ({ op }) => {
-    throw errorOf("TARGET_LACKS_CAPABILITY", say`a cluster does not carry out ${op}`, say`use: firedrill rehearse-backup FILE`);
+    throw createError("TARGET_LACKS_CAPABILITY", say`a cluster does not carry out ${op}`, say`use: firedrill rehearse-backup FILE`);
   },
   describe: ({ op }) => op,
   needs: needsNothing,
 };
 
 export function sharedOperations(context: ClusterContext, perform: Perform) {
-  const { clients, readState: look, memberOf } = context;
+  const { clients, readState: readState, memberOf } = context;
   return offNode(context, {
-    ...etcdOps(() => ({ clients, readState: look, peerUrl: (member) => memberOf(member).peerUrl, perform })),
-    ...kubeOps(() => ({ kube: kubeOf(context), connection: context.connection().kube })),
+    ...etcdOps(() => ({ clients, readState: readState, peerUrl: (member) => memberOf(member).peerUrl, perform })),
+    ...kubeOps(() => ({ kube: requireKube(context), connection: context.connection().kube })),
     ...customOps(context),
-    ...wholeFamily(backupOperations, elsewhere),
+    ...familyEntries(backupOperations, unsupportedBackupOp),
   });
 }
 
@@ -51,7 +51,7 @@ const BY_KUBECTL: { readonly [Name in Op["op"]]?: ShellCall<OpOf<Name>> } = {
 
 function offNode<Name extends Op["op"]>(context: ClusterContext, table: Pick<OpTable, Name>): Family<Name>["operations"] {
   const undoTimer = (op: Op): NodeWork | null => {
-    if (factsOf(op).role === "wait") return skipped();
+    if (opFacts(op).role === "wait") return skipOnNode();
     const argv = (BY_KUBECTL[op.op] as ShellCall<Op> | undefined)?.(op) ?? null;
     return argv === null ? etcdWork(op, context) : byControlPlane(context, op, argv);
   };

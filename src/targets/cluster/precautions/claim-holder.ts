@@ -2,7 +2,7 @@
 import { readlinkSync } from "node:fs";
 import { hostname } from "node:os";
 import { z } from "zod";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { Claimant } from "../../../core/target/precautions.ts";
 import { say } from "../../../text/say.ts";
 import { parseJson } from "../../../util/json.ts";
@@ -32,30 +32,30 @@ function ownPlace(): string {
 }
 
 /** Whether the holder is alive; null if it runs on another machine. */
-export function ownView({ place, pid, startTime }: Holder): boolean | null {
+export function isAliveLocally({ place, pid, startTime }: Holder): boolean | null {
   return place === ownPlace() ? isAlive(pid, startTime) : null;
 }
 
-export function holderOf(text: string): Holder | null {
+export function parseHolder(text: string): Holder | null {
   const read = holderSchema.safeParse(parseJson(text));
   return read.success ? read.data : null;
 }
 
-export function whoHolds({ run, operator, host }: Holder) {
+export function describeHolder({ run, operator, host }: Holder) {
   return say`run "${run}" (by ${operator} on ${host})`;
 }
 
 export function refuseOther(holder: Holder, lives: boolean, { takeOver }: Claimant): void {
   if (lives)
-    throw errorOf(
+    throw createError(
       "LOCKED",
-      say`${whoHolds(holder)} is using this cluster`,
+      say`${describeHolder(holder)} is using this cluster`,
       say`wait for it, or end it there with: firedrill stop ${holder.run}; a runner that died is noticed after a minute`,
     );
   if (takeOver) return;
-  throw errorOf(
+  throw createError(
     "LOCKED",
-    say`${whoHolds(holder)} ended without giving the cluster back, and a fault may still be in`,
+    say`${describeHolder(holder)} ended without giving the cluster back, and a fault may still be in`,
     say`run firedrill recover on that machine, or firedrill recover --sweep with this target on any`,
   );
 }

@@ -1,13 +1,13 @@
 // The claim on an etcd that is reached only by its endpoints. With no machine to mark and no Lease, it is stored as a key.
 
 import type { EtcdClients, MemberClient } from "../../../clients/etcd/client.ts";
-import { errorOf, errorText, FiredrillError } from "../../../core/errors.ts";
-import { recorded } from "../../../core/records/recorded.ts";
+import { createError, errorText, FiredrillError } from "../../../core/errors.ts";
+import { recordField } from "../../../core/records/recorded.ts";
 import type { Claim, Claimant } from "../../../core/target/precautions.ts";
 import { CLAIM_KEY } from "../../../operations/etcd/run-keys.ts";
 import { say } from "../../../text/say.ts";
 import { sleep } from "../../../util/clock.ts";
-import { holderOf, ownHolder, ownView, refuseOther } from "./claim-holder.ts";
+import { isAliveLocally, ownHolder, parseHolder, refuseOther } from "./claim-holder.ts";
 
 const CALL_MS = 3000;
 const RENEW_MS = 10_000;
@@ -33,8 +33,8 @@ export async function claimByKey(
     for (let found = await read(); found?.value !== text; found = await read()) {
       signal.throwIfAborted();
       if (found !== null) {
-        const holder = holderOf(found.value);
-        if (holder !== null) refuseOther(holder, ownView(holder) ?? (await isRenewed(found.modRevision)), claimant);
+        const holder = parseHolder(found.value);
+        if (holder !== null) refuseOther(holder, isAliveLocally(holder) ?? (await isRenewed(found.modRevision)), claimant);
         await remove();
       }
       await anyMember(clients, (client) => client.create(CLAIM_KEY, Buffer.from(text), CALL_MS));
@@ -42,7 +42,7 @@ export async function claimByKey(
   } catch (error) {
     if (!(error instanceof FiredrillError) || error.code === "LOCKED") throw error;
     if (!claimant.takeOver)
-      throw errorOf(
+      throw createError(
         "GUARD_REFUSED",
         say`the cluster could not be marked as being drilled: ${errorText(error)}`,
         say`check that etcd is healthy, and that this user may write ${CLAIM_KEY}`,
@@ -58,7 +58,7 @@ export async function claimByKey(
         .catch(() => undefined);
   })();
   return {
-    ...recorded("detail", say`no other run has the cluster; taken for this one (${CLAIM_KEY})`),
+    ...recordField("detail", say`no other run has the cluster; taken for this one (${CLAIM_KEY})`),
     [Symbol.asyncDispose]: async () => {
       ending.abort();
       await renewing;

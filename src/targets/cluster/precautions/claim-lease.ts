@@ -5,7 +5,7 @@ import type { Lease } from "../../../core/kube/objects.ts";
 import type { Claimant } from "../../../core/target/precautions.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { monoMs, sleep, wallNow } from "../../../util/clock.ts";
-import { type Holder, holderOf, ownView } from "./claim-holder.ts";
+import { type Holder, isAliveLocally, parseHolder } from "./claim-holder.ts";
 
 export const LEASE = "firedrill";
 export const NAMESPACE = { namespace: "kube-system" } as const;
@@ -18,7 +18,7 @@ export interface Timing {
 
 const ANNOTATION = "firedrill.dev/claim";
 /** Tells the on-call engineer why the cluster is in trouble. */
-const FOR_PEOPLE = "firedrill.dev/drill";
+const DRILL_NOTICE = "firedrill.dev/drill";
 
 /** Setting it stops the run; its value is the reason. */
 const STOP = "firedrill.dev/stop";
@@ -28,7 +28,7 @@ const MARKED = "firedrill.dev/marked";
 
 /** The lease's holder; null if the lease isn't Firedrill's. */
 export function leaseHolder(lease: Lease | null): Holder | null {
-  return holderOf(lease?.metadata.annotations?.[ANNOTATION] ?? "");
+  return parseHolder(lease?.metadata.annotations?.[ANNOTATION] ?? "");
 }
 
 /** Whether all machines that the holder marked are now unmarked, meaning the claim was released while the API was down. */
@@ -37,9 +37,9 @@ export function outlivedMarks(lease: Lease, unmarked: readonly string[]): boolea
 }
 
 /** Runners' clocks can't be compared, so a remote runner's lease is watched for a renewal. */
-export async function leaseLives(kube: KubeClient, lease: Lease, timing: Timing, signal: AbortSignal): Promise<boolean> {
+export async function isLeaseAlive(kube: KubeClient, lease: Lease, timing: Timing, signal: AbortSignal): Promise<boolean> {
   const holder = leaseHolder(lease);
-  if (holder !== null && ownView(holder) === false) return false;
+  if (holder !== null && isAliveLocally(holder) === false) return false;
   return isRenewed(kube, lease, timing, signal);
 }
 
@@ -51,7 +51,7 @@ export async function releaseLease(kube: KubeClient, ended: readonly string[], t
       const lease = await kube.get<Lease>("leases", LEASE, NAMESPACE, signal);
       const holder = leaseHolder(lease);
       if (lease === null || holder === null) return;
-      if (ended.includes(holder.run) || !(await leaseLives(kube, lease, timing, signal)))
+      if (ended.includes(holder.run) || !(await isLeaseAlive(kube, lease, timing, signal)))
         await kube.remove("leases", LEASE, { ...NAMESPACE, uid: lease.metadata.uid ?? "" }, signal);
       return;
     } catch (error) {
@@ -86,8 +86,8 @@ export async function writeLease(
   signal: AbortSignal,
 ): Promise<{ readonly uid: string } | { readonly lacks: Text }> {
   if (kube === null) return { lacks: say`there is no Kubernetes` };
-  const { run, operator, host } = holderOf(text) ?? { run: "", operator: "", host: "" };
-  const told =
+  const { run, operator, host } = parseHolder(text) ?? { run: "", operator: "", host: "" };
+  const notice =
     drill === undefined
       ? `${operator} is putting back what the drill ${run} left, on ${host}`
       : `A drill is running: "${drill}", by ${operator}. To stop and undo it, annotate this lease with ${STOP}=REASON, or run on ${host}: firedrill stop ${run}`;
@@ -101,7 +101,7 @@ export async function writeLease(
   try {
     const uid = before?.metadata.uid;
     if (uid !== undefined) await kube.remove("leases", LEASE, { ...NAMESPACE, uid }, signal);
-    const metadata = { name: LEASE, ...NAMESPACE, annotations: { [ANNOTATION]: text, [FOR_PEOPLE]: told, [MARKED]: marked.join(",") } };
+    const metadata = { name: LEASE, ...NAMESPACE, annotations: { [ANNOTATION]: text, [DRILL_NOTICE]: notice, [MARKED]: marked.join(",") } };
     const lease = await kube.create<Lease>("leases", { metadata, spec }, NAMESPACE, signal);
     return { uid: lease.metadata.uid ?? "" };
   } catch (error) {

@@ -2,10 +2,10 @@
 // Lease in kube-system for operators and for clusters without machines. Both are renewed during the run. A mark's age is measured by its own
 // machine's clock.
 
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import type { Permission } from "../../../core/kube/permission.ts";
-import { inOne, recorded } from "../../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../../core/records/recorded.ts";
 import type { Claim, Claimant } from "../../../core/target/precautions.ts";
 import type { Residue } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
@@ -17,11 +17,11 @@ import { deadline, sleep } from "../../../util/clock.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import { randomHex } from "../../../util/random.ts";
 import type { ClusterContext } from "../context.ts";
-import { type Holder, holderOf, ownHolder, ownView, refuseOther, whoHolds } from "./claim-holder.ts";
+import { describeHolder, type Holder, isAliveLocally, ownHolder, parseHolder, refuseOther } from "./claim-holder.ts";
 import {
+  isLeaseAlive,
   LEASE,
   leaseHolder,
-  leaseLives,
   microTime,
   NAMESPACE,
   outlivedMarks,
@@ -45,7 +45,7 @@ export const CLAIM_PERMISSIONS: readonly Permission[] = [
 const TIMING: Timing = { renewMs: 10_000, goneAfterMs: 60_000 };
 
 /** A claim read from a machine. */
-interface Found {
+interface FoundClaim {
   readonly text: string;
   readonly holder: Holder;
   readonly lives: boolean;
@@ -71,10 +71,10 @@ export async function claimCluster(site: Site, claimant: Claimant, signal: Abort
   const ended = [...marks.values()].map(({ holder }) => holder.run);
   const leased = leaseHolder(lease);
   if (lease !== null && leased !== null && kube !== null && !ended.includes(leased.run)) {
-    const isGivenBack = outlivedMarks(lease, unmarked);
+    const isReleased = outlivedMarks(lease, unmarked);
     // A process that runs several playbooks outlives each of its runs.
-    const lives = (!isGivenBack && ownView(leased) === true) || (await leaseLives(kube, lease, timing, signal));
-    if (lives || !isGivenBack) refuseOther(leased, lives, claimant);
+    const lives = (!isReleased && isAliveLocally(leased) === true) || (await isLeaseAlive(kube, lease, timing, signal));
+    if (lives || !isReleased) refuseOther(leased, lives, claimant);
   }
   const taken = await takeMarks(machines, { text, dead: marks }, claimant, signal);
   const marked = taken.map(({ name }) => name);
@@ -82,7 +82,7 @@ export async function claimCluster(site: Site, claimant: Claimant, signal: Abort
   const own = "uid" in written && kube !== null ? { kube, uid: written.uid } : null;
   const lacks = "lacks" in written ? written.lacks : null;
   if (taken.length === 0 && lacks !== null && !claimant.takeOver) {
-    throw errorOf(
+    throw createError(
       "GUARD_REFUSED",
       say`the cluster could not be marked as being drilled: ${lacks}`,
       say`allow get, create, patch and delete on leases in kube-system, or give Firedrill a way to the nodes`,
@@ -93,9 +93,9 @@ export async function claimCluster(site: Site, claimant: Claimant, signal: Abort
   const watching = own === null ? null : watchForStop(own.kube, claimant, timing, ending.signal);
   const leaseText = lacks === null ? say`lease ${`kube-system/${LEASE}`}` : say`no lease: ${lacks}`;
   const nodes = marked.join(", ");
-  const places = taken.length === 0 ? leaseText : inOne(say`marked on ${nodes}`, leaseText);
+  const places = taken.length === 0 ? leaseText : joinClauses(say`marked on ${nodes}`, leaseText);
   return {
-    ...recorded("detail", say`no other run has the cluster; taken for this one (${places})`),
+    ...recordField("detail", say`no other run has the cluster; taken for this one (${places})`),
     [Symbol.asyncDispose]: async () => {
       ending.abort();
       await renewing;
@@ -119,7 +119,7 @@ export async function claimResidue(site: Site, signal: AbortSignal): Promise<rea
     const nodes = found.map(([{ name }]) => name).join(", ");
     return found.slice(0, 1).map(([, { holder }]) => ({
       kind: "claim",
-      ...recorded("what", say`${whoHolds(holder)} ended without giving the cluster back: its mark is on ${nodes}`),
+      ...recordField("what", say`${describeHolder(holder)} ended without giving the cluster back: its mark is on ${nodes}`),
       fix: [],
     }));
   });
@@ -137,14 +137,14 @@ async function readMarks(
   machines: readonly NodeMachine[],
   timing: Timing,
   signal: AbortSignal,
-): Promise<{ readonly marks: ReadonlyMap<NodeMachine, Found>; readonly unmarked: readonly string[] }> {
-  const replies = await Promise.all(machines.map((machine) => reached(onNode(machine, READ, "", signal), signal)));
-  const marks = new Map<NodeMachine, Found>();
+): Promise<{ readonly marks: ReadonlyMap<NodeMachine, FoundClaim>; readonly unmarked: readonly string[] }> {
+  const replies = await Promise.all(machines.map((machine) => orNullOnFailure(onNode(machine, READ, "", signal), signal)));
+  const marks = new Map<NodeMachine, FoundClaim>();
   for (const [index, machine] of machines.entries()) {
     const [age = "", ...lines] = replies[index]?.split("\n") ?? [];
     const text = lines.join("\n");
-    const holder = holderOf(text);
-    if (holder !== null) marks.set(machine, { text, holder, lives: ownView(holder) ?? Number(age) * 1000 < timing.goneAfterMs });
+    const holder = parseHolder(text);
+    if (holder !== null) marks.set(machine, { text, holder, lives: isAliveLocally(holder) ?? Number(age) * 1000 < timing.goneAfterMs });
   }
   return { marks, unmarked: machines.filter((_, index) => replies[index] === "").map(({ name }) => name) };
 }
@@ -157,15 +157,15 @@ async function removeMarks(machines: readonly NodeMachine[], text: string): Prom
 /** Marks the first machine alone, which settles a race between two runs, then the others in parallel. */
 async function takeMarks(
   machines: readonly NodeMachine[],
-  { text, dead }: { readonly text: string; readonly dead: ReadonlyMap<NodeMachine, Found> },
+  { text, dead }: { readonly text: string; readonly dead: ReadonlyMap<NodeMachine, FoundClaim> },
   claimant: Claimant,
   signal: AbortSignal,
 ): Promise<readonly NodeMachine[]> {
   const taken: NodeMachine[] = [];
   const take = async (machine: NodeMachine): Promise<void> => {
-    const other = await reached(onNode(machine, TAKE, text, signal, dead.get(machine)?.text), signal);
+    const other = await orNullOnFailure(onNode(machine, TAKE, text, signal, dead.get(machine)?.text), signal);
     if (other === null) return;
-    const holder = holderOf(other);
+    const holder = parseHolder(other);
     if (holder !== null) refuseOther(holder, true, claimant);
     taken.push(machine);
   };
@@ -182,7 +182,7 @@ async function takeMarks(
 }
 
 /** Null if the machine is unreachable or unwritable; the others carry the mark too. */
-async function reached(work: Promise<string>, signal: AbortSignal): Promise<string | null> {
+async function orNullOnFailure(work: Promise<string>, signal: AbortSignal): Promise<string | null> {
   try {
     return await work;
   } catch (error) {

@@ -4,16 +4,19 @@ import type { ClockOffset } from "../../../core/target/precautions.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { monoMs, wallNow } from "../../../util/clock.ts";
 
-const ASKED = 3;
+const SAMPLES = 3;
 /** Includes the login, if this is the first request. */
 const ASK_MS = 30_000;
 /** Seconds, plus nanoseconds if `date` supports them. */
 const ANSWER = /^(\d{10})(\d{9})?/;
 
 /** Null if the machine's `date` prints no number. Throws if the machine is unreachable. */
-export async function clockOf({ name, access }: Pick<NodeMachine, "name" | "access">, signal: AbortSignal): Promise<ClockOffset | null> {
+export async function measureClockOffset(
+  { name, access }: Pick<NodeMachine, "name" | "access">,
+  signal: AbortSignal,
+): Promise<ClockOffset | null> {
   let best: ClockOffset | null = null;
-  for (let tries = 0; tries < ASKED; tries += 1) {
+  for (let tries = 0; tries < SAMPLES; tries += 1) {
     const sentAt = wallNow().getTime();
     const startedMs = monoMs();
     const { stdout } = await access.script("date +%s%N", [], { timeoutMs: ASK_MS }, signal);

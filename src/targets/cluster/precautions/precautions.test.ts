@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { fakeKube } from "../../../../test/support/fake-kube.ts";
 import { fakeNode } from "../../../../test/support/fake-node.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { KubeResource } from "../../../core/kube/objects.ts";
 import { messageText, say } from "../../../text/say.ts";
-import { clockOf } from "./clocks.ts";
-import { circumstancesOf } from "./precautions.ts";
+import { measureClockOffset } from "./clocks.ts";
+import { readCircumstances } from "./precautions.ts";
 
 const signal = new AbortController().signal;
 const MINUTES = 600_000;
@@ -13,13 +13,13 @@ const MINUTES = 600_000;
 test("a clock is compared at the round trip's midpoint, to the second if date lacks nanoseconds", async () => {
   const node = fakeNode("cp-1");
   node.onScript = () => `${Date.now() + MINUTES}000000\n`;
-  const fine = await clockOf(node, signal);
+  const fine = await measureClockOffset(node, signal);
   expect(Math.abs((fine?.offsetMs ?? 0) - MINUTES)).toBeLessThanOrEqual((fine?.withinMs ?? 0) + 1);
   node.onScript = () => `${Math.floor((Date.now() - MINUTES) / 1000)}%N\n`;
-  const coarse = await clockOf(node, signal);
+  const coarse = await measureClockOffset(node, signal);
   expect(Math.abs((coarse?.offsetMs ?? 0) + MINUTES)).toBeLessThanOrEqual((coarse?.withinMs ?? 0) + 1);
   node.onScript = () => "date: invalid\n";
-  expect(await clockOf(node, signal)).toBeNull();
+  expect(await measureClockOffset(node, signal)).toBeNull();
 });
 
 function cluster() {
@@ -43,7 +43,7 @@ test("active rollouts are reported and settled workloads are not", async () => {
   put("daemonsets", "net", {}, { desiredNumberScheduled: 3, updatedNumberScheduled: 2 });
   put("daemonsets", "by-hand", { updateStrategy: { type: "OnDelete" } }, { desiredNumberScheduled: 3, updatedNumberScheduled: 2 });
   put("statefulsets", "db", { replicas: 3 }, { currentRevision: "a", updateRevision: "b" });
-  const { underWay } = await circumstancesOf({ machines: [], kube }, signal);
+  const { underWay } = await readCircumstances({ machines: [], kube }, signal);
   expect(underWay).toEqual([
     say`${"Deployment"} ${"shop/unseen"} is being rolled out`,
     say`${"Deployment"} ${"shop/half"} is being rolled out`,
@@ -59,9 +59,9 @@ test("mixed control plane versions count as an upgrade, but lagging workers do n
   const plane = { "node-role.kubernetes.io/control-plane": "" };
   node("cp-1", "v1.34.0", plane);
   node("w-1", "v1.33.0");
-  expect((await circumstancesOf({ machines: [], kube }, signal)).underWay).toEqual([]);
+  expect((await readCircumstances({ machines: [], kube }, signal)).underWay).toEqual([]);
   node("cp-2", "v1.33.0", plane);
-  const { underWay } = await circumstancesOf({ machines: [], kube }, signal);
+  const { underWay } = await readCircumstances({ machines: [], kube }, signal);
   expect(underWay.map((change) => messageText(change))).toEqual(["the control plane is being upgraded: cp-1 at v1.34.0; cp-2 at v1.33.0"]);
 });
 
@@ -72,7 +72,7 @@ test("failed reads are reported and do not block the others", async () => {
   off.power = "stopped";
   const on = fakeNode("cp-1");
   on.onScript = () => `${Date.now()}000000`;
-  const found = await circumstancesOf({ machines: [on, off], kube }, signal, 0);
+  const found = await readCircumstances({ machines: [on, off], kube }, signal, 0);
   expect(found.clocks.map(({ node }) => node)).toEqual(["cp-1"]);
   const unasked = new Set(found.notAsked.map((each) => messageText(each).split(":")[0]));
   expect(unasked).toEqual(new Set(["the clock of cp-2"]));
@@ -85,10 +85,10 @@ async function readFailing(code: "KUBE_UNREACHABLE" | "KUBE_FORBIDDEN", times: n
   put("deployments", "half", { replicas: 2 }, { replicas: 3, updatedReplicas: 1 });
   let calls = 0;
   const list: typeof kube.list = async (resource, options, within) => {
-    if (resource === "daemonsets" && ++calls <= times) throw errorOf(code, say`it is gone`);
+    if (resource === "daemonsets" && ++calls <= times) throw createError(code, say`it is gone`);
     return kube.list(resource, options, within);
   };
-  const { underWay, unread } = await circumstancesOf({ machines: [], kube: { ...kube, list } }, signal, 0);
+  const { underWay, unread } = await readCircumstances({ machines: [], kube: { ...kube, list } }, signal, 0);
   return { calls, rollouts: underWay.length, unread };
 }
 
@@ -101,5 +101,5 @@ test("a read that times out is tried three times, a forbidden one once, and neit
 
 test("an overloaded API is not mistaken for a cluster without healers", async () => {
   const kube = { ...cluster().kube, raw: async () => ({ status: 429, body: "" }) };
-  expect((await circumstancesOf({ machines: [], kube }, signal, 0)).unread?.healers?.isForbidden).toBe(false);
+  expect((await readCircumstances({ machines: [], kube }, signal, 0)).unread?.healers?.isForbidden).toBe(false);
 });

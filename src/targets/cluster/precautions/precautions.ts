@@ -1,12 +1,12 @@
 // Checks on a shared cluster before its first fault: clock skew, active rollouts, and controllers that would intervene.
 
-import { healersOf } from "../../../clients/kube/healers.ts";
-import { errorOf, errorText, FiredrillError } from "../../../core/errors.ts";
+import { findHealers } from "../../../clients/kube/healers.ts";
+import { createError, errorText, FiredrillError } from "../../../core/errors.ts";
 import type { RawKube } from "../../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import {
-  conditionOf,
   type DaemonSet,
+  findCondition,
   type KubeObject,
   type KubeResource,
   type Node,
@@ -14,7 +14,7 @@ import {
   type Workload,
 } from "../../../core/kube/objects.ts";
 import type { Permission } from "../../../core/kube/permission.ts";
-import { inOne } from "../../../core/records/recorded.ts";
+import { joinClauses } from "../../../core/records/recorded.ts";
 import {
   type Circumstances,
   type Claim,
@@ -23,13 +23,13 @@ import {
   type Precautions,
   type Unread,
 } from "../../../core/target/precautions.ts";
-import { entered } from "../../../nodes/access/node-access.ts";
+import { enteredMachines } from "../../../nodes/access/node-access.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { sleep } from "../../../util/clock.ts";
 import type { ClusterContext } from "../context.ts";
 import { claimCluster } from "./claim.ts";
 import { claimByKey } from "./claim-key.ts";
-import { clockOf } from "./clocks.ts";
+import { measureClockOffset } from "./clocks.ts";
 
 const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 const MAX_TRIES = 3;
@@ -48,7 +48,7 @@ export function clusterPrecautions(context: Pick<ClusterContext, "machines" | "k
       context.kube === null && context.machines.length === 0
         ? claimByKey(context.clients, claimant, signal)
         : claimWithPods(context, claimant, signal),
-    findings: (signal) => circumstancesOf(context, signal),
+    findings: (signal) => readCircumstances(context, signal),
   };
 }
 
@@ -67,19 +67,19 @@ async function claimWithPods(
 }
 
 /** Runs all checks in one pass. A failed read is reported and doesn't block the others. */
-export async function circumstancesOf(
+export async function readCircumstances(
   { machines, kube }: Pick<ClusterContext, "machines" | "kube">,
   signal: AbortSignal,
   retryPauseMs = RETRY_PAUSE_MS,
 ): Promise<Circumstances> {
   const notAsked: Text[] = [];
   const readClock = async (machine: (typeof machines)[number]): Promise<ClockOffset | null> => {
-    const { value, unread } = await tryToRead(() => clockOf(machine, signal), 1, 0, signal);
+    const { value, unread } = await tryToRead(() => measureClockOffset(machine, signal), 1, 0, signal);
     if (unread !== undefined) notAsked.push(say`${say`the clock of ${machine.name}`}: ${unread.why}`);
     return value ?? null;
   };
   const [clocks, found] = await Promise.all([
-    Promise.all(entered(machines).map(readClock)),
+    Promise.all(enteredMachines(machines).map(readClock)),
     kube === null ? { underWay: [], healers: [] } : readApi(kube, retryPauseMs, signal),
   ]);
   return { clocks: clocks.filter((clock) => clock !== null), ...found, notAsked };
@@ -114,7 +114,7 @@ async function readApi(
     list<DaemonSet>("daemonsets"),
     list<Workload>("statefulsets"),
     list<Node>("nodes"),
-    tryToRead(() => healersOf(failWhenOverloaded(kube), signal), MAX_TRIES, pauseMs, signal),
+    tryToRead(() => findHealers(failWhenOverloaded(kube), signal), MAX_TRIES, pauseMs, signal),
   ]);
   const rollout = (kind: string, objects: readonly KubeObject[] = []): Circumstances["underWay"] =>
     objects.map((object) => say`${kind} ${objectName(object)} is being rolled out`);
@@ -124,7 +124,7 @@ async function readApi(
   const unreadHealers = healers.unread ?? [deployments, daemonSets, nodes].find(({ unread }) => unread?.isForbidden === true)?.unread;
   return {
     underWay: [
-      ...upgrade(nodes.value ?? []),
+      ...detectUpgrade(nodes.value ?? []),
       ...rollout("Deployment", deployments.value?.filter(isDeploying)),
       ...rollout("DaemonSet", daemonSets.value?.filter(isReplacingPods)),
       ...rollout("StatefulSet", statefulSets.value?.filter(isUpdating)),
@@ -140,7 +140,7 @@ function failWhenOverloaded(kube: KubeClient): RawKube {
     raw: async (path, options, signal) => {
       const reply = await kube.raw(path, options, signal);
       if (reply.status !== 429 && reply.status < 500) return reply;
-      throw errorOf("KUBE_CALL_FAILED", say`the API answered "${path}" with status ${String(reply.status)}`);
+      throw createError("KUBE_CALL_FAILED", say`the API answered "${path}" with status ${String(reply.status)}`);
     },
   };
 }
@@ -148,9 +148,9 @@ function failWhenOverloaded(kube: KubeClient): RawKube {
 /** A deployment past its progress deadline doesn't count, since it could stay stuck for weeks. */
 function isDeploying(deployment: Workload): boolean {
   const { spec, status } = deployment;
-  if (spec?.paused === true || conditionOf(deployment, "Progressing")?.reason === "ProgressDeadlineExceeded") return false;
+  if (spec?.paused === true || findCondition(deployment, "Progressing")?.reason === "ProgressDeadlineExceeded") return false;
   return (
-    isUnseen(deployment) ||
+    isUnobserved(deployment) ||
     (status?.updatedReplicas ?? 0) < (spec?.replicas ?? 1) ||
     (status?.replicas ?? 0) > (status?.updatedReplicas ?? 0)
   );
@@ -158,7 +158,7 @@ function isDeploying(deployment: Workload): boolean {
 
 function isReplacingPods(set: DaemonSet): boolean {
   const { updatedNumberScheduled = 0, desiredNumberScheduled = 0 } = set.status ?? {};
-  return set.spec?.updateStrategy?.type !== "OnDelete" && (isUnseen(set) || updatedNumberScheduled < desiredNumberScheduled);
+  return set.spec?.updateStrategy?.type !== "OnDelete" && (isUnobserved(set) || updatedNumberScheduled < desiredNumberScheduled);
 }
 
 /** With a partition some replicas stay old on purpose. */
@@ -166,16 +166,16 @@ function isUpdating(set: Workload): boolean {
   const { type, rollingUpdate } = set.spec?.updateStrategy ?? {};
   if (type === "OnDelete" || (rollingUpdate?.partition ?? 0) > 0) return false;
   const { currentRevision, updateRevision } = set.status ?? {};
-  return isUnseen(set) || currentRevision !== updateRevision;
+  return isUnobserved(set) || currentRevision !== updateRevision;
 }
 
 /** Whether its controller has yet to observe the current generation. */
-function isUnseen({ metadata, status }: Workload | DaemonSet): boolean {
+function isUnobserved({ metadata, status }: Workload | DaemonSet): boolean {
   return (status?.observedGeneration ?? 0) < (metadata.generation ?? 0);
 }
 
 /** Only the control plane counts, because workers may lag for months. */
-function upgrade(nodes: readonly Node[]): Circumstances["underWay"] {
+function detectUpgrade(nodes: readonly Node[]): Circumstances["underWay"] {
   const versions = new Map<string, string[]>();
   for (const { metadata, status } of nodes) {
     if (metadata.labels?.[CONTROL_PLANE] === undefined) continue;
@@ -184,5 +184,5 @@ function upgrade(nodes: readonly Node[]): Circumstances["underWay"] {
   }
   const [first, ...others] = [...versions].map(([version, on]) => say`${on.join(", ")} at ${version}{@version}`);
   if (first === undefined || others.length === 0) return [];
-  return [say`the control plane is being upgraded: ${inOne(first, ...others)}`];
+  return [say`the control plane is being upgraded: ${joinClauses(first, ...others)}`];
 }

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
-import { commandOf } from "../../../nodes/layouts/kubeadm/static-pod-args.ts";
+import { manifestCommand } from "../../../nodes/layouts/kubeadm/static-pod-args.ts";
 import { undoTimerFunctions } from "./functions.ts";
 
 const OLD_ID = "fedcba9876543210";
@@ -53,7 +53,13 @@ const CLUSTER = "--initial-cluster=a=https://a:2380,7=https://b:2380";
 test("a static pod joins with the listed members", () => {
   const manifest = "spec:\n  containers:\n  - command:\n    - etcd\n    - --name=x\n    image: etcd";
   const script = `echo '${manifest}' > manifests/etcd.yaml; hold_manifest etcd.yaml\n${JOIN} start_pod_with etcd.yaml; cat manifests/*`;
-  expect(commandOf(run(script, ["manifests"]))).toEqual(["etcd", "--name=x", "--name=a", CLUSTER, "--initial-cluster-state=existing"]);
+  expect(manifestCommand(run(script, ["manifests"]))).toEqual([
+    "etcd",
+    "--name=x",
+    "--name=a",
+    CLUSTER,
+    "--initial-cluster-state=existing",
+  ]);
 });
 
 test("a service gets each setting where its unit defines it", () => {

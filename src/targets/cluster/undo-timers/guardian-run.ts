@@ -1,7 +1,7 @@
 // The guardian process's main routine.
 
 import { errorLine } from "../../../core/errors.ts";
-import { rewindsEtcd, subjectOf } from "../../../core/operations/index.ts";
+import { opSubject, rewindsEtcd } from "../../../core/operations/index.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, sleep, wallNow } from "../../../util/clock.ts";
@@ -50,15 +50,15 @@ async function fire(
   let target: Target | null = null;
   try {
     for (const op of ops) {
-      const what = [op.op, subjectOf(op)].join(" ").trim();
+      const what = [op.op, opSubject(op)].join(" ").trim();
       if (switched && op.op !== "node.power") {
         // Reopen the target, because machines that were off may hold what is needed now, such as etcd's keys.
         await target?.[Symbol.asyncDispose]();
         [target, switched] = [null, false];
       }
       try {
-        target ??= await opened(open);
-        if (op === ops[0] && rewindsEtcd(ops)) await afterNodes(target, id);
+        target ??= await openWithRetry(open);
+        if (op === ops[0] && rewindsEtcd(ops)) await waitForNodeTimers(target, id);
       } catch (error) {
         return { failed: true, did: [...did, `the target could not be opened: ${errorLine(error)}`] };
       }
@@ -79,7 +79,7 @@ async function fire(
 }
 
 /** Nodes that were unreachable when this guardian was armed still have their timers, and two must not move the same data at once. */
-async function afterNodes(target: Target, id: string): Promise<void> {
+async function waitForNodeTimers(target: Target, id: string): Promise<void> {
   using budget = deadline(id, ROLL_BACK_BUDGET_MS);
   const isOver = async (signal: AbortSignal): Promise<true | undefined> =>
     (await target.undoTimers(signal)).some((each) => each.id === id && (each.state === "armed" || each.state === "firing"))
@@ -88,7 +88,7 @@ async function afterNodes(target: Target, id: string): Promise<void> {
   await poll(isOver, { everyMs: OPEN_AGAIN_MS, signal: budget.signal }).catch(() => undefined);
 }
 
-async function opened(open: (signal: AbortSignal) => Promise<Target>): Promise<Target> {
+async function openWithRetry(open: (signal: AbortSignal) => Promise<Target>): Promise<Target> {
   using budget = deadline(say`opening the target`, OPEN_BUDGET_MS);
   for (;;) {
     try {

@@ -5,18 +5,18 @@ import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, 
 import { dirname, join } from "node:path";
 import { execPath } from "node:process";
 import { z } from "zod";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { opsSchema } from "../../../core/operations/index.ts";
 import type { UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
 import { type Message, say, type Text } from "../../../text/say.ts";
 import { deadline, wallNow } from "../../../util/clock.ts";
 import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
-import { livesAnywhere } from "../../../util/files/kernel-lock.ts";
+import { isAliveAnywhere } from "../../../util/files/kernel-lock.ts";
 import { parseJson } from "../../../util/json.ts";
 import { poll } from "../../../util/poll.ts";
 import { ownProcess, type ProcessId } from "../../../util/process-end.ts";
 import { isAlive, signalExactly } from "../../../util/process-identity.ts";
-import { unitOf } from "./on-node.ts";
+import { timerUnitName } from "./on-node.ts";
 
 /** A guardian's Node.js entry point, and the arguments that precede its record's path. */
 export interface GuardianLaunch {
@@ -64,14 +64,14 @@ export function guardianLock(file: string, { pid, startTime }: NonNullable<Guard
   return `${file}.${pid}-${startTime}.lock`;
 }
 
-function fileOf(dir: string, id: string): string {
-  return join(dir, "dead-men", `${unitOf(id)}.json`);
+function recordFile(dir: string, id: string): string {
+  return join(dir, "dead-men", `${timerUnitName(id)}.json`);
 }
 
 /** Starts a guardian in its own session and waits until it has registered. Replaces one with the same id. */
 export async function armGuardian(dir: string, launch: GuardianLaunch, undoTimer: UndoTimer, signal: AbortSignal): Promise<void> {
   await disarmGuardian(dir, undoTimer.id, signal);
-  const file = fileOf(dir, undoTimer.id);
+  const file = recordFile(dir, undoTimer.id);
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
   const { id, afterMs, ops } = undoTimer;
   writeGuardian(file, {
@@ -103,10 +103,10 @@ export async function armGuardian(dir: string, launch: GuardianLaunch, undoTimer
     async () => {
       if ((readGuardian(file)?.holder ?? null) !== null) return true;
       if (ended === null) return undefined;
-      const said = readFileSync(`${file}.log`, "utf8").trim().split("\n").slice(-3).join(" | ");
+      const logTail = readFileSync(`${file}.log`, "utf8").trim().split("\n").slice(-3).join(" | ");
       const how: Message = say`the guardian of ${id} ended (${ended})`;
-      const what: Message = said === "" ? how : say`${how}: ${said}`;
-      throw errorOf(
+      const what: Message = logTail === "" ? how : say`${how}: ${logTail}`;
+      throw createError(
         "TARGET_FAILED_TO_START",
         what,
         say`nothing is broken without one; see that this machine has memory and disk space left`,
@@ -118,7 +118,7 @@ export async function armGuardian(dir: string, launch: GuardianLaunch, undoTimer
 
 /** Makes the guardian of `id`, if any, fire as soon as this process exits. This process started it, so it can see the pid. */
 export function tieGuardian(dir: string, id: string): void {
-  const file = fileOf(dir, id);
+  const file = recordFile(dir, id);
   if (existsSync(file)) writeFileAtomic(runnerFile(file), JSON.stringify(ownProcess()));
 }
 
@@ -138,7 +138,7 @@ function runnerFile(file: string): string {
 
 /** Stops a guardian and deletes its record, waiting if it is firing. Returns null if there is none, false if it had fired. */
 export async function disarmGuardian(dir: string, id: string, signal: AbortSignal): Promise<boolean | null> {
-  const file = fileOf(dir, id);
+  const file = recordFile(dir, id);
   const holder = readGuardian(file)?.holder ?? null;
   rmSync(runnerFile(file), { force: true });
   if (!existsSync(file)) return null;
@@ -154,13 +154,13 @@ export async function disarmGuardian(dir: string, id: string, signal: AbortSigna
 
 /** Stops all guardians of a target that is being destroyed, which makes their undos moot. */
 export function endGuardians(dir: string): void {
-  for (const file of recordsIn(dir)) {
+  for (const file of listRecordFiles(dir)) {
     const holder = readGuardian(file)?.holder ?? null;
     if (holder !== null) signalExactly(holder.pid, holder.startTime, "SIGTERM");
   }
 }
 
-function recordsIn(dir: string): readonly string[] {
+function listRecordFiles(dir: string): readonly string[] {
   const folder = join(dir, "dead-men");
   if (!existsSync(folder)) return [];
   return readdirSync(folder)
@@ -170,12 +170,12 @@ function recordsIn(dir: string): readonly string[] {
 
 /** Lists all guardians. One whose process died before firing is reported as failed, since its undo will never run. */
 export function listGuardians(dir: string): readonly UndoTimerState[] {
-  return recordsIn(dir).flatMap((file): readonly UndoTimerState[] => {
+  return listRecordFiles(dir).flatMap((file): readonly UndoTimerState[] => {
     const record = readGuardian(file);
     // A guardian lists only the others.
     if (record === null || (record.holder?.pid === process.pid && isAlive(process.pid, record.holder.startTime))) return [];
     const { id, afterMs, ops, state, detail, holder, firedAt } = record;
-    const held = holder !== null && livesAnywhere(holder, guardianLock(file, holder));
+    const held = holder !== null && isAliveAnywhere(holder, guardianLock(file, holder));
     if (state !== "armed") return [{ id, afterMs, ops, state, detail }];
     if (held) return [{ id, afterMs, ops, state: firedAt === null ? "armed" : "firing", detail: "" }];
     return [{ id, afterMs, ops, state: "failed", detail: "the process that held it has ended (a restart of this machine ends it, too)" }];

@@ -5,8 +5,8 @@ import { refusedAccesses } from "../../../clients/kube/access-review.ts";
 import { openOwnApi } from "../../../clients/kube/in-pod.ts";
 import { errorLine } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
-import { mergeAccesses, sayAccess } from "../../../core/kube/permission.ts";
-import { opPermissions, opsSchema, subjectOf } from "../../../core/operations/index.ts";
+import { formatAccess, mergeAccesses } from "../../../core/kube/permission.ts";
+import { opPermissions, opSubject, opsSchema } from "../../../core/operations/index.ts";
 import { type KubeOp, performKubeOp } from "../../../operations/kube/ops.ts";
 import { deadline, sleep, wallNow } from "../../../util/clock.ts";
 import { parseJson } from "../../../util/json.ts";
@@ -16,7 +16,7 @@ export const ARMED_FILE = "/tmp/armed";
 export const heldSchema = z.object({ id: z.string(), afterMs: z.number(), ops: opsSchema });
 
 const OP_BUDGET_MS = 240_000;
-const AGAIN_MS = 5_000;
+const RETRY_MS = 5_000;
 
 /** Entry point of the pod. Its result becomes the container's termination message. */
 export async function guardInPod(env: NodeJS.ProcessEnv, stop: AbortSignal): Promise<number> {
@@ -41,7 +41,7 @@ export async function hold(
       mergeAccesses(held.ops.flatMap(opPermissions)).map(({ access }) => access),
       stop,
     );
-    if (refused.length > 0) return { ok: false, said: `its account may not ${refused.map(sayAccess).join(", ")}` };
+    if (refused.length > 0) return { ok: false, said: `its account may not ${refused.map(formatAccess).join(", ")}` };
     armed();
     await sleep(held.afterMs, stop);
   } catch (error) {
@@ -49,18 +49,18 @@ export async function hold(
   }
   const firedAt = wallNow().toISOString();
   const did: string[] = [];
-  for (const op of held.ops) did.push(`${op.op} ${subjectOf(op)}: ${await stubbornly(op as KubeOp, kube)}`);
+  for (const op of held.ops) did.push(`${op.op} ${opSubject(op)}: ${await performWithRetry(op as KubeOp, kube)}`);
   return { ok: did.every((each) => each.endsWith(": done")), said: `${firedAt}: ${did.join("; ")}` };
 }
 
-async function stubbornly(op: KubeOp, kube: KubeClient): Promise<string> {
+async function performWithRetry(op: KubeOp, kube: KubeClient): Promise<string> {
   using budget = deadline(op.op, OP_BUDGET_MS);
   for (;;) {
     try {
       await performKubeOp(op, { kube }, budget.signal);
       return "done";
     } catch (error) {
-      await sleep(AGAIN_MS, budget.signal).catch(() => undefined);
+      await sleep(RETRY_MS, budget.signal).catch(() => undefined);
       if (budget.expired()) return errorLine(error);
     }
   }

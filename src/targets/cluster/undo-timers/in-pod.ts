@@ -1,10 +1,10 @@
 // A guardian in a pod of the cluster. It holds API-only undos when no control plane node can.
-import { errorOf, type FiredrillError } from "../../../core/errors.ts";
+import { createError, type FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { NODE_POD_PREFIX } from "../../../core/kube/node-pods.ts";
 import type { KubeObject, Pod } from "../../../core/kube/objects.ts";
 import type { Permission } from "../../../core/kube/permission.ts";
-import { kubeStatusOf } from "../../../core/kube/status.ts";
+import { kubeErrorStatus } from "../../../core/kube/status.ts";
 import type { UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, sleep } from "../../../util/clock.ts";
@@ -43,13 +43,13 @@ export function undoPodPermissions(namespace: string): readonly Permission[] {
 export function undoPods(kube: KubeClient, settings: UndoPodSettings): UndoPods {
   const { namespace } = settings;
   const place = { namespace, deadlineMs: 15_000 };
-  const find = (id: string, signal: AbortSignal): Promise<Pod | null> => kube.get<Pod>("pods", nameOf(id), place, signal);
+  const find = (id: string, signal: AbortSignal): Promise<Pod | null> => kube.get<Pod>("pods", undoPodName(id), place, signal);
   const remove = (id: string, signal: AbortSignal): Promise<boolean> =>
-    kube.remove("pods", nameOf(id), { ...place, gracePeriodSeconds: 0 }, signal);
+    kube.remove("pods", undoPodName(id), { ...place, gracePeriodSeconds: 0 }, signal);
   const create = async (undoTimer: UndoTimer, how: { readonly dryRun?: true }, signal: AbortSignal): Promise<void> => {
-    await kube.create("pods", podOf(undoTimer, settings), { ...place, ...how }, signal).catch((error: unknown) => {
-      const status = kubeStatusOf(error);
-      throw status === undefined || status.code === 0 ? error : unusable(namespace, status.message);
+    await kube.create("pods", undoPodManifest(undoTimer, settings), { ...place, ...how }, signal).catch((error: unknown) => {
+      const status = kubeErrorStatus(error);
+      throw status === undefined || status.code === 0 ? error : unusableError(namespace, status.message);
     });
   };
   const untilArmed = async (id: string, signal: AbortSignal): Promise<void> => {
@@ -59,12 +59,12 @@ export function undoPods(kube: KubeClient, settings: UndoPodSettings): UndoPods 
       for (; ; await sleep(500, budget.signal)) {
         const pod = await find(id, budget.signal);
         if (pod?.status?.containerStatuses?.[0]?.ready === true) return;
-        why = wordsOf(pod);
+        why = podMessage(pod);
         if (pod === null || pod.status?.phase === "Failed" || /^(ErrImage|ImagePull|InvalidImage|CreateContainer)/.test(why))
-          throw unusable(namespace, why);
+          throw unusableError(namespace, why);
       }
     } catch (error) {
-      throw budget.expired() ? unusable(namespace, why || `not ready after ${formatDuration(START_MS)}`) : error;
+      throw budget.expired() ? unusableError(namespace, why || `not ready after ${formatDuration(START_MS)}`) : error;
     }
   };
   return {
@@ -83,28 +83,30 @@ export function undoPods(kube: KubeClient, settings: UndoPodSettings): UndoPods 
       const pod = await find(id, signal);
       if (pod === null) return null;
       await remove(id, signal);
-      return stateOf(pod) === "armed";
+      return timerState(pod) === "armed";
     },
     list: async (signal) =>
       (await kube.list<Pod>("pods", { ...place, labelSelector: LABEL }, signal)).items.flatMap((pod) => {
         const held = heldSchema.safeParse(parseJson(pod.metadata.annotations?.[HELD] ?? "")).data;
-        const state = stateOf(pod);
-        return held === undefined ? [] : [{ ...held, state, detail: state === "armed" ? "" : `pod ${pod.metadata.name}: ${wordsOf(pod)}` }];
+        const state = timerState(pod);
+        return held === undefined
+          ? []
+          : [{ ...held, state, detail: state === "armed" ? "" : `pod ${pod.metadata.name}: ${podMessage(pod)}` }];
       }),
   };
 }
 
 /** Drains leave a pod of this name alone. */
-function nameOf(id: string): string {
+function undoPodName(id: string): string {
   return `${NODE_POD_PREFIX}undo-${sha256(id).slice(0, 10)}`;
 }
 
-function stateOf({ status }: Pod): UndoTimerState["state"] {
+function timerState({ status }: Pod): UndoTimerState["state"] {
   return status?.phase === "Succeeded" ? "fired" : status?.phase === "Failed" ? "failed" : "armed";
 }
 
 /** The guardian's last message, or the cluster's status message for its pod. */
-function wordsOf(pod: Pod | null): string {
+function podMessage(pod: Pod | null): string {
   const { containerStatuses, conditions, message } = pod?.status ?? { message: "deleted" };
   const { waiting, terminated } = containerStatuses?.[0]?.state ?? {};
   const unscheduled = conditions?.find(({ type }) => type === "PodScheduled")?.message;
@@ -112,8 +114,8 @@ function wordsOf(pod: Pod | null): string {
   return (message ?? terminated?.message ?? terminated?.reason ?? waits ?? unscheduled ?? "").trim().split("\n").slice(-2).join("; ");
 }
 
-function unusable(namespace: string, why: string): FiredrillError {
-  return errorOf(
+function unusableError(namespace: string, why: string): FiredrillError {
+  return createError(
     "TARGET_LACKS_CAPABILITY",
     say`the auto-undo pod can't run in namespace "${namespace}": ${why}`,
     say`check autoUndo in the profile, and its account's roles: docs/managed.md`,
@@ -121,7 +123,7 @@ function unusable(namespace: string, why: string): FiredrillError {
 }
 
 /** The pod meets the restricted Pod Security Standard. */
-function podOf(
+function undoPodManifest(
   { id, afterMs, ops }: UndoTimer,
   { serviceAccount, image, pullSecret }: UndoPodSettings,
 ): KubeObject & { readonly spec: object } {
@@ -139,7 +141,7 @@ function podOf(
       : [],
   );
   return {
-    metadata: { name: nameOf(id), labels: { [LABEL]: "true" }, annotations },
+    metadata: { name: undoPodName(id), labels: { [LABEL]: "true" }, annotations },
     spec: {
       serviceAccountName: serviceAccount,
       automountServiceAccountToken: true,

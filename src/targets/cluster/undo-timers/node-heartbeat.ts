@@ -4,7 +4,7 @@ import { MAX_SILENCE_MS } from "../../../core/target/heartbeat.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
 import { UNDO_TIMERS_DIR } from "../../../nodes/layouts/own-paths.ts";
 import { readScript } from "../../../system/read-script.ts";
-import { callOnNode, unitOf } from "./on-node.ts";
+import { callOnNode, timerUnitName } from "./on-node.ts";
 
 const TICK_S = 2;
 const BEAT_MS = 8000;
@@ -20,6 +20,6 @@ export const BEAT_SCRIPT: string = readScript(import.meta.url, "heartbeat.sh", {
 
 /** False when the node's timer is no longer armed. */
 export async function beatOnNode(machine: NodeMachine, id: string, signal: AbortSignal): Promise<boolean> {
-  const unit = unitOf(id);
+  const unit = timerUnitName(id);
   return (await callOnNode(machine, BEAT_SCRIPT, [`${UNDO_TIMERS_DIR}/${unit}`, unit], BEAT_MS, signal)) === "armed";
 }

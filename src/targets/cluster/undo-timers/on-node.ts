@@ -2,7 +2,7 @@
 // the deadline, it fires at boot.
 
 import { z } from "zod";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { opsSchema } from "../../../core/operations/index.ts";
 import type { UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
 import type { NodeMachine } from "../../../nodes/access/node-access.ts";
@@ -22,7 +22,7 @@ const DISARM_MS = 300_000;
 const ARM_MS = 30_000;
 
 /** Name of an undo timer's folder and units on a node: "firedrill-20260101-120000-ab12cd-1-stop-6f0a91c2". */
-export function unitOf(id: string): string {
+export function timerUnitName(id: string): string {
   return `firedrill-${id.replace(/[^A-Za-z0-9-]+/g, "-").slice(0, 80)}-${sha256(id).slice(0, 8)}`;
 }
 
@@ -37,7 +37,7 @@ const LIST_SCRIPT = readScript(import.meta.url, "list.sh", { UNDO_TIMERS_DIR });
 /** Arms the timer on a node that has none with the same id. It is on disk when this returns. */
 export async function armOnNode(machine: NodeMachine, undoTimer: UndoTimer, script: NodeScript, signal: AbortSignal): Promise<void> {
   const { access } = machine;
-  const unit = unitOf(undoTimer.id);
+  const unit = timerUnitName(undoTimer.id);
   const dir = `${UNDO_TIMERS_DIR}/${unit}`;
   const { systemd } = await access.tools(signal);
   await callOnNode(machine, 'umask 077; mkdir -p "$1"', [dir], ARM_MS, signal);
@@ -53,7 +53,7 @@ export async function armOnNode(machine: NodeMachine, undoTimer: UndoTimer, scri
 
 /** Disarms the timer on one node; null if there is none, false if it had fired. */
 export async function disarmOnNode(machine: NodeMachine, id: string, signal: AbortSignal): Promise<boolean | null> {
-  const unit = unitOf(id);
+  const unit = timerUnitName(id);
   const took = await callOnNode(machine, DISARM_SCRIPT, [`${UNDO_TIMERS_DIR}/${unit}`, unit], DISARM_MS, signal);
   return took === "none" ? null : took === "yes";
 }
@@ -121,7 +121,7 @@ export async function callOnNode(
 ): Promise<string> {
   const result = await machine.access.script(text, args, { timeoutMs }, signal);
   if (result.exitCode === 0) return result.stdout.trim();
-  throw errorOf(
+  throw createError(
     "TOOL_FAILED",
     say`the auto-undo timer on node "${machine.name}" could not be set: ${lastLine(`${result.stdout}\n${result.stderr}`)}`,
     say`see whether its disk is full, and what systemd says: ${`${machine.access.via} systemctl list-timers`}`,

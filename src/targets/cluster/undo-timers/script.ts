@@ -1,10 +1,10 @@
 // Compiles an undo timer's operations into a standalone shell script per node.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { Op } from "../../../core/operations/index.ts";
 import { say } from "../../../text/say.ts";
 import type { NodeSetup } from "../inspect/scan.ts";
-import { movesOf } from "../operations/data/scripts.ts";
+import { liveFolderPrefix } from "../operations/data/scripts.ts";
 import type { NodeCall, NodeWork } from "../operations/family.ts";
 import type { ClusterOperations } from "../operations/index.ts";
 import { throughEtcd } from "./etcd-calls.ts";
@@ -75,14 +75,14 @@ export interface NodeScript {
 /** The script for one node. `dir` is the undo timer's folder there, `unit` the name of its systemd units. */
 export function undoTimerScript(dir: string, unit: string, { calls, shell, setup }: NodeScript): string {
   const { layout, service, dataDir } = setup;
-  const lines = calls.map(({ what, argv }) => `dm_did ${[what, ...argv].map(quoted).join(" ")}`);
+  const lines = calls.map(({ what, argv }) => `dm_did ${[what, ...argv].map(quoteName).join(" ")}`);
   return `#!/bin/sh
 # Written by Firedrill. Puts back what a drill changed on this node when nobody else did in time; ops.json beside it says what that is.
-fd_dir=${quoted(dir)}
-fd_unit=${quoted(unit)}
-fd_service=${service === "" ? "" : quoted(service)}
-fd_data=${quoted(dataDir)}
-${movesOf(layout)}${undoTimerFunctions(layout, shell)}
+fd_dir=${quoteName(dir)}
+fd_unit=${quoteName(unit)}
+fd_service=${service === "" ? "" : quoteName(service)}
+fd_data=${quoteName(dataDir)}
+${liveFolderPrefix(layout)}${undoTimerFunctions(layout, shell)}
 dm_begin
 ${lines.join("\n")}
 dm_end
@@ -90,7 +90,7 @@ dm_end
 }
 
 /** Quotes a value for the script. Only names (node, role, tag, file), URLs and base64 are allowed. */
-function quoted(word: string): string {
+function quoteName(word: string): string {
   if (/^[\w .:/+=[\]-]+$/.test(word)) return `'${word}'`;
-  throw errorOf("USAGE", say`"${word}" cannot be part of an auto-undo script`, say`names are letters, digits, dots, dashes and colons`);
+  throw createError("USAGE", say`"${word}" cannot be part of an auto-undo script`, say`names are letters, digits, dots, dashes and colons`);
 }

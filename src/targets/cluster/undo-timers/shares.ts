@@ -1,7 +1,7 @@
 // Splits an undo between the nodes' timers and the guardian. The plan prints the split, and arming follows it.
 
 import { FiredrillError } from "../../../core/errors.ts";
-import { factsOf, type Op, rewindsEtcd } from "../../../core/operations/index.ts";
+import { type Op, opFacts, rewindsEtcd } from "../../../core/operations/index.ts";
 import type { AutoUndo } from "../../../core/plan.ts";
 import type { ClusterContext, Places } from "../context.ts";
 import type { NodeCall } from "../operations/family.ts";
@@ -34,7 +34,7 @@ export async function shareUndo(
   signal: AbortSignal,
 ): Promise<Shares> {
   const guardianAlone: Shares = { scripts: new Map(), onNodes: [], guardian: ops, anyNode: false };
-  const whereItWorks = async (scripts: Shares["scripts"], check: string): Promise<Shares["scripts"]> => {
+  const usableScripts = async (scripts: Shares["scripts"], check: string): Promise<Shares["scripts"]> => {
     const works = async (node: string): Promise<boolean> => {
       const script = `(${SET_PATH}\n${etcdClientShell(node, members, layout)}\n${check}) >/dev/null`;
       try {
@@ -51,13 +51,13 @@ export async function shareUndo(
   const byApi = ops.filter((op) => operations.undoTimer(op)?.anyNode === true);
   if (byApi.length > 0) {
     // A machine that stays off gets no pods, but one that is half upgraded must stay cordoned.
-    const rest = ops.filter((op) => !byApi.includes(op)).map(factsOf);
+    const rest = ops.filter((op) => !byApi.includes(op)).map(opFacts);
     if (rest.some(({ role, undone }) => role !== "wait" && undone?.place !== "power")) return guardianAlone;
     const [kubeconfig] = layout.paths.adminKubeconfigs;
     const check = tryApi
       ? `${kubectlFunction(layout)}\ndm_kubectl get --raw '/api/v1/nodes?limit=1'`
       : `command -v ${layout.paths.kubectl.split(" ")[0]} && [ -r ${kubeconfig} ]`;
-    const scripts = await whereItWorks(compileOps(byApi, operations) ?? new Map(), check);
+    const scripts = await usableScripts(compileOps(byApi, operations) ?? new Map(), check);
     if (scripts.size === 0)
       return { ...guardianAlone, inPod: byApi, lacks: `SSH access, kubectl and a working ${kubeconfig} on the control plane` };
     return { scripts, onNodes: byApi, guardian: ops, anyNode: true };
@@ -68,20 +68,20 @@ export async function shareUndo(
     operations,
   );
   if (scripts === null) return guardianAlone;
-  if (scripts.size > 1 && rewindsEtcd(ops) && (await whereItWorks(scripts, "timeout 20 bash -c :")).size < scripts.size)
+  if (scripts.size > 1 && rewindsEtcd(ops) && (await usableScripts(scripts, "timeout 20 bash -c :")).size < scripts.size)
     return { ...guardianAlone, lacks: "to be reachable, and to have bash and timeout" };
   // The guardian must not restart members alongside the nodes, so nodes get this undo only after a successful test call.
   const callsEtcd = ops.some((op) => operations.undoTimer(op)?.etcdApi !== undefined);
-  if (callsEtcd && (await whereItWorks(scripts, `${ETCD_FUNCTIONS}\ndm_etcd_works`)).size < scripts.size)
+  if (callsEtcd && (await usableScripts(scripts, `${ETCD_FUNCTIONS}\ndm_etcd_works`)).size < scripts.size)
     return { ...guardianAlone, lacks: "curl, and access to the other members' JSON gateway with etcd's server certificate" };
   return { scripts, onNodes: ops, guardian: ops.filter(isOffline), anyNode: false };
 }
 
 /** `podIn` is the namespace of auto-undo pods, if the profile has them. */
-export function whoUndoes({ scripts, onNodes, guardian, lacks, inPod }: Shares, podIn?: string): AutoUndo {
+export function summarizeShares({ scripts, onNodes, guardian, lacks, inPod }: Shares, podIn?: string): AutoUndo {
   const byPod = podIn !== undefined && inPod !== undefined;
   const held = byPod ? inPod : onNodes;
-  const left = guardian.filter((op) => !held.includes(op) && !isOffline(op) && factsOf(op).role !== "wait");
+  const left = guardian.filter((op) => !held.includes(op) && !isOffline(op) && opFacts(op).role !== "wait");
   const who = { nodes: [...scripts.keys()], guardian: [...new Set(left.map(({ op }) => op))] };
   if (byPod) return { ...who, podIn };
   return lacks === undefined ? who : { ...who, lacks: inPod === undefined ? lacks : `${lacks}; or set autoUndo in the profile` };
@@ -89,5 +89,5 @@ export function whoUndoes({ scripts, onNodes, guardian, lacks, inPod }: Shares, 
 
 /** Whether an operation only touches files on the runner's machine. */
 function isOffline(op: Op): boolean {
-  return factsOf(op).role === "offline";
+  return opFacts(op).role === "offline";
 }

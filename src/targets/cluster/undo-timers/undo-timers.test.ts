@@ -12,8 +12,8 @@ import { deadline } from "../../../util/clock.ts";
 import { poll } from "../../../util/poll.ts";
 import { isAlive, signalExactly } from "../../../util/process-identity.ts";
 import { type GuardianLaunch, readGuardian } from "./guardian.ts";
-import { parseUndoTimers, unitOf } from "./on-node.ts";
-import { clusterUndoTimers, merged, withGuardians } from "./undo-timers.ts";
+import { parseUndoTimers, timerUnitName } from "./on-node.ts";
+import { clusterUndoTimers, mergeTimerStates, withGuardians } from "./undo-timers.ts";
 
 const never = new AbortController().signal;
 const START: readonly Op[] = [{ op: "component.start", component: "scheduler-cp-1" }];
@@ -51,7 +51,7 @@ await runGuardian(process.argv[3], async () => ({ perform, [Symbol.asyncDispose]
   return { entry, args: [join(dir, "performed")] };
 }
 const undoTimers = () => clusterUndoTimers({ ...kubeadmPlaces([node]), dir }, operationsOn([node]), launch());
-const fileOf = (id: string): string => join(dir, "dead-men", `${unitOf(id)}.json`);
+const fileOf = (id: string): string => join(dir, "dead-men", `${timerUnitName(id)}.json`);
 const holderOf = (id: string) => readGuardian(fileOf(id))?.holder ?? { pid: 0, startTime: "" };
 
 test("a node's undo files are all written before the timer is armed", async () => {
@@ -60,8 +60,8 @@ test("a node's undo files are all written before the timer is armed", async () =
   expect(files.map((file) => file.split("/").at(-1))).toEqual([
     "run.sh",
     "ops.json",
-    `${unitOf("run/1")}.service`,
-    `${unitOf("run/1")}.timer`,
+    `${timerUnitName("run/1")}.service`,
+    `${timerUnitName("run/1")}.timer`,
   ]);
   expect(node.files.get(files[3] ?? "")?.toString()).toContain("OnActiveSec=1500ms");
   expect(JSON.parse(node.files.get(files[1] ?? "")?.toString() ?? "")).toMatchObject({ id: "run/1", ops: START });
@@ -70,10 +70,10 @@ test("a node's undo files are all written before the timer is armed", async () =
 
 test("an unreachable node's undo goes to the guardian, and arming fails without one", async () => {
   node.power = "stopped";
-  const men = undoTimers();
-  await men.arm({ id: "run/1", afterMs: 600_000, ops: START }, never);
-  expect(await men.list(never)).toMatchObject([{ id: "run/1", state: "armed" }]);
-  expect(await men.disarm("run/1", never)).toBe(true);
+  const timers = undoTimers();
+  await timers.arm({ id: "run/1", afterMs: 600_000, ops: START }, never);
+  expect(await timers.list(never)).toMatchObject([{ id: "run/1", state: "armed" }]);
+  expect(await timers.disarm("run/1", never)).toBe(true);
   const alone = clusterUndoTimers({ ...kubeadmPlaces([node]), dir }, operationsOn([node]), null);
   await expect(alone.arm({ id: "run/2", afterMs: 1, ops: START }, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
   await expect(alone.arm({ id: "run/2", afterMs: 1, ops: POWER }, never)).rejects.toMatchObject({ code: "TARGET_LACKS_CAPABILITY" });
@@ -88,47 +88,47 @@ test("a deleted node gets no guardian", async () => {
 });
 
 test("a disarmed guardian exits without doing anything", async () => {
-  const men = undoTimers();
-  await men.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
+  const timers = undoTimers();
+  await timers.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
   const { pid, startTime } = holderOf("run/1");
   expect(isAlive(pid, startTime)).toBe(true);
-  expect(await men.disarm("run/1", never)).toBe(true);
+  expect(await timers.disarm("run/1", never)).toBe(true);
   expect(isAlive(pid, startTime)).toBe(false);
   expect([existsSync(join(dir, "performed")), readdirSync(join(dir, "dead-men"))]).toEqual([false, []]);
-  expect(await men.disarm("run/1", never)).toBe(true);
+  expect(await timers.disarm("run/1", never)).toBe(true);
 });
 
 test("a guardian runs every operation in order despite failures, and reports it until disarmed", async () => {
-  const men = undoTimers();
-  await men.arm({ id: "run/1", afterMs: 1, ops: POWER }, never);
+  const timers = undoTimers();
+  await timers.arm({ id: "run/1", afterMs: 1, ops: POWER }, never);
   using limit = deadline(say`the guardian's end`, 20_000);
   await poll(async () => (readGuardian(fileOf("run/1"))?.state === "failed" ? true : undefined), { everyMs: 20, signal: limit.signal });
-  expect((await men.list(never))[0]?.detail).toMatch(/node.power cp-1: no power; component.start scheduler-cp-1: done$/);
-  expect(await men.disarm("run/1", never)).toBe(false);
+  expect((await timers.list(never))[0]?.detail).toMatch(/node.power cp-1: no power; component.start scheduler-cp-1: done$/);
+  expect(await timers.disarm("run/1", never)).toBe(false);
   // Reopened after the machines were switched on, since they may hold what the rest needs.
   expect(readFileSync(join(dir, "performed"), "utf8")).toBe("closed\ncomponent.start\nclosed\n");
-  expect(await men.list(never)).toEqual([]);
+  expect(await timers.list(never)).toEqual([]);
 });
 
 test("a killed guardian is reported as failed", async () => {
-  const men = undoTimers();
-  await men.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
+  const timers = undoTimers();
+  await timers.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
   const { pid, startTime } = holderOf("run/1");
   signalExactly(pid, startTime, "SIGKILL");
   using limit = deadline(say`its end`, 10_000);
   await poll(async () => (isAlive(pid, startTime) ? undefined : true), { everyMs: 10, signal: limit.signal });
-  expect(await men.list(never)).toMatchObject([{ id: "run/1", state: "failed", ops: POWER }]);
+  expect(await timers.list(never)).toMatchObject([{ id: "run/1", state: "failed", ops: POWER }]);
 });
 
 test("a guardian fires when the runner that it is tied to has ended", async () => {
-  const men = undoTimers();
-  await men.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
-  expect(await men.watch.start("run/1", never)).toEqual([]);
+  const timers = undoTimers();
+  await timers.arm({ id: "run/1", afterMs: 600_000, ops: POWER }, never);
+  expect(await timers.watch.start("run/1", never)).toEqual([]);
   const tie = `${fileOf("run/1")}.runner`;
   expect(JSON.parse(readFileSync(tie, "utf8"))).toMatchObject({ pid: process.pid });
   writeFileSync(tie, JSON.stringify({ pid: process.pid, startTime: "0" }));
   await expect.poll(() => readGuardian(fileOf("run/1"))?.firedAt, { timeout: 20_000 }).not.toBeNull();
-  expect([await men.disarm("run/1", never), readdirSync(join(dir, "dead-men"))]).toEqual([false, []]);
+  expect([await timers.disarm("run/1", never), readdirSync(join(dir, "dead-men"))]).toEqual([false, []]);
 });
 
 test("timers by pod, in a pod or without systemd keep their deadline", async () => {
@@ -173,8 +173,10 @@ test("parses a node's undo timers and merges one timer across nodes", () => {
     ["run/2", "armed"],
   ]);
   expect(parseUndoTimers("cp-1", "u firedrill-x fired\nj nonsense\n")).toMatchObject([{ state: "failed", ops: [] }]);
-  const both = merged([...parseUndoTimers("cp-1", on("fired")), ...parseUndoTimers("cp-2", on("failed"))]);
+  const both = mergeTimerStates([...parseUndoTimers("cp-1", on("fired")), ...parseUndoTimers("cp-2", on("failed"))]);
   expect(both).toMatchObject([{ state: "failed", detail: "cp-1 at T: one; two; cp-2 at T: one; two" }]);
   expect(parseUndoTimers("cp-1", on("firing"))).toMatchObject([{ state: "firing" }]);
-  expect(merged([...parseUndoTimers("cp-1", on("failed")), ...parseUndoTimers("cp-2", on("firing"))])).toMatchObject([{ state: "firing" }]);
+  expect(mergeTimerStates([...parseUndoTimers("cp-1", on("failed")), ...parseUndoTimers("cp-2", on("firing"))])).toMatchObject([
+    { state: "firing" },
+  ]);
 });

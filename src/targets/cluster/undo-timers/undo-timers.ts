@@ -1,22 +1,22 @@
 // Auto-undo timers: on the nodes where possible; otherwise a guardian, here and in a pod.
 
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
-import { kubeStatusOf } from "../../../core/kube/status.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
+import { kubeErrorStatus } from "../../../core/kube/status.ts";
 import type { Op } from "../../../core/operations/index.ts";
 import type { AutoUndo } from "../../../core/plan.ts";
 import type { RunnerWatch } from "../../../core/target/heartbeat.ts";
 import type { UndoTimer, UndoTimerState } from "../../../core/target/target.ts";
-import { entered, type NodeMachine } from "../../../nodes/access/node-access.ts";
+import { enteredMachines, type NodeMachine } from "../../../nodes/access/node-access.ts";
 import { say } from "../../../text/say.ts";
 import type { ClusterContext, Places } from "../context.ts";
-import { setupOf } from "../inspect/scan.ts";
+import { nodeSetup } from "../inspect/scan.ts";
 import type { ClusterOperations } from "../operations/index.ts";
 import { etcdClientShell } from "./etcd-functions.ts";
 import { armGuardian, disarmGuardian, type GuardianLaunch, listGuardians, tieGuardian } from "./guardian.ts";
 import type { UndoPods } from "./in-pod.ts";
 import { beatOnNode } from "./node-heartbeat.ts";
 import { armOnNode, disarmOnNode, listOnNode } from "./on-node.ts";
-import { type Shares, shareUndo, whoUndoes } from "./shares.ts";
+import { type Shares, shareUndo, summarizeShares } from "./shares.ts";
 
 export interface UndoTimers {
   readonly who: (ops: readonly Op[], signal: AbortSignal) => Promise<AutoUndo>;
@@ -45,7 +45,7 @@ export function clusterUndoTimers(
     const results = await Promise.allSettled(
       nodes.map((machine) => {
         const shell = `${operations.shell}\n${etcdClientShell(machine.name, members, layout)}`;
-        const script = { calls: scripts.get(machine.name) ?? [], shell, setup: setupOf(machine, layout, members) };
+        const script = { calls: scripts.get(machine.name) ?? [], shell, setup: nodeSetup(machine, layout, members) };
         return armOnNode(machine, undoTimer, script, signal);
       }),
     );
@@ -58,21 +58,23 @@ export function clusterUndoTimers(
     await Promise.allSettled((anyNode ? failed : nodes).map((machine) => disarmOnNode(machine, undoTimer.id, signal)));
     if (anyNode && failed.length < nodes.length) return true;
     // A guardian can wait for unreachable nodes, but not for deleted ones.
-    if (guardian === null || byPod || !isUnreachable(failure.reason) || (await anyGone(nodes, signal))) throw failure.reason;
+    if (guardian === null || byPod || !isUnreachable(failure.reason) || (await isAnyGone(nodes, signal))) throw failure.reason;
     return false;
   };
   const listOnNodes = async (signal: AbortSignal): Promise<readonly UndoTimerState[]> =>
-    (await Promise.all(entered(machines).map((machine) => whereReached(machine, (each) => listOnNode(each, signal), [], signal)))).flat();
+    (
+      await Promise.all(enteredMachines(machines).map((machine) => ifReachable(machine, (each) => listOnNode(each, signal), [], signal)))
+    ).flat();
   const disarm = (id: string, signal: AbortSignal): Promise<readonly (boolean | null)[]> =>
     Promise.all([
       disarmGuardian(dir, id, signal),
-      ...entered(machines).map((machine) => whereReached(machine, (each) => disarmOnNode(each, id, signal), null, signal)),
+      ...enteredMachines(machines).map((machine) => ifReachable(machine, (each) => disarmOnNode(each, id, signal), null, signal)),
     ]);
   return {
     who: async (ops, signal) => {
       const shares = await shareUndo(ops, context, operations, { tryApi: true }, signal);
       if (shares.inPod !== undefined) await pods?.tryOut(signal);
-      return whoUndoes(shares, pods?.namespace);
+      return summarizeShares(shares, pods?.namespace);
     },
     arm: async (undoTimer, signal) => {
       // Rearming leaves a gap in which the API may go down. On a worker it is harmless if the timer fires during the undo.
@@ -84,7 +86,7 @@ export function clusterUndoTimers(
       const ops = (await onNodes({ ...undoTimer, ops: shares.onNodes }, shares, signal)) ? shares.guardian : undoTimer.ops;
       if (ops.length === 0) return;
       if (guardian === null) {
-        throw errorOf(
+        throw createError(
           "TARGET_LACKS_CAPABILITY",
           say`no node can undo "${undoTimer.id}" by itself, and there is no guardian that could`,
           say`this is a fault of the target's: nothing was broken`,
@@ -106,7 +108,7 @@ export function clusterUndoTimers(
     disarm: async (id, signal) => ![...(await disarm(id, signal)), await pods?.disarm(id, signal).catch(unlessApiIsDown)].includes(false),
     list: async (signal) => {
       const inPods = (await pods?.list(signal).catch(unlessApiIsDown)) ?? [];
-      return withGuardians(merged([...(await listOnNodes(signal)), ...inPods]), listGuardians(dir));
+      return withGuardians(mergeTimerStates([...(await listOnNodes(signal)), ...inPods]), listGuardians(dir));
     },
   };
 }
@@ -117,7 +119,7 @@ async function hearsHeartbeat({ access }: NodeMachine, signal: AbortSignal): Pro
 }
 
 function unlessApiIsDown(error: unknown): null {
-  if (error instanceof FiredrillError && (error.code === "KUBE_UNREACHABLE" || (kubeStatusOf(error)?.code ?? 0) >= 500)) return null;
+  if (error instanceof FiredrillError && (error.code === "KUBE_UNREACHABLE" || (kubeErrorStatus(error)?.code ?? 0) >= 500)) return null;
   throw error;
 }
 
@@ -126,7 +128,7 @@ export function withGuardians(onNodes: readonly UndoTimerState[], guardians: rea
   const isCovered = ({ id, ops }: UndoTimerState): boolean => onNodes.some((each) => each.id === id && each.ops.length >= ops.length);
   const named = guardians.map((each) => ({ ...each, detail: each.detail && `guardian on the runner's machine: ${each.detail}` }));
   // The first entry for an id supplies the operations, so the one that holds more goes first.
-  return merged([
+  return mergeTimerStates([
     ...named.filter((each) => !isCovered(each)),
     ...onNodes,
     ...named.filter((each) => isCovered(each) && each.state !== "failed"),
@@ -134,7 +136,7 @@ export function withGuardians(onNodes: readonly UndoTimerState[], guardians: rea
 }
 
 /** Merges a timer's entries from several nodes. State precedence is firing, failed, armed, fired. */
-export function merged(found: readonly UndoTimerState[]): readonly UndoTimerState[] {
+export function mergeTimerStates(found: readonly UndoTimerState[]): readonly UndoTimerState[] {
   const byId = new Map<string, UndoTimerState>();
   for (const each of found) {
     const other = byId.get(each.id);
@@ -149,7 +151,7 @@ export function merged(found: readonly UndoTimerState[]): readonly UndoTimerStat
 }
 
 /** Returns `otherwise` for a node that is off or gone, so that the others are still queried. */
-async function whereReached<T>(
+async function ifReachable<T>(
   machine: NodeMachine,
   ask: (machine: NodeMachine) => Promise<T>,
   otherwise: T,
@@ -165,7 +167,7 @@ async function whereReached<T>(
 }
 
 /** Whether any of these machines was deleted. */
-async function anyGone(machines: readonly NodeMachine[], signal: AbortSignal): Promise<boolean> {
+async function isAnyGone(machines: readonly NodeMachine[], signal: AbortSignal): Promise<boolean> {
   const powers = await Promise.all(machines.map(({ access }) => access.power(signal).catch(() => null)));
   return powers.includes("gone");
 }

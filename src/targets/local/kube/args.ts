@@ -34,7 +34,7 @@ export function componentArgs(spec: ComponentSpec, files: KubeFiles): readonly s
     case "controller-manager":
       return controllerManagerArgs(spec, files);
     case "scheduler":
-      return [...clientOfApi(spec, files), ...files.kubernetes.schedulerArgs];
+      return [...apiClientArgs(spec, files), ...files.kubernetes.schedulerArgs];
     case "kubelet":
       return kubeletArgs(spec, files);
   }
@@ -60,7 +60,7 @@ function apiServerArgs(spec: ComponentSpec, { target, kubernetes, paths, pki, ku
   ];
 }
 
-export interface Serving {
+export interface ServingOptions {
   readonly port: number;
   readonly pki: Pki;
   readonly kubePki: KubePki;
@@ -70,7 +70,7 @@ export interface Serving {
 }
 
 /** Arguments for any API server on loopback, whichever etcd it uses. */
-export function servingArgs({ port, pki, kubePki, paths, certDir, serviceRange }: Serving): readonly string[] {
+export function servingArgs({ port, pki, kubePki, paths, certDir, serviceRange }: ServingOptions): readonly string[] {
   return [
     "--bind-address=127.0.0.1",
     "--advertise-address=127.0.0.1",
@@ -101,7 +101,7 @@ export function servingArgs({ port, pki, kubePki, paths, certDir, serviceRange }
 function controllerManagerArgs(spec: ComponentSpec, files: KubeFiles): readonly string[] {
   const { kubernetes, paths, pki } = files;
   return [
-    ...clientOfApi(spec, files),
+    ...apiClientArgs(spec, files),
     `--client-ca-file=${pki.caFile}`,
     `--root-ca-file=${pki.caFile}`,
     `--cluster-signing-cert-file=${pki.caFile}`,
@@ -114,7 +114,7 @@ function controllerManagerArgs(spec: ComponentSpec, files: KubeFiles): readonly 
 }
 
 /** Arguments shared by controller manager and scheduler. */
-function clientOfApi(spec: ComponentSpec, { paths }: KubeFiles): readonly string[] {
+function apiClientArgs(spec: ComponentSpec, { paths }: KubeFiles): readonly string[] {
   const kubeconfig = paths.kube.kubeconfig(spec.name);
   return [
     `--kubeconfig=${kubeconfig}`,

@@ -4,14 +4,14 @@ import { mkdirSync } from "node:fs";
 import type { KubeRole } from "../../../core/kube/client.ts";
 import { printArgv } from "../../../system/exec.ts";
 import type { Json } from "../../../util/json.ts";
-import { pkiAt } from "../pki.ts";
+import { pkiPaths } from "../pki.ts";
 import type { ComponentOp } from "../supervision/control-protocol.ts";
 import { createFleet, type Fleet } from "../supervision/processes.ts";
 import { type ProcessKind, type SupervisedProcess, superviseProcess } from "../supervision/supervised-process.ts";
 import type { TargetFile, TargetPaths } from "../target-file.ts";
 import { componentSpecs, type TargetKubernetes } from "../target-kubernetes.ts";
 import { componentArgs, type KubeFiles } from "./args.ts";
-import { kubePkiAt } from "./pki.ts";
+import { kubePkiPaths } from "./pki.ts";
 
 /**
  * kubelet's grace period between SIGTERM and SIGKILL for a static pod (terminationGracePeriodSeconds, 30 s by default). An API server with open
@@ -37,7 +37,7 @@ export interface Components extends Pick<Fleet, "states" | "end"> {
   readonly act: (op: ComponentOp) => Promise<Json>;
 }
 
-export function programOf(role: KubeRole, { tools }: TargetKubernetes): string {
+export function componentProgram(role: KubeRole, { tools }: TargetKubernetes): string {
   if (role === "apiserver") return tools.apiServer;
   if (role === "controller-manager") return tools.controllerManager;
   return role === "scheduler" ? tools.scheduler : (tools.kwok ?? "kwok");
@@ -53,20 +53,20 @@ export function createComponents(options: {
   const { target, paths, log, onChange } = options;
   const { kubernetes } = target;
   const processes = new Map<string, SupervisedProcess>();
-  const argsOf = new Map<string, () => readonly string[]>();
+  const argsByName = new Map<string, () => readonly string[]>();
   if (kubernetes !== null) {
-    const files = filesOf(target, kubernetes, paths);
+    const files = kubeFiles(target, kubernetes, paths);
     for (const spec of componentSpecs(kubernetes)) {
       const { name, role } = spec;
       const home = paths.kube.runDir(name);
       mkdirSync(home, { recursive: true, mode: 0o700 });
       // KWOK reads ~/.kwok, and the user's settings must not affect these nodes.
       const env = { ...options.env, HOME: home };
-      const program = programOf(role, kubernetes);
+      const program = componentProgram(role, kubernetes);
       // Wait for the port of API servers only. The others listen once they reach an API server, which may not be up yet.
       const port = role === "apiserver" ? spec.port : null;
       processes.set(name, superviseProcess({ name, kind: KINDS[role], program, port, logFile: paths.logFile(name), env, log, onChange }));
-      argsOf.set(name, () => componentArgs(spec, files));
+      argsByName.set(name, () => componentArgs(spec, files));
     }
   }
   const fleet = createFleet("component", processes, log);
@@ -76,7 +76,7 @@ export function createComponents(options: {
     act: async (op) => {
       switch (op.op) {
         case "component.start":
-          return fleet.start(op.component, argsOf.get(op.component) ?? (() => []));
+          return fleet.start(op.component, argsByName.get(op.component) ?? (() => []));
         case "component.stop":
           return fleet.stop(op.component, op.how);
         case "component.pause":
@@ -94,7 +94,7 @@ export function describeComponentOp(op: ComponentOp, target: TargetFile, paths: 
       const { kubernetes } = target;
       const spec = kubernetes === null ? undefined : componentSpecs(kubernetes).find(({ name }) => name === op.component);
       if (kubernetes === null || spec === undefined) return `start ${op.component}`;
-      return printArgv([programOf(spec.role, kubernetes), ...componentArgs(spec, filesOf(target, kubernetes, paths))]);
+      return printArgv([componentProgram(spec.role, kubernetes), ...componentArgs(spec, kubeFiles(target, kubernetes, paths))]);
     }
     case "component.stop":
       return `kill -${op.how === "term" ? "TERM" : "KILL"} (${op.component})`;
@@ -105,6 +105,6 @@ export function describeComponentOp(op: ComponentOp, target: TargetFile, paths: 
   }
 }
 
-function filesOf(target: TargetFile, kubernetes: TargetKubernetes, paths: TargetPaths): KubeFiles {
-  return { target, kubernetes, paths, pki: pkiAt(paths.pkiDir), kubePki: kubePkiAt(paths.pkiDir) };
+function kubeFiles(target: TargetFile, kubernetes: TargetKubernetes, paths: TargetPaths): KubeFiles {
+  return { target, kubernetes, paths, pki: pkiPaths(paths.pkiDir), kubePki: kubePkiPaths(paths.pkiDir) };
 }

@@ -7,17 +7,17 @@ import { componentSpecs, nodeNames, REST_KUBELET, type TargetKubernetes } from "
 import { nodeManifest, SAMPLE_WORKLOADS } from "./sample-workloads.ts";
 
 const CALL_MS = 10_000;
-const AT_ONCE = 50;
+const MAX_CONCURRENT = 50;
 const POLL_EVERY_MS = 100;
 /** Poll less often with many nodes, since listing them loads the server that has to make them ready. */
-const LOOK_EVERY_MANY_MS = 500;
+const SLOW_POLL_EVERY_MS = 500;
 const MANY_NODES = 50;
 /** The built-in role bindings, which an API server creates at startup (plugin/pkg/auth/authorizer/rbac/bootstrappolicy). */
 const BUILT_IN_BINDINGS =
   "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings?labelSelector=kubernetes.io%2Fbootstrapping%3Drbac-defaults";
 
 /** A new cluster to populate. */
-export interface Filling {
+export interface NewCluster {
   readonly kubernetes: TargetKubernetes;
   readonly kube: KubeClient;
   readonly onProgress: (what: Text) => void;
@@ -27,18 +27,18 @@ export interface Filling {
  * Pre-creates the controllers' service accounts. A controller manager would create them one by one at 20 requests per second, adding three seconds
  * to the first start.
  */
-export async function createServiceAccounts({ kube }: Filling, signal: AbortSignal): Promise<void> {
+export async function createServiceAccounts({ kube }: NewCluster, signal: AbortSignal): Promise<void> {
   const { body } = await kube.raw(BUILT_IN_BINDINGS, { deadlineMs: CALL_MS }, signal);
   const found = parseJson(body);
   const bindings = isObject(found) && Array.isArray(found["items"]) ? found["items"] : [];
-  const names = new Set(bindings.flatMap(serviceAccountsOf));
-  await eachAtOnce([...names], async (name) => {
+  const names = new Set(bindings.flatMap(boundServiceAccounts));
+  await forEachConcurrently([...names], async (name) => {
     const object = { apiVersion: "v1", kind: "ServiceAccount", metadata: { name, namespace: "kube-system" } };
     await createObject(kube, { resource: "serviceaccounts", object }, signal);
   });
 }
 
-function serviceAccountsOf(binding: unknown): readonly string[] {
+function boundServiceAccounts(binding: unknown): readonly string[] {
   const subjects = isObject(binding) && Array.isArray(binding["subjects"]) ? (binding["subjects"] as readonly unknown[]) : [];
   return subjects.flatMap((subject) =>
     isObject(subject) &&
@@ -51,29 +51,29 @@ function serviceAccountsOf(binding: unknown): readonly string[] {
 }
 
 /** Creates the nodes and, if requested, the sample workloads. */
-export async function createContents({ kubernetes, kube, onProgress }: Filling, signal: AbortSignal): Promise<void> {
+export async function createContents({ kubernetes, kube, onProgress }: NewCluster, signal: AbortSignal): Promise<void> {
   const rest = new Set(componentSpecs(kubernetes).find(({ name }) => name === REST_KUBELET)?.nodes);
   const nodes = nodeNames(kubernetes.nodes).map((name) => nodeManifest(name, rest.has(name)));
-  await eachAtOnce(nodes, (node) => createObject(kube, node, signal));
+  await forEachConcurrently(nodes, (node) => createObject(kube, node, signal));
   if (nodes.length > 0) onProgress(say`${counted(nodes.length, "node")} created`);
   if (kubernetes.sample) for (const manifest of SAMPLE_WORKLOADS) await createObject(kube, manifest, signal);
 }
 
 /** Waits until every node is ready. */
-export async function untilOwnNodesReady({ kube, kubernetes }: Filling, signal: AbortSignal, onStage: OnStage): Promise<void> {
+export async function untilOwnNodesReady({ kube, kubernetes }: NewCluster, signal: AbortSignal, onStage: OnStage): Promise<void> {
   if (kubernetes.nodes === 0) return;
-  await untilNodesReady(kube, kubernetes.nodes, kubernetes.nodes > MANY_NODES ? LOOK_EVERY_MANY_MS : POLL_EVERY_MS, signal, onStage);
+  await untilNodesReady(kube, kubernetes.nodes, kubernetes.nodes > MANY_NODES ? SLOW_POLL_EVERY_MS : POLL_EVERY_MS, signal, onStage);
 }
 
 /** Waits until all pods of the sample workloads are available. */
-export async function untilSampleAvailable({ kube }: Filling, signal: AbortSignal, onStage: OnStage): Promise<void> {
+export async function untilSampleAvailable({ kube }: NewCluster, signal: AbortSignal, onStage: OnStage): Promise<void> {
   await untilAvailable(kube, SAMPLE_WORKLOADS, signal, onStage);
 }
 
-async function eachAtOnce<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
+async function forEachConcurrently<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
   const left = items.values();
   const worker = async (): Promise<void> => {
     for (const item of left) await work(item);
   };
-  await Promise.all(Array.from({ length: Math.min(AT_ONCE, items.length) }, worker));
+  await Promise.all(Array.from({ length: Math.min(MAX_CONCURRENT, items.length) }, worker));
 }

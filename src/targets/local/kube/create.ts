@@ -1,30 +1,30 @@
 // Starts the Kubernetes layer of a new target: API servers first, the rest as soon as one is ready.
 
 import { openKube } from "../../../clients/kube/client.ts";
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import type { OnStage } from "../../../operations/kube/fill.ts";
 import { counted, type Message, say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { isObject } from "../../../util/json.ts";
 import { poll } from "../../../util/poll.ts";
-import { connectionOf } from "../operations/perform.ts";
+import { localConnection } from "../operations/perform.ts";
 import type { Control } from "../supervision/control-client.ts";
 import { logTail } from "../supervision/log-tail.ts";
 import type { TargetFile, TargetPaths } from "../target-file.ts";
 import { type ComponentSpec, componentSpecs, type TargetKubernetes } from "../target-kubernetes.ts";
-import { createContents, createServiceAccounts, type Filling, untilOwnNodesReady, untilSampleAvailable } from "./contents.ts";
+import { createContents, createServiceAccounts, type NewCluster, untilOwnNodesReady, untilSampleAvailable } from "./contents.ts";
 import { createKubeReader } from "./view.ts";
 
 /** Timeout from process start until everything is ready, on a busy machine. */
 const UP_BUDGET_MS = 180_000;
 /** One DaemonSet pod per node already takes 50 ms at a controller manager's 20 requests per second. */
-const UP_BUDGET_MS_A_NODE = 200;
+const UP_BUDGET_PER_NODE_MS = 200;
 const POLL_EVERY_MS = 100;
 /** One or two restarts are just a race with the API server's startup. */
 const TOO_MANY_RESTARTS = 3;
-const LOOPING_LOOK_MS = 250;
+const CRASH_LOOP_POLL_MS = 250;
 
-interface Bringing extends Filling {
+interface Startup extends NewCluster {
   readonly target: TargetFile;
   readonly paths: TargetPaths;
   readonly control: Control;
@@ -35,30 +35,30 @@ interface Bringing extends Filling {
  * connections. Resolves when all API servers and nodes are ready, both leases are held and the sample workloads are available.
  */
 export async function bringUpKubernetes(
-  options: Omit<Bringing, "kube" | "kubernetes">,
+  options: Omit<Startup, "kube" | "kubernetes">,
   kubernetes: TargetKubernetes,
   signal: AbortSignal,
 ): Promise<void> {
-  const connection = connectionOf(options.target, options.paths).kube;
+  const connection = localConnection(options.target, options.paths).kube;
   if (connection === null) return;
   using kube = openKube(connection);
-  const budgetMs = UP_BUDGET_MS + kubernetes.nodes * UP_BUDGET_MS_A_NODE;
+  const budgetMs = UP_BUDGET_MS + kubernetes.nodes * UP_BUDGET_PER_NODE_MS;
   using budget = deadline(say`bringing up Kubernetes`, budgetMs, signal);
-  const bringing: Bringing = { ...options, kubernetes, kube };
+  const startup: Startup = { ...options, kubernetes, kube };
   const ending = new AbortController();
   const signalForAll = AbortSignal.any([budget.signal, ending.signal]);
   let waitingFor = "the API servers";
-  const stages = inStages(bringing, signalForAll, (what) => {
+  const stages = startInStages(startup, signalForAll, (what) => {
     waitingFor = what;
   });
-  const looping = untilLooping(bringing, signalForAll);
+  const looping = watchForCrashLoop(startup, signalForAll);
   try {
     await Promise.race([stages, looping]);
   } catch (error) {
     if (!budget.expired()) throw error;
-    throw errorOf(
+    throw createError(
       "TARGET_FAILED_TO_START",
-      say`${waitingFor} took longer than ${budgetMs / 1000} s; ${tails(bringing)}`,
+      say`${waitingFor} took longer than ${budgetMs / 1000} s; ${logTails(startup)}`,
       say`the last lines of the logs say what they wait for; an overloaded machine shows as time-outs there`,
       error,
     );
@@ -69,17 +69,17 @@ export async function bringUpKubernetes(
   }
 }
 
-async function inStages(bringing: Bringing, outer: AbortSignal, onStage: OnStage): Promise<void> {
-  const { kubernetes, onProgress } = bringing;
+async function startInStages(startup: Startup, outer: AbortSignal, onStage: OnStage): Promise<void> {
+  const { kubernetes, onProgress } = startup;
   const failing = new AbortController();
   const signal = AbortSignal.any([outer, failing.signal]);
   const servers = kubernetes.apiServers.map(async ({ name }) => {
-    await start(bringing, name, signal);
-    await untilReady(bringing, name, signal);
+    await start(startup, name, signal);
+    await untilReady(startup, name, signal);
     onProgress(say`${name} is ready`);
     return name;
   });
-  const rest = startTheRest(bringing, servers, signal);
+  const rest = startTheRest(startup, servers, signal);
   try {
     await Promise.all([...servers, rest]);
   } catch (error) {
@@ -92,15 +92,15 @@ async function inStages(bringing: Bringing, outer: AbortSignal, onStage: OnStage
   onProgress(
     say`Kubernetes ${kubernetes.tools.version} runs with ${counted(count, "process", "processes")}; waiting for leaders, nodes and workloads`,
   );
-  await Promise.all([untilLed(bringing, outer, onStage), untilOwnNodesReady(bringing, outer, onStage)]);
-  if (kubernetes.sample) await untilSampleAvailable(bringing, outer, onStage);
+  await Promise.all([untilLeadersElected(startup, outer, onStage), untilOwnNodesReady(startup, outer, onStage)]);
+  if (kubernetes.sample) await untilSampleAvailable(startup, outer, onStage);
 }
 
 /** Starts the other components once the first API server is ready: prerequisites first, standbys last. */
-async function startTheRest(bringing: Bringing, servers: readonly Promise<string>[], signal: AbortSignal): Promise<void> {
-  const specs = componentSpecs(bringing.kubernetes);
+async function startTheRest(startup: Startup, servers: readonly Promise<string>[], signal: AbortSignal): Promise<void> {
+  const specs = componentSpecs(startup.kubernetes);
   const startAll = (chosen: readonly ComponentSpec[]): Promise<unknown> =>
-    Promise.all(chosen.map(({ name }) => start(bringing, name, signal)));
+    Promise.all(chosen.map(({ name }) => start(startup, name, signal)));
   let first: string;
   try {
     first = await Promise.any(servers);
@@ -109,8 +109,8 @@ async function startTheRest(bringing: Bringing, servers: readonly Promise<string
     return;
   }
   const clients = specs.filter(({ apiServer }) => apiServer !== null);
-  await Promise.all([startAll(clients.filter(({ apiServer }) => apiServer === first)), createServiceAccounts(bringing, signal)]);
-  await Promise.all([createContents(bringing, signal), startAll(specs.filter(({ role }) => role === "kubelet"))]);
+  await Promise.all([startAll(clients.filter(({ apiServer }) => apiServer === first)), createServiceAccounts(startup, signal)]);
+  await Promise.all([createContents(startup, signal), startAll(specs.filter(({ role }) => role === "kubelet"))]);
   await Promise.all(
     servers.map(async (server) => {
       const name = await server;
@@ -119,7 +119,7 @@ async function startTheRest(bringing: Bringing, servers: readonly Promise<string
   );
 }
 
-async function start({ control }: Bringing, component: string, signal: AbortSignal): Promise<void> {
+async function start({ control }: Startup, component: string, signal: AbortSignal): Promise<void> {
   const result = await control.act({ op: "component.start", component }, null, signal);
   // An API server's exit is fatal. The others' dependencies may still start.
   const ended = isObject(result) && typeof result["ended"] === "string" ? result["ended"] : null;
@@ -127,7 +127,7 @@ async function start({ control }: Bringing, component: string, signal: AbortSign
 }
 
 function failedToStart(message: Message): FiredrillError {
-  return errorOf(
+  return createError(
     "TARGET_FAILED_TO_START",
     message,
     say`read the last line of its log: it names the setting or file that it does not accept`,
@@ -135,7 +135,7 @@ function failedToStart(message: Message): FiredrillError {
 }
 
 /** Never resolves. Throws when a process is crash-looping. */
-async function untilLooping({ control, paths }: Bringing, signal: AbortSignal): Promise<never> {
+async function watchForCrashLoop({ control, paths }: Startup, signal: AbortSignal): Promise<never> {
   return poll<never>(
     async () => {
       const { components } = await control.status(signal);
@@ -144,11 +144,11 @@ async function untilLooping({ control, paths }: Bringing, signal: AbortSignal): 
       const tail = logTail(paths.logFile(loops.name), 0, 3).join(" | ");
       throw failedToStart(say`${loops.name} ended by itself ${loops.restarts + 1} times; its log ends: ${tail}`);
     },
-    { everyMs: LOOPING_LOOK_MS, signal },
+    { everyMs: CRASH_LOOP_POLL_MS, signal },
   );
 }
 
-async function untilReady({ kube }: Bringing, server: string, signal: AbortSignal): Promise<void> {
+async function untilReady({ kube }: Startup, server: string, signal: AbortSignal): Promise<void> {
   const ready = async (): Promise<true | undefined> => {
     try {
       return (await kube.raw("/readyz", { server, deadlineMs: 2_000 }, signal)).status === 200 ? true : undefined;
@@ -162,12 +162,12 @@ async function untilReady({ kube }: Bringing, server: string, signal: AbortSigna
   await poll(ready, { everyMs: POLL_EVERY_MS, signal });
 }
 
-async function untilLed(bringing: Bringing, signal: AbortSignal, onStage: OnStage): Promise<void> {
-  const { control } = bringing;
-  const look = createKubeReader(bringing);
+async function untilLeadersElected(startup: Startup, signal: AbortSignal, onStage: OnStage): Promise<void> {
+  const { control } = startup;
+  const readView = createKubeReader(startup);
   await poll(
     async () => {
-      const { leases } = await look(await control.status(signal), signal);
+      const { leases } = await readView(await control.status(signal), signal);
       const held = leases.filter(({ holder }) => holder !== null).map(({ name }) => name);
       if (held.length === 2) return true;
       onStage(`electing ${held.includes("kube-scheduler") ? "a controller manager" : "a scheduler"}`);
@@ -178,7 +178,7 @@ async function untilLed(bringing: Bringing, signal: AbortSignal, onStage: OnStag
 }
 
 /** The last log line of one process of each role. */
-function tails({ kubernetes, paths }: Bringing): string {
+function logTails({ kubernetes, paths }: Startup): string {
   const firsts = new Map(
     componentSpecs(kubernetes)
       .toReversed()

@@ -3,7 +3,7 @@ import type { KubeRole } from "../../../core/kube/client.ts";
 import { joinLimits } from "../../../core/limits.ts";
 import type { TargetFacts } from "../../../core/target/target.ts";
 import { controlPlaneConstants } from "../../../system/constants.ts";
-import { flagOf } from "../../../system/flag-of.ts";
+import { flagValue } from "../../../system/flag-of.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { processArguments } from "../../../util/process-identity.ts";
 import type { ProcessState } from "../supervision/supervised-process.ts";
@@ -14,7 +14,7 @@ import { FRONT_CHECK } from "./front.ts";
 /** Versions, sources, limits and constants of the Kubernetes layer. */
 export function kubeFacts(kubernetes: TargetKubernetes, components: readonly ProcessState[]): TargetFacts {
   const { tools } = kubernetes;
-  const args = (role: KubeRole): readonly string[] => argsOf(role, kubernetes, components);
+  const args = (role: KubeRole): readonly string[] => effectiveArgs(role, kubernetes, components);
   const { everyMs, timeoutMs, fall, rise } = FRONT_CHECK;
   return {
     versions: { kubernetes: tools.version, ...(tools.kwokVersion === null ? {} : { kwok: tools.kwokVersion }) },
@@ -28,7 +28,7 @@ export function kubeFacts(kubernetes: TargetKubernetes, components: readonly Pro
       }),
       ...(kubernetes.nodes === 0
         ? {}
-        : { "node lease duration": `${flagOf(args("kubelet"), "node-lease-duration-seconds") ?? NODE_LEASE_S} s` }),
+        : { "node lease duration": `${flagValue(args("kubelet"), "node-lease-duration-seconds") ?? NODE_LEASE_S} s` }),
       "front health check interval": formatDuration(everyMs),
       "front health check timeout": formatDuration(timeoutMs),
       "front health check failures until down": String(fall),
@@ -40,7 +40,7 @@ export function kubeFacts(kubernetes: TargetKubernetes, components: readonly Pro
 }
 
 /** Arguments of a role's first running process. If none is running, the extra arguments from the target's description. */
-function argsOf(role: KubeRole, kubernetes: TargetKubernetes, components: readonly ProcessState[]): readonly string[] {
+function effectiveArgs(role: KubeRole, kubernetes: TargetKubernetes, components: readonly ProcessState[]): readonly string[] {
   const names = new Set(componentSpecs(kubernetes).flatMap((spec) => (spec.role === role ? [spec.name] : [])));
   const pid = components.find((each) => each.running && names.has(each.name))?.pid ?? null;
   const live = pid === null ? [] : processArguments(pid);

@@ -33,7 +33,7 @@ export function watchHealth(options: HealthOptions): AsyncDisposable {
   const watch = async (): Promise<void> => {
     while (!stop.signal.aborted) {
       const startedMs = monoMs();
-      const why = await failureOf(options, stop.signal);
+      const why = await checkHealth(options, stop.signal);
       if (stop.signal.aborted) return;
       against = (why === null) === healthy ? 0 : against + 1;
       if (against >= (healthy ? check.fall : check.rise)) {
@@ -55,7 +55,7 @@ export function watchHealth(options: HealthOptions): AsyncDisposable {
 }
 
 /** Runs one check. Returns null if the server is ready, otherwise the reason. */
-async function failureOf({ port, ca, check }: HealthOptions, signal: AbortSignal): Promise<string | null> {
+async function checkHealth({ port, ca, check }: HealthOptions, signal: AbortSignal): Promise<string | null> {
   using limit = deadline(say`the health check`, check.timeoutMs, signal);
   return await new Promise((resolve) => {
     const asked = request({

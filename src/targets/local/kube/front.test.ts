@@ -120,14 +120,14 @@ function ask(port: number): Promise<string> {
   });
 }
 
-async function who(port: number, times: number): Promise<string[]> {
+async function collectResponders(port: number, times: number): Promise<string[]> {
   const answers: string[] = [];
   for (let n = 0; n < times; n += 1) answers.push(await ask(port));
   return answers.toSorted();
 }
 
-async function until(look: () => boolean): Promise<void> {
-  while (!look()) await pause(5);
+async function until(condition: () => boolean): Promise<void> {
+  while (!condition()) await pause(5);
 }
 
 const health = (opened: Front): string =>
@@ -164,14 +164,14 @@ const closed = (socket: Socket): Promise<void> => new Promise((done) => (socket.
 
 test("connections go round robin to the healthy servers", async () => {
   const { port } = await front(await fakeServers(3));
-  expect(await who(port, 6)).toEqual(["s1", "s1", "s2", "s2", "s3", "s3"]);
+  expect(await collectResponders(port, 6)).toEqual(["s1", "s1", "s2", "s2", "s3", "s3"]);
 });
 
 test("all servers start as healthy, and a refusing one is skipped for the same connection", async () => {
   const servers = await fakeServers(3);
   await servers[1]?.kill();
   const { port, front: opened } = await front(servers, RARELY);
-  expect(await who(port, 6)).toEqual(["s1", "s1", "s3", "s3", "s3", "s3"]);
+  expect(await collectResponders(port, 6)).toEqual(["s1", "s1", "s3", "s3", "s3", "s3"]);
   expect(health(opened)).toBe("s1 up, s2 up, s3 up");
 });
 
@@ -181,10 +181,10 @@ test("a killed server is marked down after its failures, gets no traffic, and is
   await servers[0]?.kill();
   await until(() => health(opened) === "s1 down, s2 up, s3 up");
   expect(lines).toEqual([expect.stringMatching(/^front: s1 is down \(.*ECONNREFUSED.*\); connections closed: 0$/) as string]);
-  expect(await who(port, 4)).toEqual(["s2", "s2", "s3", "s3"]);
+  expect(await collectResponders(port, 4)).toEqual(["s2", "s2", "s3", "s3"]);
   await servers[0]?.restore();
   await until(() => health(opened) === "s1 up, s2 up, s3 up");
-  expect(await who(port, 3)).toEqual(["s1", "s2", "s3"]);
+  expect(await collectResponders(port, 3)).toEqual(["s1", "s2", "s3"]);
 });
 
 test("a server that accepts connections but never responds is marked down, and its client connections are closed", async () => {
@@ -198,7 +198,7 @@ test("a server that accepts connections but never responds is marked down, and i
   expect(answers.toSorted()).toEqual(["ECONNRESET", "s2"]);
   expect(health(opened)).toBe("s1 down, s2 up");
   expect(lines[0]).toMatch(/^front: s1 is down \(no answer within 800 ms\); connections closed: 1$/);
-  expect(await who(port, 3)).toEqual(["s2", "s2", "s2"]);
+  expect(await collectResponders(port, 3)).toEqual(["s2", "s2", "s2"]);
   paused.silent = false;
   await until(() => health(opened) === "s1 up, s2 up");
 });
@@ -236,9 +236,9 @@ test("with no healthy server all are tried, and a client is reset at once if non
   for (const server of servers) server.ready = false;
   const { port, front: opened } = await front(servers);
   await until(() => health(opened) === "s1 down, s2 down");
-  expect(await who(port, 2)).toEqual(["s1", "s2"]);
+  expect(await collectResponders(port, 2)).toEqual(["s1", "s2"]);
   await servers[0]?.kill();
-  expect(await who(port, 2)).toEqual(["s2", "s2"]);
+  expect(await collectResponders(port, 2)).toEqual(["s2", "s2"]);
   await servers[1]?.kill();
   expect(await ask(port)).toBe("ECONNRESET");
   for (const server of servers) {
@@ -246,7 +246,7 @@ test("with no healthy server all are tried, and a client is reset at once if non
     await server.restore();
   }
   await until(() => health(opened) === "s1 up, s2 up");
-  expect(await who(port, 2)).toEqual(["s1", "s2"]);
+  expect(await collectResponders(port, 2)).toEqual(["s1", "s2"]);
 });
 
 test("each check uses one connection and closes it", async () => {

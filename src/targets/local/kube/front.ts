@@ -1,7 +1,7 @@
 // The control plane's client-facing address: a TCP load balancer in front of the API servers. Bytes pass through untouched, so TLS is end to end.
 import { readFile } from "node:fs/promises";
 import { connect, createServer, type Server, type Socket } from "node:net";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { type HealthCheck, watchHealth } from "./front-health.ts";
@@ -43,7 +43,7 @@ interface Backend {
 export async function openFront(options: FrontOptions): Promise<Front> {
   const ca = await readFile(options.caFile);
   const backends = options.servers.map(({ name, port }): Backend => ({ name, port, healthy: true, connections: new Set() }));
-  const inTurn = turns(backends);
+  const inTurn = roundRobin(backends);
   const open = new Set<Socket>();
   const keep = (socket: Socket): void => {
     open.add(socket);
@@ -61,7 +61,7 @@ export async function openFront(options: FrontOptions): Promise<Front> {
   await listen(server, options);
   const check = options.check ?? FRONT_CHECK;
   const watches = backends.map((backend) =>
-    watchHealth({ port: backend.port, ca, check, changed: (healthy, why) => mark(backend, healthy, why, options.log) }),
+    watchHealth({ port: backend.port, ca, check, changed: (healthy, why) => setHealth(backend, healthy, why, options.log) }),
   );
   return {
     servers: () => backends.map(({ name, healthy }) => ({ name, healthy })),
@@ -78,7 +78,7 @@ async function listen(server: Server, options: FrontOptions): Promise<void> {
   await new Promise<void>((resolve, reject) => {
     server.once("error", (error) =>
       reject(
-        errorOf(
+        createError(
           "PORT_TAKEN",
           say`the front of the API servers cannot listen on port ${options.port}: ${error.message}`,
           say`end what listens there, or choose other ports`,
@@ -92,7 +92,7 @@ async function listen(server: Server, options: FrontOptions): Promise<void> {
 }
 
 /** Round-robin order of the servers to try for a connection: the healthy ones, or all if none is healthy. */
-function turns(backends: readonly Backend[]): () => readonly Backend[] {
+function roundRobin(backends: readonly Backend[]): () => readonly Backend[] {
   let next = 0;
   return () => {
     const healthy = backends.filter((backend) => backend.healthy);
@@ -103,7 +103,7 @@ function turns(backends: readonly Backend[]): () => readonly Backend[] {
   };
 }
 
-function mark(backend: Backend, healthy: boolean, why: string, log: (line: string) => void): void {
+function setHealth(backend: Backend, healthy: boolean, why: string, log: (line: string) => void): void {
   backend.healthy = healthy;
   if (healthy) {
     log(`front: ${backend.name} is up`);

@@ -22,7 +22,7 @@ export interface LeaseHolders {
   readonly watching: (lease: string, candidates: readonly Candidate[]) => (identity: string) => string | null;
 }
 
-interface Reading {
+interface LogCursor {
   offset: number;
   /** The start of an incomplete line. */
   rest: string;
@@ -32,7 +32,7 @@ interface Reading {
 
 /** Reads only what was logged since the last call. A process acquires a lease at most once, since it exits when it loses it. */
 export function createLeaseHolders(): LeaseHolders {
-  const readings = new Map<string, Reading>();
+  const readings = new Map<string, LogCursor>();
   /** Maps each process to its lease identity, which is generated once per process. */
   const bound = new Map<string, string>();
   return {
@@ -41,7 +41,7 @@ export function createLeaseHolders(): LeaseHolders {
         const key = `${candidate.pid}@${candidate.startTime}`;
         const reading = readings.get(key) ?? { offset: candidate.logFrom, rest: "", acquiredAt: null };
         readings.set(key, reading);
-        if (reading.acquiredAt === null) readOn(reading, candidate.logFile, `successfully acquired lease ${lease}`);
+        if (reading.acquiredAt === null) scanLog(reading, candidate.logFile, `successfully acquired lease ${lease}`);
         return reading.acquiredAt === null ? [] : [{ name: candidate.name, key, at: reading.acquiredAt }];
       });
       return (identity) => {
@@ -56,7 +56,7 @@ export function createLeaseHolders(): LeaseHolders {
   };
 }
 
-function readOn(reading: Reading, file: string, words: string): void {
+function scanLog(reading: LogCursor, file: string, words: string): void {
   const size = logSize(file);
   if (size <= reading.offset) return;
   const handle = openSync(file, "r");

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { createPki, type Pki } from "../pki.ts";
 import { kubePaths, type TargetKubernetes } from "../target-kubernetes.ts";
-import { type KubePki, kubeCertificates, kubePkiAt, writeKubeconfigs, writeServiceAccountKeys } from "./pki.ts";
+import { type KubePki, kubeCertificates, kubePkiPaths, writeKubeconfigs, writeServiceAccountKeys } from "./pki.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "firedrill-kube-pki-"));
 const pkiDir = join(dir, "pki");
@@ -13,7 +13,7 @@ let pki: Pki;
 let files: KubePki;
 beforeAll(async () => {
   pki = await createPki(pkiDir, ["m1"], kubeCertificates(pkiDir));
-  files = kubePkiAt(pkiDir);
+  files = kubePkiPaths(pkiDir);
 });
 afterAll(() => rmSync(dir, { recursive: true }));
 

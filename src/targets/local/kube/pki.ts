@@ -30,7 +30,7 @@ const SERVER_NAMES = ["kubernetes", "kubernetes.default", "kubernetes.default.sv
 const SERVICE_ADDRESS = "10.96.0.1";
 
 /** The file paths, which may not exist yet. */
-export function kubePkiAt(pkiDir: string): KubePki {
+export function kubePkiPaths(pkiDir: string): KubePki {
   return {
     serverCertFile: join(pkiDir, "kube-apiserver.crt"),
     serverKeyFile: join(pkiDir, "kube-apiserver.key"),
@@ -41,7 +41,7 @@ export function kubePkiAt(pkiDir: string): KubePki {
 
 /** The certificates to request from the target's CA. */
 export function kubeCertificates(pkiDir: string): readonly CertificateRequest[] {
-  const files = kubePkiAt(pkiDir);
+  const files = kubePkiPaths(pkiDir);
   return [
     {
       commonName: "kube-apiserver",

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type FakeKube, fakeKube } from "../../../../test/support/fake-kube.ts";
-import { componentOf, type KubeView } from "../../../core/kube/client.ts";
+import { findComponent, type KubeView } from "../../../core/kube/client.ts";
 import type { SupervisorStatus } from "../supervision/control-protocol.ts";
 import type { ProcessState } from "../supervision/supervised-process.ts";
 import { targetPaths } from "../target-file.ts";
@@ -25,7 +25,7 @@ const kubernetes = {
 let folder: string;
 let kube: FakeKube;
 let states: Map<string, ProcessState>;
-let look: () => Promise<KubeView>;
+let readView: () => Promise<KubeView>;
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "firedrill-test-"));
@@ -46,7 +46,7 @@ beforeEach(() => {
     components: [...states.values()],
   });
   const looker = createKubeReader({ kubernetes, paths, kube });
-  look = () => looker(status(), never);
+  readView = () => looker(status(), never);
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
@@ -73,7 +73,7 @@ function lead(role: "controller-manager" | "scheduler", component: string, ident
 test("the view shows running and ready components and the lease holders", async () => {
   lead("controller-manager", "controller-manager-1", "host_1", 0);
   lead("scheduler", "scheduler-1", "host_2", 0);
-  const view = await look();
+  const view = await readView();
   expect(view.components.map(({ name, running, ready }) => [name, running, ready])).toEqual([
     ["apiserver-1", true, true],
     ["apiserver-2", true, true],
@@ -82,8 +82,8 @@ test("the view shows running and ready components and the lease holders", async 
     ["scheduler-1", true, null],
     ["kubelet-1", true, null],
   ]);
-  expect(componentOf(view, "apiserver-2")).toMatchObject({ url: "https://127.0.0.1:12", etcd: ["m2"], nodes: [] });
-  expect(componentOf(view, "kubelet-1")).toMatchObject({ url: null, etcd: [], nodes: ["node-1"] });
+  expect(findComponent(view, "apiserver-2")).toMatchObject({ url: "https://127.0.0.1:12", etcd: ["m2"], nodes: [] });
+  expect(findComponent(view, "kubelet-1")).toMatchObject({ url: null, etcd: [], nodes: ["node-1"] });
   expect(view.leases.map(({ name, holder, durationMs }) => [name, holder, durationMs])).toEqual([
     ["kube-controller-manager", "controller-manager-1", 15_000],
     ["kube-scheduler", "scheduler-1", 15_000],
@@ -93,7 +93,7 @@ test("the view shows running and ready components and the lease holders", async 
 test("an unresponsive server is not ready, and the leases are read through another", async () => {
   lead("scheduler", "scheduler-1", "host_2", 0);
   kube.down.add("apiserver-1");
-  const view = await look();
+  const view = await readView();
   expect(view.components.slice(0, 2).map(({ ready }) => ready)).toEqual([false, true]);
   expect(view.leases.map(({ holder }) => holder)).toEqual(["scheduler-1"]);
 });
@@ -101,7 +101,7 @@ test("an unresponsive server is not ready, and the leases are read through anoth
 test("a server that is down or paused is not queried", async () => {
   change("apiserver-1", down);
   change("apiserver-2", { paused: true });
-  const view = await look();
+  const view = await readView();
   expect(view.components.slice(0, 2).map(({ ready }) => ready)).toEqual([false, false]);
   expect(view.leases).toEqual([]);
   expect(kube.calls).toEqual([]);
@@ -109,9 +109,9 @@ test("a server that is down or paused is not queried", async () => {
 
 test("a killed process is no longer the holder, even while the lease has its identity", async () => {
   lead("controller-manager", "controller-manager-1", "host_1", 0);
-  expect((await look()).leases[0]?.holder).toBe("controller-manager-1");
+  expect((await readView()).leases[0]?.holder).toBe("controller-manager-1");
   change("controller-manager-1", down);
-  expect((await look()).leases[0]).toMatchObject({ holderIdentity: "host_1", holder: null, transitions: 0 });
+  expect((await readView()).leases[0]).toMatchObject({ holderIdentity: "host_1", holder: null, transitions: 0 });
   lead("controller-manager", "controller-manager-2", "host_9", 1);
-  expect((await look()).leases[0]).toMatchObject({ holder: "controller-manager-2", transitions: 1 });
+  expect((await readView()).leases[0]).toMatchObject({ holder: "controller-manager-2", transitions: 1 });
 });

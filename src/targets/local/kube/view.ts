@@ -1,6 +1,6 @@
 // Current state of the Kubernetes layer: processes from the supervisor, the rest from the API servers.
 
-import { askStanding } from "../../../clients/kube/control-plane-status.ts";
+import { readControlPlaneStatus } from "../../../clients/kube/control-plane-status.ts";
 import type { KubeClient, KubeComponentView, KubeView } from "../../../core/kube/client.ts";
 import type { SupervisorStatus } from "../supervision/control-protocol.ts";
 import type { ProcessState } from "../supervision/supervised-process.ts";
@@ -24,19 +24,19 @@ export function createKubeReader(options: KubeReadOptions): (processes: Supervis
       const state = processes.components.find((each) => each.name === name);
       return state?.running === true && !state.paused;
     };
-    const standing = await askStanding(
+    const status = await readControlPlaneStatus(
       {
         kube,
         servers: specs.filter(({ role }) => role === "apiserver").map(({ name }) => ({ name, up: isUp(name) })),
         holders: ({ key, role }) => {
           const instances = role === "scheduler" ? kubernetes.schedulers : kubernetes.controllerManagers;
           const running = processes.components.filter((each) => instances.some((instance) => instance.name === each.name));
-          return holders.watching(key, candidatesOf(running, paths));
+          return holders.watching(key, leaseCandidates(running, paths));
         },
       },
       signal,
     );
-    return { components: specs.map((spec) => componentView(spec, processes, standing.ready)), leases: standing.leases };
+    return { components: specs.map((spec) => componentView(spec, processes, status.ready)), leases: status.leases };
   };
 }
 
@@ -58,7 +58,7 @@ function componentView(spec: ComponentSpec, processes: SupervisorStatus, ready: 
   };
 }
 
-function candidatesOf(processes: readonly ProcessState[], paths: TargetPaths): readonly Candidate[] {
+function leaseCandidates(processes: readonly ProcessState[], paths: TargetPaths): readonly Candidate[] {
   return processes.flatMap(({ name, pid, startTime, logFrom }) =>
     pid === null || startTime === null ? [] : [{ name, pid, startTime, logFrom, logFile: paths.logFile(name) }],
   );

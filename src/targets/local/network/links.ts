@@ -1,11 +1,11 @@
 // The peer network as a table of directed links. The link a→b carries the connections that a dialled to b, in both directions.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { LinkState } from "../../../core/operations/network.ts";
 import type { LinkView } from "../../../core/target/view.ts";
 import { say } from "../../../text/say.ts";
 import { monoMs } from "../../../util/clock.ts";
-import { seeded } from "../../../util/random.ts";
+import { seededRandom } from "../../../util/random.ts";
 
 /** Time window and number of chunks used to compute `heldMs`. */
 const HELD_WINDOW_MS = 2_000;
@@ -48,7 +48,7 @@ export interface Links {
 
 /** Creates all links between the members, initially clear. `seed` determines the jitter. */
 export function createLinks(members: readonly string[], seed: number): Links {
-  const random = seeded(seed);
+  const random = seededRandom(seed);
   const links = new Map<string, OwnedLink>();
   for (const from of members) for (const to of members) if (from !== to) links.set(`${from} ${to}`, createLink(from, to, random));
   const strangers = new Map(members.map((to) => [to, createLink("?", to, random)]));
@@ -62,7 +62,7 @@ export function createLinks(members: readonly string[], seed: number): Links {
       for (const state of states) {
         if (!links.has(`${state.from} ${state.to}`)) {
           const { from, to } = state;
-          throw errorOf("USAGE", say`there is no link from "${from}" to "${to}"`, say`members are ${members.join(", ")}`);
+          throw createError("USAGE", say`there is no link from "${from}" to "${to}"`, say`members are ${members.join(", ")}`);
         }
       }
       for (const state of states) links.get(`${state.from} ${state.to}`)?.set(state);

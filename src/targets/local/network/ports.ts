@@ -1,14 +1,14 @@
 import { readFileSync } from "node:fs";
 import { createServer } from "node:net";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { listenerOn } from "./proc-net.ts";
 
 /** Lower ports are left to other services. */
-const LOWEST = 10_240;
+const MIN_PORT = 10_240;
 /** Start of Kubernetes' default --service-node-port-range. */
-const HIGHEST = 30_000;
-const TRIES = 2_000;
+const MAX_PORT = 30_000;
+const MAX_TRIES = 2_000;
 
 /** Whether a member could listen on this port. */
 export async function isFree(port: number): Promise<boolean> {
@@ -24,16 +24,16 @@ export async function isFree(port: number): Promise<boolean> {
  * client redialling it could connect to itself.
  */
 export async function pickFreePorts(count: number, random: () => number): Promise<readonly number[]> {
-  const below = Math.min(HIGHEST, outgoingPortsFrom());
+  const below = Math.min(MAX_PORT, outgoingPortsFrom());
   const picked = new Set<number>();
-  for (let tried = 0; picked.size < count && tried < TRIES; tried++) {
-    const port = LOWEST + Math.floor(random() * (below - LOWEST));
+  for (let tried = 0; picked.size < count && tried < MAX_TRIES; tried++) {
+    const port = MIN_PORT + Math.floor(random() * (below - MIN_PORT));
     if (!picked.has(port) && (await isFree(port))) picked.add(port);
   }
   if (picked.size < count) {
-    throw errorOf(
+    throw createError(
       "PORT_TAKEN",
-      say`no ${count} free ports on 127.0.0.1 between ${LOWEST} and ${below - 1}`,
+      say`no ${count} free ports on 127.0.0.1 between ${MIN_PORT} and ${below - 1}`,
       say`take down targets that are not needed: firedrill down`,
     );
   }
@@ -45,13 +45,13 @@ export async function fixedPorts(basePort: number, count: number): Promise<reado
   const ports = Array.from({ length: count }, (_, index) => basePort + index);
   for (const port of ports) {
     if (port > 65_535) {
-      throw errorOf("USAGE", say`a base port of ${basePort} leaves no room for ${count} ports`, say`use at most ${65_536 - count}`);
+      throw createError("USAGE", say`a base port of ${basePort} leaves no room for ${count} ports`, say`use at most ${65_536 - count}`);
     }
     if (await isFree(port)) continue;
-    const who = await listenerOn(port);
-    throw errorOf(
+    const listener = await listenerOn(port);
+    throw createError(
       "PORT_TAKEN",
-      say`port ${port} on 127.0.0.1 is in use${who === null ? "" : say` by ${who}`}`,
+      say`port ${port} on 127.0.0.1 is in use${listener === null ? "" : say` by ${listener}`}`,
       say`choose another base port, or leave it out and free ports are found`,
     );
   }
@@ -62,8 +62,8 @@ export async function fixedPorts(basePort: number, count: number): Promise<reado
 function outgoingPortsFrom(): number {
   try {
     const low = Number(readFileSync("/proc/sys/net/ipv4/ip_local_port_range", "utf8").trim().split(/\s+/)[0]);
-    return low > LOWEST + 1_000 ? low : HIGHEST;
+    return low > MIN_PORT + 1_000 ? low : MAX_PORT;
   } catch {
-    return HIGHEST;
+    return MAX_PORT;
   }
 }

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { createServer, type Server, type Socket } from "node:net";
 import { afterEach, expect, test } from "vitest";
 import { deferred } from "../../../util/deferred.ts";
-import { findDialler, isListening, listenerOn, rowsAt } from "./proc-net.ts";
+import { findDialler, isListening, listenerOn, parsePortRows } from "./proc-net.ts";
 
 let child: ChildProcess | undefined;
 let server: Server | undefined;
@@ -22,10 +22,10 @@ const TABLE = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->whe
 `;
 
 test("rows of the kernel's TCP table are matched by local port, not remote port", () => {
-  expect(rowsAt(TABLE, 8080)).toEqual([{ localPort: 8080, remotePort: 50_000, listening: false, inode: 123_456 }]);
-  expect(rowsAt(TABLE, 22)).toEqual([{ localPort: 22, remotePort: 0, listening: true, inode: 99 }]);
-  expect(rowsAt(TABLE, 50_000)).toEqual([{ localPort: 50_000, remotePort: 8080, listening: false, inode: 0 }]);
-  expect(rowsAt(TABLE, 1)).toEqual([]);
+  expect(parsePortRows(TABLE, 8080)).toEqual([{ localPort: 8080, remotePort: 50_000, listening: false, inode: 123_456 }]);
+  expect(parsePortRows(TABLE, 22)).toEqual([{ localPort: 22, remotePort: 0, listening: true, inode: 99 }]);
+  expect(parsePortRows(TABLE, 50_000)).toEqual([{ localPort: 50_000, remotePort: 8080, listening: false, inode: 0 }]);
+  expect(parsePortRows(TABLE, 1)).toEqual([]);
 });
 
 test("requests made during a table read share one further read", async () => {

@@ -21,9 +21,9 @@ interface Reading {
   coming: Promise<string> | null;
   inProgress: Promise<unknown>;
 }
-const readings = { tcp: idle(), tcp6: idle() };
+const readings = { tcp: idleReading(), tcp6: idleReading() };
 
-function idle(): Reading {
+function idleReading(): Reading {
   return { coming: null, inProgress: Promise.resolve() };
 }
 
@@ -43,45 +43,45 @@ function readTable(name: (typeof TABLES)[number]): Promise<string> {
 }
 
 /** The sockets with this local port. Only their rows are parsed. */
-async function socketsAt(localPort: number): Promise<readonly SocketRow[]> {
-  return (await Promise.all(TABLES.map(readTable))).flatMap((table) => rowsAt(table, localPort));
+async function socketsOnPort(localPort: number): Promise<readonly SocketRow[]> {
+  return (await Promise.all(TABLES.map(readTable))).flatMap((table) => parsePortRows(table, localPort));
 }
 
 /** Rows of a table (proc(5)) with this local port. */
-export function rowsAt(table: string, localPort: number): readonly SocketRow[] {
+export function parsePortRows(table: string, localPort: number): readonly SocketRow[] {
   const wanted = `:${localPort.toString(16).toUpperCase().padStart(4, "0")} `;
   const rows: SocketRow[] = [];
   for (let at = table.indexOf(wanted); at >= 0; at = table.indexOf(wanted, at + 1)) {
     const end = table.indexOf("\n", at);
     const line = table.slice(table.lastIndexOf("\n", at) + 1, end < 0 ? undefined : end);
     const [, local, remote, state, , , , , , inode] = line.trim().split(/\s+/);
-    if (local === undefined || remote === undefined || inode === undefined || portOf(local) !== localPort) continue;
-    rows.push({ localPort, remotePort: portOf(remote), listening: state === LISTEN, inode: Number(inode) });
+    if (local === undefined || remote === undefined || inode === undefined || parseHexPort(local) !== localPort) continue;
+    rows.push({ localPort, remotePort: parseHexPort(remote), listening: state === LISTEN, inode: Number(inode) });
   }
   return rows;
 }
 
-function portOf(address: string): number {
+function parseHexPort(address: string): number {
   return Number.parseInt(address.slice(address.lastIndexOf(":") + 1), 16);
 }
 
 /** The one of `pids` that holds the socket, or null. Synchronous, because a hundred links take 2 ms this way and 4 ms of CPU through the thread pool. */
-export function holderOfSocket(inode: number, pids: readonly number[]): number | null {
+export function findSocketHolder(inode: number, pids: readonly number[]): number | null {
   const wanted = `socket:[${inode}]`;
-  return pids.find((pid) => filesOf(pid).includes(wanted)) ?? null;
+  return pids.find((pid) => openFiles(pid).includes(wanted)) ?? null;
 }
 
 /** A process's open files; empty if it is gone or belongs to another user. */
-function filesOf(pid: number): readonly string[] {
+function openFiles(pid: number): readonly string[] {
   const folder = `/proc/${pid}/fd`;
   try {
-    return readdirSync(folder).map((file) => linkAt(`${folder}/${file}`));
+    return readdirSync(folder).map((file) => readLink(`${folder}/${file}`));
   } catch {
     return [];
   }
 }
 
-function linkAt(path: string): string {
+function readLink(path: string): string {
   try {
     return readlinkSync(path);
   } catch {
@@ -93,16 +93,16 @@ export type Dialler = { readonly kind: "pid"; readonly pid: number } | { readonl
 
 /** Finds the process among `pids` that holds the socket from `sourcePort` to `destinationPort`. */
 export async function findDialler(sourcePort: number, destinationPort: number, pids: readonly number[]): Promise<Dialler> {
-  const row = await dialledFrom(sourcePort, destinationPort);
+  const row = await findConnection(sourcePort, destinationPort);
   if (row === undefined || row.inode === 0) return { kind: "gone" };
-  const pid = holderOfSocket(row.inode, pids);
+  const pid = findSocketHolder(row.inode, pids);
   return pid === null ? { kind: "other" } : { kind: "pid", pid };
 }
 
 /** Reads the second table only if the first has no match, since members dial constantly and a read takes up to 8 ms of CPU. */
-async function dialledFrom(sourcePort: number, destinationPort: number): Promise<SocketRow | undefined> {
+async function findConnection(sourcePort: number, destinationPort: number): Promise<SocketRow | undefined> {
   for (const name of TABLES) {
-    const found = rowsAt(await readTable(name), sourcePort).find((each) => each.remotePort === destinationPort);
+    const found = parsePortRows(await readTable(name), sourcePort).find((each) => each.remotePort === destinationPort);
     if (found !== undefined) return found;
   }
   return undefined;
@@ -110,15 +110,15 @@ async function dialledFrom(sourcePort: number, destinationPort: number): Promise
 
 /** Whether a process listens on this TCP port. Doesn't connect, which would leave a TLS error in the listener's log. */
 export async function isListening(port: number): Promise<boolean> {
-  return (await socketsAt(port)).some((row) => row.listening);
+  return (await socketsOnPort(port)).some((row) => row.listening);
 }
 
 /** Name and pid of the process that listens on a port; null if it can't be determined. */
 export async function listenerOn(port: number): Promise<string | null> {
-  const row = (await socketsAt(port)).find((each) => each.listening);
+  const row = (await socketsOnPort(port)).find((each) => each.listening);
   if (row === undefined) return null;
   const pids = (await readdir("/proc").catch(() => [])).filter((name) => /^\d+$/.test(name)).map(Number);
-  const pid = holderOfSocket(row.inode, pids);
+  const pid = findSocketHolder(row.inode, pids);
   if (pid === null) return null;
   const name = await readFile(`/proc/${pid}/comm`, "utf8").catch(() => "?");
   return `${name.trim()} (pid ${pid})`;

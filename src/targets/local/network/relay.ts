@@ -1,6 +1,6 @@
 // Relays one member's peer port. Bytes pass through untouched, so TLS is end to end.
 import { connect, createServer, type Server, type Socket } from "node:net";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import type { Link, Links } from "./links.ts";
 import { openPipe } from "./pipe.ts";
@@ -55,7 +55,7 @@ async function listen(server: Server, options: RelayOptions): Promise<void> {
   await new Promise<void>((resolve, reject) => {
     server.once("error", (error) =>
       reject(
-        errorOf(
+        createError(
           "PORT_TAKEN",
           say`the relay of ${options.member} cannot listen on port ${options.port}: ${error.message}`,
           say`end what listens there, or choose other ports`,

@@ -2,7 +2,7 @@
 import { constants, createReadStream } from "node:fs";
 import { chown, copyFile, lstat, mkdir, open, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { fsyncFolder } from "../../../util/files/atomic-file.ts";
 
@@ -21,7 +21,7 @@ export async function treeSize(folder: string, signal: AbortSignal): Promise<num
 export async function copyTree(from: string, to: string, signal: AbortSignal): Promise<void> {
   signal.throwIfAborted();
   const info = await lstat(from);
-  if (!info.isDirectory()) throw errorOf("DATA_DIR_UNUSABLE", say`"${from}" is not a folder`);
+  if (!info.isDirectory()) throw createError("DATA_DIR_UNUSABLE", say`"${from}" is not a folder`);
   await mkdir(to, { mode: info.mode & 0o7777 });
   for (const entry of await readdir(from, { withFileTypes: true })) {
     signal.throwIfAborted();
@@ -29,7 +29,8 @@ export async function copyTree(from: string, to: string, signal: AbortSignal): P
     const copy = join(to, entry.name);
     if (entry.isDirectory()) await copyTree(source, copy, signal);
     else if (entry.isFile()) await copyPlainFile(source, copy);
-    else throw errorOf("DATA_DIR_UNUSABLE", say`"${source}" is neither a file nor a folder`, say`see what it is before a drill moves it`);
+    else
+      throw createError("DATA_DIR_UNUSABLE", say`"${source}" is neither a file nor a folder`, say`see what it is before a drill moves it`);
   }
   await giveSameOwner(to, info);
   fsyncFolder(to);

@@ -4,7 +4,7 @@
 
 import { lstat, readdir, rename, rm, rmdir } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import { snapshotTool } from "../../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { printArgv } from "../../../system/exec.ts";
@@ -19,7 +19,7 @@ import { describeRestore, restoreData, restorePart } from "./data-restore.ts";
 /** Free space that a running etcd needs besides the copy, since it preallocates its write-ahead log in 64 MB segments (SegmentSizeBytes). */
 export const HEADROOM_BYTES = 64 * 1024 * 1024;
 const ASIDE = /^(fd-[a-z0-9-]+)(?:\.part|\.discarded)?$/;
-const SHOWN_OFFSETS = 20;
+const MAX_SHOWN_OFFSETS = 20;
 
 /** Runs one operation on a data folder and returns what it did. Refuses while the member runs, except for `data.discardAside`. */
 export async function performDataOp(op: DataOp, context: DataContext, signal: AbortSignal): Promise<Json> {
@@ -27,7 +27,7 @@ export async function performDataOp(op: DataOp, context: DataContext, signal: Ab
   // Discarding doesn't touch the folder in use, and happens after the drill when members are running again.
   if (op.op !== "data.discardAside" && (await context.isRunning(op.member))) {
     const { member } = op;
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
       say`member "${member}" is running: its data folder must not be touched`,
       say`stop "${member}" first`,
@@ -36,18 +36,18 @@ export async function performDataOp(op: DataOp, context: DataContext, signal: Ab
   const data = context.dataDir(op.member);
   switch (op.op) {
     case "data.setAside":
-      return setAside(data, asideOf(data, op.tag));
+      return setAside(data, asidePath(data, op.tag));
     case "data.copyAside":
-      return copyAside(data, asideOf(data, op.tag), signal);
+      return copyAside(data, asidePath(data, op.tag), signal);
     case "data.bringBack":
-      return bringBack(data, asideOf(data, op.tag));
+      return bringBack(data, asidePath(data, op.tag));
     case "data.discardAside":
-      return discardAside(data, asideOf(data, op.tag));
+      return discardAside(data, asidePath(data, op.tag));
     case "data.flip":
       return flip(join(data, "member", "snap", "db"), op.marker, signal);
     case "data.restore":
       if (!(await isAbsentOrEmpty(data))) {
-        throw errorOf(
+        throw createError(
           "DATA_DIR_UNUSABLE",
           say`"${data}" holds data: a snapshot is not restored over it`,
           say`set the data of "${op.member}" aside first`,
@@ -62,13 +62,13 @@ export function describeDataOp(op: DataOp, context: DataContext): string {
   const data = context.dataDir(op.member);
   switch (op.op) {
     case "data.setAside":
-      return printArgv(["mv", data, asideOf(data, op.tag)]);
+      return printArgv(["mv", data, asidePath(data, op.tag)]);
     case "data.copyAside":
-      return printArgv(["cp", "-a", data, asideOf(data, op.tag)]);
+      return printArgv(["cp", "-a", data, asidePath(data, op.tag)]);
     case "data.bringBack":
-      return `${printArgv(["rm", "-rf", data])} && ${printArgv(["mv", asideOf(data, op.tag), data])}`;
+      return `${printArgv(["rm", "-rf", data])} && ${printArgv(["mv", asidePath(data, op.tag), data])}`;
     case "data.discardAside":
-      return printArgv(["rm", "-rf", asideOf(data, op.tag)]);
+      return printArgv(["rm", "-rf", asidePath(data, op.tag)]);
     case "data.flip":
       return `flip one bit in each "${op.marker}" in ${printArgv([join(data, "member", "snap", "db")])}`;
     case "data.restore":
@@ -87,26 +87,26 @@ export async function findAsides(
     const prefix = `${basename(data)}.`;
     const names = await readdir(dirname(data)).catch(() => []);
     const tags = names.filter((name) => name.startsWith(prefix)).map((name) => ASIDE.exec(name.slice(prefix.length))?.[1]);
-    for (const tag of new Set(tags)) if (tag !== undefined) found.push({ member, tag, path: asideOf(data, tag) });
+    for (const tag of new Set(tags)) if (tag !== undefined) found.push({ member, tag, path: asidePath(data, tag) });
   }
   return found;
 }
 
 async function setAside(data: string, aside: string): Promise<Json> {
-  const there = await exists(data);
+  const isPresent = await exists(data);
   if (await exists(aside)) {
-    if (there && !(await isAbsentOrEmpty(data))) {
-      throw errorOf(
+    if (isPresent && !(await isAbsentOrEmpty(data))) {
+      throw createError(
         "DATA_DIR_UNUSABLE",
         say`"${aside}" is already there, and "${data}" holds data as well`,
         say`one of the two is from another run: move it away by hand after looking at both`,
       );
     }
-    if (there) await rmdir(data);
+    if (isPresent) await rmdir(data);
     return { path: aside, did: "already aside" };
   }
   // The goal is already met, as after a replacement that was interrupted before its first start.
-  if (!there) return { path: aside, did: "nothing: there was no data" };
+  if (!isPresent) return { path: aside, did: "nothing: there was no data" };
   await renameDurably(data, aside);
   return { path: aside, did: "renamed" };
 }
@@ -145,10 +145,10 @@ async function bringBack(data: string, aside: string): Promise<Json> {
 }
 
 async function discardAside(data: string, aside: string): Promise<Json> {
-  const there = await exists(aside);
+  const isPresent = await exists(aside);
   for (const path of [aside, `${aside}.part`, `${aside}.discarded`]) await rm(path, { recursive: true, force: true });
   fsyncFolder(dirname(data));
-  return { path: aside, did: there ? "removed" : "nothing: nothing was aside" };
+  return { path: aside, did: isPresent ? "removed" : "nothing: nothing was aside" };
 }
 
 async function flip(file: string, marker: string, signal: AbortSignal): Promise<Json> {
@@ -156,7 +156,7 @@ async function flip(file: string, marker: string, signal: AbortSignal): Promise<
   const bytes = Buffer.from(marker);
   const offsets = await findOffsets(file, bytes, signal);
   if (offsets.length === 0) {
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
       say`"${file}" does not contain the marker "${marker}"`,
       say`write the marker and let etcd commit it (it does so every 100 ms) before its member is stopped`,
@@ -167,10 +167,10 @@ async function flip(file: string, marker: string, signal: AbortSignal): Promise<
     file,
     offsets.map((offset) => offset + bytes.length - 1),
   );
-  return { path: file, flipped: offsets.length, offsets: offsets.slice(0, SHOWN_OFFSETS) };
+  return { path: file, flipped: offsets.length, offsets: offsets.slice(0, MAX_SHOWN_OFFSETS) };
 }
 
-function asideOf(data: string, tag: string): string {
+function asidePath(data: string, tag: string): string {
   return `${data}.${tag}`;
 }
 
@@ -189,10 +189,10 @@ async function renameDurably(from: string, to: string): Promise<void> {
 }
 
 async function exists(path: string): Promise<boolean> {
-  return (await lstat(path).catch((error: unknown) => absent(error))) !== null;
+  return (await lstat(path).catch((error: unknown) => nullIfMissing(error))) !== null;
 }
 
-function absent(error: unknown): null {
+function nullIfMissing(error: unknown): null {
   if (error instanceof Error && "code" in error && error.code === "ENOENT") return null;
   throw error;
 }
@@ -202,5 +202,5 @@ async function isAbsentOrEmpty(folder: string): Promise<boolean> {
 }
 
 function noData(path: string): FiredrillError {
-  return errorOf("DATA_DIR_UNUSABLE", say`there is no "${path}"`, say`the member has never been started, or its data was moved`);
+  return createError("DATA_DIR_UNUSABLE", say`there is no "${path}"`, say`the member has never been started, or its data was moved`);
 }

@@ -2,10 +2,10 @@
 
 import { rename, rm, rmdir, stat } from "node:fs/promises";
 import { dirname } from "node:path";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import type { dataOperations } from "../../../core/operations/data.ts";
 import type { OpOf } from "../../../core/operations/index.ts";
-import { describeRaise, raisedFirst, raiseSnapshot } from "../../../operations/etcd/snapshot/raise.ts";
+import { describeRaise, planRaisedRestore, raiseSnapshot } from "../../../operations/etcd/snapshot/raise.ts";
 import { snapshotTool } from "../../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { printArgv, runTool } from "../../../system/exec.ts";
@@ -23,7 +23,7 @@ const LOG_SEGMENT_BYTES = 64 * 1024 * 1024;
 
 /** The restore commands for a plan. They write to a folder that is then renamed to `data`. */
 export function describeRestore(op: RestoreOp, data: string, context: DataContext, tool: string): string {
-  const { raise, restore } = raisedFirst(op, raisedPart(data), context.tools.can.bumpRevision);
+  const { raise, restore } = planRaisedRestore(op, raisedPart(data), context.tools.can.bumpRevision);
   return [...(raise === null ? [] : [describeRaise(raise)]), printArgv(restoreArgv(restore, data, context, tool))].join("; ");
 }
 
@@ -53,9 +53,9 @@ export function restoreBytes(snapshotBytes: number): number {
 /** Restores a snapshot; `data` must be absent or empty. */
 export async function restoreData(op: RestoreOp, data: string, context: DataContext, signal: AbortSignal): Promise<Json> {
   const { tools } = context;
-  const { raise, restore } = raisedFirst(op, raisedPart(data), tools.can.bumpRevision);
+  const { raise, restore } = planRaisedRestore(op, raisedPart(data), tools.can.bumpRevision);
   const snapshot = await stat(op.snapshot).catch(() => null);
-  if (snapshot === null) throw errorOf("SNAPSHOT_INVALID", say`there is no snapshot "${op.snapshot}"`, say`save one first`);
+  if (snapshot === null) throw createError("SNAPSHOT_INVALID", say`there is no snapshot "${op.snapshot}"`, say`save one first`);
   await requireSpace(dirname(data), restoreBytes(snapshot.size));
   const part = restorePart(data);
   await rm(part, { recursive: true, force: true });

@@ -6,7 +6,7 @@ import { needsRestoreTool, snapshotBytes } from "../../../operations/etcd/snapsh
 import type { NeedCheck } from "../../../operations/need-checks.ts";
 import { needsProgram, needsSpace } from "../../../operations/runner-needs.ts";
 import { say } from "../../../text/say.ts";
-import { programOf } from "../kube/components.ts";
+import { componentProgram } from "../kube/components.ts";
 import type { TargetFile, TargetPaths } from "../target-file.ts";
 import { componentSpecs } from "../target-kubernetes.ts";
 import { treeSize } from "./data-files.ts";
@@ -20,7 +20,7 @@ export interface LocalNeeds {
   readonly readState: (signal: AbortSignal) => Promise<ClusterView>;
 }
 
-export function dataNeeds(op: DataOp, before: readonly Op[], { target, paths, readState: look }: LocalNeeds): readonly NeedCheck[] {
+export function dataNeeds(op: DataOp, before: readonly Op[], { target, paths, readState: readView }: LocalNeeds): readonly NeedCheck[] {
   const folder = paths.dir;
   if (op.op === "data.copyAside") {
     const data = paths.dataDir(op.member);
@@ -29,7 +29,7 @@ export function dataNeeds(op: DataOp, before: readonly Op[], { target, paths, re
   if (op.op !== "data.restore") return [];
   return [
     needsRestoreTool(async () => target.tools),
-    needsSpace(folder, say`restore a snapshot`, async (signal) => restoreBytes(await snapshotBytes(op.snapshot, before, look, signal))),
+    needsSpace(folder, say`restore a snapshot`, async (signal) => restoreBytes(await snapshotBytes(op.snapshot, before, readView, signal))),
   ];
 }
 
@@ -40,5 +40,7 @@ export function memberNeeds({ target }: LocalNeeds): readonly NeedCheck[] {
 export function componentNeeds({ component }: OpOf<"component.start">, { target }: LocalNeeds): readonly NeedCheck[] {
   const { kubernetes } = target;
   const spec = kubernetes === null ? undefined : componentSpecs(kubernetes).find(({ name }) => name === component);
-  return kubernetes === null || spec === undefined ? [] : [needsProgram(programOf(spec.role, kubernetes), say`start ${component} again`)];
+  return kubernetes === null || spec === undefined
+    ? []
+    : [needsProgram(componentProgram(spec.role, kubernetes), say`start ${component} again`)];
 }

@@ -1,7 +1,7 @@
 // Maps each operation to its handler on a local target. The runner and the supervisor's undo timers share this table, so they behave the same.
 
 import type { EtcdClients } from "../../../clients/etcd/client.ts";
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { backupOperations } from "../../../core/operations/backups.ts";
 import { dataOperations } from "../../../core/operations/data.ts";
@@ -14,12 +14,12 @@ import { snapshotNeeds } from "../../../operations/etcd/snapshot/needs.ts";
 import type { SnapshotContext } from "../../../operations/etcd/snapshot/save.ts";
 import { describeSnapshotOp, performSnapshotOp, type SnapshotOp } from "../../../operations/etcd/snapshot/snapshot.ts";
 import { kubeOps } from "../../../operations/kube/ops.ts";
-import { needsNothing, type OpEntry, type OpTable, wholeFamily } from "../../../operations/op-table.ts";
+import { familyEntries, needsNothing, type OpEntry, type OpTable } from "../../../operations/op-table.ts";
 import { printArgv } from "../../../system/exec.ts";
 import { say } from "../../../text/say.ts";
 import { etcdArgs } from "../etcd-args.ts";
 import { describeComponentOp } from "../kube/components.ts";
-import { pkiAt } from "../pki.ts";
+import { pkiPaths } from "../pki.ts";
 import type { RehearsalContext } from "../rehearsal/backup.ts";
 import { backupEntry } from "../rehearsal/rehearse.ts";
 import type { ComponentOp, MemberOp, Supervision } from "../supervision/control-protocol.ts";
@@ -75,13 +75,13 @@ export function localOps(context: LocalContext, parts: LocalParts): OpTable {
   };
   const backup = backupEntry({ tools: async () => target.tools, scratchDir: paths.scratchDir, rehearsal: context.rehearsal });
   return {
-    ...wholeFamily(OPERATIONS, refusal),
+    ...familyEntries(OPERATIONS, refusal),
     "member.start": {
       perform: async (op, signal) => supervision.act(op, op.joining === true ? await parts.clusterOf(op.member, signal) : null, signal),
       describe: (op) => {
         const clusterState = op.joining === true ? "existing" : "new";
         const start = { clusterState, initialCluster: null, extraArgs: op.extraArgs ?? [] } as const;
-        return printArgv([target.tools.etcd, ...etcdArgs(target, op.member, parts.data.dataDir(op.member), pkiAt(paths.pkiDir), start)]);
+        return printArgv([target.tools.etcd, ...etcdArgs(target, op.member, parts.data.dataDir(op.member), pkiPaths(paths.pkiDir), start)]);
       },
       needs: () => memberNeeds(has),
     },
@@ -93,9 +93,9 @@ export function localOps(context: LocalContext, parts: LocalParts): OpTable {
     "component.pause": component,
     "component.resume": component,
     "links.set": { perform: act, describe: (op) => `relay: ${op.links.map(describeLink).join(", ")}`, needs: needsNothing },
-    ...wholeFamily(dataOperations, data),
-    ...wholeFamily(snapshotOperations, snapshot),
-    ...wholeFamily(backupOperations, backup),
+    ...familyEntries(dataOperations, data),
+    ...familyEntries(snapshotOperations, snapshot),
+    ...familyEntries(backupOperations, backup),
     ...etcdOps(() => parts.etcd),
     ...kubeOps(() => {
       if (kube === null) throw noKubernetes(target);
@@ -108,7 +108,7 @@ export function localOps(context: LocalContext, parts: LocalParts): OpTable {
 /** Every operation that a local target lacks needs a node's machine, and its nodes have none. */
 const refusal: OpEntry<Op> = {
   perform: async (op) => {
-    throw errorOf(
+    throw createError(
       "TARGET_LACKS_CAPABILITY",
       say`a local target has no machines to carry out ${op.op}`,
       say`use a kind target: --target kind:NAME`,
@@ -128,7 +128,7 @@ function describeLink(link: Links["links"][number]): string {
 }
 
 function noKubernetes(target: TargetFile): FiredrillError {
-  return errorOf(
+  return createError(
     "TARGET_LACKS_CAPABILITY",
     say`the target "${target.name}" has no Kubernetes`,
     say`make one that has: firedrill up --with kubernetes`,

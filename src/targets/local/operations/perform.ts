@@ -1,21 +1,21 @@
 // Runs operations on a local target and reads its state.
 
-import { LOOK_DEADLINE_MS } from "../../../clients/etcd/view.ts";
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { STATE_READ_DEADLINE_MS } from "../../../clients/etcd/view.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import type { Op } from "../../../core/operations/index.ts";
 import type { Need } from "../../../core/target/need.ts";
 import type { Connection } from "../../../core/target/target.ts";
 import type { ClusterView } from "../../../core/target/view.ts";
 import { initialClusterFor } from "../../../operations/etcd/initial-cluster.ts";
-import { entryFor, needsOf } from "../../../operations/op-table.ts";
+import { checkOpNeeds, entryFor } from "../../../operations/op-table.ts";
 import { say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import type { Json } from "../../../util/json.ts";
 import { createKubeReader } from "../kube/view.ts";
-import { pkiAt } from "../pki.ts";
+import { pkiPaths } from "../pki.ts";
 import { clientUrl, peerUrl, type TargetFile, type TargetPaths } from "../target-file.ts";
 import { ADMIN, localUrl } from "../target-kubernetes.ts";
-import { contextFor } from "../view.ts";
+import { readEtcdView } from "../view.ts";
 import type { DataContext } from "./data-restore.ts";
 import { type LocalContext, localOps } from "./op-table.ts";
 
@@ -28,8 +28,8 @@ export interface LocalPerformer {
 }
 
 /** Connection details of a target's members and API servers. Keys are referenced by path only. */
-export function connectionOf(target: TargetFile, paths: TargetPaths): Connection {
-  const pki = pkiAt(paths.pkiDir);
+export function localConnection(target: TargetFile, paths: TargetPaths): Connection {
+  const pki = pkiPaths(paths.pkiDir);
   const { kubernetes } = target;
   return {
     members: target.members.map((member) => ({ name: member.name, clientUrl: clientUrl(member) })),
@@ -49,31 +49,31 @@ export function connectionOf(target: TargetFile, paths: TargetPaths): Connection
 /** Runs and describes every kind of operation on one target. */
 export function localPerformer(context: LocalContext): LocalPerformer {
   const { target, paths, supervision, clients, kube } = context;
-  const lookAtKube = target.kubernetes === null || kube === null ? null : createKubeReader({ kubernetes: target.kubernetes, paths, kube });
-  const look = async (signal: AbortSignal): Promise<ClusterView> => {
+  const readKube = target.kubernetes === null || kube === null ? null : createKubeReader({ kubernetes: target.kubernetes, paths, kube });
+  const readView = async (signal: AbortSignal): Promise<ClusterView> => {
     const processes = await supervision.status(signal);
-    const [view, kubeView] = await Promise.all([contextFor(target, processes, clients), lookAtKube?.(processes, signal) ?? null]);
+    const [view, kubeView] = await Promise.all([readEtcdView(target, processes, clients), readKube?.(processes, signal) ?? null]);
     return { ...view, kube: kubeView };
   };
-  const peerOf = (name: string): string => {
+  const requirePeerUrl = (name: string): string => {
     const member = target.members.find((each) => each.name === name);
     if (member === undefined) throw noMember(target, name);
     return peerUrl(member);
   };
-  const clusterOf = (member: string, signal: AbortSignal): Promise<string> => {
-    peerOf(member);
+  const readClusterId = (member: string, signal: AbortSignal): Promise<string> => {
+    requirePeerUrl(member);
     const members = target.members.map((each) => ({ name: each.name, peerUrl: peerUrl(each) }));
     return initialClusterFor(member, members, clients, signal);
   };
   const dataContext: DataContext = {
     dataDir: (member) => {
-      peerOf(member);
+      requirePeerUrl(member);
       return paths.dataDir(member);
     },
-    peerUrl: peerOf,
+    peerUrl: requirePeerUrl,
     tools: target.tools,
     isRunning: async (member) => {
-      using limit = deadline(say`the supervisor's status`, LOOK_DEADLINE_MS * 5);
+      using limit = deadline(say`the supervisor's status`, STATE_READ_DEADLINE_MS * 5);
       return (await supervision.status(limit.signal)).members.some(({ name, running }) => name === member && running);
     },
   };
@@ -84,20 +84,20 @@ export function localPerformer(context: LocalContext): LocalPerformer {
   };
   const table = localOps(context, {
     data: dataContext,
-    snapshots: { tools: target.tools, connection: connectionOf(target, paths), clients, scratchDir: paths.scratchDir },
-    etcd: { clients, readState: look, peerUrl: peerOf, perform },
-    clusterOf,
+    snapshots: { tools: target.tools, connection: localConnection(target, paths), clients, scratchDir: paths.scratchDir },
+    etcd: { clients, readState: readView, peerUrl: requirePeerUrl, perform },
+    clusterOf: readClusterId,
   });
   return {
     perform,
     describe: (op) => entryFor(table, op).describe(op),
-    needs: (ops, signal) => needsOf(table, ops, signal),
-    readState: look,
+    needs: (ops, signal) => checkOpNeeds(table, ops, signal),
+    readState: readView,
     dataContext,
   };
 }
 
 function noMember(target: TargetFile, name: string): FiredrillError {
   const names = target.members.map((member) => member.name).join(", ");
-  return errorOf("USAGE", say`target "${target.name}" has no member "${name}"`, say`members are ${names}`);
+  return createError("USAGE", say`target "${target.name}" has no member "${name}"`, say`members are ${names}`);
 }

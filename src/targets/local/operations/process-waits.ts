@@ -1,6 +1,6 @@
 // Waiting for a process to exit, and the error for one that never started.
 
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 
@@ -17,7 +17,7 @@ export async function within<T>(what: Message, budgetMs: number, signal: AbortSi
     return await Promise.race([work, late]);
   } catch (error) {
     if (!budget.expired()) throw error;
-    throw errorOf(
+    throw createError(
       "TIMED_OUT",
       say`${what} took longer than ${`${budgetMs / 1000} s`}; it still runs`,
       say`look at its log; kill it if it has to be gone now`,
@@ -27,13 +27,13 @@ export async function within<T>(what: Message, budgetMs: number, signal: AbortSi
 }
 
 /** The error for a process that exited during startup, with its last log lines. */
-export function neverStarted(name: string, program: string, exit: ProcessExit, tail: readonly string[]): FiredrillError {
-  const said: Message = tail.length === 0 ? say`its log says nothing` : say`its log ends: ${tail.join(" | ")}`;
+export function startupError(name: string, program: string, exit: ProcessExit, tail: readonly string[]): FiredrillError {
+  const logSummary: Message = tail.length === 0 ? say`its log says nothing` : say`its log ends: ${tail.join(" | ")}`;
   const ended: Message =
     exit.signal === null
-      ? say`${name} ended with exit code ${`${exit.code ?? "?"}`} right after it was started; ${said}`
-      : say`${name} ended by ${exit.signal} right after it was started; ${said}`;
-  return errorOf(
+      ? say`${name} ended with exit code ${`${exit.code ?? "?"}`} right after it was started; ${logSummary}`
+      : say`${name} ended by ${exit.signal} right after it was started; ${logSummary}`;
+  return createError(
     "TARGET_FAILED_TO_START",
     ended,
     say`read the last line of its log: it names the setting or file that ${program} does not accept`,

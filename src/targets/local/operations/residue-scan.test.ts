@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { fakeKube } from "../../../../test/support/fake-kube.ts";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { STEP_LABEL } from "../../../core/kube/client.ts";
 import type { ClusterView } from "../../../core/target/view.ts";
 import { say } from "../../../text/say.ts";
@@ -74,7 +74,7 @@ const refusing = (code: "KUBE_UNAUTHORIZED" | "KUBE_FORBIDDEN", by: readonly str
   const list: typeof kube.list = async (resource, query, signal) => {
     const { server = "front" } = query;
     if (!by.includes(server)) return kube.list(resource, query, signal);
-    throw errorOf(code, say`API server "${server}" says no`, say`renew it`);
+    throw createError(code, say`API server "${server}" says no`, say`renew it`);
   };
   return { ...kube, list };
 };

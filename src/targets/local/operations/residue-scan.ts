@@ -5,12 +5,12 @@ import type { KubeClient } from "../../../core/kube/client.ts";
 import type { Residue } from "../../../core/target/target.ts";
 import { namespacesResidue } from "../../../operations/etcd/residue.ts";
 import { findRunKeys } from "../../../operations/etcd/run-keys.ts";
-import { throughReadyServer } from "../../../operations/kube/residue/server.ts";
+import { findResidueViaReadyServer } from "../../../operations/kube/residue/server.ts";
 import type { Supervision } from "../supervision/control-protocol.ts";
 import type { TargetFile } from "../target-file.ts";
 import { findAsides } from "./data-ops.ts";
 import type { LocalPerformer } from "./perform.ts";
-import { residueOf } from "./residue.ts";
+import { deriveResidue } from "./residue.ts";
 
 /** Finds everything that Firedrill left behind. Unreachable parts are skipped, since being down is residue in itself. */
 export async function findResidue(
@@ -36,7 +36,7 @@ export async function findResidue(
   const answering = view.members.filter(({ answers, believesLeader }) => answers && believesLeader !== null).map(({ name }) => name);
   const [keys, kube] = await Promise.all([
     findRunKeys(clients, answering, signal),
-    throughReadyServer(where.kube, view, ignoreTags, signal),
+    findResidueViaReadyServer(where.kube, view, ignoreTags, signal),
   ]);
-  return [...residueOf({ view, processes, asides, keys, kube, ignoreTags }), ...namespacesResidue(where.snapshotDir, kept, ignoreTags)];
+  return [...deriveResidue({ view, processes, asides, keys, kube, ignoreTags }), ...namespacesResidue(where.snapshotDir, kept, ignoreTags)];
 }

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { corruptedMember, corruptedMemberOf, markerKey } from "../../../core/etcd/corrupted-member.ts";
+import { corruptedMember, markerKey, parseMarkerKey } from "../../../core/etcd/corrupted-member.ts";
 import type { UndoTimerState } from "../../../core/target/target.ts";
 import type { ClusterView, LinkView, MemberView } from "../../../core/target/view.ts";
 import type { RunKeys } from "../../../operations/etcd/run-keys.ts";
 import type { SupervisorStatus } from "../supervision/control-protocol.ts";
 import type { ProcessState } from "../supervision/supervised-process.ts";
-import { residueOf } from "./residue.ts";
+import { deriveResidue } from "./residue.ts";
 
 const member = (name: string, change: Partial<MemberView & ProcessState> = {}): MemberView & ProcessState => ({
   name,
@@ -63,7 +63,7 @@ function residue(seen: {
   } = seen;
   const view: ClusterView = { clusterId: "c", leader: "m1", members, links, kube: null };
   const processes: SupervisorStatus = { pid: 1, startTime: "1", members, components, links, deadMen: undoTimers };
-  return residueOf({ view, processes, asides, keys, ignoreTags });
+  return deriveResidue({ view, processes, asides, keys, ignoreTags });
 }
 const undoTimer = (state: UndoTimerState["state"]): UndoTimerState => ({
   id: "abc/2-kill",
@@ -130,7 +130,7 @@ test("only the data, timer and keys of a run in progress are ignored", () => {
 
 test("a corruption marker leads to repairing its member, not just deleting the keys", () => {
   const corrupted = corruptedMember("/firedrill/abc/", "fd-abc-2", "m2");
-  expect(corruptedMemberOf(markerKey(corrupted))).toEqual(corrupted);
+  expect(parseMarkerKey(markerKey(corrupted))).toEqual(corrupted);
   const [found, ...others] = residue({ keys: [{ prefix: "/firedrill/abc/", count: 3, corrupted }] });
   expect(others).toEqual([]);
   expect(found?.what).toBe("the database of m2 was changed by a drill, as /firedrill/abc/corrupt-fd-abc-2/ says");

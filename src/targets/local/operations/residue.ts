@@ -1,6 +1,6 @@
 // Derives residue from the observed state. It needs no journal, so any machine that reaches the target can clean it.
 
-import { inOne, recorded } from "../../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../../core/records/recorded.ts";
 import type { Residue } from "../../../core/target/target.ts";
 import type { ClusterView } from "../../../core/target/view.ts";
 import {
@@ -18,7 +18,7 @@ import type { SupervisorStatus } from "../supervision/control-protocol.ts";
 import type { ProcessState } from "../supervision/supervised-process.ts";
 
 /** Lists the abnormal observations, each with the operations that repair it. No side effects. */
-export function residueOf(seen: {
+export function deriveResidue(seen: {
   readonly view: ClusterView;
   readonly processes: SupervisorStatus;
   readonly asides: readonly AsideFound[];
@@ -43,11 +43,13 @@ export function residueOf(seen: {
 function processResidue(what: "member" | "component", processes: readonly ProcessState[]): readonly Residue[] {
   return processes.flatMap(({ name, running, paused, exit, desired }): readonly Residue[] => {
     if (paused)
-      return [{ kind: `${what}-paused`, ...recorded("what", say`${name} is paused{@leftover}`), fix: repairProcess(what, name, "resume") }];
+      return [
+        { kind: `${what}-paused`, ...recordField("what", say`${name} is paused{@leftover}`), fix: repairProcess(what, name, "resume") },
+      ];
     if (running) return [];
     const down = say`${name} is down`;
     const how = exit?.signal ?? say`exit code ${String(exit?.code ?? "?")}`;
     const crashed = desired === "up" && exit !== null ? [say`it ended by itself (${how}) at ${exit.at}`] : [];
-    return [{ kind: `${what}-down`, ...recorded("what", inOne(down, ...crashed)), fix: repairProcess(what, name, "start") }];
+    return [{ kind: `${what}-down`, ...recordField("what", joinClauses(down, ...crashed)), fix: repairProcess(what, name, "start") }];
   });
 }

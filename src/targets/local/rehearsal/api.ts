@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { openKube } from "../../../clients/kube/client.ts";
 import type { Isolation } from "../../../core/backup/inspection.ts";
-import { errorOf, errorWhat, FiredrillError } from "../../../core/errors.ts";
+import { createError, errorSummary, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { relayedArgs, relayIn, relayOut } from "../../../system/sandbox/relay.ts";
 import { openSandbox, requireSetUp, type Sandbox } from "../../../system/sandbox/sandbox.ts";
@@ -16,7 +16,7 @@ import { DeadlineError, deadline, monoMs } from "../../../util/clock.ts";
 import { poll } from "../../../util/poll.ts";
 import { servingArgs } from "../kube/args.ts";
 import { writeKubeconfig } from "../kube/kubeconfig.ts";
-import { kubeCertificates, kubePkiAt, writeServiceAccountKeys } from "../kube/pki.ts";
+import { kubeCertificates, kubePkiPaths, writeServiceAccountKeys } from "../kube/pki.ts";
 import { createPki } from "../pki.ts";
 import { logTail } from "../supervision/log-tail.ts";
 import { kubePaths, localUrl } from "../target-kubernetes.ts";
@@ -55,7 +55,7 @@ export async function startScratchApi(options: ScratchApiOptions, signal: AbortS
   mkdirSync(paths.runDir(NAME), { recursive: true, mode: 0o700 });
   const pkiDir = join(folder, "pki");
   const pki = await createPki(pkiDir, [], kubeCertificates(pkiDir));
-  const kubePki = kubePkiAt(pkiDir);
+  const kubePki = kubePkiPaths(pkiDir);
   writeServiceAccountKeys(paths);
   const encryptionConfig = options.encryptionConfig === null ? null : resolve(options.encryptionConfig);
   const sandbox = await openSandbox(folder, signal);
@@ -68,7 +68,7 @@ export async function startScratchApi(options: ScratchApiOptions, signal: AbortS
     `--etcd-servers=${options.etcdUrl}`,
     `--etcd-prefix=${options.etcdPrefix}`,
     ...servingArgs({ port, pki, kubePki, paths, certDir: paths.runDir(NAME), serviceRange: options.serviceRange }),
-    `--egress-selector-config-file=${writeNoWayOut(folder)}`,
+    `--egress-selector-config-file=${writeEgressBlock(folder)}`,
     // Keep gigabytes out of memory by paging lists directly from etcd.
     "--watch-cache=false",
     // An unreachable webhook must not block the writes that the server needs in order to start.
@@ -89,7 +89,7 @@ export async function startScratchApi(options: ScratchApiOptions, signal: AbortS
     using limit = deadline(say`starting an API server on the backup`, READY_MS, signal);
     await poll(
       async (inner) => {
-        if (hasEnded(child)) throw errorOf("TARGET_FAILED_TO_START", say`it ended by itself`);
+        if (hasEnded(child)) throw createError("TARGET_FAILED_TO_START", say`it ended by itself`);
         return (await isReady(kube, inner)) ? true : undefined;
       },
       { everyMs: POLL_EVERY_MS, signal: limit.signal },
@@ -100,7 +100,7 @@ export async function startScratchApi(options: ScratchApiOptions, signal: AbortS
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError) && !(error instanceof DeadlineError)) throw error;
     requireSetUp(logTail(log, 0, 2).join("\n"));
-    return { why: say`${errorWhat(error)}; its log ends: ${reasonIn(logTail(log, 0, 40))}` };
+    return { why: say`${errorSummary(error)}; its log ends: ${findExitReason(logTail(log, 0, 40))}` };
   }
 }
 
@@ -150,7 +150,7 @@ async function isReady(kube: KubeClient, signal: AbortSignal): Promise<boolean> 
 }
 
 /** Routes all egress except etcd to a proxy that doesn't exist. */
-function writeNoWayOut(folder: string): string {
+function writeEgressBlock(folder: string): string {
   const file = join(folder, "no-way-out.json");
   const connection = { proxyProtocol: "HTTPConnect", transport: { uds: { udsName: join(folder, "nowhere.sock") } } };
   const egressSelections = ["cluster", "controlplane"].map((name) => ({ name, connection }));
@@ -161,7 +161,7 @@ function writeNoWayOut(folder: string): string {
 }
 
 /** The cause of the exit: the last error line, which precedes any stack trace. */
-function reasonIn(lines: readonly string[]): string {
+function findExitReason(lines: readonly string[]): string {
   const error = lines.findLast((line) => /^E\d{4} |^Error: |"command failed"|^F\d{4} /.test(line)) ?? lines.at(-1) ?? "nothing was written";
   return error.replace(/^[EF]\d{4} [\d:.]+ +\d+ /, "").slice(0, 400);
 }

@@ -2,7 +2,7 @@
 
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { explainClosed, type ObtainedBackup, obtainBackup } from "../../../backups/obtain.ts";
+import { explainUnopened, type ObtainedBackup, obtainBackup } from "../../../backups/obtain.ts";
 import type { Env } from "../../../clients/s3/aws-settings.ts";
 import type { BackupEvidence } from "../../../core/backup/evidence.ts";
 import { type BackupFinding, type BackupInspection, finding } from "../../../core/backup/inspection.ts";
@@ -12,9 +12,9 @@ import { NAME_ANOTHER, readBackup } from "../../../operations/etcd/backup.ts";
 import type { ScratchMember } from "../../../operations/etcd/scratch/member.ts";
 import { readSnapshotTime } from "../../../operations/etcd/snapshot/time.ts";
 import { type SnapshotReport, verifySnapshot } from "../../../operations/etcd/snapshot/verify.ts";
-import { writtenBy } from "../../../operations/etcd/snapshot/written-by.ts";
+import { snapshotFormatVersion } from "../../../operations/etcd/snapshot/written-by.ts";
 import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
-import { minorOf } from "../../../system/assets/etcd-probe.ts";
+import { minorVersion } from "../../../system/assets/etcd-probe.ts";
 import type { KubeTools } from "../../../system/assets/kube.ts";
 import { weakestIsolation } from "../../../system/sandbox/isolation.ts";
 import { counted, messageText, say } from "../../../text/say.ts";
@@ -39,7 +39,7 @@ export interface RehearsalContext {
 type Rehearsal = BackupEvidence & { readonly inspection: BackupInspection };
 
 /** Facts read from a snapshot while a member served it. */
-interface Inside {
+interface SnapshotContents {
   readonly stored: StoredCluster;
   readonly ofKit: readonly BackupFinding[];
   readonly contents: ReadContents | null;
@@ -61,7 +61,7 @@ export async function rehearseBackup(op: RehearseOp, context: RehearsalContext, 
       await readBackup(file, signal, { name: unread.source });
     } catch (error) {
       signal.throwIfAborted();
-      return withFindings(unread, [await explainClosed(error, obtained.found)]);
+      return withFindings(unread, [await explainUnopened(error, obtained.found)]);
     }
     return await restoreSnapshot(file, unread, { op, context, startedMs }, signal);
   } finally {
@@ -109,8 +109,8 @@ interface Run {
 
 async function restoreSnapshot(file: string, unread: Rehearsal, run: Run, signal: AbortSignal): Promise<Rehearsal> {
   const { tools, scratchDir } = run.context;
-  const seen: Inside[] = [];
-  const whileServed = async (member: ScratchMember): Promise<void> => void seen.push(await readInside(file, member, run, signal));
+  const seen: SnapshotContents[] = [];
+  const whileServed = async (member: ScratchMember): Promise<void> => void seen.push(await readSnapshotContents(file, member, run, signal));
   const report = await verifySnapshot(file, { tools, scratchDir, sentinelPrefix: null, whileServed }, signal);
   const [inside] = seen;
   const dataAt = await readSnapshotTime(file);
@@ -135,11 +135,16 @@ async function restoreSnapshot(file: string, unread: Rehearsal, run: Run, signal
       amounts: served === undefined ? null : countAmounts(served, run.op),
     },
   };
-  const ofLadder = await judgeLadder(report, file, tools);
-  return withFindings(rehearsal, [ofLadder, ...(served === undefined ? [] : judgeServed(served, run.op)), ...(inside?.ofKit ?? [])]);
+  const verification = await judgeVerification(report, file, tools);
+  return withFindings(rehearsal, [verification, ...(served === undefined ? [] : judgeServed(served, run.op)), ...(inside?.ofKit ?? [])]);
 }
 
-async function readInside(file: string, member: ScratchMember, { op, context, startedMs }: Run, signal: AbortSignal): Promise<Inside> {
+async function readSnapshotContents(
+  file: string,
+  member: ScratchMember,
+  { op, context, startedMs }: Run,
+  signal: AbortSignal,
+): Promise<SnapshotContents> {
   const stored = await readStoredCluster(member, signal);
   const ofKit = op.kit === undefined ? [] : await judgeKit(op.kit, { file, member, stored }, signal);
   if (!op.apiServer || stored.prefix === null) return { stored, ofKit, contents: null };
@@ -149,12 +154,12 @@ async function readInside(file: string, member: ScratchMember, { op, context, st
   return { stored, ofKit, contents: await readContents(member, options, signal) };
 }
 
-async function judgeLadder({ steps, keys, revision }: SnapshotReport, snapshot: string, tools: EtcdTools): Promise<BackupFinding> {
+async function judgeVerification({ steps, keys, revision }: SnapshotReport, snapshot: string, tools: EtcdTools): Promise<BackupFinding> {
   const failed = steps.find(({ ok }) => !ok);
   if (failed === undefined)
     return finding("whole", "yes", say`its checksum matches, and etcd served ${counted(keys ?? 0, "key")} at revision ${revision ?? 0}`);
-  const wrote = await writtenBy(snapshot);
-  if (wrote !== null && wrote.localeCompare(minorOf(tools.version), "en", { numeric: true }) > 0) {
+  const wrote = await snapshotFormatVersion(snapshot);
+  if (wrote !== null && wrote.localeCompare(minorVersion(tools.version), "en", { numeric: true }) > 0) {
     return finding(
       "whole",
       "unknown",

@@ -12,7 +12,7 @@ import { type ObjectSurvey, surveyObjects } from "./objects.ts";
 import { readKeys } from "./stored.ts";
 
 /** kubeadm's default, for a backup that doesn't record its range. */
-const USUAL_RANGE = "10.96.0.0/12";
+const DEFAULT_RANGE = "10.96.0.0/12";
 
 export interface ContentsOptions {
   readonly apiServer: { readonly program: string; readonly version: string };
@@ -34,8 +34,8 @@ export async function readContents(
   { apiServer, encryptionConfig, folder, etcdPrefix, startedMs }: ContentsOptions,
   signal: AbortSignal,
 ): Promise<ReadContents> {
-  const encryptedWith = await encryptionOf(member, `${etcdPrefix}/secrets/`, signal);
-  const serviceRange = await serviceRangeIn(member, etcdPrefix, signal);
+  const encryptedWith = await detectEncryption(member, `${etcdPrefix}/secrets/`, signal);
+  const serviceRange = await readServiceRange(member, etcdPrefix, signal);
   const nowMs = wallNow().getTime();
   const started = await startScratchApi(
     { program: apiServer.program, etcdUrl: member.url, folder, etcdPrefix, serviceRange, encryptionConfig },
@@ -59,14 +59,14 @@ export async function readContents(
   await using api = started;
   const { kube } = api;
   const survey = await surveyObjects(kube, signal);
-  const certificates = await orWhy(() => readCertificates(kube, nowMs, signal), signal);
-  const isSaid = typeof certificates !== "string" || survey.unreadable.length > 0;
+  const certificates = await resultOrReason(() => readCertificates(kube, nowMs, signal), signal);
+  const isReported = typeof certificates !== "string" || survey.unreadable.length > 0;
   const kubernetes = {
     ...base,
     servedInMs: Math.round(api.readyAtMs - startedMs),
     cluster: await clusterUid(kube, signal),
     objects: survey.objects,
-    unreadable: [...survey.unreadable, ...(isSaid ? [] : [{ what: "secrets", why: certificates }])],
+    unreadable: [...survey.unreadable, ...(isReported ? [] : [{ what: "secrets", why: certificates }])],
     certificates: typeof certificates === "string" ? null : certificates,
     leases: await readLeases(kube, nowMs, signal),
     notServed: null,
@@ -76,20 +76,20 @@ export async function readContents(
 }
 
 /** The encryption provider in a Secret's prefix, such as "aescbc"; null if unencrypted. The content is discarded. */
-async function encryptionOf(member: ScratchMember, prefix: string, signal: AbortSignal): Promise<string | null> {
+async function detectEncryption(member: ScratchMember, prefix: string, signal: AbortSignal): Promise<string | null> {
   // Use the newest Secret, since enabling encryption leaves older ones unchanged.
   const value = await readFirst(member, prefix, ["--sort-by=MODIFY", "--order=DESCEND"], signal);
   return /^k8s:enc:([a-z0-9]+):/.exec(value)?.[1] ?? null;
 }
 
 /** An API server checks Service addresses, and treats those outside its range as errors. */
-async function serviceRangeIn(member: ScratchMember, prefix: string, signal: AbortSignal): Promise<string> {
+async function readServiceRange(member: ScratchMember, prefix: string, signal: AbortSignal): Promise<string> {
   for (const key of [`${prefix}/servicecidrs/kubernetes`, `${prefix}/ranges/serviceips`]) {
     const value = await readFirst(member, key, [], signal);
     const ranges = value.match(/\d+\.\d+\.\d+\.\d+\/\d{1,2}|[0-9a-f:]+::\/\d{1,3}/g);
     if (ranges !== null) return [...new Set(ranges)].slice(0, 2).join(",");
   }
-  return USUAL_RANGE;
+  return DEFAULT_RANGE;
 }
 
 async function readFirst(member: ScratchMember, prefix: string, order: readonly string[], signal: AbortSignal): Promise<string> {
@@ -98,9 +98,9 @@ async function readFirst(member: ScratchMember, prefix: string, order: readonly 
 }
 
 /** Returns the result, or the reason that the server refused. */
-async function orWhy<T extends object>(look: () => Promise<T>, signal: AbortSignal): Promise<T | string> {
+async function resultOrReason<T extends object>(read: () => Promise<T>, signal: AbortSignal): Promise<T | string> {
   try {
-    return await look();
+    return await read();
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof FiredrillError) return error.message;

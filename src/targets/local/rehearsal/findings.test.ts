@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { BackupContents } from "../../../core/backup/evidence.ts";
-import { countAmounts, type Given, judgeServed, type Served } from "./findings.ts";
+import { countAmounts, judgeServed, type RehearsalInputs, type ServedSnapshot } from "./findings.ts";
 
 const objects = { namespaces: 5, secrets: 3, pods: 40 };
 const kubernetes: BackupContents = {
@@ -16,11 +16,11 @@ const kubernetes: BackupContents = {
   notServedMessage: null,
 };
 const survey = { objects, unreadable: [], builtIn: { namespaces: 4 }, hasUserObjects: true, referenceCount: 0, dangling: [] };
-const served: Served = { keys: 99, stored: { prefix: "/registry", uid: "a", bootstrapKeys: [] }, kubernetes, survey };
+const served: ServedSnapshot = { keys: 99, stored: { prefix: "/registry", uid: "a", bootstrapKeys: [] }, kubernetes, survey };
 const live = { what: "cluster:prod", cluster: "a", objects: { namespaces: 30, secrets: 3, "deployments.apps": 12 }, mustMatch: true };
-const given: Given = { encryptionConfig: null, compareWith: null };
+const given: RehearsalInputs = { encryptionConfig: null, compareWith: null };
 
-const answers = (one: Served, other: Given): readonly string[] =>
+const answers = (one: ServedSnapshot, other: RehearsalInputs): readonly string[] =>
   judgeServed(one, other).map(({ question, answer }) => `${question} ${answer}`);
 const unreadable = (why: string): Partial<BackupContents> => ({ unreadable: [{ what: "secrets", why }] });
 

@@ -1,12 +1,12 @@
 // Turns a restored snapshot's contents into findings and amounts for the verdict. No side effects.
 import type { BackupContents, Comparison } from "../../../core/backup/evidence.ts";
 import { type Amount, type BackupFinding, finding } from "../../../core/backup/inspection.ts";
-import { some } from "../../../text/lists.ts";
+import { abbreviateList } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
-import { compareReleases, type ObjectSurvey, releaseOf } from "./objects.ts";
+import { compareReleases, minorRelease, type ObjectSurvey } from "./objects.ts";
 import type { StoredCluster } from "./stored.ts";
 
-export interface Served {
+export interface ServedSnapshot {
   readonly keys: number;
   readonly stored: StoredCluster;
   /** Null if no API server was started. */
@@ -15,7 +15,7 @@ export interface Served {
   readonly survey: ObjectSurvey | null;
 }
 
-export interface Given {
+export interface RehearsalInputs {
   readonly encryptionConfig: string | null;
   readonly compareWith: Comparison | null;
 }
@@ -26,7 +26,7 @@ const DERIVED =
   /^(pods|endpoints|(replicasets|controllerrevisions)\.apps|jobs\.batch|endpointslices\.discovery\.k8s\.io|certificatesigningrequests\.certificates\.k8s\.io|volumeattachments\.storage\.k8s\.io)$/;
 
 /** Null if an API server should have counted the objects but didn't. */
-export function countAmounts({ keys, kubernetes, survey }: Served, { compareWith }: Given): Amount[] | null {
+export function countAmounts({ keys, kubernetes, survey }: ServedSnapshot, { compareWith }: RehearsalInputs): Amount[] | null {
   if (kubernetes === null) return [{ part: PART, name: "", unit: "keys", count: keys, live: null }];
   if (survey === null) return null;
   const live = compareWith?.mustMatch === true ? compareWith.objects : null;
@@ -50,7 +50,7 @@ export function countAmounts({ keys, kubernetes, survey }: Served, { compareWith
   return amounts.length > 0 ? amounts : [{ part: PART, name: "", unit: "objects", count: 0, live: null }];
 }
 
-export function judgeServed(served: Served, given: Given): readonly BackupFinding[] {
+export function judgeServed(served: ServedSnapshot, given: RehearsalInputs): readonly BackupFinding[] {
   const { kubernetes, survey } = served;
   return [
     ...compareCluster(served, given),
@@ -60,8 +60,8 @@ export function judgeServed(served: Served, given: Given): readonly BackupFindin
   ];
 }
 
-function warnOfOlderServer({ kubernetes, survey }: Served): readonly BackupFinding[] {
-  const [own, theirs] = [releaseOf(kubernetes?.apiServer ?? ""), survey?.release];
+function warnOfOlderServer({ kubernetes, survey }: ServedSnapshot): readonly BackupFinding[] {
+  const [own, theirs] = [minorRelease(kubernetes?.apiServer ?? ""), survey?.release];
   if (own === undefined || theirs === undefined || compareReleases(own, theirs) >= 0) return [];
   const note = say`its nodes run Kubernetes ${theirs}, but API server ${own} read it and skips the kinds and fields that it doesn't know`;
   return [finding("whole", "warning", note, say`put kube-apiserver ${theirs} on PATH`)];
@@ -69,7 +69,7 @@ function warnOfOlderServer({ kubernetes, survey }: Served): readonly BackupFindi
 
 const CHECK_JOB = say`see which cluster the backup job reads`;
 
-function compareCluster({ stored, kubernetes, survey }: Served, { compareWith }: Given): readonly BackupFinding[] {
+function compareCluster({ stored, kubernetes, survey }: ServedSnapshot, { compareWith }: RehearsalInputs): readonly BackupFinding[] {
   if (compareWith?.cluster == null) return [];
   const { what, cluster, mustMatch } = compareWith;
   // Prefer etcd's copy, because an API server creates the namespace if the snapshot lacks it.
@@ -91,7 +91,7 @@ const OTHER_VERSION = /no kind .* is registered for version/;
 const THIS_MACHINE =
   /took longer|timed out|deadline|address already in use|no space left|too many open files|cannot allocate memory|unknown flag/i;
 
-function judgeReading(contents: BackupContents, { encryptionConfig }: Given): readonly BackupFinding[] {
+function judgeReading(contents: BackupContents, { encryptionConfig }: RehearsalInputs): readonly BackupFinding[] {
   const { notServed, notServedMessage, unreadable, encryptedWith, objects, apiServer } = contents;
   const nameKey = say`name their key with --encryption-config FILE`;
   const isLocked = encryptedWith !== null && encryptionConfig === null;
@@ -136,7 +136,7 @@ function judgeSurvey({ dangling, referenceCount, hasUserObjects }: ObjectSurvey)
       finding(
         "enough",
         "warning",
-        say`workloads refer to objects that the cluster didn't have: ${some(dangling)}`,
+        say`workloads refer to objects that the cluster didn't have: ${abbreviateList(dangling)}`,
         say`create them, or those pods won't start after a restore`,
       ),
     dangling.length === 0 &&

@@ -1,6 +1,6 @@
 // Pages through every object of a restored cluster to count them and to find undecodable objects and dangling references.
 import { z } from "zod";
-import { countObjects, type Inventory, kindsOf, pagesOf } from "../../../clients/kube/inventory.ts";
+import { countObjects, discoverKinds, type Inventory, listPages } from "../../../clients/kube/inventory.ts";
 import { FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { type PodReference, podReferences } from "../../../core/kube/pod-references.ts";
@@ -44,7 +44,7 @@ const objectShape = z.object({
     .object({ phase: z.unknown().optional(), conditions: z.array(z.object({ type: z.string(), status: z.string() })).catch([]) })
     .catch({ conditions: [] }),
 });
-type Stored = z.output<typeof objectShape>;
+type StoredObject = z.output<typeof objectShape>;
 const nodeShape = z.object({ status: z.object({ nodeInfo: z.object({ kubeletVersion: z.string() }) }) });
 
 const SYSTEM_NAMESPACE = /^(kube-system|kube-public|kube-node-lease)$/;
@@ -62,11 +62,11 @@ export async function surveyObjects(kube: Reader, signal: AbortSignal): Promise<
   const references = new Map<string, string>();
   let hasUserObjects = false;
   const releases = new Set<string>();
-  for (const { name, kind, paths } of await kindsOf(kube, signal)) {
+  for (const { name, kind, paths } of await discoverKinds(kube, signal)) {
     if ((inventory.objects[name] ?? 0) === 0) continue;
     const why = await readAll(kube, paths, LARGE_KINDS.has(name) ? LARGE_PAGE : PAGE, signal, (object, raw) => {
       const { namespace, name: own } = object.metadata;
-      const release = name === "nodes" ? releaseOf(nodeShape.safeParse(raw).data?.status.nodeInfo.kubeletVersion ?? "") : undefined;
+      const release = name === "nodes" ? minorRelease(nodeShape.safeParse(raw).data?.status.nodeInfo.kubeletVersion ?? "") : undefined;
       if (release !== undefined) releases.add(release);
       if (isBuiltIn(name, object)) builtIn[name] = (builtIn[name] ?? 0) + 1;
       else if (namespace !== "" && !SYSTEM_NAMESPACE.test(namespace)) hasUserObjects = true;
@@ -93,7 +93,7 @@ export async function surveyObjects(kube: Reader, signal: AbortSignal): Promise<
 }
 
 /** The minor release of a version: "1.35" for "v1.35.2+k3s1". */
-export function releaseOf(version: string): string | undefined {
+export function minorRelease(version: string): string | undefined {
   return /\d+\.\d+/.exec(version)?.[0];
 }
 
@@ -107,12 +107,12 @@ async function readAll(
   paths: readonly string[],
   pageSize: number,
   signal: AbortSignal,
-  visit: (object: Stored, raw: unknown) => void,
+  visit: (object: StoredObject, raw: unknown) => void,
 ): Promise<string | null> {
   let why: string | null = null;
   for (const path of paths) {
     try {
-      for await (const page of pagesOf(kube, path, pageSize, signal))
+      for await (const page of listPages(kube, path, pageSize, signal))
         for (const raw of page) {
           const object = objectShape.safeParse(raw).data;
           if (object !== undefined) visit(object, raw);
@@ -127,14 +127,14 @@ async function readAll(
   return why;
 }
 
-function isBuiltIn(kind: string, { metadata: { name, labels } }: Stored): boolean {
+function isBuiltIn(kind: string, { metadata: { name, labels } }: StoredObject): boolean {
   return BUILT_IN_KINDS.test(kind) || BUILT_IN_NAMES.test(`${kind} ${name}`) || BUILT_IN_LABELS.some((label) => label in labels);
 }
 
 /** Their pods and ReplicaSets may be of an earlier revision, whose references no longer matter. */
 const TEMPLATE_OWNERS: ReadonlySet<string> = new Set(["Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob", "Rollout"]);
 
-function startsPods(kind: string, { metadata, status }: Stored): boolean {
+function startsPods(kind: string, { metadata, status }: StoredObject): boolean {
   const hasEnded =
     status.phase === "Succeeded" ||
     status.phase === "Failed" ||

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { databaseFile, snapshotOf, tarOf, zipOf } from "../../../../test/support/backup-files.ts";
+import { databaseFile, snapshotBytes, tarBytes, zipBytes } from "../../../../test/support/backup-files.ts";
 import { requireWholeFile } from "../../../backups/extract.ts";
 import { backupEvidence } from "../../../core/backup/evidence.ts";
 import { readInspection } from "../../../core/backup/inspection.ts";
@@ -41,7 +41,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
-const good = snapshotOf(databaseFile());
+const good = snapshotBytes(databaseFile());
 test.each([
   ["empty", Buffer.alloc(0), /is empty/],
   ["cut short", good.subarray(0, 9000), /is damaged/],
@@ -50,12 +50,12 @@ test.each([
   ["another file", Buffer.from("hello ".repeat(100)), /is not a snapshot of etcd/],
   [
     "cut, in a tar.gz",
-    gzipSync(tarOf({ "ca.crt": Buffer.from("x"), "member/snap/db": databaseFile(), data: good.subarray(0, -1000) })),
+    gzipSync(tarBytes({ "ca.crt": Buffer.from("x"), "member/snap/db": databaseFile(), data: good.subarray(0, -1000) })),
     /is damaged/,
   ],
-  ["cut, in a zip", zipOf({ state: Buffer.from("{}"), data: good.subarray(0, -1000) }), /is damaged/],
-  ["empty, in a tar", tarOf({ "snapshot.db": Buffer.alloc(0) }), /is empty/],
-  ["in a tar that is cut", tarOf({ data: good }).subarray(0, 9000), /cannot be unpacked/],
+  ["cut, in a zip", zipBytes({ state: Buffer.from("{}"), data: good.subarray(0, -1000) }), /is damaged/],
+  ["empty, in a tar", tarBytes({ "snapshot.db": Buffer.alloc(0) }), /is empty/],
+  ["in a tar that is cut", tarBytes({ data: good }).subarray(0, 9000), /cannot be unpacked/],
   ["compressed and cut", gzipSync(good).subarray(0, 60), /cannot be unpacked/],
 ])("a backup that is %s yields a finding with a fix and leaves nothing behind", async (_what, bytes, why) => {
   const from = join(dir, "backup.db");
@@ -93,10 +93,10 @@ test.each([
   [gzipSync("age-encryption.org/v1"), /encrypted with age/],
   [Buffer.from("8c0d04090302aabb", "hex"), /encrypted with gpg/],
   [Buffer.from("BZh91AY"), /compressed with bzip2/],
-  [tarOf({ "snapshot.db.enc": Buffer.from("Salted__12345678") }), /encrypted with openssl/],
+  [tarBytes({ "snapshot.db.enc": Buffer.from("Salted__12345678") }), /encrypted with openssl/],
   [Buffer.from(gzipSync(good).toString("base64")), /encoded as base64/],
   [databaseOfPages(8), /a member's database/],
-  [tarOf({ main: good, events: good }), /more than one backup/],
+  [tarBytes({ main: good, events: good }), /more than one backup/],
 ])("a backup that cannot be opened is not reported as broken (%#)", async (bytes, why) => {
   const from = join(dir, "backup");
   writeFileSync(from, bytes);

@@ -10,9 +10,9 @@ import { findClaim } from "../../../backups/volume.ts";
 import { removeReader } from "../../../backups/volume-pod.ts";
 import type { Env } from "../../../clients/s3/aws-settings.ts";
 import { volumeAccess, volumePlace } from "../../../core/data/volume-access.ts";
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import { THIS_MACHINE } from "../../../core/target/need.ts";
-import { packingAt } from "../../../operations/etcd/backup.ts";
+import { readPacking } from "../../../operations/etcd/backup.ts";
 import { RESTORE_TOOL, SCRATCH_LOG_BYTES } from "../../../operations/etcd/snapshot/needs.ts";
 import type { Found, NeedCheck } from "../../../operations/need-checks.ts";
 import type { OpEntry } from "../../../operations/op-table.ts";
@@ -36,30 +36,30 @@ type Context = Omit<RehearsalContext, "tools"> & Pick<BackupOptions, "tools">;
 
 export function backupEntry({ rehearsal, ...options }: BackupOptions): OpEntry<BackupOp> {
   const context: Context = { ...options, ...(rehearsal ?? { env: {}, kubeTools: noPrograms }) };
-  const folderOf = ({ tag }: BackupOp): string => join(context.scratchDir, tag);
+  const scratchFolder = ({ tag }: BackupOp): string => join(context.scratchDir, tag);
   return {
     perform: async (op, signal): Promise<Json> => {
-      const folder = folderOf(op);
+      const folder = scratchFolder(op);
       if (op.op === "backup.rehearse")
         return rehearseBackup(op, { ...context, tools: await context.tools(signal), scratchDir: folder }, signal);
       const serverNote = `${folder}.postgres`;
       if (op.op === "backup.restoreDatabase") return restoreDatabase(op, { note: serverNote, env: context.env }, signal);
-      const wasThere = (await removeReader(readerNote(folder))) || (await removeScratchPostgres(serverNote)) || existsSync(folder);
+      const existed = (await removeReader(readerNote(folder))) || (await removeScratchPostgres(serverNote)) || existsSync(folder);
       await rm(folder, { recursive: true, force: true });
-      return { did: wasThere ? "removed" : "nothing: it was not there" };
+      return { did: existed ? "removed" : "nothing: it was not there" };
     },
     describe: (op) =>
       op.op === "backup.rehearse"
-        ? `${readingOf(op)}restore ${printArgv([op.from])} into a temporary etcd on 127.0.0.1${op.apiServer ? ", start an API server on it" : ""}, and read it`
+        ? `${describeExtraReads(op)}restore ${printArgv([op.from])} into a temporary etcd on 127.0.0.1${op.apiServer ? ", start an API server on it" : ""}, and read it`
         : op.op === "backup.restoreDatabase"
           ? `restore ${printArgv([op.from])} into a temporary PostgreSQL that listens on no port, and query it`
-          : printArgv(["rm", "-rf", folderOf(op)]),
+          : printArgv(["rm", "-rf", scratchFolder(op)]),
     needs: (op) => (op.op === "backup.rehearse" ? rehearsalNeeds(op, context) : []),
   };
 }
 
 /** Describes what a rehearsal does besides restoring. */
-function readingOf({ from, fetch, kit }: RehearseOp): string {
+function describeExtraReads({ from, fetch, kit }: RehearseOp): string {
   const place = volumePlace(from);
   return [
     place === null ? "" : `read the claim ${place.claim} through a temporary pod in namespace ${place.namespace}, `,
@@ -77,7 +77,7 @@ function claimNeeds({ from, volume = volumeAccess.parse({}) }: RehearseOp, env: 
 }
 
 async function noPrograms(): Promise<never> {
-  throw errorOf("TOOL_MISSING", say`kube-apiserver was not looked up`, say`run: firedrill rehearse-backup`);
+  throw createError("TOOL_MISSING", say`kube-apiserver was not looked up`, say`run: firedrill rehearse-backup`);
 }
 
 function rehearsalNeeds(op: RehearseOp, { scratchDir, tools, kubeTools, env }: Context): readonly NeedCheck[] {
@@ -115,7 +115,7 @@ async function neededBytes({ from, fetch }: RehearseOp, env: Env, signal: AbortS
   try {
     const { file, sizeBytes, content } = await findBackup(from, env, signal);
     if (bucketPlace(from) !== null) return SCRATCH_LOG_BYTES + 2 * sizeBytes;
-    const packing = await packingAt(file);
+    const packing = await readPacking(file);
     if (packing === null && content.archive !== undefined) return SCRATCH_LOG_BYTES + 2 * sizeBytes;
     return SCRATCH_LOG_BYTES + (packing === null ? sizeBytes : 2 * (await unpackedBytes(file, packing)));
   } catch (error) {

@@ -3,7 +3,7 @@
 
 import { KUBE_PREFIXES } from "../../../operations/etcd/namespace-objects.ts";
 import type { ScratchMember } from "../../../operations/etcd/scratch/member.ts";
-import { bytesAt, fieldsOf } from "../../../operations/etcd/stored-object.ts";
+import { protobufBytes, protobufFields } from "../../../operations/etcd/stored-object.ts";
 import { isObject, parseJson } from "../../../util/json.ts";
 
 export interface StoredCluster {
@@ -26,7 +26,7 @@ export async function readStoredCluster(member: ScratchMember, signal: AbortSign
   for (const prefix of KUBE_PREFIXES) {
     if ((await keysBelow(prefix)).length === 0) continue;
     const namespace = await readObject(member, `${prefix}/namespaces/kube-system`, signal);
-    const uid = Buffer.isBuffer(namespace) ? bytesAt(namespace, UID).toString("utf8") : textAt(namespace, "metadata", "uid");
+    const uid = Buffer.isBuffer(namespace) ? protobufBytes(namespace, UID).toString("utf8") : getString(namespace, "metadata", "uid");
     return { prefix, uid: uid || null, bootstrapKeys };
   }
   return { prefix: null, uid: null, bootstrapKeys: [] };
@@ -41,10 +41,10 @@ export async function readSystemSetting(
   signal: AbortSignal,
 ): Promise<string> {
   const stored = await readObject(member, `${prefix}/configmaps/kube-system/${name}`, signal);
-  if (!Buffer.isBuffer(stored)) return textAt(stored, "data", entry);
-  const entries = [...fieldsOf(bytesAt(stored, [2]))].filter(({ number }) => number === CONFIG_MAP_DATA);
-  const found = entries.find(({ bytes }) => bytesAt(bytes, [1]).toString("utf8") === entry);
-  return found === undefined ? "" : bytesAt(found.bytes, [2]).toString("utf8");
+  if (!Buffer.isBuffer(stored)) return getString(stored, "data", entry);
+  const entries = [...protobufFields(protobufBytes(stored, [2]))].filter(({ number }) => number === CONFIG_MAP_DATA);
+  const found = entries.find(({ bytes }) => protobufBytes(bytes, [1]).toString("utf8") === entry);
+  return found === undefined ? "" : protobufBytes(found.bytes, [2]).toString("utf8");
 }
 
 /** Returns protobuf without its prefix, or parsed JSON, since API servers can store either. */
@@ -54,7 +54,7 @@ async function readObject(member: ScratchMember, key: string, signal: AbortSigna
   return found.value.toString("latin1", 0, 4) === "k8s\0" ? found.value.subarray(4) : parseJson(found.value.toString("utf8"));
 }
 
-function textAt(object: unknown, ...path: readonly string[]): string {
+function getString(object: unknown, ...path: readonly string[]): string {
   const value = path.reduce((outer, name) => (isObject(outer) ? outer[name] : undefined), object);
   return typeof value === "string" ? value : "";
 }

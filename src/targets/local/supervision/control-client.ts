@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { connect } from "node:net";
-import { ERROR_CODES, type ErrorCode, errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, ERROR_CODES, type ErrorCode, FiredrillError } from "../../../core/errors.ts";
 import type { UndoTimer } from "../../../core/target/target.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { storedMessage } from "../../../text/stored.ts";
@@ -26,7 +26,7 @@ export interface Control extends Supervision {
 
 /** Connects to the supervisor at `socket`. Every call opens its own connection, so a slow one blocks no other. */
 export function connectControl(socket: string): Control {
-  const call = (request: Request, budgetMs: number, signal: AbortSignal): Promise<Json> => ask(socket, request, budgetMs, signal);
+  const call = (request: Request, budgetMs: number, signal: AbortSignal): Promise<Json> => sendRequest(socket, request, budgetMs, signal);
   return {
     // Both ends have the same version, since the supervisor is started by the program that created the target.
     status: async (signal) => (await call({ method: "status" }, QUICK_MS, signal)) as unknown as SupervisorStatus,
@@ -40,18 +40,18 @@ export function connectControl(socket: string): Control {
   };
 }
 
-async function ask(socket: string, request: Request, budgetMs: number, signal: AbortSignal): Promise<Json> {
+async function sendRequest(socket: string, request: Request, budgetMs: number, signal: AbortSignal): Promise<Json> {
   using budget = deadline(say`the supervisor's answer to "${request.method}"`, budgetMs, signal);
-  if (!existsSync(socket)) throw unreachable(say`there is no control socket`);
+  if (!existsSync(socket)) throw unreachableError(say`there is no control socket`);
   requirePrivateFolder(socket);
   const line = await exchange(socket, `${JSON.stringify(request)}\n`, budget.signal);
   const reply = parseJson(line);
   if (isObject(reply) && reply["ok"] === true) return (reply["result"] ?? null) as Json;
-  if (!isObject(reply) || typeof reply["message"] !== "string") throw unreachable(say`answered "${line.slice(0, 80)}"`);
+  if (!isObject(reply) || typeof reply["message"] !== "string") throw unreachableError(say`answered "${line.slice(0, 80)}"`);
   const code = typeof reply["code"] === "string" && reply["code"] in ERROR_CODES ? (reply["code"] as ErrorCode) : "TARGET_UNREACHABLE";
   const hint = typeof reply["hint"] === "string" ? reply["hint"] : undefined;
   // A version 0.1 supervisor sends only English text.
-  throw errorOf(code, storedMessage(reply["said"]) ?? say`${reply["message"]}`, storedMessage(reply["cure"]) ?? hint);
+  throw createError(code, storedMessage(reply["said"]) ?? say`${reply["message"]}`, storedMessage(reply["cure"]) ?? hint);
 }
 
 function exchange(path: string, request: string, signal: AbortSignal): Promise<string> {
@@ -72,13 +72,13 @@ function exchange(path: string, request: string, signal: AbortSignal): Promise<s
       text += part;
       if (text.includes("\n")) settle(() => resolve(text.slice(0, text.indexOf("\n"))));
     });
-    socket.on("error", (error) => settle(() => reject(unreachable(error.message, error))));
-    socket.on("close", () => settle(() => reject(unreachable(say`closed the connection without an answer`))));
+    socket.on("error", (error) => settle(() => reject(unreachableError(error.message, error))));
+    socket.on("close", () => settle(() => reject(unreachableError(say`closed the connection without an answer`))));
   });
 }
 
-function unreachable(why: Text, cause?: unknown): FiredrillError {
-  return errorOf(
+function unreachableError(why: Text, cause?: unknown): FiredrillError {
+  return createError(
     "TARGET_UNREACHABLE",
     say`the target's supervisor does not answer: ${why}`,
     say`see firedrill status; take the target down and up again with firedrill down and firedrill up`,

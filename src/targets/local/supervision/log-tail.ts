@@ -32,7 +32,7 @@ export function logTail(file: string, fromBytes: number, lines: number): readonl
       .split("\n")
       .filter((line) => line.trim() !== "")
       .slice(-lines)
-      .map(sayShort);
+      .map(shortenLine);
   } finally {
     closeSync(handle);
   }
@@ -43,7 +43,7 @@ function readText(handle: number, from: number, length: number): string {
   return bytes.toString("utf8", 0, readSync(handle, bytes, 0, bytes.length, from));
 }
 
-function sayShort(line: string): string {
+function shortenLine(line: string): string {
   const entry = parseJson(line);
   if (!isObject(entry) || typeof entry["msg"] !== "string") return line.slice(0, 400);
   const level = typeof entry["level"] === "string" ? `${entry["level"]}: ` : "";

@@ -1,6 +1,6 @@
 // A set of supervised processes by name, and the evidence returned by each operation.
 
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { monoMs } from "../../../util/clock.ts";
 import type { Json } from "../../../util/json.ts";
@@ -25,21 +25,21 @@ export function createFleet(
 ): Fleet {
   const ending = new AbortController();
   const states = (): readonly ProcessState[] => [...processes.values()].map((process) => process.state());
-  const of = (name: string): SupervisedProcess => {
+  const getProcess = (name: string): SupervisedProcess => {
     ending.signal.throwIfAborted();
     const process = processes.get(name);
     if (process === undefined) {
       const names = [...processes.keys()].join(", ");
       throw what === "member"
-        ? errorOf("USAGE", say`no member is named "${name}"`, say`members are ${names}`)
-        : errorOf("USAGE", say`no component is named "${name}"`, say`components are ${names}`);
+        ? createError("USAGE", say`no member is named "${name}"`, say`members are ${names}`)
+        : createError("USAGE", say`no component is named "${name}"`, say`components are ${names}`);
     }
     return process;
   };
   return {
     states,
     start: async (name, args) => {
-      const process = of(name);
+      const process = getProcess(name);
       const beganMs = monoMs();
       const { started, ended } = await process.start(args, ending.signal);
       const { pid, startTime } = process.state();
@@ -47,7 +47,7 @@ export function createFleet(
       return { [what]: name, started, pid, startTime, ...(ended === null ? {} : { ended }), tookMs: Math.round(monoMs() - beganMs) };
     },
     stop: async (name, how) => {
-      const process = of(name);
+      const process = getProcess(name);
       const { pid, startTime } = process.state();
       const beganMs = monoMs();
       const stopped = await process.stop(how, ending.signal);
@@ -57,7 +57,7 @@ export function createFleet(
       return { [what]: name, stopped, pid, startTime, ...(stopped ? { endedBy: by } : {}), tookMs: Math.round(monoMs() - beganMs) };
     },
     freeze: async (name, pausing) => {
-      const process = of(name);
+      const process = getProcess(name);
       const changed = await (pausing ? process.pause(ending.signal) : process.resume(ending.signal));
       const { pid, startTime, running, paused } = process.state();
       if (changed) log(`${name} ${pausing ? "paused" : "resumed"}`);
@@ -65,7 +65,7 @@ export function createFleet(
     },
     end: async () => {
       const running = states().filter((state) => state.running);
-      ending.abort(errorOf("TARGET_UNREACHABLE", say`the target is being taken down`));
+      ending.abort(createError("TARGET_UNREACHABLE", say`the target is being taken down`));
       const never = new AbortController().signal;
       await Promise.all([...processes.values()].map((process) => process.stop("kill", never)));
       return running.map(({ name }) => name);

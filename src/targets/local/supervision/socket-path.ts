@@ -1,7 +1,7 @@
 import { lstatSync, mkdirSync, rmdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { errorOf } from "../../../core/errors.ts";
+import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { ownUid } from "../../../util/user.ts";
@@ -27,7 +27,7 @@ export function requirePrivateFolder(socket: string): void {
   const folder = dirname(socket);
   const found = lstatSync(folder);
   if (found.isDirectory() && found.uid === ownUid() && (found.mode & 0o077) === 0) return;
-  throw errorOf(
+  throw createError(
     "DATA_DIR_UNUSABLE",
     say`"${folder}" is not a private folder of yours, so its control sockets are not used`,
     say`remove it, or set TMPDIR to a folder of your own`,

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { closeSync, openSync } from "node:fs";
 import { execPath } from "node:process";
-import { errorOf, FiredrillError } from "../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
 import { programFile } from "../../../util/files/package-files.ts";
@@ -34,7 +34,7 @@ export async function spawnSupervisor(target: TargetFile, paths: TargetPaths, si
   using budget = deadline(say`the supervisor's start`, READY_BUDGET_MS, signal);
   await poll(
     async () => {
-      if (ended !== null) throw failed(ended, logTail(paths.supervisorLog, logFrom, 5));
+      if (ended !== null) throw supervisorExitError(ended, logTail(paths.supervisorLog, logFrom, 5));
       try {
         return await control.status(budget.signal);
       } catch {
@@ -45,11 +45,11 @@ export async function spawnSupervisor(target: TargetFile, paths: TargetPaths, si
   );
 }
 
-function failed(how: string, tail: readonly string[]): FiredrillError {
-  const said = tail.join(" | ");
-  return errorOf(
-    said.includes("PORT_TAKEN") ? "PORT_TAKEN" : "TARGET_FAILED_TO_START",
-    say`the supervisor ended (${how})${said === "" ? "" : say`; its log ends: ${said}`}`,
+function supervisorExitError(how: string, tail: readonly string[]): FiredrillError {
+  const lastLines = tail.join(" | ");
+  return createError(
+    lastLines.includes("PORT_TAKEN") ? "PORT_TAKEN" : "TARGET_FAILED_TO_START",
+    say`the supervisor ended (${how})${lastLines === "" ? "" : say`; its log ends: ${lastLines}`}`,
     say`the last line of its log says why`,
   );
 }

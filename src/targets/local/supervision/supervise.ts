@@ -2,7 +2,7 @@
 // rules are in members.ts and components.ts.
 
 import { rmSync } from "node:fs";
-import { errorLine, errorOf } from "../../../core/errors.ts";
+import { createError, errorLine } from "../../../core/errors.ts";
 import type { Op } from "../../../core/operations/index.ts";
 import { say } from "../../../text/say.ts";
 import { every, monoMs } from "../../../util/clock.ts";
@@ -16,7 +16,7 @@ import { createMembers } from "../members.ts";
 import { createLinks } from "../network/links.ts";
 import { findDialler } from "../network/proc-net.ts";
 import { openRelay, type RelayOptions } from "../network/relay.ts";
-import { pkiAt } from "../pki.ts";
+import { pkiPaths } from "../pki.ts";
 import { type OwnedProcess, writeState } from "../state-file.ts";
 import { readTargetFile, type TargetFile, targetPaths } from "../target-file.ts";
 import { isComponentOp, isProcessOp, type ProcessOp, type Request, type Supervision, type SupervisorStatus } from "./control-protocol.ts";
@@ -27,7 +27,7 @@ import type { ProcessState } from "./supervised-process.ts";
 import { openUndoTimers } from "./undo-timers.ts";
 
 /** Interval at which a disposable target checks that its owner is alive. */
-const OWNER_LOOK_MS = 1_000;
+const OWNER_POLL_MS = 1_000;
 
 export interface SuperviseOptions {
   readonly dir: string;
@@ -52,7 +52,7 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
 
   const persist = (): void => {
     if (goingDown !== null || folder.state() !== "kept") return;
-    const owned = { members: members.states().map(ownedOf), components: components.states().map(ownedOf) };
+    const owned = { members: members.states().map(toOwnedProcess), components: components.states().map(toOwnedProcess) };
     writeState(paths.stateFile, { bootId: bootId(), supervisor: identity, ...owned });
   };
   const common = { target, paths, env: options.env, log, onChange: persist };
@@ -75,7 +75,7 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
   );
 
   const { kubernetes } = target;
-  const { caFile } = pkiAt(paths.pkiDir);
+  const { caFile } = pkiPaths(paths.pkiDir);
   const front = kubernetes === null ? null : await openFront({ port: kubernetes.frontPort, servers: kubernetes.apiServers, caFile, log });
 
   const act = async (op: ProcessOp, initialCluster: string | null): Promise<Json> => {
@@ -129,7 +129,7 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
       case "status":
         return status() as unknown as Json;
       case "act":
-        if (!isProcessOp(request.op)) throw errorOf("USAGE", say`the supervisor does not carry out "${request.op.op}" by request`);
+        if (!isProcessOp(request.op)) throw createError("USAGE", say`the supervisor does not carry out "${request.op.op}" by request`);
         return act(request.op, request.initialCluster);
       case "deadman.arm":
         await undoTimers.arm(request.deadMan);
@@ -147,7 +147,7 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
   stop.addEventListener("abort", () => downQuietly(false), { once: true });
 
   let aloneSinceMs: number | null = null;
-  using _owner = every(OWNER_LOOK_MS, () => {
+  using _owner = every(OWNER_POLL_MS, () => {
     if (goingDown !== null) return;
     if (folder.state() !== "kept") {
       log("its folder was deleted");
@@ -165,6 +165,6 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
   if (folder.state() !== "replaced") control.close();
 }
 
-function ownedOf({ name, desired, pid, startTime }: ProcessState): OwnedProcess {
+function toOwnedProcess({ name, desired, pid, startTime }: ProcessState): OwnedProcess {
   return { name, desired, process: pid === null || startTime === null ? null : { pid, startTime } };
 }

@@ -5,21 +5,21 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, mkdirSync, openSync } from "node:fs";
 import { setPriority } from "node:os";
 import { dirname } from "node:path";
-import { errorLine, errorOf } from "../../../core/errors.ts";
+import { createError, errorLine } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, monoMs, sleep, wallNow } from "../../../util/clock.ts";
 import { poll } from "../../../util/poll.ts";
 import { processStartTime, processState } from "../../../util/process-identity.ts";
-import { serial } from "../../../util/serial.ts";
+import { serialQueue } from "../../../util/serial.ts";
 import { isListening } from "../network/proc-net.ts";
 import type { ProcessExit } from "../operations/process-waits.ts";
-import { neverStarted, within } from "../operations/process-waits.ts";
+import { startupError, within } from "../operations/process-waits.ts";
 import { logSize, logTail } from "./log-tail.ts";
 import { endsBefore, restartDelayMs } from "./restart-policy.ts";
 
 const KILL_BUDGET_MS = 10_000;
 const SIGNAL_BUDGET_MS = 5_000;
-const SIGNAL_LOOK_MS = 10;
+const SIGNAL_POLL_MS = 10;
 
 export interface ProcessState {
   readonly name: string;
@@ -37,7 +37,7 @@ export interface ProcessState {
   readonly logFrom: number;
 }
 
-export interface Started {
+export interface StartResult {
   /** False if it was already running. */
   readonly started: boolean;
   /** Describes the immediate exit of a kept-up process, which is being restarted. Null if it is up. */
@@ -47,7 +47,7 @@ export interface Started {
 export interface SupervisedProcess {
   readonly state: () => ProcessState;
   /** Resolves when the process is up, as defined by its `ProcessKind`. */
-  readonly start: (args: () => readonly string[], signal: AbortSignal) => Promise<Started>;
+  readonly start: (args: () => readonly string[], signal: AbortSignal) => Promise<StartResult>;
   /** Resolves when the process is gone; false if none was running. */
   readonly stop: (how: "term" | "kill", signal: AbortSignal) => Promise<boolean>;
   readonly pause: (signal: AbortSignal) => Promise<boolean>;
@@ -97,7 +97,7 @@ interface Running {
 /** Supervises a process that is not running yet. Requests run one at a time. */
 export function superviseProcess(options: ProcessOptions): SupervisedProcess {
   const { name, kind, log } = options;
-  const inTurn = serial();
+  const inTurn = serialQueue();
   let current: Running | null = null;
   let desired: "up" | "down" = "down";
   let exit: ProcessExit | null = null;
@@ -118,9 +118,9 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     exit = await running.exited;
     if (current === running) current = null;
     options.onChange();
-    if (kind.keptUp && desired === "up") void startAgain(monoMs() - running.sinceMs, exit.signal ?? `exit code ${exit.code ?? "?"}`);
+    if (kind.keptUp && desired === "up") void scheduleRestart(monoMs() - running.sinceMs, exit.signal ?? `exit code ${exit.code ?? "?"}`);
   };
-  const startAgain = async (upMs: number, why: string): Promise<void> => {
+  const scheduleRestart = async (upMs: number, why: string): Promise<void> => {
     ends = endsBefore(ends, upMs);
     const delayMs = restartDelayMs(ends);
     ends += 1;
@@ -140,22 +140,22 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
         restarts += 1;
         log(`${name} started again, pid ${pid}`);
       } catch (error) {
-        void startAgain(0, errorLine(error));
+        void scheduleRestart(0, errorLine(error));
       }
     });
   };
-  const waitNoLonger = (): void => {
+  const cancelRestart = (): void => {
     waiting?.abort();
     waiting = null;
   };
 
-  const start = async (signal: AbortSignal): Promise<Started> => {
+  const start = async (signal: AbortSignal): Promise<StartResult> => {
     desired = "up";
     if (current !== null) {
       options.onChange();
       return { started: false, ended: null };
     }
-    waitNoLonger();
+    cancelRestart();
     ends = 0;
     const running = await run();
     const { port } = options;
@@ -167,19 +167,19 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     }
     await Promise.race([sleep(kind.settleMs, signal), running.exited]);
     if (!ended()) return { started: true, ended: null };
-    const failed = neverStarted(name, kind.program, await running.exited, logTail(options.logFile, running.logFrom, 5));
+    const failed = startupError(name, kind.program, await running.exited, logTail(options.logFile, running.logFrom, 5));
     // Its dependencies may still start: a controller manager exits at once while no API server responds.
     if (!kind.keptUp) throw failed;
     return { started: true, ended: failed.message };
   };
   const stop = async (how: "term" | "kill", signal: AbortSignal): Promise<boolean> => {
     desired = "down";
-    waitNoLonger();
+    cancelRestart();
     options.onChange();
     const running = current;
     if (running === null) return false;
     if (how === "term" && isPaused()) {
-      throw errorOf("TIMED_OUT", say`${name} is paused and cannot act on SIGTERM`, say`resume ${name} first, or kill it`);
+      throw createError("TIMED_OUT", say`${name} is paused and cannot act on SIGTERM`, say`resume ${name} first, or kill it`);
     }
     const kill = async (): Promise<void> => {
       running.child.kill("SIGKILL");
@@ -198,12 +198,12 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     }
     return true;
   };
-  const signalled = async (what: "SIGSTOP" | "SIGCONT", running: Running, signal: AbortSignal): Promise<void> => {
+  const sendSignal = async (what: "SIGSTOP" | "SIGCONT", running: Running, signal: AbortSignal): Promise<void> => {
     running.child.kill(what);
     using budget = deadline(say`${what} of ${name}{@signal}`, SIGNAL_BUDGET_MS, signal);
     const wanted = what === "SIGSTOP";
     await poll(async () => (current !== running || isPaused() === wanted ? true : undefined), {
-      everyMs: SIGNAL_LOOK_MS,
+      everyMs: SIGNAL_POLL_MS,
       signal: budget.signal,
     });
   };
@@ -229,16 +229,16 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     pause: (signal) =>
       inTurn(async () => {
         if (current === null) {
-          throw errorOf("TARGET_UNREACHABLE", say`${name} is not running and cannot be paused`, say`start ${name} first`);
+          throw createError("TARGET_UNREACHABLE", say`${name} is not running and cannot be paused`, say`start ${name} first`);
         }
         if (isPaused()) return false;
-        await signalled("SIGSTOP", current, signal);
+        await sendSignal("SIGSTOP", current, signal);
         return true;
       }),
     resume: (signal) =>
       inTurn(async () => {
         if (current === null || !isPaused()) return false;
-        await signalled("SIGCONT", current, signal);
+        await sendSignal("SIGCONT", current, signal);
         return true;
       }),
   };
@@ -262,7 +262,7 @@ async function launch(options: ProcessOptions, args: readonly string[]): Promise
         const { program, kind } = options;
         const what = say`"${program}" cannot be run: ${cause.message}`;
         reject(
-          errorOf(
+          createError(
             "TARGET_FAILED_TO_START",
             what,
             say`see that the ${kind.program} program is still where it was when the target was made`,
@@ -272,14 +272,14 @@ async function launch(options: ProcessOptions, args: readonly string[]): Promise
       });
     });
     const pid = child.pid ?? 0;
-    if (options.kind.niceness > 0) yieldMore(pid, options.kind.niceness);
+    if (options.kind.niceness > 0) lowerPriority(pid, options.kind.niceness);
     return { child, pid, startTime: processStartTime(pid) ?? "?", logFrom, sinceMs: monoMs(), exited };
   } finally {
     closeSync(log);
   }
 }
 
-function yieldMore(pid: number, niceness: number): void {
+function lowerPriority(pid: number, niceness: number): void {
   try {
     setPriority(pid, niceness);
   } catch {

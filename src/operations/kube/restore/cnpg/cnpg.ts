@@ -3,12 +3,12 @@
 import { retryingCall } from "../../../../clients/kube/retry.ts";
 import { copySpec, librariesLeftOut } from "../../../../core/backup/cnpg-copy.ts";
 import { type BackupInspection, isolation } from "../../../../core/backup/inspection.ts";
-import { type Restored, restored, type Thing } from "../../../../core/backup/restored.ts";
+import { type RestoredItem, type RestoreSummary, summarizeRestore } from "../../../../core/backup/restored.ts";
 import { type CnpgCluster, findCnpgBackup, findCnpgSchedule } from "../../../../core/data/cloudnative-pg.ts";
-import { inspectDatabases, missingThings, type Psql, psqlArgs } from "../../../../core/data/database-check.ts";
+import { inspectDatabases, missingItems, type Psql, psqlArgs } from "../../../../core/data/database-check.ts";
 import { type KubeClient, STEP_LABEL } from "../../../../core/kube/client.ts";
 import type { Pod } from "../../../../core/kube/objects.ts";
-import { outputIn } from "../../../../core/kube/pod-output.ts";
+import { runInPod } from "../../../../core/kube/pod-output.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import { say } from "../../../../text/say.ts";
 import { monoMs, wallNow } from "../../../../util/clock.ts";
@@ -26,20 +26,20 @@ const CHECK_EVERY_MS = 2000;
 /** Enough for the row counts of about 400,000 tables. */
 const MAX_ANSWER_CHARS = 16 * 1024 * 1024;
 
-type Inspected = Restored & { readonly inspection: BackupInspection };
+type Inspected = RestoreSummary & { readonly inspection: BackupInspection };
 
 export async function restoreCnpg(op: OpOf<"kube.restoreCnpg">, kube: KubeClient, signal: AbortSignal): Promise<Inspected> {
   const startedAt = wallNow().toISOString();
   const { cluster, backup, newer, seriesAt } = await findCnpgBackup(kube, op.from, signal);
   const schedule = await findCnpgSchedule(kube, cluster, signal);
   const copy = { name: copyName(op.tag), namespace: cluster.metadata.namespace ?? "" };
-  const psqlIn =
+  const podPsql =
     (pod: Pod, withinMs: number): Psql =>
     (database, sql) => {
       const argv = ["psql", ...psqlArgs(database, "postgres"), "-c", sql];
-      return outputIn(kube, pod, { argv, container: "postgres", withinMs, maxChars: MAX_ANSWER_CHARS }, signal);
+      return runInPod(kube, pod, { argv, container: "postgres", withinMs, maxChars: MAX_ANSWER_CHARS }, signal);
     };
-  const live = psqlIn({ metadata: { name: cluster.status?.currentPrimary ?? "none", namespace: copy.namespace } }, LIVE_QUERY_MS);
+  const live = podPsql({ metadata: { name: cluster.status?.currentPrimary ?? "none", namespace: copy.namespace } }, LIVE_QUERY_MS);
   // Read this first, since WAL archived later may be too late for the copy.
   const before = await readArchiver(live);
 
@@ -47,8 +47,11 @@ export async function restoreCnpg(op: OpOf<"kube.restoreCnpg">, kube: KubeClient
   await kube.create(CLUSTERS, { metadata: { ...copy, labels: { [STEP_LABEL]: op.tag } }, spec: copySpec(cluster, backup) }, {}, signal);
   const waited = await waitForCopy(copy, op.timeoutMs, kube, signal);
   const [source, takenAt, tookMs] = [`${op.from} (${backup.metadata.name})`, backup.status?.stoppedAt ?? null, monoMs() - startedMs];
-  const conclude = (things: readonly Thing[], facts: Pick<BackupInspection, "dataAt" | "datedBy" | "findings" | "amounts">): Inspected => ({
-    ...restored({ of: "backup", source, takenAt, tookMs }, things),
+  const conclude = (
+    things: readonly RestoredItem[],
+    facts: Pick<BackupInspection, "dataAt" | "datedBy" | "findings" | "amounts">,
+  ): Inspected => ({
+    ...summarizeRestore({ of: "backup", source, takenAt, tookMs }, things),
     inspection: {
       ...facts,
       kind: "cnpg",
@@ -63,7 +66,7 @@ export async function restoreCnpg(op: OpOf<"kube.restoreCnpg">, kube: KubeClient
   });
   // Without a recovery the archive's extent is unknown, and the base backup's time would make it look stale.
   if ("problem" in waited)
-    return conclude(missingThings("Database", [waited.problem]), {
+    return conclude(missingItems("Database", [waited.problem]), {
       dataAt: null,
       datedBy: "recovery",
       findings: [waited.problem],
@@ -71,13 +74,13 @@ export async function restoreCnpg(op: OpOf<"kube.restoreCnpg">, kube: KubeClient
     });
 
   reportProgress(say`reading every table of the copy`);
-  const psql = psqlIn(waited.instance, op.timeoutMs);
+  const psql = podPsql(waited.instance, op.timeoutMs);
   const end = await readRecoveryEnd(psql);
   const read = await inspectDatabases(psql, op);
   const tables = before === null ? [] : await estimateTables(live, read.databases);
   const recovery = judgeRecovery({ backup, before, after: await readArchiver(live), end, replayedAt: waited.replayedAt });
   signal.throwIfAborted();
-  return conclude([...missingThings("WAL archive", recovery.findings), ...read.things], {
+  return conclude([...missingItems("WAL archive", recovery.findings), ...read.things], {
     dataAt: recovery.dataAt,
     datedBy: "recovery",
     findings: [...recovery.findings, ...read.findings, ...judgeUnlogged(tables)],
@@ -99,10 +102,10 @@ export async function discardCnpgCopy(
 ): Promise<Json> {
   const name = copyName(tag);
   const doing = say`deleting the copy`;
-  const wasThere = await retryingCall(doing, signal, (inner) => kube.remove(CLUSTERS, name, { namespace }, inner));
+  const existed = await retryingCall(doing, signal, (inner) => kube.remove(CLUSTERS, name, { namespace }, inner));
   const claims = { namespace, labelSelector: `cnpg.io/cluster=${name}` };
   const isGone = async (): Promise<true | undefined> =>
     (await retryingCall(doing, signal, (inner) => kube.list("persistentvolumeclaims", claims, inner))).items.length === 0 || undefined;
   await poll(isGone, { everyMs: CHECK_EVERY_MS, signal });
-  return { did: wasThere ? "removed" : "nothing: it was not there" };
+  return { did: existed ? "removed" : "nothing: it was not there" };
 }

@@ -1,11 +1,11 @@
 // Derives findings about a CloudNativePG backup from the copy and the live primary. Pure.
 import { type Amount, type BackupFinding, finding } from "../../../../core/backup/inspection.ts";
 import type { CnpgBackup } from "../../../../core/data/cloudnative-pg.ts";
-import { some } from "../../../../text/lists.ts";
+import { abbreviateList } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
 import type { Archiver, LiveTable, RecoveryEnd } from "./live.ts";
 
-const UNDER_WAY: ReadonlySet<string> = new Set(["", "pending", "started", "running", "finalizing"]);
+const RUNNING_PHASES: ReadonlySet<string> = new Set(["", "pending", "started", "running", "finalizing"]);
 
 export interface Recovery {
   readonly backup: CnpgBackup;
@@ -18,8 +18,8 @@ export interface Recovery {
 }
 
 export function judgeChoice(backup: CnpgBackup, newer: readonly CnpgBackup[]): readonly BackupFinding[] {
-  const names = (all: readonly CnpgBackup[]) => some(all.map(({ metadata }) => metadata.name));
-  const running = newer.filter(({ status }) => UNDER_WAY.has(status?.phase ?? ""));
+  const names = (all: readonly CnpgBackup[]) => abbreviateList(all.map(({ metadata }) => metadata.name));
+  const running = newer.filter(({ status }) => RUNNING_PHASES.has(status?.phase ?? ""));
   const failed = newer.filter((each) => !running.includes(each));
   const { name, namespace = "" } = backup.metadata;
   const see = say`see why: ${`kubectl describe backups.postgresql.cnpg.io -n ${namespace} ${failed[0]?.metadata.name ?? ""}`}`;
@@ -97,7 +97,7 @@ export function withLiveCounts(amounts: readonly Amount[], tables: readonly Live
 
 export function judgeUnlogged(tables: readonly LiveTable[]): readonly BackupFinding[] {
   const names = tables.filter(({ isUnlogged, rows }) => isUnlogged && rows > 0).map(({ name }) => name);
-  return names.length === 0 ? [] : [finding("enough", "warning", say`unlogged tables come back empty: ${some(names)}`)];
+  return names.length === 0 ? [] : [finding("enough", "warning", say`unlogged tables come back empty: ${abbreviateList(names)}`)];
 }
 
 function parseLsn(lsn: string): bigint {

@@ -52,11 +52,11 @@ export interface LiveTable extends Pick<Amount, "part" | "name"> {
 }
 
 export function readArchiver(live: Psql): Promise<Archiver | null> {
-  return ask(live, "postgres", READ_ARCHIVER, archiverShape);
+  return queryJson(live, "postgres", READ_ARCHIVER, archiverShape);
 }
 
 export async function readRecoveryEnd(copy: Psql): Promise<RecoveryEnd | null> {
-  const found = await ask(copy, "postgres", READ_END, endShape);
+  const found = await queryJson(copy, "postgres", READ_END, endShape);
   const lsn = [...(found?.history ?? "").matchAll(/^\d+\t([0-9A-F]+\/[0-9A-F]+)/gm)].at(-1)?.[1];
   return found === null || lsn === undefined ? null : { system: found.system, lsn };
 }
@@ -65,12 +65,12 @@ export async function readRecoveryEnd(copy: Psql): Promise<RecoveryEnd | null> {
 export async function estimateTables(live: Psql, databases: readonly string[]): Promise<readonly LiveTable[]> {
   const tables: LiveTable[] = [];
   for (const database of databases)
-    for (const [name, rows, isUnlogged] of (await ask(live, database, ESTIMATE_ROWS, estimatesShape)) ?? [])
+    for (const [name, rows, isUnlogged] of (await queryJson(live, database, ESTIMATE_ROWS, estimatesShape)) ?? [])
       tables.push({ part: databasePart(database), name, rows, isUnlogged });
   return tables;
 }
 
 /** Null if the query fails or its result is malformed. */
-async function ask<T>(psql: Psql, database: string, sql: string, shape: z.ZodType<T>): Promise<T | null> {
+async function queryJson<T>(psql: Psql, database: string, sql: string, shape: z.ZodType<T>): Promise<T | null> {
   return shape.safeParse(parseJson(await psql(database, sql).catch(() => ""))).data ?? null;
 }

@@ -4,7 +4,7 @@ import { retryingCall } from "../../../../clients/kube/retry.ts";
 import { type BackupFinding, finding } from "../../../../core/backup/inspection.ts";
 import type { CnpgCluster } from "../../../../core/data/cloudnative-pg.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
-import { conditionOf, isPodHealthy, type Pod } from "../../../../core/kube/objects.ts";
+import { findCondition, isPodHealthy, type Pod } from "../../../../core/kube/objects.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import { monoMs, sleep } from "../../../../util/clock.ts";
 import { formatDuration } from "../../../../util/duration.ts";
@@ -54,7 +54,8 @@ export async function waitForCopy(copy: Copy, timeoutMs: number, kube: KubeClien
       if (!logs.get(pod.metadata.name)) logs.set(pod.metadata.name, await readLog(pod, kube, signal));
     const log = [...logs.values()].join("\n");
     const instance = pods.find((pod) => pod.metadata.labels?.["cnpg.io/podRole"] === "instance" && isPodHealthy(pod));
-    if (instance !== undefined && conditionOf(cluster ?? {}, "Ready")?.status === "True") return { instance, replayedAt: replayedAt(log) };
+    if (instance !== undefined && findCondition(cluster ?? {}, "Ready")?.status === "True")
+      return { instance, replayedAt: parseReplayTime(log) };
 
     const failed = pods.filter(({ status }) => status?.phase === "Failed");
     const damage = DAMAGE.exec(failed.map(({ metadata }) => logs.get(metadata.name)).join("\n"))?.[0];
@@ -63,7 +64,7 @@ export async function waitForCopy(copy: Copy, timeoutMs: number, kube: KubeClien
       return { problem: finding("whole", "no", say`recovery failed: ${damage.slice(0, MAX_REASON_CHARS)}`, say`take a new backup`) };
     if (cluster === null) return notChecked(say`its Cluster was deleted`, copy);
     if (failed.length >= MAX_FAILURES) return notChecked(say`its recovery failed ${failed.length} times: ${lastError(log)}`, copy);
-    const blocked = HALTED.test(phase) ? { reason: phase, message: cluster.status?.phaseReason } : pods.map(whyBlocked).find(Boolean);
+    const blocked = HALTED.test(phase) ? { reason: phase, message: cluster.status?.phaseReason } : pods.map(blockedReason).find(Boolean);
     if (blocked === undefined) freeAtMs = monoMs();
     const isLate = monoMs() - startedMs > timeoutMs;
     if (blocked !== undefined && (isLate || NEVER_STARTS.test(blocked.reason ?? "") || monoMs() - freeAtMs > MAX_BLOCKED_MS))
@@ -86,8 +87,8 @@ interface Reason {
   readonly message?: string | undefined;
 }
 
-function whyBlocked(pod: Pod): Reason | undefined {
-  const scheduled = conditionOf(pod, "PodScheduled");
+function blockedReason(pod: Pod): Reason | undefined {
+  const scheduled = findCondition(pod, "PodScheduled");
   if (scheduled?.status === "False") return scheduled;
   const { initContainerStatuses = [], containerStatuses = [] } = (pod.status ?? {}) as Readonly<
     Record<string, readonly { readonly state?: { readonly waiting?: Reason } }[] | undefined>
@@ -105,7 +106,7 @@ async function readLog({ metadata, spec }: Pod, kube: KubeClient, signal: AbortS
 }
 
 /** PostgreSQL writes "2026-03-01 10:00:00.123456+00". */
-function replayedAt(log: string): string | null {
+function parseReplayTime(log: string): string | null {
   const found = [...log.matchAll(/last completed transaction was at log time (\S+) ([\d:.]+)([+-]\d\d)(:\d\d)?/g)].at(-1);
   return found === undefined ? null : `${found[1]}T${found[2]}${found[3]}${found[4] ?? ":00"}`;
 }

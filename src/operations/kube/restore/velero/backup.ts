@@ -4,7 +4,7 @@ import type { VeleroJob } from "../../../../core/backup/velero.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import { say } from "../../../../text/say.ts";
 import { RESTORED_KINDS } from "./allowed.ts";
-import { entriesOf, errorsOf, type Listed } from "./compare.ts";
+import { type Listed, parseResourceList, relevantErrors } from "./compare.ts";
 import { readContents, type SavedObject } from "./contents.ts";
 import { DamagedFile, type SavedVolume, type VeleroFiles } from "./files.ts";
 import { flagged, missing, type Outcome } from "./outcome.ts";
@@ -44,13 +44,15 @@ async function readFiles(op: OpOf<"kube.restoreVelero">, job: VeleroJob, files: 
     files.fetch("BackupVolumeInfos", name),
     isPartial ? files.fetch("BackupResults", name) : {},
   ]);
-  const entries = entriesOf(list);
+  const entries = parseResourceList(list);
   const held = [...new Set(entries.map(({ namespace }) => namespace))];
   const isWanted = (namespace: string): boolean => !SYSTEM.test(namespace) && namespace !== op.velero && !/[*?[]/.test(namespace);
   const namespaces = op.namespaces.length > 0 ? op.namespaces : held.filter(isWanted);
   const asked = op.namespaces.length > 0 ? op.namespaces : (job.spec?.includedNamespaces ?? []).filter(isWanted);
 
-  const errors = errorsOf(results, [...namespaces, ...asked]).map((line) => missing("whole", `Backup ${name}`, `PartiallyFailed: ${line}`));
+  const errors = relevantErrors(results, [...namespaces, ...asked]).map((line) =>
+    missing("whole", `Backup ${name}`, `PartiallyFailed: ${line}`),
+  );
   const elsewhere = flagged("whole", `Backup ${name}`, say`it partly failed, in namespaces that were not rehearsed`);
   const partly = isPartial && errors.length === 0 ? [elsewhere] : errors;
   const absent = asked.filter((each) => !held.includes(each));

@@ -2,22 +2,22 @@ import { describe, expect, test } from "vitest";
 import { fakeKube } from "../../../../../test/support/fake-kube.ts";
 import type { VeleroJob } from "../../../../core/backup/velero.ts";
 import type { KubeEvent, Pod } from "../../../../core/kube/objects.ts";
-import { type Copy, compareObjects, entriesOf } from "./compare.ts";
+import { type Copy, compareObjects, parseResourceList } from "./compare.ts";
 import type { SavedObject } from "./contents.ts";
-import { countObjects, lackedByBackup, missingReferences, readOriginal } from "./enough.ts";
+import { countObjects, findMissingFromBackup, missingReferences, readOriginal } from "./enough.ts";
 import type { SavedVolume } from "./files.ts";
-import { findingsOf, type Outcome } from "./outcome.ts";
+import { type Outcome, outcomeFindings } from "./outcome.ts";
 import { readSeries } from "./series.ts";
 import { compareOtherTransfers, compareVolume, dataVolumes, unlistedVolumes, type VolumeFacts } from "./volumes.ts";
 import { findObstacle, isWaitingToCopy } from "./wait.ts";
 
 const { signal } = new AbortController();
 const problems = (outcomes: readonly Outcome[], ignore: readonly string[] = []): readonly string[] =>
-  findingsOf(outcomes, ignore).map(({ answer, note }) => `${answer} ${note}`);
+  outcomeFindings(outcomes, ignore).map(({ answer, note }) => `${answer} ${note}`);
 
 describe("a copy's objects against its backup", () => {
   const whole: Copy = {
-    listed: entriesOf({
+    listed: parseResourceList({
       "v1/Secret": ["shop/tls"],
       "v1/Event": ["shop/e"],
       "snapshot.storage.k8s.io/v1/VolumeSnapshot": ["shop/velero-data-x"],
@@ -159,7 +159,7 @@ describe("objects missing from a backup", () => {
       saved("ReplicaSet", "old", { spec: { replicas: 0, template: { spec } } }),
       saved("Pod", "migration", { spec, phase: "Succeeded" }),
     ];
-    expect(problems(missingReferences(objects, entriesOf({ "v1/PersistentVolumeClaim": ["shop/data-db-0"] })))).toEqual([
+    expect(problems(missingReferences(objects, parseResourceList({ "v1/PersistentVolumeClaim": ["shop/data-db-0"] })))).toEqual([
       "no Volume shop/data-db-1: not in the backup, but needed by StatefulSet db",
     ]);
   });
@@ -179,10 +179,10 @@ describe("objects missing from a backup", () => {
     const original = await read(metadata.uid);
     if (original === null) throw new Error("no original");
     const answers = (job: VeleroJob): readonly string[] =>
-      problems(lackedByBackup(original, [], job)).map((line) => line.split(":")[0] ?? "");
+      problems(findMissingFromBackup(original, [], job)).map((line) => line.split(":")[0] ?? "");
     expect(answers(backup)).toEqual(["no Volume shop/uploads", "warning Service shop/web"]);
     expect(answers({ ...backup, spec: { labelSelector: { matchLabels: { app: "db" } } } })[0]).toBe("warning Volume shop/uploads");
-    const automatic = entriesOf({ "v1/ServiceAccount": ["shop/default"], "v1/ConfigMap": ["shop/kube-root-ca.crt"] });
+    const automatic = parseResourceList({ "v1/ServiceAccount": ["shop/default"], "v1/ConfigMap": ["shop/kube-root-ca.crt"] });
     expect(countObjects("shop", automatic, [], original)[0]).toMatchObject({ name: "", count: 0, live: 2 });
     expect(await read("of-another-cluster")).toBeNull();
   });

@@ -1,10 +1,10 @@
 // Compares a restored copy's objects with the backup's list. Pure.
 
-import { thing } from "../../../../core/backup/restored.ts";
+import { restoredItem } from "../../../../core/backup/restored.ts";
 import { scratchNamespace } from "../../../../core/backup/velero.ts";
 import { objectName, type Pod } from "../../../../core/kube/objects.ts";
 import { say, type Text } from "../../../../text/say.ts";
-import { whyNotReady } from "../scratch.ts";
+import { podNotReadyReason } from "../scratch.ts";
 import { RESTORED_KINDS } from "./allowed.ts";
 import type { ResourceList, Results } from "./files.ts";
 import { missing, type Outcome, unchecked } from "./outcome.ts";
@@ -22,12 +22,12 @@ export interface Copy {
 }
 
 /** Kubernetes and Velero create these themselves. A snapshot is restored under another name, so its claim is checked instead. */
-const OF_THE_CLUSTER =
+const CLUSTER_MANAGED =
   /^(Event|Endpoints|EndpointSlice|Lease|DataUpload|VolumeSnapshot) |^ConfigMap .*\/(kube-root-ca\.crt|openshift-service-ca\.crt|istio-ca-root-cert)$/;
 /** Errors that implicate the backup. Any other may come from this cluster or from the fence. */
-const OF_THE_BACKUP = /error decoding|error checking completion/;
+const BACKUP_ERROR = /error decoding|error checking completion/;
 /** The volume comparison reports these. */
-const OF_A_VOLUME = /pod volume restore (failed|canceled)|waiting for all PodVolumeRestores/;
+const VOLUME_ERROR = /pod volume restore (failed|canceled)|waiting for all PodVolumeRestores/;
 
 export interface Listed {
   /** "apps/Deployment", "v1/Pod". */
@@ -39,7 +39,7 @@ export interface Listed {
 }
 
 /** Parses the list's namespaced objects. */
-export function entriesOf(list: ResourceList): readonly Listed[] {
+export function parseResourceList(list: ResourceList): readonly Listed[] {
   return Object.entries(list).flatMap(([key, entries]) => {
     const [parts, kind] = [key.split("/"), key.split("/").at(-1) ?? ""];
     return entries.flatMap((entry) => {
@@ -54,59 +54,63 @@ export function thingName({ kind, namespace, name }: Pick<Listed, "kind" | "name
   return `${kind} ${namespace}/${name}`;
 }
 
-export function isOfTheCluster(what: string): boolean {
-  return OF_THE_CLUSTER.test(what);
+export function isClusterManaged(what: string): boolean {
+  return CLUSTER_MANAGED.test(what);
 }
 
 /** Leaves out errors in namespaces that are not being rehearsed. */
-export function errorsOf({ errors }: Results, namespaces: readonly string[]): readonly string[] {
+export function relevantErrors({ errors }: Results, namespaces: readonly string[]): readonly string[] {
   const lines = [errors?.velero, errors?.cluster, ...namespaces.map((name) => errors?.namespaces?.[name])].flatMap((own) => own ?? []);
   return [...new Set(lines.map((line) => line.trim()))];
 }
 
 function restoreError(what: string, line: string): Outcome {
-  return OF_THE_BACKUP.test(line)
+  return BACKUP_ERROR.test(line)
     ? missing("whole", what, line)
     : unchecked(what, line, say`remove the cause in this cluster, or rehearse in another`);
 }
 
 export function compareObjects(copy: Copy): readonly Outcome[] {
-  const results = new Map(entriesOf(copy.created).map(({ type, namespace, name, result }) => [`${type} ${namespace}/${name}`, result]));
+  const results = new Map(
+    parseResourceList(copy.created).map(({ type, namespace, name, result }) => [`${type} ${namespace}/${name}`, result]),
+  );
   const pods = new Map(copy.pods.map((pod) => [objectName(pod), pod]));
-  const unreported = new Set(copy.errors.filter((line) => !OF_A_VOLUME.test(line)));
+  const unreported = new Set(copy.errors.filter((line) => !VOLUME_ERROR.test(line)));
   const objects = copy.listed.flatMap((entry): readonly Outcome[] => {
     const { type, kind, namespace, name } = entry;
     const [what, place] = [thingName(entry), `${scratchNamespace(namespace)}/${name}`];
-    if (isOfTheCluster(what)) return [];
-    if (!Object.hasOwn(RESTORED_KINDS, type)) return [thing(what, "leftOut", say`its copy could act outside of the scratch namespace`)];
+    if (isClusterManaged(what)) return [];
+    if (!Object.hasOwn(RESTORED_KINDS, type))
+      return [restoredItem(what, "leftOut", say`its copy could act outside of the scratch namespace`)];
     const result = results.get(`${type} ${place}`);
     if (result === "failed") {
       const error = copy.errors.find((line) => line.includes(`${RESTORED_KINDS[type]}/${place}:`));
       unreported.delete(error ?? "");
       if (error !== undefined) return [restoreError(what, error)];
       // A failure without an error means that it already existed, because a controller here adds it to every namespace.
-      return [thing(what, "leftOut", say`this cluster had already created it`)];
+      return [restoredItem(what, "leftOut", say`this cluster had already created it`)];
     }
     if (result === "created" || result === "updated" || (result === "skipped" && kind === "ServiceAccount")) {
       const pod = kind === "Pod" ? pods.get(place) : undefined;
       pods.delete(pod === undefined ? "" : place);
-      return [pod === undefined || isDone(pod) ? thing(what, "back") : notReady(what, pod, copy)];
+      return [pod === undefined || isDone(pod) ? restoredItem(what, "back") : notReadyOutcome(what, pod, copy)];
     }
-    if (result === "skipped" || kind === "Pod") return [thing(what, "leftOut", say`Velero skips it, as it does a pod that has finished`)];
+    if (result === "skipped" || kind === "Pod")
+      return [restoredItem(what, "leftOut", say`Velero skips it, as it does a pod that has finished`)];
     return [missing("whole", what, say`Velero did not restore it`)];
   });
   // Pods created by the copy's controllers.
-  const others = [...pods].filter(([, pod]) => !isDone(pod)).map(([name, pod]) => notReady(`Pod ${name}`, pod, copy));
+  const others = [...pods].filter(([, pod]) => !isDone(pod)).map(([name, pod]) => notReadyOutcome(`Pod ${name}`, pod, copy));
   return [...objects, ...others, ...[...unreported].map((line) => restoreError("Velero", line))];
 }
 
-function notReady(what: string, pod: Pod, { obstacles, altered, isIdle }: Copy): Outcome {
+function notReadyOutcome(what: string, pod: Pod, { obstacles, altered, isIdle }: Copy): Outcome {
   const obstacle = obstacles.get(objectName(pod));
-  const note: Text = say`not ready: ${obstacle?.why ?? whyNotReady(pod)}`;
-  if (obstacle?.by === "other") return thing(what, "leftOut", note);
+  const note: Text = say`not ready: ${obstacle?.why ?? podNotReadyReason(pod)}`;
+  if (obstacle?.by === "other") return restoredItem(what, "leftOut", note);
   // An idle pod runs no code from the backup.
   if (obstacle?.by !== "cluster" && !isIdle && !altered.has(objectName(pod))) return missing("whole", what, note);
-  const isImage = isIdle && /image/i.test(whyNotReady(pod));
+  const isImage = isIdle && /image/i.test(podNotReadyReason(pod));
   return unchecked(
     what,
     note,

@@ -2,7 +2,7 @@
 
 import { hasEnded, RESTORE_LABEL, SCRATCH_PREFIX, type VeleroJob } from "../../../../core/backup/velero.ts";
 import type { PersistentVolume } from "../../../../core/data/persistent-volume.ts";
-import { errorOf } from "../../../../core/errors.ts";
+import { createError } from "../../../../core/errors.ts";
 import { type KubeClient, STEP_LABEL } from "../../../../core/kube/client.ts";
 import type { KubeObject, KubeResource } from "../../../../core/kube/objects.ts";
 import { listIfServed } from "../../../../core/kube/status.ts";
@@ -32,7 +32,7 @@ const ENDS_WITHIN_MS = 90_000;
 const MAX_FINALIZING_CHECKS = 3;
 const LIST_MS = 30_000;
 
-export async function transfersOf(
+export async function listTransfers(
   op: Copy,
   kube: KubeClient,
   signal: AbortSignal,
@@ -54,7 +54,7 @@ export async function endRestore(op: Copy, kube: KubeClient, signal: AbortSignal
     if ((restore.status?.phase ?? "New") === "New") await kube.remove("restores.velero.io", name, query, signal);
     if (restore.status?.phase?.startsWith("Finalizing") === true && ++finalizing === MAX_FINALIZING_CHECKS)
       await deletePods(name, kube, signal);
-    for (const { resource, transfer } of await transfersOf(op, kube, signal)) {
+    for (const { resource, transfer } of await listTransfers(op, kube, signal)) {
       const { phase = "New" } = transfer.status ?? {};
       // No node agent handles a transfer whose pod has not started.
       const status = phase === "New" ? { phase: "Failed", message: "its pod did not start" } : undefined;
@@ -77,7 +77,7 @@ export async function discardVeleroCopy(op: Copy, kube: KubeClient, signal: Abor
   const restore = await endRestore(op, kube, signal);
   // A running restore would recreate the namespaces without their fences.
   if (restore !== null && !hasEnded(restore))
-    throw errorOf(
+    throw createError(
       "TIMED_OUT",
       say`Velero is still working on the Restore "${name}"`,
       say`wait for its end, or restart Velero; then run: firedrill recover`,
@@ -102,7 +102,7 @@ export async function discardVeleroCopy(op: Copy, kube: KubeClient, signal: Abor
   for (const { metadata, spec } of await listIfServed<Content>(kube, contents, { labelSelector: `${RESTORE_LABEL}=${name}` }, signal)) {
     if (spec?.deletionPolicy === "Retain") await kube.remove(contents, metadata.name, {}, signal);
     else
-      throw errorOf(
+      throw createError(
         "KUBE_CALL_FAILED",
         say`deleting the copy would delete the snapshot of "${metadata.name}"`,
         say`set its deletionPolicy to Retain; then run: firedrill recover`,

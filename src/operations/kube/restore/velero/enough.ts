@@ -1,14 +1,14 @@
 // Finds what a backup lacks: objects that its workloads need, and objects that the live original has.
 import type { Amount } from "../../../../core/backup/inspection.ts";
-import { COMPARED_RESOURCES, EXCLUDED_LABEL, startOf, type VeleroJob } from "../../../../core/backup/velero.ts";
+import { COMPARED_RESOURCES, EXCLUDED_LABEL, jobStartTime, type VeleroJob } from "../../../../core/backup/velero.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
-import { KUBE_RESOURCES, type KubeObject, objectName, selectorFits } from "../../../../core/kube/objects.ts";
+import { KUBE_RESOURCES, type KubeObject, objectName, selectorMatches } from "../../../../core/kube/objects.ts";
 import { podReferences } from "../../../../core/kube/pod-references.ts";
 import { joinNames } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";
 import { groupBy } from "../../../../util/group-by.ts";
 import { unlessRefused } from "../../residue/webhooks.ts";
-import { isOfTheCluster, type Listed, thingName } from "./compare.ts";
+import { isClusterManaged, type Listed, thingName } from "./compare.ts";
 import { hasFinished, isEphemeralClaim, type SavedObject } from "./contents.ts";
 import { flagged, missing, type Outcome } from "./outcome.ts";
 
@@ -72,7 +72,7 @@ export async function readOriginal(
     kinds.push(kind);
     for (const { metadata } of list.items) {
       const { annotations: _annotations, managedFields: _fields, ...rest } = metadata;
-      const isOlder = Date.parse(metadata.creationTimestamp ?? "") < Date.parse(startOf(backup));
+      const isOlder = Date.parse(metadata.creationTimestamp ?? "") < Date.parse(jobStartTime(backup));
       if (isOlder && metadata.deletionTimestamp === undefined) found.push({ kind, metadata: rest });
     }
   }
@@ -80,11 +80,15 @@ export async function readOriginal(
 }
 
 function isUsersOwn(what: string): boolean {
-  return !isOfTheCluster(what) && !DERIVED.test(what);
+  return !isClusterManaged(what) && !DERIVED.test(what);
 }
 
 /** A claim that the backup lacks is lost data, unless the backup's own selector or the claim's label leaves it out. */
-export function lackedByBackup({ namespace, objects }: Original, listed: readonly Listed[], { spec }: VeleroJob): readonly Outcome[] {
+export function findMissingFromBackup(
+  { namespace, objects }: Original,
+  listed: readonly Listed[],
+  { spec }: VeleroJob,
+): readonly Outcome[] {
   const held = new Set(listed.map(thingName));
   const selectors = spec?.orLabelSelectors ?? [spec?.labelSelector ?? {}];
   return objects.flatMap(({ kind = "", metadata: { name, labels, ownerReferences = [] } }) => {
@@ -92,7 +96,7 @@ export function lackedByBackup({ namespace, objects }: Original, listed: readonl
     if (held.has(thingName({ kind, namespace, name })) || (!isClaim && (ownerReferences.length > 0 || labels?.[EXCLUDED_LABEL] === "true")))
       return [];
     const [what, note] = [reportedName(kind, namespace, name), say`not in the backup, although the live original had it then`];
-    const isMeant = labels?.[EXCLUDED_LABEL] !== "true" && selectors.some((selector) => selectorFits(selector, labels));
+    const isMeant = labels?.[EXCLUDED_LABEL] !== "true" && selectors.some((selector) => selectorMatches(selector, labels));
     const cure = say`include it in the backup, or accept this with --ignore "${what}"`;
     return [isClaim && isMeant ? missing("enough", what, note, cure) : flagged("enough", what, note)];
   });

@@ -1,12 +1,12 @@
 // The second fence, an admission policy. Velero creates an object unchanged if a modifier fails, so the API server must reject it.
 
 import { RESTORE_LABEL } from "../../../../core/backup/velero.ts";
-import { errorOf, errorText } from "../../../../core/errors.ts";
+import { createError, errorText } from "../../../../core/errors.ts";
 import { restrictedPod } from "../../../../core/kube/canaries.ts";
 import { type KubeClient, RUN_LABEL, STEP_LABEL, VELERO_ANNOTATION } from "../../../../core/kube/client.ts";
 import type { KubeObject } from "../../../../core/kube/objects.ts";
-import { kubeStatusOf } from "../../../../core/kube/status.ts";
-import { recorded } from "../../../../core/records/recorded.ts";
+import { kubeErrorStatus } from "../../../../core/kube/status.ts";
+import { recordField } from "../../../../core/records/recorded.ts";
 import type { Residue } from "../../../../core/target/target.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import { deadline, sleep } from "../../../../util/clock.ts";
@@ -20,7 +20,7 @@ import { NOWHERE } from "./rules.ts";
 const POLICIES = "validatingadmissionpolicies";
 const BINDINGS = "validatingadmissionpolicybindings";
 const TAKES_EFFECT_MS = 45_000;
-const ASK_EVERY_MS = 400;
+const POLL_EVERY_MS = 400;
 /** Each API server reloads policies once a second, and there may be several behind a load balancer. */
 const MIN_REJECTIONS = 5;
 const FOREIGN_VOLUME = "a copy may not mount this type of volume";
@@ -109,8 +109,8 @@ export async function raiseFence(fence: Fence, kube: KubeClient, signal: AbortSi
   }));
   const spec = { failurePolicy: "Fail", matchConstraints: creating("*", "*"), variables, validations: validations(fence) };
   await kube.create(POLICIES, { metadata: { name, ...marks }, spec }, {}, signal).catch((error: unknown) => {
-    if (kubeStatusOf(error)?.code !== 404) throw error;
-    throw unfenced(say`it has no ValidatingAdmissionPolicy`);
+    if (kubeErrorStatus(error)?.code !== 404) throw error;
+    throw unfencedError(say`it has no ValidatingAdmissionPolicy`);
   });
   const bind = async (suffix: string, matchResources: object): Promise<unknown> =>
     kube.create(
@@ -127,8 +127,8 @@ export async function raiseFence(fence: Fence, kube: KubeClient, signal: AbortSi
   await proveFence(fence, kube, signal);
 }
 
-function unfenced(why: Text): Error {
-  return errorOf(
+function unfencedError(why: Text): Error {
+  return createError(
     "GUARD_REFUSED",
     say`this cluster can't keep a copy away from live storage: ${why}`,
     say`rehearse in a cluster with Kubernetes 1.30 or newer that enforces admission policies`,
@@ -140,15 +140,15 @@ async function proveFence({ tag, image, scratch }: Fence, kube: KubeClient, sign
   const spec = { ...restrictedPod("proof", image), volumes: [{ name: "share", nfs: { server: "firedrill.invalid", path: "/" } }] };
   const pod = { metadata: { name: "firedrill-proof", namespace: scratch[0] ?? "" }, spec };
   using limit = deadline(say`the admission policy`, TAKES_EFFECT_MS, signal);
-  for (let rejections = 0; ; await sleep(ASK_EVERY_MS, signal)) {
+  for (let rejections = 0; ; await sleep(POLL_EVERY_MS, signal)) {
     const refusal = await kube.create("pods", pod, { dryRun: true }, signal).then(
       () => null,
-      (error: unknown) => kubeStatusOf(error)?.message || errorText(error),
+      (error: unknown) => kubeErrorStatus(error)?.message || errorText(error),
     );
     const isOurs = typeof refusal === "string" && refusal.includes(copyName(tag)) && refusal.includes(FOREIGN_VOLUME);
     rejections = isOurs ? rejections + 1 : 0;
     if (rejections === MIN_REJECTIONS) return;
-    if (limit.expired() && !isOurs) throw unfenced(refusal ?? say`it accepted a pod that the admission policy forbids`);
+    if (limit.expired() && !isOurs) throw unfencedError(refusal ?? say`it accepted a pod that the admission policy forbids`);
   }
 }
 
@@ -176,7 +176,7 @@ export async function findFences(
   const found = (await listFences(STEP_LABEL, kube, signal)).filter(({ object }) => counts(object));
   return [...new Map(found.map(({ tag, object }) => [tag, object.metadata.annotations?.[VELERO_ANNOTATION]]))].map(([tag, velero]) => ({
     kind: "copy",
-    ...recorded("what", say`admission policy ${copyName(tag)} of the step ${tag}`),
+    ...recordField("what", say`admission policy ${copyName(tag)} of the step ${tag}`),
     fix: velero === undefined ? [] : [{ op: "kube.discardVeleroCopy", tag, velero }],
   }));
 }

@@ -11,7 +11,7 @@ import { DamagedFile, veleroFiles } from "./files.ts";
 const { signal } = new AbortController();
 const backup = { metadata: { name: "b", namespace: "velero" } };
 
-function tarOf(name: string, text: string): Buffer {
+function buildTar(name: string, text: string): Buffer {
   const header = Buffer.alloc(512);
   header.write(name);
   header.write(text.length.toString(8).padStart(11, "0"), 124);
@@ -51,7 +51,7 @@ async function readServed(body: Buffer, claimedBytes = body.length): Promise<unk
 }
 
 const secret = { kind: "Secret", metadata: { name: "tls", annotations: { applied: "hunter2" } }, data: { key: "hunter2" } };
-const archive = gzipSync(tarOf("resources/secrets/namespaces/shop/tls.json", JSON.stringify(secret)));
+const archive = gzipSync(buildTar("resources/secrets/namespaces/shop/tls.json", JSON.stringify(secret)));
 
 test("a Secret's data is dropped as the archive is read", async () => {
   expect(await readServed(archive)).toEqual([

@@ -5,7 +5,7 @@ import { createGunzip } from "node:zlib";
 import { z } from "zod";
 import { openForwarder } from "../../../../clients/kube/port-forward.ts";
 import type { VeleroJob } from "../../../../core/backup/velero.ts";
-import { errorLine, errorOf, errorText, FiredrillError } from "../../../../core/errors.ts";
+import { createError, errorLine, errorText, FiredrillError } from "../../../../core/errors.ts";
 import type { KubeClient, KubeConnection } from "../../../../core/kube/client.ts";
 import type { KubeObject } from "../../../../core/kube/objects.ts";
 import { webRequest } from "../../../../system/web-request.ts";
@@ -82,10 +82,14 @@ export async function veleroFiles(
   const location = await kube.get<Location>("backupstoragelocations.velero.io", place, { namespace }, signal);
   if (location === null || location.status?.phase === "Unavailable") {
     const see = say`see what there is: ${`velero backup-location get -n ${namespace}`}`;
-    throw errorOf("BACKUP_UNREACHABLE", say`Velero's location "${place}" is unavailable: ${location?.status?.message ?? "NotFound"}`, see);
+    throw createError(
+      "BACKUP_UNREACHABLE",
+      say`Velero's location "${place}" is unavailable: ${location?.status?.message ?? "NotFound"}`,
+      see,
+    );
   }
   await checkVersion(namespace, kube, signal);
-  const ca = await authorityOf(location, kube, signal);
+  const ca = await readLocationCa(location, kube, signal);
   const stream = async <T>(
     kind: string,
     name: string,
@@ -115,7 +119,7 @@ export async function veleroFiles(
       const cure = /certificate/i.test(errorLine(error))
         ? say`set caCertRef in the location to the authority of that address`
         : say`set publicUrl in the location's config to an address that this machine reaches`;
-      throw errorOf("BACKUP_UNREACHABLE", unread(error), cure);
+      throw createError("BACKUP_UNREACHABLE", unread(error), cure);
     }
   };
   return {
@@ -161,14 +165,14 @@ async function readText(bytes: AsyncIterable<Buffer>): Promise<string> {
   return Buffer.concat(pieces).toString();
 }
 
-async function authorityOf({ metadata, spec }: Location, kube: KubeClient, signal: AbortSignal): Promise<Buffer | undefined> {
+async function readLocationCa({ metadata, spec }: Location, kube: KubeClient, signal: AbortSignal): Promise<Buffer | undefined> {
   const { caCert, caCertRef } = spec?.objectStorage ?? {};
   if (caCertRef === undefined) return caCert === undefined ? undefined : Buffer.from(caCert, "base64");
   type Secret = KubeObject & { readonly data?: Readonly<Record<string, string>> };
   const { name, key } = caCertRef;
   const pem = (await kube.get<Secret>("secrets", name, { namespace: metadata.namespace ?? "" }, signal))?.data?.[key];
   if (pem !== undefined) return Buffer.from(pem, "base64");
-  throw errorOf(
+  throw createError(
     "BACKUP_UNREACHABLE",
     say`Velero's location "${metadata.name}" refers to the key "${key}" of Secret "${name}", which doesn't exist`,
     say`set caCertRef in the location to the authority of that address`,
@@ -187,7 +191,11 @@ async function checkVersion(namespace: string, kube: KubeClient, signal: AbortSi
   };
   const version = await poll(read, { everyMs: 200, signal: limit.signal });
   if (Number(/^v?1\.(\d+)/.exec(version)?.[1] ?? MIN_MINOR) < MIN_MINOR)
-    throw errorOf("TARGET_LACKS_CAPABILITY", say`Velero "${version}" is too old to make a copy harmless`, say`upgrade it to 1.15 or newer`);
+    throw createError(
+      "TARGET_LACKS_CAPABILITY",
+      say`Velero "${version}" is too old to make a copy harmless`,
+      say`upgrade it to 1.15 or newer`,
+    );
 }
 
 /** Velero deletes the request once its URL expires. */

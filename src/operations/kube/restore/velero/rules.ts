@@ -34,7 +34,7 @@ export function modifierRules({ objects, volumes, storage, idleImage }: RuleInpu
       claims: new Map(own.filter(({ kind }) => kind === "PersistentVolumeClaim").map((claim) => [claim.metadata.name, claim])),
       planClaim: (claim) => storage.planClaim(namespace ?? "", claim),
     };
-    return own.flatMap((object) => changesOf(object, cleaning, volumes));
+    return own.flatMap((object) => planChanges(object, cleaning, volumes));
   });
   const rules = groupRules(changes);
   return { version: "v1", resourceModifierRules: idleImage === null ? rules : aroundRestoreWait(rules) };
@@ -47,7 +47,7 @@ interface Change {
   readonly patch: object;
 }
 
-function changesOf(saved: SavedObject, cleaning: Cleaning, volumes: readonly SavedVolume[]): readonly Change[] {
+function planChanges(saved: SavedObject, cleaning: Cleaning, volumes: readonly SavedVolume[]): readonly Change[] {
   const object = withoutTokenVolumes(saved);
   const { kind, metadata, spec } = object;
   const { labels = {}, annotations = {} } = metadata;
@@ -66,7 +66,9 @@ function changesOf(saved: SavedObject, cleaning: Cleaning, volumes: readonly Sav
     ...named(roomForShares(object, volumes, cleaning.idleImage === null ? "/spec/initContainers/0" : "/kept")),
     { object, isNamed: !RENAMED.has(kind), patch: merge(clean) },
     ...named(isIdlePod ? [] : withoutHostPorts(object)),
-    ...named(kind === "PersistentVolume" && !volumes.some((one) => one.pvName === metadata.name && isNative(one)) ? [parked()] : []),
+    ...named(
+      kind === "PersistentVolume" && !volumes.some((one) => one.pvName === metadata.name && isNative(one)) ? [parkVolumePatch()] : [],
+    ),
   ];
 }
 
@@ -118,7 +120,7 @@ function roomForShares({ kind, metadata, spec }: SavedObject, volumes: readonly 
 }
 
 /** Velero restores a volume without a snapshot unchanged, so in another cluster the copy would mount production's disk. */
-function parked(): object {
+function parkVolumePatch(): object {
   return merge({ spec: { persistentVolumeReclaimPolicy: "Retain", claimRef: { namespace: NOWHERE, name: "none", uid: null } } });
 }
 

@@ -1,6 +1,6 @@
 // Describes the chosen backup, the other backups of its schedule, and the schedule's interval.
 import { type BackupFinding, type BackupInspection, finding } from "../../../../core/backup/inspection.ts";
-import { SCHEDULE_LABEL, startOf, VELERO_ADDRESS, type VeleroJob } from "../../../../core/backup/velero.ts";
+import { jobStartTime, SCHEDULE_LABEL, VELERO_ADDRESS, type VeleroJob } from "../../../../core/backup/velero.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import type { KubeObject } from "../../../../core/kube/objects.ts";
 import { say } from "../../../../text/say.ts";
@@ -30,11 +30,11 @@ export async function readSeries(from: string, backup: VeleroJob, kube: KubeClie
     kube.get<Schedule>("schedules.velero.io", name, { namespace }, signal),
     kube.list<VeleroJob>("backups.velero.io", { namespace, labelSelector: `${SCHEDULE_LABEL}=${name}`, deadlineMs: LIST_MS }, signal),
   ]);
-  const newer = items.filter((one) => one.metadata.name !== picked && startOf(one) >= startOf(backup));
+  const newer = items.filter((one) => one.metadata.name !== picked && jobStartTime(one) >= jobStartTime(backup));
   return {
     picked: "newest",
     schedule: schedule && { name, intervalMs: longestIntervalMs(schedule.spec?.schedule ?? ""), paused: schedule.spec?.paused === true },
-    seriesAt: items.map(startOf).toSorted().toReversed().slice(0, MAX_SERIES),
+    seriesAt: items.map(jobStartTime).toSorted().toReversed().slice(0, MAX_SERIES),
     findings: [
       finding("right", "yes", say`backup "${picked}" is the newest of schedule "${name}" that has ended`),
       ...newer.map(({ metadata, status }) =>

@@ -67,7 +67,7 @@ export function volumesByClaim(volumes: readonly SavedVolume[]): ReadonlyMap<str
   return new Map(savedLast.map((one) => [`${one.pvcNamespace}/${one.pvcName}`, one]));
 }
 
-function methodOf(volume: SavedVolume | undefined): ClaimMethod {
+function claimMethod(volume: SavedVolume | undefined): ClaimMethod {
   if (volume === undefined || isUnsaved(volume)) return "files";
   if (isNative(volume)) return "native";
   if (volume.backupMethod !== "CSISnapshot") return "files";
@@ -77,12 +77,12 @@ function methodOf(volume: SavedVolume | undefined): ClaimMethod {
 export function planStorage(facts: StorageFacts): StoragePlan {
   const { claims, classes, named } = facts;
   const saved = volumesByClaim(facts.volumes);
-  const safe = classes.filter(({ metadata }) => whyUnsafe(metadata.name, facts) === null);
+  const safe = classes.filter(({ metadata }) => unsafeReason(metadata.name, facts) === null);
   const names = safe.map(({ metadata }) => metadata.name);
   const fallback = safe.find(({ metadata }) => metadata.annotations?.[DEFAULT_ANNOTATION] === "true")?.metadata.name;
   const planClaim = (namespace: string, { metadata, spec }: SavedTemplate): ClaimPlan => {
     const own = metadata?.annotations?.[CLASS_ANNOTATION] ?? spec?.storageClassName ?? "";
-    const method = methodOf(saved.get(`${namespace}/${(metadata as { readonly name?: string } | undefined)?.name}`));
+    const method = claimMethod(saved.get(`${namespace}/${(metadata as { readonly name?: string } | undefined)?.name}`));
     if (method === "native") return { method, storageClass: own };
     // Only its own driver can read a snapshot.
     return { method, storageClass: named ?? (names.includes(own) || method === "snapshot" ? own : (fallback ?? own)) };
@@ -91,7 +91,7 @@ export function planStorage(facts: StorageFacts): StoragePlan {
   const problems = claims.flatMap((claim) => {
     const { method, storageClass } = planClaim(claim.metadata.namespace ?? "", claim);
     const isFromSnapshot = method === "native";
-    const why = isFromSnapshot ? whyOriginalBinds(saved.get(objectName(claim))?.pvName, facts) : whyUnsafe(storageClass, facts);
+    const why = isFromSnapshot ? originalBindReason(saved.get(objectName(claim))?.pvName, facts) : unsafeReason(storageClass, facts);
     if (why === null) return [];
     const note = say`its copy could land on live storage: ${why}`;
     return [unchecked(`Volume ${objectName(claim)}`, note, isFromSnapshot ? say`reserve that volume with a claimRef` : cure)];
@@ -100,12 +100,12 @@ export function planStorage(facts: StorageFacts): StoragePlan {
 }
 
 /** If the cloud creates no disk from the snapshot, the claim still refers to the original's volume. */
-function whyOriginalBinds(name: string | undefined, { existing }: StorageFacts): Text | null {
+function originalBindReason(name: string | undefined, { existing }: StorageFacts): Text | null {
   const free = existing.find(({ metadata, spec }) => metadata.name === name && spec?.claimRef === undefined);
   return free === undefined ? null : say`the original's volume "${free.metadata.name}" is free to be bound`;
 }
 
-function whyUnsafe(name: string, { classes, existing, named }: StorageFacts): Text | null {
+function unsafeReason(name: string, { classes, existing, named }: StorageFacts): Text | null {
   if (name === "") return say`it has no storage class`;
   const found = classes.find(({ metadata }) => metadata.name === name);
   if (found === undefined) return say`this cluster has no storage class "${name}"`;

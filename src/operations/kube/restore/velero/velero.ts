@@ -1,7 +1,7 @@
 // Restores a Velero backup next to the original.
 import { type BackupInspection, finding, isolation } from "../../../../core/backup/inspection.ts";
-import { type Restored, restored } from "../../../../core/backup/restored.ts";
-import { failureOf, findVeleroBackup, scratchNamespace, type VeleroJob } from "../../../../core/backup/velero.ts";
+import { type RestoreSummary, summarizeRestore } from "../../../../core/backup/restored.ts";
+import { findVeleroBackup, jobFailure, scratchNamespace, type VeleroJob } from "../../../../core/backup/velero.ts";
 import { type KubeClient, type KubeConnection, STEP_LABEL } from "../../../../core/kube/client.ts";
 import { objectName, type Pod } from "../../../../core/kube/objects.ts";
 import { podReferences } from "../../../../core/kube/pod-references.ts";
@@ -13,18 +13,18 @@ import { reportProgress } from "../../../../util/op-progress.ts";
 import { copyName, makeScratch } from "../scratch.ts";
 import { isAllowedVolume, RESTORED_KINDS } from "./allowed.ts";
 import { type Backup, readBackup } from "./backup.ts";
-import { compareObjects, errorsOf, thingName } from "./compare.ts";
+import { compareObjects, relevantErrors, thingName } from "./compare.ts";
 import type { SavedObject } from "./contents.ts";
-import { transfersOf } from "./discard.ts";
-import { countObjects, lackedByBackup, missingReferences, readOriginal } from "./enough.ts";
+import { listTransfers } from "./discard.ts";
+import { countObjects, findMissingFromBackup, missingReferences, readOriginal } from "./enough.ts";
 import { diskIds, raiseFence } from "./fence.ts";
 import { type VeleroFiles, veleroFiles } from "./files.ts";
-import { findingsOf, flagged, missing, type Outcome, thingOf, unchecked } from "./outcome.ts";
+import { flagged, missing, type Outcome, outcomeFindings, outcomeToThing, unchecked } from "./outcome.ts";
 import { modifierRules } from "./rules.ts";
 import { readSeries } from "./series.ts";
 import { type ExistingVolume, isNative, planStorage, type StorageClass } from "./storage.ts";
 import { type Claim, compareOtherTransfers, compareVolume, countFiles, dataVolumes, unlistedVolumes } from "./volumes.ts";
-import { listIn, watchRestore } from "./wait.ts";
+import { listInNamespaces, watchRestore } from "./wait.ts";
 
 type Op = OpOf<"kube.restoreVelero">;
 
@@ -49,14 +49,14 @@ export async function restoreVelero(
   kube: KubeClient,
   api: KubeConnection | null,
   signal: AbortSignal,
-): Promise<Restored & { readonly inspection: BackupInspection }> {
+): Promise<RestoreSummary & { readonly inspection: BackupInspection }> {
   const startedAt = wallNow().toISOString();
   const job = await findVeleroBackup(kube, op.velero, op.from, signal);
   const series = await readSeries(op.from, job, kube, signal);
   const { outcomes, tookMs = 0, amounts = null, findings = [], isolation: fenced = null } = await rehearse(op, job, kube, api, signal);
   const [source, dataAt] = [`velero://${job.metadata.name}`, job.status?.startTimestamp ?? null];
   return {
-    ...restored({ of: "backup", source, takenAt: dataAt, tookMs }, outcomes.map(thingOf), op.ignore),
+    ...summarizeRestore({ of: "backup", source, takenAt: dataAt, tookMs }, outcomes.map(outcomeToThing), op.ignore),
     inspection: {
       ...series,
       kind: "velero",
@@ -65,14 +65,14 @@ export async function restoreVelero(
       datedBy: "content",
       startedAt,
       isolation: fenced,
-      findings: [...series.findings, ...findingsOf(outcomes, op.ignore), ...findings],
+      findings: [...series.findings, ...outcomeFindings(outcomes, op.ignore), ...findings],
       amounts,
     },
   };
 }
 
 async function rehearse(op: Op, job: VeleroJob, kube: KubeClient, api: KubeConnection | null, signal: AbortSignal): Promise<Found> {
-  const failure = failureOf(job);
+  const failure = jobFailure(job);
   if (failure !== null) return { outcomes: [missing("whole", `Backup ${job.metadata.name}`, failure)] };
   const files = await veleroFiles(job, kube, api, signal);
   const { backup, problems } = await readBackup(op, job, files);
@@ -82,7 +82,7 @@ async function rehearse(op: Op, job: VeleroJob, kube: KubeClient, api: KubeConne
   const originals = [];
   for (const namespace of namespaces) originals.push(await readOriginal(namespace, objects, job, kube, signal));
   const needed = missingReferences(objects, listed);
-  const lacked = originals.flatMap((original) => (original === null ? [] : lackedByBackup(original, listed, job)));
+  const lacked = originals.flatMap((original) => (original === null ? [] : findMissingFromBackup(original, listed, job)));
   const gaps = [...needed, ...lacked.filter(({ what }) => !needed.some((one) => one.what === what))];
   const isNamed = (namespace: string): boolean => [...op.namespaces, ...(job.spec?.includedNamespaces ?? [])].includes(namespace);
   const counts = originals.flatMap((original, at) => {
@@ -144,24 +144,24 @@ async function restoreCopy(
   const { restore, pods, obstacles, lateIn, isHindered } = await watchRestore(op, scratch, lacks, kube, signal);
   const ran = { tookMs: monoMs() - startedMs, isolation: isolation("cluster", ISOLATION[op.workloads]) };
   const late = lateIn === null ? [] : [lateRestore(op, lateIn, isHindered)];
-  const stopped = failureOf(restore);
+  const stopped = jobFailure(restore);
   if (stopped !== null)
     return { ...ran, outcomes: late.length > 0 ? late : [unchecked("Velero", stopped, say`read Velero's log, and remove the cause`)] };
 
-  const transfers = (await transfersOf(op, kube, signal)).map(({ transfer }) => transfer);
+  const transfers = (await listTransfers(op, kube, signal)).map(({ transfer }) => transfer);
   const data = dataVolumes(objects, [...volumes, ...unlistedVolumes(objects, volumes, transfers)]);
   const [created, results, copied, counts] = await Promise.all([
     files.fetch("RestoreResourceList", copyName(op.tag)),
     files.fetch("RestoreResults", copyName(op.tag)),
-    listIn<Claim>(scratch, "persistentvolumeclaims", kube, signal),
+    listInNamespaces<Claim>(scratch, "persistentvolumeclaims", kube, signal),
     countFiles(data, isIdle ? pods : [], kube, signal),
   ]);
   const filled = data.map((volume) => compareVolume(volume, { transfers, claims: copied, counts }));
-  const errors = errorsOf(results, [...namespaces, ...scratch]);
+  const errors = relevantErrors(results, [...namespaces, ...scratch]);
   const compared = compareObjects({ listed, created, errors, pods, obstacles, altered: alteredPods(backup), isIdle });
   const countBack = (all: readonly Outcome[]): number => all.filter(({ state }) => state === "back").length;
   const ofVolumes = filled.map(({ outcome }) => outcome);
-  const whole = say`Velero restored ${counted(countBack(compared), "object")} and ${counted(countBack(ofVolumes), "volume")}`;
+  const summary = say`Velero restored ${counted(countBack(compared), "object")} and ${counted(countBack(ofVolumes), "volume")}`;
   return {
     ...ran,
     outcomes: [
@@ -171,7 +171,7 @@ async function restoreCopy(
       ...compared,
       ...(isIdle ? [] : skippedHooks(backup)),
     ],
-    findings: [finding("whole", "yes", whole)],
+    findings: [finding("whole", "yes", summary)],
     amounts: filled.flatMap(({ amounts }) => amounts),
   };
 }

@@ -1,10 +1,10 @@
 // Checks whether each volume's data was restored, and measures its size.
 import type { Amount } from "../../../../core/backup/inspection.ts";
-import { thing } from "../../../../core/backup/restored.ts";
+import { restoredItem } from "../../../../core/backup/restored.ts";
 import { scratchNamespace } from "../../../../core/backup/velero.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import { isPodHealthy, type KubeObject, objectName, type Pod } from "../../../../core/kube/objects.ts";
-import { outputIn } from "../../../../core/kube/pod-output.ts";
+import { runInPod } from "../../../../core/kube/pod-output.ts";
 import { readScript } from "../../../../system/read-script.ts";
 import { counted, say, type Text } from "../../../../text/say.ts";
 import { monoMs } from "../../../../util/clock.ts";
@@ -45,7 +45,7 @@ interface DataVolume {
   readonly share?: { readonly pod: string; readonly volume: string; readonly type: string; readonly holdsData: boolean };
 }
 
-interface Counted {
+interface FileCount {
   readonly files: number;
   readonly bytes: number;
 }
@@ -58,7 +58,7 @@ export function dataVolumes(objects: readonly SavedObject[], volumes: readonly S
       const { name, namespace = "" } = claim.metadata;
       return { what: `Volume ${objectName(claim)}`, namespace, saved: byClaim.get(objectName(claim)), claim: name };
     });
-  const shares = objects.filter((object) => object.kind === "Pod" && !hasFinished(object)).flatMap((pod) => sharesOf(pod, volumes));
+  const shares = objects.filter((object) => object.kind === "Pod" && !hasFinished(object)).flatMap((pod) => podShares(pod, volumes));
   // The replicas of a workload mount the same share.
   const savedLast = shares.toSorted((a, b) => Number(a.saved !== undefined) - Number(b.saved !== undefined));
   return [...claims, ...new Map(savedLast.map((share) => [share.what, share])).values()];
@@ -111,7 +111,7 @@ export function compareOtherTransfers(
     .map(({ transfer, pod, volume }) => notRestored(podVolumeName(pod.metadata, volume), transfer));
 }
 
-function sharesOf({ metadata, spec }: SavedObject, volumes: readonly SavedVolume[]): readonly DataVolume[] {
+function podShares({ metadata, spec }: SavedObject, volumes: readonly SavedVolume[]): readonly DataVolume[] {
   const { name: pod, namespace = "" } = metadata;
   return (spec?.volumes ?? [])
     .filter((volume) => !isAllowedVolume(volume))
@@ -136,8 +136,8 @@ export async function countFiles(
   idlePods: readonly Pod[],
   kube: KubeClient,
   signal: AbortSignal,
-): Promise<ReadonlyMap<string, Counted>> {
-  const [counts, untilMs] = [new Map<string, Counted>(), monoMs() + COUNT_MS];
+): Promise<ReadonlyMap<string, FileCount>> {
+  const [counts, untilMs] = [new Map<string, FileCount>(), monoMs() + COUNT_MS];
   for (const { what, namespace, saved, claim, share } of volumes) {
     const mount = idlePods
       .filter((pod) => pod.metadata.namespace === scratchNamespace(namespace) && isPodHealthy(pod))
@@ -148,7 +148,7 @@ export async function countFiles(
     const withinMs = untilMs - monoMs();
     if (mount === undefined || saved === undefined || isUnsaved(saved) || withinMs <= 0) continue;
     const argv = ["sh", "-c", COUNT, "sh", `/restores/${mount.name}`];
-    const output = await outputIn(kube, mount.pod, { argv, container: IDLE_CONTAINER, withinMs }, signal).catch(() => "");
+    const output = await runInPod(kube, mount.pod, { argv, container: IDLE_CONTAINER, withinMs }, signal).catch(() => "");
     signal.throwIfAborted();
     const [, files, bytes] = /^(\d+) (\d+)$/.exec(output) ?? [];
     if (files !== undefined) counts.set(what, { files: Number(files), bytes: Number(bytes) });
@@ -159,7 +159,7 @@ export async function countFiles(
 export interface VolumeFacts {
   readonly transfers: readonly Transfer[];
   readonly claims: readonly Claim[];
-  readonly counts: ReadonlyMap<string, Counted>;
+  readonly counts: ReadonlyMap<string, FileCount>;
 }
 
 export function compareVolume(volume: DataVolume, facts: VolumeFacts): { readonly outcome: Outcome; readonly amounts: readonly Amount[] } {
@@ -178,46 +178,46 @@ export function compareVolume(volume: DataVolume, facts: VolumeFacts): { readonl
   };
 }
 
-function describeCount({ files, bytes }: Counted): Text {
+function describeCount({ files, bytes }: FileCount): Text {
   return say`${counted(files, "file")}, ${formatSize(bytes)}`;
 }
 
 /** A volume whose files are all empty has no size, so only the phase shows that Velero restored it. */
-function copiedVolume({ what }: DataVolume, sizeBytes: number, transfer: Transfer | undefined, count: Counted | undefined): Outcome {
+function copiedVolume({ what }: DataVolume, sizeBytes: number, transfer: Transfer | undefined, count: FileCount | undefined): Outcome {
   if (transfer?.status?.phase !== "Completed") return notRestored(what, transfer);
   const doneBytes = Math.max(transfer.status.progress?.bytesDone ?? 0, count?.bytes ?? 0);
   const amount = say`${formatSize(doneBytes)} of ${formatSize(Math.max(sizeBytes, doneBytes))} restored`;
   if (sizeBytes - doneBytes > Math.max(MIN_LINK_BYTES, sizeBytes * MAX_LINK_SHARE)) return missing("whole", what, amount);
-  return thing(what, "back", count === undefined ? amount : describeCount(count));
+  return restoredItem(what, "back", count === undefined ? amount : describeCount(count));
 }
 
 function notRestored(what: string, transfer: Transfer | undefined): Outcome {
   const { phase, message = "" } = transfer?.status ?? {};
   const note = say`it was not restored: ${message === "" ? say`its pod did not start` : shortenError(message)}`;
-  return phase === "Failed" && DAMAGE.test(message) ? missing("whole", what, note) : unchecked(what, note, elsewhere());
+  return phase === "Failed" && DAMAGE.test(message) ? missing("whole", what, note) : unchecked(what, note, clusterHint());
 }
 
 /** A volume created from a snapshot, or one so empty that Velero stored nothing. */
-function uncopiedVolume({ what, namespace, saved, claim }: DataVolume, { claims }: VolumeFacts, count: Counted | undefined): Outcome {
+function uncopiedVolume({ what, namespace, saved, claim }: DataVolume, { claims }: VolumeFacts, count: FileCount | undefined): Outcome {
   const copy = claims.find((one) => objectName(one) === `${scratchNamespace(namespace)}/${claim}`);
   // Without its CSI feature, Velero gives the claim an empty volume and reports no error.
   if (saved?.backupMethod === "CSISnapshot" && !saved.snapshotDataMoved && copy && copy.spec?.dataSource?.kind !== "VolumeSnapshot")
     return unchecked(what, say`Velero did not use its snapshot`, say`start Velero with --features=EnableCSI`);
-  if (count !== undefined) return thing(what, "back", describeCount(count));
-  if ((saved?.pvbInfo ?? saved?.snapshotDataMovementInfo) !== undefined) return thing(what, "back", say`empty, as in the backup`);
+  if (count !== undefined) return restoredItem(what, "back", describeCount(count));
+  if ((saved?.pvbInfo ?? saved?.snapshotDataMovementInfo) !== undefined) return restoredItem(what, "back", say`empty, as in the backup`);
   return copy?.status?.phase === "Bound"
     ? flagged("enough", what, say`made from a snapshot; its files were not read`, "back")
-    : unchecked(what, say`its claim got no volume`, elsewhere());
+    : unchecked(what, say`its claim got no volume`, clusterHint());
 }
 
-function elsewhere(): Text {
+function clusterHint(): Text {
   return say`remove the cause in this cluster, or rehearse in another`;
 }
 
 function notSaved({ what, saved, share }: DataVolume): Outcome {
   if (share?.holdsData === false) {
     const note = say`the backup has none of the files of this ${share.type} volume`;
-    return share.type === "hostPath" ? flagged("enough", what, note) : thing(what, "leftOut", note);
+    return share.type === "hostPath" ? flagged("enough", what, note) : restoredItem(what, "leftOut", note);
   }
   if (saved?.result === "failed") return missing("whole", what, say`Velero failed to back it up`);
   const [why, cure] = explainSkip(saved?.skippedReason ?? "");

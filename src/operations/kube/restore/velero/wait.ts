@@ -1,11 +1,11 @@
 // Follows a restore until its pods are ready, can never be ready, or it times out.
 
 import { retryingCall } from "../../../../clients/kube/retry.ts";
-import { failureOf, hasEnded, type VeleroJob } from "../../../../core/backup/velero.ts";
-import { errorOf } from "../../../../core/errors.ts";
+import { hasEnded, jobFailure, type VeleroJob } from "../../../../core/backup/velero.ts";
+import { createError } from "../../../../core/errors.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import {
-  conditionOf,
+  findCondition,
   isPodHealthy,
   type KubeEvent,
   type KubeObject,
@@ -18,8 +18,8 @@ import { counted, type Message, say, type Text } from "../../../../text/say.ts";
 import { monoMs, sleep } from "../../../../util/clock.ts";
 import { reportProgress } from "../../../../util/op-progress.ts";
 import { formatSize } from "../../../../util/size.ts";
-import { containerStates, copyName, whyNotReady } from "../scratch.ts";
-import { endRestore, type Transfer, transfersOf } from "./discard.ts";
+import { containerStates, copyName, podNotReadyReason } from "../scratch.ts";
+import { endRestore, listTransfers, type Transfer } from "./discard.ts";
 
 const CHECK_EVERY_MS = 1000;
 const EVENTS_EVERY_MS = 10_000;
@@ -54,7 +54,7 @@ export function isDone(pod: Pod): boolean {
   return isPodHealthy(pod) || pod.status?.phase === "Succeeded" || pod.metadata.deletionTimestamp !== undefined;
 }
 
-export async function listIn<T extends KubeObject>(
+export async function listInNamespaces<T extends KubeObject>(
   namespaces: readonly string[],
   resource: KubeResource,
   kube: KubeClient,
@@ -80,14 +80,14 @@ export async function watchRestore(
   let [eventsDueMs, progressDueMs] = [EVENTS_EVERY_MS, MIN_PROGRESS_MS];
   for (; ; await sleep(CHECK_EVERY_MS, signal)) {
     const [restore, moving] = await retryingCall(say`reading the copy`, signal, async (inner) =>
-      Promise.all([kube.get<VeleroJob>("restores.velero.io", name, { namespace: op.velero }, inner), transfersOf(op, kube, inner)]),
+      Promise.all([kube.get<VeleroJob>("restores.velero.io", name, { namespace: op.velero }, inner), listTransfers(op, kube, inner)]),
     );
-    if (restore === null) throw errorOf("KUBE_CALL_FAILED", say`somebody deleted the Restore "${name}"`, say`try again later`);
+    if (restore === null) throw createError("KUBE_CALL_FAILED", say`somebody deleted the Restore "${name}"`, say`try again later`);
     const transfers = moving.map(({ transfer }) => transfer);
-    const pods = await listIn<Pod>(scratch, "pods", kube, signal);
+    const pods = await listInNamespaces<Pod>(scratch, "pods", kube, signal);
     const [waiting, nowMs] = [pods.filter((pod) => !isDone(pod)), monoMs() - startedMs];
     if (waiting.length > 0 && nowMs >= eventsDueMs)
-      [events, eventsDueMs] = [await listIn<KubeEvent>(scratch, "events", kube, signal), nowMs + EVENTS_EVERY_MS];
+      [events, eventsDueMs] = [await listInNamespaces<KubeEvent>(scratch, "events", kube, signal), nowMs + EVENTS_EVERY_MS];
     const obstacles = new Map(
       waiting.flatMap((pod) => [findObstacle(pod, transfers, events, lacks(pod)) ?? []].flat().map((one) => [objectName(pod), one])),
     );
@@ -96,7 +96,7 @@ export async function watchRestore(
     const stuck = [...obstacles].filter(([pod, { patienceMs }]) => nowMs - (since.get(`${pod} ${patienceMs}`) ?? nowMs) >= patienceMs);
     const isHindered = obstacles.size > 0 || isWaitingToCopy(transfers);
     const isSettled = stuck.length === waiting.length;
-    if (hasEnded(restore) && (isSettled || failureOf(restore) !== null)) return { restore, pods, obstacles, lateIn: null, isHindered };
+    if (hasEnded(restore) && (isSettled || jobFailure(restore) !== null)) return { restore, pods, obstacles, lateIn: null, isHindered };
 
     const { itemsRestored = 0, totalItems = 1 } = restore.status?.progress ?? {};
     const isHopeless = isSettled && stuck.length > 0 && itemsRestored >= totalItems && !isCopying(transfers);
@@ -142,7 +142,7 @@ export function findObstacle(
   const own = transfers.filter(({ spec }) => spec?.pod?.name === name && spec.pod.namespace === namespace);
   if (own.some(({ status }) => /Failed|Cancel/.test(status?.phase ?? "")))
     return { by: "other", why: say`Velero could not fill its volume`, patienceMs: 0 };
-  const why = whyNotReady(pod);
+  const why = podNotReadyReason(pod);
   const states = containerStates(pod);
   const isWaiting = (reasons: RegExp): boolean => states.some(({ state }) => reasons.test(state?.waiting?.reason ?? ""));
   if (pod.status?.phase === "Failed")
@@ -160,7 +160,7 @@ export function findObstacle(
   // A claim from a snapshot fails like this until the snapshot is ready.
   if (refused !== undefined && latest(/^ProvisioningSucceeded$/) === undefined && !/snapshot|selector/i.test(refused.message ?? ""))
     return { by: "cluster", why: refused.message ?? why, patienceMs: CLUSTER_PATIENCE_MS };
-  if (conditionOf(pod, "PodScheduled")?.reason !== "Unschedulable" || why.includes("unbound immediate")) return null;
+  if (findCondition(pod, "PodScheduled")?.reason !== "Unschedulable" || why.includes("unbound immediate")) return null;
   const isNodeComing = latest(/^(TriggeredScaleUp|Nominated)$/) !== undefined;
   return { by: "cluster", why, patienceMs: isNodeComing ? Number.POSITIVE_INFINITY : CLUSTER_PATIENCE_MS };
 }

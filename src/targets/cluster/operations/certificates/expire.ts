@@ -1,5 +1,5 @@
 import { X509Certificate } from "node:crypto";
-import { errorOf } from "../../../../core/errors.ts";
+import { createError } from "../../../../core/errors.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
@@ -39,7 +39,7 @@ export async function expireCertificate(
   const signature = await runScript(machine, SIGN, args, { timeoutMs: 30_000, what: say`signing a certificate` }, signal);
   const certificate = signed(Buffer.from(signature, "base64"));
   if (!certificate.verify(new X509Certificate(authority ?? "").publicKey)) {
-    throw errorOf(
+    throw createError(
       "TOOL_FAILED",
       say`the authority in "${pki}" on node "${node}" has not signed the certificate: its key is another one's`,
       say`nothing was changed; compare ca.crt and ca.key on the node`,

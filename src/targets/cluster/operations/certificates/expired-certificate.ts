@@ -1,7 +1,7 @@
 // Rebuilds a certificate with past dates. This can't be done on the node, because openssl accepts custom dates only from 3.4. The CA key stays on
 // the node and signs what is assembled here.
 import { X509Certificate } from "node:crypto";
-import { errorOf } from "../../../../core/errors.ts";
+import { createError } from "../../../../core/errors.ts";
 import { say } from "../../../../text/say.ts";
 
 const SEQUENCE = 0x30;
@@ -40,7 +40,7 @@ export function withDates(certificate: X509Certificate, serial: string, from: Da
         .toString("hex") ?? ""
     ];
   if (algorithm === undefined || digest === undefined) {
-    throw errorOf(
+    throw createError(
       "TOOL_FAILED",
       say`the certificate "${certificate.subject}" is signed in a way that Firedrill does not know`,
       say`kubeadm signs with RSA or ECDSA and SHA-2: renew it with kubeadm certs renew`,
@@ -64,15 +64,15 @@ export function withDates(certificate: X509Certificate, serial: string, from: Da
 /** The children of a DER element, each including its tag and length. */
 function children(parent: Buffer): Buffer[] {
   const found: Buffer[] = [];
-  for (let at = contentAt(parent, 0).start; at < parent.length; ) {
-    const { end } = contentAt(parent, at);
+  for (let at = contentRange(parent, 0).start; at < parent.length; ) {
+    const { end } = contentRange(parent, at);
     found.push(parent.subarray(at, end));
     at = end;
   }
   return found;
 }
 
-function contentAt(bytes: Buffer, at: number): { readonly start: number; readonly end: number } {
+function contentRange(bytes: Buffer, at: number): { readonly start: number; readonly end: number } {
   const short = bytes[at + 1] ?? 0;
   if (short < 0x80) return { start: at + 2, end: at + 2 + short };
   const start = at + 2 + (short - 0x80);

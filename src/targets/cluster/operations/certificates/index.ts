@@ -1,9 +1,9 @@
 // Certificate operations. They all run on the node, so no key ever leaves it.
 
-import { errorOf } from "../../../../core/errors.ts";
+import { createError } from "../../../../core/errors.ts";
 import type { certificateOperations } from "../../../../core/operations/certificates.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
-import { recorded } from "../../../../core/records/recorded.ts";
+import { recordField } from "../../../../core/records/recorded.ts";
 import type { Residue } from "../../../../core/target/target.ts";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { needsPrograms } from "../../../../nodes/access/node-needs.ts";
@@ -17,19 +17,19 @@ import { say } from "../../../../text/say.ts";
 import { deadline, sleep, wallNow } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import type { NodeScan, Places } from "../../context.ts";
-import { type CertificateFile, readCertificateFiles, servedAt } from "../../inspect/certificates.ts";
-import { byGuardian, type Family, type Leftovers, type NamesOf, type NodeLeftovers, skipped } from "../family.ts";
+import { type CertificateFile, readCertificateFiles, servedCertificate } from "../../inspect/certificates.ts";
+import { byGuardian, type Family, type Leftovers, type NodeLeftovers, type OperationNames, skipOnNode } from "../family.ts";
 import { expireCertificate } from "./expire.ts";
 
 /** Without file system events, an API server rereads its certificate files once a minute. */
 const SERVED_MS = 75_000;
 const DAY_MS = 86_400_000;
 
-export function certificateFamily({ layout, machineOf, members = [] }: Places): Family<NamesOf<typeof certificateOperations>> {
+export function certificateFamily({ layout, machineOf, members = [] }: Places): Family<OperationNames<typeof certificateOperations>> {
   const { copyAside, renew, bringBack, discardAside } = layout.certificates;
   const { authority, apiServer } = layout.paths.keyPairs;
   const daysLeft = async (node: string, signal: AbortSignal): Promise<Json> =>
-    remaining(await readCertificateFiles(machineOf(node), layout, signal));
+    expirySummary(await readCertificateFiles(machineOf(node), layout, signal));
   return {
     operations: {
       "pki.copyAside": {
@@ -79,7 +79,7 @@ export function certificateFamily({ layout, machineOf, members = [] }: Places): 
         describe: ({ node, certificates }) =>
           `wait until ${machineOf(node).access.node} presents ${certificates.map(({ name, serial }) => `${name} with serial ${serial}`).join(", ")}`,
         needs: needsNothing,
-        undoTimer: skipped,
+        undoTimer: skipOnNode,
       },
     },
     residue: {
@@ -95,7 +95,7 @@ async function renewAndCompare(op: OpOf<"pki.renew">, machine: NodeMachine, layo
   const after = await readCertificateFiles(machine, layout, signal);
   const serials = new Map(before.map(({ file, serial }) => [file, serial]));
   const renewed = after.filter(({ file, serial }) => serials.get(file) !== serial).map(({ name }) => name);
-  return { node: machine.name, ...ran, renewed, certificates: remaining(after) };
+  return { node: machine.name, ...ran, renewed, certificates: expirySummary(after) };
 }
 
 async function waitServed(
@@ -110,19 +110,19 @@ async function waitServed(
       certificates.map(async ({ name, serial }) => ({
         name,
         serial,
-        served: (await servedAt(machine, name, members, budget.signal))?.serial ?? null,
+        served: (await servedCertificate(machine, name, members, budget.signal))?.serial ?? null,
       })),
     );
     const other = seen.filter(({ serial, served }) => serial !== served);
     if (other.length === 0) return { node: machine.name, served: seen.map(({ name, serial }) => ({ name, serial })) };
     signal.throwIfAborted();
     if (budget.signal.aborted) {
-      const told = other.map(({ name, serial, served }) =>
+      const mismatches = other.map(({ name, serial, served }) =>
         served === null ? say`${name} nothing instead of ${serial}` : say`${name} ${served} instead of ${serial}`,
       );
-      throw errorOf(
+      throw createError(
         "TIMED_OUT",
-        say`"${machine.name}" still presents ${joinTexts(told)} after ${`${SERVED_MS / 1000} s`}`,
+        say`"${machine.name}" still presents ${joinTexts(mismatches)} after ${`${SERVED_MS / 1000} s`}`,
         layout.certificates.staleHint,
       );
     }
@@ -131,7 +131,7 @@ async function waitServed(
 }
 
 /** Days left for each certificate, including CAs, whose expiry breaks the cluster and isn't extended by a renewal. */
-function remaining(files: readonly CertificateFile[]): Json {
+function expirySummary(files: readonly CertificateFile[]): Json {
   const now = wallNow().getTime();
   return files.map(({ name, notAfter, serial, authority }) => ({
     name,
@@ -145,8 +145,8 @@ function remaining(files: readonly CertificateFile[]): Json {
 function pkiResidue({ node, scan }: NodeLeftovers, tag: string, memberOn: Leftovers["memberOn"]): Residue {
   return {
     kind: "pki-aside",
-    ...recorded("what", say`certificates of ${node} copied aside as ${tag}: ${pkiAside(tag)}`),
-    fix: [{ op: "pki.bringBack", node, tag }, ...startAnew(node, scan, memberOn(node))],
+    ...recordField("what", say`certificates of ${node} copied aside as ${tag}: ${pkiAside(tag)}`),
+    fix: [{ op: "pki.bringBack", node, tag }, ...restartOps(node, scan, memberOn(node))],
   };
 }
 
@@ -154,7 +154,7 @@ function pkiResidue({ node, scan }: NodeLeftovers, tag: string, memberOn: Leftov
  * Restarts a node's running components, which keep the certificates they started with. Stops them all, then starts them in dependency order (see
  * certificate-renewal for why). Held components are skipped.
  */
-function startAnew(node: string, scan: NodeScan, name: string): readonly Op[] {
+function restartOps(node: string, scan: NodeScan, name: string): readonly Op[] {
   const etcd = isRunning(scan, "etcd") && !scan.held.includes("etcd");
   const up = (["apiserver", "controller-manager", "scheduler"] as const).filter(
     (role) => isRunning(scan, role) && !scan.held.includes(role),

@@ -1,6 +1,6 @@
 // Operations on the data of a stopped etcd member.
 
-import { errorOf, FiredrillError } from "../../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../../core/errors.ts";
 import type { dataOperations, resetOperations } from "../../../../core/operations/data.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { Residue } from "../../../../core/target/target.ts";
@@ -15,14 +15,14 @@ import { type Message, say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
 import { formatSize } from "../../../../util/size.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
-import { byGuardian, type Family, type Leftovers, type NamesOf, type NodeWork } from "../family.ts";
+import { byGuardian, type Family, type Leftovers, type NodeWork, type OperationNames } from "../family.ts";
 import { needsData } from "./needs-data.ts";
 import { resetEntries } from "./reset.ts";
 import { describeRestore, restoreData, restoreNeeds } from "./restore.ts";
-import { CHANGE_MARKERS, DATA_FOLDER, DATA_FUNCTIONS, FIND_MARKER, movesOf } from "./scripts.ts";
+import { CHANGE_MARKERS, DATA_FOLDER, DATA_FUNCTIONS, FIND_MARKER, liveFolderPrefix } from "./scripts.ts";
 
 type DataOwner = ClusterMember & Pick<ClusterContext, "layout">;
-type AsideOp = Extract<OpOf<NamesOf<typeof dataOperations>>, { tag: string }>;
+type AsideOp = Extract<OpOf<OperationNames<typeof dataOperations>>, { tag: string }>;
 
 /** Copying or deleting gigabytes on a slow disk. */
 const LONG_MS = 600_000;
@@ -31,7 +31,7 @@ const SHORT_MS = 60_000;
 const HEADROOM_KIB = 64 * 1024;
 const SHOWN_OFFSETS = 20;
 
-export function dataFamily(context: ClusterContext): Family<NamesOf<typeof dataOperations | typeof resetOperations>> {
+export function dataFamily(context: ClusterContext): Family<OperationNames<typeof dataOperations | typeof resetOperations>> {
   const { memberOf, layout } = context;
   const { liveFolder } = layout.etcd;
   const stopped = async (member: string, signal: AbortSignal): Promise<DataOwner> => ({
@@ -40,7 +40,7 @@ export function dataFamily(context: ClusterContext): Family<NamesOf<typeof dataO
   });
   const commands = ({ member, tag }: AsideOp, argvs: (data: string, aside: string) => readonly (readonly string[])[]): string => {
     const found = memberOf(member);
-    return argvs(`${found.dataDir}/${liveFolder}`, asideOf(found, tag))
+    return argvs(`${found.dataDir}/${liveFolder}`, asidePath(found, tag))
       .map((argv) => `${found.machine.access.via} ${printArgv(argv)}`)
       .join(" && ");
   };
@@ -85,7 +85,7 @@ export function dataFamily(context: ClusterContext): Family<NamesOf<typeof dataO
       "data.flip": {
         perform: async ({ member, marker }, signal) => flip(await stoppedMember(member, context, signal), marker, signal),
         describe: ({ member, marker }) =>
-          `${memberOf(member).machine.access.via}: flip one bit in each "${marker}" in ${databaseOf(memberOf(member))}`,
+          `${memberOf(member).machine.access.via}: flip one bit in each "${marker}" in ${databasePath(memberOf(member))}`,
         needs: ({ member }) => [needsByteSearch(memberOf(member).machine)],
         undoTimer: byGuardian,
       },
@@ -113,34 +113,34 @@ function dataResidue({ view, nodes, memberOn, ignoreTags }: Leftovers): readonly
   );
 }
 
-function asideOf({ dataDir }: ClusterMember, tag: string): string {
+function asidePath({ dataDir }: ClusterMember, tag: string): string {
   return `${dataDir}/.${tag}`;
 }
 
-function databaseOf({ dataDir }: ClusterMember): string {
+function databasePath({ dataDir }: ClusterMember): string {
   return `${dataDir}/member/snap/db`;
 }
 
 async function setAside(member: DataOwner, tag: string, signal: AbortSignal): Promise<Json> {
   const { machine, dataDir } = member;
-  const path = asideOf(member, tag);
+  const path = asidePath(member, tag);
   const did = await call(member, "set_data_aside", [tag], say`setting etcd's data aside`, signal);
   if (did === "both") {
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
       say`on node "${machine.name}" "${path}" is already there, and "${dataDir}" holds data as well`,
       say`one of the two is from another run: move it away by hand after looking at both`,
     );
   }
-  const told: Readonly<Record<string, string>> = { already: "already aside", nothing: "nothing: there was no data" };
-  return { node: machine.name, path, did: told[did] ?? did };
+  const outcome: Readonly<Record<string, string>> = { already: "already aside", nothing: "nothing: there was no data" };
+  return { node: machine.name, path, did: outcome[did] ?? did };
 }
 
 async function copyAside(member: DataOwner, tag: string, signal: AbortSignal): Promise<Json> {
   const { machine, dataDir } = member;
-  const path = asideOf(member, tag);
-  const told = await call(member, "copy_data_aside", [tag, String(HEADROOM_KIB)], say`copying etcd's data`, signal);
-  const [did = "", first = "0", second = "0"] = told.split(" ");
+  const path = asidePath(member, tag);
+  const outcome = await call(member, "copy_data_aside", [tag, String(HEADROOM_KIB)], say`copying etcd's data`, signal);
+  const [did = "", first = "0", second = "0"] = outcome.split(" ");
   if (did === "absent") throw noData(member, dataDir);
   if (did === "space") throw noSpace(member, Number(first), Number(second));
   if (did === "already") return { node: machine.name, path, did: "already aside" };
@@ -154,12 +154,12 @@ async function bringBack(member: DataOwner, tag: string, signal: AbortSignal): P
 
 async function discardAside(member: DataOwner, tag: string, signal: AbortSignal): Promise<Json> {
   const did = await call(member, "discard_data_aside", [tag], say`removing etcd data that was set aside`, signal);
-  return { node: member.machine.name, path: asideOf(member, tag), did: did === "removed" ? "removed" : "nothing: nothing was aside" };
+  return { node: member.machine.name, path: asidePath(member, tag), did: did === "removed" ? "removed" : "nothing: nothing was aside" };
 }
 
 async function flip(member: ClusterMember, marker: string, signal: AbortSignal): Promise<Json> {
   const { machine } = member;
-  const database = databaseOf(member);
+  const database = databasePath(member);
   const found = await runScript(
     machine,
     FIND_MARKER,
@@ -169,7 +169,7 @@ async function flip(member: ClusterMember, marker: string, signal: AbortSignal):
   );
   if (found === "absent") throw noData(member, database);
   if (found.includes("broken"))
-    throw errorOf(
+    throw createError(
       "TOOL_MISSING",
       say`grep on node "${machine.name}" cannot search a database for where a text begins (-a, -b, -o)`,
       say`install GNU grep on the node`,
@@ -179,7 +179,7 @@ async function flip(member: ClusterMember, marker: string, signal: AbortSignal):
     .filter((line) => line !== "")
     .map(Number);
   if (offsets.length === 0) {
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
       say`"${database}" on node "${machine.name}" does not contain the marker "${marker}"`,
       say`write the marker and let etcd commit it (it does so every 100 ms) before its member is stopped`,
@@ -201,7 +201,7 @@ async function stoppedMember(name: string, context: ClusterContext, signal: Abor
   const runs = isRunning(scan, "etcd");
   if (!runs && !scan.manifests.includes("etcd")) return member;
   const why: Message = runs ? say`etcd runs there` : context.layout.etcd.keeper(member).whyItMayStart;
-  throw errorOf(
+  throw createError(
     "DATA_DIR_UNUSABLE",
     say`the etcd data of node "${machine.name}" must not be touched: ${why}`,
     say`stop member "${name}" first`,
@@ -217,7 +217,7 @@ async function call(
 ): Promise<string> {
   return runScript(
     machine,
-    `${movesOf(layout)}${DATA_FOLDER}${DATA_FUNCTIONS}\n"$@"`,
+    `${liveFolderPrefix(layout)}${DATA_FOLDER}${DATA_FUNCTIONS}\n"$@"`,
     [dataDir, name, ...args],
     { timeoutMs: LONG_MS, what },
     signal,
@@ -227,7 +227,7 @@ async function call(
 function noSpace({ machine }: ClusterMember, freeKib: number, neededKib: number): FiredrillError {
   const [free, needed] = [formatSize(freeKib * 1024), formatSize(neededKib * 1024)];
   const node = machine.name;
-  return errorOf(
+  return createError(
     "DATA_DIR_UNUSABLE",
     say`the disk of node "${node}" has ${free} free beside etcd's data and ${needed} are needed`,
     say`free some space on "${node}"`,
@@ -235,7 +235,7 @@ function noSpace({ machine }: ClusterMember, freeKib: number, neededKib: number)
 }
 
 function noData({ machine }: ClusterMember, path: string): FiredrillError {
-  return errorOf(
+  return createError(
     "DATA_DIR_UNUSABLE",
     say`there is no "${path}" on node "${machine.name}"`,
     say`the member has never been started, or its data was moved`,

@@ -1,7 +1,7 @@
 // Restoring a snapshot by a distribution's own procedure: on one member, which the others then join.
 
-import { errorOf } from "../../../../core/errors.ts";
-import { memberOf as memberIn } from "../../../../core/target/view.ts";
+import { createError } from "../../../../core/errors.ts";
+import { findMember as memberIn } from "../../../../core/target/view.ts";
 import { needsPrograms } from "../../../../nodes/access/node-needs.ts";
 import type { ResetProcedures } from "../../../../nodes/layouts/layout.ts";
 import { needsNothing } from "../../../../operations/op-table.ts";
@@ -27,7 +27,7 @@ export function resetEntries(
   const { memberOf, layout } = context;
   const procedures = (): ResetProcedures => {
     if (layout.etcd.reset !== undefined) return layout.etcd.reset;
-    throw errorOf("TARGET_LACKS_CAPABILITY", say`this cluster has no restore procedure of its own`, say`make the plan again`);
+    throw createError("TARGET_LACKS_CAPABILITY", say`this cluster has no restore procedure of its own`, say`make the plan again`);
   };
   return {
     "data.reset": {
@@ -57,7 +57,7 @@ export function resetEntries(
         const from = monoMs();
         const { machine } = await stopped(member, signal);
         await procedures().join(machine, memberOf(first).machine, signal);
-        await untilVoter(member, context, procedures().log, signal);
+        await waitForVoter(member, context, procedures().log, signal);
         await procedures().joined(machine, signal);
         return { node: machine.name, tookMs: Math.round(monoMs() - from) };
       },
@@ -69,10 +69,10 @@ export function resetEntries(
   };
 }
 
-async function untilVoter(name: string, { readState: look }: ClusterContext, log: string, signal: AbortSignal): Promise<void> {
+async function waitForVoter(name: string, { readState: readState }: ClusterContext, log: string, signal: AbortSignal): Promise<void> {
   using budget = deadline(say`${name} joining`, JOIN_MS, signal);
   const votes = async (within: AbortSignal): Promise<true | undefined> => {
-    const view = await look(within);
+    const view = await readState(within);
     const member = memberIn(view, name);
     // A member that founded its own cluster also responds, but isn't in the leader's member list.
     return view.leader !== null &&
@@ -87,7 +87,7 @@ async function untilVoter(name: string, { readState: look }: ClusterContext, log
     await poll(votes, { everyMs: POLL_EVERY_MS, signal: budget.signal });
   } catch (error) {
     if (!budget.expired()) throw error;
-    throw errorOf(
+    throw createError(
       "NOT_ACCOMPLISHED",
       say`"${name}" has not joined the restored cluster after ${formatDuration(JOIN_MS)}`,
       say`read ${log} on that server`,

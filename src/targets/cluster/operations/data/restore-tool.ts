@@ -3,12 +3,12 @@
 import { randomUUID } from "node:crypto";
 import { machine as processor } from "node:os";
 import { basename } from "node:path";
-import { errorOf, FiredrillError } from "../../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../../core/errors.ts";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
 import { snapshotTool } from "../../../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../../../system/assets/etcd-probe.ts";
-import { minorOf } from "../../../../system/assets/etcd-probe.ts";
+import { minorVersion } from "../../../../system/assets/etcd-probe.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
@@ -43,20 +43,20 @@ export async function findRestoreTool(
 ): Promise<RestoreTool | NoRestoreTool> {
   const { machine, dataDir } = member;
   const { image, whyNoImage, version: own } = await context.layout.etcd.keeper(member).program(signal);
-  const minor = own === null ? null : minorOf(own);
+  const minor = own === null ? null : minorVersion(own);
   // Up to 3.5 etcdctl does all that etcdutl does, and the images of 3.4 and many of 3.5 hold nothing else.
   const program = minor === "3.4" || minor === "3.5" ? "etcdctl" : "etcdutl";
   const tried: Text[] = [];
 
-  const onPath = await versionOf(machine, [program], signal);
-  if (onPath !== null && minor !== null && minorOf(onPath) === minor)
+  const onPath = await toolVersion(machine, [program], signal);
+  if (onPath !== null && minor !== null && minorVersion(onPath) === minor)
     return { source: `${program} ${onPath} on the node's PATH`, program: `${program} ${onPath}`, ready: async () => [program] };
   const wanted = minor === null ? program : `${program} ${minor}`;
   tried.push(onPath === null ? say`no ${wanted} on its PATH` : say`${`${program} ${onPath}`} on its PATH instead of ${wanted}`);
 
   if (image !== null) {
-    const argv = await inImage(machine, image, program, signal);
-    const version = await versionOf(machine, argv([]), signal);
+    const argv = await imageCommand(machine, image, program, signal);
+    const version = await toolVersion(machine, argv([]), signal);
     if (version !== null) {
       const source = `${program} ${version} of the node's image ${image}, run by containerd`;
       return {
@@ -67,7 +67,7 @@ export async function findRestoreTool(
     }
     tried.push(say`none that ctr can run in its image ${image}`);
   } else if (whyNoImage !== null) tried.push(whyNoImage);
-  const brought = await runnersOwn(machine, context, minor, signal);
+  const brought = await runnerRestoreTool(machine, context, minor, signal);
   return "lacks" in brought
     ? {
         lacks: joinTexts([...tried, brought.lacks], ";"),
@@ -76,7 +76,7 @@ export async function findRestoreTool(
     : brought;
 }
 
-async function runnersOwn(
+async function runnerRestoreTool(
   machine: NodeMachine,
   context: ClusterContext,
   minor: string | null,
@@ -84,10 +84,10 @@ async function runnersOwn(
 ): Promise<RestoreTool | Pick<NoRestoreTool, "lacks">> {
   const tools = await ownTools(context, signal);
   if (tools === null) return { lacks: say`this machine has no etcd either` };
-  if (minor !== null && minorOf(tools.version) !== minor) return { lacks: say`this machine has etcd ${tools.version}` };
+  if (minor !== null && minorVersion(tools.version) !== minor) return { lacks: say`this machine has etcd ${tools.version}` };
   const local = snapshotTool(tools);
-  const there = await runScript(machine, "uname -m", [], { timeoutMs: ASK_MS, what: say`asking for the processor` }, signal);
-  if (there !== processor()) return { lacks: say`this machine's is for ${processor()}, and the node is ${there}` };
+  const nodeArch = await runScript(machine, "uname -m", [], { timeoutMs: ASK_MS, what: say`asking for the processor` }, signal);
+  if (nodeArch !== processor()) return { lacks: say`this machine's is for ${processor()}, and the node is ${nodeArch}` };
   const program = basename(local);
   const brought = `${RESTORE_FILES}/${program}`;
   return {
@@ -97,7 +97,7 @@ async function runnersOwn(
       await machine.access.sendFile(local, brought, within);
       await runScript(machine, 'chmod 700 "$1"', [brought], { timeoutMs: ASK_MS, what: say`bringing ${program}` }, within);
       // The folder may forbid execution, so test the program first.
-      if ((await versionOf(machine, [brought], within)) !== null) return [brought];
+      if ((await toolVersion(machine, [brought], within)) !== null) return [brought];
       throw noRestoreTool(machine, {
         lacks: say`${local} of this machine does not run there`,
         cure: say`put ${program} on the PATH of ${machine.name}`,
@@ -118,7 +118,7 @@ export async function ownTools(context: ClusterContext, signal: AbortSignal): Pr
 }
 
 export function noRestoreTool({ name }: Pick<NodeMachine, "name">, { lacks, cure }: NoRestoreTool): FiredrillError {
-  return errorOf("TOOL_MISSING", say`nothing on node "${name}" can restore a snapshot: ${lacks}`, cure);
+  return createError("TOOL_MISSING", say`nothing on node "${name}" can restore a snapshot: ${lacks}`, cure);
 }
 
 /** Arguments that bind-mount a node folder into a container. */
@@ -127,7 +127,7 @@ function bind(folder: string, how: "ro" | "rw"): readonly string[] {
 }
 
 /** Builds commands that run in the image without a network, each with a unique container name. */
-async function inImage(
+async function imageCommand(
   machine: NodeMachine,
   image: string,
   program: string,
@@ -150,7 +150,7 @@ async function inImage(
 }
 
 /** The tool's version; null if it is missing or doesn't run. */
-async function versionOf(machine: NodeMachine, argv: readonly string[], signal: AbortSignal): Promise<string | null> {
+async function toolVersion(machine: NodeMachine, argv: readonly string[], signal: AbortSignal): Promise<string | null> {
   const { exitCode, stdout } = await machine.access.script('"$@" version', argv, { timeoutMs: ASK_MS }, signal);
   return exitCode === 0 ? (/^etcd(?:utl|ctl) version: v?(\S+)/m.exec(stdout)?.[1] ?? null) : null;
 }

@@ -3,13 +3,13 @@
 
 import { rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { errorOf, FiredrillError } from "../../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../../core/errors.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import type { NodeMachine, NodeResult } from "../../../../nodes/access/node-access.ts";
 import { needsNodeSpace } from "../../../../nodes/access/node-needs.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
 import { RESTORE_TOOL, snapshotBytes } from "../../../../operations/etcd/snapshot/needs.ts";
-import { raisedFirst, raiseSnapshot } from "../../../../operations/etcd/snapshot/raise.ts";
+import { planRaisedRestore, raiseSnapshot } from "../../../../operations/etcd/snapshot/raise.ts";
 import type { Found, NeedCheck } from "../../../../operations/need-checks.ts";
 import { printArgv } from "../../../../system/exec.ts";
 import { type Message, say } from "../../../../text/say.ts";
@@ -18,7 +18,7 @@ import { formatSize, timeForSize } from "../../../../util/size.ts";
 import type { ClusterContext, ClusterMember, Places } from "../../context.ts";
 import { clusterTools } from "../snapshots/cluster-tools.ts";
 import { findRestoreTool, noRestoreTool, type RestoreTool } from "./restore-tool.ts";
-import { CLEAN_RESTORE, FINISH_RESTORE, movesOf, PREPARE_RESTORE, RESTORE_FILES, RESTORE_PART } from "./scripts.ts";
+import { CLEAN_RESTORE, FINISH_RESTORE, liveFolderPrefix, PREPARE_RESTORE, RESTORE_FILES, RESTORE_PART } from "./scripts.ts";
 
 type RestoreOp = OpOf<"data.restore">;
 
@@ -37,7 +37,7 @@ export async function restoreData(op: RestoreOp, member: ClusterMember, context:
   const { machine, dataDir } = member;
   // Fallback for a tool without --bump-revision. Built first because it also validates `op`.
   const raised = join(context.dir, `raised-${machine.name}.db`);
-  const without = raisedFirst(op, raised, false);
+  const without = planRaisedRestore(op, raised, false);
   const restore = async (timeoutMs: number): Promise<Json> => {
     const tool = await findRestoreTool(member, context, signal);
     if ("lacks" in tool) throw noRestoreTool(machine, tool);
@@ -52,7 +52,7 @@ export async function restoreData(op: RestoreOp, member: ClusterMember, context:
       await machine.access.sendFile(raised, SNAPSHOT, signal);
       result = await run(without.restore);
     }
-    if (result.exitCode !== 0) throw failed(machine, tool, result);
+    if (result.exitCode !== 0) throw restoreError(machine, tool, result);
     await runScript(machine, FINISH_RESTORE, [dataDir], { timeoutMs: SHORT_MS, what: say`putting the restored data in place` }, signal);
     const { argv, tookMs } = result;
     return { node: machine.name, argv, tool: tool.source, tookMs, path: dataDir, revisionBumpedBy: op.bumpRevision };
@@ -74,9 +74,9 @@ export async function withSnapshotOn(
 ): Promise<Json> {
   const { machine, dataDir } = member;
   const snapshot = await stat(file).catch(() => null);
-  if (snapshot === null) throw errorOf("SNAPSHOT_INVALID", say`there is no snapshot "${file}"`, say`save one first`);
+  if (snapshot === null) throw createError("SNAPSHOT_INVALID", say`there is no snapshot "${file}"`, say`save one first`);
   const script = (text: string, what: Message, args: readonly string[]): Promise<string> =>
-    runScript(machine, `${movesOf(layout)}${text}`, args, { timeoutMs: SHORT_MS, what }, signal);
+    runScript(machine, `${liveFolderPrefix(layout)}${text}`, args, { timeoutMs: SHORT_MS, what }, signal);
   try {
     await prepare(member, restoreBytes(snapshot.size), script);
     await machine.access.sendFile(file, SNAPSHOT, signal);
@@ -121,11 +121,11 @@ async function prepare(
   neededBytes: number,
   script: (text: string, what: Message, args: readonly string[]) => Promise<string>,
 ): Promise<void> {
-  const told = await script(PREPARE_RESTORE, say`making room for a restore`, [dataDir, String(Math.ceil(neededBytes / 1024))]);
-  const [did = "", freeKib = "0", neededKib = "0"] = told.split(" ");
+  const output = await script(PREPARE_RESTORE, say`making room for a restore`, [dataDir, String(Math.ceil(neededBytes / 1024))]);
+  const [did = "", freeKib = "0", neededKib = "0"] = output.split(" ");
   const node = machine.name;
   if (did === "holds") {
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
       say`"${dataDir}" on node "${node}" holds data: a snapshot is not restored over it`,
       say`set the data of "${node}" aside first`,
@@ -133,7 +133,7 @@ async function prepare(
   }
   if (did === "space") {
     const [free, needed] = [formatSize(Number(freeKib) * 1024), formatSize(Number(neededKib) * 1024)];
-    throw errorOf(
+    throw createError(
       "DATA_DIR_UNUSABLE",
       say`the disk of node "${node}" has ${free} free and a restore needs ${needed}`,
       say`free some space on "${node}"`,
@@ -141,12 +141,12 @@ async function prepare(
   }
 }
 
-function failed(machine: NodeMachine, tool: RestoreTool, { exitCode, stderr }: NodeResult): FiredrillError {
+function restoreError(machine: NodeMachine, tool: RestoreTool, { exitCode, stderr }: NodeResult): FiredrillError {
   const lines = stderr.trim().split("\n");
-  const told = lines.filter((line) => line.startsWith("Error:")).join("; ") || lines.slice(-3).join("; ");
-  const code = /hash|sha256|snapshot file/i.test(told) ? "SNAPSHOT_INVALID" : "TOOL_FAILED";
-  const what: Message = say`restoring on node "${machine.name}" with ${tool.program} ended with exit code ${exitCode}: ${told}`;
-  return errorOf(code, what, say`verify the snapshot first: the drill etcd-snapshot does`);
+  const output = lines.filter((line) => line.startsWith("Error:")).join("; ") || lines.slice(-3).join("; ");
+  const code = /hash|sha256|snapshot file/i.test(output) ? "SNAPSHOT_INVALID" : "TOOL_FAILED";
+  const what: Message = say`restoring on node "${machine.name}" with ${tool.program} ended with exit code ${exitCode}: ${output}`;
+  return createError(code, what, say`verify the snapshot first: the drill etcd-snapshot does`);
 }
 
 /** Requirements for restoring `snapshot` on a node: a tool, and space next to the existing data. */

@@ -12,7 +12,7 @@ export const RESTORE_PART = ".firedrill-restore";
 export const RESTORE_FILES: string = `${OWN}/restore`;
 
 /** Script prefix that sets the layout's live data folder. */
-export function movesOf({ etcd }: Layout): string {
+export function liveFolderPrefix({ etcd }: Layout): string {
   return `fd_moves=${etcd.liveFolder}\n`;
 }
 

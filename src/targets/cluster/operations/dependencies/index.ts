@@ -1,22 +1,22 @@
 // Cuts a node, or some of its pods, off from a dependency.
 
-import { errorOf } from "../../../../core/errors.ts";
+import { createError } from "../../../../core/errors.ts";
 import { NODE_NETWORK } from "../../../../core/kube/traffic.ts";
 import type { dependencyOperations } from "../../../../core/operations/dependencies.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
-import { recorded } from "../../../../core/records/recorded.ts";
+import { recordField } from "../../../../core/records/recorded.ts";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
-import { needsPacketFilter, needsPrograms, noneOf } from "../../../../nodes/access/node-needs.ts";
+import { joinMissing, needsPacketFilter, needsPrograms } from "../../../../nodes/access/node-needs.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
 import { OUTAGES, ruleComment } from "../../../../nodes/layouts/own-paths.ts";
-import { allOf, type NeedCheck } from "../../../../operations/need-checks.ts";
+import { joinWithAnd, type NeedCheck } from "../../../../operations/need-checks.ts";
 import { say } from "../../../../text/say.ts";
 import type { Places } from "../../context.ts";
 import { clusterMachineReader } from "../../inspect/machine-reader.ts";
-import { byGuardian, type Family, type NamesOf } from "../family.ts";
+import { byGuardian, type Family, type OperationNames } from "../family.ts";
 import { LIFE_S } from "../network/delays.ts";
 import { filterFor } from "../network/rules.ts";
-import { directionsOf, outageRules } from "./outage-rules.ts";
+import { cutDirections, outageRules } from "./outage-rules.ts";
 import { ADD_RULES, OUTAGE_FUNCTIONS, RESTORE, START_HOLDER } from "./scripts.ts";
 
 type Cut = OpOf<"dependency.cut">;
@@ -25,13 +25,13 @@ const ADD_MS = 30_000;
 /** One script restores all pods of a node. */
 const RESTORE_MS = 120_000;
 
-export function dependencyFamily(places: Places): Family<NamesOf<typeof dependencyOperations>> {
+export function dependencyFamily(places: Places): Family<OperationNames<typeof dependencyOperations>> {
   const { machineOf } = places;
   return {
     operations: {
       "dependency.cut": {
         perform: async (op, signal) => {
-          const networks = await networksOf(op, places, signal);
+          const networks = await targetNetworks(op, places, signal);
           for (const network of networks) await cutNetwork(machineOf(op.node), network, op, signal);
           return { node: op.node, addresses: op.addresses, networks };
         },
@@ -61,7 +61,7 @@ export function dependencyFamily(places: Places): Family<NamesOf<typeof dependen
         nodes.flatMap((found) =>
           tagsIn(found, OUTAGES).map((tag) => ({
             kind: "dependency-cut",
-            ...recorded("what", say`rules of the step ${tag} cut off a dependency on ${found.node}`),
+            ...recordField("what", say`rules of the step ${tag} cut off a dependency on ${found.node}`),
             fix: [{ op: "dependency.restore", tag, node: found.node }],
           })),
         ),
@@ -70,12 +70,12 @@ export function dependencyFamily(places: Places): Family<NamesOf<typeof dependen
 }
 
 /** The kernel reuses namespace ids, so check that each still belongs to its pod. */
-async function networksOf({ node, pods }: Cut, places: Places, signal: AbortSignal): Promise<readonly string[]> {
+async function targetNetworks({ node, pods }: Cut, places: Places, signal: AbortSignal): Promise<readonly string[]> {
   if (pods.length === 0) return [NODE_NETWORK];
   const now = await clusterMachineReader(places).traffic.networks(node, signal);
   const gone = pods.find(({ name, network }) => !now.some(({ id, pod }) => id === network && pod === name));
   if (gone === undefined) return pods.map(({ network }) => network);
-  throw errorOf(
+  throw createError(
     "NOTHING_PICKED",
     say`pod "${gone.name}" stopped before it could be cut off`,
     say`run the drill again when its pods are stable`,
@@ -97,7 +97,7 @@ function describeCut(op: Cut): string {
   const what = op.protocol === "any" ? "traffic" : op.protocol.toUpperCase();
   const ports = op.ports.length === 0 ? "" : ` port ${op.ports.join(", ")}`;
   const whose = op.pods.length === 0 ? "the node and its pods" : op.pods.map(({ name }) => name).join(", ");
-  return `${verb} ${what} ${directionsOf(op).join(" and ")} ${op.names.join(", ")}${ports} for ${whose} (comment ${ruleComment(op.tag)})`;
+  return `${verb} ${what} ${cutDirections(op).join(" and ")} ${op.names.join(", ")}${ports} for ${whose} (comment ${ruleComment(op.tag)})`;
 }
 
 function needsHolding({ name, access }: NodeMachine): NeedCheck {
@@ -108,7 +108,7 @@ function needsHolding({ name, access }: NodeMachine): NeedCheck {
     find: async (signal) => {
       const { holdLacks } = await access.tools(signal);
       if (holdLacks.length === 0) return { ok: true, found: "found" };
-      return { ok: false, found: say`there is no ${noneOf(holdLacks)}`, cure: say`install ${allOf(holdLacks)} on the node` };
+      return { ok: false, found: say`there is no ${joinMissing(holdLacks)}`, cure: say`install ${joinWithAnd(holdLacks)} on the node` };
     },
   };
 }

@@ -63,7 +63,7 @@ export function peerRules(addresses: readonly string[], ports: readonly number[]
 }
 
 /** Rules that spare Firedrill's connections to a node, and those that pass through it to others (`onwards`). */
-export function ownWayRules(here: readonly OwnConnection[], onwards: readonly OwnConnection[]): readonly FilterRule[] {
+export function ownConnectionRules(here: readonly OwnConnection[], onwards: readonly OwnConnection[]): readonly FilterRule[] {
   const all = [
     ...here.flatMap(({ client, port, lastPort }): readonly FilterRule[] => {
       const ports = { number: port, ...(lastPort !== undefined && { last: lastPort }) };

@@ -6,9 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { kubeadmPlaces, operationsOn } from "../../../../../test/support/cluster-places.ts";
-import { fakeFilters, linesOf, NFT, program, RESTORE } from "../../../../../test/support/fake-filters.ts";
+import { fakeFilters, NFT, program, RESTORE, readNonEmptyLines } from "../../../../../test/support/fake-filters.ts";
 import { type FakeNode, fakeNode } from "../../../../../test/support/fake-node.ts";
-import { errorOf } from "../../../../core/errors.ts";
+import { createError } from "../../../../core/errors.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import type { Pod } from "../../../../core/kube/objects.ts";
 import type { Op } from "../../../../core/operations/index.ts";
@@ -37,7 +37,7 @@ const machineOf = (name: string): NodeMachine => {
   return machine;
 };
 const perform = (op: Op): Promise<Json> => operationsOn(machines).perform(op, signal);
-const rulesOf = (name: string): readonly string[] => linesOf(join(root, name));
+const rulesOf = (name: string): readonly string[] => readNonEmptyLines(join(root, name));
 const marker = (name: string): string => join(root, `${name}-firedrill-cuts`);
 const cut = (from: string, to: string, is = true): LinkState => ({ from, to, cut: is, delayMs: 0, jitterMs: 0, rateBytes: 0 });
 
@@ -141,9 +141,9 @@ test("nft rules use their own table, are deleted by handle, and the last one rem
   await perform({ op: "links.set", links: [cut("cp-1", "cp-12")] });
   await perform({ op: "links.set", links: [cut("cp-1", "cp-12")] });
   await perform({ op: "network.cut", tag: TAG, cuts: [{ node: "cp-12", peers: ["worker-1"], ports: [] }] });
-  expect(linesOf(join(root, "cp-12.nft"))).toHaveLength(6);
+  expect(readNonEmptyLines(join(root, "cp-12.nft"))).toHaveLength(6);
   expect(await perform({ op: "links.set", links: [cut("cp-1", "cp-12", false)] })).toMatchObject({ nodes: [{ packets: 4 }] });
-  expect(linesOf(join(root, "cp-12.nft"))).toHaveLength(4);
+  expect(readNonEmptyLines(join(root, "cp-12.nft"))).toHaveLength(4);
   expect(readFileSync(marker("cp-12"), "utf8")).toBe("nft\n");
   await perform({ op: "network.heal", tag: TAG, nodes: ["cp-12"] });
   expect(existsSync(join(root, "cp-12.nft"))).toBe(false);
@@ -164,7 +164,7 @@ test.each(["iptables", "nft"] as const)(
     own("worker-1", way("10.9.0.1", "10.0.0.5"));
     const cuts = [{ node: "cp-1", peers: ["cp-12", "worker-1"], ports: [] }];
     await perform({ op: "network.cut", tag: TAG, cuts });
-    const rules = filter === "nft" ? linesOf(join(root, "cp-1.nft")) : rulesOf("cp-1");
+    const rules = filter === "nft" ? readNonEmptyLines(join(root, "cp-1.nft")) : rulesOf("cp-1");
     const spared = filter === "nft" ? / accept / : / -j ACCEPT$/;
     // The first matching rule wins.
     expect(rules.map((rule) => spared.test(rule))).toEqual([
@@ -181,7 +181,9 @@ test.each(["iptables", "nft"] as const)(
     const dropped = filter === "nft" ? 16 : 24;
     expect(await perform({ op: "network.heal", tag: TAG, nodes: ["cp-1"] })).toMatchObject({ nodes: [{ rules: 12, packets: dropped }] });
     await perform({ op: "network.cut", tag: TAG, cuts: [{ node: "cp-1", peers: ["cp-12"], ports: [6443] }] });
-    expect((filter === "nft" ? linesOf(join(root, "cp-1.nft")) : rulesOf("cp-1")).filter((rule) => spared.test(rule))).toEqual([]);
+    expect((filter === "nft" ? readNonEmptyLines(join(root, "cp-1.nft")) : rulesOf("cp-1")).filter((rule) => spared.test(rule))).toEqual(
+      [],
+    );
   },
 );
 
@@ -265,7 +267,7 @@ test("nodes are still cut when pods are too many or can't be listed, and the evi
   const many = Array.from({ length: 1001 }, (_, index) => podAt("cp-1", `10.1.${index >> 8}.${index & 255}`));
   expect(await cutWithPods(() => many)).toMatchObject({ nodes: [{ rules: 4, podsUncut: "tooMany" }] });
   const refuse = (): never => {
-    throw errorOf("KUBE_FORBIDDEN", say`no`);
+    throw createError("KUBE_FORBIDDEN", say`no`);
   };
   expect(await cutWithPods(refuse)).toMatchObject({ nodes: [{ rules: 4, podsUncut: "unlisted" }] });
 });

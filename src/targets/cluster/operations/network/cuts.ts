@@ -9,11 +9,11 @@ import { say } from "../../../../text/say.ts";
 import { deadline } from "../../../../util/clock.ts";
 import { groupBy } from "../../../../util/group-by.ts";
 import type { Json } from "../../../../util/json.ts";
-import type { ClusterContext, MachineOf } from "../../context.ts";
+import type { ClusterContext, MachineLookup } from "../../context.ts";
 import { apiPort, type PeerEnd, peerEnd } from "../../places.ts";
-import { linkComment, linkRules, ownWayRules, peerRules } from "./cut-rules.ts";
+import { linkComment, linkRules, ownConnectionRules, peerRules } from "./cut-rules.ts";
 import { clearDelays, isSlow, requireHolding, roundTrips, slowLinks } from "./delays.ts";
-import { frontOf, networksBehind } from "./node-routes.ts";
+import { frontAddresses, networksBehind } from "./node-routes.ts";
 import { listNodePods, type NodePods, peerPodNetworks } from "./peer-pods.ts";
 import { addRules, removeRules } from "./rules.ts";
 
@@ -33,12 +33,15 @@ export async function cutNetwork(op: OpOf<"network.cut">, context: ClusterContex
     fromApi: cut.peers.includes(HIDDEN_CONTROL_PLANE),
   }));
   const listed = context.kube ? await listNodePods(context.kube, signal) : [];
-  return onEach(cuts, async ({ machine, peers, ports, fromApi }) => {
+  return runOnEach(cuts, async ({ machine, peers, ports, fromApi }) => {
     const addresses = (
-      await Promise.all([cutOff(machine, peers, ports, context, signal), fromApi ? hiddenApi(machine, context, signal) : []])
+      await Promise.all([
+        addressesToCut(machine, peers, ports, context, signal),
+        fromApi ? hiddenApiAddresses(machine, context, signal) : [],
+      ])
     ).flat();
     const comment = ruleComment(op.tag);
-    const spared = await ownWay(machine, peers, ports, signal);
+    const spared = await sparedRules(machine, peers, ports, signal);
     const servers = fromApi ? (context.workers?.api.addresses ?? []) : [];
     const isPeer = ({ node, nodeAddresses }: NodePods): boolean =>
       node !== machine.name && (peers.some(({ name }) => name === node) || nodeAddresses.some((address) => servers.includes(address)));
@@ -51,22 +54,22 @@ export async function cutNetwork(op: OpOf<"network.cut">, context: ClusterContex
   });
 }
 
-export async function healNetwork(op: OpOf<"network.heal">, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
-  return onEach(op.nodes.map(machineOf), async (machine) => {
+export async function healNetwork(op: OpOf<"network.heal">, machineOf: MachineLookup, signal: AbortSignal): Promise<Json> {
+  return runOnEach(op.nodes.map(machineOf), async (machine) => {
     const [state] = await removeRules(machine, [ruleComment(op.tag)], signal);
     return { node: machine.name, rules: state?.rules ?? 0, packets: state?.packets ?? 0 };
   });
 }
 
-export async function setLinks(links: readonly LinkState[], endOf: (member: string) => PeerEnd, signal: AbortSignal): Promise<Json> {
-  const nodes = [...groupBy(links, ({ to }) => to)].map(([to, into]) => ({ end: endOf(to), into }));
+export async function setLinks(links: readonly LinkState[], memberEnd: (member: string) => PeerEnd, signal: AbortSignal): Promise<Json> {
+  const nodes = [...groupBy(links, ({ to }) => to)].map(([to, into]) => ({ end: memberEnd(to), into }));
   for (const { end, into } of nodes) if (into.some(isSlow)) await requireHolding(end.machine, signal);
-  return onEach(nodes, async ({ end, into }) => {
+  return runOnEach(nodes, async ({ end, into }) => {
     const { machine } = end;
     const cut = into.filter((link) => link.cut).map(({ from }) => from);
-    const slow = into.filter(isSlow).map((link) => ({ ...link, ...endOf(link.from) }));
+    const slow = into.filter(isSlow).map((link) => ({ ...link, ...memberEnd(link.from) }));
     const clear = into.filter((link) => !link.cut && !isSlow(link)).map(({ from }) => from);
-    const wanted = cut.map((from) => ({ comment: linkComment(from), rules: linkRules(endOf(from).address, end.port) }));
+    const wanted = cut.map((from) => ({ comment: linkComment(from), rules: linkRules(memberEnd(from).address, end.port) }));
     if (wanted.length > 0) await addRules(machine, wanted, signal);
     const slowed = await slowLinks(end, slow, signal);
     // Done last, so that a link switching between cut and slow is never open in between.
@@ -78,8 +81,8 @@ export async function setLinks(links: readonly LinkState[], endOf: (member: stri
     } finally {
       await clearDelays(machine, [...clear, ...cut], signal);
     }
-    const told = { node: machine.name, cutFrom: cut, clearFrom: clear, packets };
-    return slow.length === 0 ? told : { ...told, slowFrom: slowed, roundTripMs: await roundTrips(end, slow, signal) };
+    const evidence = { node: machine.name, cutFrom: cut, clearFrom: clear, packets };
+    return slow.length === 0 ? evidence : { ...evidence, slowFrom: slowed, roundTripMs: await roundTrips(end, slow, signal) };
   });
 }
 
@@ -87,7 +90,7 @@ export async function setLinks(links: readonly LinkState[], endOf: (member: stri
  * Addresses to cut a node off from: its peers, their pods and, if every other control plane node is a peer, the API load balancer, which would
  * otherwise still reach them.
  */
-async function cutOff(
+async function addressesToCut(
   machine: NodeMachine,
   peers: readonly NodeMachine[],
   ports: Cut["ports"],
@@ -100,15 +103,19 @@ async function cutOff(
   const api = ports.length === 0 || others.some((other) => ports.includes(apiPort(other)));
   const all = others.length > 0 && others.every(({ name }) => peers.some((peer) => peer.name === name));
   const known = new Set(context.machines.map(({ address }) => address));
-  const front = api && all ? (await frontOf(machine, context.layout, signal)).filter((address) => !known.has(address)) : [];
+  const front = api && all ? (await frontAddresses(machine, context.layout, signal)).filter((address) => !known.has(address)) : [];
   const etcd = context.members.filter((member) => own.includes(member.machine.address)).map((member) => peerEnd(member).address);
   return [...new Set([...own, ...etcd, ...networks, ...front])];
 }
 
 /** The API servers, the pods behind them, and whatever the kubelet dials in their place. */
-async function hiddenApi(machine: NodeMachine, { workers, layout }: ClusterContext, signal: AbortSignal): Promise<readonly string[]> {
+async function hiddenApiAddresses(
+  machine: NodeMachine,
+  { workers, layout }: ClusterContext,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
   const servers = workers?.api.addresses ?? [];
-  const [networks, front] = await Promise.all([networksBehind(machine, servers, signal), frontOf(machine, layout, signal)]);
+  const [networks, front] = await Promise.all([networksBehind(machine, servers, signal), frontAddresses(machine, layout, signal)]);
   return [...new Set([...servers, ...networks, ...front])];
 }
 
@@ -116,12 +123,12 @@ async function hiddenApi(machine: NodeMachine, { workers, layout }: ClusterConte
  * Rules that keep Firedrill's connections open, to this node and through it as a jump host, since cutting them could not be undone. An unresponsive
  * peer gets none.
  */
-async function ownWay(
+async function sparedRules(
   machine: NodeMachine,
   peers: readonly NodeMachine[],
   ports: Cut["ports"],
   signal: AbortSignal,
-): Promise<ReturnType<typeof ownWayRules>> {
+): Promise<ReturnType<typeof ownConnectionRules>> {
   using limit = deadline(say`asking peers for our way in`, PEERS_MS, signal);
   const [here, ...there] = await Promise.all([
     machine.access.ownConnections(signal),
@@ -130,14 +137,14 @@ async function ownWay(
   signal.throwIfAborted();
   const own = new Set([machine.address, ...here.map(({ server }) => server)]);
   const touched = ({ port, lastPort }: OwnConnection): boolean => lastPort !== undefined || ports.length === 0 || ports.includes(port);
-  return ownWayRules(
+  return ownConnectionRules(
     here.filter(touched),
     there.flat().filter((each) => own.has(each.client) && touched(each)),
   );
 }
 
 /** Runs on all items in parallel, waits for all, then throws the first failure, if any. */
-async function onEach<T>(items: readonly T[], act: (item: T) => Promise<Json>): Promise<Json> {
+async function runOnEach<T>(items: readonly T[], act: (item: T) => Promise<Json>): Promise<Json> {
   const done = await Promise.allSettled(items.map((item) => act(item)));
   const failed = done.find((each) => each.status === "rejected");
   if (failed !== undefined) throw failed.reason;

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { nodeScript, operationsOn } from "../../../../../test/support/cluster-places.ts";
-import { fakeFilters, linesOf, NFT, program } from "../../../../../test/support/fake-filters.ts";
+import { fakeFilters, NFT, program, readNonEmptyLines } from "../../../../../test/support/fake-filters.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
 import type { LinkState } from "../../../../core/operations/network.ts";
 import type { NodeMachine, NodeTools } from "../../../../nodes/access/node-access.ts";
@@ -51,12 +51,14 @@ const link = (from: string, to: string, change: Partial<LinkState> = {}): LinkSt
   ...change,
 });
 const slow = (from: string, to: string, delayMs = 100): LinkState => link(from, to, { delayMs });
-const held = (name: string): readonly string[] => linesOf(join(root, `${name}.mangle`));
-const cut = (name: string): readonly string[] => linesOf(join(root, name));
+const held = (name: string): readonly string[] => readNonEmptyLines(join(root, `${name}.mangle`));
+const cut = (name: string): readonly string[] => readNonEmptyLines(join(root, name));
 const delays = (name: string): string => join(root, `${name}-delays`);
-const asked = (): readonly string[] => linesOf(join(root, "asked")).map((line) => line.replace(`${root}/`, ""));
+const asked = (): readonly string[] => readNonEmptyLines(join(root, "asked")).map((line) => line.replace(`${root}/`, ""));
 const alive = (): readonly string[] =>
-  linesOf(join(root, "pids")).filter((pid) => existsSync(`/proc/${pid}`) && !/\) Z/.test(readFileSync(`/proc/${pid}/stat`, "utf8")));
+  readNonEmptyLines(join(root, "pids")).filter(
+    (pid) => existsSync(`/proc/${pid}`) && !/\) Z/.test(readFileSync(`/proc/${pid}/stat`, "utf8")),
+  );
 
 /** A script as it would run on that node. */
 function here(name: string, text: string): string {
@@ -117,7 +119,7 @@ test("an identical delay is kept, and a different one restarts the holder", asyn
 test("clearing removes only that link's rules and process, is idempotent and cleans up dead holders", async () => {
   await set(slow("cp-1", "cp-3"), slow("cp-12", "cp-3"));
   await set(link("cp-1", "cp-3"));
-  expect(linesOf(join(root, "ended")), "asked to let go what it holds").toEqual(["cp-1"]);
+  expect(readNonEmptyLines(join(root, "ended")), "asked to let go what it holds").toEqual(["cp-1"]);
   expect(held("cp-3").map((rule) => /delay:[^"]+/.exec(rule)?.[0])).toEqual(["delay:cp-12", "delay:cp-12"]);
   expect(alive()).toHaveLength(1);
   for (const pid of alive()) process.kill(Number(pid), "SIGKILL");
@@ -172,7 +174,7 @@ test("nft delays use their own early chains, and the last rule removes the table
   program(root, "nft", NFT);
   build({ packetFilter: "nft" });
   await set(slow("cp-1", "cp-3"));
-  const rules = linesOf(join(root, "cp-3.nft")).map((rule) => rule.replaceAll(/\s+/g, " "));
+  const rules = readNonEmptyLines(join(root, "cp-3.nft")).map((rule) => rule.replaceAll(/\s+/g, " "));
   expect(rules).toEqual([
     'hold_input ip saddr 10.0.0.1 tcp dport 2380 counter packets 2 bytes 120 queue num 64768 bypass comment "firedrill:delay:cp-1" # handle 11',
     'hold_output ip daddr 10.0.0.1 tcp sport 2380 counter packets 2 bytes 120 queue num 64768 bypass comment "firedrill:delay:cp-1" # handle 12',
@@ -204,7 +206,7 @@ test("an undo timer clears a link's cuts and delays with the same functions", as
   const calls = ["cp-1", "cp-12"].map((from) => ({ node: "cp-3", what: `links.set ${from} to cp-3`, argv: ["clear_link", from] }));
   run("cp-3", `mkdir ${dir}; : > ${dir}/armed`);
   run("cp-3", undoTimerScript(dir, "firedrill-test", nodeScript(calls)).replaceAll("/etc/systemd/system", dir));
-  expect(linesOf(join(dir, "log"))).toEqual(["links.set cp-1 to cp-3: done", "links.set cp-12 to cp-3: done"]);
+  expect(readNonEmptyLines(join(dir, "log"))).toEqual(["links.set cp-1 to cp-3: done", "links.set cp-12 to cp-3: done"]);
   expect([held("cp-3"), cut("cp-3"), alive(), existsSync(delays("cp-3"))]).toEqual([[], [], [], false]);
 });
 

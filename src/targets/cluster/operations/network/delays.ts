@@ -1,7 +1,7 @@
 // Slows peer links: rules on the destination node queue the link's packets, and a process there delays each one. This covers both directions of new
 // and existing connections. An unserved queue lets everything pass, so the link recovers if the process dies.
 
-import { errorOf } from "../../../../core/errors.ts";
+import { createError } from "../../../../core/errors.ts";
 import type { LinkState } from "../../../../core/operations/network.ts";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
@@ -17,7 +17,7 @@ const DELAY_MS = 30_000;
 /** The process exits by itself after a day. This is a backstop in case the node has no undo timer. */
 export const LIFE_S = 86_400;
 /** After this the kernel retransmits the SYN (TCP_TIMEOUT_INIT) and the reply is ambiguous, so longer round trips aren't measured. */
-const LONGEST_ROUND_TRIP_MS = 1_000;
+const MAX_ROUND_TRIP_MS = 1_000;
 const CONNECT_S = 5;
 const CONNECT_MS = 15_000;
 
@@ -40,7 +40,7 @@ export function isSlow({ cut, delayMs, jitterMs, rateBytes }: LinkState): boolea
 export async function requireHolding({ name, access }: NodeMachine, signal: AbortSignal): Promise<void> {
   const { holdLacks } = await access.tools(signal);
   if (holdLacks.length === 0) return;
-  throw errorOf(
+  throw createError(
     "TARGET_LACKS_CAPABILITY",
     say`packets cannot be held on node "${name}", which lacks ${holdLacks.join(", ")}`,
     say`install what is missing, or leave out drills that need peerDelay`,
@@ -53,8 +53,8 @@ export async function slowLinks({ machine: into, port }: PeerEnd, links: readonl
   for (const { from, address, delayMs, jitterMs, rateBytes } of links) {
     const args = [from, ...[delayMs, jitterMs, rateBytes, LIFE_S].map(String)];
     const options = { timeoutMs: DELAY_MS, what: say`starting to hold packets` } as const;
-    const said = await runScript(into, START_DELAY, args, options, signal);
-    const queue = /^\d+$/.test(said) ? Number(said) : Number.NaN;
+    const output = await runScript(into, START_DELAY, args, options, signal);
+    const queue = /^\d+$/.test(output) ? Number(output) : Number.NaN;
     const [state] = await addRules(into, [{ comment: delayComment(from), rules: delayRules(address, port, queue) }], signal);
     slowed.push({ from, queue, rules: state?.rules ?? 0, delayMs });
   }
@@ -78,7 +78,7 @@ export async function clearDelays(into: NodeMachine, from: readonly string[], si
 }
 
 async function roundTrip(machine: NodeMachine, { address, port }: PeerEnd, oneWayMs: number, signal: AbortSignal): Promise<number | null> {
-  if (2 * oneWayMs >= LONGEST_ROUND_TRIP_MS) return null;
+  if (2 * oneWayMs >= MAX_ROUND_TRIP_MS) return null;
   try {
     const args = [address, `${port}`, `${CONNECT_S}`];
     const { exitCode, stdout } = await machine.access.script(CONNECT, args, { timeoutMs: CONNECT_MS }, signal);

@@ -2,15 +2,15 @@
 
 import { HIDDEN_CONTROL_PLANE } from "../../../../core/kube/node-pods.ts";
 import type { LinkState, networkOperations } from "../../../../core/operations/network.ts";
-import { recorded } from "../../../../core/records/recorded.ts";
+import { recordField } from "../../../../core/records/recorded.ts";
 import type { Residue } from "../../../../core/target/target.ts";
 import { needsPacketFilter } from "../../../../nodes/access/node-needs.ts";
 import { OUTAGES, ruleComment } from "../../../../nodes/layouts/own-paths.ts";
 import { linkResidue } from "../../../../operations/etcd/residue.ts";
 import { say } from "../../../../text/say.ts";
-import type { ClusterContext, MachineOf } from "../../context.ts";
+import type { ClusterContext, MachineLookup } from "../../context.ts";
 import { type PeerEnd, peerEnd } from "../../places.ts";
-import { byGuardian, type Family, type Leftovers, type NamesOf } from "../family.ts";
+import { byGuardian, type Family, type Leftovers, type OperationNames } from "../family.ts";
 import { delayComment, linkComment } from "./cut-rules.ts";
 import { cutNetwork, healNetwork, setLinks } from "./cuts.ts";
 import { DELAY_FUNCTIONS } from "./delay-scripts.ts";
@@ -19,24 +19,31 @@ import { HEAL_FUNCTIONS } from "./rules-scripts.ts";
 
 const CUT = { cut: true, delayMs: 0, jitterMs: 0, rateBytes: 0 } as const;
 
-export function networkFamily(context: ClusterContext): Family<NamesOf<typeof networkOperations>> {
+export function networkFamily(context: ClusterContext): Family<OperationNames<typeof networkOperations>> {
   const { machineOf, memberOf } = context;
   /** Peer links are named by member; all other network operations use machine names. */
-  const hostOf: MachineOf = (member) => memberOf(member).machine;
-  const endOf = (member: string): PeerEnd => peerEnd(memberOf(member));
+  const memberMachine: MachineLookup = (member) => memberOf(member).machine;
+  const memberEnd = (member: string): PeerEnd => peerEnd(memberOf(member));
   return {
     operations: {
       "links.set": {
-        perform: ({ links }, signal) => setLinks(links, endOf, signal),
+        perform: ({ links }, signal) => setLinks(links, memberEnd, signal),
         describe: ({ links }) =>
           links
-            .map((link) => `${hostOf(link.to).access.via}: ${describeLink(link, endOf(link.from).address, endOf(link.to).port)}`)
+            .map(
+              (link) =>
+                `${memberMachine(link.to).access.via}: ${describeLink(link, memberEnd(link.from).address, memberEnd(link.to).port)}`,
+            )
             .join("; "),
-        needs: ({ links }) => links.map(({ to }) => needsPacketFilter(hostOf(to))),
+        needs: ({ links }) => links.map(({ to }) => needsPacketFilter(memberMachine(to))),
         undoTimer: ({ links }) => {
           if (links.some((link) => link.cut || isSlow(link))) return null;
           return {
-            calls: links.map(({ from, to }) => ({ node: hostOf(to).name, what: `links.set ${from} to ${to}`, argv: ["clear_link", from] })),
+            calls: links.map(({ from, to }) => ({
+              node: memberMachine(to).name,
+              what: `links.set ${from} to ${to}`,
+              argv: ["clear_link", from],
+            })),
           };
         },
       },
@@ -95,7 +102,7 @@ function cutResidue({ nodes, ignored, tagsIn }: Leftovers): readonly Residue[] {
   }
   return [...byTag].map(([tag, on]) => ({
     kind: "network-cut",
-    ...recorded("what", say`rules of the step ${tag} drop packets on ${on.join(", ")}`),
+    ...recordField("what", say`rules of the step ${tag} drop packets on ${on.join(", ")}`),
     fix: [{ op: "network.heal", tag, nodes: on }],
   }));
 }

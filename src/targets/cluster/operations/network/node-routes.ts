@@ -37,14 +37,14 @@ export function parseRoutes(text: string, addresses: readonly string[]): readonl
 }
 
 /** The addresses at which this node's kubelet reaches the API. Excludes the node's own, since cutting them would break local traffic. */
-export async function frontOf(machine: NodeMachine, { paths }: Layout, signal: AbortSignal): Promise<readonly string[]> {
-  const told = await runScript(
+export async function frontAddresses(machine: NodeMachine, { paths }: Layout, signal: AbortSignal): Promise<readonly string[]> {
+  const output = await runScript(
     machine,
     FRONT,
     [paths.kubeletServer],
     { timeoutMs: ASK_MS, what: say`reading the kubelet's configuration` },
     signal,
   );
-  const own = new Set([...told.matchAll(/ inet6? ([\da-f.:]+)/g)].map(([, address]) => address));
-  return [...new Set(told.split("\n").filter((line) => isIP(line) !== 0 && !isLocalHost(line) && !own.has(line)))];
+  const own = new Set([...output.matchAll(/ inet6? ([\da-f.:]+)/g)].map(([, address]) => address));
+  return [...new Set(output.split("\n").filter((line) => isIP(line) !== 0 && !isLocalHost(line) && !own.has(line)))];
 }

@@ -4,7 +4,7 @@ import { FiredrillError } from "../../../../core/errors.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
 import type { Node, Pod } from "../../../../core/kube/objects.ts";
 import { groupBy } from "../../../../util/group-by.ts";
-import { inNetworks, isAddress, isNetwork } from "../../../../util/ip.ts";
+import { isAddress, isNetwork, networkMatcher } from "../../../../util/ip.ts";
 
 type AddressedNode = Node & {
   readonly spec?: { readonly podCIDRs?: readonly string[] };
@@ -56,11 +56,11 @@ export function peerPodNetworks(
   const peers = all.filter(isPeer);
   const kept = all.flatMap((each) => (isPeer(each) ? [] : [...each.nodeAddresses, ...each.podAddresses]));
   const usesRanges =
-    all.some((each) => each.podAddresses.length > 0) && all.every((each) => each.podAddresses.every(inNetworks(each.ranges)));
+    all.some((each) => each.podAddresses.length > 0) && all.every((each) => each.podAddresses.every(networkMatcher(each.ranges)));
   const ranges = (usesRanges ? peers.flatMap((each) => each.ranges) : []).filter(
-    (range) => !covered.includes(range) && !kept.some(inNetworks([range])),
+    (range) => !covered.includes(range) && !kept.some(networkMatcher([range])),
   );
-  const isCovered = inNetworks([...covered.filter(isNetwork), ...ranges]);
+  const isCovered = networkMatcher([...covered.filter(isNetwork), ...ranges]);
   const isKept = new Set(kept);
   const single = peers.flatMap((each) => each.podAddresses).filter((address) => !isCovered(address) && !isKept.has(address));
   return [...new Set([...ranges, ...single])];

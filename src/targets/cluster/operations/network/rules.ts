@@ -2,7 +2,7 @@
 // chains (mangle for queues); with nft into Firedrill's own table, whose chains run first. Either way they precede rules that accept established
 // connections. Queues precede drops, because a released packet skips the rest of its table.
 import { isIPv6 } from "node:net";
-import { errorOf } from "../../../../core/errors.ts";
+import { createError } from "../../../../core/errors.ts";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
 import { CUTS_MARKER, NFT_TABLE } from "../../../../nodes/layouts/own-paths.ts";
@@ -56,7 +56,7 @@ export async function filterFor(machine: NodeMachine, wanted: readonly TaggedRul
   const queues = wanted.some(({ rules }) => rules.some(({ queue }) => queue !== undefined));
   const packetFilter = queues ? (tools.holdFilter ?? tools.packetFilter) : tools.packetFilter;
   if (packetFilter === null) {
-    throw errorOf(
+    throw createError(
       "TARGET_LACKS_CAPABILITY",
       say`node "${machine.name}" has neither iptables nor nft`,
       say`install one of them on the node, or leave out drills that cut the network`,
@@ -89,7 +89,7 @@ export async function addRules(machine: NodeMachine, wanted: readonly TaggedRule
   for (const each of wanted) {
     const state = await countRules(machine, each.comment, signal);
     if (state.rules !== each.rules.length) {
-      throw errorOf(
+      throw createError(
         "TOOL_FAILED",
         say`node "${machine.name}" has ${state.rules} packet filter rules "${each.comment}" instead of ${each.rules.length}`,
         say`see what takes them away: ${`${machine.access.via} ${packetFilter === "nft" ? "nft list ruleset" : "iptables-save"}`}`,
@@ -112,7 +112,7 @@ export async function removeRules(machine: NodeMachine, comments: readonly strin
 async function countRules(machine: NodeMachine, comment: string, signal: AbortSignal): Promise<RulesState> {
   const listed = await runScript(machine, COUNT, [comment], { timeoutMs: RULES_MS, what: say`listing packet filter rules` }, signal);
   const lines = listed.split("\n").filter((line) => line !== "");
-  return { comment, rules: lines.length, packets: lines.reduce((sum, line) => sum + packetsOf(line), 0) };
+  return { comment, rules: lines.length, packets: lines.reduce((sum, line) => sum + rulePackets(line), 0) };
 }
 
 /** Input for iptables-restore: each rule at the top of its chain, one transaction per address family. */
@@ -126,7 +126,7 @@ function iptablesCalls(tagged: readonly TaggedRules[]): readonly { readonly argv
     { program: "ip6tables-restore", v6: true },
   ].flatMap(({ program, v6 }) => {
     const tables = (["mangle", "filter"] as const).flatMap((table) => {
-      const own = all.filter(({ rule }) => isSix(rule.address) === v6 && (rule.queue !== undefined) === (table === "mangle"));
+      const own = all.filter(({ rule }) => isIPv6Network(rule.address) === v6 && (rule.queue !== undefined) === (table === "mangle"));
       return own.length === 0 ? [] : [`*${table}`, ...own.map(({ comment, rule }) => iptablesLine(comment, rule)), "COMMIT"];
     });
     return tables.length === 0 ? [] : [{ argv: [program, "-w", "10", "--noflush"], input: `${tables.join("\n")}\n` }];
@@ -159,7 +159,7 @@ function iptablesLine(comment: string, { chain, match, address, port, protocol, 
 }
 
 function nftLine(comment: string, { chain, match, address, port, protocol, refuse, queue, pass }: FilterRule): string {
-  const end = `${isSix(address) ? "ip6" : "ip"} ${match === "from" ? "saddr" : "daddr"} ${address}`;
+  const end = `${isIPv6Network(address) ? "ip6" : "ip"} ${match === "from" ? "saddr" : "daddr"} ${address}`;
   const anyPort = protocol === undefined ? "" : ` meta l4proto ${protocol}`;
   const stop = refuse === true ? `reject${protocol === "tcp" ? " with tcp reset" : ""}` : "drop";
   const only = port === null ? anyPort : ` ${protocol ?? "tcp"} ${port.end === "source" ? "sport" : "dport"} ${portRange(port, "-")}`;
@@ -171,7 +171,7 @@ function nftLine(comment: string, { chain, match, address, port, protocol, refus
 }
 
 /** A rule's packet count from its iptables-save -c or nft list line; 0 for an accept rule. */
-export function packetsOf(line: string): number {
+export function rulePackets(line: string): number {
   if (line.endsWith(" -j ACCEPT")) return 0;
   return Number(/^\[(\d+):\d+\]/.exec(line)?.[1] ?? /counter packets (\d+)/.exec(line)?.[1] ?? 0);
 }
@@ -185,14 +185,14 @@ function requireValid({ comment, rules }: TaggedRules): void {
   ];
   const [word] = bad;
   if (word !== undefined)
-    throw errorOf(
+    throw createError(
       "USAGE",
       say`"${word}" cannot be part of a packet filter rule`,
       say`node names are lower-case DNS names of up to 100 characters, addresses are IP addresses`,
     );
 }
 
-function isSix(address: string): boolean {
+function isIPv6Network(address: string): boolean {
   return isIPv6(address.split("/")[0] ?? "");
 }
 

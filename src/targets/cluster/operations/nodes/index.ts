@@ -2,7 +2,7 @@
 // only once the machine is proved to be off.
 
 import { retryingCall } from "../../../../clients/kube/retry.ts";
-import { errorOf } from "../../../../core/errors.ts";
+import { createError } from "../../../../core/errors.ts";
 import { FENCE_LABEL, type KubeClient } from "../../../../core/kube/client.ts";
 import { isNodeReady, type Node, OUT_OF_SERVICE, type Taint } from "../../../../core/kube/objects.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
@@ -12,8 +12,8 @@ import { say } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
-import { type ClusterContext, kubeOf, type MachineOf } from "../../context.ts";
-import { byControlPlane, byGuardian, type Family, type NamesOf } from "../family.ts";
+import { type ClusterContext, type MachineLookup, requireKube } from "../../context.ts";
+import { byControlPlane, byGuardian, type Family, type OperationNames } from "../family.ts";
 
 type FenceOp = OpOf<"node.fence" | "node.unfence">;
 
@@ -24,17 +24,17 @@ const READY_MS = 90_000;
 const POLL_EVERY_MS = 500;
 
 /** Taints that Firedrill didn't set are left alone. */
-export function nodeFamily(context: ClusterContext): Family<NamesOf<typeof nodeOperations>> {
+export function nodeFamily(context: ClusterContext): Family<OperationNames<typeof nodeOperations>> {
   return {
     operations: {
       "node.fence": {
-        perform: (op, signal) => fence(op, kubeOf(context), context.machineOf, signal),
+        perform: (op, signal) => fence(op, requireKube(context), context.machineOf, signal),
         describe: ({ node, tag }) => `PATCH nodes/${node} once its machine is proved to be off: taint ${OUT_OF_SERVICE}=${tag}:NoExecute`,
         needs: needsNothing,
         undoTimer: byGuardian,
       },
       "node.unfence": {
-        perform: (op, signal) => unfence(op, kubeOf(context), signal),
+        perform: (op, signal) => unfence(op, requireKube(context), signal),
         describe: ({ node, tag }) => `PATCH nodes/${node} once it is ready: taint ${OUT_OF_SERVICE}=${tag}:NoExecute removed`,
         needs: needsNothing,
         undoTimer: (op) => byControlPlane(context, op, ["dm_unfence", op.node, op.tag]),
@@ -43,12 +43,12 @@ export function nodeFamily(context: ClusterContext): Family<NamesOf<typeof nodeO
   };
 }
 
-async function fence({ node, tag }: FenceOp, kube: KubeClient, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
-  await untilOff(node, machineOf, signal);
+async function fence({ node, tag }: FenceOp, kube: KubeClient, machineOf: MachineLookup, signal: AbortSignal): Promise<Json> {
+  await waitUntilOff(node, machineOf, signal);
   return retryingCall(say`tainting node ${node} as out of service`, signal, async (limit) => {
     const found = await kube.get<Node>("nodes", node, {}, limit);
     if (found === null) {
-      throw errorOf(
+      throw createError(
         "KUBE_CALL_FAILED",
         say`node "${node}" cannot be tainted: it is not there`,
         say`see which nodes there are: kubectl get nodes`,
@@ -62,9 +62,9 @@ async function fence({ node, tag }: FenceOp, kube: KubeClient, machineOf: Machin
   });
 }
 
-async function untilOff(node: string, machineOf: MachineOf, signal: AbortSignal): Promise<void> {
+async function waitUntilOff(node: string, machineOf: MachineLookup, signal: AbortSignal): Promise<void> {
   const { isOff } = machineOf(node).access;
-  const refusal = errorOf(
+  const refusal = createError(
     "TARGET_LACKS_CAPABILITY",
     say`nothing proves that the machine of "${node}" is off, so its volumes stay with it`,
     say`switch it off first, and name a command that tells: power.isOff in the profile`,

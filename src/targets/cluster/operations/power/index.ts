@@ -1,12 +1,12 @@
 // Node power operations. They go through the machine's power controller, so they also work when it is off.
 
-import { errorOf, FiredrillError } from "../../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../../core/errors.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import type { powerOperations } from "../../../../core/operations/power.ts";
-import { recorded } from "../../../../core/records/recorded.ts";
+import { recordField } from "../../../../core/records/recorded.ts";
 import type { Residue } from "../../../../core/target/target.ts";
 import type { MachineView } from "../../../../core/target/view.ts";
-import { type NodeMachine, type NodePower, presenceOn } from "../../../../nodes/access/node-access.ts";
+import { type NodeMachine, type NodePower, nodePresence } from "../../../../nodes/access/node-access.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
 import { needsNothing } from "../../../../operations/op-table.ts";
 import { say } from "../../../../text/say.ts";
@@ -14,8 +14,8 @@ import { deadline, monoMs } from "../../../../util/clock.ts";
 import { formatDuration } from "../../../../util/duration.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
-import type { ClusterContext, MachineOf } from "../../context.ts";
-import { byGuardian, type Family, type NamesOf, skipped } from "../family.ts";
+import type { ClusterContext, MachineLookup } from "../../context.ts";
+import { byGuardian, type Family, type OperationNames, skipOnNode } from "../family.ts";
 import { waitNodesReady } from "./wait-ready.ts";
 import { waitReturned } from "./wait-returned.ts";
 
@@ -30,7 +30,7 @@ const REBOOT_BUDGET_MS = 600_000;
 const REBOOT = "systemd-run --on-active=2 --timer-property=AccuracySec=100ms systemctl reboot";
 
 /** The expected power state after each operation. */
-const ENDS: Readonly<Record<PowerOp["how"], NodePower>> = {
+const EXPECTED_POWER: Readonly<Record<PowerOp["how"], NodePower>> = {
   pause: "paused",
   unpause: "running",
   stop: "stopped",
@@ -38,7 +38,7 @@ const ENDS: Readonly<Record<PowerOp["how"], NodePower>> = {
   reboot: "running",
 };
 
-export function powerFamily(context: ClusterContext): Family<NamesOf<typeof powerOperations>> {
+export function powerFamily(context: ClusterContext): Family<OperationNames<typeof powerOperations>> {
   const { machineOf } = context;
   return {
     operations: {
@@ -59,14 +59,14 @@ export function powerFamily(context: ClusterContext): Family<NamesOf<typeof powe
         perform: (op, signal) => waitNodesReady(op, context, machineOf, signal),
         describe: (op) => `wait until the kubelets of ${op.nodes.join(", ")} run and the API says that their nodes are ready`,
         needs: needsNothing,
-        undoTimer: skipped,
+        undoTimer: skipOnNode,
       },
       "wait.returned": {
         perform: (op, signal) => waitReturned(op, context, machineOf, signal),
         describe: (op) =>
           `wait until etcd, the API servers, ${op.nodes.join(", ")} and the pods of ${op.workloads.length} workloads are back, at most ${formatDuration(op.timeoutMs)}`,
         needs: needsNothing,
-        undoTimer: skipped,
+        undoTimer: skipOnNode,
       },
     },
     residue: {
@@ -74,7 +74,7 @@ export function powerFamily(context: ClusterContext): Family<NamesOf<typeof powe
       power: ({ view, nodes }) =>
         (view.machines ?? [])
           .filter(({ name }) => !nodes.some(({ node }) => node === name))
-          .filter(({ name, power }) => power !== "running" || presenceOn(machineOf(name)) === "inside")
+          .filter(({ name, power }) => power !== "running" || nodePresence(machineOf(name)) === "inside")
           .flatMap(powerResidue),
     },
   };
@@ -83,7 +83,7 @@ export function powerFamily(context: ClusterContext): Family<NamesOf<typeof powe
 function powerResidue({ name, power }: MachineView): readonly Residue[] {
   if (power !== "paused" && power !== "stopped") {
     const what = power === "gone" ? say`the machine of ${name} is gone` : say`the machine of ${name} does not answer`;
-    return [{ kind: "node-off", machine: name, ...recorded("what", what), fix: [] }];
+    return [{ kind: "node-off", machine: name, ...recordField("what", what), fix: [] }];
   }
   const paused = power === "paused";
   const fix: readonly Op[] = [
@@ -91,14 +91,14 @@ function powerResidue({ name, power }: MachineView): readonly Residue[] {
     { op: "wait.nodesReady", nodes: [name] },
   ];
   const what = paused ? say`the machine of ${name} is paused` : say`the machine of ${name} is switched off`;
-  return [{ kind: paused ? "node-paused" : "node-off", machine: name, ...recorded("what", what), fix }];
+  return [{ kind: paused ? "node-paused" : "node-off", machine: name, ...recordField("what", what), fix }];
 }
 
 /** Performs `node.power`. The evidence holds the power state and boot id before and after. */
 export async function switchPower(
   op: PowerOp,
   context: Pick<ClusterContext, "scan">,
-  machineOf: MachineOf,
+  machineOf: MachineLookup,
   signal: AbortSignal,
 ): Promise<Json> {
   const from = monoMs();
@@ -106,13 +106,13 @@ export async function switchPower(
   if (isFromInside(op, machine.access)) {
     const was = op.how === "reboot" ? (await context.scan(machine, signal)).boot : null;
     if (was !== null) await runScript(machine, REBOOT, [], { timeoutMs: BOOT_BUDGET_MS, what: say`rebooting` }, signal);
-    const after = { power: "running", boot: await bootOf(machine, context, signal, was) };
+    const after = { power: "running", boot: await waitForBoot(machine, context, signal, was) };
     return { node: op.node, how: op.how, before: { boot: was }, after, tookMs: Math.round(monoMs() - from) };
   }
   const setPower = requirePower(machine);
-  const before = await seen(machine, context, signal);
+  const before = await readPowerState(machine, context, signal);
   if (before.power === "gone") {
-    throw errorOf(
+    throw createError(
       "TARGET_UNREACHABLE",
       say`the machine of node "${op.node}" is gone`,
       say`it was removed: take this target down and make a new one`,
@@ -120,14 +120,14 @@ export async function switchPower(
   }
   for (const how of op.how === "reboot" ? (["stop", "start"] as const) : [op.how]) await setPower(how, signal);
   const power = await machine.access.power(signal);
-  if (power !== ENDS[op.how]) {
-    throw errorOf("TARGET_UNREACHABLE", say`node "${op.node}" is ${power} after ${op.how}`, say`look at it: ${machine.access.via}`);
+  if (power !== EXPECTED_POWER[op.how]) {
+    throw createError("TARGET_UNREACHABLE", say`node "${op.node}" is ${power} after ${op.how}`, say`look at it: ${machine.access.via}`);
   }
-  const boot = power === "running" ? await bootOf(machine, context, signal) : null;
+  const boot = power === "running" ? await waitForBoot(machine, context, signal) : null;
   return { node: op.node, how: op.how, before, after: { power, boot }, tookMs: Math.round(monoMs() - from) };
 }
 
-async function seen(
+async function readPowerState(
   machine: NodeMachine,
   context: Pick<ClusterContext, "scan">,
   signal: AbortSignal,
@@ -146,7 +146,7 @@ async function seen(
 }
 
 /** Waits until the machine responds with a boot id other than `old`, and returns it. */
-async function bootOf(
+async function waitForBoot(
   machine: NodeMachine,
   context: Pick<ClusterContext, "scan">,
   signal: AbortSignal,
@@ -169,7 +169,7 @@ async function bootOf(
 
 function requirePower(machine: NodeMachine): NonNullable<NodeMachine["access"]["setPower"]> {
   if (machine.access.setPower !== null) return machine.access.setPower;
-  throw errorOf(
+  throw createError(
     "TARGET_LACKS_CAPABILITY",
     say`node "${machine.name}" cannot be switched off or on from here`,
     say`name the commands that switch it under "power" in firedrill.config.yaml, or take a kind cluster`,

@@ -1,17 +1,17 @@
 // Waits for nodes to be ready. The API keeps reporting a powered-off node as ready for a while, so the current kubelet must also have renewed the
 // node's lease.
 
-import { errorOf, errorText, FiredrillError } from "../../../../core/errors.ts";
+import { createError, errorText, FiredrillError } from "../../../../core/errors.ts";
 import type { KubeObject, Node } from "../../../../core/kube/objects.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
-import { type NodeMachine, presenceOn } from "../../../../nodes/access/node-access.ts";
+import { type NodeMachine, nodePresence } from "../../../../nodes/access/node-access.ts";
 import { readScript } from "../../../../system/read-script.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
 import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
-import { type ClusterContext, kubeOf, type MachineOf } from "../../context.ts";
+import { type ClusterContext, type MachineLookup, requireKube } from "../../context.ts";
 
 interface NodeLease extends KubeObject {
   readonly spec?: { readonly renewTime?: string; readonly leaseDurationSeconds?: number };
@@ -34,7 +34,7 @@ const CLOCK_SCRIPT = readScript(import.meta.url, "clock.sh");
 export async function waitNodesReady(
   op: OpOf<"wait.nodesReady">,
   context: ClusterContext,
-  machineOf: MachineOf,
+  machineOf: MachineLookup,
   signal: AbortSignal,
 ): Promise<Json> {
   const from = monoMs();
@@ -44,8 +44,8 @@ export async function waitNodesReady(
     await poll(
       async (within) => {
         for (const name of waiting.keys()) {
-          const why = await notReady(machineOf(name), context, within);
-          if (why === null || presenceOn(machineOf(name)) === "replaced") waiting.delete(name);
+          const why = await notReadyReason(machineOf(name), context, within);
+          if (why === null || nodePresence(machineOf(name)) === "replaced") waiting.delete(name);
           else waiting.set(name, why);
         }
         return waiting.size === 0 ? true : undefined;
@@ -54,26 +54,26 @@ export async function waitNodesReady(
     );
   } catch (error) {
     if (!budget.expired()) throw error;
-    const said = [...waiting].map(([what, items]): Message => say`${what}: ${items}`);
-    const late: Message = say`not ready after ${`${BUDGET_MS / 1000} s`}: ${joinTexts(said, ";")}`;
-    throw errorOf("TIMED_OUT", late, say`see: kubectl describe node`, error);
+    const reasons = [...waiting].map(([what, items]): Message => say`${what}: ${items}`);
+    const late: Message = say`not ready after ${`${BUDGET_MS / 1000} s`}: ${joinTexts(reasons, ";")}`;
+    throw createError("TIMED_OUT", late, say`see: kubectl describe node`, error);
   }
   return { nodes: [...op.nodes], tookMs: Math.round(monoMs() - from) };
 }
 
 /** The reason a node isn't ready; null if it is. */
-export async function notReady(machine: NodeMachine, context: ClusterContext, signal: AbortSignal): Promise<Text | null> {
+export async function notReadyReason(machine: NodeMachine, context: ClusterContext, signal: AbortSignal): Promise<Text | null> {
   try {
     const { processes } = await context.scan(machine, signal);
     const kubelet = processes.findLast(({ role }) => role === "kubelet");
     if (kubelet === undefined || kubelet.stopped) return kubelet === undefined ? say`its kubelet is down` : say`its kubelet is paused`;
-    const clock = await clockOn(machine, kubelet.pid, signal);
+    const clock = await readNodeClock(machine, kubelet.pid, signal);
     if (clock === null) return say`its kubelet has just ended`;
     const { now, since } = clock;
     const [node, lease] = await Promise.all([
-      anyServer(context, (server) => kubeOf(context).get<Node>("nodes", machine.name, { server, deadlineMs: CALL_MS }, signal)),
+      anyServer(context, (server) => requireKube(context).get<Node>("nodes", machine.name, { server, deadlineMs: CALL_MS }, signal)),
       anyServer(context, (server) =>
-        kubeOf(context).get<NodeLease>("leases", machine.name, { server, namespace: "kube-node-lease", deadlineMs: CALL_MS }, signal),
+        requireKube(context).get<NodeLease>("leases", machine.name, { server, namespace: "kube-node-lease", deadlineMs: CALL_MS }, signal),
       ),
     ]);
     if (node === null) return say`the API has no such node`;
@@ -93,7 +93,7 @@ export async function notReady(machine: NodeMachine, context: ClusterContext, si
 }
 
 /** A node's clock and a process's start time, in Unix seconds; null if the process doesn't exist. */
-export async function clockOn(
+export async function readNodeClock(
   { access }: NodeMachine,
   pid: number,
   signal: AbortSignal,
@@ -104,8 +104,8 @@ export async function clockOn(
 }
 
 async function anyServer<T>(context: ClusterContext, ask: (server: string) => Promise<T>): Promise<T> {
-  let last: unknown = errorOf("KUBE_UNREACHABLE", say`the target has no API server`, say`see: firedrill status`);
-  for (const server of kubeOf(context).servers) {
+  let last: unknown = createError("KUBE_UNREACHABLE", say`the target has no API server`, say`see: firedrill status`);
+  for (const server of requireKube(context).servers) {
     try {
       return await ask(server);
     } catch (error) {

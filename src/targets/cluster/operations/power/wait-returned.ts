@@ -1,20 +1,20 @@
 // Waits for the cluster to return after all machines were off, and reports what blocks it.
 
-import { errorOf, FiredrillError } from "../../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../../core/errors.ts";
 import { isComponentUp, type KubeView } from "../../../../core/kube/client.ts";
 import { isPodHealthy, type Pod } from "../../../../core/kube/objects.ts";
-import { ownerOf } from "../../../../core/kube/pod-owner.ts";
+import { podOwnerName } from "../../../../core/kube/pod-owner.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { ReturningWorkload } from "../../../../core/operations/power.ts";
 import type { ClusterView } from "../../../../core/target/view.ts";
-import { circleIn, refusedPods } from "../../../../operations/kube/refused-pods.ts";
-import { joinTexts, some } from "../../../../text/lists.ts";
+import { findCycle, refusedPods } from "../../../../operations/kube/refused-pods.ts";
+import { abbreviateList, joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
 import { formatDuration } from "../../../../util/duration.ts";
 import type { Json } from "../../../../util/json.ts";
-import { type ClusterContext, kubeOf, type MachineOf } from "../../context.ts";
-import { clockOn, notReady } from "./wait-ready.ts";
+import { type ClusterContext, type MachineLookup, requireKube } from "../../context.ts";
+import { notReadyReason, readNodeClock } from "./wait-ready.ts";
 
 type ReturnedOp = OpOf<"wait.returned">;
 type Back = { readonly what: "etcd" | "apiservers" | "node" | "workload"; readonly name: string; readonly afterMs: number };
@@ -24,7 +24,7 @@ const LIST_MS = 5000;
 const FIRST_PROCESS = 1;
 
 /** Returns the parts in order of recovery, with their time since the first machine booted. */
-export async function waitReturned(op: ReturnedOp, context: ClusterContext, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
+export async function waitReturned(op: ReturnedOp, context: ClusterContext, machineOf: MachineLookup, signal: AbortSignal): Promise<Json> {
   using limit = deadline(say`everything being back`, op.timeoutMs, signal);
   const boots = await bootTimes(op.nodes, machineOf, limit.signal);
   const startedMs = monoMs() - boots.ageMs;
@@ -41,10 +41,10 @@ export async function waitReturned(op: ReturnedOp, context: ClusterContext, mach
       const waiting = op.nodes.filter((name) => !isBack("node", name));
       await Promise.all(
         waiting.map(async (name) => {
-          if ((await notReady(machineOf(name), context, limit.signal).catch(() => "silent")) === null) note("node", name);
+          if ((await notReadyReason(machineOf(name), context, limit.signal).catch(() => "silent")) === null) note("node", name);
         }),
       );
-      for (const name of await returned(op.workloads, boots.since, context, limit.signal)) note("workload", name);
+      for (const name of await recoveredWorkloads(op.workloads, boots.since, context, limit.signal)) note("workload", name);
     }
     const missing = [
       ...(["etcd", "apiservers"] as const).filter((what) => !isBack(what, what)),
@@ -54,14 +54,14 @@ export async function waitReturned(op: ReturnedOp, context: ClusterContext, mach
     if (missing.length === 0) return { order, tookMs: Math.round(monoMs() - startedMs) };
     // etcd's keys are on the machines. `recover` reopens the target after this fails.
     if (view?.members.length === 0 && missing.join() === "etcd")
-      throw errorOf(
+      throw createError(
         "TARGET_UNREACHABLE",
         say`everything else is back, but Firedrill has no access to etcd to check it`,
         say`see: firedrill status`,
       );
     await sleep(POLL_EVERY_MS, limit.signal).catch(() => undefined);
     signal.throwIfAborted();
-    if (limit.expired()) throw await notBack(missing, op, context, boots.earliestMs, signal);
+    if (limit.expired()) throw await notRecoveredError(missing, op, context, boots.earliestMs, signal);
   }
 }
 
@@ -73,8 +73,8 @@ interface Boots {
   readonly ageMs: number;
 }
 
-async function bootTimes(nodes: readonly string[], machineOf: MachineOf, signal: AbortSignal): Promise<Boots> {
-  const clocks = await Promise.all(nodes.map(async (name) => ({ name, ...(await clockOn(machineOf(name), FIRST_PROCESS, signal)) })));
+async function bootTimes(nodes: readonly string[], machineOf: MachineLookup, signal: AbortSignal): Promise<Boots> {
+  const clocks = await Promise.all(nodes.map(async (name) => ({ name, ...(await readNodeClock(machineOf(name), FIRST_PROCESS, signal)) })));
   const known = clocks.map(({ name, now = 0, since = 0 }) => ({ name, since, age: now - since }));
   return {
     since: new Map(known.map(({ name, since }) => [name, since])),
@@ -93,19 +93,19 @@ function serversReady(kube: KubeView | null): boolean {
 }
 
 /** Workloads with as many ready pods as before. Containers that predate their machine's boot are stale API state and don't count. */
-async function returned(
+async function recoveredWorkloads(
   workloads: readonly ReturningWorkload[],
   since: ReadonlyMap<string, number>,
   context: ClusterContext,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const pods = await kubeOf(context)
+  const pods = await requireKube(context)
     .list<Pod>("pods", { deadlineMs: LIST_MS }, signal)
     .then(
       ({ items }) => items,
       () => [],
     );
-  const fresh = pods.filter((pod) => isPodHealthy(pod) && startedSince(pod, since)).map(ownerOf);
+  const fresh = pods.filter((pod) => isPodHealthy(pod) && startedSince(pod, since)).map(podOwnerName);
   return workloads.filter(({ name, pods: wanted }) => fresh.filter((owner) => owner === name).length >= wanted).map(({ name }) => name);
 }
 
@@ -114,32 +114,32 @@ function startedSince({ spec, status }: Pod, since: ReadonlyMap<string, number>)
   return (status?.containerStatuses ?? []).every(({ state }) => Date.parse(state?.running?.startedAt ?? "") >= bootMs);
 }
 
-async function notBack(
+async function notRecoveredError(
   missing: readonly string[],
   op: ReturnedOp,
   context: ClusterContext,
   sinceMs: number,
   signal: AbortSignal,
 ): Promise<FiredrillError> {
-  const refused = await refusedPods(kubeOf(context), missing, sinceMs, signal).catch(() => new Map<string, string>());
+  const refused = await refusedPods(requireKube(context), missing, sinceMs, signal).catch(() => new Map<string, string>());
   const names = missing.map((name): Text => {
     if (name === "apiservers") return say`API servers`;
     const webhook = refused.get(name);
     return webhook === undefined ? name : say`${name}, whose pods are refused because webhook "${webhook}" is down`;
   });
-  const what: Message = say`not back ${formatDuration(op.timeoutMs)} after the machines were switched on: ${some(names, 5)}`;
-  const circle = circleIn(refused, op.webhooks);
-  if (circle === null)
-    return errorOf(
+  const what: Message = say`not back ${formatDuration(op.timeoutMs)} after the machines were switched on: ${abbreviateList(names, 5)}`;
+  const cycle = findCycle(refused, op.webhooks);
+  if (cycle === null)
+    return createError(
       "NOT_ACCOMPLISHED",
       what,
       refused.size > 0
         ? say`have the webhook leave out the namespace of the pods that answer it (namespaceSelector); to get past it now, delete its configuration`
         : say`see why: kubectl get events -A --field-selector type=Warning`,
     );
-  return errorOf(
+  return createError(
     "NOT_ACCOMPLISHED",
-    say`${what}. They wait for each other: ${joinTexts([circle.join(" → ")])}`,
+    say`${what}. They wait for each other: ${joinTexts([cycle.join(" → ")])}`,
     say`have the webhook leave out the namespace of the pods that answer it (namespaceSelector); to get past it now, delete its configuration`,
   );
 }

@@ -6,7 +6,7 @@ import type { EtcdClients } from "../../../../clients/etcd/client.ts";
 import { readPage } from "../../../../clients/etcd/metrics.ts";
 import type { ExpectedMember } from "../../../../clients/etcd/view.ts";
 import { monoMs, sleep } from "../../../../util/clock.ts";
-import { serial } from "../../../../util/serial.ts";
+import { serialQueue } from "../../../../util/serial.ts";
 
 /** A process serves its peers about half a second after it starts. One with corrupt data never does, hence the limit. */
 const SERVES_WITHIN_MS = 5_000;
@@ -19,7 +19,7 @@ type Member = Pick<ExpectedMember, "name" | "peerUrl">;
 export type EtcdTurns = <T>(member: Member, start: () => Promise<T>, signal: AbortSignal) => Promise<T>;
 
 export function etcdTurns(serves: (member: Member) => Promise<boolean>): EtcdTurns {
-  const inTurn = serial();
+  const inTurn = serialQueue();
   let before: { readonly member: Member; readonly untilMs: number } | null = null;
   return (member, start, signal) =>
     inTurn(async () => {

@@ -1,6 +1,6 @@
 // Stops, starts and freezes etcd members and Kubernetes components through their keepers, and kills containers.
 
-import { errorOf } from "../../../../core/errors.ts";
+import { createError } from "../../../../core/errors.ts";
 import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import type { processOperations } from "../../../../core/operations/processes.ts";
 import type { EtcdKeeper, Keeper } from "../../../../nodes/layouts/keeper.ts";
@@ -10,8 +10,8 @@ import { needsNothing } from "../../../../operations/op-table.ts";
 import { readScript } from "../../../../system/read-script.ts";
 import { say } from "../../../../text/say.ts";
 import type { Json } from "../../../../util/json.ts";
-import type { ClusterContext, MachineOf, Places } from "../../context.ts";
-import { byGuardian, type ClusterEntry, type Family, type NamesOf, type NodeCall } from "../family.ts";
+import type { ClusterContext, MachineLookup, Places } from "../../context.ts";
+import { byGuardian, type ClusterEntry, type Family, type NodeCall, type OperationNames } from "../family.ts";
 import { etcdTurns, servesPeers } from "./etcd-turns.ts";
 import { pauseProcess, resumeProcess } from "./pause.ts";
 import { heldResidue, stalledResidue } from "./residue.ts";
@@ -23,48 +23,49 @@ const ROLES = ["apiserver", "controller-manager", "scheduler", "kubelet"] as con
 
 const RESUME_FUNCTION = readScript(import.meta.url, "resume.sh");
 
-export function processFamily(context: ClusterContext): Family<NamesOf<typeof processOperations>> {
+export function processFamily(context: ClusterContext): Family<OperationNames<typeof processOperations>> {
   const { machineOf, memberOf } = context;
   const inTurn = etcdTurns((member) => servesPeers(member, context.clients));
-  const keeperOf = (op: ProcessOp): Keeper => ("member" in op ? memberKeeper(op.member, context) : componentKeeper(op.component, context));
-  const needs = (op: ProcessOp): readonly NeedCheck[] => keeperOf(op).needs;
-  const faultNeeds = (op: ProcessOp): readonly NeedCheck[] => [...needs(op), ...(keeperOf(op).faultNeeds ?? [])];
+  const findKeeper = (op: ProcessOp): Keeper =>
+    "member" in op ? memberKeeper(op.member, context) : componentKeeper(op.component, context);
+  const needs = (op: ProcessOp): readonly NeedCheck[] => findKeeper(op).needs;
+  const faultNeeds = (op: ProcessOp): readonly NeedCheck[] => [...needs(op), ...(findKeeper(op).faultNeeds ?? [])];
   const call = (op: ProcessOp, argv: readonly string[]): NodeCall => ({
-    node: keeperOf(op).machine.name,
+    node: findKeeper(op).machine.name,
     what: `${op.op} ${"member" in op ? op.member : op.component}`,
     argv,
   });
 
   const stop: ClusterEntry<OpOf<"member.stop" | "component.stop">> = {
-    perform: (op, signal) => keeperOf(op).stop(op.how, context, signal),
-    describe: (op) => keeperOf(op).describeStop(op.how),
+    perform: (op, signal) => findKeeper(op).stop(op.how, context, signal),
+    describe: (op) => findKeeper(op).describeStop(op.how),
     needs: faultNeeds,
     undoTimer: (op) => {
-      const argv = keeperOf(op).undoTimer.stop(op.how);
+      const argv = findKeeper(op).undoTimer.stop(op.how);
       return argv === null ? null : { calls: [call(op, argv)], ordered: true };
     },
   };
   const start: ClusterEntry<ProcessOp> = {
-    perform: (op, signal) => keeperOf(op).start(context, signal),
-    describe: (op) => keeperOf(op).describeStart(),
+    perform: (op, signal) => findKeeper(op).start(context, signal),
+    describe: (op) => findKeeper(op).describeStart(),
     needs,
     undoTimer: (op) => {
-      const { machine, role, undoTimer } = keeperOf(op);
+      const { machine, role, undoTimer } = findKeeper(op);
       const waits = undoTimer.wait === null ? [] : [{ node: machine.name, what: `${role} runs`, argv: undoTimer.wait }];
       return { calls: [call(op, undoTimer.start)], waits };
     },
   };
   const pause: ClusterEntry<ProcessOp> = {
-    perform: (op, signal) => pauseProcess(keeperOf(op), context, signal),
-    describe: (op) => describeSignal(keeperOf(op), "STOP"),
+    perform: (op, signal) => pauseProcess(findKeeper(op), context, signal),
+    describe: (op) => describeSignal(findKeeper(op), "STOP"),
     needs: faultNeeds,
     undoTimer: byGuardian,
   };
   const resume: ClusterEntry<ProcessOp> = {
-    perform: (op, signal) => resumeProcess(keeperOf(op), context, signal),
-    describe: (op) => describeSignal(keeperOf(op), "CONT"),
+    perform: (op, signal) => resumeProcess(findKeeper(op), context, signal),
+    describe: (op) => describeSignal(findKeeper(op), "CONT"),
     needs,
-    undoTimer: (op) => ({ calls: [call(op, ["dm_resume", keeperOf(op).role])] }),
+    undoTimer: (op) => ({ calls: [call(op, ["dm_resume", findKeeper(op).role])] }),
   };
 
   return {
@@ -113,7 +114,7 @@ export function componentKeeper(name: string, { layout, machineOf }: Places): Ke
   const role = ROLES.find((each) => name.startsWith(`${each}-`));
   if (role === undefined) {
     const names = ROLES.map((each) => componentName(each, "NODE")).join(", ");
-    throw errorOf("USAGE", say`"${name}" is not a component: it begins with no known role`, say`components are named like ${names}`);
+    throw createError("USAGE", say`"${name}" is not a component: it begins with no known role`, say`components are named like ${names}`);
   }
   return requireOnItsNode(layout.keeper(machineOf(name.slice(role.length + 1)), role));
 }
@@ -121,7 +122,7 @@ export function componentKeeper(name: string, { layout, machineOf }: Places): Ke
 function requireOnItsNode<K extends Keeper>(keeper: K): K {
   const { machine, role, controlPlaneOnly } = keeper;
   if (machine.controlPlane || !controlPlaneOnly) return keeper;
-  throw errorOf("USAGE", say`node "${machine.name}" has no ${role}: it is not a control plane node`, say`name a control plane node`);
+  throw createError("USAGE", say`node "${machine.name}" has no ${role}: it is not a control plane node`, say`name a control plane node`);
 }
 
 function needsStartWith({ machine, whyNoStartWith: found }: EtcdKeeper): readonly NeedCheck[] {
@@ -139,7 +140,7 @@ function describeSignal({ machine, role }: Component, name: "STOP" | "CONT"): st
 }
 
 /** Sends SIGKILL to a container's first process, never to one that reused its pid. */
-async function killContainer(op: OpOf<"container.kill">, machineOf: MachineOf, signal: AbortSignal): Promise<Json> {
+async function killContainer(op: OpOf<"container.kill">, machineOf: MachineLookup, signal: AbortSignal): Promise<Json> {
   const { node, namespace, pod, container, id, pid, startTime } = op;
   const killed = await signalOnNode(machineOf(node), { pid, startTime }, "KILL", signal);
   return { node, pod: `${namespace}/${pod}`, container, id, pid, startTime, did: killed ? "SIGKILL" : "nothing: it had ended" };

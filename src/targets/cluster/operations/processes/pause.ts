@@ -1,13 +1,13 @@
 // Freezes and resumes processes with signals, which work under any supervisor.
 
-import { errorOf } from "../../../../core/errors.ts";
+import { createError } from "../../../../core/errors.ts";
 import {
   type Component,
-  identityOf,
+  componentFields,
   type NodeProcess,
-  named,
-  processesOf,
+  processIdentity,
   type Scanner,
+  scanProcesses,
   signalOnNode,
 } from "../../../../nodes/layouts/processes.ts";
 import { say } from "../../../../text/say.ts";
@@ -19,29 +19,29 @@ const SIGNAL_BUDGET_MS = 10_000;
 
 /** Freezes a process with SIGSTOP. The kubelet kills a frozen static pod once its liveness probe gives up (about 80 s). */
 export async function pauseProcess(component: Component, context: Scanner, signal: AbortSignal): Promise<Json> {
-  const found = await processesOf(component, context, signal);
+  const found = await scanProcesses(component, context, signal);
   const process = found.at(-1);
   if (process === undefined)
-    throw errorOf(
+    throw createError(
       "TARGET_UNREACHABLE",
       say`${component.role} on ${component.machine.name} is not running and cannot be paused`,
       say`start it first`,
     );
-  if (process.stopped) return { ...named(component), did: "nothing: it is paused", process: identityOf(process) };
+  if (process.stopped) return { ...componentFields(component), did: "nothing: it is paused", process: processIdentity(process) };
   await signalOnNode(component.machine, process, "STOP", signal);
   await untilStopped(component, process, true, context, signal);
-  return { ...named(component), did: "SIGSTOP", process: identityOf(process) };
+  return { ...componentFields(component), did: "SIGSTOP", process: processIdentity(process) };
 }
 
 /** Resumes every paused process of the role with SIGCONT. */
 export async function resumeProcess(component: Component, context: Scanner, signal: AbortSignal): Promise<Json> {
-  const paused = (await processesOf(component, context, signal)).filter(({ stopped }) => stopped);
+  const paused = (await scanProcesses(component, context, signal)).filter(({ stopped }) => stopped);
   for (const process of paused) {
     await signalOnNode(component.machine, process, "CONT", signal);
     await untilStopped(component, process, false, context, signal);
   }
   const did = paused.length === 0 ? "nothing: it is not paused" : "SIGCONT";
-  return { ...named(component), did, processes: paused.map(identityOf) };
+  return { ...componentFields(component), did, processes: paused.map(processIdentity) };
 }
 
 async function untilStopped(
@@ -58,7 +58,7 @@ async function untilStopped(
   );
   await poll(
     async (within) => {
-      const now = (await processesOf(component, context, within)).find((each) => identityOf(each) === identityOf(process));
+      const now = (await scanProcesses(component, context, within)).find((each) => processIdentity(each) === processIdentity(process));
       return now === undefined || now.stopped === wanted ? true : undefined;
     },
     { everyMs: 50, signal: budget.signal },

@@ -1,7 +1,7 @@
 // Processes that a drill left down, paused, or running with other settings.
 
 import type { Op } from "../../../../core/operations/index.ts";
-import { recorded } from "../../../../core/records/recorded.ts";
+import { recordField } from "../../../../core/records/recorded.ts";
 import type { Residue } from "../../../../core/target/target.ts";
 import { componentName, isRunning, type Role } from "../../../../nodes/layouts/processes.ts";
 import { repairProcess } from "../../../../operations/etcd/residue.ts";
@@ -17,15 +17,15 @@ export function stalledResidue({ view, nodes, memberOn }: Leftovers): readonly R
 function kubeletResidue({ node, scan }: NodeLeftovers): readonly Residue[] {
   if (isRunning(scan, "kubelet")) return [];
   const name = componentName("kubelet", node);
-  return [{ kind: "component-down", ...recorded("what", say`${name} is down`), fix: repairProcess("component", name, "start") }];
+  return [{ kind: "component-down", ...recordField("what", say`${name} is down`), fix: repairProcess("component", name, "start") }];
 }
 
 function pausedResidue({ node, scan }: NodeLeftovers, memberOn: Leftovers["memberOn"]): readonly Residue[] {
   return scan.processes
     .filter(({ stopped }) => stopped)
     .map(({ role }) => ({
-      kind: `${kindOf(role)}-paused`,
-      ...recorded("what", say`${nameOf(role, node, memberOn)} is paused{@leftover}`),
+      kind: `${processKind(role)}-paused`,
+      ...recordField("what", say`${processName(role, node, memberOn)} is paused{@leftover}`),
       fix: repair(role, node, "resume", memberOn),
     }));
 }
@@ -35,27 +35,27 @@ export function heldResidue({ node, scan, edited }: NodeLeftovers, memberOn: Lef
   return [
     ...edited.map((role) => ({
       kind: "manifest-edited",
-      ...recorded("what", say`${nameOf(role, node, memberOn)} was started with other settings than its own, which are kept`),
+      ...recordField("what", say`${processName(role, node, memberOn)} was started with other settings than its own, which are kept`),
       fix: repair(role, node, "start", memberOn),
     })),
     ...scan.held
       .filter((role) => !edited.includes(role))
       .map((role) => ({
-        kind: `${kindOf(role)}-down`,
-        ...recorded("what", say`${nameOf(role, node, memberOn)} is stopped: it is held back on ${node}`),
+        kind: `${processKind(role)}-down`,
+        ...recordField("what", say`${processName(role, node, memberOn)} is stopped: it is held back on ${node}`),
         fix: repair(role, node, "start", memberOn),
       })),
   ];
 }
 
-function kindOf(role: Role): "member" | "component" {
+function processKind(role: Role): "member" | "component" {
   return role === "etcd" ? "member" : "component";
 }
 
-function nameOf(role: Role, node: string, memberOn: Leftovers["memberOn"]): string {
+function processName(role: Role, node: string, memberOn: Leftovers["memberOn"]): string {
   return role === "etcd" ? memberOn(node) : componentName(role, node);
 }
 
 function repair(role: Role, node: string, how: "start" | "resume", memberOn: Leftovers["memberOn"]): readonly Op[] {
-  return repairProcess(kindOf(role), nameOf(role, node, memberOn), how);
+  return repairProcess(processKind(role), processName(role, node, memberOn), how);
 }

@@ -1,9 +1,9 @@
 // Starts an etcd member with edited settings. The originals are kept for the next normal start.
 
-import { errorOf } from "../../../../core/errors.ts";
+import { createError } from "../../../../core/errors.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { EtcdKeeper } from "../../../../nodes/layouts/keeper.ts";
-import { identityOf, ofRole } from "../../../../nodes/layouts/processes.ts";
+import { filterByRole, processIdentity } from "../../../../nodes/layouts/processes.ts";
 import { initialClusterFor } from "../../../../operations/etcd/initial-cluster.ts";
 import { say } from "../../../../text/say.ts";
 import { deadline, monoMs } from "../../../../util/clock.ts";
@@ -29,7 +29,7 @@ export async function startEdited(
 ): Promise<Json> {
   const from = monoMs();
   const scan = await context.scan(keeper.machine, signal);
-  const running = ofRole(keeper, scan).map(identityOf).at(-1);
+  const running = filterByRole(keeper, scan).map(processIdentity).at(-1);
   if (running !== undefined) return { node: keeper.machine.name, role: keeper.role, did: "nothing: it runs", process: running };
   const args = [...(op.extraArgs ?? [])];
   if (op.joining === true) {
@@ -71,7 +71,7 @@ async function untilJoined(member: ClusterMember, context: ClusterContext, signa
     );
   } catch (error) {
     if (!budget.expired()) throw error;
-    throw errorOf(
+    throw createError(
       "TIMED_OUT",
       say`etcd on ${member.machine.name} was started to join and does not answer after ${`${JOINED_BUDGET_MS / 1000} s`}`,
       say`look at its log (${context.layout.etcd.keeper(member).log}) on the node, and at its data folder`,

@@ -1,9 +1,9 @@
 // Operations on the host network: its service, its routes and pod reachability.
 
-import { errorOf, FiredrillError } from "../../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../../core/errors.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
 import type { routeOperations } from "../../../../core/operations/routes.ts";
-import { recorded } from "../../../../core/records/recorded.ts";
+import { recordField } from "../../../../core/records/recorded.ts";
 import type { Residue } from "../../../../core/target/target.ts";
 import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { needsPrograms } from "../../../../nodes/access/node-needs.ts";
@@ -16,7 +16,7 @@ import type { Json } from "../../../../util/json.ts";
 import { poll } from "../../../../util/poll.ts";
 import type { Places } from "../../context.ts";
 import { clusterMachineReader, readNetworkService } from "../../inspect/machine-reader.ts";
-import { byGuardian, type Family, type NamesOf, skipped } from "../family.ts";
+import { byGuardian, type Family, type OperationNames, skipOnNode } from "../family.ts";
 import { ROUTE_FUNCTIONS } from "./scripts.ts";
 
 /** ifupdown takes every interface down and asks for its addresses again. */
@@ -25,7 +25,7 @@ const ROUTES_MS = 30_000;
 const POLL_EVERY_MS = 500;
 const DIAL_MS = 1_000;
 
-export function routeFamily(places: Places): Family<NamesOf<typeof routeOperations>> {
+export function routeFamily(places: Places): Family<OperationNames<typeof routeOperations>> {
   const { machineOf } = places;
   const via = (node: string): string => machineOf(node).access.via;
   const run = (node: string, call: string, args: readonly string[], options: ScriptOptions, signal: AbortSignal): Promise<string> =>
@@ -79,7 +79,7 @@ export function routeFamily(places: Places): Family<NamesOf<typeof routeOperatio
           `wait until pods on ${machineOf(node).name} are reached from pods on other nodes, ${timeoutMs / 1000} s at most`,
         needs: ({ observers }) =>
           observers.map(({ node }) => needsPrograms(machineOf(node), ["nsenter", "bash", "timeout"], say`reach pods from a pod`)),
-        undoTimer: skipped,
+        undoTimer: skipOnNode,
       },
     },
     shell: ROUTE_FUNCTIONS,
@@ -93,7 +93,7 @@ export function routeFamily(places: Places): Family<NamesOf<typeof routeOperatio
 function routesResidue(node: string, tag: string): Residue {
   return {
     kind: "routes-kept",
-    ...recorded("what", say`routes of ${node} were written down as ${tag} before a drill, and not compared since`),
+    ...recordField("what", say`routes of ${node} were written down as ${tag} before a drill, and not compared since`),
     fix: [{ op: "routes.bringBack", node, tag }],
   };
 }
@@ -120,7 +120,7 @@ async function restartNetwork(machine: NodeMachine, service: string, signal: Abo
     );
   } catch (error) {
     if (!budget.expired()) throw error;
-    throw errorOf(
+    throw createError(
       "TIMED_OUT",
       say`${service} on "${machine.name}" does not run again after ${`${SERVICE_MS / 1000} s`}`,
       say`look at it: ${`${machine.access.via} systemctl status ${service}`}`,
@@ -162,7 +162,7 @@ async function waitPodsReached(
   } catch (error) {
     if (!budget.expired()) throw error;
     const names = waiting.map(({ namespace, pod }) => `${namespace}/${pod}`).join(", ");
-    throw errorOf(
+    throw createError(
       "NOT_ACCOMPLISHED",
       say`pods on "${node}" are not reached after ${`${timeoutMs / 1000} s`}: ${names}`,
       say`restart the pod of your network plugin on "${node}", and see whether its routes come back: ${`${places.machineOf(node).access.via} ip route`}`,

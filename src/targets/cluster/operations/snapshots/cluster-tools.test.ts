@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { kubeadmPlaces } from "../../../../../test/support/cluster-places.ts";
 import { fakeNode } from "../../../../../test/support/fake-node.ts";
-import { errorOf, FiredrillError } from "../../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../../core/errors.ts";
 import type { NodeResult } from "../../../../nodes/access/node-access.ts";
 import { say } from "../../../../text/say.ts";
 import type { ClusterContext } from "../../context.ts";
@@ -33,7 +33,7 @@ function context(own: string | null, image: string, inside: string | null): Clus
     writeFileSync(to, `#!/bin/sh\necho "${lines}"\n`);
   };
   const tools = async () => {
-    if (own === null) throw errorOf("TOOL_MISSING", say`no etcd here`);
+    if (own === null) throw createError("TOOL_MISSING", say`no etcd here`);
     return { version: own, source: "PATH" };
   };
   // Only the fields that finding programs needs.

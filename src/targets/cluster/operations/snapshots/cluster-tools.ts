@@ -2,12 +2,12 @@
 
 import { chmod, mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { errorOf, FiredrillError } from "../../../../core/errors.ts";
+import { createError, FiredrillError } from "../../../../core/errors.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
 import type { EtcdProgram } from "../../../../nodes/layouts/keeper.ts";
 import { IMAGE_FILES } from "../../../../nodes/layouts/own-paths.ts";
 import type { EtcdTools } from "../../../../system/assets/etcd-probe.ts";
-import { minorOf, probeTools } from "../../../../system/assets/etcd-probe.ts";
+import { minorVersion, probeTools } from "../../../../system/assets/etcd-probe.ts";
 import { say } from "../../../../text/say.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
 import { ownTools } from "../data/restore-tool.ts";
@@ -21,14 +21,14 @@ export async function clusterTools(context: ClusterContext, signal: AbortSignal)
   const { member, program } = found;
   const { version } = program;
   const own = await ownTools(context, signal);
-  if (own !== null && (version === null || minorOf(version) === minorOf(own.version))) return own;
+  if (own !== null && (version === null || minorVersion(version) === minorVersion(own.version))) return own;
   const source = program.image === null ? `the programs of ${member.machine.name}` : `image ${program.image}`;
   const folder = join(context.dir, `etcd-${version ?? "of-unknown-version"}`);
   const kept = await probeTools([folder], source, signal);
   const probed = "tools" in kept || program.copy === null ? kept : await fetchPrograms(member, program.copy, { folder, source }, signal);
   if ("tools" in probed) return probed.tools;
   const why = say`no etcd ${version ?? "?"} is on this machine, and what "${member.machine.name}" runs ${probed.why}`;
-  throw errorOf(
+  throw createError(
     "TOOL_MISSING",
     why,
     say`put etcd and etcdctl of that minor release on this machine's PATH, or point FIREDRILL_ASSETS at a folder that has them`,

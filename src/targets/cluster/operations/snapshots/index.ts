@@ -10,7 +10,7 @@ import type { SnapshotContext } from "../../../../operations/etcd/snapshot/save.
 import { describeSnapshotOp, performSnapshotOp, type SnapshotOp } from "../../../../operations/etcd/snapshot/snapshot.ts";
 import type { EtcdTools } from "../../../../system/assets/etcd-probe.ts";
 import type { ClusterContext } from "../../context.ts";
-import { byGuardian, type ClusterEntry, type Family, type NamesOf } from "../family.ts";
+import { byGuardian, type ClusterEntry, type Family, type OperationNames } from "../family.ts";
 import { clusterTools } from "./cluster-tools.ts";
 
 /** Placeholders for a plan printed before the programs are found. */
@@ -24,7 +24,7 @@ const TOOLS_BY_NAME: EtcdTools = {
   can: { bumpRevision: true },
 };
 
-export function snapshotFamily(context: ClusterContext): Family<NamesOf<typeof snapshotOperations>> {
+export function snapshotFamily(context: ClusterContext): Family<OperationNames<typeof snapshotOperations>> {
   let found: EtcdTools | null = null;
   const snapshots = (tools: EtcdTools): SnapshotContext => ({
     tools,
@@ -44,7 +44,7 @@ export function snapshotFamily(context: ClusterContext): Family<NamesOf<typeof s
       throw error;
     }
   };
-  const snapshotNeedsOf = (op: SnapshotOp, before: readonly Op[]) =>
+  const opNeeds = (op: SnapshotOp, before: readonly Op[]) =>
     snapshotNeeds(op, before, { tools: programs, readState: context.readState, scratchDir: join(context.dir, "scratch") });
   const snapshot: ClusterEntry<SnapshotOp> = {
     perform: async (op, signal) => performSnapshotOp(op, snapshots(await programs(signal)), signal),
@@ -52,7 +52,7 @@ export function snapshotFamily(context: ClusterContext): Family<NamesOf<typeof s
       const { connection, ...rest } = snapshots(found ?? TOOLS_BY_NAME);
       return describeSnapshotOp(op, { ...rest, connection: withoutFolders(connection) });
     },
-    needs: snapshotNeedsOf,
+    needs: opNeeds,
     undoTimer: byGuardian,
   };
   return {
@@ -65,7 +65,7 @@ export function snapshotFamily(context: ClusterContext): Family<NamesOf<typeof s
         // Finds its programs lazily. They are rarely needed, because Kubernetes compacts etcd every five minutes.
         perform: (op, signal) => raiseSnapshot(op, join(context.dir, "scratch"), (inner) => clusterTools(context, inner), signal),
         describe: describeRaise,
-        needs: snapshotNeedsOf,
+        needs: opNeeds,
         undoTimer: byGuardian,
       },
     },

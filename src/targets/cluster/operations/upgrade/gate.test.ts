@@ -16,9 +16,9 @@ interface World {
   readonly answers: boolean;
   readonly leader: string | null;
 }
-const WHOLE: World = { ready: true, kubelet: "v1.34.4", server: "v1.34.4", scheduler: true, answers: true, leader: "cp-1" };
+const HEALTHY: World = { ready: true, kubelet: "v1.34.4", server: "v1.34.4", scheduler: true, answers: true, leader: "cp-1" };
 
-function contextOf(world: World): ClusterContext {
+function fakeContext(world: World): ClusterContext {
   const node: Node = {
     metadata: { name: "cp-1" },
     status: {
@@ -43,7 +43,12 @@ function contextOf(world: World): ClusterContext {
 
 const machine = (controlPlane: boolean) => ({ name: "cp-1", controlPlane }) as NodeMachine;
 const why = async (world: Partial<World>, controlPlane = true, command?: string[]): Promise<string> =>
-  passGate({ ...op, ...(command === undefined ? {} : { command }) }, machine(controlPlane), contextOf({ ...WHOLE, ...world }), signal).then(
+  passGate(
+    { ...op, ...(command === undefined ? {} : { command }) },
+    machine(controlPlane),
+    fakeContext({ ...HEALTHY, ...world }),
+    signal,
+  ).then(
     () => "passed",
     (error: unknown) => (error instanceof Error ? error.message : ""),
   );
@@ -62,10 +67,10 @@ test("a custom gate runs after the built-in checks pass and receives the node na
   expect(await why({}, true, ["test", "cp-1", "="])).toBe("passed");
   expect(await why({ ready: false }, false, ["false"])).not.toContain("false");
   expect(await why({}, false, ["false"])).toBe('the gate after "cp-1" stays shut after 0.1 s: "false cp-1" ended with exit code 1');
-  const refused = passGate({ ...op, command: ["false"] }, machine(false), contextOf(WHOLE), signal);
+  const refused = passGate({ ...op, command: ["false"] }, machine(false), fakeContext(HEALTHY), signal);
   await expect(refused).rejects.toMatchObject({ code: "NOT_ACCOMPLISHED" });
   // A missing program is not a finding about the cluster.
-  const missing = passGate({ ...op, command: ["no-such-program-anywhere"] }, machine(false), contextOf(WHOLE), signal);
+  const missing = passGate({ ...op, command: ["no-such-program-anywhere"] }, machine(false), fakeContext(HEALTHY), signal);
   await expect(missing).rejects.toMatchObject({ code: "TOOL_MISSING" });
 });
 

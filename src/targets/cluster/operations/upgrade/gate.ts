@@ -1,7 +1,7 @@
 // Upgrade gates: a node must be drained before its upgrade, and healthy before the next one starts.
 
-import { errorOf, errorText, FiredrillError } from "../../../../core/errors.ts";
-import { componentOf } from "../../../../core/kube/client.ts";
+import { createError, errorText, FiredrillError } from "../../../../core/errors.ts";
+import { findComponent } from "../../../../core/kube/client.ts";
 import { drainFilter } from "../../../../core/kube/drain-filter.ts";
 import { isNodeReady, type Node, objectName, type Pod } from "../../../../core/kube/objects.ts";
 import type { OpOf } from "../../../../core/operations/index.ts";
@@ -9,12 +9,12 @@ import type { NodeMachine } from "../../../../nodes/access/node-access.ts";
 import { componentName } from "../../../../nodes/layouts/processes.ts";
 import { commandPlace } from "../../../../system/command-surroundings.ts";
 import { printArgv, runTool } from "../../../../system/exec.ts";
-import { joinTexts, some } from "../../../../text/lists.ts";
+import { abbreviateList, joinTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../../../util/clock.ts";
 import { isObject, type Json, parseJson } from "../../../../util/json.ts";
 import { redact } from "../../../../util/redact.ts";
-import { type ClusterContext, kubeOf } from "../../context.ts";
+import { type ClusterContext, requireKube } from "../../context.ts";
 
 type GateOp = OpOf<"upgrade.gate">;
 
@@ -33,12 +33,12 @@ const ALL = { ignoreDaemonSets: true, deleteEmptyDirData: true, force: true };
 /** Throws NOT_ACCOMPLISHED if evictable pods remain on the node, since a drain that times out only reports it. */
 export async function requireDrained(node: string, context: Pick<ClusterContext, "kube">, signal: AbortSignal): Promise<void> {
   const query = { fieldSelector: `spec.nodeName=${node}`, deadlineMs: LIST_MS };
-  const { items } = await kubeOf(context).list<Pod>("pods", query, signal);
+  const { items } = await requireKube(context).list<Pod>("pods", query, signal);
   const left = items.filter((pod) => drainFilter(pod, ALL).action === "evict").map(objectName);
   if (left.length === 0) return;
-  throw errorOf(
+  throw createError(
     "NOT_ACCOMPLISHED",
-    say`"${node}" is not drained: ${some(left, SHOWN)} still on it`,
+    say`"${node}" is not drained: ${abbreviateList(left, SHOWN)} still on it`,
     say`see which budget stands in the way, or give the drain more time: with: { drainTimeout: 10m }`,
   );
 }
@@ -49,7 +49,7 @@ export async function passGate(op: GateOp, machine: NodeMachine, context: Cluste
   using budget = deadline(say`the gate after ${op.node}`, op.timeoutMs, signal);
   let goodSince: number | null = null;
   for (;;) {
-    const missing = await missingAt(op, machine, context, signal).catch((error: unknown): readonly Text[] => {
+    const missing = await gateProblems(op, machine, context, signal).catch((error: unknown): readonly Text[] => {
       signal.throwIfAborted();
       // A missing gate command is not a finding about the cluster.
       if (error instanceof FiredrillError && error.code === "TOOL_MISSING") throw error;
@@ -61,7 +61,7 @@ export async function passGate(op: GateOp, machine: NodeMachine, context: Cluste
       return { node: op.node, version: op.version, passed: true, tookMs: Math.round(monoMs() - from) };
     }
     if (budget.expired() && missing.length > 0) {
-      throw errorOf(
+      throw createError(
         "NOT_ACCOMPLISHED",
         say`the gate after "${op.node}" stays shut after ${`${op.timeoutMs / 1000} s`}: ${joinTexts(missing, ";")}`,
         say`the upgrade stops here and is rolled back`,
@@ -71,38 +71,38 @@ export async function passGate(op: GateOp, machine: NodeMachine, context: Cluste
   }
 }
 
-async function missingAt(op: GateOp, machine: NodeMachine, context: ClusterContext, signal: AbortSignal): Promise<readonly Text[]> {
-  const node = await kubeOf(context).get<Node>("nodes", op.node, { deadlineMs: CALL_MS }, signal);
+async function gateProblems(op: GateOp, machine: NodeMachine, context: ClusterContext, signal: AbortSignal): Promise<readonly Text[]> {
+  const node = await requireKube(context).get<Node>("nodes", op.node, { deadlineMs: CALL_MS }, signal);
   const kubelet = node?.status?.nodeInfo?.kubeletVersion;
   const missing: Text[] = [];
   if (node === null || !isNodeReady(node)) missing.push(say`node ${op.node} is not ready`);
   if (kubelet !== op.version) missing.push(say`its kubelet is ${kubelet ?? UNKNOWN}, not ${op.version}`);
-  if (machine.controlPlane) missing.push(...(await missingOfControlPlane(op, context, signal)));
-  return missing.length === 0 && op.command !== undefined ? saidBy([...op.command, op.node], op, context, signal) : missing;
+  if (machine.controlPlane) missing.push(...(await controlPlaneProblems(op, context, signal)));
+  return missing.length === 0 && op.command !== undefined ? runGateCommand([...op.command, op.node], op, context, signal) : missing;
 }
 
 /** Runs the user's gate command and returns its objection; empty on exit code 0. */
-async function saidBy(argv: readonly string[], op: GateOp, context: ClusterContext, signal: AbortSignal): Promise<readonly Text[]> {
+async function runGateCommand(argv: readonly string[], op: GateOp, context: ClusterContext, signal: AbortSignal): Promise<readonly Text[]> {
   const [file = "", ...args] = argv;
   using place = commandPlace(op.surroundings, argv, context);
   const options = { ...place?.options, timeoutMs: COMMAND_MS, allowFailure: true, ownGroup: true };
   const { exitCode, stdout, stderrTail } = await runTool(file, args, options, signal);
   if (exitCode === 0) return [];
-  const said = redact((stderrTail.trim() === "" ? stdout : stderrTail).trim().split("\n").at(-1) ?? "");
+  const output = redact((stderrTail.trim() === "" ? stdout : stderrTail).trim().split("\n").at(-1) ?? "");
   const failed: Message = say`"${printArgv(argv)}" ended with exit code ${exitCode}{@failed}`;
-  return [said === "" ? failed : say`${failed}: ${said}`];
+  return [output === "" ? failed : say`${failed}: ${output}`];
 }
 
-async function missingOfControlPlane(op: GateOp, context: ClusterContext, signal: AbortSignal): Promise<readonly Text[]> {
+async function controlPlaneProblems(op: GateOp, context: ClusterContext, signal: AbortSignal): Promise<readonly Text[]> {
   const missing: Text[] = [];
   const server = componentName("apiserver", op.node);
   const view = await context.readState(signal);
   for (const role of ["apiserver", "controller-manager", "scheduler"] as const) {
-    const component = componentOf(view.kube, componentName(role, op.node));
+    const component = findComponent(view.kube, componentName(role, op.node));
     if (component === undefined || !component.running) missing.push(say`${role} of ${op.node} is down`);
     else if (component.ready === false) missing.push(say`${role} of ${op.node} is not ready`);
   }
-  const asked = await kubeOf(context).raw("/version", { server, deadlineMs: CALL_MS }, signal);
+  const asked = await requireKube(context).raw("/version", { server, deadlineMs: CALL_MS }, signal);
   const version = gitVersion(asked.body);
   if (version !== op.version) missing.push(say`its API server is ${version ?? UNKNOWN}, not ${op.version}`);
   for (const { name, answers, alarms } of view.members) {

@@ -1,9 +1,9 @@
 // Node-by-node upgrade and rollback. The layout provides the steps for each node.
 
-import { errorOf } from "../../../../core/errors.ts";
+import { createError } from "../../../../core/errors.ts";
 import type { Op } from "../../../../core/operations/index.ts";
 import { upgradeOperations } from "../../../../core/operations/upgrade.ts";
-import { recorded } from "../../../../core/records/recorded.ts";
+import { recordField } from "../../../../core/records/recorded.ts";
 import type { Residue } from "../../../../core/target/target.ts";
 import { commandOn } from "../../../../nodes/access/run-script.ts";
 import { UPGRADE_ASIDES, upgradeAside } from "../../../../nodes/layouts/own-paths.ts";
@@ -13,14 +13,14 @@ import { printArgv } from "../../../../system/exec.ts";
 import { say } from "../../../../text/say.ts";
 import type { ClusterContext } from "../../context.ts";
 import { restoreNeeds } from "../data/restore.ts";
-import { byGuardian, type ClusterEntry, type Family, type NamesOf, type NodeLeftovers, type Perform } from "../family.ts";
+import { byGuardian, type ClusterEntry, type Family, type NodeLeftovers, type OperationNames, type Perform } from "../family.ts";
 import { passGate, requireDrained } from "./gate.ts";
 import { rollBack } from "./rollback.ts";
 
-export function upgradeFamily(context: ClusterContext, perform: Perform): Family<NamesOf<typeof upgradeOperations>> {
+export function upgradeFamily(context: ClusterContext, perform: Perform): Family<OperationNames<typeof upgradeOperations>> {
   const { machineOf, members } = context;
   const { upgrade } = context.layout;
-  if (upgrade === null) return { operations: unsupported() };
+  if (upgrade === null) return { operations: unsupportedOperations() };
   return {
     operations: {
       "upgrade.plan": {
@@ -83,14 +83,17 @@ export function upgradeFamily(context: ClusterContext, perform: Perform): Family
   };
 }
 
-function unsupported(): Family<NamesOf<typeof upgradeOperations>>["operations"] {
+function unsupportedOperations(): Family<OperationNames<typeof upgradeOperations>>["operations"] {
   const entry: ClusterEntry<Op> = {
-    perform: () => Promise.reject(errorOf("TARGET_LACKS_CAPABILITY", say`Firedrill rehearses upgrades with kubeadm only`)),
+    perform: () => Promise.reject(createError("TARGET_LACKS_CAPABILITY", say`Firedrill rehearses upgrades with kubeadm only`)),
     describe: ({ op }) => op,
     needs: needsNothing,
     undoTimer: byGuardian,
   };
-  return Object.fromEntries(upgradeOperations.map(({ name }) => [name, entry])) as Record<NamesOf<typeof upgradeOperations>, typeof entry>;
+  return Object.fromEntries(upgradeOperations.map(({ name }) => [name, entry])) as Record<
+    OperationNames<typeof upgradeOperations>,
+    typeof entry
+  >;
 }
 
 /**
@@ -101,7 +104,7 @@ function upgradeResidue({ node, via }: NodeLeftovers, tag: string): Residue {
   const run = tag.split("-")[1] ?? "RUN";
   return {
     kind: "upgrade-aside",
-    ...recorded(
+    ...recordField(
       "what",
       say`${node} has copies from before an upgrade, set aside as ${tag}: ${upgradeAside(tag)}; back to before it: firedrill recover ${run}; to stay where it is: ${via} rm -rf ${upgradeAside(tag)}`,
     ),

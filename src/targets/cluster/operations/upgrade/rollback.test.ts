@@ -5,7 +5,7 @@ import { kubeadm } from "../../../../nodes/layouts/kubeadm/index.ts";
 import { kubeadmUpgrade } from "../../../../nodes/layouts/kubeadm/upgrade.ts";
 import { UPGRADE_DISCARD, UPGRADE_END_KUBEADM, UPGRADE_RESTORE, UPGRADE_STATE } from "../../../../nodes/layouts/kubeadm/upgrade-scripts.ts";
 import type { Json } from "../../../../util/json.ts";
-import { memberAt } from "../../places.ts";
+import { defaultMember } from "../../places.ts";
 import { rollBack } from "./rollback.ts";
 
 const signal = new AbortController().signal;
@@ -51,7 +51,7 @@ function cluster(states: Record<string, State>, failAt: string | null = null) {
     run: async () =>
       rollBack(
         op,
-        { upgrade: kubeadmUpgrade, machineOf, members: ["cp-1", "cp-2"].map((name) => memberAt(machineOf(name), kubeadm)) },
+        { upgrade: kubeadmUpgrade, machineOf, members: ["cp-1", "cp-2"].map((name) => defaultMember(machineOf(name), kubeadm)) },
         signal,
         perform,
       ),

@@ -22,7 +22,7 @@ export async function rollBack(
   const machines = [...op.controlPlanes, ...op.workers].map(context.machineOf);
   const states = new Map<string, UpgradeState>();
   for (const machine of machines) states.set(machine.name, await upgrade.stateOf(machine, op.tag, signal));
-  const told = Object.fromEntries(states);
+  const initialStates = Object.fromEntries(states);
   const begun = machines.filter(({ name }) => states.get(name) === "begun");
   const done: string[] = [];
   for (const machine of begun) await upgrade.abort(machine, signal);
@@ -49,7 +49,7 @@ export async function rollBack(
     await upgrade.discard(machine, op.tag, signal);
   }
   await perform({ op: "snapshot.remove", file: op.snapshot }, signal);
-  return { was: told, did: done.length === 0 ? "nothing: no upgrade was begun" : done };
+  return { was: initialStates, did: done.length === 0 ? "nothing: no upgrade was begun" : done };
 }
 
 /** Independent steps run on all nodes in parallel, because the API is down meanwhile. */
