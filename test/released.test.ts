@@ -186,7 +186,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   test.runIf(existsSync(join(stored, "exercises")))(
     "an exercise verifies, and its plan is read with the digest that was approved",
     async () => {
-      const [exercise = ""] = readdirSync(join(cwd, "exercises")).filter((name) => name.includes("yearly"));
+      const exercise = readdirSync(join(cwd, "exercises")).find((name) => name.includes("yearly")) ?? "";
       expect(await runOk("report", "verify", "--key", "test-run.pub", join("exercises", exercise))).toMatch(/ok +signature/);
       const { digest } = readPlanFile(captureIo(cwd).io, "exercise.json");
       expect(await runOk("approve", "--show", "exercise.json")).toContain(digest);

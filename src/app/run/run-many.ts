@@ -144,7 +144,7 @@ async function runOnTarget(io: Io, { playbooks, spec }: Group, options: RunManyO
         return runRepeatedly(io, playbook, used.target, options, progress);
       },
       isLast: isFatal,
-      checkHealth: () => healthBetween(io, used.target, progress),
+      checkHealth: () => confirmHealthy(io, used.target, progress),
     });
     // A cluster that did not recover counts as left broken by the last run.
     const done = ran.map((run) => (unhealthy !== null && run === ran.at(-1) ? { ...run, exitCode: EXIT.leftBroken } : run));
@@ -158,7 +158,7 @@ async function runOnTarget(io: Io, { playbooks, spec }: Group, options: RunManyO
   }
 }
 
-async function healthBetween(io: Io, target: Target, progress: Progress): Promise<Health> {
+async function confirmHealthy(io: Io, target: Target, progress: Progress): Promise<Health> {
   const { waitUntilHealthy } = await import("../../runner/health.ts");
   const health = await waitUntilHealthy(target, io.interrupted);
   const { healthy, because, tookMs } = health;
@@ -187,7 +187,7 @@ async function runRepeatedly(
 async function runWithRetry(...args: Parameters<typeof runOnce>): Promise<readonly RunDone[]> {
   const [io, playbook, target, options, progress, index] = args;
   const first = await runOnce(...args);
-  if (options.retry !== true || first.exitCode !== EXIT.inconclusive || !(await healthBetween(io, target, progress)).healthy)
+  if (options.retry !== true || first.exitCode !== EXIT.inconclusive || !(await confirmHealthy(io, target, progress)).healthy)
     return [first];
   progress.line({ kind: "phase", text: say`Inconclusive, so it runs once more` });
   return [{ ...first, isRetried: true }, await runOnce(io, playbook, target, { ...options, retryOf: first.runId }, progress, index)];

@@ -59,7 +59,7 @@ const RESET = /^(ECONNRESET|EPIPE)$/;
 const TLS = /CERT|TLS|SSL|EPROTO|UNABLE_TO_/;
 
 export function openSender(request: Request, deadlineMs: number, options: SenderOptions = {}): Sender {
-  const { lookup: resolve = systemLookup as LookupFunction, nextPort, connections = 1 } = options;
+  const { lookup: resolve = systemLookup, nextPort, connections = 1 } = options;
   const url = new URL(request.url);
   const pool = Array.from({ length: request.connection === "kept" ? connections : 0 }, () => keepConnection(request, url));
   let sent = 0;

@@ -21,7 +21,7 @@ test.each([
   const request = await buildRequest({ url: "http://web.test" }, { kube: null, shell: undefined }, signal);
   const left = [...statuses];
   const ask = async () => ({ nowMs: 0, answer: { code: SAMPLE.ok, detail: left.shift() ?? "" } });
-  expect((await tryRequest({ ask } as never, request, 1000, signal)).status).toBe(expected);
+  expect((await tryRequest({ ask }, request, 1000, signal)).status).toBe(expected);
 });
 
 test("later lookups skip the cluster's other domains, but still ask those that go upstream", async () => {

@@ -13,7 +13,7 @@ export function webhookBody(notice: Notice, format: WebhookFormat, language: Lan
 }
 
 const BODIES: Readonly<Record<WebhookFormat, (text: string, notice: Notice) => object>> = {
-  json: (text, notice) => ({ firedrill: "notice/v1", ...notice, text: text }),
+  json: (text, notice) => ({ firedrill: "notice/v1", ...notice, text }),
   // https://api.slack.com/reference/surfaces/formatting#escaping; Mattermost and Rocket.Chat take the same.
   // These two also notify on a plain @name, which a zero-width space prevents.
   slack: (text) => ({

@@ -27,7 +27,7 @@ export const SCRATCH_LOG_BYTES: number = 128 * 1024 * 1024;
 export function snapshotNeeds(
   op: SnapshotOp,
   before: readonly Op[],
-  { tools, readState: readState, scratchDir }: SnapshotNeeds,
+  { tools, readState, scratchDir }: SnapshotNeeds,
 ): readonly NeedCheck[] {
   const size = (signal: AbortSignal): Promise<number> => snapshotBytes("snapshot" in op ? op.snapshot : op.file, before, readState, signal);
   switch (op.op) {

@@ -25,9 +25,9 @@ const unsupportedBackupOp: OpEntry<Op> = {
 };
 
 export function sharedOperations(context: ClusterContext, perform: Perform) {
-  const { clients, readState: readState, memberOf } = context;
+  const { clients, readState, memberOf } = context;
   return offNode(context, {
-    ...etcdOps(() => ({ clients, readState: readState, peerUrl: (member) => memberOf(member).peerUrl, perform })),
+    ...etcdOps(() => ({ clients, readState, peerUrl: (member) => memberOf(member).peerUrl, perform })),
     ...kubeOps(() => ({ kube: requireKube(context), connection: context.connection().kube })),
     ...customOps(context),
     ...familyEntries(backupOperations, unsupportedBackupOp),

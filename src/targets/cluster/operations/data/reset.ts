@@ -69,7 +69,7 @@ export function resetEntries(
   };
 }
 
-async function waitForVoter(name: string, { readState: readState }: ClusterContext, log: string, signal: AbortSignal): Promise<void> {
+async function waitForVoter(name: string, { readState }: ClusterContext, log: string, signal: AbortSignal): Promise<void> {
   using budget = deadline(say`${name} joining`, JOIN_MS, signal);
   const votes = async (within: AbortSignal): Promise<true | undefined> => {
     const view = await readState(within);
