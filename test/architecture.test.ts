@@ -257,3 +257,28 @@ test("shared code never branches on a drill's id", () => {
   }
   expect(problems).toEqual([]);
 });
+
+test("no file imports itself through others, not even for a type", () => {
+  const done = new Set<string>();
+  const cycles: string[] = [];
+  const visit = (file: string, path: readonly string[]): void => {
+    if (path.includes(file)) cycles.push([...path.slice(path.indexOf(file)), file].join(" > "));
+    if (path.includes(file) || done.has(file)) return;
+    for (const name of listImports(file)) if (/^\..*\.ts$/.test(name)) visit(join(dirname(file), name), [...path, file]);
+    done.add(file);
+  };
+  for (const file of files) visit(file, []);
+  expect(cycles).toEqual([]);
+});
+
+test("no folder has more than 32 source files, and no top folder more than a fifth of the lines", () => {
+  const [counts, lines] = [new Map<string, number>(), new Map<string, number>()];
+  for (const file of files) {
+    const [top = ""] = file.split("/");
+    counts.set(dirname(file), (counts.get(dirname(file)) ?? 0) + 1);
+    lines.set(top, (lines.get(top) ?? 0) + readFileSync(join(src, file), "utf8").split("\n").length);
+  }
+  const total = [...lines.values()].reduce((sum, each) => sum + each);
+  expect([...counts].filter(([, count]) => count > 32)).toEqual([]);
+  expect([...lines].filter(([, count]) => count > total / 5)).toEqual([]);
+});

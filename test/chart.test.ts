@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { getObjects } from "../src/core/kube/api-signs.ts";
 import { fleetMetrics } from "../src/report/fleet/metrics.ts";
-import { clusterStatus } from "../src/report/fleet/standing.ts";
+import { clusterStatus } from "../src/report/fleet/status.ts";
 import { isObject } from "../src/util/json.ts";
 import { version } from "../src/util/version.ts";
 import { attempt } from "./support/attempts.ts";

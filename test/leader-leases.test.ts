@@ -6,7 +6,7 @@ import type { Lease } from "../src/core/kube/objects.ts";
 import { SAMPLE } from "../src/core/probe.ts";
 import { kubeRedundancyProber } from "../src/probes/probers/kube-redundancy.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
-import { sampleContext } from "./support/kube-shots.ts";
+import { sampleContext } from "./support/kube-samples.ts";
 
 const { signal } = new AbortController();
 

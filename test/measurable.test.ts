@@ -18,7 +18,7 @@ import { gentlePace } from "../src/runner/plan/pace.ts";
 import { readContext, requireDrill } from "../src/runner/plan/plan.ts";
 import { messageText } from "../src/text/say.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
-import { fakeOpener, sampleContext } from "./support/kube-shots.ts";
+import { fakeOpener, sampleContext } from "./support/kube-samples.ts";
 import { memoryTarget } from "./support/memory-target.ts";
 import { healthyDeployment } from "./support/workloads.ts";
 

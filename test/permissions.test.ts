@@ -35,7 +35,7 @@ import { say } from "../src/text/say.ts";
 import { CONTRACT_CASES } from "./support/contract-cases.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
 import { fakeNode } from "./support/fake-node.ts";
-import { fakeOpener, RUN_NAMESPACE, sampleContext } from "./support/kube-shots.ts";
+import { fakeOpener, RUN_NAMESPACE, sampleContext } from "./support/kube-samples.ts";
 import { contextFor, memoryTarget } from "./support/memory-target.ts";
 
 const { signal } = new AbortController();

@@ -12,7 +12,7 @@ import type { Connection } from "../src/core/target/target.ts";
 import { probes } from "../src/probes/index.ts";
 import { feeds, probers } from "../src/probes/probers/index.ts";
 import { fakeKube } from "./support/fake-kube.ts";
-import { sampleContext } from "./support/kube-shots.ts";
+import { sampleContext } from "./support/kube-samples.ts";
 import { memoryTarget } from "./support/memory-target.ts";
 
 const { signal } = new AbortController();

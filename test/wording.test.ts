@@ -66,6 +66,22 @@ test("help, messages and documents use only the terms disposable cluster and aut
   expect(lines.filter(([, line]) => OTHER_WORDS.test(line))).toEqual([]);
 });
 
+/** Words that the glossary replaces. Quoted ones are stored values or a user's name. */
+const RETIRED = /(?<!["`/-])\b(?:dead-m[ae]n|throw-away|shots?|shooter|mend(?:s|ed|ing)?|anew|nobody|somebody|whoever|of ours)\b(?!["`/])/i;
+const RETIRED_NAMES = /\b(?:MOST|LEAST)_[A-Z]|DeadM[ae]n|Shooter/;
+
+test("comments and names in the source use the glossary's words", () => {
+  const files = (readdirSync(join(root, "src"), { recursive: true }) as string[]).filter((name) => /\.(?:ts|sh|pl)$/.test(name));
+  const problems = files.flatMap((name) =>
+    readFileSync(join(root, "src", name), "utf8")
+      .split("\n")
+      .filter((line) => RETIRED_NAMES.test(line) || (/^\s*(?:\/\/|\/?\*|# )/.test(line) && RETIRED.test(line)))
+      .map((line) => `${name}: ${line.trim()}`),
+  );
+  expect(files.length).toBeGreaterThan(1000);
+  expect(problems).toEqual([]);
+});
+
 test("banned words are detected when present", () => {
   for (const text of [
     "is SOC 2 compliant",

@@ -1,4 +1,4 @@
-// Registry of probe kinds: one import and one line each, sorted by id. Sampling is implemented in shots/.
+// Registry of probe kinds: one import and one line each, sorted by id. Sampling is implemented in probers/.
 import type { ProbeKind } from "../core/probe.ts";
 import { apiRead } from "./kinds/api-read.ts";
 import { apiWrite } from "./kinds/api-write.ts";

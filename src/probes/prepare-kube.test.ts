@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { fakeKube } from "../../test/support/fake-kube.ts";
-import { fakeOpener, RUN_NAMESPACE, sampleContext } from "../../test/support/kube-shots.ts";
+import { fakeOpener, RUN_NAMESPACE, sampleContext } from "../../test/support/kube-samples.ts";
 import { KubeError } from "../core/kube/status.ts";
 import type { Connection } from "../core/target/target.ts";
 import { say } from "../text/say.ts";

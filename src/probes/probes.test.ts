@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { sampleContext } from "../../test/support/kube-shots.ts";
+import { sampleContext } from "../../test/support/kube-samples.ts";
 import { probes } from "./index.ts";
 import { feeds, probers } from "./probers/index.ts";
 import { planRows } from "./rows.ts";

@@ -5,7 +5,7 @@ export class RunAborted extends Error {
   readonly by: "signal" | "stop" | "guard";
   /** The translatable message, for the journal. */
   readonly said: Text;
-  /** What was measured can't be trusted, even if the method had already ended. */
+  /** The measurements can't be trusted, even if the method had already ended. */
   readonly voidsResult: boolean;
   constructor(by: "signal" | "stop" | "guard", reason: Text, voidsResult = false) {
     super(messageText(reason));

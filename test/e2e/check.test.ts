@@ -10,7 +10,7 @@ import { signalExactly } from "../../src/util/process-identity.ts";
 import { needs } from "../support/needs.ts";
 import type { Cli } from "./support/cli.ts";
 import { startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
-import { readLabState } from "./support/look.ts";
+import { readLabState } from "./support/read-state.ts";
 
 /** Two nodes without kubelets, badly configured workloads, and leftovers of add-ons. */
 const FAULTS: readonly object[] = [

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import type { Engine } from "../../src/core/data/database.ts";
-import type { Store } from "../../src/probes/ledger/shots.ts";
+import type { Store } from "../../src/probes/ledger/prober.ts";
 import { sqlStore } from "../../src/probes/ledger/sql-store.ts";
 import type { SampleContext } from "../../src/probes/probers/prober.ts";
 import { freePort } from "../../src/system/tied-process.ts";

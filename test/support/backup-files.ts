@@ -11,7 +11,7 @@ export function databaseFile(pages = 8): Buffer {
   return bytes;
 }
 
-/** What `etcdctl snapshot save` writes. */
+/** A file as `etcdctl snapshot save` writes it. */
 export function snapshotBytes(database: Buffer): Buffer {
   return Buffer.concat([database, createHash("sha256").update(database).digest()]);
 }

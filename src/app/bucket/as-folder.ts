@@ -7,7 +7,7 @@ import { createError, FiredrillError } from "../../core/errors.ts";
 import { clusterPage } from "../../core/records/bucket-records.ts";
 import { ledgerFile } from "../../journal/ledger.ts";
 import { type PullFilter, pullReports, pushChanges } from "../../store/pull.ts";
-import { readClusterSchedule } from "../../store/standing.ts";
+import { readClusterSchedule } from "../../store/status.ts";
 import { reword } from "../../text/layout.ts";
 import { say } from "../../text/say.ts";
 import type { Io, Sink } from "../io.ts";

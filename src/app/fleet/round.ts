@@ -13,10 +13,10 @@ import { CALL, openManagement, retryDuringOutage } from "../../fleet/management.
 import { type Fleet, resolveSettings } from "../../fleet/settings.ts";
 import { findTries, hasPassedAll, withSnapshot } from "../../fleet/tries.ts";
 import { roundName, runWave, type Wave, waveJob } from "../../fleet/waves.ts";
-import { allFindings, fleetExitCode } from "../../report/fleet/standing.ts";
+import { allFindings, fleetExitCode } from "../../report/fleet/status.ts";
 import { fleetLines } from "../../report/fleet/text.ts";
 import { MAX_CONCURRENT, readAttempts, readFleetRecord, updateFleetRecord } from "../../store/records.ts";
-import { OWN_LIMITS, readFleetStatus, writeFleetPage } from "../../store/standing.ts";
+import { OWN_LIMITS, readFleetStatus, writeFleetPage } from "../../store/status.ts";
 import { printLines } from "../../text/layout.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { ENGLISH, say, type Text } from "../../text/say.ts";

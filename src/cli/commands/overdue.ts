@@ -52,10 +52,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const [port, gateway] = [numberFlag(options, "listen", 1, 65_535), options.text("push")];
   const [{ openBucket }, { readFleetStatus }, { fleetMetrics }, { fleetJson, fleetLines }, { fleetExitCode }, publish] = await Promise.all([
     import("../../clients/s3/bucket.ts"),
-    import("../../store/standing.ts"),
+    import("../../store/status.ts"),
     import("../../report/fleet/metrics.ts"),
     import("../../report/fleet/text.ts"),
-    import("../../report/fleet/standing.ts"),
+    import("../../report/fleet/status.ts"),
     import("../publish-metrics.ts"),
   ]);
   using bucket = openBucket(url, io.env);

@@ -9,7 +9,7 @@ import { runStarted } from "../../../test/support/synthetic-run.ts";
 import { readLedger } from "../../evidence/ledger/read.ts";
 import { createJournal } from "../../journal/journal.ts";
 import { listActive, openActive } from "../../runner/state.ts";
-import { kindExistence, noteDaemon } from "../../targets/kind/fate.ts";
+import { kindExistence, noteDaemon } from "../../targets/kind/existence.ts";
 import { messageText, say } from "../../text/say.ts";
 import { bootId } from "../../util/process-identity.ts";
 import * as recover from "./recover.ts";

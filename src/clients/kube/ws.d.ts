@@ -1,4 +1,4 @@
-// What Firedrill uses of `ws`, which comes without types.
+// Types for the parts that Firedrill uses of `ws`, which comes without types.
 declare module "ws" {
   import type { EventEmitter } from "node:events";
   import type { IncomingMessage } from "node:http";

@@ -17,7 +17,7 @@ export function listVoters(view: ClusterView): readonly MemberView[] {
   return view.members.filter((member) => !member.learner && member.unlisted !== true);
 }
 
-/** How many voting members may still go down before quorum is lost; negative when it is lost already. */
+/** The number of voting members that may still go down before quorum is lost; negative when it is lost already. */
 export function spareVoters(view: ClusterView): number {
   const { all, up } = votingMembers(view);
   return up.length - quorumSize(all.length);

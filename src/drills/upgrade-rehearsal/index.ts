@@ -4,9 +4,9 @@ import { duration } from "../../core/fields.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
 import { asFingerprint } from "../shared/own.ts";
-import { readVersions, type UpgradeFingerprint } from "./look.ts";
 import { preflight } from "./preflight.ts";
 import { proveUpgraded } from "./prove.ts";
+import { readVersions, type UpgradeFingerprint } from "./read-state.ts";
 import { type NodeOptions, planNode, rollBackOps, rollBackWithinMs, upgradeNode } from "./steps.ts";
 
 /** Upgrades the cluster with kubeadm, node by node, with a snapshot for rollback. */

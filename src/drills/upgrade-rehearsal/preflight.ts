@@ -7,7 +7,7 @@ import { type ClusterView, hostsLeader } from "../../core/target/view.ts";
 import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { isUp } from "../shared/pick.ts";
-import { readVersions, type UpgradeFingerprint } from "./look.ts";
+import { readVersions, type UpgradeFingerprint } from "./read-state.ts";
 import { checkSkew } from "./skew.ts";
 
 export type UpgradeState = {

@@ -4,8 +4,8 @@ import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { unproved } from "../shared/unproved.ts";
-import type { UpgradeFingerprint } from "./look.ts";
 import type { UpgradeState } from "./preflight.ts";
+import type { UpgradeFingerprint } from "./read-state.ts";
 
 /** Proves that every node passed its gate and runs the expected version: the new one, or the old one after a rollback. */
 export function proveUpgraded(

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { sampleContext } from "../../../test/support/kube-shots.ts";
+import { sampleContext } from "../../../test/support/kube-samples.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import type { Sample } from "../../core/records/event.ts";
 import { messageText, type Text } from "../../text/say.ts";

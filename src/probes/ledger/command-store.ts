@@ -10,7 +10,7 @@ import { unlessAborted } from "../../util/deferred.ts";
 import { resourceStack } from "../../util/opened.ts";
 import { commandLedgerParams } from "../kinds/ledgers.ts";
 import type { SampleContext } from "../probers/prober.ts";
-import type { Store } from "./shots.ts";
+import type { Store } from "./prober.ts";
 
 /** A fallback; the caller's deadline normally expires first. */
 const TIMEOUT_MS = 60_000;

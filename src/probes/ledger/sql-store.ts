@@ -13,7 +13,7 @@ import type { SampleContext } from "../probers/prober.ts";
 import { type Dialect, type LedgerTable, type RunSql, TABLE_PREFIX } from "./dialect.ts";
 import { mysqlDialect } from "./mysql-dialect.ts";
 import { postgresDialect } from "./postgres-dialect.ts";
-import type { Store } from "./shots.ts";
+import type { Store } from "./prober.ts";
 
 const OWN_TABLE = new RegExp(`^${TABLE_PREFIX}((\\d{10})_[0-9a-f]{6})$`);
 /** No run lasts this long, so an older table was left by a killed run. */

@@ -1,7 +1,7 @@
 // The sampling implementation of each probe kind. Only the probe worker loads this, because it pulls in gRPC.
 import { commandFeed } from "../command/feed.ts";
 import { commandStore } from "../ledger/command-store.ts";
-import { ledgerProber } from "../ledger/shots.ts";
+import { ledgerProber } from "../ledger/prober.ts";
 import { sqlStore } from "../ledger/sql-store.ts";
 import { serviceFeed } from "../service/feed.ts";
 import { apiReadProber } from "./api-read.ts";

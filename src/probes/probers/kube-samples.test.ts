@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import { type FakeKube, fakeKube } from "../../../test/support/fake-kube.ts";
-import { fakeOpener, RUN_NAMESPACE, sampleContext, watchedOpener } from "../../../test/support/kube-shots.ts";
+import { fakeOpener, RUN_NAMESPACE, sampleContext, watchedOpener } from "../../../test/support/kube-samples.ts";
 import type { Pod, Workload } from "../../core/kube/objects.ts";
 import { KubeError } from "../../core/kube/status.ts";
 import { SAMPLE } from "../../core/probe.ts";

@@ -1,7 +1,7 @@
 // Tests of probes that watch cluster state, including how they handle stale data.
 import { describe, expect, it, vi } from "vitest";
 import { type FakeKube, fakeKube } from "../../../test/support/fake-kube.ts";
-import { fakeOpener, RUN_NAMESPACE, sampleContext, watchedOpener } from "../../../test/support/kube-shots.ts";
+import { fakeOpener, RUN_NAMESPACE, sampleContext, watchedOpener } from "../../../test/support/kube-samples.ts";
 import type { Lease } from "../../core/kube/objects.ts";
 import { isFullyAvailable, readWorkloadStatus } from "../../core/kube/workload-status.ts";
 import { SAMPLE } from "../../core/probe.ts";

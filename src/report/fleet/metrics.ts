@@ -2,7 +2,7 @@
 import { backupFamilies } from "../backup/metrics.ts";
 import { type Family, type Labels, metricsText } from "../history/metrics-text.ts";
 import { type SubjectKey, subjectDetail } from "../history/subjects.ts";
-import type { ClusterStatus, Finding, FleetStatus, PlaybookStatus } from "./standing.ts";
+import type { ClusterStatus, Finding, FleetStatus, PlaybookStatus } from "./status.ts";
 
 /** The label is `target`, because many Prometheus set-ups add a `cluster` of their own. */
 export function fleetMetrics({ clusters, nowMs }: FleetStatus): string {

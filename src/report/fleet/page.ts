@@ -10,7 +10,7 @@ import { type Markup, markup } from "../html/markup.ts";
 import { htmlPage } from "../html/page.ts";
 import { type Cell, outcomeBadge, paragraph, section, table, withNote } from "../html/parts.ts";
 import { ENVIRONMENT_TEXT, OUTCOME_TEXT } from "../terms.ts";
-import { allFindings, type ClusterStatus, type Finding, type FleetStatus, type PlaybookStatus } from "./standing.ts";
+import { allFindings, type ClusterStatus, type Finding, type FleetStatus, type PlaybookStatus } from "./status.ts";
 import { FINDING_TEXT, fleetHeadline } from "./text.ts";
 
 const MAX_FINDINGS = 200;

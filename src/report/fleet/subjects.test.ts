@@ -3,7 +3,7 @@ import { attempt } from "../../../test/support/attempts.ts";
 import type { Attempt } from "../../core/records/bucket-records.ts";
 import type { Retirement } from "../history/subjects.ts";
 import { fleetMetrics } from "./metrics.ts";
-import { clusterStatus, type Expected } from "./standing.ts";
+import { clusterStatus, type Expected } from "./status.ts";
 
 const DAY_MS = 86_400_000;
 const nowMs = Date.parse("2026-12-25T12:00:00Z");

@@ -3,7 +3,7 @@ import { concat, joinWith } from "../../text/layout.ts";
 import { counted, messageJson, oneOrMany, say, type Text } from "../../text/say.ts";
 import { type SubjectKey, subjectDetail, subjectName } from "../history/subjects.ts";
 import { oneLine } from "../html/escape.ts";
-import { allFindings, type Finding, type FleetStatus } from "./standing.ts";
+import { allFindings, type Finding, type FleetStatus } from "./status.ts";
 
 export const FINDING_TEXT: Readonly<Record<Finding["kind"], Text>> = {
   "left-broken": say`still broken`,

@@ -23,7 +23,7 @@ function problems(record: RunRecord): readonly string[] {
   );
 }
 
-/** What junit-10.xsd allows, as far as we use it. */
+/** The parts of junit-10.xsd that we use. */
 const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   testsuites: ["name", "tests", "failures", "errors", "time"],
   testsuite: ["name", "tests", "failures", "errors", "skipped", "time", "timestamp", "hostname"],

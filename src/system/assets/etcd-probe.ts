@@ -126,7 +126,7 @@ export interface EtcdTools extends Limits {
   readonly etcdctl: string;
   /** Null up to 3.4, where etcdctl does its work. */
   readonly etcdutl: string | null;
-  /** Where they came from, e.g. "PATH: /usr/bin/etcd". */
+  /** Their origin, e.g. "PATH: /usr/bin/etcd". */
   readonly source: string;
   readonly can: { readonly bumpRevision: boolean };
 }

@@ -22,7 +22,7 @@ export interface KubeTools extends Limits {
   /** Null unless it was asked for. */
   readonly kwok: string | null;
   readonly kwokVersion: string | null;
-  /** Where they came from, e.g. "PATH: /usr/bin/kube-apiserver"; kwok is named when it comes from another folder. */
+  /** Their origin, e.g. "PATH: /usr/bin/kube-apiserver"; kwok is named when it comes from another folder. */
   readonly source: string;
 }
 

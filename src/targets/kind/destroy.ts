@@ -4,7 +4,7 @@ import { docker, dockerOrThrow } from "../../nodes/access/docker/command.ts";
 import { say } from "../../text/say.ts";
 import { endGuardians } from "../cluster/undo-timers/guardian.ts";
 import { kindContainers, unknownCluster } from "./cluster.ts";
-import { requireOwnDaemon } from "./fate.ts";
+import { requireOwnDaemon } from "./existence.ts";
 import { kind } from "./kind-command.ts";
 import { isMarked } from "./marker.ts";
 import { kindMachines } from "./nodes.ts";

@@ -9,7 +9,7 @@ import { resourceStack } from "../../util/opened.ts";
 import { openCluster } from "../cluster/open.ts";
 import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
 import { type KindContainer, kindContainers, kindFrontUrl, unknownCluster } from "./cluster.ts";
-import { noteDaemon } from "./fate.ts";
+import { noteDaemon } from "./existence.ts";
 import { isMarked } from "./marker.ts";
 import { kindMachines } from "./nodes.ts";
 import { isOwnCluster, kindDir, readRecord } from "./record.ts";

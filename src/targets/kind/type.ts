@@ -45,7 +45,7 @@ export const kindType: TargetType = {
     return { name, about: "kind cluster not made from this home", throwAway: false, there: true, info: {} };
   },
   fate: async ({ home }, run, signal) => {
-    const { kindExistence } = await import("./fate.ts");
+    const { kindExistence } = await import("./existence.ts");
     return kindExistence(home, run, signal);
   },
   contextName: (name) => `kind-${name}`,

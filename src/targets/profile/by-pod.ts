@@ -6,8 +6,8 @@ import type { Workers } from "../../nodes/access/node-access.ts";
 import { openWorkers } from "../../nodes/access/pod/workers.ts";
 import { UNDO_TIMERS_DIR } from "../../nodes/layouts/own-paths.ts";
 import { say } from "../../text/say.ts";
-import type { FirstRead } from "./look.ts";
 import type { Profile } from "./profile.ts";
+import type { FirstRead } from "./read-state.ts";
 
 /** Undefined if the profile doesn't use pods. Throws MACHINES_UNREACHABLE while the API is down, since it is the only route to them. */
 export async function openProfileWorkers(

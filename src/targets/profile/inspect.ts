@@ -13,10 +13,10 @@ import { groupBy } from "../../util/group-by.ts";
 import { resourceStack } from "../../util/opened.ts";
 import { chooseProfile } from "./choose.ts";
 import { detectLayout } from "./layout.ts";
-import { type FirstRead, readProfileState } from "./look.ts";
 import { allMemories, clusterDir } from "./memory.ts";
 import { openFromRead } from "./open.ts";
 import type { Profile } from "./profile.ts";
+import { type FirstRead, readProfileState } from "./read-state.ts";
 import { effectiveRules } from "./rules.ts";
 
 const WORKERS_ONLY = "pods reach workers only; etcd and the control plane need SSH";

@@ -16,11 +16,11 @@ import { type ChosenProfile, chooseProfile } from "./choose.ts";
 import { freezeWindows } from "./freeze.ts";
 import { compareIdentity } from "./identity.ts";
 import { detectLayout } from "./layout.ts";
-import { type FirstRead, readProfileState } from "./look.ts";
 import type { CheckedMachine } from "./machines.ts";
 import { allMemories, clusterDir, type KnownNode, writeMemory } from "./memory.ts";
 import { hostsRunner } from "./own-cluster.ts";
 import { targetPermissions } from "./permissions.ts";
+import { type FirstRead, readProfileState } from "./read-state.ts";
 import { effectiveRules } from "./rules.ts";
 
 /**

@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { type Cli, tempCli } from "./cli.ts";
 import { KILLED_HOLD } from "./killing.ts";
-import { readLabState } from "./look.ts";
+import { readLabState } from "./read-state.ts";
 
 export interface EtcdLab extends AsyncDisposable {
   readonly cli: Cli;

@@ -6,7 +6,7 @@ import type { Node, Workload } from "../../../src/core/kube/objects.ts";
 import { findProgram } from "../../../src/system/assets/etcd-probe.ts";
 import { type Cli, pause, tempCli } from "./cli.ts";
 import { differences } from "./differences.ts";
-import { readLabState } from "./look.ts";
+import { readLabState } from "./read-state.ts";
 
 /** The reason these tests cannot run here; null if they can. */
 export async function whyNoKubernetes(): Promise<string | null> {

@@ -11,7 +11,7 @@ import { isWithin, type Period, periodLastDay } from "../../history/quarter.ts";
 import type { KnownDrill } from "../coverage.ts";
 import { type DrilledRun, EVIDENCE, type EvidenceId, type EvidenceKind, SCENARIOS } from "./evidence.ts";
 import { FRAMEWORKS, type Framework } from "./frameworks.ts";
-import { type ClausePlaybookStatus, clausePlaybookStatuses } from "./standing.ts";
+import { type ClausePlaybookStatus, clausePlaybookStatuses } from "./status.ts";
 
 export interface ClausesScope {
   readonly period: Period;

@@ -15,7 +15,7 @@ import { type Cell, list, outcomeBadge, paragraph, section, table, withNote } fr
 import { EVIDENCE, type EvidenceId } from "./evidence.ts";
 import type { Clause, Framework } from "./frameworks.ts";
 import { type ClausesModel, type FoundEvidence, SCENARIO_IDS, type Source } from "./model.ts";
-import type { ClausePlaybookStatus } from "./standing.ts";
+import type { ClausePlaybookStatus } from "./status.ts";
 
 /** As many as fit on A4; earlier quarters share the first column. */
 const MAX_QUARTERS = 6;

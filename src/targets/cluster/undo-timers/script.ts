@@ -77,7 +77,7 @@ export function undoTimerScript(dir: string, unit: string, { calls, shell, setup
   const { layout, service, dataDir } = setup;
   const lines = calls.map(({ what, argv }) => `dm_did ${[what, ...argv].map(quoteName).join(" ")}`);
   return `#!/bin/sh
-# Written by Firedrill. Puts back what a drill changed on this node when nobody else did in time; ops.json beside it says what that is.
+# Written by Firedrill. Undoes a drill on this node if the runner has not done so in time. ops.json beside it lists the operations.
 fd_dir=${quoteName(dir)}
 fd_unit=${quoteName(unit)}
 fd_service=${service === "" ? "" : quoteName(service)}

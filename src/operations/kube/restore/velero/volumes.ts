@@ -24,7 +24,7 @@ const MAX_ERROR_CHARS = 200;
 const COUNT = readScript(import.meta.url, "count-files.sh").trim();
 /** These hold a node's files, mounted secrets or scratch data, which few teams back up. */
 const RARELY_SAVED = new Set(["hostPath", "csi", "ephemeral", "gitRepo"]);
-/** How Kopia and restic report data that is damaged or gone. Any other failure may come from this cluster. */
+/** The messages of Kopia and restic for data that is damaged or gone. Any other failure may come from this cluster. */
 const DAMAGE =
   /checksum|decrypt|authentication failed|verification failed|corrupt|(blob|content|object|snapshot|manifest)( \S+)? not found|not found in repository|no matching ID|invalid (blob offset|length)|repository not initialized/i;
 /** The size of an incremental backup includes the targets of unchanged symbolic links, and that of a restore doesn't. */

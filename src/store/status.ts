@@ -5,7 +5,7 @@ import { errorAndCure, FiredrillError } from "../core/errors.ts";
 import { clusterPage } from "../core/records/bucket-records.ts";
 import { parseRetirement } from "../evidence/retirements.ts";
 import { renderFleet } from "../report/fleet/page.ts";
-import { clusterStatus, type Expected, type FleetStatus, type Limits, unreadableCluster } from "../report/fleet/standing.ts";
+import { clusterStatus, type Expected, type FleetStatus, type Limits, unreadableCluster } from "../report/fleet/status.ts";
 import { fleetJson } from "../report/fleet/text.ts";
 import type { ClusterSchedule } from "../report/history/history.ts";
 import type { Retirement } from "../report/history/subjects.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { sampleContext } from "../../../test/support/kube-shots.ts";
-import { ledgerProber, type Store } from "./shots.ts";
+import { sampleContext } from "../../../test/support/kube-samples.ts";
+import { ledgerProber, type Store } from "./prober.ts";
 
 test("rows that a lagging replica shows late are stale, not lost", async () => {
   const [primary, replica]: [number[], number[]] = [[], []];

@@ -9,7 +9,7 @@ import { kubeadm } from "../../../nodes/layouts/kubeadm/index.ts";
 import { say } from "../../../text/say.ts";
 import { deferred } from "../../../util/deferred.ts";
 import { defaultMember } from "../places.ts";
-import { type ClusterReader, createClusterReader, leaseHolder } from "./look.ts";
+import { type ClusterReader, createClusterReader, leaseHolder } from "./reader.ts";
 
 const never = new AbortController().signal;
 const NODES = ["cp-1", "cp-2", "cp-3"];

@@ -4,7 +4,7 @@ import type { Attempt } from "../../core/records/bucket-records.ts";
 import { messageText } from "../../text/say.ts";
 import { fleetMetrics } from "./metrics.ts";
 import { renderFleet } from "./page.ts";
-import { clusterStatus, type Expected, fleetExitCode } from "./standing.ts";
+import { clusterStatus, type Expected, fleetExitCode } from "./status.ts";
 import { fleetHeadline } from "./text.ts";
 
 const DAY_MS = 86_400_000;
