@@ -110,7 +110,8 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   test("the plan keeps its digest with today's wording", () => {
     const { plan, digest } = readPlanFile(captureIo(cwd).io, "plan.json") as SavedPlan;
     const today = JSON.stringify(plan).replaceAll(/(?<=until \S+ )answer(?= Maintenance)/g, "answers");
-    expect(today).toContain(" answers ");
+    // The verb changed in 0.3.
+    expect(today !== JSON.stringify(plan)).toBe(made < "0.3.0");
     expect(planDigest(JSON.parse(today) as typeof plan)).toBe(digest);
   });
 
