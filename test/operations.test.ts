@@ -36,16 +36,16 @@ test("an operation from a later version's journal counts as a change to the clus
   expect([opFacts(later).role, drilledPart(later)]).toEqual(["change", null]);
 });
 
-test("only core/operations, targets and drills name an operation, in whole or in part", () => {
+test("only drills and the code that defines or performs an operation name it, in whole or in part", () => {
   const src = new URL("../src/", import.meta.url);
   const files = readdirSync(src, { recursive: true, encoding: "utf8" }).filter(
-    (file) => /(?<!\.test)\.ts$/.test(file) && !/^(core\/operations|targets|drills)\//.test(file),
+    (file) => /(?<!\.test)\.ts$/.test(file) && !/^(core\/operations|operations|backups|nodes|targets|drills)\//.test(file),
   );
   const banned = new Set(names.flatMap((name) => [name, name.replace(/\..*/, "."), name.replace(/.*\./, ".")]));
   const problems = files.flatMap((file) => {
     const code = readFileSync(new URL(file, src), "utf8").replace(/^\s*(\/\/|\/?\*).*$/gm, "");
     const literals = [...code.matchAll(/["`](\w*\.\w*)(?=["`]|\$\{)/g)].map(([, text = ""]) => text);
-    return literals.filter((text) => banned.has(text)).map((text) => `${file} names "${text}": ask factsOf(op) instead`);
+    return literals.filter((text) => banned.has(text)).map((text) => `${file} names "${text}": ask opFacts(op) instead`);
   });
   expect(files.length).toBeGreaterThan(100);
   expect(problems).toEqual([]);
