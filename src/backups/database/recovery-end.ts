@@ -157,7 +157,7 @@ function segmentNumber(name: string, segmentBytes: number): number {
   return Number.parseInt(name.slice(8, 16), 16) * (2 ** 32 / segmentBytes) + Number.parseInt(name.slice(16, 24), 16);
 }
 
-function segmentName(timeline: number, number, segmentBytes: number): string {
+function segmentName(timeline: number, number: number, segmentBytes: number): string {
   const inRange = 2 ** 32 / segmentBytes;
   const parts = [timeline, Math.floor(number / inRange), number % inRange];
   return parts.map((part) => part.toString(16).toUpperCase().padStart(8, "0")).join("");
