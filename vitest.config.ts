@@ -178,6 +178,16 @@ export default defineConfig({
       },
       {
         test: {
+          name: "rebuild",
+          sequence: { groupOrder: 13 },
+          include: ["test/rebuild/*.test.ts"],
+          ...real,
+          testTimeout: 900_000,
+          hookTimeout: 600_000,
+        },
+      },
+      {
+        test: {
           name: "kind-small",
           sequence: { groupOrder: 6 },
           include: KIND_SMALL,

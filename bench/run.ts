@@ -3,7 +3,7 @@
 //
 //   npm run bench                      all groups; takes half an hour, most of it filling a cluster of 1,000 nodes
 //   npm run bench -- --only process    one group, or all with this prefix: process, experiment, growth, report, history, fleet, snapshot, database,
-//                                      observer, exercise, live-page, machines-off, drain-5, drain-1000
+//                                      rebuild, observer, exercise, live-page, machines-off, drain-5, drain-1000
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { arch, availableParallelism, platform } from "node:os";
 import { fileURLToPath } from "node:url";
@@ -22,6 +22,7 @@ import { livePageGroup } from "./live-page.ts";
 import { machinesOffGroup } from "./machines-off.ts";
 import { observerGroup } from "./observer.ts";
 import { processGroup } from "./process.ts";
+import { rebuildGroup } from "./rebuild.ts";
 import { reportGroup } from "./report.ts";
 import { snapshotGroup } from "./snapshot.ts";
 
@@ -36,6 +37,7 @@ const GROUPS: readonly Group[] = [
   fleetGroup,
   snapshotGroup,
   databaseGroup,
+  rebuildGroup,
   observerGroup,
   machinesOffGroup,
   drainFewGroup,

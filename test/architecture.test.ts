@@ -52,7 +52,8 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
   probes: { folders: [...BASE, "system", "clients/etcd", "clients/kube", "clients/sql"], packages: ["zod"], node: true },
   "nodes/access": { folders: [...BASE, "system", "operations"], packages: ["zod"], node: true },
-  "nodes/layouts": { folders: [...BASE, "system", "operations", "nodes/access"], packages: ["zod"], node: true },
+  "nodes/layouts": { folders: [...BASE, "system", "operations", "nodes/access"], packages: ["yaml", "zod"], node: true },
+  rebuild: { folders: [...BASE, "system", "backups", "clients/kube", "nodes/access", "nodes/layouts"], packages: ["zod"], node: true },
   "targets/local": {
     folders: [...BASE, "system", "operations", "backups", "clients/etcd", "clients/kube"],
     packages: ["@peculiar/x509", "zod"],
@@ -74,7 +75,7 @@ const RULES: Readonly<Record<string, Rule>> = {
     node: true,
   },
   "targets/standalone": {
-    folders: [...BASE, "system", "operations", "targets/local", "targets/cluster", "targets/profile"],
+    folders: [...BASE, "system", "operations", "rebuild", "targets/local", "targets/cluster", "targets/profile"],
     packages: [],
     node: true,
   },
@@ -106,6 +107,7 @@ const RULES: Readonly<Record<string, Rule>> = {
       "playbook",
       "probes",
       "readiness",
+      "rebuild",
       "report",
       "runbook",
       "runner",

@@ -98,6 +98,7 @@ test("each drill is auto-undone by the expected mechanism", async () => {
       ],
       "nothing to undo on the cluster": [
         "backup-rehearsal",
+        "cluster-rebuild",
         "container-kill",
         "database-restore",
         "etcd-compact",

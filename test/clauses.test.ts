@@ -17,7 +17,7 @@ test("a recorded restore maps to backup clauses, and a recorded crash does not",
   expect(JSON.parse((await clauses("--framework", "nis2")).out)).toMatchObject({
     frameworks: [{ id: "nis2" }],
     evidence: { restore: { sources: [{ dir: "20261121T075001Z-total-loss-restore-14b6f6", disposable: true }] } },
-    neverExercised: ["machine", "power", "network", "overload", "dependency", "change"],
+    neverExercised: ["machine", "site", "power", "network", "overload", "dependency", "change"],
   });
 });
 

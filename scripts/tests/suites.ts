@@ -27,6 +27,7 @@ export const SUITES: readonly Suite[] = [
   { name: "kind-small", minutes: 30, built: true },
   { name: "ssh", minutes: 45, built: true },
   { name: "pod", minutes: 45, built: true },
+  { name: "rebuild", minutes: 40, built: true },
   { name: "fleet", minutes: 20, built: true },
 ];
 

@@ -1,13 +1,13 @@
 // Answers "Could you open it on the day?": checks that the keys kept with a snapshot belong to its cluster. Only file names leave this module.
 // Source: kubeadm's certificate layout; k3s pkg/cluster/encrypt.go and pkg/clientaccess/token.go.
 import { createPrivateKey, createPublicKey, type KeyObject, verify, X509Certificate } from "node:crypto";
-import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { type BackupFinding, finding } from "../core/backup/inspection.ts";
-import { createError, errorSummary, errorText, FiredrillError } from "../core/errors.ts";
+import { errorSummary, FiredrillError } from "../core/errors.ts";
 import { joinTexts } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
 import { sha256 } from "../util/digest.ts";
+import { KIT_TOKEN, type Kit, openKit } from "./kit-folder.ts";
 
 /** Data from a snapshot to check a kit against. Empty if the snapshot lacks it or holds it encrypted. */
 export type KitLocks =
@@ -22,12 +22,12 @@ export type KitLocks =
       readonly hasExternalEtcd: boolean;
     };
 
-const MAX_KEY_BYTES = 1024 ** 2;
 const PKI_PATH = "etc/kubernetes/pki";
 const TOKEN_PATHS = ["var/lib/rancher/k3s/server/token", "var/lib/rancher/rke2/server/token"];
 
-/** `kit` is the folder with the keys, one above it, or k3s's token file. */
-export async function checkKit(kit: string, locks: KitLocks): Promise<readonly BackupFinding[]> {
+/** `path` is the folder with the keys, one above it, an archive of either, or k3s's token file. */
+export async function checkKit(path: string, locks: KitLocks): Promise<readonly BackupFinding[]> {
+  const kit = openKit(path);
   try {
     return locks.kind === "k3s" ? [await checkToken(kit, locks.bootstrapKeys)] : await checkPki(kit, locks);
   } catch (error) {
@@ -37,31 +37,20 @@ export async function checkKit(kit: string, locks: KitLocks): Promise<readonly B
 }
 
 /** Candidate locations of `path` if the kit is a copy of one of its parent folders, nearest first. */
-function candidatePaths(kit: string, path: string): readonly string[] {
+function candidatePaths({ path: kit }: Kit, path: string): readonly string[] {
   const names = path.split("/");
   return [kit, ...names.map((_name, index) => join(kit, ...names.slice(-1 - index)))];
 }
 
 /** Null if the file doesn't exist. */
-async function readKey(file: string): Promise<string | null> {
-  try {
-    const info = await stat(file);
-    if (!info.isFile()) return null;
-    return info.size > MAX_KEY_BYTES ? "" : (await readFile(file, "utf8")).replace(/^\uFEFF/, "");
-  } catch (error) {
-    if (error instanceof Error && "code" in error && (error.code === "ENOENT" || error.code === "ENOTDIR")) return null;
-    throw createError(
-      "BACKUP_UNREACHABLE",
-      say`"${file}" cannot be read: ${errorText(error)}`,
-      say`run Firedrill as a user that may read it`,
-    );
-  }
+async function readKey({ read }: Kit, file: string): Promise<string | null> {
+  return (await read(file))?.toString("utf8").replace(/^\uFEFF/, "") ?? null;
 }
 
-async function checkToken(kit: string, bootstrapKeys: readonly string[]): Promise<BackupFinding> {
+async function checkToken(kit: Kit, bootstrapKeys: readonly string[]): Promise<BackupFinding> {
   const cure = say`keep a copy of server/token from the time of the snapshot`;
   for (const file of TOKEN_PATHS.flatMap((path) => candidatePaths(kit, path))) {
-    const token = await readKey(file);
+    const token = await readKey(kit, file);
     if (token === null) continue;
     // k3s names its bootstrap data after the password in K10<CA hash>::<user>:<password>.
     const key = `/bootstrap/${sha256(token.trim().replace(/^K10[0-9a-f]*::[^:]*:/, "")).slice(0, 12)}`;
@@ -69,7 +58,7 @@ async function checkToken(kit: string, bootstrapKeys: readonly string[]): Promis
       ? finding("opens", "yes", say`the token in "${file}" fits this snapshot`)
       : finding("opens", "no", say`the token in "${file}" does not fit this snapshot`, cure);
   }
-  return finding("opens", "no", say`the kit "${kit}" lacks ${"server/token"}`, cure);
+  return finding("opens", "no", say`the kit "${kit.path}" lacks ${"server/token"}`, cure);
 }
 
 interface KeyPair {
@@ -79,7 +68,10 @@ interface KeyPair {
   readonly isUsed: (key: KeyObject) => boolean | null;
 }
 
-async function checkPki(kit: string, locks: Extract<KitLocks, { kind: "kubeadm" }>): Promise<readonly BackupFinding[]> {
+async function checkPki(kit: Kit, locks: Extract<KitLocks, { kind: "kubeadm" }>): Promise<readonly BackupFinding[]> {
+  // The kit's own token is as old as the kit, so it can refute a key, but not tie it to this snapshot.
+  const own = (await readKey(kit, join(kit.path, KIT_TOKEN.file)))?.trim();
+  const byOwnToken = (key: KeyObject): false | null => (own === undefined || hasSigned(key, own) ? null : false);
   const pairs: readonly KeyPair[] = [
     { files: ["ca.crt", "ca.key"], isUsed: (key) => isAmong(key, locks.clusterCa) },
     { files: ["front-proxy-ca.crt", "front-proxy-ca.key"], isUsed: (key) => isAmong(key, locks.frontProxyCa) },
@@ -87,13 +79,13 @@ async function checkPki(kit: string, locks: Extract<KitLocks, { kind: "kubeadm" 
     ...(locks.hasExternalEtcd ? [] : [{ files: ["etcd/ca.crt", "etcd/ca.key"] as const, isUsed: () => null }]),
     {
       files: ["sa.pub", "sa.key"],
-      isUsed: (key) => (locks.tokens.length === 0 ? null : locks.tokens.some((token) => hasSigned(key, token))),
+      isUsed: (key) => (locks.tokens.length === 0 ? byOwnToken(key) : locks.tokens.some((token) => hasSigned(key, token))),
     },
   ];
   const names = pairs.flatMap(({ files }) => files);
   const copies = await Promise.all(
     candidatePaths(kit, PKI_PATH).map(
-      async (folder) => new Map(await Promise.all(names.map(async (name) => [name, await readKey(join(folder, name))] as const))),
+      async (folder) => new Map(await Promise.all(names.map(async (name) => [name, await readKey(kit, join(folder, name))] as const))),
     ),
   );
   const missingFiles = (copy: ReadonlyMap<string, string | null> | undefined): readonly string[] =>
@@ -101,7 +93,7 @@ async function checkPki(kit: string, locks: Extract<KitLocks, { kind: "kubeadm" 
   const [copy] = copies.toSorted((one, other) => missingFiles(one).length - missingFiles(other).length);
   const cure = say`copy /etc/kubernetes/pki from a control plane node of this cluster`;
   const lacking = missingFiles(copy);
-  const wrong: Text[] = lacking.length > 0 ? [say`the kit "${kit}" lacks ${joinTexts(lacking)}`] : [];
+  const wrong: Text[] = lacking.length > 0 ? [say`the kit "${kit.path}" lacks ${joinTexts(lacking)}`] : [];
   const [fitting, unchecked]: [string[], string[]] = [[], []];
   for (const pair of pairs.filter(({ files }) => !files.some((name) => lacking.includes(name)))) {
     const result = checkPair(pair, (name) => copy?.get(name) ?? "");

@@ -10,7 +10,7 @@ import type { AtRisk } from "./target/at-risk.ts";
 import type { Capability, Target } from "./target/target.ts";
 
 /** The kind of event that a drill rehearses, as `report clauses` groups them. */
-export type Scenario = "component" | "machine" | "power" | "network" | "data" | "backup" | "overload" | "dependency" | "change";
+export type Scenario = "component" | "machine" | "site" | "power" | "network" | "data" | "backup" | "overload" | "dependency" | "change";
 
 /** The share of the cluster that is down during the fault. Guards decide on this. */
 export type BlastRadius = "none" | "member" | "minority" | "majority" | "cluster";
@@ -37,6 +37,8 @@ export interface StepPlan {
   readonly breaks: readonly Op[];
   /** The recovery procedure being rehearsed; empty if the undo does the recovery. */
   readonly recovers: readonly Op[];
+  /** Applies if a runbook follows: `breaks` only makes these machines, the runbook builds on them, and `checks` then gather the evidence. */
+  readonly byRunbook?: { readonly breaks: readonly Op[]; readonly machines: readonly string[]; readonly checks: readonly Op[] } | undefined;
   /** The recorded inverse of `breaks`, in order. Idempotent, and safe to run as soon as it is recorded. */
   readonly undo: readonly Op[];
   /** Undo timeout in ms. Defaults to three minutes (UNDO_BUDGET_MS in runner/undo/undo.ts). */

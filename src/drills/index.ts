@@ -6,6 +6,7 @@ import { apiserverPause } from "./apiserver-pause/index.ts";
 import { backupRehearsal } from "./backup-rehearsal/index.ts";
 import { certificateExpiry } from "./certificate-expiry/index.ts";
 import { certificateRenewal } from "./certificate-renewal/index.ts";
+import { clusterRebuild } from "./cluster-rebuild/index.ts";
 import { cnpgRestore } from "./cnpg-restore/index.ts";
 import { coldStart } from "./cold-start/index.ts";
 import { command } from "./command/index.ts";
@@ -56,6 +57,7 @@ export const drills: readonly Drill[] = [
   apiserverKill,
   apiserverPause,
   backupRehearsal,
+  clusterRebuild,
   certificateExpiry,
   certificateRenewal,
   cnpgRestore,

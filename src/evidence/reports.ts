@@ -3,11 +3,13 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createError, FiredrillError } from "../core/errors.ts";
 import { refuseCrlf } from "../core/line-ends.ts";
+import { writtenRunbook } from "../core/operations/results.ts";
 import type { RunEvent } from "../core/records/event.ts";
 import type { RunRecord } from "../core/records/record.ts";
 import { readJournal } from "../journal/journal.ts";
 import { foldRun } from "../measure/fold/fold.ts";
 import { printRecord } from "../measure/fold/print-record.ts";
+import { RUNBOOK_FILE } from "../report/backup/rebuild.ts";
 import { renderOscal } from "../report/controls/oscal.ts";
 import { csvLines } from "../report/run/csv.ts";
 import { renderCtrf } from "../report/run/ctrf.ts";
@@ -123,7 +125,13 @@ export function derivedFiles(dir: string): ReadonlyMap<string, string> {
 function renderDerivedFiles(dir: string, read: Events, folded: RunRecord<Text>): ReadonlyMap<string, string> {
   const record = printRecord(folded);
   const files = Object.entries(FILES).map(([name, format]) => [name, renderAs(record, format)] as const);
-  return new Map([...files, [DIGESTS_FILE, digestsText(read.events, read.head)], ...renderTranslations(dir, folded)]);
+  const runbook = writtenRunbook(record.steps.flatMap(({ acts }) => acts));
+  return new Map([
+    ...files,
+    ...(runbook === null ? [] : [[RUNBOOK_FILE, runbook] as const]),
+    [DIGESTS_FILE, digestsText(read.events, read.head)],
+    ...renderTranslations(dir, folded),
+  ]);
 }
 
 /** Expected contents of the translated reports that a folder already has. */

@@ -22,6 +22,7 @@ export interface PodPaths {
 }
 
 export const PLAN_FILE = "plan.json";
+export const REBUILD_FOLDER = "rebuild";
 export const OPERATOR_KEY = "operator-key";
 
 /** Reads the Secret now rather than at the start of the round, to pick up a renewed token. Returns the cluster as the Secret currently describes it. */
@@ -44,17 +45,14 @@ export async function fetchCredentials(
     );
   };
   const secret = await read(listed.namespace, listed.secret);
-  const { sshSecret, context } = resolveSettings(fleet, listed.name);
+  const { sshSecret, context, snapshot } = resolveSettings(fleet, listed.name);
   const beside = listed.type === "clusterApi" ? await find(listed.namespace, userSecretName(listed.secret)) : null;
   const user = await checkUserCopy(secret, beside, context);
   const environment = resolveEnvironment(fleet, listed.name, secret, ...(user === null ? [] : [user.secret]));
   const cluster = { ...listed, environment: strictestEnvironment([listed.environment, environment]) };
   makeFolder(credentials, 0o700);
-  if (sshSecret !== undefined) {
-    const ssh = await read(fleet.namespace, sshSecret);
-    // OpenSSH rejects a key with a carriage return or without a final newline.
-    for (const key of Object.keys(ssh.data ?? {})) writeFileAtomic(join(credentials, key), `${secretText(ssh, key)}\n`);
-  }
+  if (sshSecret !== undefined) writeSecret(await read(fleet.namespace, sshSecret), credentials);
+  if (snapshot?.rebuild !== undefined) writeSecret(await read(fleet.namespace, snapshot.rebuild.secret), join(credentials, REBUILD_FOLDER));
   writeFileAtomic(join(credentials, "kubeconfig"), extractKubeconfig(cluster.type, user?.isUsable === true ? user.secret : secret));
   if (cluster.environment !== "production") return cluster;
   const approvals = fleet.approvals.folder === undefined ? join(mounts, "approvals") : join(playbooks, fleet.approvals.folder);
@@ -84,17 +82,15 @@ async function checkUserCopy(
 
 /** A pod's firedrill.config.yaml, with its single cluster. Paths in it are relative to the playbooks folder. */
 export function profileText(fleet: Fleet, { name, environment }: FleetCluster, { mounts, credentials }: PodPaths): string {
-  const { context, nodes, autoUndo, sshSecret, ssh, etcd, power, notify } = resolveSettings(fleet, name);
-  const sshFiles = { config: ["-F", ""], "ssh-privatekey": ["-i", ""], known_hosts: ["-o", "UserKnownHostsFile="] };
-  const options = Object.entries(sshFiles)
-    .filter(([file]) => existsSync(join(credentials, file)))
-    .flatMap(([file, [flag, prefix]]) => [flag, `${prefix}${join(credentials, file)}`]);
+  const { context, nodes, autoUndo, sshSecret, ssh, etcd, power, notify, snapshot } = resolveSettings(fleet, name);
   const bySsh = sshSecret !== undefined || ssh !== undefined;
   const target = {
     environment,
     kubeconfig: join(credentials, "kubeconfig"),
     context,
-    ...(bySsh ? { ssh: { ...ssh, options: [...options, ...(ssh?.options ?? [])] } } : { nodes: nodes && { image: fleet.image, ...nodes } }),
+    ...(bySsh
+      ? { ssh: { ...ssh, options: [...sshOptions(credentials), ...(ssh?.options ?? [])] } }
+      : { nodes: nodes && { image: fleet.image, ...nodes } }),
     autoUndo: autoUndo && { image: fleet.image, ...autoUndo },
     etcd,
     power,
@@ -102,5 +98,26 @@ export function profileText(fleet: Fleet, { name, environment }: FleetCluster, {
     freeze: { windows: fleet.freeze.windows, calendar: fleet.freeze.calendar && join(mounts, "fleet", "freeze.ics") },
     approval: fleet.approvals.allowedSigners && { allowedSigners: join(mounts, "fleet", "allowed_signers") },
   };
-  return JSON.stringify({ apiVersion: CONFIG_VERSION, kind: "Config", targets: { [name]: target } }, null, 2);
+  const spares = snapshot?.rebuild?.spares;
+  const options = [...sshOptions(join(credentials, REBUILD_FOLDER)), ...(spares?.options ?? [])];
+  const site = spares && { [sparesName(name)]: { standalone: true, environment: "disposable", spares: { ...spares, options } } };
+  return JSON.stringify({ apiVersion: CONFIG_VERSION, kind: "Config", targets: { [name]: target, ...site } }, null, 2);
+}
+
+function sshOptions(credentials: string): readonly string[] {
+  const sshFiles = { config: ["-F", ""], "ssh-privatekey": ["-i", ""], known_hosts: ["-o", "UserKnownHostsFile="] };
+  return Object.entries(sshFiles)
+    .filter(([file]) => existsSync(join(credentials, file)))
+    .flatMap(([file, [flag = "", prefix]]) => [flag, `${prefix}${join(credentials, file)}`]);
+}
+
+export function sparesName(cluster: string): string {
+  return `spares-${cluster}`.slice(0, 40);
+}
+
+/** OpenSSH rejects a key with a carriage return or without a final newline. */
+function writeSecret(secret: Secret, folder: string): void {
+  makeFolder(folder, 0o700);
+  for (const [key, data] of Object.entries(secret.data ?? {}))
+    writeFileAtomic(join(folder, key), key.endsWith(".gz") ? Buffer.from(data, "base64") : `${secretText(secret, key)}\n`);
 }

@@ -24,7 +24,18 @@ const values = z.record(z.string(), z.union([value, z.record(z.string(), value)]
 const backupUrl = z.string().regex(new RegExp(`^(${ANY_BUCKET_SCHEME}|velero|cnpg)://[^/]+`), {
   error: "write it as s3://BUCKET/PREFIX/ (or gs://, az://), velero://schedule/NAME or cnpg://NAMESPACE/CLUSTER",
 });
-const backup = z.union([backupUrl, z.strictObject({ from: backupUrl, maxAge: duration().in.optional() })]);
+const rebuild = z.strictObject({
+  secret: text(),
+  spares: targetShape.shape.spares.unwrap(),
+  mirror: text().optional(),
+  ignore: z.array(text()).default([]),
+});
+const backup = z.union([
+  backupUrl,
+  z
+    .strictObject({ from: backupUrl, maxAge: duration().in.optional(), rebuild: rebuild.optional() })
+    .refine((each) => each.rebuild === undefined || hasBucketScheme(each.from), { error: "only a snapshot in a bucket can be rebuilt" }),
+]);
 const sourceSubfolder = z.string().regex(/^(\.?[^./][^/]*(\/|$))*$/, { error: "name a folder inside the source, such as drills/weekly" });
 
 const clusterSettings = z.strictObject({
@@ -147,7 +158,11 @@ export interface ResolvedSettings extends Omit<ClusterSettings, "playbooks" | "s
   /** In `--set` format. */
   readonly set: Readonly<Record<string, string>>;
   /** A backup in a bucket, which the pod restores by itself. */
-  readonly snapshot: { readonly from: string; readonly maxAge: string | undefined } | null;
+  readonly snapshot: {
+    readonly from: string;
+    readonly maxAge: string | undefined;
+    readonly rebuild?: z.output<typeof rebuild> | undefined;
+  } | null;
   readonly hasBackup: boolean;
 }
 
@@ -163,8 +178,8 @@ export function resolveSettings({ clusters, playbooks }: Fleet, name: string): R
   };
   const common = { ...clusters.defaults, ...own, playbooks: list, set, snapshot: null, hasBackup: given !== undefined };
   if (given === undefined) return common;
-  const { from, maxAge } = typeof given === "string" ? { from: given, maxAge: undefined } : given;
-  if (hasBucketScheme(from)) return { ...common, snapshot: { from, maxAge } };
+  const { from, maxAge, ...more } = typeof given === "string" ? { from: given, maxAge: undefined } : given;
+  if (hasBucketScheme(from)) return { ...common, snapshot: { from, maxAge, ...more } };
   // An in-cluster restore is an ordinary drill, with the same guards, plans and approvals.
   const restore = from.replace(/:.*/s, "-restore");
   return {

@@ -2,10 +2,8 @@
 
 import { EXIT } from "../core/outcome.ts";
 import type { Attempt } from "../core/records/bucket-records.ts";
-import { type Fleet, resolveSettings } from "./settings.ts";
+import { type Fleet, type ResolvedSettings, resolveSettings } from "./settings.ts";
 
-/** The playbook that restores a cluster's snapshot from a bucket. */
-export const SNAPSHOT_PLAYBOOK = "backup-rehearsal";
 /** Like exit code 3, but after the last try, so that the Job starts no further pod. */
 export const EXIT_NO_RESULT = 6;
 const MAX_TRIES = 2;
@@ -13,7 +11,13 @@ const FINAL: ReadonlySet<number | null> = new Set([EXIT.passed, EXIT.failed, EXI
 
 /** The playbooks, plus the snapshot rehearsal if the cluster has one. */
 export function withSnapshot(fleet: Fleet, cluster: string, playbooks: readonly string[]): readonly string[] {
-  return resolveSettings(fleet, cluster).snapshot === null ? playbooks : [...playbooks, SNAPSHOT_PLAYBOOK];
+  const { snapshot } = resolveSettings(fleet, cluster);
+  return snapshot === null ? playbooks : [...playbooks, snapshotPlaybook(snapshot)];
+}
+
+/** The playbook that restores a cluster's snapshot from a bucket. */
+export function snapshotPlaybook({ rebuild }: NonNullable<ResolvedSettings["snapshot"]>): string {
+  return rebuild === undefined ? "backup-rehearsal" : "cluster-rebuild";
 }
 
 export function findTries(attempts: readonly Attempt[], round: string, playbook: string): readonly Attempt[] {

@@ -15,12 +15,14 @@ import { startSampling } from "./collect-metrics.ts";
 import { keepAggregated, keepNode, keepObject, keepPod, keepWebhooks, keepWorkload } from "./keep.ts";
 import { attempt, missing, readList, readOne } from "./read-list.ts";
 import type { BackupSummary, ClusterSnapshot, Read, RestoreResult } from "./seen.ts";
+import { type KitCheck } from "./seen.ts";
 
 /** Data that only the caller has, from files on this machine. */
 export interface OutsideCluster {
   /** Backups in a folder that the user named. */
   readonly backups: readonly BackupSummary[];
   readonly restores: readonly RestoreResult[];
+  readonly kitChecks?: readonly KitCheck[];
 }
 
 export interface CollectOptions {
@@ -73,6 +75,7 @@ export async function collect({ target, view, outside, sampleMs }: CollectOption
     ),
     backups: orDisposable(target, outside.backups.length > 0 ? { value: outside.backups } : backups),
     restores: orDisposable(target, { value: outside.restores }),
+    kitChecks: orDisposable(target, { value: outside.kitChecks ?? [] }),
     etcdCounts: view.members.length === 0 ? missing("noEtcdAccess") : counts.etcd,
     apiCounts: counts.apiserver,
     managerCounts: counts["controller-manager"],

@@ -130,6 +130,11 @@ export interface RestoreResult {
   readonly at: string;
 }
 
+/** A rehearsal that tried a kit on a snapshot of this cluster. */
+export interface KitCheck extends Pick<RestoreResult, "run" | "at"> {
+  readonly fits: boolean;
+}
+
 export interface NodeMemory {
   readonly node: string;
   /** The working set: memory that the kernel cannot reclaim. */
@@ -161,6 +166,7 @@ export interface ClusterFacts {
   readonly healers: readonly Healer[];
   readonly backups: readonly BackupSummary[];
   readonly restores: readonly RestoreResult[];
+  readonly kitChecks: readonly KitCheck[];
   readonly memory: readonly NodeMemory[];
   readonly etcdCounts: Component;
   readonly apiCounts: Component;

@@ -17,7 +17,7 @@ const SESSION = readScript(import.meta.url, "run-block-session.sh");
 const MARGIN_MS = 20_000;
 
 export interface BlockRequest {
-  readonly target: Pick<Target, "machines" | "connection">;
+  readonly target: Pick<Target, "machines" | "newMachines" | "connection">;
   readonly runId: string;
   readonly on: string;
   readonly timeoutMs: number;
@@ -74,7 +74,11 @@ export async function runBlock(block: Block, request: BlockRequest, signal: Abor
 }
 
 /** Ends the run's blocks that still run, and deletes their variables. A block on an unreachable machine ends at its timeout. */
-export async function endBlocks(target: Pick<Target, "machines">, runId: string, machines: readonly string[]): Promise<void> {
+export async function endBlocks(
+  target: Pick<Target, "machines" | "newMachines">,
+  runId: string,
+  machines: readonly string[],
+): Promise<void> {
   const folder = blockFolder(runId);
   const script = `[ -d ${folder} ] || exit 0; set -- ${folder}/??????; rm -rf ${folder}; [ "$1" = '${folder}/??????' ] || sleep 2`;
   const never = new AbortController().signal;
@@ -86,12 +90,12 @@ function blockFolder(runId: string): string {
 }
 
 async function runBash(
-  { machines }: Pick<Target, "machines">,
+  { machines, newMachines }: Pick<Target, "machines" | "newMachines">,
   on: string,
   input: string,
   options: ToolOptions,
   signal: AbortSignal,
 ): Promise<string> {
-  if (on !== RUNNER) return (await machines?.runBash?.(on, input, options.timeoutMs, signal)) ?? "";
+  if (on !== RUNNER) return (await (machines ?? newMachines)?.runBash?.(on, input, options.timeoutMs, signal)) ?? "";
   return (await runTool("bash", ["-s"], { ...options, input, ownGroup: true, allowFailure: true }, signal)).stdout;
 }

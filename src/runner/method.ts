@@ -7,7 +7,7 @@ import { sleep } from "../util/clock.ts";
 import { seededRandom } from "../util/random.ts";
 import { checkExpectation } from "./check.ts";
 import { stepIds } from "./plan/plan.ts";
-import { runDrillStep, type StepContext } from "./step.ts";
+import { type ProveBuild, runDrillStep, type StepContext } from "./step.ts";
 import { type Undone, undoStep } from "./undo/undo.ts";
 
 /** Maximum random delay of the first fault, which varies its phase against probe and cluster ticks. */
@@ -18,6 +18,7 @@ export async function runMethod(context: StepContext, signal: AbortSignal): Prom
   // The shell parser is loaded only for a runbook, and before its fault.
   if (context.playbook.method.some(({ kind }) => kind === "runbook")) await import("./runbook/hand-over.ts");
   await sleep(seededRandom(context.seed)() * PHASE_JITTER_MS, signal);
+  let proveBuild: ProveBuild | null = null;
   for (const [index, step] of context.playbook.method.entries()) {
     signal.throwIfAborted();
     if (step.kind === "drill") {
@@ -28,10 +29,10 @@ export async function runMethod(context: StepContext, signal: AbortSignal): Prom
           earlier.map(({ name }) => name),
           signal,
         );
-      await runDrillStep(context, step, index, signal);
+      proveBuild = await runDrillStep(context, step, index, signal);
     } else if (step.kind === "runbook") {
       const { runRunbookStep } = await import("./runbook/hand-over.ts");
-      if (!(await runRunbookStep(context, step, index, signal))) return;
+      if (!(await runRunbookStep(context, step, index, proveBuild, signal))) return;
     } else await runPlainStep(context, step, index, signal);
   }
 }

@@ -2,7 +2,7 @@
 // on the target, and only then act; afterwards verify the effect.
 
 import type { CheckContext } from "../core/assertion.ts";
-import { planVictims, type ReadContext } from "../core/drill.ts";
+import { type Proof, planVictims, type ReadContext } from "../core/drill.ts";
 import { errorAndCure, errorText, type FiredrillError } from "../core/errors.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Expectation, MethodStep, Playbook, Registry } from "../core/playbook.ts";
@@ -60,16 +60,19 @@ export interface StepContext extends ActContext {
   readonly concludeRecovery: (signal: AbortSignal) => Promise<() => void>;
 }
 
+/** Proves a step whose work a runbook does. Its checks run only if the runbook got to its end. */
+export type ProveBuild = (isBuilt: boolean) => Promise<Proof>;
+
 /**
  * Runs one drill step. On return its fault is in place (and in `open`), or its procedure is complete (and in `settled`). Throws if an operation
- * failed.
+ * failed. Returns its proof as a function if that has to wait for a runbook.
  */
 export async function runDrillStep(
   context: StepContext,
   step: Extract<MethodStep, { kind: "drill" }>,
   index: number,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<ProveBuild | null> {
   const { journal, target } = context;
   const { id, tag } = stepIds(context.runId, index);
   const drill = requireDrill(context.registry, step.drill);
@@ -137,7 +140,7 @@ export async function runDrillStep(
 
   // 5. Prove the effect.
   const fingerprint = (within: AbortSignal): Promise<Json> => bound.fingerprint({ ...reading, signal: within }, state);
-  const prove = async (evidence: readonly Json[]): Promise<void> => {
+  const prove = async (evidence: readonly Json[]): Promise<Proof> => {
     const withinMs = drill.effectWithinMs ?? EFFECT_WITHIN_MS;
     const history = bound.backupSubject === null ? undefined : await backupHistory(context, bound.backupSubject, evidence, signal);
     const seen = await proveEffect(
@@ -145,7 +148,13 @@ export async function runDrillStep(
       signal,
     );
     journal.append({ type: "effect.checked", data: { step: id, ...seen.proof, before, after: seen.after } });
+    return seen.proof;
   };
+  const { byRunbook } = planned;
+  if (byRunbook !== undefined) {
+    journal.append({ type: "step.finished", data: { step: id, ok: true, problem: null } });
+    return async (isBuilt) => prove([...broke, ...(await performOps(context, id, "recover", isBuilt ? byRunbook.checks : [], signal))]);
+  }
   const earlier = context.open.filter((other) => other !== intent);
   await context.faults.excuse(earlier, signal);
   const proveAndHold = async (): Promise<void> => {
@@ -183,6 +192,7 @@ export async function runDrillStep(
     if (planned.undo.length > 0) await disarm(context, context.runId, id, false, signal);
   }
   journal.append({ type: "step.finished", data: { step: id, ok: true, problem: null } });
+  return null;
 }
 
 async function tieTimerToRunner(

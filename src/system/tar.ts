@@ -1,5 +1,6 @@
 // Writes and reads tar archives. Sole importer of tar.
-import { create, Parser, type ReadEntry } from "tar";
+import { gzipSync } from "node:zlib";
+import { create, Header, Parser, Pax, type ReadEntry } from "tar";
 
 export interface EntryPiece {
   readonly name: string;
@@ -47,4 +48,19 @@ export function createTarball(
   names: readonly string[],
 ): void {
   create({ ...options, sync: true, portable: true, noDirRecurse: true, strict: true, gzip: { level: 9, portable: true } }, [...names]);
+}
+
+/** Packs files in memory, gzipped and readable only by their owner, for content that must not touch a disk on its way. */
+export function packPrivately(files: ReadonlyMap<string, Buffer>, mtime: Date): Buffer {
+  const blocks = [...files].flatMap(([path, bytes]) => {
+    const block = Buffer.alloc(BLOCK_BYTES);
+    const isLong = new Header({ path, mtime, mode: 0o600, size: bytes.length, type: "File", uid: 0, gid: 0 }).encode(block);
+    return [
+      ...(isLong ? [new Pax({ path }).encode()] : []),
+      block,
+      bytes,
+      Buffer.alloc((BLOCK_BYTES - (bytes.length % BLOCK_BYTES)) % BLOCK_BYTES),
+    ];
+  });
+  return gzipSync(Buffer.concat([...blocks, Buffer.alloc(2 * BLOCK_BYTES)]));
 }

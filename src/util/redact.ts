@@ -2,7 +2,10 @@
 const PATTERNS: readonly (readonly [RegExp, string])[] = [
   [/-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(-----END [A-Z ]*PRIVATE KEY-----|$)/g, "[redacted private key]"],
   [/\b(authorization|proxy-authorization)(["']?\s*[:=]\s*["']?)(basic|bearer)\s+[A-Za-z0-9+/._~=-]+/gi, "$1$2$3 [redacted]"],
-  [/\b(password|passwd|secret|(?<!cluster-)token|api[_-]?key|access[_-]?key)(["']?\s*[:=]\s*["']?)[^\s"',;&]+/gi, "$1$2[redacted]"],
+  [
+    /\b(password|passwd|secret|(?<!cluster-)token|api[_-]?key|access[_-]?key)(["']?\s*[:=]\s*["']?)(?!\$\(cat )[^\s"',;&]+/gi,
+    "$1$2[redacted]",
+  ],
   [/\b([a-z][a-z0-9+.-]*:\/\/[^\s/:@]+):[^\s/@]+@/gi, "$1:[redacted]@"],
   [/\beyJ[A-Za-z0-9_-]{8,}\.[A-Za-z0-9_-]{8,}\.[A-Za-z0-9_-]{8,}\b/g, "[redacted token]"],
 ];

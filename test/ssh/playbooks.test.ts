@@ -19,6 +19,7 @@ const LONGEST_MS = 20 * 60_000;
 const REFUSED: Readonly<Record<string, string>> = {
   "api-nospace": "quota is 2 GiB",
   "backup-rehearsal": "leave out --target",
+  "cluster-rebuild": "leave out --target",
   "etcd-nospace": "quota is 2 GiB",
   "nodes/node-lost": "can be frozen",
   "nodes/node-lost-with-volumes": "power.isOff",

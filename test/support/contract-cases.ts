@@ -10,6 +10,7 @@ const DATABASE = ["Cluster demo/db", "Backup demo/monday"];
 
 /** Parameters for drills that require some. */
 const REQUIRED_PARAMS: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
+  "cluster-rebuild": { from: "/fake/given.db", kit: "/fake/kit" },
   "backup-rehearsal": { from: "/fake/given.db" },
   command: { argv: ["set", "x"], undo: ["unset", "x"], effect: { argv: ["has", "x"] } },
   "cnpg-restore": { from: "cnpg://demo/db" },

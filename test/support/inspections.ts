@@ -1,4 +1,5 @@
 import { type Amount, type BackupInspection, finding } from "../../src/core/backup/inspection.ts";
+import { LEVELS, type Level, type Reading, type Rebuild, reading } from "../../src/core/backup/rebuild.ts";
 
 export const INSPECTED_AT = "2026-12-26T12:00:00.000Z";
 
@@ -25,5 +26,23 @@ export function goodInspection(more: Partial<BackupInspection> = {}): BackupInsp
     findings: [finding("right", "yes", "it was read"), finding("whole", "yes", "it restores")],
     amounts: [tableRows("public.orders", 1000), tableRows("public.users", 200)],
     ...more,
+  };
+}
+
+export function goodRebuild(answers: Partial<Record<Level, Reading["answer"]>> = {}): Rebuild {
+  const levels = LEVELS.map((level, index) => ({
+    ...reading(answers[level] ?? "yes", `seen at ${level}`),
+    level,
+    afterMs: level in answers ? null : 10_000 * index,
+  }));
+  return {
+    on: "containers",
+    by: "firedrill",
+    levels,
+    workloads: { running: 3, total: 3 },
+    stopped: [],
+    differences: [],
+    tookMs: 70_000,
+    limitMs: null,
   };
 }

@@ -85,6 +85,7 @@ export function memoryTarget(options: MemoryOptions = {}): MemoryTarget {
     metrics: async () => [],
     connection: () => ({ members: [], tls: null, kube: null }),
     readBackup: async (file) => ({ packing: file.endsWith(".gz") ? "gzip" : null, sizeBytes: 1000 }),
+    newMachines: { list: () => [], runBash: async () => "" },
     restoreRaises: async () => options.restoreRaises !== false,
     perform: async (op, signal): Promise<Json> => {
       signal.throwIfAborted();

@@ -118,6 +118,7 @@ export function readyCluster(): ReadyCluster {
     outside: {
       backups: [{ where: "/backups/etcd.db", newestAt: ago(120), offCluster: null }],
       restores: [{ run: "R1", playbook: "total-loss-restore", at: ago(60 * 24 * 20) }],
+      kitChecks: [{ run: "R1", fits: true, at: ago(60 * 24 * 20) }],
     },
     reachable: true,
     asked: [],

@@ -42,13 +42,13 @@ export async function checkReadiness(io: Io, options: CheckOptions): Promise<Che
   const accepted = baseline === undefined ? [] : await readBaseline(io, baseline);
   const backups = backupsPath === undefined ? [] : await findBackups(io, backupsPath);
   await using target = await openCheckTarget(io, options);
-  const restores = await findRestores(
+  const history = await findRestores(
     { dir: options.reportsDir, summariesOnly: io.bucket !== undefined },
     target,
     backupsPath === undefined ? null : resolveBackupsPath(io, backupsPath),
     io.interrupted,
   );
-  const input = { ...(await collectInput({ target, outside: { backups, restores }, sampleMs }, io.interrupted)), accepted };
+  const input = { ...(await collectInput({ target, outside: { backups, ...history }, sampleMs }, io.interrupted)), accepted };
   const report = judge(input, ENGLISH);
   const exitCode = report.findings.some(({ severity }) => isAtLeast(severity, failOn)) ? EXIT.failed : EXIT.passed;
   return { report, shown: language.lang === "en" ? report : judge(input, language), exitCode };

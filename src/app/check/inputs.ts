@@ -76,8 +76,8 @@ export async function findRestores(
   { fingerprint, kube }: Pick<Target, "fingerprint" | "kube">,
   backupsPath: string | null,
   signal: AbortSignal,
-): Promise<OutsideCluster["restores"]> {
-  if (!isFolder(reportsDir)) return [];
+): Promise<Omit<OutsideCluster, "backups">> {
+  if (!isFolder(reportsDir)) return { restores: [] };
   const [{ buildIndex }, { drills }] = await Promise.all([import("../../evidence/reports-index.ts"), import("../../drills/index.ts")]);
   const [{ rehearsedClusters }, { clusterUid }] = await Promise.all([
     import("../rehearse/backup-comparison.ts"),
@@ -92,7 +92,11 @@ export async function findRestores(
     (backupsPath !== null && isBelow(rehearsedPath(record), backupsPath)) ||
     (uid !== null && rehearsedClusters(reportsDir, record.run).includes(uid));
   const { runs, retirements } = buildIndex(reportsDir, { asOf: "", summariesOnly });
-  return groupRuns(runs, [], retirements).flatMap(({ playbook, subject, rows, retired }) => {
+  const kitChecks = runs.flatMap(({ record }) => {
+    const fits = record.backup?.kitFits;
+    return fits === undefined || !isOwn(record) ? [] : [{ run: record.run, at: record.startedAt, fits }];
+  });
+  const latest = groupRuns(runs, [], retirements).flatMap(({ playbook, subject, rows, retired }) => {
     const results = rows.flatMap(({ entry }) => entry?.record ?? []).filter(({ outcome }) => outcome === "passed" || outcome === "failed");
     const discoverKinds = (record: RunSummary): readonly (string | undefined)[] =>
       record.drills.map(({ drill, proved }) => (proved || record.outcome === "failed" ? restoring.get(drill) : undefined));
@@ -116,6 +120,7 @@ export async function findRestores(
       };
     });
   });
+  return { restores: latest, kitChecks };
 }
 
 function isBelow(backup: string, place: string): boolean {

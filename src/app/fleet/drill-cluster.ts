@@ -6,9 +6,9 @@ import { createError, errorLine, FiredrillError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { type Attempt, mergeAttempts } from "../../core/records/bucket-records.ts";
 import { writeIndex } from "../../evidence/reports-index.ts";
-import { profileText } from "../../fleet/credentials.ts";
+import { profileText, REBUILD_FOLDER, sparesName } from "../../fleet/credentials.ts";
 import { resolveSettings } from "../../fleet/settings.ts";
-import { findTries, needsTry, roundExit, SNAPSHOT_PLAYBOOK, withSnapshot } from "../../fleet/tries.ts";
+import { findTries, needsTry, roundExit, snapshotPlaybook, withSnapshot } from "../../fleet/tries.ts";
 import { listExercises } from "../../journal/exercise-journal.ts";
 import type { Outbox } from "../../store/outbox.ts";
 import { readAttempts, readFleetRecord } from "../../store/records.ts";
@@ -124,7 +124,7 @@ async function runPending(
     return exitCode === EXIT.leftBroken || exitCode === EXIT.bug ? exitCode : EXIT.passed;
   };
   const { snapshot } = resolveSettings(pod.fleet, cluster.name);
-  const drills = new Map([...todo].filter(([name]) => snapshot === null || name !== SNAPSHOT_PLAYBOOK));
+  const drills = new Map([...todo].filter(([name]) => snapshot === null || name !== snapshotPlaybook(snapshot)));
   const drilled = await runOrRecord([...drills.keys()], async () => {
     if (problem !== null) throw createError("TARGET_UNREACHABLE", say`the pod could not be prepared: ${problem}`);
     if (recovered !== EXIT.passed)
@@ -132,9 +132,16 @@ async function runPending(
     await runPlaybooks(pod, cluster, drills);
   });
   if (recovered === EXIT.leftBroken) return recovered;
-  if (snapshot !== null && todo.has(SNAPSHOT_PLAYBOOK) && drilled === EXIT.passed) {
-    const asked = { backup: snapshot.from, maxAge: snapshot.maxAge, etcdOnly: true, reportsDir: outbox.reportsDir, language };
-    await runOrRecord([SNAPSHOT_PLAYBOOK], async () => print.rehearsal(io, await rehearse(io, asked)));
+  if (snapshot !== null && todo.has(snapshotPlaybook(snapshot)) && drilled === EXIT.passed) {
+    const { rebuild } = snapshot;
+    const onSpares = {
+      rebuild: true,
+      target: `standalone:${sparesName(cluster.name)}`,
+      kit: join(pod.credentials, REBUILD_FOLDER, "kit.tar.gz"),
+    };
+    const how = rebuild === undefined ? { etcdOnly: true } : { ...onSpares, mirror: rebuild.mirror, ignore: rebuild.ignore };
+    const asked = { backup: snapshot.from, maxAge: snapshot.maxAge, ...how, reportsDir: outbox.reportsDir, language };
+    await runOrRecord([snapshotPlaybook(snapshot)], async () => print.rehearsal(io, await rehearse(io, asked)));
   }
   return drilled || (io.interrupted.aborted ? EXIT.interrupted : EXIT.passed);
 }

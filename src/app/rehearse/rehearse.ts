@@ -6,18 +6,20 @@ import { volumePlace } from "../../core/data/volume-access.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook } from "../../core/playbook.ts";
+import { type PlaybookTexts } from "../../playbook/read.ts";
 import { say } from "../../text/say.ts";
+import { sha256 } from "../../util/digest.ts";
 import { parseDuration } from "../../util/duration.ts";
 import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import type { Io } from "../io.ts";
-import { loadPlaybooks } from "../playbooks/load-playbooks.ts";
+import { loadPlaybooks, readNamedPlaybooks } from "../playbooks/load-playbooks.ts";
 import type { Display } from "../progress.ts";
 import { loadRegistry } from "../registry.ts";
 import { type RunDone, runMany, runsExit } from "../run/run-many.ts";
 import { loadSigner } from "../signing.ts";
 import { resolveTarget } from "../target/use-target.ts";
 import { countClusterObjects } from "./backup-comparison.ts";
-import { type RehearsalRequest, type RehearsalSettings, rehearsalRequest } from "./request.ts";
+import { existingPath, type RehearsalRequest, type RehearsalSettings, rehearsalRequest } from "./request.ts";
 
 export interface RehearseOptions extends RehearsalSettings, Display {
   /** A path or URL. */
@@ -40,7 +42,9 @@ export async function rehearse(io: Io, options: RehearseOptions): Promise<Rehear
   const isSnapshot = request.kind === "etcd";
   const wanted = isSnapshot ? { ...snapshotSettings(io, options), ...volumeSettings(options, request.parameters.backup) } : {};
   const registry = await loadRegistry();
-  const playbooks = await loadPlaybooks(io, [`${SHIPPED_PREFIX}${request.playbook}`], registry, request.parameters, options.json === true);
+  const shipped = await readNamedPlaybooks(io, [`${SHIPPED_PREFIX}${request.playbook}`], request.parameters);
+  const texts = options.runbook === undefined ? shipped : withRunbook(shipped, existingPath(io.cwd, options.runbook));
+  const playbooks = await loadPlaybooks(io, texts, registry, request.parameters, options.json === true);
   if (playbooks === null) return { request, done: [], exitCode: EXIT.usage };
   const compared =
     isSnapshot && options.against !== undefined
@@ -71,7 +75,7 @@ function snapshotSettings(io: Io, options: RehearsalSettings): Readonly<Record<s
       say`name the file that the API servers have as --encryption-provider-config`,
     );
   return {
-    apiServer: !etcdOnly,
+    ...(options.rebuild !== true && { apiServer: !etcdOnly }),
     ...(within === undefined ? {} : { within }),
     ...(config === undefined ? {} : { encryptionConfig: resolve(io.cwd, config) }),
   };
@@ -85,6 +89,16 @@ function volumeSettings(options: RehearsalSettings, backup: string): { readonly 
   const flag = image !== undefined ? "--image" : asRoot ? "--as-root" : null;
   if (flag === null) return {};
   throw createError("USAGE", say`${flag} is for a backup in a volume claim`, say`leave it out, or name pvc://NAMESPACE/CLAIM/PATH`);
+}
+
+/** Adds the step to the text, so that the runbook is checked, and the report shows the playbook that ran. */
+function withRunbook(read: PlaybookTexts, runbook: string): PlaybookTexts {
+  const step = { name: "Follow the runbook", runbook, by: "firedrill", on: "named", wait: "0s", limit: "1h" };
+  const files = read.files.map((each) => {
+    const text = each.text.replace(/^ {2}after:/m, (after) => `    - ${JSON.stringify(step)}\n${after}`);
+    return { ...each, text, sha256: sha256(text) };
+  });
+  return { ...read, files, sources: new Map(files.map(({ file, text }) => [file, text])) };
 }
 
 function withParameters(playbook: Playbook, more: Readonly<Record<string, unknown>>): Playbook {

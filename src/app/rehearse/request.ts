@@ -27,12 +27,18 @@ export const TEXT_SETTINGS = [
   "against",
   "image",
   "within",
+  "nodeImage",
+  "mirror",
+  "runbook",
 ] as const;
 
 export interface RehearsalSettings extends TargetChoice, Readonly<Partial<Record<(typeof TEXT_SETTINGS)[number], string | undefined>>> {
   readonly ignore?: readonly string[];
   readonly asRoot?: boolean;
   readonly etcdOnly?: boolean;
+  readonly rebuild?: boolean;
+  readonly images?: readonly string[];
+  readonly keep?: boolean;
 }
 
 type Setting = keyof RehearsalSettings;
@@ -77,6 +83,11 @@ const KINDS = {
   pgbackrest: DATABASE,
   command: DATABASE,
 } satisfies Readonly<Record<string, Kind>>;
+const REBUILD: Kind = {
+  playbook: "cluster-rebuild",
+  parameters: ["fetch", "kit", "nodeImage", "mirror", "images", "keep"],
+  flags: ["target", "rebuild", "runbook", ...SNAPSHOT_FLAGS.filter((flag) => flag !== "etcdOnly" && flag !== "encryptionConfig")],
+};
 type KindName = keyof typeof KINDS;
 
 export interface RehearsalRequest {
@@ -90,8 +101,8 @@ export interface RehearsalRequest {
 /** Throws USAGE if the path doesn't exist or a flag belongs to another kind of backup. */
 export async function rehearsalRequest(io: Io, name: string, options: RehearsalSettings): Promise<RehearsalRequest> {
   const { kind, backup } = await identify(io, name, options);
-  const { playbook, parameters, flags, needsCluster }: Kind = KINDS[kind];
-  const allKindFlags = new Set(Object.values<Kind>(KINDS).flatMap((each) => [...each.parameters, ...each.flags]));
+  const { playbook, parameters, flags, needsCluster } = kind === "etcd" ? snapshotKind(options) : (KINDS[kind] as Kind);
+  const allKindFlags = new Set([...Object.values<Kind>(KINDS), REBUILD].flatMap((each) => [...each.parameters, ...each.flags]));
   const stray = [...allKindFlags].filter((flag) => isGiven(options[flag]) && !parameters.includes(flag) && !flags.includes(flag));
   if (needsCluster !== true && options.target?.startsWith("standalone") === false && !stray.includes("target")) stray.push("target");
   if (stray.length > 0)
@@ -106,18 +117,37 @@ export async function rehearsalRequest(io: Io, name: string, options: RehearsalS
     throw createError("USAGE", say`--prints has no query`, say`add --query SQL`);
   const given = [...COMMON_PARAMETERS, ...parameters].filter((flag) => isGiven(options[flag]));
   const values = given.map((flag) => [flag, flagValue(io, flag, options)] as const);
-  const unplanned = kind === "etcd" ? SNAPSHOT_FLAGS.filter((flag) => isGiven(options[flag])).map((flag) => `--${flagName(flag)}`) : [];
+  const unplanned =
+    kind === "etcd"
+      ? [...SNAPSHOT_FLAGS, "runbook" as const].filter((flag) => isGiven(options[flag])).map((flag) => `--${flagName(flag)}`)
+      : [];
   return { kind, playbook, parameters: { backup, ...Object.fromEntries(values) }, unplanned };
+}
+
+function snapshotKind(options: RehearsalSettings): Kind {
+  if (options.rebuild !== true) {
+    const flag = [...REBUILD.parameters, "runbook" as const].find((each) => isGiven(options[each]) && each !== "fetch" && each !== "kit");
+    if (flag !== undefined) throw createError("USAGE", say`${`--${flagName(flag)}`} is for a rebuild`, say`add --rebuild`);
+    return KINDS.etcd;
+  }
+  if (options.kit === undefined || options.encryptionConfig !== undefined)
+    throw createError(
+      "USAGE",
+      say`a rebuild takes all its keys from --kit, also the encryption configuration`,
+      say`see what belongs in it: firedrill kit`,
+    );
+  return REBUILD;
 }
 
 function flagValue({ cwd }: Io, flag: Setting, options: RehearsalSettings): string {
   const text = [options[flag]].flat().join(",");
   if (flag === "maxAge" && (parseDuration(text) ?? 0) === 0)
     throw createError("USAGE", say`--max-age "${text}" is not a time with a unit`, say`for example: --max-age 36h, or --max-age 2d`);
+  if (flag === "images") return (options.images ?? []).map((file) => existingPath(cwd, file)).join(",");
   return flag === "kit" ? existingPath(cwd, text) : text;
 }
 
-function existingPath(cwd: string, given: string): string {
+export function existingPath(cwd: string, given: string): string {
   const path = resolve(cwd, given);
   if (!existsSync(path)) throw createError("USAGE", say`there is no file "${path}"`, say`correct the path`);
   return path;

@@ -36,6 +36,7 @@ export const commands: readonly CommandEntry[] = [
     summary: "restore a backup of yours on this machine, and report what is in it",
     load: () => import("./rehearse-backup.ts"),
   },
+  { name: "kit", summary: "list or collect the files that a rebuild needs beside the snapshot", load: () => import("./kit.ts") },
   { name: "recover", summary: "put back what a killed run left broken", load: () => import("./recover.ts") },
   { name: "stop", summary: "end a running drill or exercise and have it undo", load: () => import("./stop.ts") },
   { name: "note", summary: "add a note or a decision to a run or an exercise", load: () => import("./note.ts") },

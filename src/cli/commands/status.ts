@@ -198,7 +198,7 @@ function targetLines(io: Io, target: TargetStatus): readonly string[] {
       `  ${target.runningDrill !== null ? "in:" : residue.harmless === true ? "remark:" : paint(io, "red", "left behind:")} ${residue.what}`,
     );
   if (target.runningDrill === null && target.residue.some(({ fix }) => fix.length > 0))
-    lines.push(`  put back by: firedrill recover --target ${targetText(target)} --sweep`);
+    lines.push(`  ${target.type === "standalone" ? "delete it" : "put back by"}: firedrill recover --target ${targetText(target)} --sweep`);
   return lines;
 }
 

@@ -1,16 +1,25 @@
 // Counts a cluster's objects by kind. Read-only and paged, so no collection is held in memory.
 
 import { createError } from "../../core/errors.ts";
-import { getPath } from "../../core/kube/api-signs.ts";
+import { type AnyObject, getPath, type RawKube } from "../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { say } from "../../text/say.ts";
-import { parseJson } from "../../util/json.ts";
+import { isObject, parseJson } from "../../util/json.ts";
 
 export interface Inventory {
   /** By name and group, as kubectl writes it: "pods", "deployments.apps". */
   readonly objects: Readonly<Record<string, number>>;
   /** Stored resources that cannot be read, with the reason. */
   readonly unreadable: readonly { readonly what: string; readonly why: string }[];
+}
+
+export interface Sighting {
+  /** "deployments.apps". */
+  readonly kind: string;
+  readonly path: string;
+  readonly object: AnyObject;
+  /** An API server or a controller creates and deletes it by itself. */
+  readonly isDerived: boolean;
 }
 
 const CALL_MS = 60_000;
@@ -53,7 +62,11 @@ export async function* listPages(
 ): AsyncGenerator<readonly unknown[]> {
   for (let from = ""; ; ) {
     const next = from === "" ? "" : `&continue=${encodeURIComponent(from)}`;
-    const { status, body } = await kube.raw(`${path}?limit=${pageSize}${next}`, { deadlineMs: CALL_MS }, signal);
+    const { status, body } = await kube.raw(
+      `${path}${path.includes("?") ? "&" : "?"}limit=${pageSize}${next}`,
+      { deadlineMs: CALL_MS },
+      signal,
+    );
     const answer = parseJson(body);
     if (status !== 200) throw createError("KUBE_CALL_FAILED", say`${responseMessage(answer, status)}`);
     const items = getPath(answer, "items");
@@ -129,4 +142,17 @@ async function getJson(kube: Pick<KubeClient, "raw">, path: string, signal: Abor
 export function responseMessage(answer: unknown, status: number): string {
   const message = getPath(answer, "message");
   return typeof message === "string" ? message.slice(0, 300) : `status ${status}`;
+}
+
+export async function listAll(kube: RawKube, path: string, signal: AbortSignal): Promise<readonly AnyObject[]> {
+  const all: AnyObject[] = [];
+  for await (const page of listPages(kube, path, PAGE, signal)) all.push(...page.filter(isObject));
+  return all;
+}
+
+/** Gets a path, or posts to it. Throws KUBE_CALL_FAILED with the server's message if it refuses. */
+export async function callApi(kube: RawKube, path: string, post: object | undefined, signal: AbortSignal): Promise<unknown> {
+  const { status, body } = await kube.raw(path, { deadlineMs: CALL_MS, ...(post && { post }) }, signal);
+  if (status >= 300) throw createError("KUBE_CALL_FAILED", say`${responseMessage(parseJson(body), status)}`);
+  return parseJson(body);
 }

@@ -11,6 +11,8 @@ export const figuresShape = z.looseObject({
   limitMs: z.number().nullable(),
   /** Totals by unit: rows, files, bytes, objects, keys. */
   size: z.record(z.string(), z.number()),
+  /** Absent unless a kit was tried, with a result. */
+  kitFits: z.boolean().optional(),
 });
 export type BackupFigures = z.output<typeof figuresShape>;
 
@@ -20,5 +22,9 @@ export function backupFigures({ steps }: Pick<RunRecord, "steps">): BackupFigure
   if (verdict === undefined) return null;
   const size: Record<string, number> = {};
   for (const { name, unit, count } of verdict.contents) if (name === "") size[unit] = (size[unit] ?? 0) + count;
-  return { dataAt: verdict.dataAt, ageMs: verdict.ageMs, limitMs: verdict.limitMs, size };
+  const opens = verdict.answers.find(({ question, isOptional }) => question === "opens" && !isOptional)?.answer ?? "unknown";
+  const rejectsToken =
+    verdict.rebuild?.by === "firedrill" && verdict.rebuild.levels.some(({ level, answer }) => level === "token" && answer === "no");
+  const kit = opens !== "unknown" && { kitFits: opens === "yes" && !rejectsToken };
+  return { dataAt: verdict.dataAt, ageMs: verdict.ageMs, limitMs: verdict.limitMs, size, ...kit };
 }

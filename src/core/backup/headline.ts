@@ -5,7 +5,8 @@ import { type Message, say, type Text } from "../../text/say.ts";
 import { recordedText } from "../records/recorded.ts";
 import { formatAge } from "./age.ts";
 import { describeContents } from "./contents.ts";
-import type { BackupFinding, Question } from "./inspection.ts";
+import { findingText, type Question } from "./inspection.ts";
+import { findRebuildProblem, rebuildSentences } from "./rebuild.ts";
 import { type BackupAnswer, type BackupVerdict, blockingAnswers } from "./verdict.ts";
 
 const MAX_WARNINGS = 2;
@@ -31,10 +32,13 @@ export function backupHeadline(verdict: BackupVerdict): Text {
   // A backup that could not be read leaves every other question open; that cause comes first.
   const first = blocking.find(({ question, answer }) => question === "whole" && answer === "unknown") ?? blocking[0];
   const age = first?.question === "recent" && first.findings[0]?.cure != null && isTooOld(verdict) ? [] : ageSentence(verdict);
-  const sentences =
-    first === undefined
+  const restored =
+    verdict.rebuild === undefined
       ? [say`The backup restores, with ${describeContents(verdict.contents)}.`, ...age, ...warnings(verdict)]
-      : [problemSentence(first), ...age];
+      : [...rebuildSentences(verdict.rebuild), ...(verdict.ageMs === null ? [] : [say`The backup is ${formatAge(verdict.ageMs)} old.`])];
+  const hasRebuildFailed =
+    first?.answer !== "no" && verdict.rebuild !== undefined && findRebuildProblem(verdict.rebuild)?.isFailure === true;
+  const sentences = first === undefined || hasRebuildFailed ? restored : [problemSentence(first), ...age];
   return sentences.reduce((text, next) => say`${text} ${next}{@sentences}`);
 }
 
@@ -61,10 +65,4 @@ function warnings({ answers }: BackupVerdict): readonly Text[] {
   );
   const more = all.length - MAX_WARNINGS;
   return [sentence(say`warning: ${more > 0 ? say`${shown}; and ${more} more` : shown}`)];
-}
-
-/** The note, followed by its cure. */
-export function findingText({ note, message, cure, cureMessage }: BackupFinding): Text {
-  const what = recordedText(note, message);
-  return cure === null ? what : say`${what}; ${recordedText(cure, cureMessage)}`;
 }

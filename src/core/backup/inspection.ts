@@ -1,8 +1,9 @@
 // Facts that an operation gathers about any kind of backup. `verdict.ts` judges them.
 import { z } from "zod";
-import { isMessage, type Message, messageText, type Text } from "../../text/say.ts";
+import { isMessage, type Message, messageText, say, type Text } from "../../text/say.ts";
 import { storedMessage } from "../../text/stored.ts";
 import { isObject, type Json } from "../../util/json.ts";
+import { recordedText } from "../records/recorded.ts";
 
 /** Is it the right one? Is it recent? Is it complete? Is it enough? Could you open it in a real disaster? */
 export const QUESTIONS = ["right", "recent", "whole", "enough", "opens"] as const;
@@ -93,4 +94,10 @@ function toMessage(text: Text | null): Message | null {
 /** The field `inspection` of an operation's evidence. Null for other operations, and in journals up to 0.3.0. */
 export function readInspection(evidence: Json | undefined): BackupInspection | null {
   return isObject(evidence) ? (inspectionShape.safeParse(evidence["inspection"]).data ?? null) : null;
+}
+
+/** The note, followed by its cure. */
+export function findingText({ note, message, cure, cureMessage }: Omit<BackupFinding, "question">): Text {
+  const what = recordedText(note, message);
+  return cure === null ? what : say`${what}; ${recordedText(cure, cureMessage)}`;
 }

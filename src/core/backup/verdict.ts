@@ -12,6 +12,7 @@ import {
   QUESTIONS,
   type Question,
 } from "./inspection.ts";
+import { rebuildShape } from "./rebuild.ts";
 
 const answerShape = z.object({
   question: z.enum(QUESTIONS),
@@ -32,6 +33,8 @@ const shape = inspectionShape.pick({ kind: true, source: true, dataAt: true, iso
   contents: z.array(contentShape),
   /** The run that `earlier` in `contents` comes from. */
   comparedWith: z.string().nullable(),
+  /** Absent unless a cluster was to be rebuilt from it. */
+  rebuild: rebuildShape.optional(),
 });
 export type BackupVerdict = z.output<typeof shape>;
 

@@ -3,32 +3,38 @@ import { z } from "zod";
 import { comparisonSchema } from "../backup/evidence.ts";
 import { databaseCheck } from "../data/database-check.ts";
 import { volumeAccess, volumePermissions, volumePlace } from "../data/volume-access.ts";
-import { operation, tag } from "./define.ts";
+import { type Permission } from "../kube/permission.ts";
+import { type Known, operation, tag } from "./define.ts";
+
+const rehearsal = {
+  tag,
+  /** A file, a folder (its newest file is used), s3://BUCKET/KEY, or pvc://NAMESPACE/CLAIM/PATH. */
+  from: z.string().min(1),
+  /** Options for reading a claim. */
+  volume: volumeAccess.optional(),
+  /** A shell command that writes the backup to standard output; with it, `from` may be any address. */
+  fetch: z.string().min(1).optional(),
+  /** The keys kept for a real restore: a folder or a token file on the runner's machine. */
+  kit: z.string().min(1).optional(),
+  /** Whether to start an API server on a Kubernetes backup. */
+  apiServer: z.boolean(),
+  /** A file on the runner's machine. */
+  encryptionConfig: z.string().nullable(),
+  /** For the report. */
+  compareWith: comparisonSchema.nullable(),
+};
+export const snapshotSource = z.object(rehearsal).omit({ apiServer: true }).shape;
+
+export function snapshotPermissions({ from = "" }: Known<{ readonly from: string }>): readonly Permission[] {
+  const place = volumePlace(from);
+  return place === null ? [] : volumePermissions(place);
+}
 
 export const backupOperations = [
   operation("backup.rehearse", {
     role: "offline",
-    data: {
-      tag,
-      /** A file, a folder (its newest file is used), s3://BUCKET/KEY, or pvc://NAMESPACE/CLAIM/PATH. */
-      from: z.string().min(1),
-      /** Options for reading a claim. */
-      volume: volumeAccess.optional(),
-      /** A shell command that writes the backup to standard output; with it, `from` may be any address. */
-      fetch: z.string().min(1).optional(),
-      /** The keys kept for a real restore: a folder or a token file on the runner's machine. */
-      kit: z.string().min(1).optional(),
-      /** Whether to start an API server on a Kubernetes backup. */
-      apiServer: z.boolean(),
-      /** A file on the runner's machine. */
-      encryptionConfig: z.string().nullable(),
-      /** For the report. */
-      compareWith: comparisonSchema.nullable(),
-    },
-    permissions: ({ from = "" }) => {
-      const place = volumePlace(from);
-      return place === null ? [] : volumePermissions(place);
-    },
+    data: rehearsal,
+    permissions: snapshotPermissions,
     part: "backup",
   }),
   /** Restores a PostgreSQL backup into a server that listens on no port, and queries it. */

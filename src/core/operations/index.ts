@@ -17,6 +17,7 @@ import { nodeCommandOperations } from "./node-commands.ts";
 import { nodeOperations } from "./nodes.ts";
 import { powerOperations } from "./power.ts";
 import { processOperations } from "./processes.ts";
+import { rebuildOperations } from "./rebuild.ts";
 import { schemaPosition } from "./released-order.ts";
 import { restoreOperations } from "./restores.ts";
 import { routeOperations } from "./routes.ts";
@@ -47,6 +48,7 @@ export const OPERATIONS = [
   ...customOperations,
   ...nodeCommandOperations,
   ...handOverOperations,
+  ...rebuildOperations,
 ].toSorted((a, b) => schemaPosition(a.name) - schemaPosition(b.name));
 
 type Schema = (typeof OPERATIONS)[number]["schema"];

@@ -1,6 +1,6 @@
 // Reads results from operations that have run.
 
-import { isObject } from "../../util/json.ts";
+import { isObject, ownField } from "../../util/json.ts";
 import { type BackupEvidence, backupEvidence } from "../backup/evidence.ts";
 import type { Act } from "../records/event.ts";
 import type { Op } from "./index.ts";
@@ -25,5 +25,11 @@ export function podOutages(acts: readonly Act[]): readonly PodOutage[] {
 
 /** The results of a backup rehearsal; null for any other operation. */
 export function rehearsalEvidence(op: Op, evidence: Act["evidence"]): BackupEvidence | null {
-  return op.op === "backup.rehearse" ? backupEvidence(evidence) : null;
+  return op.op === "backup.rehearse" || op.op === "rebuild.prepare" ? backupEvidence(evidence) : null;
+}
+
+/** The runbook that a rebuild wrote; null if there was none, or if a command of it failed. */
+export function writtenRunbook(acts: readonly Pick<Act, "op" | "evidence">[]): string | null {
+  const written = ownField(acts.findLast(({ op }) => op.op === "rebuild.build")?.evidence, "procedure");
+  return typeof written === "string" ? written : null;
 }

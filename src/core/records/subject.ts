@@ -14,7 +14,7 @@ const TUNING: ReadonlySet<string> = new Set(
   [
     "hold within timeout deadline every delay jitter rate clients exempt force fence direction how afterwards controlplane workloads",
     "query prints expect expected rto rpo limit threshold availability ignore against comparewith",
-    "pods image user kit fetch encryptionconfig prometheus receiver alertmanager",
+    "pods image images mirror user kit fetch encryptionconfig prometheus receiver alertmanager",
   ].flatMap((names) => names.split(" ")),
 );
 /** Settings that pick a drill's victim. A parameter with such a name could also be a database host, so its usage decides. */

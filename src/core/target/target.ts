@@ -112,6 +112,11 @@ export interface MachineReader extends CommandEffectReader {
   readonly reaches: (from: string, to: string, port: number, withinMs: number, signal: AbortSignal) => Promise<boolean>;
 }
 
+/** The sealed machines that a step of this run has made. */
+export interface NewMachines extends Required<Pick<MachineReader, "runBash">> {
+  readonly list: () => readonly { readonly name: string; readonly address: string }[];
+}
+
 /** A pod's address. Any port works, because a refused connection also proves reachability. */
 export interface PodAddress {
   readonly address: string;
@@ -257,6 +262,8 @@ export interface Target extends AsyncDisposable {
   readonly kube: KubeClient | null;
   /** Reads from inside nodes' machines; null if Firedrill has no access to them. */
   readonly machines: MachineReader | null;
+  /** Absent if it can't make any. */
+  readonly newMachines?: NewMachines;
   /** Metrics of etcd and the Kubernetes processes, however each is reached. */
   readonly metrics: ReadMetrics;
   readonly connection: () => Connection;

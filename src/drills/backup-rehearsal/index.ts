@@ -1,17 +1,12 @@
 import { z } from "zod";
-import { backupEvidence, comparisonSchema } from "../../core/backup/evidence.ts";
-import { backupSubject } from "../../core/backup/subject.ts";
-import { volumeAccess, volumePlace } from "../../core/data/volume-access.ts";
+import { backupEvidence } from "../../core/backup/evidence.ts";
 import { defineDrill } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { fetchField, omitEmpty, proveBackup, verdictFields } from "../shared/backup.ts";
+import { MAX_SNAPSHOT_BYTES, omitEmpty, proveBackup, snapshotFields, snapshotSubject, verdictFields } from "../shared/backup.ts";
 import { unproved } from "../shared/unproved.ts";
-
-/** Basis of the step's timeout: the 8 GiB maximum database from etcd's guide, read, unpacked, restored and served. */
-const MAX_DATA_BYTES = 4 * 8 * 1024 ** 3;
 
 /** Restores a user's backup in isolation from any cluster and inspects its contents. */
 export const backupRehearsal = defineDrill({
@@ -23,44 +18,23 @@ export const backupRehearsal = defineDrill({
   needs: ["backup"],
   blastRadius: "none",
   restoresBackup: true,
-  backupSubject: ({ from, volume }) => [backupSubject(from), ...(volume?.context === undefined ? [] : [volume.context])].join(" "),
+  backupSubject: snapshotSubject,
   params: z.strictObject({
-    from: z
-      .string()
-      .refine((text) => /^(\/|(?!pvc:)\w+:\/\/)/.test(text) || volumePlace(text) !== null, {
-        error: "a backup is named by its whole path, as s3://BUCKET/KEY, or as pvc://NAMESPACE/CLAIM/PATH",
-      })
-      .meta({ examples: ["/var/backups/etcd"] })
-      .describe(
-        "The backup by its whole path: a file, also compressed (gzip, zip, zstd, xz) or in a tar or zip archive, or a folder, of which the newest snapshot is taken. Or s3://BUCKET/KEY, or s3://BUCKET/PREFIX/ for the newest there. Or pvc://NAMESPACE/CLAIM/PATH, in a PersistentVolumeClaim.",
-      ),
-    volume: volumeAccess.optional().describe("How a PersistentVolumeClaim is read; for pvc:// alone."),
+    ...snapshotFields,
     apiServer: z
       .boolean()
       .default(true)
       .describe("Start an API server on a backup of Kubernetes and look what is in it; false stops when etcd serves it."),
-    encryptionConfig: z
-      .string()
-      .regex(/^\//, { error: "a file is named by its whole path" })
-      .optional()
-      .meta({ examples: ["/etc/kubernetes/enc/enc.yaml"] })
-      .describe(
-        "The encryption configuration (EncryptionConfiguration) that the cluster's API servers have, by its whole path. Needed to read encrypted Secrets.",
-      ),
-    fetch: fetchField,
     kit: z
       .string()
       .regex(/^(\/|$)/, { error: "a file is named by its whole path" })
       .optional()
       .meta({ examples: ["/mnt/safe/pki"] })
       .describe(
-        "The keys that you keep for the day, by their whole path: a folder with kubeadm's eight key files, or k3s's token. They have to fit this snapshot.",
+        "The keys that you keep for the day, by their whole path: a folder with kubeadm's eight key files, k3s's token, or the archive that `firedrill kit` collects. They have to fit this snapshot.",
       ),
     ...verdictFields,
     within: duration().optional().describe("Longest until the backup is served; one that takes longer fails the run."),
-    compareWith: comparisonSchema
-      .optional()
-      .describe("Numbers of objects to compare with, as `firedrill rehearse-backup` takes them from a cluster or from the last rehearsal."),
   }),
   effect:
     "The backup is the right one, recent, whole and enough: a member started from it serves as many keys, at the same revision, as the backup says it has; and an API server on it reads every kind of object.",
@@ -85,7 +59,7 @@ export const backupRehearsal = defineDrill({
     recovers: [],
     undo: [{ op: "backup.discard", tag }],
     cleanup: [],
-    dataBytes: MAX_DATA_BYTES,
+    dataBytes: MAX_SNAPSHOT_BYTES,
     membersDown: [],
   }),
   permissions: ({ from }) => opPermissions({ op: "backup.rehearse", from }),

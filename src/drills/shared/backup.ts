@@ -1,13 +1,22 @@
 // Parameters and proof shared by all backup rehearsals.
 import { z } from "zod";
+import { comparisonSchema } from "../../core/backup/evidence.ts";
 import { readInspection } from "../../core/backup/inspection.ts";
+import { backupSubject } from "../../core/backup/subject.ts";
 import { blockingAnswers, judgeBackup } from "../../core/backup/verdict.ts";
+import { volumeAccess, volumePlace } from "../../core/data/volume-access.ts";
 import type { BackupHistory, Proof } from "../../core/drill.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import type { Json } from "../../util/json.ts";
 import { unproved } from "./unproved.ts";
+
+/** A list, or one string with commas. */
+export const nameList = z
+  .union([z.array(z.string().min(1)), z.string()])
+  .default([])
+  .transform((names) => (typeof names === "string" ? names.split(",").flatMap((name) => name.trim() || []) : names));
 
 /** These accept strings, so that a playbook can pass through an empty parameter. */
 export const verdictFields = {
@@ -19,17 +28,45 @@ export const verdictFields = {
     .describe(
       "An older backup fails. Without it, the newest of a series may be twice as old as its schedule's interval or its usual gap, else eight days; a backup named exactly has no limit.",
     ),
-  ignore: z
-    .union([z.array(z.string().min(1)), z.string()])
-    .default([])
-    .transform((names) => (typeof names === "string" ? names.split(",").flatMap((name) => name.trim() || []) : names))
-    .describe('What may be missing or empty, as the report names it: "Secret shop/tls", "Volume shop/cache", "public.jobs".'),
+  ignore: nameList.describe('What may be missing or empty, as the report names it: "Secret shop/tls", "Volume shop/cache", "public.jobs".'),
 };
 
 export const fetchField: z.ZodOptional<z.ZodString> = z
   .string()
   .optional()
   .describe("A shell command that writes the backup named by $1 to standard output, for encrypted backups and other stores.");
+
+/** Basis of the step's timeout: the 8 GiB maximum database from etcd's guide, read, unpacked, restored and served. */
+export const MAX_SNAPSHOT_BYTES = 4 * 8 * 1024 ** 3;
+
+export const snapshotFields = {
+  from: z
+    .string()
+    .refine((text) => /^(\/|(?!pvc:)\w+:\/\/)/.test(text) || volumePlace(text) !== null, {
+      error: "a backup is named by its whole path, as s3://BUCKET/KEY, or as pvc://NAMESPACE/CLAIM/PATH",
+    })
+    .meta({ examples: ["/var/backups/etcd"] })
+    .describe(
+      "The backup by its whole path: a file, also compressed (gzip, zip, zstd, xz) or in a tar or zip archive, or a folder, of which the newest snapshot is taken. Or s3://BUCKET/KEY, or s3://BUCKET/PREFIX/ for the newest there. Or pvc://NAMESPACE/CLAIM/PATH, in a PersistentVolumeClaim.",
+    ),
+  volume: volumeAccess.optional().describe("How a PersistentVolumeClaim is read; for pvc:// alone."),
+  encryptionConfig: z
+    .string()
+    .regex(/^\//, { error: "a file is named by its whole path" })
+    .optional()
+    .meta({ examples: ["/etc/kubernetes/enc/enc.yaml"] })
+    .describe(
+      "The encryption configuration (EncryptionConfiguration) that the cluster's API servers have, by its whole path. Needed to read encrypted Secrets.",
+    ),
+  fetch: fetchField,
+  compareWith: comparisonSchema
+    .optional()
+    .describe("Numbers of objects to compare with, as `firedrill rehearse-backup` takes them from a cluster or from the last rehearsal."),
+};
+
+export function snapshotSubject({ from, volume }: Pick<z.output<z.ZodObject<typeof snapshotFields>>, "from" | "volume">): string {
+  return [backupSubject(from), ...(volume?.context === undefined ? [] : [volume.context])].join(" ");
+}
 
 /** Drops empty values, so that operations without a newer field keep the same data and plan digest as in released versions. */
 export function omitEmpty<K extends string>(fields: Readonly<Record<K, string | undefined>>): Partial<Record<K, string>> {

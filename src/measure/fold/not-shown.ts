@@ -44,6 +44,12 @@ export function listLimitations(
 }
 
 function rehearsalLimits({ steps }: Collected): readonly Text[] {
+  if (steps.some(({ effect }) => effect?.backup?.rebuild !== undefined))
+    return [
+      say`A workload counts as running with one ready pod. Firedrill sent it no request, and did not check Jobs or CronJobs.`,
+      say`The data in volumes, and everything outside the cluster, were not part of the copy.`,
+      say`A restore on the day, onto other machines, may take a different time.`,
+    ];
   const isIdle = steps.some(({ acts }) => acts.some(({ op }) => "workloads" in op && op.workloads === "idle"));
   return [
     isIdle

@@ -270,7 +270,7 @@ function failureReasons(collected: Collected, objectives: readonly ObjectiveResu
     if (step.effect?.failed !== true) continue;
     const { backup, because, message } = step.effect;
     reasons.push(
-      backup !== undefined && blockingAnswers(backup).some(({ answer }) => answer === "no")
+      backup !== undefined && (backup.rebuild !== undefined || blockingAnswers(backup).some(({ answer }) => answer === "no"))
         ? backupHeadline(backup)
         : sentence(say`"${storedEnglish(resolveStepName(step, collected))}" could not be completed: ${recordedText(because, message)}`),
     );

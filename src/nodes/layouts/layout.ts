@@ -8,6 +8,7 @@ import type { Json } from "../../util/json.ts";
 import type { NodeMachine } from "../access/node-access.ts";
 import type { EtcdKeeper, Keeper, Service } from "./keeper.ts";
 import type { Role } from "./processes.ts";
+import { type RebuildProcedures } from "./rebuild/procedures.ts";
 
 export interface Layout {
   /** Capabilities that this distribution lacks, with the reason. */
@@ -22,6 +23,8 @@ export interface Layout {
   readonly shell: LayoutShell;
   readonly certificates: CertificateProcedures;
   readonly upgrade: UpgradeProcedures | null;
+  /** Loaded on demand. Absent if Firedrill can't rebuild such a cluster. */
+  readonly rebuild?: () => Promise<RebuildProcedures>;
 }
 
 interface EtcdLayout {

@@ -25,6 +25,7 @@ import { kubeletRotation } from "./kubelet-rotation.ts";
 import { leaderElection } from "./leader-election.ts";
 import { nodes } from "./nodes.ts";
 import { pendingPods } from "./pending-pods.ts";
+import { recoveryKit } from "./recovery-kit.ts";
 import { restoreDrill } from "./restore-drill.ts";
 import { sameNode } from "./same-node.ts";
 import { schedulingTime } from "./scheduling-time.ts";
@@ -56,6 +57,7 @@ export const rules: readonly Rule[] = [
   deprecatedApis,
   backupAge,
   restoreDrill,
+  recoveryKit,
   nodes,
   freeMemory,
   containerRelist,

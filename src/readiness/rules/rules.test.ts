@@ -227,6 +227,19 @@ const FAULTS: readonly (readonly [name: string, fault: (cluster: ReadyCluster) =
     (cluster) => void (cluster.outside = { ...cluster.outside, restores: [{ run: "R", playbook: "p", at: ago(60), isOfObjects: true }] }),
     ["medium restore-drill"],
   ],
+  ["a kit that was never tried", (cluster) => void (cluster.outside = { ...cluster.outside, kitChecks: [] }), ["medium recovery-kit"]],
+  [
+    "a kit that no longer fits",
+    (cluster) =>
+      void (cluster.outside = {
+        ...cluster.outside,
+        kitChecks: [
+          { run: "A", fits: true, at: ago(90) },
+          { run: "B", fits: false, at: ago(60) },
+        ],
+      }),
+    ["medium recovery-kit"],
+  ],
   ["no restore that passed", (cluster) => void (cluster.outside = { ...cluster.outside, restores: [] }), ["medium restore-drill"]],
   [
     "a restore of last year",

@@ -1,7 +1,6 @@
 // Wording of the five backup questions, shared by all formats.
 import { formatAge } from "../../core/backup/age.ts";
-import { findingText } from "../../core/backup/headline.ts";
-import type { BackupFinding, Question } from "../../core/backup/inspection.ts";
+import { type BackupFinding, findingText, type Question } from "../../core/backup/inspection.ts";
 import type { BackupAnswer, BackupVerdict } from "../../core/backup/verdict.ts";
 import type { Verdict } from "../../core/outcome.ts";
 import type { RunRecord } from "../../core/records/record.ts";

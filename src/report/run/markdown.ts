@@ -10,6 +10,7 @@ import { ENGLISH, type Language, messageText, say, type Text } from "../../text/
 import { formatDuration } from "../../util/duration.ts";
 import { ANSWER_TEXT, ANSWER_VERDICT, backupVerdicts, evidenceSentences, QUESTION_TEXT } from "../backup/answers.ts";
 import { allBackupFacts } from "../backup/facts.ts";
+import { LEVEL_COLUMNS, type RebuildRow, rebuildViews, WORKLOAD_COLUMNS } from "../backup/rebuild.ts";
 import {
   bareVerdict,
   effectWord,
@@ -156,11 +157,22 @@ function answers(record: RunRecord): Text {
       ]),
     ),
   );
-  return tables.length === 0 ? "" : joinWith(tables, "");
+  const rebuilds = rebuildViews(record, MAX_WORKLOADS).flatMap(({ levels, stopped }) => [
+    ...rebuildTable(LEVEL_COLUMNS, levels),
+    ...rebuildTable(WORKLOAD_COLUMNS, stopped),
+  ]);
+  return tables.length === 0 ? "" : joinWith([...rebuilds, ...tables], "");
+}
+
+const MAX_WORKLOADS = 100;
+
+function rebuildTable(columns: readonly Text[], rows: readonly RebuildRow[]): readonly Text[] {
+  const cells = rows.map(({ name, verdict, result, evidence }) => [text(name), concat`${VERDICT_SIGN[verdict]} ${result}`, text(evidence)]);
+  return rows.length === 0 ? [] : [markdownTable(columns, cells), "\n"];
 }
 
 function backups(record: RunRecord): Text {
-  const facts = allBackupFacts(record);
+  const facts = [...allBackupFacts(record), ...rebuildViews(record, MAX_WORKLOADS).flatMap((view) => view.facts)];
   return joinWith(
     facts.map(([name, value]) => concat`- ${escapeMarkdown(name)}: ${escapeMarkdown(value)}\n`),
     "",

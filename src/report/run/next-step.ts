@@ -5,7 +5,7 @@ import { clip } from "../html/escape.ts";
 const MAX_OWNER_LENGTH = 80;
 
 /** The next step after a run that did not pass, and its owner. Null if the cluster is still broken, because repair comes first. */
-export function nextStep({ outcome, leftBroken, run }: RunRecord, verbatim: (text: string) => Text = (text) => text): Text | null {
+export function nextStep({ outcome, leftBroken, run, steps }: RunRecord, verbatim: (text: string) => Text = (text) => text): Text | null {
   if (leftBroken || outcome === "passed" || outcome === "aborted") return null;
   const drill = {
     failed: say`compare with earlier runs (${verbatim("firedrill report trend")}), record a finding (${verbatim("firedrill report review")}), fix it and run the drill again.`,
@@ -14,7 +14,9 @@ export function nextStep({ outcome, leftBroken, run }: RunRecord, verbatim: (tex
     error: say`check the cluster with ${verbatim("firedrill status")}, remove the cause and run the drill again.`,
   }[outcome];
   const rehearsal = {
-    failed: say`take a good backup now, fix the job, and rehearse again.`,
+    failed: steps.some(({ effect }) => effect?.backup?.rebuild !== undefined)
+      ? say`remove the cause and rehearse again.`
+      : say`take a good backup now, fix the job, and rehearse again.`,
     refused: say`remove the cause and rehearse again.`,
     inconclusive: say`remove the cause and rehearse again.`,
     error: say`remove the cause and rehearse again.`,

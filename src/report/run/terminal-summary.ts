@@ -6,6 +6,7 @@ import { listNames } from "../../text/lists.ts";
 import { ENGLISH, type Language, messageText, say, type Text } from "../../text/say.ts";
 import { ANSWER_TEXT, ANSWER_VERDICT, backupVerdicts, evidenceSentences, QUESTION_TEXT } from "../backup/answers.ts";
 import { allBackupFacts, isRehearsalOnly, restoredCopies } from "../backup/facts.ts";
+import { type RebuildRow, rebuildViews } from "../backup/rebuild.ts";
 import { type Wrap, wrapper } from "../columns.ts";
 import { bareVerdict, furtherReasons, OUTCOME_SIGN, shortRecovery, stepLabel, VERDICT_SIGN } from "../format.ts";
 import { oneLine } from "../html/escape.ts";
@@ -53,6 +54,7 @@ export function renderSummary(record: RunRecord, options: SummaryOptions): strin
     ...runbookBlocks(record, wrap, paint),
     answers(record, wrap, paint),
     backups(record, wrap),
+    ...rebuildBlocks(record, wrap, paint),
     isOnlyCopy ? [] : recoveries(record, wrap, paint, language),
     data(record, wrap),
     isOnlyCopy ? [] : limits(record, wrap, language),
@@ -92,6 +94,18 @@ function answers(record: RunRecord, wrap: Wrap, paint: Paint): readonly string[]
       const evidence = evidenceSentences(each).flatMap((text) => wrap(oneLine(text), INDENT.repeat(3)));
       return [...head.map((line) => paint(line, VERDICT_COLOUR[answerVerdict])), ...evidence];
     });
+}
+
+function rebuildBlocks(record: RunRecord, wrap: Wrap, paint: Paint): readonly (readonly string[])[] {
+  const lines = ({ name, verdict: own, result, evidence }: RebuildRow): readonly string[] => [
+    ...wrap(oneLine(say`${name}: ${result}`), INDENT, `${VERDICT_SIGN[own]} `).map((line) => paint(line, VERDICT_COLOUR[own])),
+    ...(evidence === "" ? [] : wrap(oneLine(evidence), INDENT.repeat(3))),
+  ];
+  return rebuildViews(record, 20).flatMap(({ levels, stopped, facts }) => [
+    levels.flatMap(lines),
+    stopped.flatMap(lines),
+    facts.flatMap(([name, value]) => wrap(concat`${name}: ${oneLine(value)}`, INDENT)),
+  ]);
 }
 
 function backups(record: RunRecord, wrap: Wrap): readonly string[] {

@@ -74,6 +74,8 @@ export function bindStep(registry: Registry, step: Extract<MethodStep, { kind: "
 
 /** A drill's plan as it is carried out, which differs if a runbook is to repair it on real machines. */
 export function adaptPlan(plan: StepPlan, { method }: Playbook, index: number, { machines }: Target): StepPlan {
+  if (plan.byRunbook !== undefined)
+    return isHandedOver(method, index) ? { ...plan, breaks: plan.byRunbook.breaks } : { ...plan, byRunbook: undefined };
   return machines !== null && plan.recovers.length === 0 && isHandedOver(method, index) ? { ...plan, ...handOverMembers(plan) } : plan;
 }
 
@@ -85,11 +87,14 @@ export function stepDeadline(
   playbook: Playbook,
   index: number,
   drill: Pick<Drill, "effectWithinMs">,
-  planned: Pick<StepPlan, "breaks" | "recovers" | "dataBytes" | "recoverWithinMs">,
+  planned: Pick<StepPlan, "breaks" | "recovers" | "dataBytes" | "recoverWithinMs" | "byRunbook">,
 ): number {
   const step = playbook.method[index];
   if (step?.kind === "drill" && step.deadlineMs !== null) return step.deadlineMs;
-  const operationsMs = [...planned.breaks, ...planned.recovers].reduce((sum, op) => sum + ("timeoutMs" in op ? op.timeoutMs : 0), 0);
+  const operationsMs = [...planned.breaks, ...planned.recovers, ...(planned.byRunbook?.checks ?? [])].reduce(
+    (sum, op) => sum + ("timeoutMs" in op ? op.timeoutMs : 0),
+    0,
+  );
   const later = playbook.method.slice(index).reduce((sum, each) => sum + waitingMs(each) + STEP_ALLOWANCE_MS, 0);
   // A floor, so that plans whose deadline was long enough keep their digest.
   const minMs = planned.recoverWithinMs === undefined || step === undefined ? 0 : planned.recoverWithinMs + waitingMs(step);

@@ -1,4 +1,6 @@
 // Takes a runbook stage by stage, and judges it by the cluster's health. Neither an exit code nor a person's "done" can pass it.
+
+import { findProcedureProblem } from "../../core/backup/rebuild.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import type { RunbookEnded, Stage, StageAnswer } from "../../core/records/runbook.ts";
 import { commandBlocks, type RunbookStep } from "../../core/runbook/document.ts";
@@ -8,6 +10,7 @@ import { deadline, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { holdsWithin } from "../../util/holds-within.ts";
 import { poll } from "../../util/poll.ts";
+import { type ProveBuild } from "../step.ts";
 import { type HealthWatch, watchHealth } from "./health.ts";
 import { openInbox } from "./inbox.ts";
 import { requireLoaded } from "./resolve.ts";
@@ -34,16 +37,8 @@ export async function followRunbook(following: Following, signal: AbortSignal): 
   const { context, spec, id, netAtMs } = following;
   const { journal, playbook } = context;
   await using health = watchHealth(context, spec, id);
-  const progress: Progress = { current: null, failure: null, isFinished: false, done: [], wasHealthy: null };
-  using limit = deadline(spec.name, netAtMs - journal.nowMs(), signal);
+  const progress = await takeUntilLimit(following, health, signal);
   let hasHeld = false;
-  try {
-    await takeStages(following, progress, health, limit.signal);
-  } catch (error) {
-    if (!limit.expired()) throw error;
-  } finally {
-    openInbox(context.home, context.runId).ask(null);
-  }
   if (progress.isFinished) {
     const { recoveredForMs, recoverWithinMs } = playbook.after;
     const endedMs = journal.nowMs();
@@ -61,7 +56,35 @@ export async function followRunbook(following: Following, signal: AbortSignal): 
   return { step: id, netFired: problem !== null, ...verdict, ...recordField("because", why) };
 }
 
-async function takeStages(following: Following, progress: Progress, health: HealthWatch, signal: AbortSignal): Promise<void> {
+/** A runbook that builds a cluster on new machines is judged by the levels that the copy reaches. */
+export async function followBuild(following: Following, proveBuild: ProveBuild, signal: AbortSignal): Promise<RunbookEnded> {
+  const progress = await takeUntilLimit(following, { ready: Promise.resolve(), wasJustHealthy: () => false }, signal);
+  const { backup, because, message } = await proveBuild(progress.isFinished);
+  const problem = backup?.rebuild === undefined ? { isFailure: false, why: message ?? because } : findProcedureProblem(backup.rebuild);
+  const { why, ...verdict } =
+    problem === null || !progress.isFinished
+      ? judge(following, progress, problem === null, problem?.why ?? null)
+      : ({ result: problem.isFailure ? "failed" : "untested", at: null, why: problem.why } as const);
+  return { step: following.id, netFired: false, ...verdict, ...recordField("because", why) };
+}
+
+type Health = Pick<HealthWatch, "ready" | "wasJustHealthy">;
+
+async function takeUntilLimit(following: Following, health: Health, signal: AbortSignal): Promise<Progress> {
+  const { context, spec, netAtMs } = following;
+  const progress: Progress = { current: null, failure: null, isFinished: false, done: [], wasHealthy: null };
+  using limit = deadline(spec.name, netAtMs - context.journal.nowMs(), signal);
+  try {
+    await takeStages(following, progress, health, limit.signal);
+  } catch (error) {
+    if (!limit.expired()) throw error;
+  } finally {
+    openInbox(context.home, context.runId).ask(null);
+  }
+  return progress;
+}
+
+async function takeStages(following: Following, progress: Progress, health: Health, signal: AbortSignal): Promise<void> {
   const { context, spec, id } = following;
   const inbox = openInbox(context.home, context.runId);
   const take = async (stage: Stage, byFiredrill?: () => Promise<StageAnswer["answer"]>): Promise<StageAnswer> => {

@@ -9,21 +9,29 @@ import { say } from "../../text/say.ts";
 import { holdsWithin } from "../../util/holds-within.ts";
 import { performOpsWithRetries } from "../acts.ts";
 import { stepIds } from "../plan/plan.ts";
-import type { StepContext } from "../step.ts";
+import type { ProveBuild, StepContext } from "../step.ts";
 import { undoStep } from "../undo/undo.ts";
-import { followRunbook } from "./follow.ts";
-import { requireLoaded, showSteps } from "./resolve.ts";
+import { followBuild, followRunbook } from "./follow.ts";
+import { requireLoaded, showSteps, withNewMachines } from "./resolve.ts";
 
 const DATA_CHECK_MS = 30_000;
 
 /** Returns whether the method may go on. */
-export async function runRunbookStep(context: StepContext, spec: RunbookSpec, index: number, signal: AbortSignal): Promise<boolean> {
+export async function runRunbookStep(
+  context: StepContext,
+  spec: RunbookSpec,
+  index: number,
+  proveBuild: ProveBuild | null,
+  signal: AbortSignal,
+): Promise<boolean> {
   const { journal, target, runId, open, watch } = context;
   const { method } = context.playbook;
   const { id } = stepIds(runId, index);
   const { path, runbook } = requireLoaded(spec);
   const { file, sha256, title } = runbook;
   const { name, by, limitMs } = spec;
+  const made = target.newMachines?.list() ?? [];
+  if (proveBuild !== null && made.length === 0) return await proveBuild(false).then(() => false);
   journal.append({ type: "step.started", data: { step: id, name, kind: "runbook", drill: null } });
   const faults = [...context.settled, ...open].filter(
     (intent) =>
@@ -34,7 +42,7 @@ export async function runRunbookStep(context: StepContext, spec: RunbookSpec, in
       ) === index,
   );
   const scene = {
-    view: watch.lastView()?.view ?? (await target.readState(signal)),
+    view: withNewMachines(watch.lastView()?.view ?? (await target.readState(signal)), made),
     victims: faults.flatMap(({ victims }) => victims),
     outputs: faults.map((intent) => context.outputs.get(intent.name)),
   };
@@ -47,7 +55,8 @@ export async function runRunbookStep(context: StepContext, spec: RunbookSpec, in
   });
   let ended: RunbookEnded;
   try {
-    ended = await followRunbook({ context, spec, id, scene, netAtMs }, signal);
+    const following = { context, spec, id, scene, netAtMs };
+    ended = await (proveBuild === null ? followRunbook(following, signal) : followBuild(following, proveBuild, signal));
   } finally {
     await endBlocks(target, runId, by === "people" ? [] : steps.flatMap(({ on }) => on));
   }

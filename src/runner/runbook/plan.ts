@@ -18,7 +18,7 @@ import { findPlaceholders } from "../../runbook/placeholders.ts";
 import { type Message, say } from "../../text/say.ts";
 import { isLocalHost, urlHost } from "../../util/address.ts";
 import { redact } from "../../util/redact.ts";
-import { blocksOn, requireLoaded, resolveMachines, type Scene, showSteps } from "./resolve.ts";
+import { blocksOn, requireLoaded, resolveMachines, type Scene, showSteps, withNewMachines } from "./resolve.ts";
 
 type NamedPlan = StepPlan & { readonly name: string };
 
@@ -36,14 +36,25 @@ export async function planRunbook(
 ): Promise<Pick<PlannedStep, "runbook" | "runbookProblems">> {
   const { runbook } = requireLoaded(spec);
   const { file, by, limitMs } = spec;
-  if (by === "firedrill" && target.environment !== "disposable")
+  const made = earlier.flatMap(({ byRunbook }) => byRunbook?.machines ?? []).map((name) => ({ name, address: `address-of-${name}` }));
+  const isSealed = made.length > 0 && runbook.steps.every((step) => stepSettings(spec, step).on !== RUNNER);
+  if (made.length > 0 && (earlier.length > 1 || spec.until !== null))
+    refuse(
+      say`a runbook that rebuilds a cluster follows that drill alone, and is judged by its levels`,
+      say`remove until, and other drills before it`,
+    );
+  if (by === "firedrill" && target.environment !== "disposable" && !isSealed)
     refuse(say`Firedrill runs a runbook's blocks only on a disposable cluster`, say`set by: people`);
   const faults = earlier.filter(({ breaks, recovers }) => recovers.length === 0 && breaks.some((op) => opFacts(op).role !== "offline"));
-  checkNet(faults, view);
-  const scene = { view, victims: faults.flatMap(planVictims), outputs: faults.map(({ output }) => output) };
+  if (made.length === 0) checkNet(faults, view);
+  const scene = {
+    view: withNewMachines(view, made),
+    victims: faults.flatMap(planVictims),
+    outputs: (made.length > 0 ? earlier : faults).map(({ output }) => output),
+  };
   const others = findOutside(spec, scene);
   const unlisted = others.filter(({ destination }) => !spec.allow.includes(destination)).map(({ text }) => text);
-  if (by === "firedrill" && unlisted.length > 0)
+  if (by === "firedrill" && unlisted.length > 0 && !isSealed)
     refuse(
       say`the runbook may reach beyond the target: ${[...new Set(unlisted)].join("; ")}`,
       say`skip those steps, or list what is safe under allow`,

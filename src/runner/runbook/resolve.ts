@@ -5,6 +5,7 @@ import type { ShownStep } from "../../core/records/runbook.ts";
 import { type Block, commandBlocks, type RunbookStep } from "../../core/runbook/document.ts";
 import { type Machines, PLAIN_VALUE, RUNNER, type ValueSource } from "../../core/runbook/settings.ts";
 import { stepSettings } from "../../core/runbook/steps.ts";
+import { type NewMachines } from "../../core/target/target.ts";
 import { type ClusterView, membersOn } from "../../core/target/view.ts";
 import { fillPlaceholders } from "../../runbook/placeholders.ts";
 import { say } from "../../text/say.ts";
@@ -31,7 +32,7 @@ export function requireLoaded({ loaded, file }: RunbookSpec): NonNullable<Runboo
   return loaded;
 }
 
-function findHosts({ view, victims }: Scene): Readonly<Record<Exclude<Machines, "runner" | readonly string[]>, readonly Host[]>> {
+function findHosts({ view, victims }: Scene): Readonly<Record<Exclude<Machines, "runner" | "named" | readonly string[]>, readonly Host[]>> {
   const members = view.members.map(({ name, machine = null, peerUrl }) => ({
     name,
     machine,
@@ -53,13 +54,33 @@ export function resolveMachines(spec: RunbookSpec, step: RunbookStep, scene: Sce
   const { on } = stepSettings(spec, step);
   if (on === undefined || on === RUNNER) return on === undefined ? [] : [RUNNER];
   const known = (scene.view.machines ?? []).map(({ name }) => name);
-  const names = typeof on === "string" ? findHosts(scene)[on].map(({ machine, name }) => machine ?? name) : on;
+  const names =
+    on === "named"
+      ? namedMachines(step, known)
+      : typeof on === "string"
+        ? findHosts(scene)[on].map(({ machine, name }) => machine ?? name)
+        : on;
   if (spec.by === "people" || (names.length > 0 && names.every((name) => known.includes(name)))) return names;
   throw createError(
     "GUARD_REFUSED",
     say`step ${step.number} of the runbook runs on "${String(on)}", and Firedrill reaches no such machine`,
     say`choose among: ${[RUNNER, ...known].join(", ")}`,
   );
+}
+
+/** The machines that a step's title names, or else the first. */
+function namedMachines({ title }: RunbookStep, known: readonly string[]): readonly string[] {
+  const named = title.split(/[^\w.-]+|\.(?!\w)/).filter((word) => known.includes(word));
+  return named.length > 0 ? [...new Set(named)] : known.slice(0, 1);
+}
+
+/** The last of the machines that a step has made is the worker. */
+export function withNewMachines(view: ClusterView, made: ReturnType<NewMachines["list"]>): ClusterView {
+  const machines = made.map(
+    ({ name, address }, index) =>
+      ({ name, address, controlPlane: index < made.length - 1, power: "running", boot: null, cuts: [] }) as const,
+  );
+  return made.length === 0 ? view : { ...view, machines };
 }
 
 /** Without a machine, values that differ by machine are left out. */

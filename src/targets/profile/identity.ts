@@ -49,6 +49,11 @@ export function compareIdentity(
     };
   }
   const compared = Object.keys(cluster.machines).filter((node) => seen.machines.has(node)).length;
+  const known = Object.values(cluster.machines);
+  if (known.length > 0 && seen.machines.size > 0 && ![...seen.machines.values()].some((id) => known.includes(id))) {
+    const copy = say`it has none of the machines that cluster:${name} was added with, so it may be a rebuilt copy`;
+    return { ok: false, ...recordField("detail", joinClauses(copy, again)) };
+  }
   const uid = cluster.uid !== null && seen.uid !== null ? say`the UID of kube-system` : null;
   const ids = compared === 0 ? null : say`${counted(compared, "machine id")}`;
   const what = uid !== null && ids !== null ? say`${uid} and ${ids}` : (uid ?? ids);

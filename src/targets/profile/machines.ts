@@ -1,13 +1,10 @@
 // Maps nodes to ssh hosts, and verifies that each host really is that node.
-import { lstatSync, mkdirSync } from "node:fs";
 import { isIPv4 } from "node:net";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { createError, errorText, FiredrillError } from "../../core/errors.ts";
+import { errorText, FiredrillError } from "../../core/errors.ts";
 import type { NodeMachine } from "../../nodes/access/node-access.ts";
 import { readIdentity, sshNode } from "../../nodes/access/ssh/node.ts";
+import { controlFolder } from "../../nodes/access/ssh/options.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
-import { ownUid } from "../../util/user.ts";
 import type { KnownNode } from "./memory.ts";
 import type { Profile } from "./profile.ts";
 
@@ -142,19 +139,4 @@ export function findMismatch(
 async function ownAddresses({ access }: NodeMachine, signal: AbortSignal): Promise<readonly string[]> {
   const { stdout } = await access.script("cat /proc/net/fib_trie", [], {}, signal);
   return [...new Set([...stdout.matchAll(/\|-- ([\d.]+)\n\s+\/32 host LOCAL/g)].map(([, address = ""]) => address))];
-}
-
-/** A private folder for ssh control sockets. It is short because a socket path is limited to 107 bytes, and to 103 on macOS. */
-function controlFolder(): string {
-  const name = `firedrill-ssh-${ownUid()}`;
-  const usual = join(tmpdir(), name);
-  const folder = usual.length <= 60 ? usual : join("/tmp", name);
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
-  const found = lstatSync(folder);
-  if (found.isDirectory() && found.uid === ownUid() && (found.mode & 0o077) === 0) return folder;
-  throw createError(
-    "DATA_DIR_UNUSABLE",
-    say`"${folder}" is not a private folder of yours, so no connections are kept there`,
-    say`remove it, or set TMPDIR to a folder of your own`,
-  );
 }

@@ -202,3 +202,9 @@ function sshPathResolver(at: (path: string) => string): (option: string, index: 
 function expandHome(path: string, env: ConfigLookup["env"]): string {
   return path.startsWith("~/") ? join(env["HOME"] ?? "", path.slice(2)) : path;
 }
+
+/** Spare machines, with absolute paths in their SSH options. */
+export function resolveSpares({ spares }: TargetShape, file: string, env: ConfigLookup["env"]) {
+  const toAbsolute = sshPathResolver((path) => resolve(dirname(file), expandHome(path, env)));
+  return spares === undefined ? null : { hosts: spares.hosts, user: spares.user ?? null, options: spares.options.map(toAbsolute) };
+}

@@ -123,8 +123,21 @@ export const targetShape = z.strictObject({
   }),
   standalone: z.boolean().optional().meta({
     description:
-      "It is a database or service outside any cluster, and standalone:NAME is the target. Only environment, approval, freeze and notify go with it.",
+      "It is a database or service outside any cluster, and standalone:NAME is the target. Only environment, approval, freeze, notify and spares go with it.",
   }),
+  spares: z
+    .strictObject({
+      hosts: z
+        .array(text())
+        .length(3, { error: "a rebuild takes three machines: two control planes and a worker" })
+        .meta({ description: "What ssh is given for each." }),
+      user: ssh.shape.user,
+      options: ssh.shape.options,
+    })
+    .optional()
+    .meta({
+      description: "Empty machines on which a cluster is rebuilt, in place of containers. They are sealed meanwhile, and wiped afterwards.",
+    }),
   kubeconfig: text()
     .optional()
     .meta({ description: "Path of the kubeconfig, from this file's folder. Without it: KUBECONFIG, then ~/.kube/config." }),
@@ -181,6 +194,10 @@ const oneWayIn = targetShape
   .refine((each) => each.nodes === undefined || (each.ssh === undefined && Object.keys(each.etcd?.hosts ?? {}).length === 0), {
     error: "nodes are reached either by pod or by SSH: remove nodes, or ssh and etcd.hosts",
     path: ["nodes"],
+  })
+  .refine((each) => each.spares === undefined || each.standalone === true, {
+    error: "spare machines belong to no cluster: give them a target with standalone: true",
+    path: ["spares"],
   })
   .superRefine((each, context) => {
     for (const key of each.standalone === true ? CLUSTER_KEYS.filter((name) => each[name] !== undefined) : [])

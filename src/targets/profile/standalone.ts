@@ -5,10 +5,14 @@ import { createError, FiredrillError, recodeError } from "../../core/errors.ts";
 import type { OpenRequest, TargetHost, TargetName } from "../../core/target/target-type.ts";
 import { say } from "../../text/say.ts";
 import type { AddRequest } from "./add.ts";
-import { type Config, type Profile, readConfig, toProfile, unknownProfile } from "./profile.ts";
+import { type Config, type Profile, readConfig, resolveSpares, toProfile, unknownProfile } from "./profile.ts";
 import { configPath, fileToWrite, writeTarget } from "./write.ts";
 
-export type StandaloneProfile = Pick<Profile, "environment" | "approvers" | "freeze" | "webhooks">;
+export type StandaloneProfile = Pick<Profile, "environment" | "approvers" | "freeze" | "webhooks"> & {
+  readonly spares?: ReturnType<typeof resolveSpares>;
+  /** Machine ids of the clusters in the same file. */
+  readonly knownIds?: readonly string[];
+};
 
 /** Every target that a file describes, by type and name. */
 export function describedTargets(config: Config | null): readonly TargetName[] {
@@ -30,7 +34,8 @@ export function standaloneProfile(
     if (config === null || shape === undefined)
       throw recodeError("TARGET_UNKNOWN", unknownProfile(name, config, []), say`add it: firedrill target add --standalone ${name}`);
     if (shape.standalone !== true) throw createError("TARGET_UNKNOWN", say`"${name}" is a cluster`, say`use --target ${`cluster:${name}`}`);
-    return toProfile(shape, config.file, env);
+    const knownIds = Object.values(config.targets).flatMap(({ cluster }) => Object.values(cluster?.machines ?? {}));
+    return { ...toProfile(shape, config.file, env), spares: resolveSpares(shape, config.file, env), knownIds };
   } catch (error) {
     if (inAnyState && error instanceof FiredrillError) return { environment: "production" };
     throw error;
@@ -56,6 +61,6 @@ export function addStandalone({ cwd, env }: TargetHost, request: Request): { rea
       ? existing?.approval
       : { ...existing?.approval, allowedSigners: configPath(file, resolve(cwd, allowedSigners)) };
   const notify = existing?.notify.length === 0 ? undefined : existing?.notify;
-  writeTarget(file, name, { standalone: true, environment, approval, freeze: existing?.freeze, notify });
+  writeTarget(file, name, { standalone: true, environment, approval, freeze: existing?.freeze, notify, spares: existing?.spares });
   return { file, environment };
 }

@@ -19,6 +19,14 @@ export function standaloneDir(home: string, name: string): string {
 }
 
 export function disposableNames(home: string): readonly string[] {
-  const folder = standaloneDir(home, "");
-  return existsSync(folder) ? readdirSync(folder).filter(isDisposableName) : [];
+  return listFolder(standaloneDir(home, "")).filter(isDisposableName);
+}
+
+/** Targets that still have a rebuilt copy. */
+export function namesWithCopies(home: string): readonly string[] {
+  return listFolder(standaloneDir(home, "")).filter((name) => listFolder(join(standaloneDir(home, name), "copies")).length > 0);
+}
+
+function listFolder(folder: string): readonly string[] {
+  return existsSync(folder) ? readdirSync(folder) : [];
 }

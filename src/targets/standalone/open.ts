@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { createError } from "../../core/errors.ts";
 import { backupOperations } from "../../core/operations/backups.ts";
 import type { Op } from "../../core/operations/index.ts";
+import { rebuildOperations } from "../../core/operations/rebuild.ts";
 import { CAPABILITIES, type Capability, type Connection, type EtcdReader, type Target } from "../../core/target/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
 import { customOps } from "../../operations/custom-ops.ts";
@@ -14,27 +15,36 @@ import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { findOptions } from "../../system/assets/find-options.ts";
 import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
-import { armGuardian, disarmGuardian, listGuardians } from "../cluster/undo-timers/guardian.ts";
+import { armGuardian, disarmGuardian, listGuardians, tieGuardian } from "../cluster/undo-timers/guardian.ts";
 import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
-import { type BackupOptions, backupEntry } from "../local/rehearsal/rehearse.ts";
+import { backupEntry } from "../local/rehearsal/rehearse.ts";
 import { freezeWindows } from "../profile/freeze.ts";
 import { type StandaloneProfile, standaloneProfile } from "../profile/standalone.ts";
 import { isDisposableName, standaloneDir } from "./folders.ts";
+import { findCopies, openRebuilder, type RebuildOptions } from "./rebuild.ts";
 
 const CONNECTION: Connection = { members: [], tls: null, kube: null };
 
 export function openStandalone(host: TargetHost, request: OpenRequest): Target {
   const { name, onPrompt = null } = request;
   const throwAway = isDisposableName(name);
-  const { environment, approvers, freeze, webhooks }: StandaloneProfile = throwAway
-    ? { environment: "disposable" }
-    : standaloneProfile(host, request);
+  const {
+    environment,
+    approvers,
+    freeze,
+    webhooks,
+    spares = null,
+    knownIds = [],
+  }: StandaloneProfile = throwAway ? { environment: "disposable" } : standaloneProfile(host, request);
   const dir = standaloneDir(host.home, name);
   mkdirSync(dir, { recursive: true, mode: 0o700 });
   const lookUp = programs(host);
+  const backups = { ...lookUp, scratchDir: join(dir, "scratch") };
+  const rebuilder = openRebuilder(backups, { dir, spares, knownIds });
   const table: Partial<OpTable> = {
     ...customOps({ connection: () => CONNECTION, dir, prompt: onPrompt }),
-    ...familyEntries(backupOperations, backupEntry({ ...lookUp, scratchDir: join(dir, "scratch") })),
+    ...familyEntries(backupOperations, backupEntry(backups)),
+    ...familyEntries(rebuildOperations, rebuilder.entry),
   };
   // The table's type guarantees that each entry accepts the operation that it is named after.
   const entry = (op: Op): OpEntry<Op> => (table[op.op] as OpEntry<Op> | undefined) ?? noCluster();
@@ -58,6 +68,7 @@ export function openStandalone(host: TargetHost, request: OpenRequest): Target {
     etcd: NO_ETCD,
     kube: null,
     machines: null,
+    newMachines: rebuilder.machines,
     metrics: noCluster,
     connection: () => CONNECTION,
     readBackup: noCluster,
@@ -71,17 +82,21 @@ export function openStandalone(host: TargetHost, request: OpenRequest): Target {
       return findNeeds(checks, signal);
     },
     autoUndo: async (ops) => ({ nodes: [], guardian: [...new Set(ops.map(({ op }) => op))] }),
-    armUndoTimer: (undoTimer, signal) => armGuardian(dir, guardianLaunch(host.home, { type: "standalone", name }), undoTimer, signal),
+    armUndoTimer: async (undoTimer, signal) => {
+      await armGuardian(dir, guardianLaunch(host.home, { type: "standalone", name }), undoTimer, signal);
+      // A copy holds production's keys, and is of no use without its runner.
+      if (undoTimer.ops.every(({ op }) => op === "rebuild.discard")) tieGuardian(dir, undoTimer.id);
+    },
     disarmUndoTimer: async (id, signal) => (await disarmGuardian(dir, id, signal)) ?? true,
     undoTimers: async () => listGuardians(dir),
-    residue: async () => [],
+    residue: async (ignoreTags) => findCopies(dir, ignoreTags),
     snapshotDir: join(dir, "snapshots"),
-    [Symbol.asyncDispose]: async () => undefined,
+    [Symbol.asyncDispose]: rebuilder[Symbol.asyncDispose],
   };
 }
 
 /** Looked up only when a snapshot is rehearsed, since a database backup needs no etcd. */
-function programs(host: TargetHost): Pick<BackupOptions, "tools" | "rehearsal"> {
+function programs(host: TargetHost): Pick<RebuildOptions, "tools" | "rehearsal"> {
   const options = findOptions(host, host.onProgress);
   let etcd: Promise<EtcdTools> | undefined;
   return {

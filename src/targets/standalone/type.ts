@@ -3,7 +3,7 @@ import { rm } from "node:fs/promises";
 import { createError } from "../../core/errors.ts";
 import type { ListedTarget, TargetType } from "../../core/target/target-type.ts";
 import { say } from "../../text/say.ts";
-import { disposableNames, isDisposableName, newDisposableName, standaloneDir } from "./folders.ts";
+import { disposableNames, isDisposableName, namesWithCopies, newDisposableName, standaloneDir } from "./folders.ts";
 
 function toListedTarget(name: string): ListedTarget {
   return { name, about: "no cluster", throwAway: isDisposableName(name), there: true, info: {} };
@@ -29,7 +29,7 @@ export const standaloneType: TargetType = {
   nameByContext: null,
   permissions: null,
   open: async (host, request) => (await import("./open.ts")).openStandalone(host, request),
-  destroy: async ({ home }, { name }) => {
+  destroy: async ({ home }, { name }, signal) => {
     if (!isDisposableName(name))
       throw createError(
         "GUARD_REFUSED",
@@ -37,12 +37,13 @@ export const standaloneType: TargetType = {
         say`to remove its profile: firedrill target remove ${name}`,
       );
     const { endGuardians } = await import("../cluster/undo-timers/guardian.ts");
+    const stopped = await (await import("../../rebuild/discard.ts")).discardCopies(standaloneDir(home, name), signal);
     endGuardians(standaloneDir(home, name));
     await rm(standaloneDir(home, name), { recursive: true, force: true });
-    return { stopped: [] };
+    return { stopped };
   },
   names: async (home) => disposableNames(home),
-  list: async ({ home }) => disposableNames(home).map(toListedTarget),
+  list: async ({ home }) => [...new Set([...disposableNames(home), ...namesWithCopies(home)])].map(toListedTarget),
   find: async (host, name) => {
     const { standaloneProfile } = await import("../profile/standalone.ts");
     const { environment } = standaloneProfile(host, { name });

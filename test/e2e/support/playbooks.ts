@@ -21,6 +21,7 @@ const ELSEWHERE: ReadonlySet<string> = new Set([
   "total-loss-restore.yaml",
   "manual.yaml",
   "backup-rehearsal.yaml",
+  "cluster-rebuild.yaml",
   // The same drill, also on a backup.
   "outages/spotify-2018.yaml",
   ...SHORT_LIMITS,

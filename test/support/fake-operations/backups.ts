@@ -1,6 +1,8 @@
+import { finding, QUESTIONS } from "../../../src/core/backup/inspection.ts";
 import type { backupOperations } from "../../../src/core/operations/backups.ts";
+import { type rebuildOperations } from "../../../src/core/operations/rebuild.ts";
 import { sha256 } from "../../../src/util/digest.ts";
-import { goodInspection } from "../inspections.ts";
+import { goodInspection, goodRebuild } from "../inspections.ts";
 import { allBack } from "./restores.ts";
 import type { Fakes } from "./world.ts";
 
@@ -19,4 +21,15 @@ export const backupFakes: Fakes<typeof backupOperations> = {
   }),
   "backup.restoreDatabase": () => allBack("backup"),
   "backup.discard": () => ({}),
+};
+
+const rebuilt = () => ({ rebuild: goodRebuild() });
+
+export const rebuildFakes: Fakes<typeof rebuildOperations> = {
+  "rebuild.prepare": () => ({
+    inspection: goodInspection({ kind: "etcd", findings: QUESTIONS.map((question) => finding(question, "yes", "it is")) }),
+  }),
+  "rebuild.build": rebuilt,
+  "rebuild.check": rebuilt,
+  "rebuild.discard": () => ({}),
 };

@@ -5,7 +5,7 @@ import type { Json } from "../../../src/util/json.ts";
 import { type FakeCluster, settle } from "../fake-cluster.ts";
 import type { FakeControlPlane } from "../fake-components.ts";
 import { type FakeSite, findProcessNode, machineUp } from "../fake-machines.ts";
-import { backupFakes } from "./backups.ts";
+import { backupFakes, rebuildFakes } from "./backups.ts";
 import { certificateFakes } from "./certificates.ts";
 import { customFakes } from "./custom.ts";
 import { dataFakes, resetFakes } from "./data.ts";
@@ -39,6 +39,7 @@ const FAKES: Fakes<typeof OPERATIONS> = {
   ...etcdFakes,
   ...snapshotFakes,
   ...backupFakes,
+  ...rebuildFakes,
   ...certificateFakes,
   ...upgradeFakes,
   ...nodeFakes,

@@ -1,3 +1,9 @@
+import { lstatSync, mkdirSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createError } from "../../../core/errors.ts";
+import { say } from "../../../text/say.ts";
+import { ownUid } from "../../../util/user.ts";
 import type { PowerOptions } from "../power-commands.ts";
 
 export interface SshNodeOptions extends PowerOptions {
@@ -10,4 +16,19 @@ export interface SshNodeOptions extends PowerOptions {
   readonly controlDir: string;
   /** Allows more logins at once, where all may time out. */
   readonly isHurried?: boolean;
+}
+
+/** A private folder for ssh control sockets. It is short because a socket path is limited to 107 bytes, and to 103 on macOS. */
+export function controlFolder(): string {
+  const name = `firedrill-ssh-${ownUid()}`;
+  const usual = join(tmpdir(), name);
+  const folder = usual.length <= 60 ? usual : join("/tmp", name);
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  const found = lstatSync(folder);
+  if (found.isDirectory() && found.uid === ownUid() && (found.mode & 0o077) === 0) return folder;
+  throw createError(
+    "DATA_DIR_UNUSABLE",
+    say`"${folder}" is not a private folder of yours, so no connections are kept there`,
+    say`remove it, or set TMPDIR to a folder of your own`,
+  );
 }

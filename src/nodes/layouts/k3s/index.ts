@@ -41,5 +41,5 @@ echo "== runtime"; grep -s sandbox ${dataDir}/agent/etc/containerd/config.toml`,
       arguments: `echo "== args etcd"\n${printEtcdArguments(flavour)}\n${PRINT_LOGGED_ARGUMENTS}`,
     },
   });
-  return { ...layout, serverProcess: "k3s-server" };
+  return { ...layout, serverProcess: "k3s-server", rebuild: async () => (await import("../rebuild/k3s.ts")).k3sRebuild(dataDir) };
 }

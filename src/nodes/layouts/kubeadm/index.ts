@@ -57,4 +57,5 @@ export const kubeadm: Layout = {
   },
   certificates: kubeadmCertificates,
   upgrade: kubeadmUpgrade,
+  rebuild: async () => (await import("../rebuild/kubeadm.ts")).kubeadmRebuild,
 };

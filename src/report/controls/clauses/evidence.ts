@@ -35,6 +35,7 @@ function objectiveEvidence(kind: string, title: Message): EvidenceKind {
 export const SCENARIOS: Readonly<Record<Scenario, EvidenceKind>> = {
   component: scenario("component", say`Component failure`),
   machine: scenario("machine", say`Machine loss`),
+  site: scenario("site", say`Site loss`),
   power: scenario("power", say`Power loss and cold start`),
   network: scenario("network", say`Network failure`),
   data: scenario("data", say`Data loss or corruption`),
@@ -46,7 +47,10 @@ export const SCENARIOS: Readonly<Record<Scenario, EvidenceKind>> = {
 
 export const EVIDENCE = {
   ...SCENARIOS,
-  fault: { title: say`Drills with a real fault`, inRun: ({ drills }) => drills.some((drill) => drill.scenario !== "backup") },
+  fault: {
+    title: say`Drills with a real fault`,
+    inRun: ({ drills }) => drills.some((drill) => drill.scenario !== "backup" && drill.scenario !== "site"),
+  },
   restore: {
     title: say`Restore from a backup`,
     inRun: ({ drills, record }) => drills.some((drill) => drill.restoresBackup === true) || record.traits.includes("restored"),

@@ -87,7 +87,7 @@ const DORA_STANDARDS = [
   clause(
     "26(2)(c)",
     say`Plan for the loss of premises or data centres`,
-    ["machine"],
+    ["site", "machine"],
     say`Offices; whether the lost machines made up a whole site`,
   ),
   clause(

@@ -1,9 +1,11 @@
 // The section for every kind of backup: five answers with their evidence, and the backup's contents.
 import { type Content, formatAmount, rowName } from "../../../core/backup/contents.ts";
 import type { BackupAnswer, BackupVerdict } from "../../../core/backup/verdict.ts";
+import { type Verdict } from "../../../core/outcome.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
-import { counted, say } from "../../../text/say.ts";
+import { counted, say, type Text } from "../../../text/say.ts";
 import { ANSWER_TEXT, ANSWER_VERDICT, backupVerdicts, evidenceSentences, QUESTION_TEXT, verdictFacts } from "../../backup/answers.ts";
+import { LEVEL_COLUMNS, type RebuildRow, rebuildViews, WORKLOAD_COLUMNS } from "../../backup/rebuild.ts";
 import { NO_VALUE, VERDICT_SIGN } from "../../format.ts";
 import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
 import { type Cell, code, facts, paragraph, section, table, unfold } from "../../html/parts.ts";
@@ -14,6 +16,27 @@ const MAX_ROWS = 200;
 export function backupVerdictSection(record: RunRecord): Markup | null {
   const verdicts = backupVerdicts(record);
   return verdicts.length === 0 ? null : section("answers", say`Would this backup have saved you?`, verdicts.flatMap(verdictBody));
+}
+
+export function rebuildSection(record: RunRecord): Markup | null {
+  const body = rebuildViews(record).flatMap((view) => [
+    rebuildTable(say`Levels`, LEVEL_COLUMNS, view.levels),
+    view.stopped.length > 0 && rebuildTable(say`Workloads that did not run`, WORKLOAD_COLUMNS, view.stopped),
+    facts(view.facts),
+  ]);
+  return body.length === 0 ? null : section("rebuild", say`Does a cluster run from it?`, body);
+}
+
+function rebuildTable(caption: Text, columns: readonly Text[], rows: readonly RebuildRow[]): Markup {
+  return table({
+    caption,
+    columns: columns.map((title) => ({ title })),
+    rows: rows.map(({ name, verdict, result, evidence }) => [name, badge(verdict, result), evidence]),
+  });
+}
+
+function badge(verdict: Verdict, text: Text): Markup {
+  return markup`<span class="badge ${verdict}"><span aria-hidden="true">${VERDICT_SIGN[verdict]}</span> ${text}</span>`;
 }
 
 function verdictBody(verdict: BackupVerdict): readonly (Markup | false)[] {
@@ -30,10 +53,9 @@ function verdictBody(verdict: BackupVerdict): readonly (Markup | false)[] {
 }
 
 function answerRow(each: BackupAnswer): readonly Cell[] {
-  const answerVerdict = ANSWER_VERDICT[each.answer];
   return [
     QUESTION_TEXT[each.question],
-    markup`<span class="badge ${answerVerdict}"><span aria-hidden="true">${VERDICT_SIGN[answerVerdict]}</span> ${ANSWER_TEXT[each.answer]}</span>`,
+    badge(ANSWER_VERDICT[each.answer], ANSWER_TEXT[each.answer]),
     markup`<div>${evidenceSentences(each).map((text) => markup`<div>${text}</div>`)}</div>`,
   ];
 }

@@ -9,7 +9,7 @@ import { foldedPart, type Part } from "../../html/parts.ts";
 import { textures } from "../../svg/defs.ts";
 import { OUTCOME_TEXT } from "../../terms.ts";
 import { backupPart } from "./backup.ts";
-import { backupVerdictSection } from "./backup-verdict.ts";
+import { backupVerdictSection, rebuildSection } from "./backup-verdict.ts";
 import { checksPart } from "./checks.ts";
 import { contextPart, residuePart, runPart } from "./context.ts";
 import { dataPart, ledgerParts } from "./data.ts";
@@ -51,7 +51,7 @@ export function renderHtml(record: RunRecord, options: HtmlOptions): string {
     evidencePart(record),
   ].filter((part) => part !== null);
   const body = markup`${textures()}${headSection(record, title, language)}${contents(parts)}<main id="main">
-${backupVerdictSection(record)}${objectivesSection(record, language)}${isRehearsalOnly(record) ? "" : pictureSection(record)}${parts.map(foldedPart)}</main>
+${rebuildSection(record)}${backupVerdictSection(record)}${objectivesSection(record, language)}${isRehearsalOnly(record) ? "" : pictureSection(record)}${parts.map(foldedPart)}</main>
 `;
   const [sign, outcome] = [OUTCOME_SIGN[record.outcome], OUTCOME_TEXT[record.outcome]];
   const windowTitle = record.complete ? say`${sign} ${outcome}: ${title}` : say`${sign} ${outcome}, incomplete record: ${title}`;

@@ -5,6 +5,7 @@ import { floodName } from "../../../core/kube/flood.ts";
 import { deadWebhookName } from "../../../core/kube/webhooks.ts";
 import { backupOperations } from "../../../core/operations/backups.ts";
 import { type Op, type OpOf, opFacts } from "../../../core/operations/index.ts";
+import { rebuildOperations } from "../../../core/operations/rebuild.ts";
 import { customOps } from "../../../operations/custom-ops.ts";
 import { etcdOps } from "../../../operations/etcd/ops.ts";
 import { FLOOD_RESOURCES } from "../../../operations/kube/flood/ops.ts";
@@ -30,7 +31,7 @@ export function sharedOperations(context: ClusterContext, perform: Perform) {
     ...etcdOps(() => ({ clients, readState, peerUrl: (member) => memberOf(member).peerUrl, perform })),
     ...kubeOps(() => ({ kube: requireKube(context), connection: context.connection().kube })),
     ...customOps(context),
-    ...familyEntries(backupOperations, unsupportedBackupOp),
+    ...familyEntries([...backupOperations, ...rebuildOperations], unsupportedBackupOp),
   });
 }
 

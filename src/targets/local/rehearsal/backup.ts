@@ -1,7 +1,8 @@
 // Boots a backup in isolation on this machine: one etcd with a new cluster token and no peers, in a folder that is deleted afterwards.
 
-import { mkdir, rm } from "node:fs/promises";
+import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { findEncryptionConfig, openKit } from "../../../backups/kit-folder.ts";
 import { explainUnopened, type ObtainedBackup, obtainBackup } from "../../../backups/obtain.ts";
 import type { BackupEvidence } from "../../../core/backup/evidence.ts";
 import { type BackupFinding, type BackupInspection, finding } from "../../../core/backup/inspection.ts";
@@ -21,6 +22,7 @@ import type { Env } from "../../../util/files/user-folders.ts";
 import { type ReadContents, readContents } from "./contents.ts";
 import { countAmounts, judgeServed } from "./findings.ts";
 import { judgeKit } from "./kit.ts";
+import { type OnObject } from "./objects.ts";
 import { readStoredCluster, type StoredCluster } from "./stored.ts";
 
 export type BackupOp = Extract<Op, { op: `backup.${string}` }>;
@@ -33,9 +35,12 @@ export interface RehearsalContext {
   readonly scratchDir: string;
   /** Source of the bucket settings. */
   readonly env: Env;
+  readonly onObject?: OnObject;
+  /** Gets the unpacked snapshot before it is deleted. */
+  readonly useSnapshot?: (file: string, rehearsal: Rehearsal) => Promise<Rehearsal>;
 }
 
-type Rehearsal = BackupEvidence & { readonly inspection: BackupInspection };
+export type Rehearsal = BackupEvidence & { readonly inspection: BackupInspection };
 
 /** Facts read from a snapshot while a member served it. */
 interface SnapshotContents {
@@ -62,10 +67,20 @@ export async function rehearseBackup(op: RehearseOp, context: RehearsalContext, 
       signal.throwIfAborted();
       return withFindings(unread, [await explainUnopened(error, obtained.found)]);
     }
-    return await restoreSnapshot(file, unread, { op, context, startedMs }, signal);
+    const encryptionConfig = op.encryptionConfig ?? (await copyEncryptionConfig(op, folder));
+    const rehearsal = await restoreSnapshot(file, unread, { op: { ...op, encryptionConfig }, context, startedMs }, signal);
+    return (await context.useSnapshot?.(file, rehearsal)) ?? rehearsal;
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
+}
+
+async function copyEncryptionConfig({ kit, apiServer }: RehearseOp, folder: string): Promise<string | null> {
+  const config = kit === undefined || !apiServer ? null : await findEncryptionConfig(openKit(kit));
+  if (config === null) return null;
+  const file = join(folder, "encryption.yaml");
+  await writeFile(file, config, { mode: 0o600 });
+  return file;
 }
 
 /** File next to a rehearsal's folder that names the pod reading its backup, while that exists. */
@@ -91,7 +106,7 @@ function describeUnread({ facts, found, skipped, isolation }: ObtainedBackup, st
 }
 
 /** `problem` repeats the first finding that kept etcd from serving any key. */
-function withFindings(rehearsal: Rehearsal, more: readonly BackupFinding[]): Rehearsal {
+export function withFindings(rehearsal: Rehearsal, more: readonly BackupFinding[]): Rehearsal {
   const findings = [...rehearsal.inspection.findings, ...more];
   const first = rehearsal.keys === null ? findings.findLast(({ answer }) => answer === "no" || answer === "unknown") : undefined;
   const problem =
@@ -149,7 +164,14 @@ async function readSnapshotContents(
   if (!op.apiServer || stored.prefix === null) return { stored, ofKit, contents: null };
   const { apiServer: program, version } = await context.kubeTools(signal);
   const folder = join(context.scratchDir, "api");
-  const options = { apiServer: { program, version }, encryptionConfig: op.encryptionConfig, folder, etcdPrefix: stored.prefix, startedMs };
+  const options = {
+    apiServer: { program, version },
+    encryptionConfig: op.encryptionConfig,
+    folder,
+    etcdPrefix: stored.prefix,
+    startedMs,
+    onObject: context.onObject,
+  };
   return { stored, ofKit, contents: await readContents(member, options, signal) };
 }
 

@@ -8,7 +8,7 @@ import type { ScratchMember } from "../../../operations/etcd/scratch/member.ts";
 import { messageText } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { startScratchApi } from "./api.ts";
-import { type ObjectSurvey, surveyObjects } from "./objects.ts";
+import { type ObjectSurvey, type OnObject, surveyObjects } from "./objects.ts";
 import { readKeys } from "./stored.ts";
 
 /** kubeadm's default, for a backup that doesn't record its range. */
@@ -21,6 +21,7 @@ export interface ContentsOptions {
   readonly etcdPrefix: string;
   /** Start of the rehearsal, on the monotonic clock. */
   readonly startedMs: number;
+  readonly onObject?: OnObject | undefined;
 }
 
 export interface ReadContents {
@@ -31,7 +32,7 @@ export interface ReadContents {
 
 export async function readContents(
   member: ScratchMember,
-  { apiServer, encryptionConfig, folder, etcdPrefix, startedMs }: ContentsOptions,
+  { apiServer, encryptionConfig, folder, etcdPrefix, startedMs, onObject }: ContentsOptions,
   signal: AbortSignal,
 ): Promise<ReadContents> {
   const encryptedWith = await detectEncryption(member, `${etcdPrefix}/secrets/`, signal);
@@ -58,7 +59,7 @@ export async function readContents(
   }
   await using api = started;
   const { kube } = api;
-  const survey = await surveyObjects(kube, signal);
+  const survey = await surveyObjects(kube, signal, onObject);
   const certificates = await resultOrReason(() => readCertificates(kube, nowMs, signal), signal);
   const isReported = typeof certificates !== "string" || survey.unreadable.length > 0;
   const kubernetes = {

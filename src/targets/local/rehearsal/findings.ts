@@ -3,7 +3,7 @@ import type { BackupContents, Comparison } from "../../../core/backup/evidence.t
 import { type Amount, type BackupFinding, finding } from "../../../core/backup/inspection.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
-import { compareReleases, minorRelease, type ObjectSurvey } from "./objects.ts";
+import { compareReleases, DERIVED, minorRelease, type ObjectSurvey } from "./objects.ts";
 import type { StoredCluster } from "./stored.ts";
 
 export interface ServedSnapshot {
@@ -21,9 +21,6 @@ export interface RehearsalInputs {
 }
 
 const PART = "etcd";
-/** Controllers constantly create and delete these, so a different count is meaningless. */
-const DERIVED =
-  /^(pods|endpoints|(replicasets|controllerrevisions)\.apps|jobs\.batch|endpointslices\.discovery\.k8s\.io|certificatesigningrequests\.certificates\.k8s\.io|volumeattachments\.storage\.k8s\.io)$/;
 
 /** Null if an API server should have counted the objects but didn't. */
 export function countAmounts({ keys, kubernetes, survey }: ServedSnapshot, { compareWith }: RehearsalInputs): Amount[] | null {

@@ -1,9 +1,10 @@
 // Pages through every object of a restored cluster to count them and to find undecodable objects and dangling references.
 import { z } from "zod";
-import { countObjects, discoverKinds, type Inventory, listPages } from "../../../clients/kube/inventory.ts";
+import { countObjects, discoverKinds, type Inventory, listPages, type Sighting } from "../../../clients/kube/inventory.ts";
 import { FiredrillError } from "../../../core/errors.ts";
 import type { RawKube } from "../../../core/kube/api-signs.ts";
 import { type PodReference, podReferences } from "../../../core/kube/pod-references.ts";
+import { isObject } from "../../../util/json.ts";
 
 export interface ObjectSurvey extends Inventory {
   /** Counts, by kind, of the objects that every API server creates itself. */
@@ -52,7 +53,13 @@ const BUILT_IN_KINDS = /\.flowcontrol\.apiserver\.k8s\.io$|^(ipaddresses|service
 const BUILT_IN_NAMES =
   /^(namespaces (default|kube-(system|public|node-lease))|(services|endpoints|endpointslices\S+) kubernetes|serviceaccounts default|priorityclasses\S+ system-.*|configmaps (kube-root-ca\.crt|extension-apiserver-authentication|kube-apiserver-legacy-service-account-token-tracking))$/;
 
-export async function surveyObjects(kube: RawKube, signal: AbortSignal): Promise<ObjectSurvey> {
+/** Controllers constantly create and delete these, so a different count is meaningless. */
+export const DERIVED =
+  /^(pods|endpoints|(replicasets|controllerrevisions)\.apps|jobs\.batch|endpointslices\.discovery\.k8s\.io|certificatesigningrequests\.certificates\.k8s\.io|volumeattachments\.storage\.k8s\.io)$/;
+
+export type OnObject = (seen: Sighting) => void;
+
+export async function surveyObjects(kube: RawKube, signal: AbortSignal, onObject?: OnObject): Promise<ObjectSurvey> {
   const inventory = await countObjects(kube, signal);
   const unreadable = [...inventory.unreadable];
   const builtIn: Record<string, number> = {};
@@ -62,7 +69,8 @@ export async function surveyObjects(kube: RawKube, signal: AbortSignal): Promise
   const releases = new Set<string>();
   for (const { name, kind, paths } of await discoverKinds(kube, signal)) {
     if ((inventory.objects[name] ?? 0) === 0) continue;
-    const why = await readAll(kube, paths, LARGE_KINDS.has(name) ? LARGE_PAGE : PAGE, signal, (object, raw) => {
+    const why = await readAll(kube, paths, LARGE_KINDS.has(name) ? LARGE_PAGE : PAGE, signal, (object, raw, path) => {
+      if (isObject(raw)) onObject?.({ kind: name, path, object: raw, isDerived: DERIVED.test(name) || isBuiltIn(name, object) });
       const { namespace, name: own } = object.metadata;
       const release = name === "nodes" ? minorRelease(nodeShape.safeParse(raw).data?.status.nodeInfo.kubeletVersion ?? "") : undefined;
       if (release !== undefined) releases.add(release);
@@ -105,7 +113,7 @@ async function readAll(
   paths: readonly string[],
   pageSize: number,
   signal: AbortSignal,
-  visit: (object: StoredObject, raw: unknown) => void,
+  visit: (object: StoredObject, raw: unknown, path: string) => void,
 ): Promise<string | null> {
   let why: string | null = null;
   for (const path of paths) {
@@ -113,7 +121,7 @@ async function readAll(
       for await (const page of listPages(kube, path, pageSize, signal))
         for (const raw of page) {
           const object = objectShape.safeParse(raw).data;
-          if (object !== undefined) visit(object, raw);
+          if (object !== undefined) visit(object, raw, path);
         }
       return null;
     } catch (error) {

@@ -1,0 +1,101 @@
+// The result of rebuilding a cluster from its backup: the levels that the copy reached, and the workloads that didn't run.
+import { z } from "zod";
+import { sentence } from "../../text/layout.ts";
+import { counted, type Message, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { ownField } from "../../util/json.ts";
+import { finding, findingShape, findingText } from "./inspection.ts";
+
+export const NEW_NODES = ["new-cp-1", "new-cp-2", "new-worker"] as const;
+export type NewNodeName = (typeof NEW_NODES)[number];
+
+/** Holds everything that Firedrill puts on a new node. */
+export const NODE_FOLDER = "/var/lib/firedrill-rebuild";
+export const NODE_SNAPSHOT: string = `${NODE_FOLDER}/snapshot.db`;
+
+export const LEVELS = ["sealed", "api", "objects", "controllers", "join", "token", "dns", "workloads"] as const;
+export type Level = (typeof LEVELS)[number];
+
+export const LEVEL_TEXT: Readonly<Record<Level, Message>> = {
+  sealed: say`the new nodes are sealed`,
+  api: say`the API serves`,
+  objects: say`the objects match the snapshot`,
+  controllers: say`controllers act`,
+  join: say`a second control plane and a worker join`,
+  token: say`a token from before works`,
+  dns: say`DNS answers`,
+  workloads: say`workloads run`,
+};
+
+/** "warning" marks a problem that the user has accepted with `ignore`. */
+const readingShape = findingShape.omit({ question: true });
+export type Reading = z.output<typeof readingShape>;
+
+export function reading(answer: Reading["answer"], note: Text, cure: Text | null = null): Reading {
+  const { question: _question, ...rest } = finding("whole", answer, note, cure);
+  return rest;
+}
+
+export const rebuildShape = z.object({
+  on: z.enum(["containers", "machines"]),
+  by: z.enum(["firedrill", "runbook"]),
+  /** Only the levels that were tried. `afterMs` counts from the first read of the backup, and is null unless it was reached. */
+  levels: z.array(readingShape.extend({ level: z.enum(LEVELS), afterMs: z.number().nullable() })),
+  /** Counts of the workloads that ran when the snapshot was taken. */
+  workloads: z.object({ running: z.number(), total: z.number() }),
+  stopped: z.array(readingShape.extend({ name: z.string() })),
+  /** Where the copy differs from the original by design. */
+  differences: z.array(readingShape),
+  /** Time until the last level or workload came up. */
+  tookMs: z.number(),
+  limitMs: z.number().nullable().default(null),
+});
+export type Rebuild = z.output<typeof rebuildShape>;
+export type LevelResult = Rebuild["levels"][number];
+
+/** The field `rebuild` of an operation's evidence. */
+export function readRebuild(evidence: unknown): Rebuild | null {
+  return rebuildShape.safeParse(ownField(evidence, "rebuild")).data ?? null;
+}
+
+export interface RebuildProblem {
+  readonly isFailure: boolean;
+  readonly why: Message;
+}
+
+/** Null only if every level was reached or accepted, in time. */
+export function findRebuildProblem({ levels, tookMs, limitMs }: Rebuild): RebuildProblem | null {
+  const failed = levels.find(({ answer }) => answer === "no");
+  if (failed !== undefined)
+    return { isFailure: true, why: say`the rebuild failed at "${LEVEL_TEXT[failed.level]}": ${findingText(failed)}` };
+  if (limitMs !== null && tookMs > limitMs)
+    return { isFailure: true, why: say`the rebuild took ${formatDuration(tookMs)} (limit ${formatDuration(limitMs)})` };
+  for (const level of LEVELS) {
+    const found = levels.find((each) => each.level === level);
+    if (found !== undefined && found.answer !== "unknown") continue;
+    return {
+      isFailure: false,
+      why: say`could not check that ${LEVEL_TEXT[level]}: ${found ? findingText(found) : say`the rebuild ended before that`}`,
+    };
+  }
+  return null;
+}
+
+/** The same for the levels that a procedure decides. A lost volume or an image is not its fault. */
+export function findProcedureProblem(rebuild: Rebuild): RebuildProblem | null {
+  const isExcused = ({ level, answer }: LevelResult): boolean =>
+    level === "workloads" || (answer === "unknown" && (level === "token" || level === "dns"));
+  const levels = rebuild.levels.map((each): LevelResult => (isExcused(each) ? { ...each, answer: "warning" } : each));
+  return findRebuildProblem({ ...rebuild, levels, limitMs: null });
+}
+
+export function rebuildSentences(rebuild: Rebuild): readonly Text[] {
+  const { levels, workloads, tookMs } = rebuild;
+  const problem = findRebuildProblem(rebuild);
+  const ran = say`A sealed copy of the cluster ran after ${formatDuration(tookMs)}, with ${workloads.running} of ${counted(workloads.total, "workload")}.`;
+  const accepted = levels
+    .filter(({ answer }) => answer === "warning")
+    .map((each) => sentence(say`ignored: ${findingText({ ...each, cure: null })}`));
+  if (problem === null) return [say`The snapshot and the kit are enough.`, ran, ...accepted];
+  return [sentence(problem.why), ...(workloads.running > 0 ? [ran] : [])];
+}

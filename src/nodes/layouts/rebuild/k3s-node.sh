@@ -1,0 +1,27 @@
+# `RebuildProcedures.nodeFunctions` for k3s.
+# shellcheck shell=sh
+
+print_version() { systemctl cat k3s.service >/dev/null && k3s --version | awk 'NR == 1 { print $3 }'; }
+
+# k3s imports these when it starts.
+load_images() {
+  mkdir -p /var/lib/rancher/k3s/agent/images
+  tar -tf "$1" >/dev/null && gzip -dcf "$1" >"$(mktemp /var/lib/rancher/k3s/agent/images/firedrill-XXXXXX.tar)"
+}
+
+add_setting() {
+  for folder in /etc/rancher/k3s/config.yaml.d /etc/rancher/k3s/agent.yaml.d; do mkdir -p "$folder" && echo "$1" >>"$folder/zz-firedrill.yaml"; done
+}
+
+use_mirror() {
+  add_setting 'private-registry: /etc/rancher/k3s/firedrill-mirror.yaml'
+  printf 'mirrors: { "*": { endpoint: ["%s"] } }\n' "$1" >/etc/rancher/k3s/firedrill-mirror.yaml
+}
+
+fit_container() { [ "$(echo "$1" | cut -d. -f2)" -lt 35 ] || add_setting 'kubelet-arg+: [fail-cgroupv1=false]'; }
+fit_cluster() { :; }
+
+stop_cluster() {
+  systemctl kill --signal KILL k3s
+  systemctl disable --now k3s
+}

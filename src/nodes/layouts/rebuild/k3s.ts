@@ -1,0 +1,133 @@
+// Rebuilds a k3s cluster. The authorities are inside the snapshot, encrypted with the server's token.
+import { getPath, getString } from "../../../core/kube/api-signs.ts";
+import { readScript } from "../../../system/read-script.ts";
+import { say } from "../../../text/say.ts";
+import { groupBy } from "../../../util/group-by.ts";
+import { parseJson } from "../../../util/json.ts";
+import type { Blueprint, ClusterSetup, KitFile, PlacedFile, RebuildProcedures } from "./procedures.ts";
+import { type Flag, findFlagFiles, installFiles, isPortable, nodeAddresses, parseFlags, scriptPart, writeYaml } from "./steps.ts";
+
+const DATA = "/var/lib/rancher/k3s";
+const CONFIG = "/etc/rancher/k3s/config.yaml";
+/** A file of its own, because an agent exits on a server's setting in config.yaml.d. */
+const AGENT_CONFIG = "/etc/rancher/k3s/agent.yaml";
+const MACHINE_KUBELET_ARG = /\/|provider|node-|hostname|reserved|cpu-manager/;
+/** Settings of the whole cluster. All others are left out: they describe a machine, or reach outside, as the snapshots' bucket does. */
+const CLUSTER_FLAG =
+  /^(cluster-(cidr|dns|domain)|service-(cidr|node-port-range)|flannel-backend|disable(-(network-policy|kube-proxy|helm-controller))?|secrets-encryption(-provider)?|egress-selector-mode|(etcd|kubelet|kube-(apiserver|controller-manager|scheduler))-arg|tls-san|system-default-registry|default-local-storage-path|servicelb-namespace)$/;
+const REPLACED_FLAG = /^(token(-file)?|server|cluster-init|node-(ip|name)|advertise-address|data-dir|[tsd])$/;
+
+export function k3sRebuild(dataDir: string): RebuildProcedures {
+  return {
+    title: "k3s",
+    blueprint: (setup) => blueprint(setup, dataDir),
+    nodeImages: null,
+    needsEtcdutl: false,
+    prerequisites: [
+      "Install k3s on each machine with `INSTALL_K3S_SKIP_START=true`. A first start would create a token and authorities of its own.",
+    ],
+    nodeFunctions: readScript(import.meta.url, "k3s-node.sh"),
+  };
+}
+
+function blueprint({ nodes }: ClusterSetup, dataDir: string): Blueprint {
+  const server = nodes.find((node) => getPath(node, "metadata", "labels", "node-role.kubernetes.io/control-plane") !== undefined);
+  // The annotation includes the configuration files, with secrets masked.
+  const all = parseFlags([parseJson(getString(server, "metadata", "annotations", "k3s.io/node-args"))].flat());
+  const oldAddresses = new Set(nodeAddresses(nodes));
+  const flags = all.filter(
+    (flag) =>
+      CLUSTER_FLAG.test(flag.name) &&
+      isPortable(flag, oldAddresses) &&
+      !(flag.name === "kubelet-arg" && MACHINE_KUBELET_ARG.test(flag.value)),
+  );
+  const values = (wanted: string): readonly string[] => flags.filter(({ name }) => name === wanted).map(({ value }) => value);
+  const ranges = (name: string, byDefault: string): readonly string[] => (values(name).join() || byDefault).split(",");
+  const networks = [...ranges("cluster-cidr", "10.42.0.0/16"), ...ranges("service-cidr", "10.43.0.0/16")];
+  const inData = (path: string): Pick<KitFile, "path" | "source"> => ({ path: `${DATA}/${path}`, source: `${dataDir}/${path}` });
+  const named = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"].flatMap((program) =>
+    findFlagFiles(program, parseFlags(values(`${program}-arg`).map((each) => each.replace(/^-*/, "--"))), (path) => path),
+  );
+  const encryption: KitFile = {
+    ...inData("server/cred/encryption-config.json"),
+    why: say`lets a rehearsal read the Secrets`,
+    isOptional: true,
+  };
+  const version = getString(server, "status", "nodeInfo", "kubeletVersion");
+  return {
+    version,
+    files: [
+      { ...inData("server/token"), why: say`decrypts the authorities in the snapshot`, isForWorkers: true },
+      ...named.filter(({ path }) => !path.startsWith(`${DATA}/server/tls/`)),
+      ...(values("secrets-encryption").at(-1) === "true" ? [encryption] : []),
+      { path: CONFIG, why: say`the server's settings`, isOptional: true },
+      { path: "/etc/rancher/k3s/registries.yaml", why: say`mirrors and logins for images`, isOptional: true },
+    ],
+    networks,
+    dnsDomain: values("cluster-domain").at(-1) ?? "cluster.local",
+    apiHosts: values("tls-san"),
+    leftOut: all.filter((flag) => !flags.includes(flag) && !REPLACED_FLAG.test(flag.name)).map(({ name }) => `--${name}`),
+    obstacle:
+      server === undefined
+        ? say`no server of this cluster is a node, so its settings are not on record`
+        : networks.some((range) => range.includes(":"))
+          ? say`the cluster needs IPv6, and the new nodes have only IPv4`
+          : null,
+    fitArguments: [version],
+    steps: (files) => steps(flags, files),
+  };
+}
+
+function steps(flags: readonly Flag[], files: readonly PlacedFile[]): ReturnType<Blueprint["steps"]> {
+  const part = (name: string, file = CONFIG): string => scriptPart(readScript(import.meta.url, "k3s-steps.sh", { CONFIG: file }), name);
+  const tokenFile = "/etc/rancher/k3s/token";
+  const placed = files.map((file) => (file.isForWorkers ? { ...file, path: tokenFile } : file));
+  const settings = [...groupBy(flags, ({ name }) => name)].map(
+    ([name, each]) => [name, each.length === 1 ? each[0]?.value : each.map(({ value }) => value)] as const,
+  );
+  const configure = (own: readonly PlacedFile[], more: typeof settings, file = CONFIG): string =>
+    [
+      part("empty"),
+      installFiles(own),
+      writeYaml(file, [{ "token-file": tokenFile, ...Object.fromEntries(more) }]),
+      part("address", file),
+    ].join("\n");
+  return {
+    restore: [
+      {
+        title: "Put the token and settings in place",
+        on: ["new-cp-1", "new-cp-2"],
+        prose: "The token must be the one from when the snapshot was taken.",
+        code: configure(placed, settings),
+      },
+      {
+        title: "Restore and start the first server",
+        on: ["new-cp-1"],
+        prose: "Never delete `server/db` on this machine afterwards: k3s would come up healthy and empty.",
+        code: part("restore"),
+      },
+    ],
+    join: [
+      {
+        title: "Join the worker",
+        on: ["new-worker"],
+        prose: "Repeat this for each worker.",
+        code: [
+          configure(
+            placed.filter(({ isForWorkers }) => isForWorkers),
+            settings.filter(([name]) => name === "kubelet-arg"),
+            AGENT_CONFIG,
+          ),
+          part("agent", AGENT_CONFIG),
+          part("join", AGENT_CONFIG),
+        ].join("\n"),
+      },
+      {
+        title: "Join the second control plane",
+        on: ["new-cp-2"],
+        prose: "Add a third in the same way: two etcd members survive no failure.",
+        code: part("join"),
+      },
+    ],
+  };
+}

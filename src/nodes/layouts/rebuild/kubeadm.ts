@@ -1,0 +1,104 @@
+// Rebuilds a kubeadm cluster: keys first, then etcd, then `kubeadm init` on the restored data.
+import { getPath, getString } from "../../../core/kube/api-signs.ts";
+import { readScript } from "../../../system/read-script.ts";
+import { say, type Text } from "../../../text/say.ts";
+import { shellWords } from "../../../util/shell-words.ts";
+import { PKI } from "../kubeadm/paths.ts";
+import { deriveConfig, type KubeadmConfig } from "./kubeadm-config.ts";
+import type { Blueprint, ClusterSetup, KitFile, PlacedFile, RebuildProcedures } from "./procedures.ts";
+import { installFiles, scriptPart, writeYaml } from "./steps.ts";
+
+export const kubeadmRebuild: RebuildProcedures = {
+  title: "kubeadm",
+  blueprint,
+  nodeImages: "kindest/node",
+  needsEtcdutl: true,
+  prerequisites: [
+    "Install containerd, kubeadm, the kubelet and kubectl on each machine, and etcdutl on new-cp-1.",
+    "Save the output of `kubeadm token generate` in a private file, copy it to each machine, and export its path as `JOIN_FILE`.",
+  ],
+  nodeFunctions: readScript(import.meta.url, "kubeadm-node.sh"),
+};
+
+function blueprint(setup: ClusterSetup): Blueprint {
+  const config = deriveConfig(setup);
+  const { original, leftOut } = config;
+  const version = getString(original, "kubernetesVersion");
+  const pki = getString(original, "certificatesDir") || PKI;
+  const keys = (why: Text, ...names: readonly string[]): readonly KitFile[] =>
+    names.map((name) => ({ path: `${PKI}/${name}`, why, ...(name === "ca.crt" && { isForWorkers: true }) }));
+  const files = [
+    ...keys(say`the cluster's certificate authority`, "ca.crt", "ca.key"),
+    ...keys(say`the authority of aggregated APIs`, "front-proxy-ca.crt", "front-proxy-ca.key"),
+    ...(getPath(original, "etcd", "external") === undefined ? keys(say`etcd's certificate authority`, "etcd/ca.crt", "etcd/ca.key") : []),
+    ...keys(say`signs the tokens of service accounts`, "sa.key", "sa.pub"),
+    ...config.files,
+  ];
+  const [podRange, serviceRange] = [getString(original, "networking", "podSubnet"), getString(original, "networking", "serviceSubnet")];
+  return {
+    version,
+    files: files.map((file) => ({ ...file, source: file.path.replace(`${PKI}/`, `${pki}/`) })),
+    networks: `${podRange},${serviceRange}`.split(","),
+    dnsDomain: getString(original, "networking", "dnsDomain") || "cluster.local",
+    apiHosts: [getString(original, "controlPlaneEndpoint").replace(/:\d+$/, "")],
+    leftOut,
+    obstacle:
+      version === ""
+        ? say`the cluster has no ConfigMap kube-system/kubeadm-config, so neither kubeadm nor k3s made it`
+        : /^[^,]*:/.test(serviceRange)
+          ? say`the cluster needs IPv6, and the new nodes have only IPv4`
+          : null,
+    fitArguments: [version, getString(original, "imageRepository") || "registry.k8s.io"],
+    steps: (placed) => steps(config, placed),
+  };
+}
+
+function steps({ original, documents }: KubeadmConfig, files: readonly PlacedFile[]): ReturnType<Blueprint["steps"]> {
+  const api = getString(original, "apiVersion").endsWith("v1beta3") ? "v1beta3" : "v1beta4";
+  const script = readScript(import.meta.url, "kubeadm-steps.sh", { API: `kubeadm.k8s.io/${api}` });
+  const part = (name: string): string => scriptPart(script, name);
+  const lines = (...parts: readonly string[]): string => parts.join("\n");
+  const hasNewEtcdAuthority = !files.some(({ path }) => path === `${PKI}/etcd/ca.key`);
+  return {
+    restore: [
+      {
+        title: "Put the keys in place",
+        on: ["new-cp-1", "new-cp-2"],
+        prose: "Copy exactly these files. kubeadm silently replaces a missing key, and keeps any certificate of an old machine.",
+        code: lines(part("empty"), installFiles(files)),
+      },
+      {
+        title: "Restore etcd",
+        on: ["new-cp-1"],
+        prose: "The member needs its real peer URL, or no second control plane can join.",
+        code: part("restore"),
+      },
+      {
+        title: "Start the control plane",
+        on: ["new-cp-1"],
+        prose: "These are the old cluster's settings. For lasting use, make `controlPlaneEndpoint` a load balancer.",
+        code: lines(writeYaml("/etc/kubernetes/rebuild.yaml", documents), part("init"), ...(hasNewEtcdAuthority ? [part("share")] : [])),
+      },
+      { title: "Give kube-proxy the new address", on: ["new-cp-1"], prose: "It still names the old API server.", code: part("proxy") },
+    ],
+    join: [
+      {
+        title: "Join the worker",
+        on: ["new-worker"],
+        prose: "Repeat this for each worker. A worker needs no other file of the kit.",
+        code: lines(
+          part("empty"),
+          `authority="$KIT"/${shellWords(files.flatMap(({ isForWorkers, inKit }) => (isForWorkers ? inKit : [])))}`,
+          part("discover"),
+          part("join"),
+        ),
+      },
+      {
+        title: "Join the second control plane",
+        on: ["new-cp-2"],
+        prose: "Add a third in the same way: two etcd members survive no failure.",
+        code: lines(`authority=${PKI}/ca.crt`, part("discover"), part(hasNewEtcdAuthority ? "fetch" : "second"), part("join")),
+      },
+    ],
+  };
+}

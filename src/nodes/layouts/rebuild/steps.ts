@@ -1,0 +1,65 @@
+// Parts of the rebuild procedures that distributions share.
+import { posix } from "node:path";
+import { stringify } from "yaml";
+import { type AnyObject, getObjects, getString } from "../../../core/kube/api-signs.ts";
+import { say } from "../../../text/say.ts";
+import { redact } from "../../../util/redact.ts";
+import { shellWords } from "../../../util/shell-words.ts";
+import type { KitFile, PlacedFile } from "./procedures.ts";
+
+export interface Flag {
+  readonly name: string;
+  readonly value: string;
+}
+
+/** Flags whose value looks like a file's path, but is a folder, an output or a key in etcd. */
+const NOT_AN_INPUT = /(^|-)(dir|prefix)$|^(audit-log-path|log-file|debug-socket-path|write-config-to|etcd-servers-overrides)$/;
+
+/** Reads `--name=value`, `--name value` and `--name`. */
+export function parseFlags(words: readonly unknown[]): readonly Flag[] {
+  return words.map(String).flatMap((word, index, all) => {
+    const [, name, value] = /^--?([a-z][\w-]*)(?:=(.*))?$/s.exec(word) ?? [];
+    const next = all[index + 1];
+    return name === undefined ? [] : [{ name, value: value ?? (next === undefined || next.startsWith("-") ? "true" : next) }];
+  });
+}
+
+export function findFlagFiles(program: string, flags: readonly Flag[], toHostPath: (path: string) => string): readonly KitFile[] {
+  return flags
+    .filter(({ name, value }) => value.startsWith("/") && !NOT_AN_INPUT.test(name))
+    .flatMap(({ name, value }) =>
+      // --tls-sni-cert-key has the form CERT,KEY:DOMAINS.
+      value
+        .replace(/:.*/s, "")
+        .split(",")
+        .map((path) => ({ path: toHostPath(posix.resolve("/", path)), why: say`${program} reads it as ${`--${name}`}`, toHostPath })),
+    );
+}
+
+export function nodeAddresses(nodes: readonly AnyObject[]): readonly string[] {
+  return nodes.flatMap((node) => getObjects(node, "status", "addresses").map((each) => getString(each, "address")));
+}
+
+/** Whether a flag may be written into the procedure: it holds no secret, and no address of an old machine. */
+export function isPortable({ name, value }: Flag, oldAddresses: ReadonlySet<string>): boolean {
+  const isIdentifier = /issuer|audiences|jwks-uri/.test(`${name}=${value}`);
+  const namesMachine = (value.match(/\d+(\.\d+){3}/g) ?? []).some((address) => oldAddresses.has(address));
+  return redact(`${name}=${value}`) === `${name}=${value}` && (isIdentifier || !namesMachine);
+}
+
+export function installFiles(files: readonly Pick<PlacedFile, "inKit" | "path">[]): string {
+  return files.map(({ inKit, path }) => `install -D -m 600 "$KIT"/${shellWords([inKit, path])}`).join("\n");
+}
+
+/** A command that writes YAML documents. Every value stays on one line, so none can end the here-document or its Markdown block. */
+export function writeYaml(file: string, documents: readonly unknown[]): string {
+  const options = { lineWidth: 0, defaultStringType: "QUOTE_DOUBLE", defaultKeyType: "PLAIN", doubleQuotedAsJSON: true } as const;
+  return `cat >${file} <<'EOF'\n${documents.map((each) => stringify(each, options)).join("---\n")}EOF`;
+}
+
+/** The commands below the line `: NAME` of a script, up to the next such line. */
+export function scriptPart(script: string, name: string): string {
+  const part = script.split(/^: /m).find((each) => each.startsWith(`${name}\n`));
+  if (part === undefined) throw new Error(`the script has no part "${name}"`);
+  return part.slice(name.length).trim();
+}

@@ -1,0 +1,117 @@
+// Checks the levels over and over while the copy is being built, and notes when each was first reached.
+import { findingText } from "../../core/backup/inspection.ts";
+import { LEVEL_TEXT, LEVELS, type Level, type LevelResult, type Rebuild, reading } from "../../core/backup/rebuild.ts";
+import { errorSummary, FiredrillError } from "../../core/errors.ts";
+import { say } from "../../text/say.ts";
+import { monoMs, sleep } from "../../util/clock.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { reportProgress } from "../../util/op-progress.ts";
+import { requireSealed } from "../site/seal.ts";
+import { findNetworkPlugin, selects } from "./causes.ts";
+import {
+  type CheckContext,
+  type Checked,
+  checkApi,
+  checkControllers,
+  checkDns,
+  checkJoin,
+  checkObjects,
+  checkToken,
+  findDnsService,
+} from "./checks.ts";
+import { followWorkloads, judgeWorkloads, type Workloads } from "./workloads.ts";
+
+type Checkable = Exclude<Level, "sealed">;
+
+/** Waiting ends after this long without progress. Old pods take up to a minute to go, and their replacements have to stay ready. */
+const PATIENCE_MS = 120_000;
+const MAX_LISTED = 500;
+/** Levels whose "could not check" the user may accept. */
+const OPTIONAL: ReadonlySet<Level> = new Set(["token", "dns", "workloads"]);
+
+export interface Climb {
+  /** Checks these levels during `work`, and afterwards until they are settled. Returns whether all were reached. */
+  readonly climb: (levels: readonly Checkable[], work?: Promise<unknown>) => Promise<boolean>;
+  /** Settles a level whose step has failed. */
+  readonly fail: (level: Level, found: Checked) => void;
+  readonly result: () => Pick<Rebuild, "levels" | "workloads" | "stopped" | "tookMs">;
+}
+
+/** Times are on the monotonic clock. */
+export function startClimb(context: CheckContext, startedMs: number, untilMs: number): Climb {
+  const { copy, ignore, signal } = context;
+  const found = new Map<Level, Checked & Pick<LevelResult, "afterMs">>();
+  const failed = new Map<Level, Checked>();
+  const readWorkloads = followWorkloads(context);
+  let workloads: Workloads = { stopped: [], runningSinceMs: [] };
+  const lastWorkloadMs = (): number => Math.round(Math.max(startedMs, ...workloads.runningSinceMs) - startedMs);
+  const checks: Readonly<Record<Checkable, (context: CheckContext) => Promise<Checked>>> = {
+    api: checkApi,
+    objects: checkObjects,
+    controllers: checkControllers,
+    join: checkJoin,
+    token: checkToken,
+    dns: async () => blameNetwork(await checkDns(context), workloads, context),
+    workloads: async () => {
+      workloads = await readWorkloads();
+      return judgeWorkloads(workloads);
+    },
+  };
+  const isReached = (level: Level): boolean => !failed.has(level) && found.get(level)?.answer === "yes";
+  const isSettled = (level: Level): boolean => failed.has(level) || isReached(level) || found.get(level)?.isFinal === true;
+  const announced = new Set<Level>();
+  const check = async (level: Checkable): Promise<void> => {
+    const checked = await checks[level](context).catch((error: unknown) => {
+      if (!(error instanceof FiredrillError) || !error.code.startsWith("KUBE_")) throw error;
+      return reading(["api", "objects", "join"].includes(level) ? "no" : "unknown", errorSummary(error));
+    });
+    const afterMs = checked.answer !== "yes" ? null : level === "workloads" ? lastWorkloadMs() : Math.round(monoMs() - startedMs);
+    found.set(level, { ...checked, afterMs });
+    if (afterMs === null || announced.has(level)) return;
+    announced.add(level);
+    reportProgress(say`${LEVEL_TEXT[level]}, after ${formatDuration(afterMs)}`);
+  };
+  return {
+    fail: (level, why) => void failed.set(level, why),
+    climb: async (levels, work) => {
+      const state = { isWorking: work !== undefined, best: 0, progressMs: monoMs() };
+      const ended = Promise.allSettled([work]).then(() => Object.assign(state, { isWorking: false }));
+      for (;;) {
+        const wasWorking = state.isWorking;
+        // A workload that ran can stop again.
+        for (const level of levels) if (level === "workloads" || !isSettled(level)) await check(level);
+        await requireSealed(copy.site, signal);
+        const progress = announced.size + workloads.runningSinceMs.length;
+        if (wasWorking || progress > state.best) Object.assign(state, { best: progress, progressMs: monoMs() });
+        if (!wasWorking && (levels.every(isSettled) || monoMs() > Math.min(untilMs, state.progressMs + PATIENCE_MS))) break;
+        await Promise.race([sleep(levels.length === 1 ? 500 : 2000, signal), ...(wasWorking ? [ended] : [])]);
+      }
+      await work;
+      return levels.every(isReached);
+    },
+    result: () => {
+      const levels = LEVELS.flatMap((level): readonly LevelResult[] => {
+        const seen = failed.get(level) ?? found.get(level);
+        if (seen === undefined) return [];
+        const { isFinal: _isFinal, ...rest } = seen;
+        const isAccepted = seen.answer === "unknown" && OPTIONAL.has(level) && ignore.includes(level);
+        return [{ afterMs: null, ...rest, level, ...(isAccepted && { answer: "warning" }) }];
+      });
+      return {
+        levels,
+        workloads: { running: workloads.runningSinceMs.length, total: copy.original.workloads.size },
+        stopped: workloads.stopped.slice(0, MAX_LISTED).map(({ isFinal: _isFinal, ...each }) => each),
+        tookMs: Math.max(lastWorkloadMs(), ...levels.map(({ afterMs }) => afterMs ?? 0)),
+      };
+    },
+  };
+}
+
+/** DNS can't be judged while a workload that it needs can't be. */
+function blameNetwork(dns: Checked, { stopped }: Workloads, { copy }: CheckContext): Checked {
+  const servers = [...copy.original.workloads.values()].filter(({ pod }) => selects(findDnsService(copy), "kube-system", pod));
+  const needed = [findNetworkPlugin(copy.original)?.name, "DaemonSet kube-system/kube-proxy", ...servers.map(({ name }) => name)];
+  const [cause] = needed.flatMap((name) => stopped.filter((each) => each.name === name));
+  if (dns.answer !== "no" || cause === undefined) return dns;
+  return reading(cause.answer === "no" ? "no" : "unknown", say`${cause.name} did not run: ${findingText(cause)}`);
+}

@@ -1,0 +1,157 @@
+// Goes from a backup that was read to sealed nodes that hold it. Whatever reading can tell stops the rebuild before a node is made.
+import { stat } from "node:fs/promises";
+import { KIT_TOKEN, openKit } from "../backups/kit-folder.ts";
+import { type BackupFinding, finding } from "../core/backup/inspection.ts";
+import { NEW_NODES, type Reading, reading } from "../core/backup/rebuild.ts";
+import { createError } from "../core/errors.ts";
+import { getString } from "../core/kube/api-signs.ts";
+import type { OpOf } from "../core/operations/index.ts";
+import { nodeAddresses } from "../nodes/layouts/rebuild/steps.ts";
+import type { EtcdTools } from "../system/assets/etcd-probe.ts";
+import { abbreviateList, joinTexts } from "../text/lists.ts";
+import { counted, say } from "../text/say.ts";
+import { reportProgress } from "../util/op-progress.ts";
+import { formatSize } from "../util/size.ts";
+import { type KitMatch, matchKit } from "./kit-files.ts";
+import { findNetworkPlugin } from "./levels/causes.ts";
+import { type Distribution, findDistribution, type Original } from "./original.ts";
+import { findNodeImage, readFreeMemory, startContainers } from "./site/containers.ts";
+import { resolveMirror, sealSite } from "./site/seal.ts";
+import { type NewNode, type Site, type Spares, writeNote } from "./site/site.ts";
+import { connectSpares, inspectSpares } from "./site/spares.ts";
+import { claimSite, requireRelease, type Stock, stockSite } from "./site/stock.ts";
+
+/** Three nodes run 330 pods, but their control plane has to replace every pod of the snapshot, at 20 a second. */
+const MAX_PODS = 5000;
+/** An estimate for one node: an idle control plane, and its caches of the decoded objects. */
+export const NODE_BYTES: number = 1024 ** 3;
+const BYTES_PER_STORED_BYTE = 4;
+
+export interface Inputs extends KitMatch {
+  readonly original: Original;
+  readonly distribution: Distribution;
+  readonly kit: ReadonlyMap<string, Buffer>;
+}
+
+export interface Copy extends Stock {
+  readonly site: Site;
+  readonly kitToken: string | null;
+  readonly differences: readonly Reading[];
+}
+
+export interface Place {
+  /** The target's folder. */
+  readonly dir: string;
+  /** Null for containers. */
+  readonly spares: Spares | null;
+  readonly knownIds: readonly string[];
+  /** Collects every node that is connected to, for the caller to close. */
+  readonly connected: NewNode[];
+}
+
+export async function readInputs(original: Original, kitPath: string): Promise<Inputs> {
+  const distribution = await findDistribution(original);
+  const kit = await openKit(kitPath).readAll();
+  return { original, distribution, kit, ...(await matchKit(distribution.blueprint.files, kit)) };
+}
+
+/** The rehearsal has judged the keys, so this adds the files that flags name. */
+export function judgeNamedFiles({ missing }: Inputs, kitPath: string): readonly BackupFinding[] {
+  const named = missing.filter(({ toHostPath }) => toHostPath !== undefined).map(({ path, why }) => say`${path} (${why})`);
+  return named.length === 0
+    ? []
+    : [finding("opens", "no", say`the kit "${kitPath}" lacks ${joinTexts(named)}`, say`collect it again: firedrill kit --out FILE`)];
+}
+
+export function requireRebuildable({ original, distribution, placed, missing, kit }: Inputs): void {
+  const { obstacle } = distribution.blueprint;
+  const usesKms = placed.some(({ inKit }) => /^[^#\n]*\bkms"?:/m.test(kit.get(inKit)?.toString("utf8") ?? ""));
+  const problems = [
+    obstacle !== null && obstacle,
+    missing.length > 0 && say`the kit has no usable ${joinTexts(missing.map(({ path }) => path))}`,
+    usesKms && say`its Secrets are encrypted by a key service, which a sealed copy can't reach`,
+    original.podCount > MAX_PODS &&
+      say`the snapshot has ${counted(original.podCount, "pod")} on ${counted(original.nodes.length, "node")}, and a rebuild takes at most ${counted(MAX_PODS, "pod")}`,
+  ].filter((problem) => problem !== false);
+  if (problems.length > 0)
+    throw createError("TARGET_LACKS_CAPABILITY", say`${joinTexts(problems, ";")}`, say`rehearse this backup without --rebuild`);
+}
+
+export async function prepareCopy(
+  op: OpOf<"rebuild.prepare">,
+  inputs: Inputs & { readonly snapshot: string; readonly tools: EtcdTools },
+  place: Place,
+  signal: AbortSignal,
+): Promise<Copy> {
+  const { original, distribution, placed, kit, snapshot, tools } = inputs;
+  requireRebuildable(inputs);
+  if (distribution.procedures.needsEtcdutl && (tools.etcdutl === null || !tools.can.bumpRevision))
+    throw createError(
+      "TOOL_MISSING",
+      say`etcd ${tools.version} has no etcdutl that can raise a revision`,
+      say`put the cluster's own version of etcd on PATH`,
+    );
+  const plugin = findNetworkPlugin(original);
+  if (plugin !== undefined && op.mirror === undefined && op.images.length === 0)
+    reportProgress(say`the network plugin is ${plugin.name}; without its images, DNS and workloads can't be checked`);
+  const stock: Stock = {
+    original,
+    distribution,
+    snapshot,
+    files: placed,
+    kit: new Map([...kit].filter(([name]) => op.wholeKit || placed.some(({ inKit }) => inKit === name))),
+    programs: distribution.procedures.needsEtcdutl ? [tools.etcdutl ?? [], op.wholeKit ? tools.etcdctl : []].flat() : [],
+    archives: op.images,
+    mirror: op.mirror === undefined ? null : await resolveMirror(op.mirror),
+  };
+  const site = (await openNodes(op, stock, place, signal)) as Site;
+  await requireRelease(site, distribution, signal);
+  await claimSite(site, op.tag, stock, signal);
+  await sealSite(site, stock.mirror, signal);
+  const standIns = await stockSite(site, stock, signal);
+  const staticPods = original.staticPods.filter((pod) => getString(pod, "metadata", "labels", "tier") !== "control-plane");
+  const leftOut = op.wholeKit ? [] : [...new Set(distribution.blueprint.leftOut)];
+  const differences = [
+    leftOut.length > 0 && say`these settings were left out: ${joinTexts(leftOut)}`,
+    standIns.length > 0 && say`the node image's own versions stood in for ${joinTexts(standIns)}`,
+    staticPods.length > 0 &&
+      say`these static pods were not checked: ${abbreviateList(staticPods.map((pod) => getString(pod, "metadata", "name")))}`,
+  ].flatMap((note) => (note === false ? [] : [reading("warning", note)]));
+  return { ...stock, site, differences, kitToken: kit.get(KIT_TOKEN.file)?.toString("utf8").trim() ?? null };
+}
+
+async function openNodes(op: OpOf<"rebuild.prepare">, stock: Stock, place: Place, signal: AbortSignal): Promise<readonly NewNode[]> {
+  const { original, distribution, mirror } = stock;
+  const { dir, spares, knownIds, connected } = place;
+  const note = { tag: op.tag, spares, keptAt: null };
+  const neededBytes = NODE_BYTES + BYTES_PER_STORED_BYTE * (await stat(stock.snapshot)).size;
+  if (spares !== null) {
+    const machines = connectSpares(spares);
+    connected.push(...machines);
+    const nodes = await inspectSpares(machines, { oldNodes: original.nodes, knownIds, neededBytes }, signal);
+    writeNote(dir, note);
+    return nodes;
+  }
+  const memoryBytes = await readFreeMemory(signal);
+  requireMemory(memoryBytes, neededBytes);
+  const image = await findNodeImage(op.nodeImage, distribution, signal);
+  const taken = [...nodeAddresses(original.nodes), ...distribution.blueprint.networks, mirror?.address ?? ""];
+  const oldNames = original.nodes.map((node) => getString(node, "metadata", "name"));
+  // The original may itself be a rebuilt cluster.
+  const hostPrefix = NEW_NODES.some((name) => oldNames.includes(name)) ? `${op.tag}-` : "";
+  writeNote(dir, note);
+  reportProgress(say`starting three empty nodes from ${image}`);
+  const nodes = await startContainers({ tag: op.tag, image, taken, hostPrefix, hasGateway: mirror !== null, memoryBytes }, signal);
+  connected.push(...nodes);
+  return nodes;
+}
+
+export function requireMemory(freeBytes: number, nodeBytes: number): void {
+  const neededBytes = NEW_NODES.length * nodeBytes;
+  if (freeBytes < neededBytes)
+    throw createError(
+      "GUARD_REFUSED",
+      say`the copy needs ${formatSize(neededBytes)} of memory, and ${formatSize(freeBytes)} are free`,
+      say`use a larger machine, or spare machines`,
+    );
+}

@@ -1,0 +1,21 @@
+# Marks a new node with the tag $1, and records what it has, so that the script $2 can delete everything else. The remaining arguments are the paths
+# of the kit's files.
+# shellcheck shell=sh
+
+set -e
+for tool in bash curl nft ip unshare getent openssl shred timeout flock; do
+  command -v "$tool" >/dev/null || { echo "$tool is not installed" >&2; exit 1; }
+done
+tag=$1 wipe=$2
+shift 2
+mkdir -m 700 __FOLDER__
+cd __FOLDER__
+mkdir kit bin
+for path in "$@"; do [ -e "$path" ] || echo "$path"; done >keys
+printf '%s\n' "$wipe" >wipe.sh
+sh wipe.sh list >before
+ls /sys/class/net >links
+ip -4 route show >routes
+iptables-save >iptables 2>/dev/null || true
+echo "$tag" >tag
+sync tag before wipe.sh keys

@@ -1,0 +1,75 @@
+// A rebuild's levels, workloads and time, in words that all formats share.
+import { findingText } from "../../core/backup/inspection.ts";
+import { LEVEL_TEXT, LEVELS, type Reading, type Rebuild } from "../../core/backup/rebuild.ts";
+import { writtenRunbook } from "../../core/operations/results.ts";
+import type { Verdict } from "../../core/outcome.ts";
+import type { RunRecord } from "../../core/records/record.ts";
+import { reword, sentence, upperFirst } from "../../text/layout.ts";
+import { counted, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { ANSWER_TEXT, ANSWER_VERDICT } from "./answers.ts";
+
+export const RUNBOOK_FILE = "rebuild.md";
+export const LEVEL_COLUMNS: readonly Text[] = [say`Level`, say`Reached`, say`Evidence`];
+export const WORKLOAD_COLUMNS: readonly Text[] = [say`Workload`, say`Result`, say`Cause`];
+
+export interface RebuildRow {
+  readonly name: Text;
+  readonly verdict: Verdict;
+  readonly result: Text;
+  readonly evidence: Text;
+}
+
+interface RebuildView {
+  readonly levels: readonly RebuildRow[];
+  readonly stopped: readonly RebuildRow[];
+  readonly facts: readonly (readonly [Text, Text])[];
+}
+
+export function rebuildViews({ steps }: Pick<RunRecord, "steps">, maxWorkloads?: number): readonly RebuildView[] {
+  return steps.flatMap(({ effect, acts }) => {
+    const rebuild = effect?.backup?.rebuild;
+    if (rebuild === undefined) return [];
+    const stopped = rebuild.stopped
+      .slice(0, maxWorkloads)
+      .map((each) => ({ ...toRow(each.name, each), ...(each.answer === "no" && { result: say`did not run` }) }));
+    const more = stopped.length === 0 ? 0 : rebuild.workloads.total - rebuild.workloads.running - stopped.length;
+    const facts: RebuildView["facts"] = [
+      ...(more > 0 ? [[say`Not listed`, say`${counted(more, "workload")}`] as const] : []),
+      [say`New nodes`, rebuild.on === "containers" ? say`three containers on the runner's machine` : say`three spare machines`],
+      ...rebuild.differences.map((each) => [say`Unlike the original`, findingText(each)] as const),
+      ...(writtenRunbook(acts) === null ? [] : [[say`Procedure`, say`${RUNBOOK_FILE}, beside the report`] as const]),
+      ...timeFacts(rebuild),
+    ];
+    return [{ levels: levelRows(rebuild), stopped, facts }];
+  });
+}
+
+function levelRows({ levels }: Rebuild): readonly RebuildRow[] {
+  return LEVELS.map((level) => {
+    const name = reword(LEVEL_TEXT[level], upperFirst);
+    const found = levels.find((each) => each.level === level);
+    if (found === undefined) return { name, verdict: "inconclusive", result: say`not tried`, evidence: "" };
+    return { ...toRow(name, found), ...(found.afterMs !== null && { result: say`after ${formatDuration(found.afterMs)}` }) };
+  });
+}
+
+function toRow(name: Text, found: Reading): RebuildRow {
+  const { answer } = found;
+  const evidence = sentence(findingText(found));
+  return answer === "warning"
+    ? { name, evidence, verdict: "inconclusive", result: say`ignored` }
+    : { name, evidence, verdict: ANSWER_VERDICT[answer], result: ANSWER_TEXT[answer] };
+}
+
+function timeFacts({ levels, tookMs, by }: Rebuild): RebuildView["facts"] {
+  if (!levels.some(({ level, answer }) => level === "join" && answer === "yes")) return [];
+  const span = say`${formatDuration(tookMs)}, from reading the backup until the last level or workload came up`;
+  return [
+    [say`Time to rebuild`, by === "runbook" ? say`${span}; the levels were checked after the runbook's last step` : span],
+    [
+      say`Not in that time`,
+      say`noticing and deciding, getting machines and the kit, more nodes and replicas, the data in volumes, and moving traffic`,
+    ],
+  ];
+}

@@ -1,0 +1,225 @@
+// Rebuild operations. What one step's operations share, such as keys, stays in this process's memory.
+import { stat } from "node:fs/promises";
+import { join } from "node:path";
+import { LEVEL_TEXT, type Reading, type Rebuild, reading } from "../../core/backup/rebuild.ts";
+import { errorSummary, FiredrillError } from "../../core/errors.ts";
+import type { Op, OpOf } from "../../core/operations/index.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import { THIS_MACHINE } from "../../core/target/need.ts";
+import type { NewMachines, Residue } from "../../core/target/target.ts";
+import type { NeedCheck } from "../../operations/need-checks.ts";
+import type { OpEntry } from "../../operations/op-table.ts";
+import { buildCopy, type Prepared } from "../../rebuild/build.ts";
+import { discardCopy } from "../../rebuild/discard.ts";
+import { emptyOriginal, recordObject } from "../../rebuild/original.ts";
+import { judgeNamedFiles, NODE_BYTES, type Place, prepareCopy, readInputs, requireMemory } from "../../rebuild/prepare.ts";
+import { readFreeMemory } from "../../rebuild/site/containers.ts";
+import { requireSealed } from "../../rebuild/site/seal.ts";
+import { exportVariables, readNotes, writeNote } from "../../rebuild/site/site.ts";
+import { connectSpares, inspectSpares } from "../../rebuild/site/spares.ts";
+import { renewLeases } from "../../rebuild/site/stock.ts";
+import { printArgv } from "../../system/exec.ts";
+import { say } from "../../text/say.ts";
+import { monoMs } from "../../util/clock.ts";
+import { formatDuration } from "../../util/duration.ts";
+import type { Json } from "../../util/json.ts";
+import { reportProgress } from "../../util/op-progress.ts";
+import { formatSize } from "../../util/size.ts";
+import { type Rehearsal, type RehearsalContext, type RehearseOp, rehearseBackup, withFindings } from "../local/rehearsal/backup.ts";
+import { type BackupOptions, backupEntry } from "../local/rehearsal/rehearse.ts";
+
+type RebuildOp = Extract<Op, { op: `rebuild.${string}` }>;
+type PrepareOp = OpOf<"rebuild.prepare">;
+export type RebuildOptions = BackupOptions & { readonly rehearsal: Pick<RehearsalContext, "kubeTools" | "env"> };
+
+const LEASE_MINUTES = { running: 10, kept: 24 * 60 };
+
+export interface Rebuilder extends AsyncDisposable {
+  readonly entry: OpEntry<RebuildOp>;
+  readonly machines: NewMachines;
+}
+
+export function openRebuilder(options: RebuildOptions, where: Omit<Place, "connected">): Rebuilder {
+  const place: Place = { ...where, connected: [] };
+  const backups = backupEntry(options);
+  const prepared = new Map<string, Prepared>();
+  const newest = (): Prepared | undefined => [...prepared.values()].at(-1);
+  const renewal = setInterval(() => {
+    for (const { copy } of prepared.values()) void renewLeases(copy.site, LEASE_MINUTES.running);
+  }, 30_000).unref();
+  const discard = async ({ tag, keep }: OpOf<"rebuild.discard">, signal: AbortSignal): Promise<Json> => {
+    const copy = prepared.get(tag)?.copy;
+    prepared.delete(tag);
+    await backups.perform({ op: "backup.discard", tag }, signal);
+    if (!keep || copy === undefined) return { did: (await discardCopy(place.dir, tag, signal)) ? "removed" : "nothing: it was not there" };
+    await renewLeases(copy.site, LEASE_MINUTES.kept);
+    const { kubectl, adminKubeconfigs } = copy.distribution.paths;
+    writeNote(place.dir, {
+      tag,
+      spares: place.spares,
+      keptAt: `${copy.site[0].access.via} ${kubectl} --kubeconfig ${adminKubeconfigs[0]} get pods -A`,
+    });
+    return { did: "kept" };
+  };
+  /** A copy whose seal was broken is never kept. */
+  const forget = (error: unknown): never => {
+    prepared.clear();
+    throw error;
+  };
+  return {
+    entry: {
+      perform: async (op, signal) => {
+        if (op.op === "rebuild.discard") return await discard(op, signal);
+        if (op.op === "rebuild.prepare") return await prepare(op, options, place, prepared, signal);
+        const own = prepared.get(op.tag);
+        return own === undefined ? { did: "nothing: no node was made" } : await buildCopy(op, own, signal).catch(forget);
+      },
+      describe: (op) =>
+        op.op === "rebuild.prepare" ? `${backups.describe(asRehearsal(op))}; ${describeNodes(op, place)}` : describeRest(op),
+      needs: (op) => (op.op === "rebuild.prepare" ? [...backups.needs(asRehearsal(op), []), ...nodeNeeds(op, place)] : []),
+    },
+    machines: {
+      list: () => newest()?.copy.site ?? [],
+      runBash: async (name, script, timeoutMs, signal) => {
+        const site = newest()?.copy.site;
+        const node = site?.find((each) => each.name === name);
+        if (site === undefined || node === undefined) return "";
+        const { stdout } = await node.access.exec(["bash", "-s"], { input: exportVariables(site, node) + script, timeoutMs }, signal);
+        await requireSealed(site, signal).catch(forget);
+        return stdout;
+      },
+    },
+    [Symbol.asyncDispose]: async () => {
+      clearInterval(renewal);
+      await Promise.all(place.connected.map(async ({ access }) => access[Symbol.asyncDispose]()));
+    },
+  };
+}
+
+function asRehearsal({ tag, from, volume, fetch, kit, encryptionConfig, compareWith }: PrepareOp): RehearseOp {
+  return { op: "backup.rehearse", tag, from, volume, fetch, kit, encryptionConfig, compareWith, apiServer: true };
+}
+
+async function prepare(
+  op: PrepareOp,
+  options: RebuildOptions,
+  place: Place,
+  prepared: Map<string, Prepared>,
+  signal: AbortSignal,
+): Promise<Json> {
+  const tools = await options.tools(signal);
+  const startedMs = monoMs();
+  const original = emptyOriginal();
+  const upToSeal = (sealed: Reading, differences: readonly Reading[] = []): Rebuild => ({
+    on: place.spares === null ? "containers" : "machines",
+    by: op.wholeKit ? "runbook" : "firedrill",
+    levels: [{ ...sealed, level: "sealed", afterMs: sealed.answer === "yes" ? Math.round(monoMs() - startedMs) : null }],
+    workloads: { running: 0, total: original.workloads.size },
+    stopped: [],
+    differences: [...differences],
+    tookMs: 0,
+    limitMs: null,
+  });
+  const useSnapshot = async (snapshot: string, read: Rehearsal): Promise<Rehearsal & { readonly rebuild?: Rebuild }> => {
+    if (read.kubernetes?.servedInMs == null && !isUsable(read)) return read;
+    try {
+      const inputs = await readInputs(original, op.kit);
+      const rehearsal = withFindings(read, judgeNamedFiles(inputs, op.kit));
+      if (!isUsable(rehearsal)) return rehearsal;
+      const copy = await prepareCopy(op, { ...inputs, snapshot, tools }, place, signal);
+      const closed = say`TCP, UDP and DNS from each node, and from a pod's network, were shown not to get out`;
+      const rebuild = upToSeal(
+        reading("yes", copy.mirror === null ? closed : say`${closed}; the nodes may reach ${copy.mirror.url}`),
+        copy.differences,
+      );
+      reportProgress(say`${LEVEL_TEXT.sealed}, after ${formatDuration(monoMs() - startedMs)}`);
+      if (op.wholeKit)
+        for (const { name, address, access } of copy.site) reportProgress(say`${name} (${address}) is reached by: ${access.via}`);
+      prepared.set(op.tag, { copy, startedMs, rebuild });
+      return { ...rehearsal, rebuild };
+    } catch (error) {
+      signal.throwIfAborted();
+      if (!(error instanceof FiredrillError)) throw error;
+      return { ...read, rebuild: upToSeal(reading("unknown", errorSummary(error), error.cure ?? null)) };
+    }
+  };
+  const context = { ...options.rehearsal, tools, scratchDir: join(options.scratchDir, op.tag), useSnapshot };
+  return await rehearseBackup(asRehearsal(op), { ...context, onObject: (seen) => recordObject(original, seen) }, signal);
+}
+
+/** A backup that is only too old or too small is still rebuilt. */
+function isUsable({ inspection }: Rehearsal): boolean {
+  return !inspection.findings.some(
+    ({ question, answer }) => (question === "whole" || question === "opens") && (answer === "no" || answer === "unknown"),
+  );
+}
+
+function describeNodes({ nodeImage, mirror, images }: PrepareOp, { spares }: Place): string {
+  return [
+    spares === null
+      ? `start three privileged containers${nodeImage === undefined ? "" : ` of ${nodeImage}`}`
+      : `take over ${spares.hosts.join(", ")}`,
+    `seal them${mirror === undefined ? "" : ` except for ${mirror}`}`,
+    ...images.map((file) => `load ${printArgv([file])}`),
+    "and put the snapshot and the kit on them",
+  ].join(", ");
+}
+
+function describeRest(op: Exclude<RebuildOp, PrepareOp>): string {
+  if (op.op === "rebuild.discard")
+    return op.keep ? "leave the sealed copy running, unless the runner died" : "delete the keys on the new nodes, then the copy";
+  return op.op === "rebuild.check"
+    ? "check each level of the copy"
+    : "restore a control plane, join a second and a worker, and check each level";
+}
+
+function nodeNeeds({ images }: PrepareOp, { spares, knownIds, connected }: Place): readonly NeedCheck[] {
+  const common = { on: THIS_MACHINE, purpose: say`run the new nodes` };
+  const archives = images.map(
+    (file): NeedCheck => ({
+      ...common,
+      what: file,
+      find: async () => {
+        const info = await stat(file).catch(() => null);
+        return info?.isFile() === true
+          ? { ok: true, found: formatSize(info.size) }
+          : { ok: false, found: say`not found`, cure: say`correct the path` };
+      },
+    }),
+  );
+  const find = async (signal: AbortSignal) => {
+    try {
+      if (spares === null) {
+        const freeBytes = await readFreeMemory(signal);
+        requireMemory(freeBytes, NODE_BYTES);
+        return { ok: true, found: say`${formatSize(freeBytes)} free` };
+      }
+      const nodes = connectSpares(spares);
+      connected.push(...nodes);
+      await inspectSpares(nodes, { oldNodes: [], knownIds, neededBytes: NODE_BYTES }, signal);
+      return { ok: true, found: spares.hosts.join(", ") };
+    } catch (error) {
+      // Other needs let an unreachable machine pass.
+      if (!(error instanceof FiredrillError)) throw error;
+      return { ok: false, found: errorSummary(error), ...(error.cure !== undefined && { cure: error.cure }) };
+    }
+  };
+  return [...archives, { ...common, what: spares === null ? say`Docker with enough memory` : say`three empty machines`, find }];
+}
+
+export function findCopies(dir: string, ignoreTags: readonly string[]): readonly Residue[] {
+  return readNotes(dir)
+    .filter(({ tag }) => !ignoreTags.includes(tag))
+    .map(({ tag, keptAt }) => ({
+      kind: "rebuilt-copy",
+      tag,
+      ...recordField(
+        "what",
+        keptAt === null
+          ? say`a rebuilt copy (${tag}) holds the cluster's keys`
+          : say`a sealed copy is kept, with the cluster's keys in it (${keptAt})`,
+      ),
+      fix: [{ op: "rebuild.discard", tag, keep: false }],
+      ...(keptAt !== null && { harmless: true as const }),
+    }));
+}
