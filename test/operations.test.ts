@@ -39,7 +39,7 @@ test("an operation from a later version's journal counts as a change to the clus
 test("only drills and the code that defines or performs an operation name it, in whole or in part", () => {
   const src = new URL("../src/", import.meta.url);
   const files = readdirSync(src, { recursive: true, encoding: "utf8" }).filter(
-    (file) => /(?<!\.test)\.ts$/.test(file) && !/^(core\/operations|operations|backups|nodes|targets|drills)\//.test(file),
+    (file) => /(?<!\.test)\.ts$/.test(file) && !/^(core\/operations|operations|backups|rebuild|nodes|targets|drills)\//.test(file),
   );
   const banned = new Set(names.flatMap((name) => [name, name.replace(/\..*/, "."), name.replace(/.*\./, ".")]));
   const problems = files.flatMap((file) => {

@@ -2,9 +2,8 @@
 import { type Level, type Rebuild, reading } from "../core/backup/rebuild.ts";
 import type { OpOf } from "../core/operations/index.ts";
 import { lastLine } from "../nodes/access/run-script.ts";
-import type { RebuildStep } from "../nodes/layouts/rebuild/procedures.ts";
+import type { RebuildStep } from "../nodes/layouts/blueprint.ts";
 import { readScript } from "../system/read-script.ts";
-import { storedEnglish } from "../text/layout.ts";
 import { say } from "../text/say.ts";
 import { monoMs } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
@@ -78,7 +77,7 @@ async function runStep({ site }: Copy, node: NewNode, { title, code }: RebuildSt
     line === undefined && exitCode === TIMED_OUT
       ? say`it was not finished within ${formatDuration(STEP_MS)}`
       : lastLine(redactLine(line ?? stdout));
-  const note = say`step "${storedEnglish(title)}" failed on ${node.name}: ${why}`;
+  const note = say`step "${title}" failed on ${node.name}: ${why}`;
   return reading(ofMachine === undefined ? "no" : "unknown", note, say`look at the node in a copy made with --keep`);
 }
 

@@ -4,7 +4,7 @@ import { callApi, listAll } from "../clients/kube/inventory.ts";
 import { createError } from "../core/errors.ts";
 import { type AnyObject, getPath, getString, type RawKube } from "../core/kube/api-signs.ts";
 import type { MachineReader } from "../core/target/target.ts";
-import type { KitFile } from "../nodes/layouts/rebuild/procedures.ts";
+import type { KitFile } from "../nodes/layouts/blueprint.ts";
 import { quote } from "../system/shell-session.ts";
 import { joinTexts } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";

@@ -3,9 +3,9 @@
 import { type Sighting } from "../clients/kube/inventory.ts";
 import { createError } from "../core/errors.ts";
 import { type AnyObject, getObjects, getPath, getString } from "../core/kube/api-signs.ts";
+import type { Blueprint, ClusterSetup, RebuildProcedures } from "../nodes/layouts/blueprint.ts";
 import { chooseLayout, resolveLayout } from "../nodes/layouts/index.ts";
 import type { Layout } from "../nodes/layouts/layout.ts";
-import type { Blueprint, ClusterSetup, RebuildProcedures } from "../nodes/layouts/rebuild/procedures.ts";
 import { say } from "../text/say.ts";
 
 export interface Workload {
@@ -87,6 +87,13 @@ export function workloadName(pod: AnyObject): string {
   const name = `${getString(pod, "metadata", "namespace")}/${getString(owner, "name")}`;
   const suffix = `-${getString(pod, "metadata", "labels", "pod-template-hash")}`;
   return name.endsWith(suffix) ? `Deployment ${name.slice(0, -suffix.length)}` : `${getString(owner, "kind")} ${name}`;
+}
+
+const NETWORK_PLUGIN =
+  /^DaemonSet .*\/(calico-node|canal|cilium|kube-flannel.*|weave-net|antrea-agent|kube-router|kube-ovn-cni|ovnkube-node|aws-node)$/;
+
+export function findNetworkPlugin({ workloads }: Pick<Original, "workloads">): Workload | undefined {
+  return [...workloads.values()].find(({ name }) => NETWORK_PLUGIN.test(name));
 }
 
 export function findController(object: AnyObject): AnyObject | undefined {

@@ -1,7 +1,7 @@
 // Firedrill's own rebuild procedure: the steps that it runs, and the same steps as a runbook.
 import { getObjects, getPath, getString } from "../core/kube/api-signs.ts";
-import type { PlacedFile, RebuildStep } from "../nodes/layouts/rebuild/procedures.ts";
-import { nodeAddresses } from "../nodes/layouts/rebuild/steps.ts";
+import type { PlacedFile, RebuildStep } from "../nodes/layouts/blueprint.ts";
+import { nodeAddresses } from "../nodes/layouts/blueprint.ts";
 import { readScript } from "../system/read-script.ts";
 import { shellWords } from "../util/shell-words.ts";
 import { type Distribution, type Original, podContainers } from "./original.ts";

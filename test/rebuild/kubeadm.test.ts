@@ -140,7 +140,7 @@ describe("a lost kubeadm cluster", needs(whyNoBed), () => {
 
   test.each([
     ["skips the restore", /^etcdutl snapshot/m, ": ", "objects no"],
-    ["forgets sa.key", /^install .*\/sa\..*/gm, "", "token no"],
+    ["changes the token issuer", /https:\/\/kubernetes\.default/, "https://other", "token no"],
   ])("a runbook that %s fails, although every command works", needs(whyNotAll), async (_what, line, instead, level) => {
     const { code, stdout } = await rebuild("--runbook", cli.file("flawed.md", written().replace(line, instead)));
     expect([code, lastRebuild(cli).unreached?.[0], cli.record().runbooks?.[0]?.result], stdout).toEqual([1, level, "failed"]);

@@ -6,9 +6,9 @@ import type { NeedCheck } from "../../operations/need-checks.ts";
 import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { NodeMachine } from "../access/node-access.ts";
+import { type RebuildProcedures } from "./blueprint.ts";
 import type { EtcdKeeper, Keeper, Service } from "./keeper.ts";
 import type { Role } from "./processes.ts";
-import { type RebuildProcedures } from "./rebuild/procedures.ts";
 
 export interface Layout {
   /** Capabilities that this distribution lacks, with the reason. */

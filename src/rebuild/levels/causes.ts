@@ -5,11 +5,9 @@ import { type AnyObject, getObjects, getPath, getString } from "../../core/kube/
 import { joinNames } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
-import { findCondition, findController, isTrue, type Original, type Workload } from "../original.ts";
+import { findCondition, findController, findNetworkPlugin, isTrue, type Original, type Workload } from "../original.ts";
 import { type Checked, final } from "./checks.ts";
 
-const NETWORK_PLUGIN =
-  /^DaemonSet .*\/(calico-node|canal|cilium|kube-flannel.*|weave-net|antrea-agent|kube-router|kube-ovn-cni|ovnkube-node|aws-node)$/;
 const MAX_QUOTE = 200;
 
 export interface Situation {
@@ -18,10 +16,6 @@ export interface Situation {
   /** The latest warning since the rebuild, by the uid of its object. */
   readonly warnings: ReadonlyMap<string, string>;
   readonly hasMirror: boolean;
-}
-
-export function findNetworkPlugin({ workloads }: Pick<Original, "workloads">): Workload | undefined {
-  return [...workloads.values()].find(({ name }) => NETWORK_PLUGIN.test(name));
 }
 
 /** Holds even if its pod is ready, since that may have started on an empty folder. */

@@ -6,8 +6,9 @@ import { say } from "../../text/say.ts";
 import { monoMs, sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { reportProgress } from "../../util/op-progress.ts";
+import { findNetworkPlugin } from "../original.ts";
 import { requireSealed } from "../site/seal.ts";
-import { findNetworkPlugin, selects } from "./causes.ts";
+import { selects } from "./causes.ts";
 import {
   type CheckContext,
   type Checked,

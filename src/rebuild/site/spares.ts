@@ -7,7 +7,7 @@ import { type AnyObject, getString } from "../../core/kube/api-signs.ts";
 import { runScript } from "../../nodes/access/run-script.ts";
 import { sshNode } from "../../nodes/access/ssh/node.ts";
 import { controlFolder } from "../../nodes/access/ssh/options.ts";
-import { nodeAddresses } from "../../nodes/layouts/rebuild/steps.ts";
+import { nodeAddresses } from "../../nodes/layouts/blueprint.ts";
 import { readScript } from "../../system/read-script.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";

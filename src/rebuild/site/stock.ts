@@ -6,7 +6,7 @@ import { NODE_FOLDER, NODE_SNAPSHOT } from "../../core/backup/rebuild.ts";
 import { createError } from "../../core/errors.ts";
 import { getString } from "../../core/kube/api-signs.ts";
 import { runScript } from "../../nodes/access/run-script.ts";
-import type { PlacedFile } from "../../nodes/layouts/rebuild/procedures.ts";
+import type { PlacedFile } from "../../nodes/layouts/blueprint.ts";
 import { minorVersion } from "../../system/assets/etcd-probe.ts";
 import { readScript } from "../../system/read-script.ts";
 import { type Message, say } from "../../text/say.ts";

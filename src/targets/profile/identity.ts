@@ -49,8 +49,7 @@ export function compareIdentity(
     };
   }
   const compared = Object.keys(cluster.machines).filter((node) => seen.machines.has(node)).length;
-  const known = Object.values(cluster.machines);
-  if (known.length > 0 && seen.machines.size > 0 && ![...seen.machines.values()].some((id) => known.includes(id))) {
+  if (compared === 0 && seen.machines.size > 0 && Object.keys(cluster.machines).length > 0) {
     const copy = say`it has none of the machines that cluster:${name} was added with, so it may be a rebuilt copy`;
     return { ok: false, ...recordField("detail", joinClauses(copy, again)) };
   }

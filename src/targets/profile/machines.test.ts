@@ -86,6 +86,10 @@ test("a cluster is identified by its UID and machine ids, so a clone with only t
     ok: false,
     detail: expect.stringMatching(/^a of cluster:prod is another machine/),
   });
+  expect(compareIdentity("prod", profile, { uid: "u", machines: new Map([["new-cp-1", "9"]]) })).toMatchObject({
+    ok: false,
+    detail: reports("rebuilt copy"),
+  });
   expect(compareIdentity("prod", profile, { uid: null, machines: new Map() })).toMatchObject({ ok: false });
 });
 

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { expect } from "vitest";
+import { expect, vi } from "vitest";
 import { type Cli, root } from "../../e2e/support/cli.ts";
 
 export const K3S_IMAGE = process.env["FIREDRILL_K3S_IMAGE"] ?? "";
@@ -79,7 +79,7 @@ export async function startOriginal(cli: Cli, distribution: string, outside: Out
     cwd: cli.dir,
   });
   expect(added.code, added.stderr).toBe(0);
-  await expect.poll(() => [...outside.callers].toSorted(), PATIENTLY).toEqual(["cron", "dns", "host"]);
+  await vi.waitFor(() => expect([...outside.callers].toSorted()).toEqual(["cron", "dns", "host"]), PATIENTLY);
   const settle = () => kubectl("wait", "deployments", "-A", "--all", "--for=condition=Available", "--timeout=4m");
   const lose = async (): Promise<string> => {
     await settle();

@@ -4,8 +4,9 @@ import { readScript } from "../../../system/read-script.ts";
 import { say } from "../../../text/say.ts";
 import { groupBy } from "../../../util/group-by.ts";
 import { parseJson } from "../../../util/json.ts";
-import type { Blueprint, ClusterSetup, KitFile, PlacedFile, RebuildProcedures } from "./procedures.ts";
-import { type Flag, findFlagFiles, installFiles, isPortable, nodeAddresses, parseFlags, scriptPart, writeYaml } from "./steps.ts";
+import type { Blueprint, ClusterSetup, KitFile, PlacedFile, RebuildProcedures } from "../blueprint.ts";
+import { nodeAddresses } from "../blueprint.ts";
+import { type Flag, findFlagFiles, installFiles, isPortable, parseFlags, scriptPart, writeYaml } from "./steps.ts";
 
 const DATA = "/var/lib/rancher/k3s";
 const CONFIG = "/etc/rancher/k3s/config.yaml";

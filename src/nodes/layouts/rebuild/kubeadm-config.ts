@@ -4,9 +4,10 @@ import { posix } from "node:path";
 import { parseDocument } from "yaml";
 import { type AnyObject, getObjects, getPath, getString } from "../../../core/kube/api-signs.ts";
 import { isObject } from "../../../util/json.ts";
+import type { ClusterSetup, KitFile } from "../blueprint.ts";
+import { nodeAddresses } from "../blueprint.ts";
 import { PKI } from "../kubeadm/paths.ts";
-import type { ClusterSetup, KitFile } from "./procedures.ts";
-import { type Flag, findFlagFiles, isPortable, nodeAddresses, parseFlags } from "./steps.ts";
+import { type Flag, findFlagFiles, isPortable, parseFlags } from "./steps.ts";
 
 const COMPONENTS = { apiServer: "kube-apiserver", controllerManager: "kube-controller-manager", scheduler: "kube-scheduler" } as const;
 const MACHINE_FLAG = /^(advertise-address|bind-address|secure-port|etcd-(servers|cafile|certfile|keyfile))$/;

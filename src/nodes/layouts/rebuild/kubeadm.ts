@@ -3,9 +3,9 @@ import { getPath, getString } from "../../../core/kube/api-signs.ts";
 import { readScript } from "../../../system/read-script.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { shellWords } from "../../../util/shell-words.ts";
+import type { Blueprint, ClusterSetup, KitFile, PlacedFile, RebuildProcedures } from "../blueprint.ts";
 import { PKI } from "../kubeadm/paths.ts";
 import { deriveConfig, type KubeadmConfig } from "./kubeadm-config.ts";
-import type { Blueprint, ClusterSetup, KitFile, PlacedFile, RebuildProcedures } from "./procedures.ts";
 import { installFiles, scriptPart, writeYaml } from "./steps.ts";
 
 export const kubeadmRebuild: RebuildProcedures = {

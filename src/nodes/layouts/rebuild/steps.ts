@@ -1,11 +1,10 @@
 // Parts of the rebuild procedures that distributions share.
 import { posix } from "node:path";
 import { stringify } from "yaml";
-import { type AnyObject, getObjects, getString } from "../../../core/kube/api-signs.ts";
 import { say } from "../../../text/say.ts";
 import { redact } from "../../../util/redact.ts";
 import { shellWords } from "../../../util/shell-words.ts";
-import type { KitFile, PlacedFile } from "./procedures.ts";
+import type { KitFile, PlacedFile } from "../blueprint.ts";
 
 export interface Flag {
   readonly name: string;
@@ -34,10 +33,6 @@ export function findFlagFiles(program: string, flags: readonly Flag[], toHostPat
         .split(",")
         .map((path) => ({ path: toHostPath(posix.resolve("/", path)), why: say`${program} reads it as ${`--${name}`}`, toHostPath })),
     );
-}
-
-export function nodeAddresses(nodes: readonly AnyObject[]): readonly string[] {
-  return nodes.flatMap((node) => getObjects(node, "status", "addresses").map((each) => getString(each, "address")));
 }
 
 /** Whether a flag may be written into the procedure: it holds no secret, and no address of an old machine. */

@@ -1,7 +1,7 @@
 // What a distribution knows about rebuilding a cluster on new machines.
-import type { NewNodeName } from "../../../core/backup/rebuild.ts";
-import type { AnyObject } from "../../../core/kube/api-signs.ts";
-import type { Text } from "../../../text/say.ts";
+import type { NewNodeName } from "../../core/backup/rebuild.ts";
+import { type AnyObject, getObjects, getString } from "../../core/kube/api-signs.ts";
+import type { Text } from "../../text/say.ts";
 
 /** The objects that record how a cluster was set up, from its snapshot or its API. */
 export interface ClusterSetup {
@@ -68,4 +68,8 @@ export interface RebuildProcedures {
    * that it found a stand-in for, `fit_cluster`, which runs in a container once the API serves, and `stop_cluster`.
    */
   readonly nodeFunctions: string;
+}
+
+export function nodeAddresses(nodes: readonly AnyObject[]): readonly string[] {
+  return nodes.flatMap((node) => getObjects(node, "status", "addresses").map((each) => getString(each, "address")));
 }
