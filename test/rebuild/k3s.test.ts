@@ -19,6 +19,7 @@ import { startSpares } from "./support/spares.ts";
 describe("a lost k3s cluster", needs(whyNoBed), () => {
   let cli: Cli;
   let outside: Outside;
+  let spares: Awaited<ReturnType<typeof startSpares>>;
   let snapshot: string;
   let runbook: string;
   const rebuild = (kit: string, ...flags: readonly string[]) =>
@@ -26,11 +27,16 @@ describe("a lost k3s cluster", needs(whyNoBed), () => {
   beforeAll(async () => {
     cli = tempCli();
     outside = await listenOutside();
+    // Started later, one would get the original's address and be refused.
+    if (whyNotAll === null) spares = await startSpares(cli, K3S_IMAGE);
     const original = await startOriginal(cli, "k3s", outside);
     await cli.run(["kit", "--target", "cluster:prod", "--out", "kit.tgz"], { cwd: cli.dir });
     snapshot = await original.lose();
   });
-  afterAll(() => cli[Symbol.asyncDispose]());
+  afterAll(async () => {
+    if (whyNotAll === null) await spares[Symbol.asyncDispose]();
+    await cli[Symbol.asyncDispose]();
+  });
 
   test("another token fails by name, before any node is made", async () => {
     const { code, stdout } = await rebuild(cli.file("token", "another\n"), "--node-image", K3S_IMAGE);
@@ -52,7 +58,6 @@ describe("a lost k3s cluster", needs(whyNoBed), () => {
   });
 
   test("its written runbook passes on spare machines, which are empty again afterwards", needs(whyNotAll), async () => {
-    await using spares = await startSpares(cli, K3S_IMAGE);
     const before = await spares.readState();
     const { code, stdout } = await rebuild("kit.tgz", "--runbook", runbook, ...spares.flags);
     expect([code, cli.record().runbooks?.[0]?.result], stdout).toEqual([0, "repaired"]);

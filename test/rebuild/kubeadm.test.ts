@@ -55,6 +55,7 @@ const WEBHOOK = {
 describe("a lost kubeadm cluster", needs(whyNoBed), () => {
   let cli: Cli;
   let outside: Outside;
+  let spares: Awaited<ReturnType<typeof startSpares>>;
   let snapshot: string;
   const args = (kit: string, ...flags: readonly string[]) => ["rehearse-backup", snapshot, "--kit", kit, "--rebuild", ...flags];
   const rebuild = (...flags: readonly string[]) => cli.run(args("kit.tar.gz", "--ignore", "Namespace legacy", ...flags), { cwd: cli.dir });
@@ -62,8 +63,13 @@ describe("a lost kubeadm cluster", needs(whyNoBed), () => {
   beforeAll(async () => {
     cli = tempCli();
     outside = await listenOutside();
+    // Started later, one would get the original's address and be refused.
+    if (whyNotAll === null) spares = await startSpares(cli);
   });
-  afterAll(() => cli[Symbol.asyncDispose]());
+  afterAll(async () => {
+    if (whyNotAll === null) await spares[Symbol.asyncDispose]();
+    await cli[Symbol.asyncDispose]();
+  });
 
   test("its kit follows from its flags, and is collected privately", async () => {
     const original = await startOriginal(cli, "kubeadm", outside);
@@ -147,7 +153,6 @@ describe("a lost kubeadm cluster", needs(whyNoBed), () => {
   });
 
   test("spare machines must be empty, serve the shop sealed, and wipe themselves when their lease ends", needs(whyNotAll), async () => {
-    await using spares = await startSpares(cli);
     const before = await spares.readState();
     await sh("docker exec spare-server-2 mkdir -p /var/lib/etcd/member");
     const refused = await rebuild(...spares.flags);
