@@ -135,9 +135,9 @@ async function openNodes(op: OpOf<"rebuild.prepare">, stock: Stock, place: Place
   requireMemory(memoryBytes, neededBytes);
   const image = await findNodeImage(op.nodeImage, distribution, signal);
   const taken = [...nodeAddresses(original.nodes), ...distribution.blueprint.networks, mirror?.address ?? ""];
-  const oldNames = original.nodes.map((node) => getString(node, "metadata", "name"));
+  const oldNames = new Set(original.nodes.map((node) => getString(node, "metadata", "name")));
   // The original may itself be a rebuilt cluster.
-  const hostPrefix = NEW_NODES.some((name) => oldNames.includes(name)) ? `${op.tag}-` : "";
+  const hostPrefix = NEW_NODES.some((name) => oldNames.has(name)) ? `${op.tag}-` : "";
   writeNote(dir, note);
   reportProgress(say`starting three empty nodes from ${image}`);
   const nodes = await startContainers({ tag: op.tag, image, taken, hostPrefix, hasGateway: mirror !== null, memoryBytes }, signal);

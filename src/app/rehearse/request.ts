@@ -101,7 +101,7 @@ export interface RehearsalRequest {
 /** Throws USAGE if the path doesn't exist or a flag belongs to another kind of backup. */
 export async function rehearsalRequest(io: Io, name: string, options: RehearsalSettings): Promise<RehearsalRequest> {
   const { kind, backup } = await identify(io, name, options);
-  const { playbook, parameters, flags, needsCluster } = kind === "etcd" ? snapshotKind(options) : (KINDS[kind] as Kind);
+  const { playbook, parameters, flags, needsCluster }: Kind = kind === "etcd" ? snapshotKind(options) : KINDS[kind];
   const allKindFlags = new Set([...Object.values<Kind>(KINDS), REBUILD].flatMap((each) => [...each.parameters, ...each.flags]));
   const stray = [...allKindFlags].filter((flag) => isGiven(options[flag]) && !parameters.includes(flag) && !flags.includes(flag));
   if (needsCluster !== true && options.target?.startsWith("standalone") === false && !stray.includes("target")) stray.push("target");
