@@ -11,9 +11,10 @@ import { say } from "../text/say.ts";
 export interface Workload {
   /** "Deployment shop/web". */
   readonly name: string;
-  /** One of its pods that was ready. */
+  /** One of its pods; a ready one if it had any. */
   readonly pod: AnyObject;
-  /** The claims of all its ready pods, as "namespace/name". */
+  readonly readyPods: number;
+  /** The claims of all its pods, as "namespace/name". */
   readonly claims: Set<string>;
 }
 
@@ -23,7 +24,7 @@ export interface Original extends ClusterSetup {
   readonly settings: Map<string, AnyObject>;
   /** The objects that a copy must have. By kind: the collection's path, and each object's name by its uid. */
   readonly objects: Map<string, { readonly path: string; readonly names: Map<string, string> }>;
-  /** Those with a ready pod, by name. */
+  /** Those with a pod that had not ended, by name. */
   readonly workloads: Map<string, Workload>;
   /** PersistentVolumes by their claim, and Services' specs, both as "namespace/name". */
   readonly volumes: Map<string, AnyObject>;
@@ -63,13 +64,14 @@ function recordPod(original: Original, pod: AnyObject): void {
   original.podCount++;
   const name = workloadName(pod);
   if (name.startsWith("Node kube-system/")) original.staticPods.push(pod);
-  if (/^(Node|Job) /.test(name) || !isTrue(pod, "Ready") || getString(pod, "metadata", "deletionTimestamp") !== "") return;
-  const workload = original.workloads.get(name) ?? { name, pod, claims: new Set<string>() };
+  if (/^(Node|Job) /.test(name) || /Succeeded|Failed/.test(getString(pod, "status", "phase"))) return;
+  const workload = original.workloads.get(name) ?? { name, pod, readyPods: 0, claims: new Set<string>() };
   for (const volume of getObjects(pod, "spec", "volumes")) {
     const claim = getString(volume, "persistentVolumeClaim", "claimName");
     if (claim !== "") workload.claims.add(`${getString(pod, "metadata", "namespace")}/${claim}`);
   }
-  original.workloads.set(name, workload);
+  const isReady = isTrue(pod, "Ready") && getString(pod, "metadata", "deletionTimestamp") === "";
+  original.workloads.set(name, isReady ? { ...workload, pod, readyPods: workload.readyPods + 1 } : workload);
 }
 
 function recordToken(original: Original, secret: AnyObject): void {

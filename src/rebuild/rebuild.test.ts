@@ -174,6 +174,31 @@ describe("the verdict", () => {
     ).toEqual([false, true, true]);
   });
 
+  const crashed = { restartCount: 1, lastState: { terminated: { startedAt: "2026-01-01T00:00:00Z", finishedAt: "2026-01-01T00:00:42Z" } } };
+  const web = (nodeName: string, status: object = READY, more = {}) => pod("StatefulSet", "web", { nodeName, ...more }, status);
+  const local = { volumes: [{ persistentVolumeClaim: { claimName: "data" } }] };
+  test.each([
+    ["is ready", [web("old")], [web("new")], "runs"],
+    ["has no room for its second pod", [web("old"), web("old")], [web("new"), web("", {})], "StatefulSet kube-system/web 1/2"],
+    ["has a second pod that crashes", [web("old"), web("old")], [web("new"), web("new", { containerStatuses: [crashed] })], "unknown"],
+    ["crashes every 42 s", [web("old")], [web("new", { ...READY, containerStatuses: [crashed] })], "unknown"],
+    ["was down in the snapshot too", [web("old", {})], [], "warning"],
+    ["was restarting, on a local volume", [web("old", {}, local)], [web("new")], "no"],
+  ])("a workload that %s", async (_what, before, after, expected) => {
+    const persistentvolumes = [{ spec: { local: {}, claimRef: { namespace: "kube-system", name: "data" } } }];
+    const lists: Record<string, unknown> = { "/api/v1/nodes": [node("new")], "/api/v1/pods": after };
+    const copy = { original: originalOf({ pods: before, persistentvolumes }), mirror: null };
+    let nowMs = 0;
+    const read = followWorkloads(
+      { api: { list: async (path: string) => lists[path] ?? [] }, copy, ignore: [] } as unknown as CheckContext,
+      () => nowMs,
+    );
+    expect((await read()).runningSinceMs).toEqual([]);
+    nowMs = 40_000;
+    const { stopped, reduced } = await read();
+    expect(stopped[0]?.answer ?? reduced[0] ?? "runs").toBe(expected);
+  });
+
   test("doesn't count a pod whose status says ready on an old node, and names the network plugin", async () => {
     const old = [pod("DaemonSet", "calico-node", { nodeName: "old" }), pod("StatefulSet", "web", { nodeName: "old" })];
     const lists: Record<string, unknown> = {

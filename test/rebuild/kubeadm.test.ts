@@ -99,6 +99,17 @@ describe("a lost kubeadm cluster", needs(whyNoBed), () => {
     expect(stdout).not.toContain("empty nodes");
   });
 
+  test("a kit from before a rotation of the encryption key doesn't fit", async () => {
+    const kit = join(cli.dir, "rotated");
+    await sh(
+      'mkdir -p "$1"; tar -xf "$2" -C "$1"; sed -i "s/name: one/name: old/" "$1/etc/site/encryption.yaml"',
+      kit,
+      join(cli.dir, "kit.tar.gz"),
+    );
+    const { code, stdout } = await cli.run(args(kit));
+    expect([code, cli.record().steps[0]?.effect?.backup?.answers.at(-1)?.answer], stdout).toEqual([1, "no"]);
+  });
+
   test("is rebuilt, and each workload that doesn't run has its cause", async () => {
     const output = await createReader(cli).runLine("docs/guides/rebuild.md", "--images", {
       values: { "/var/backups/etcd": snapshot },
@@ -147,6 +158,7 @@ describe("a lost kubeadm cluster", needs(whyNoBed), () => {
   test.each([
     ["skips the restore", /^etcdutl snapshot/m, ": ", "objects no"],
     ["changes the token issuer", /https:\/\/kubernetes\.default/, "https://other", "token no"],
+    ["leaves kube-proxy its old address", /s#server: /, "s#nothing: ", "dns no"],
   ])("a runbook that %s fails, although every command works", needs(whyNotAll), async (_what, line, instead, level) => {
     const { code, stdout } = await rebuild("--runbook", cli.file("flawed.md", written().replace(line, instead)));
     expect([code, lastRebuild(cli).unreached?.[0], cli.record().runbooks?.[0]?.result], stdout).toEqual([1, level, "failed"]);

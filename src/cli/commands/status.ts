@@ -197,9 +197,15 @@ function targetLines(io: Io, target: TargetStatus): readonly string[] {
     lines.push(
       `  ${target.runningDrill !== null ? "in:" : residue.harmless === true ? "remark:" : paint(io, "red", "left behind:")} ${residue.what}`,
     );
-  if (target.runningDrill === null && target.residue.some(({ fix }) => fix.length > 0))
-    lines.push(`  ${target.type === "standalone" ? "delete it" : "put back by"}: firedrill recover --target ${targetText(target)} --sweep`);
+  if (target.runningDrill === null && target.residue.some(({ fix }) => fix.length > 0)) lines.push(`  ${describeCleanUp(target)}`);
   return lines;
+}
+
+/** All that a standalone target can be left with is a rebuilt copy. */
+function describeCleanUp(target: TargetStatus): string {
+  const sweep = `firedrill recover --target ${targetText(target)} --sweep`;
+  if (target.type !== "standalone") return `put back by: ${sweep}`;
+  return `delete it: ${target.throwAway ? `firedrill down ${target.name}` : sweep}`;
 }
 
 function runLines(io: Io, unchecked: readonly string[], runs: readonly RunStatus[]): readonly string[] {

@@ -41,7 +41,7 @@ export const rebuildShape = z.object({
   by: z.enum(["firedrill", "runbook"]),
   /** Only the levels that were tried. `afterMs` counts from the first read of the backup, and is null unless it was reached. */
   levels: z.array(readingShape.extend({ level: z.enum(LEVELS), afterMs: z.number().nullable() })),
-  /** Counts of the workloads that ran when the snapshot was taken. */
+  /** Counts of the workloads that had a pod when the snapshot was taken. */
   workloads: z.object({ running: z.number(), total: z.number() }),
   stopped: z.array(readingShape.extend({ name: z.string() })),
   /** Where the copy differs from the original by design. */

@@ -134,6 +134,20 @@ export function findDnsService({ original }: Copy): unknown {
   return original.services.get("kube-system/kube-dns") ?? original.services.get("kube-system/coredns");
 }
 
+/** Null if a node reaches the API through its Service. */
+export async function checkServices({ copy, signal }: CheckContext): Promise<Checked | null> {
+  const address = getString(copy.original.services.get("default/kubernetes"), "clusterIP");
+  const { exitCode } = await copy.site[0].access.script(
+    `curl -sk --noproxy '*' --connect-timeout 2 --max-time 20 "https://$1/"`,
+    [address],
+    {},
+    signal,
+  );
+  return exitCode === 0
+    ? null
+    : reading("no", say`no Service works: the API doesn't answer at ${address}`, say`give kube-proxy the new API server's address`);
+}
+
 export async function checkDns({ copy, signal }: CheckContext): Promise<Checked> {
   const server = getString(findDnsService(copy), "clusterIP");
   if (server === "") return final(reading("unknown", say`the snapshot has no Service kube-dns or coredns in kube-system`));

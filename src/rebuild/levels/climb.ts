@@ -17,6 +17,7 @@ import {
   checkDns,
   checkJoin,
   checkObjects,
+  checkServices,
   checkToken,
   findDnsService,
 } from "./checks.ts";
@@ -44,7 +45,7 @@ export function startClimb(context: CheckContext, startedMs: number, untilMs: nu
   const found = new Map<Level, Checked & Pick<LevelResult, "afterMs">>();
   const failed = new Map<Level, Checked>();
   const readWorkloads = followWorkloads(context);
-  let workloads: Workloads = { stopped: [], runningSinceMs: [] };
+  let workloads: Workloads = { stopped: [], runningSinceMs: [], reduced: [] };
   const lastWorkloadMs = (): number => Math.round(Math.max(startedMs, ...workloads.runningSinceMs) - startedMs);
   const checks: Readonly<Record<Checkable, (context: CheckContext) => Promise<Checked>>> = {
     api: checkApi,
@@ -52,7 +53,7 @@ export function startClimb(context: CheckContext, startedMs: number, untilMs: nu
     controllers: checkControllers,
     join: checkJoin,
     token: checkToken,
-    dns: async () => blameNetwork(await checkDns(context), workloads, context),
+    dns: () => checkNetwork(context, workloads),
     workloads: async () => {
       workloads = await readWorkloads();
       return judgeWorkloads(workloads);
@@ -108,11 +109,16 @@ export function startClimb(context: CheckContext, startedMs: number, untilMs: nu
   };
 }
 
-/** DNS can't be judged while a workload that it needs can't be. */
-function blameNetwork(dns: Checked, { stopped }: Workloads, { copy }: CheckContext): Checked {
-  const servers = [...copy.original.workloads.values()].filter(({ pod }) => selects(findDnsService(copy), "kube-system", pod));
+/** Services and DNS can't be judged while a workload that they need can't be. DNS servers need Services in turn, so those come first. */
+async function checkNetwork(context: CheckContext, { stopped }: Workloads): Promise<Checked> {
+  const { copy } = context;
+  const unrouted = await checkServices(context);
+  const found = unrouted ?? (await checkDns(context));
+  const servers = [...copy.original.workloads.values()].filter(
+    ({ pod }) => unrouted === null && selects(findDnsService(copy), "kube-system", pod),
+  );
   const needed = [findNetworkPlugin(copy.original)?.name, "DaemonSet kube-system/kube-proxy", ...servers.map(({ name }) => name)];
   const [cause] = needed.flatMap((name) => stopped.filter((each) => each.name === name));
-  if (dns.answer !== "no" || cause === undefined) return dns;
+  if (found.answer !== "no" || cause === undefined) return found;
   return reading(cause.answer === "no" ? "no" : "unknown", say`${cause.name} did not run: ${findingText(cause)}`);
 }

@@ -1,77 +1,120 @@
-// Follows the original's workloads in the copy. One runs once a pod of it has stayed ready on a new node.
+// Follows the original's workloads in the copy. One runs once a pod of it has stayed ready on a new node, and none of its pods keeps crashing.
 import { findingText } from "../../core/backup/inspection.ts";
 import { reading } from "../../core/backup/rebuild.ts";
-import { getObjects, getString } from "../../core/kube/api-signs.ts";
-import { counted, say } from "../../text/say.ts";
+import { type AnyObject, getObjects, getString } from "../../core/kube/api-signs.ts";
+import { abbreviateList } from "../../text/lists.ts";
+import { counted, say, type Text } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { findCondition, isTrue, workloadName } from "../original.ts";
-import { findCause, findLostVolume } from "./causes.ts";
+import { findCondition, isTrue, type Workload, workloadName } from "../original.ts";
+import { findCause, findLostVolume, type Situation } from "./causes.ts";
 import { type CheckContext, type Checked, listNewNodes } from "./checks.ts";
 
-/** A crashing pod without a readiness probe is ready for a moment after each start. */
+/** A crashing pod without a readiness probe is ready for a while after each start. */
 const STEADY_MS = 15_000;
 
 export interface Workloads {
   readonly stopped: readonly (Checked & { readonly name: string })[];
   /** For each that runs, since when, on the monotonic clock. */
   readonly runningSinceMs: readonly number[];
+  /** Those that run with fewer ready pods than they had. */
+  readonly reduced: readonly Text[];
 }
 
-export function followWorkloads({ api, copy, ignore }: CheckContext): () => Promise<Workloads> {
-  const { original } = copy;
-  const readySinceMs = new Map<string, number>();
+export function followWorkloads(context: CheckContext, now: () => number = monoMs): () => Promise<Workloads> {
+  const { copy, ignore } = context;
+  const spells = new Map<string, number>();
+  const readySinceMs = (pod: AnyObject): number => {
+    const spell = [
+      getString(pod, "metadata", "uid"),
+      getString(findCondition(pod, "Ready"), "lastTransitionTime"),
+      countRestarts(pod),
+    ].join();
+    spells.set(spell, spells.get(spell) ?? now());
+    return spells.get(spell) ?? 0;
+  };
   return async () => {
-    const nodes = await listNewNodes(api, copy);
-    const places = new Set(["", ...nodes.map((node) => getString(node, "metadata", "name"))]);
-    const [firstNodeAt = ""] = nodes.map((node) => getString(node, "metadata", "creationTimestamp")).toSorted();
-    const events = (await api.list("/api/v1/events?fieldSelector=type=Warning"))
-      .filter((event) => getString(event, "lastTimestamp") >= firstNodeAt)
-      .toSorted((a, b) => getString(a, "lastTimestamp").localeCompare(getString(b, "lastTimestamp")));
-    const warnings = new Map(events.map((event) => [getString(event, "involvedObject", "uid"), getString(event, "message")]));
-    const pods = (await api.list("/api/v1/pods")).filter(
-      (pod) => places.has(getString(pod, "spec", "nodeName")) && getString(pod, "metadata", "deletionTimestamp") === "",
-    );
-    const byWorkload = groupBy(pods, workloadName);
-    const nowMs = monoMs();
-    const stopped: Workloads["stopped"][number][] = [];
-    const runningSinceMs: number[] = [];
-    for (const workload of original.workloads.values()) {
-      const own = byWorkload.get(workload.name) ?? [];
-      const spells = own
-        .filter((pod) => isTrue(pod, "Ready"))
-        .map((pod) => {
-          const restarts = getObjects(pod, "status", "containerStatuses").map((each) => Number(each["restartCount"]));
-          return `${getString(pod, "metadata", "uid")} ${getString(findCondition(pod, "Ready"), "lastTransitionTime")} ${restarts.join()}`;
-        });
-      for (const spell of spells) if (!readySinceMs.has(spell)) readySinceMs.set(spell, nowMs);
-      const sinceMs = Math.min(...spells.map((spell) => readySinceMs.get(spell) ?? nowMs));
-      const cause =
-        findLostVolume(workload, original) ??
-        (nowMs - sinceMs >= STEADY_MS ? null : findCause(workload, own, { original, nodes, warnings, hasMirror: copy.mirror !== null }));
-      if (cause === null) runningSinceMs.push(sinceMs);
-      else
-        stopped.push({
-          ...cause,
-          name: workload.name,
-          ...(isIgnored(workload.name, ignore) && { answer: "warning", isFinal: spells.length === 0 || cause.isFinal === true }),
-        });
+    const { pods, ...situation } = await readSituation(context);
+    const found = { stopped: [] as Workloads["stopped"][number][], runningSinceMs: [] as number[], reduced: [] as Text[] };
+    for (const workload of copy.original.workloads.values()) {
+      const { name, readyPods } = workload;
+      const own = pods.get(name) ?? [];
+      const steady = own.filter((pod) => isTrue(pod, "Ready") && now() - readySinceMs(pod) >= steadyAfterMs(pod));
+      // Pods that found no room say nothing about the backup, but one that was placed has to work.
+      const failing = own.filter((pod) => !steady.includes(pod) && getString(pod, "spec", "nodeName") !== "");
+      const lost = findLostVolume(workload, copy.original);
+      if (lost === null && steady.length > 0 && (failing.length === 0 || steady.length >= readyPods)) {
+        found.runningSinceMs.push(Math.min(...steady.map(readySinceMs)));
+        if (steady.length < readyPods && !name.startsWith("DaemonSet ")) found.reduced.push(`${name} ${steady.length}/${readyPods}`);
+        continue;
+      }
+      const cause = lost ?? excuseIfDownBefore(workload, findCause(workload, failing.length > 0 ? failing : own, situation));
+      const isFinal = cause.isFinal === true || !own.some((pod) => isTrue(pod, "Ready"));
+      found.stopped.push({
+        ...cause,
+        name,
+        ...((cause.answer === "warning" || isIgnored(name, ignore)) && { answer: "warning", isFinal }),
+      });
     }
     const order = ["no", "unknown", "warning"];
-    return { runningSinceMs, stopped: stopped.toSorted((a, b) => order.indexOf(a.answer) - order.indexOf(b.answer)) };
+    return { ...found, stopped: found.stopped.toSorted((a, b) => order.indexOf(a.answer) - order.indexOf(b.answer)) };
   };
+}
+
+async function readSituation({
+  api,
+  copy,
+}: CheckContext): Promise<Situation & { readonly pods: ReadonlyMap<string, readonly AnyObject[]> }> {
+  const nodes = await listNewNodes(api, copy);
+  const places = new Set(["", ...nodes.map((node) => getString(node, "metadata", "name"))]);
+  const [firstNodeAt = ""] = nodes.map((node) => getString(node, "metadata", "creationTimestamp")).toSorted();
+  const events = (await api.list("/api/v1/events?fieldSelector=type=Warning"))
+    .filter((event) => getString(event, "lastTimestamp") >= firstNodeAt)
+    .toSorted((a, b) => getString(a, "lastTimestamp").localeCompare(getString(b, "lastTimestamp")));
+  const warnings = new Map(events.map((event) => [getString(event, "involvedObject", "uid"), getString(event, "message")]));
+  const pods = (await api.list("/api/v1/pods")).filter(
+    (pod) => places.has(getString(pod, "spec", "nodeName")) && getString(pod, "metadata", "deletionTimestamp") === "",
+  );
+  return { original: copy.original, nodes, warnings, hasMirror: copy.mirror !== null, pods: groupBy(pods, workloadName) };
+}
+
+function countRestarts(pod: AnyObject): number {
+  return getObjects(pod, "status", "containerStatuses").reduce((sum, each) => sum + Number(each["restartCount"]), 0);
+}
+
+/** A container that has crashed must outlive its last run. */
+function steadyAfterMs(pod: AnyObject): number {
+  const lastRunsMs = getObjects(pod, "status", "containerStatuses").map((each) => {
+    const time = (field: string): number => Date.parse(getString(each, "lastState", "terminated", field));
+    // One that never started has the start time 1970.
+    return time("startedAt") > 0 ? time("finishedAt") - time("startedAt") : 0;
+  });
+  return STEADY_MS + Math.max(0, ...lastRunsMs);
+}
+
+function excuseIfDownBefore({ readyPods }: Workload, cause: Checked): Checked {
+  return readyPods > 0
+    ? cause
+    : reading("warning", say`${findingText({ ...cause, cure: null })}; it had no ready pod in the snapshot either`);
 }
 
 function isIgnored(name: string, ignore: readonly string[]): boolean {
   return ignore.includes(name) || ignore.includes(name.replace(/^\S+ (.*)\/.*/, "Namespace $1"));
 }
 
-export function judgeWorkloads({ stopped, runningSinceMs: { length: running } }: Workloads): Checked {
+export function judgeWorkloads({ stopped, reduced, runningSinceMs: { length: running } }: Workloads): Checked {
   const [worst] = stopped;
-  const isFinal = stopped.every((each) => each.isFinal === true);
   if (running === 0 && (worst === undefined || worst.answer === "warning"))
     return reading("unknown", say`no workload of the snapshot was seen to run`);
-  if (worst === undefined) return { ...reading("yes", say`each workload has a pod that stayed ready (${running})`), isFinal };
-  const note = say`${counted(stopped.length, "workload")} did not run, such as ${worst.name}: ${findingText({ ...worst, cure: null })}`;
-  return { ...reading(worst.answer, note), isFinal };
+  const note =
+    worst === undefined
+      ? say`each workload has a pod that stayed ready (${running})`
+      : say`${counted(stopped.length, "workload")} did not come back, such as ${worst.name}: ${findingText({ ...worst, cure: null })}`;
+  return {
+    ...reading(
+      worst?.answer ?? "yes",
+      reduced.length === 0 ? note : say`${note}; these have fewer ready pods than before: ${abbreviateList(reduced, 10)}`,
+    ),
+    isFinal: stopped.every((each) => each.isFinal === true),
+  };
 }

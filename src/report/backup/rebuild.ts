@@ -32,7 +32,7 @@ export function rebuildViews({ steps }: Pick<RunRecord, "steps">, maxWorkloads?:
     if (rebuild === undefined) return [];
     const stopped = rebuild.stopped
       .slice(0, maxWorkloads)
-      .map((each) => ({ ...toRow(each.name, each), ...(each.answer === "no" && { result: say`did not run` }) }));
+      .map((each) => ({ ...toRow(each.name, each), ...(each.answer === "no" && { result: say`did not come back` }) }));
     const more = stopped.length === 0 ? 0 : rebuild.workloads.total - rebuild.workloads.running - stopped.length;
     const facts: RebuildView["facts"] = [
       ...(more > 0 ? [[say`Not listed`, say`${counted(more, "workload")}`] as const] : []),

@@ -65,7 +65,12 @@ export async function followBuild(following: Following, proveBuild: ProveBuild, 
     problem === null || !progress.isFinished
       ? judge(following, progress, problem === null, problem?.why ?? null)
       : ({ result: problem.isFailure ? "failed" : "untested", at: null, why: problem.why } as const);
-  return { step: following.id, netFired: false, ...verdict, ...recordField("because", why) };
+  return {
+    step: following.id,
+    netFired: false,
+    ...verdict,
+    ...recordField("because", progress.failure === null ? why : say`${why}; to see its output, run it by hand in a copy made with --keep`),
+  };
 }
 
 type Health = Pick<HealthWatch, "ready" | "wasJustHealthy">;

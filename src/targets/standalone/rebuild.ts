@@ -75,7 +75,7 @@ export function openRebuilder(options: RebuildOptions, where: Omit<Place, "conne
         return own === undefined ? { did: "nothing: no node was made" } : await buildCopy(op, own, signal).catch(forget);
       },
       describe: (op) =>
-        op.op === "rebuild.prepare" ? `${backups.describe(asRehearsal(op))}; ${describeNodes(op, place)}` : describeRest(op),
+        op.op === "rebuild.prepare" ? `${describeNodes(op, place)}; before that, ${backups.describe(asRehearsal(op))}` : describeRest(op),
       needs: (op) => (op.op === "rebuild.prepare" ? [...backups.needs(asRehearsal(op), []), ...nodeNeeds(op, place)] : []),
     },
     machines: {

@@ -21,7 +21,7 @@ export function backupVerdictSection(record: RunRecord): Markup | null {
 export function rebuildSection(record: RunRecord): Markup | null {
   const body = rebuildViews(record).flatMap((view) => [
     rebuildTable(say`Levels`, LEVEL_COLUMNS, view.levels),
-    view.stopped.length > 0 && rebuildTable(say`Workloads that did not run`, WORKLOAD_COLUMNS, view.stopped),
+    view.stopped.length > 0 && rebuildTable(say`Workloads that did not come back`, WORKLOAD_COLUMNS, view.stopped),
     facts(view.facts),
   ]);
   return body.length === 0 ? null : section("rebuild", say`Does a cluster run from it?`, body);

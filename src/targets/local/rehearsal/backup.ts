@@ -21,7 +21,7 @@ import { monoMs, wallNow } from "../../../util/clock.ts";
 import type { Env } from "../../../util/files/user-folders.ts";
 import { type ReadContents, readContents } from "./contents.ts";
 import { countAmounts, judgeServed } from "./findings.ts";
-import { judgeKit } from "./kit.ts";
+import { judgeKit, judgeLockedSecrets } from "./kit.ts";
 import { type OnObject } from "./objects.ts";
 import { readStoredCluster, type StoredCluster } from "./stored.ts";
 
@@ -172,7 +172,14 @@ async function readSnapshotContents(
     startedMs,
     onObject: context.onObject,
   };
-  return { stored, ofKit, contents: await readContents(member, options, signal) };
+  const contents = await readContents(member, options, signal);
+  // k3s keeps that key inside the snapshot.
+  const needsKey = op.kit !== undefined && stored.bootstrapKeys.length === 0;
+  return {
+    stored,
+    contents,
+    ofKit: [...ofKit, ...(needsKey ? judgeLockedSecrets(contents.kubernetes, op.encryptionConfig !== null) : [])],
+  };
 }
 
 async function judgeVerification({ steps, keys, revision }: SnapshotReport, snapshot: string, tools: EtcdTools): Promise<BackupFinding> {

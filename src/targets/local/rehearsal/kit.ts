@@ -2,6 +2,7 @@
 
 import { checkKit } from "../../../backups/kit.ts";
 import { openDatabase } from "../../../clients/etcd/database.ts";
+import { type BackupContents } from "../../../core/backup/evidence.ts";
 import { type BackupFinding, finding } from "../../../core/backup/inspection.ts";
 import type { ScratchMember } from "../../../operations/etcd/scratch/member.ts";
 import { say } from "../../../text/say.ts";
@@ -49,4 +50,21 @@ async function readTokens(file: string, secrets: string, signal: AbortSignal): P
     if (token !== undefined && tokens.push(token) === MAX_TOKENS) break;
   }
   return tokens;
+}
+
+/** Keys that fit are not enough if the Secrets stay locked. */
+export function judgeLockedSecrets(contents: BackupContents | null, hasConfig: boolean): readonly BackupFinding[] {
+  if (contents?.encryptedWith == null || contents.certificates !== null) return [];
+  const isWrong =
+    hasConfig &&
+    contents.encryptedWith !== "kms" &&
+    contents.unreadable.some(({ why }) => /decrypt|transform|no matching|padding/i.test(why));
+  return [
+    finding(
+      "opens",
+      isWrong ? "no" : "unknown",
+      say`the kit did not decrypt the Secrets`,
+      say`put the encryption configuration from the time of the snapshot into it`,
+    ),
+  ];
 }
