@@ -32,6 +32,8 @@ export interface Original extends ClusterSetup {
   /** The newest stored token of a service account. It never leaves this process, except to the copy. */
   token: { readonly value: string; readonly createdAt: string } | null;
   podCount: number;
+  /** A network plugin that can send packets past the seal's filter: by an eBPF redirect, or by a device of the pod's own. */
+  bypass: string | null;
 }
 
 /** Objects that leave with the old nodes. */
@@ -41,7 +43,7 @@ const NODE_SECRETS = /^kube-system\/(bootstrap-token-|kubeadm-certs$|.*\.node-pa
 
 export function emptyOriginal(): Original {
   const maps = { settings: new Map(), objects: new Map(), workloads: new Map(), volumes: new Map(), services: new Map() };
-  return { nodes: [], staticPods: [], ...maps, token: null, podCount: 0 };
+  return { nodes: [], staticPods: [], ...maps, token: null, podCount: 0, bypass: null };
 }
 
 export function recordObject(original: Original, { kind, path, object, isDerived }: Sighting): void {
@@ -53,11 +55,24 @@ export function recordObject(original: Original, { kind, path, object, isDerived
   else if (kind === "persistentvolumes") original.volumes.set(qualifiedName(getPath(object, "spec", "claimRef")), object);
   else if (kind === "configmaps" && /^kube-system\/kube(adm|let)-config$/.test(name))
     original.settings.set(getString(object, "metadata", "name"), object);
+  original.bypass ??= findBypass(kind, object);
   const mayGo = getObjects(object, "metadata", "ownerReferences").length > 0 || getString(object, "metadata", "deletionTimestamp") !== "";
   if (isDerived || mayGo || NODE_KINDS.test(kind) || NODE_SECRETS.test(name)) return;
   const known = original.objects.get(kind) ?? { path, names: new Map<string, string>() };
   known.names.set(getString(object, "metadata", "uid"), name);
   original.objects.set(kind, known);
+}
+
+function findBypass(kind: string, object: AnyObject): string | null {
+  if (kind.endsWith(".cilium.io")) return "Cilium";
+  const containers = kind === "pods" ? podContainers(object) : [];
+  const setsBpf = containers.some((each) =>
+    getObjects(each, "env").some(({ name, value }) => name === "FELIX_BPFENABLED" && value !== "false"),
+  );
+  if (setsBpf || getPath(object, "spec", "bpfEnabled") === true || getPath(object, "spec", "calicoNetwork", "linuxDataplane") === "BPF")
+    return "Calico eBPF";
+  const settings = [getString(object, "spec", "config"), ...containers.map((each) => getString(each, "image"))];
+  return /cilium|loxilb|sriov|host-device|calicovpp/.exec(settings.join())?.[0] ?? null;
 }
 
 function recordPod(original: Original, pod: AnyObject): void {

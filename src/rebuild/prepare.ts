@@ -1,5 +1,5 @@
 // Goes from a backup that was read to sealed nodes that hold it. Whatever reading can tell stops the rebuild before a node is made.
-import { stat } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import { KIT_TOKEN, openKit } from "../backups/kit-folder.ts";
 import { type BackupFinding, finding } from "../core/backup/inspection.ts";
 import { NEW_NODES, type Reading, reading } from "../core/backup/rebuild.ts";
@@ -25,6 +25,8 @@ const MAX_PODS = 5000;
 /** An estimate for one node: an idle control plane, and its caches of the decoded objects. */
 export const NODE_BYTES: number = 1024 ** 3;
 const BYTES_PER_STORED_BYTE = 4;
+/** All containers share this limit. Source: kind's known issues. */
+const MIN_WATCHERS = 512;
 
 export interface Inputs extends KitMatch {
   readonly original: Original;
@@ -76,6 +78,16 @@ export function requireRebuildable({ original, distribution, placed, missing, ki
     throw createError("TARGET_LACKS_CAPABILITY", say`${joinTexts(problems, ";")}`, say`rehearse this backup without --rebuild`);
 }
 
+/** Applies where the nodes have a gateway, so that their filter is the only barrier. Source: Linux include/linux/netfilter_netdev.h. */
+export function requireFilterable({ bypass }: Original): void {
+  if (bypass !== null)
+    throw createError(
+      "GUARD_REFUSED",
+      say`${bypass} can send packets past the nodes' filter`,
+      say`rebuild in containers, with --images in place of --mirror`,
+    );
+}
+
 export async function prepareCopy(
   op: OpOf<"rebuild.prepare">,
   inputs: Inputs & { readonly snapshot: string; readonly tools: EtcdTools },
@@ -84,6 +96,7 @@ export async function prepareCopy(
 ): Promise<Copy> {
   const { original, distribution, placed, kit, snapshot, tools } = inputs;
   requireRebuildable(inputs);
+  if (place.spares !== null || op.mirror !== undefined) requireFilterable(original);
   if (distribution.procedures.needsEtcdutl && (tools.etcdutl === null || !tools.can.bumpRevision))
     throw createError(
       "TOOL_MISSING",
@@ -112,7 +125,7 @@ export async function prepareCopy(
   const leftOut = op.wholeKit ? [] : [...new Set(distribution.blueprint.leftOut)];
   const differences = [
     leftOut.length > 0 && say`these settings were left out: ${joinTexts(leftOut)}`,
-    standIns.length > 0 && say`the node image's own versions stood in for ${joinTexts(standIns)}`,
+    standIns.length > 0 && say`other versions stood in for ${joinTexts(standIns)}`,
     staticPods.length > 0 &&
       say`these static pods were not checked: ${abbreviateList(staticPods.map((pod) => getString(pod, "metadata", "name")))}`,
   ].flatMap((note) => (note === false ? [] : [reading("warning", note)]));
@@ -133,6 +146,9 @@ async function openNodes(op: OpOf<"rebuild.prepare">, stock: Stock, place: Place
   }
   const memoryBytes = await readFreeMemory(signal);
   requireMemory(memoryBytes, neededBytes);
+  const watchers = Number(await readFile("/proc/sys/fs/inotify/max_user_instances", "utf8").catch(() => MIN_WATCHERS));
+  if (watchers < MIN_WATCHERS)
+    reportProgress(say`pods may fail with "too many open files"; run: ${`sysctl fs.inotify.max_user_instances=${MIN_WATCHERS}`}`);
   const image = await findNodeImage(op.nodeImage, distribution, signal);
   const taken = [...nodeAddresses(original.nodes), ...distribution.blueprint.networks, mirror?.address ?? ""];
   const oldNames = new Set(original.nodes.map((node) => getString(node, "metadata", "name")));

@@ -16,7 +16,7 @@ import { matchKit } from "./kit-files.ts";
 import type { CheckContext } from "./levels/checks.ts";
 import { followWorkloads, judgeWorkloads } from "./levels/workloads.ts";
 import { emptyOriginal, findDistribution, recordObject } from "./original.ts";
-import { requireMemory, requireRebuildable } from "./prepare.ts";
+import { requireFilterable, requireMemory, requireRebuildable } from "./prepare.ts";
 import { planProcedure, writeRunbook } from "./procedure.ts";
 import { findSpareProblems } from "./site/spares.ts";
 
@@ -74,6 +74,12 @@ describe("the kit", () => {
     expect(missing.map(({ path }) => path)).toEqual(["/etc/site/ca.crt", "/etc/site/pods.yaml"]);
   });
 
+  test.each([["audit-policy-file=/a"], ["--audit-policy-file=/a"], ["--audit-policy-file", "/a"]])("needs k3s's %s", async (...words) => {
+    const args = JSON.stringify(["server", "--kube-apiserver-arg", ...words, "--cluster-init"]);
+    const { blueprint } = await findDistribution(originalOf({ nodes: [node("old", "v1.35.1+k3s1", { "k3s.io/node-args": args })] }));
+    expect([blueprint.files[1]?.path, blueprint.leftOut]).toEqual(["/a", []]);
+  });
+
   test("is packed so that tar and Firedrill read it, and a cut archive is refused", async () => {
     const dir = mkdtempSync(join(tmpdir(), "kit-"));
     onTestFinished(() => rmSync(dir, { recursive: true }));
@@ -90,7 +96,7 @@ describe("the procedure", () => {
   test("leaves out secrets and old addresses, repoints the network plugin, and passes the journal unchanged", async () => {
     const cilium = pod("DaemonSet", "cilium", { containers: [{ env: [{ name: "KUBERNETES_SERVICE_HOST", value: "api.shop.test" }] }] });
     const { original, distribution, placed } = await kubeadm(
-      ["--hook=https://a:hunter2@b", "--external-hostname=10.0.0.5", "--v=3"],
+      ["--hook=https://a:hunter2@b", "--external-hostname=10.0.0.5", "--kubelet-certificate-authority=/etc/kubernetes/pki/ca.crt"],
       undefined,
       [cilium],
     );
@@ -98,6 +104,7 @@ describe("the procedure", () => {
     expect(text).not.toMatch(/hunter2|10\.0\.0\.5/);
     expect(text).toContain("left out: `apiServer --hook`, `apiServer --external-hostname`.");
     expect(text).toContain('set env daemonset/cilium KUBERNETES_SERVICE_HOST="$API_ADDRESS"');
+    expect(text).toContain("kubelet-certificate-authority");
     expect(redact(text)).toBe(text);
   });
 
@@ -132,6 +139,14 @@ describe("before a node is made", () => {
     const pods = Array.from({ length: 29_999 }, (_each, index) => pod("StatefulSet", `s${index}`));
     const inputs = await kubeadm(["--encryption-provider-config=/site/e.yaml"], kitOf(KEYS, { "e.yaml": "providers:\n- kms: {}" }), pods);
     expect(() => requireRebuildable(inputs)).toThrow(/key service.*30.000 pods/);
+  });
+
+  test.each([
+    ["ciliumnodes.cilium.io", {}],
+    ["felixconfigurations.crd.projectcalico.org", { spec: { bpfEnabled: true } }],
+    ["pods", pod("DaemonSet", "agent", { containers: [{ image: "mirror.test/cilium/cilium:v1" }] })],
+  ])("a plugin that goes past the filter is found in %s", (kind, object) => {
+    expect(() => requireFilterable(originalOf({ [kind]: [object] }))).toThrow("past the nodes' filter");
   });
 
   test("too little memory and another distribution are refused", async () => {

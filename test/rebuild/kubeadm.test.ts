@@ -148,8 +148,12 @@ describe("a lost kubeadm cluster", needs(whyNoBed), () => {
     expect((await cli.run(["recover"])).code).toBe(0);
   });
 
-  test("a runbook that removes the seal ends the run", async () => {
-    const { code, stdout } = await rebuild("--keep", "--runbook", cli.file("flush.md", "## Reset\n\n```sh\nnft flush ruleset\n```\n"));
+  test("a runbook that removes the seal ends the run, even if a kubelet's start has put it back", async () => {
+    const { code, stdout } = await rebuild(
+      "--keep",
+      "--runbook",
+      cli.file("flush.md", "## Reset\n\n```sh\nnft flush ruleset\nsh /var/lib/firedrill-rebuild/reseal.sh\n```\n"),
+    );
     expect(code, stdout).toBe(5);
     expect(cli.record().reasons[0]).toContain("removed or changed the seal of new-cp-1");
     expect(await leftovers()).toBe("");
@@ -173,6 +177,8 @@ describe("a lost kubeadm cluster", needs(whyNoBed), () => {
     const { code, stdout } = await rebuild("--keep", ...spares.flags);
     expect(code, stdout).toBe(0);
     await expectSealedShop("spare-server-1", "/etc/kubernetes/admin.conf", outside);
+    // A virtual address, as kube-vip leaves it.
+    await sh("docker exec spare-server-1 ip address add 198.18.9.9/32 dev eth0");
     await sh("docker exec spare-server-3 touch /var/lib/firedrill-rebuild/lease");
     await expect.poll(() => sh("docker exec spare-server-3 ls /var/lib"), PATIENTLY).not.toContain("firedrill-rebuild");
     const swept = await cli.run(["recover", "--target", "standalone:dr", "--sweep"]);

@@ -49,7 +49,7 @@ export interface Blueprint {
   readonly leftOut: readonly string[];
   /** Why this cluster can't be rebuilt; null if it can. */
   readonly obstacle: Text | null;
-  /** Arguments of `fit_container`, before the images of the original's system pods. */
+  /** Arguments of `fit_container`, before two lists of images: Kubernetes' own, and all. */
   readonly fitArguments: readonly string[];
   /** The steps until the API serves, and those that join the other nodes once the old ones are gone. */
   readonly steps: (files: readonly PlacedFile[]) => Readonly<Record<"restore" | "join", readonly RebuildStep[]>>;

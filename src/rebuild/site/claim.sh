@@ -15,7 +15,9 @@ for path in "$@"; do [ -e "$path" ] || echo "$path"; done >keys
 printf '%s\n' "$wipe" >wipe.sh
 sh wipe.sh list >before
 ls /sys/class/net >links
+sh wipe.sh addresses >addresses
+nft list tables >tables
 ip -4 route show >routes
 iptables-save >iptables 2>/dev/null || true
 echo "$tag" >tag
-sync tag before wipe.sh keys
+sync tag before wipe.sh keys links routes addresses tables iptables

@@ -18,6 +18,8 @@ import { type NewNode, onEach } from "./site.ts";
 
 const LABEL = "firedrill.dev/rebuild";
 const BOOT = readScript(import.meta.url, "boot.sh");
+/** The first images of these releases lack nft, or don't read mirrors. */
+const PUBLISHED_PATCH: Readonly<Record<string, number>> = { "1.29": 14, "1.30": 13, "1.31": 9, "1.32": 5 };
 const START_MS = 180_000;
 const PULL_MS = 600_000;
 const PROXY_VARIABLES = ["HTTP_PROXY", "HTTPS_PROXY", "ALL_PROXY", "http_proxy", "https_proxy", "all_proxy"];
@@ -49,7 +51,7 @@ export async function findNodeImage(
     if (stdout.trim() !== "") return stdout.trim().split("\n")[0] ?? "";
   }
   let stderr = "";
-  for (const image of new Set([wanted, given ?? `${repository}:v${release}.0`])) {
+  for (const image of new Set([wanted, given ?? `${repository}:v${release}.${PUBLISHED_PATCH[release] ?? 0}`])) {
     reportProgress(say`pulling ${image}`);
     const pulled = await docker(["pull", "--quiet", image], { timeoutMs: PULL_MS }, signal);
     if (pulled.exitCode === 0) return image;
@@ -96,7 +98,7 @@ export async function startContainers(request: ContainerRequest, signal: AbortSi
       ["--tmpfs", "/tmp", "--tmpfs", "/run", "--volume", "/var", "--volume", "/lib/modules:/lib/modules:ro", image],
     ];
     await dockerOrThrow(args.flat(), { timeoutMs: START_MS }, signal);
-    // A shell that is opened while the entry point still arranges the control groups would get in its way.
+    // With cgroup v2, a shell that is opened earlier stays in the root group, and no kubelet starts.
     await waitForInit(node.access.node, signal);
     await runScript(node, BOOT, [resolver], { timeoutMs: START_MS, what: say`waiting for systemd` }, signal);
   });
@@ -105,9 +107,14 @@ export async function startContainers(request: ContainerRequest, signal: AbortSi
 
 async function waitForInit(container: string, signal: AbortSignal): Promise<void> {
   using limit = deadline(say`waiting for systemd`, START_MS, signal);
-  const hasInit = async (): Promise<true | undefined> =>
-    /systemd/.test((await dockerOrThrow(["top", container, "-o", "pid,comm"], {}, signal)).stdout.replace("systemd-machine", "")) ||
-    undefined;
+  const hasInit = async (): Promise<true | undefined> => {
+    // Unlike its log, this fails once the container has exited.
+    await dockerOrThrow(["top", container], {}, signal);
+    return (
+      /Reached target .*Multi-User System|detected cgroup v1/.test((await dockerOrThrow(["logs", container], {}, signal)).stdout) ||
+      undefined
+    );
+  };
   await poll(hasInit, { everyMs: 200, signal: limit.signal });
 }
 

@@ -8,10 +8,10 @@ cd __FOLDER__
 # $1 is the node's address. Prints the hardware address that it belongs to.
 print_mac() { cat "/sys/class/net/$(ip -o -4 address show to "$1" | awk '{ print $2; exit }')/address"; }
 
-# $1 holds rules for what may leave besides ARP.
+# $1 holds rules for what may leave besides ARP. Calico's tunl0 is filtered where its outer packets leave.
 seal() {
   own=$(ip -o -4 address show scope global | awk '{ sub("/.*", "", $4); print $4 }' | paste -sd,)
-  devices=$(ip -o link show | awk -F': ' '$2 != "lo" { sub("@.*", "", $2); print "\"" $2 "\"" }' | paste -sd,)
+  devices=$(ip -o link show | awk -F': ' '$2 != "lo" && $2 !~ /^tunl0@/ { sub("@.*", "", $2); print "\"" $2 "\"" }' | paste -sd,)
   cat >seal.nft <<EOF
 table netdev firedrill_seal
 delete table netdev firedrill_seal
@@ -48,9 +48,14 @@ arm_unseal() { systemd-run -q --collect --unit firedrill-unseal --on-active 90 n
 # From here on, no kubelet starts unless the seal is loaded, also after a reboot.
 keep_seal() {
   systemctl stop firedrill-unseal.timer 2>/dev/null || true
+  cat >reseal.sh <<'EOF'
+cd __FOLDER__ || exit 1
+for card in /sys/class/net/*; do [ ! -e "$card/device" ] || grep -qF "\"${card##*/}\"" seal.nft || { touch seal.broken; exit 1; }; done
+[ "$(nft list table netdev firedrill_seal 2>&1)" = "$(cat seal.loaded)" ] || { touch seal.broken; nft -f seal.nft; }
+EOF
   for unit in kubelet k3s k3s-agent; do
     mkdir -p "/etc/systemd/system/$unit.service.d"
-    printf '[Service]\nExecStartPre=%s -f __FOLDER__/seal.nft\n' "$(command -v nft)" >"/etc/systemd/system/$unit.service.d/firedrill-seal.conf"
+    printf '[Service]\nExecStartPre=/bin/sh __FOLDER__/reseal.sh\n' >"/etc/systemd/system/$unit.service.d/firedrill-seal.conf"
   done
   systemctl daemon-reload
 }
@@ -81,6 +86,6 @@ count_stopped_lookups() {
 }
 
 check_seal() {
-  [ "$(nft list table netdev firedrill_seal 2>&1)" != "$(cat seal.loaded)" ] || { echo intact; return; }
-  nft -f seal.nft
+  sh reseal.sh || true
+  [ -e seal.broken ] || echo intact
 }

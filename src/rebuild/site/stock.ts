@@ -4,13 +4,13 @@ import { realpath } from "node:fs/promises";
 import { basename, dirname } from "node:path";
 import { NODE_FOLDER, NODE_SNAPSHOT } from "../../core/backup/rebuild.ts";
 import { createError } from "../../core/errors.ts";
-import { getString } from "../../core/kube/api-signs.ts";
+import { type AnyObject, getString } from "../../core/kube/api-signs.ts";
 import { runScript } from "../../nodes/access/run-script.ts";
 import type { PlacedFile } from "../../nodes/layouts/blueprint.ts";
 import { minorVersion } from "../../system/assets/etcd-probe.ts";
 import { readScript } from "../../system/read-script.ts";
 import { type Message, say } from "../../text/say.ts";
-import { type Distribution, type Original, podContainers } from "../original.ts";
+import { type Distribution, type Original, podContainers, workloadName } from "../original.ts";
 import type { Mirror } from "./seal.ts";
 import { exportVariables, type NewNode, onEach, type Site } from "./site.ts";
 
@@ -116,9 +116,7 @@ async function stockImages(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const pods = [...original.staticPods, ...[...original.workloads.values()].map(({ pod }) => pod)];
-  const images = [...new Set(pods.flatMap(podContainers).map((container) => getString(container, "image")))].filter((image) =>
-    /^\w[\w./:@-]*$/.test(image),
-  );
+  const images = listImages(pods);
   for (const archive of archives) {
     await node.access.sendFile(archive, `${NODE_FOLDER}/images.tar`, signal);
     await callNodeFunction(
@@ -135,6 +133,13 @@ async function stockImages(
     await callNodeFunction(node, distribution, ["use_mirror", mirror.url, ...registries], say`setting the mirror`, signal);
   }
   if (node.sshPort !== null) return [];
-  const argv = ["fit_container", ...distribution.blueprint.fitArguments, ...images];
+  const system = listImages(pods.filter((pod) => /^(Node kube-system\/|\w+ kube-system\/(kube-proxy|coredns)$)/.test(workloadName(pod))));
+  const argv = ["fit_container", ...distribution.blueprint.fitArguments, system.join("\n"), images.join("\n")];
   return (await callNodeFunction(node, distribution, argv, say`adapting Kubernetes to a container`, signal)).split("\n").filter(Boolean);
+}
+
+function listImages(pods: readonly AnyObject[]): readonly string[] {
+  return [...new Set(pods.flatMap(podContainers).map((container) => getString(container, "image")))].filter((image) =>
+    /^\w[\w./:@-]*$/.test(image),
+  );
 }

@@ -1,4 +1,4 @@
-# Deletes a copy from its node: keys, processes, files, and the seal last. With "keys", only the keys; "list" prints the files that it would consider.
+# Deletes a copy from its node: keys, processes, files, and the seal last. With "keys", only the keys; "list" and "addresses" print what the node has.
 # With "due", it acts only once the lease has ended. It is appended to the distribution's node functions.
 # shellcheck shell=sh
 
@@ -11,6 +11,9 @@ list_files() { find $folders -xdev 2>/dev/null | sort; }
 list_new() { list_files | comm -13 before -; }
 list_pods() { grep -ls kubepods /proc/[0-9]*/cgroup | cut -d/ -f3; }
 list_mounts() { findmnt -rn -o TARGET | grep -E '^(/var/lib/kubelet/|/run/k3s/|/run/netns/cni-|/var/lib/rancher/k3s/agent/containerd/)' | sort -r; }
+list_addresses() { ip -o address show scope global | awk '{ print $4, "dev", $2 }'; }
+# A new IPv6 address that the machine formed by itself is none of the copy's.
+list_new_addresses() { ip -o address show scope global | grep -vE 'inet6.* (temporary|mngtmpaddr)' | awk '{ print $4, "dev", $2 }' | grep -vxFf addresses; }
 shred_keys() {
   { cat keys; find kit join api -type f; list_new | grep -E '^/etc/(kubernetes|rancher)/|^/var/lib/rancher/k3s/server/(tls/|cred/|token)'; } 2>/dev/null |
     while IFS= read -r file; do [ ! -f "$file" ] || [ -L "$file" ] || shred -u -n 1 "$file"; done
@@ -19,6 +22,7 @@ shred_keys() {
 
 case ${1:-} in
 list) list_files; exit 0 ;;
+addresses) list_addresses; exit 0 ;;
 keys) shred_keys; exit 0 ;;
 due) [ "$(stat -c %Y lease)" -lt "$(date +%s)" ] || exit 0 ;;
 esac
@@ -26,6 +30,7 @@ esac
 exec 9<wipe.sh
 flock 9
 [ -e tag ] || exit 0
+sort -c before || exit 1
 # A step of the procedure may have outlived its runner.
 grep -lsz '^JOIN_FILE=__FOLDER__/join$' /proc/[0-9]*/environ | cut -d/ -f3 | xargs -r kill -KILL 2>/dev/null
 shred_keys
@@ -40,6 +45,10 @@ if [ -n "$(list_pods)$(list_mounts)" ] || systemctl is-active -q kubelet k3s k3s
 fi
 list_new | tr '\n' '\0' | xargs -0 -r rm -rf --one-file-system || exit 1
 for link in /sys/class/net/*; do grep -qxF "${link##*/}" links || ip link delete "${link##*/}" 2>/dev/null; done
+# A killed kube-vip or keepalived leaves production's virtual address behind, and the machine would answer for it.
+list_new_addresses | xargs -r -L 1 ip address delete 2>/dev/null
+[ -z "$(list_new_addresses)" ] || { echo "this machine stays sealed, because it still has $(list_new_addresses)" >&2; exit 1; }
+nft list tables | grep -vxFf tables | grep -E 'kube-proxy|calico|flannel' | xargs -r -L 1 nft delete
 # shellcheck disable=SC2086 # The words of a route.
 ip -4 route show | grep -vxFf routes | grep -vE '^default|proto (kernel|dhcp)' | while read -r route; do ip route delete $route 2>/dev/null; done
 { for table in filter nat mangle raw; do printf '*%s\nCOMMIT\n' "$table"; done; cat iptables; } | iptables-restore 2>/dev/null

@@ -22,6 +22,8 @@ fit_container() { [ "$(echo "$1" | cut -d. -f2)" -lt 35 ] || add_setting 'kubele
 fit_cluster() { :; }
 
 stop_cluster() {
-  systemctl kill --signal KILL k3s
-  systemctl disable --now k3s
+  for unit in k3s k3s-agent; do
+    systemctl kill --signal KILL "$unit"
+    systemctl disable --now "$unit"
+  done
 }

@@ -35,6 +35,7 @@ function blueprint({ nodes }: ClusterSetup, dataDir: string): Blueprint {
   const server = nodes.find((node) => getPath(node, "metadata", "labels", "node-role.kubernetes.io/control-plane") !== undefined);
   // The annotation includes the configuration files, with secrets masked.
   const all = parseFlags([parseJson(getString(server, "metadata", "annotations", "k3s.io/node-args"))].flat());
+  const variables = getString(server, "metadata", "annotations", "k3s.io/node-env").match(/K3S_\w+(?=":)/g) ?? [];
   const oldAddresses = new Set(nodeAddresses(nodes));
   const flags = all.filter(
     (flag) =>
@@ -67,7 +68,10 @@ function blueprint({ nodes }: ClusterSetup, dataDir: string): Blueprint {
     networks,
     dnsDomain: values("cluster-domain").at(-1) ?? "cluster.local",
     apiHosts: values("tls-san"),
-    leftOut: all.filter((flag) => !flags.includes(flag) && !REPLACED_FLAG.test(flag.name)).map(({ name }) => `--${name}`),
+    leftOut: [
+      ...all.filter((flag) => !flags.includes(flag) && !REPLACED_FLAG.test(flag.name)).map(({ name }) => `--${name}`),
+      ...variables.filter((name) => !/^K3S_(TOKEN|URL|DATA_DIR|NODE_NAME)/.test(name)),
+    ],
     obstacle:
       server === undefined
         ? say`no server of this cluster is a node, so its settings are not on record`

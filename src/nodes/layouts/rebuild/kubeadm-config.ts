@@ -14,6 +14,8 @@ const MACHINE_FLAG = /^(advertise-address|bind-address|secure-port|etcd-(servers
 const ETCD_MACHINE_FLAG = /^(name$|initial-|listen-|advertise-)|-(file|dir)$/;
 const GENERATED_FILE =
   /^\/etc\/kubernetes\/((controller-manager|scheduler)\.conf|pki\/(ca|sa|apiserver(-kubelet-client)?|front-proxy-(ca|client))\.(crt|key|pub))$/;
+const GENERATED_FLAG =
+  /kubeconfig$|^((requestheader-)?client-ca|root-ca|kubelet-client|proxy-client|service-account|tls-(cert|private)|cluster-signing-(cert|key))-/;
 const DEFAULT_FLAG =
   /^((allow-privileged|enable-bootstrap-token-auth|leader-elect|use-service-account-credentials)=true|authorization-mode=Node,RBAC|enable-admission-plugins=NodeRestriction|kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname|controllers=\*,bootstrapsigner,tokencleaner|requestheader-[\w-]+=(front-proxy-client|X-Remote-(Extra-|Group|User)))$/;
 const DEFAULT_VOLUME = /^(ca-certs|k8s-certs|kubeconfig|flexvolume-dir|etc-pki.*|.*ca-certificates)$/;
@@ -51,12 +53,19 @@ export function deriveConfig({ settings, staticPods, nodes }: ClusterSetup): Kub
       value: toDefaultPki(value),
     }));
     const custom = all.filter(
-      ({ name, value }) => !MACHINE_FLAG.test(name) && !GENERATED_FILE.test(value) && !DEFAULT_FLAG.test(`${name}=${value}`),
+      ({ name, value }) =>
+        !MACHINE_FLAG.test(name) && !(GENERATED_FILE.test(value) && GENERATED_FLAG.test(name)) && !DEFAULT_FLAG.test(`${name}=${value}`),
     );
     // A flag that is given twice replaces kubeadm's own value too.
     const flags = all.filter((flag) => custom.some(({ name }) => name === flag.name));
     const extraVolumes = pod === undefined ? getObjects(original[field], "extraVolumes") : podVolumes(pod);
-    files.push(...findFlagFiles(program, custom, (path) => toHostPath(path, extraVolumes)));
+    files.push(
+      ...findFlagFiles(
+        program,
+        custom.filter(({ value }) => !GENERATED_FILE.test(value)),
+        (path) => toHostPath(path, extraVolumes),
+      ),
+    );
     cluster[field] = { ...withFlags(field, original[field], flags), extraVolumes };
   }
   const etcd = getPath(original, "etcd", "local");

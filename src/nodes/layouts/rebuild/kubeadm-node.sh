@@ -3,7 +3,7 @@
 
 print_version() { command -v kubelet >/dev/null && command -v kubectl >/dev/null && kubeadm version -o short; }
 
-load_images() { systemctl start containerd && gzip -dcf "$1" | ctr -n k8s.io images import --digests - >/dev/null; }
+load_images() { systemctl start containerd && gzip -dcf "$1" | ctr -n k8s.io images import - >/dev/null; }
 
 use_mirror() {
   url=$1
@@ -17,11 +17,11 @@ use_mirror() {
 
 # Flags override the cluster's kubelet settings, so a runbook for real machines works here unchanged.
 fit_container() {
-  version=$1 repository=$2
-  shift 2
+  version=$1 repository=$2 system=${3:-} pinned=${4:-}
   flags='--runtime-cgroups=/system.slice/containerd.service --cgroup-root=/kubelet --cgroup-driver=systemd --fail-swap-on=false'
   flags="$flags --eviction-hard= --image-gc-high-threshold=100 --resolv-conf=/etc/resolv.conf --protect-kernel-defaults=false"
   flags="$flags --enforce-node-allocatable=pods --kube-reserved= --system-reserved= --reserved-cpus= --cpu-manager-policy=none"
+  flags="$flags --memory-manager-policy=None --kubelet-cgroups= --tls-cert-file= --tls-private-key-file="
   [ "$(echo "$version" | cut -d. -f2)" -lt 35 ] || flags="$flags --fail-cgroupv1=false"
   echo "KUBELET_EXTRA_ARGS=$flags" >/etc/default/kubelet
   wanted=$(kubeadm config images list --kubernetes-version "$version" --image-repository "$repository")
@@ -30,9 +30,18 @@ fit_container() {
   printf '#!/bin/sh\ncase "$1 $2" in *" phase") ;; init* | join*) set -- "$@" %s ;; esac\nexec %s "$@"\n' \
     --ignore-preflight-errors=SystemVerification,Swap,NumCPU,FileContent--proc-sys-net-bridge-bridge-nf-call-iptables "$real" >/usr/local/sbin/kubeadm
   chmod 755 /usr/local/sbin/kubeadm
+  if [ -d /etc/containerd/certs.d/_default ] && ! grep -q 'cri"\.registry' /etc/containerd/config.toml; then
+    printf '\n[plugins."io.containerd.grpc.v1.cri".registry]\n  config_path = "/etc/containerd/certs.d"\n' >>/etc/containerd/config.toml
+    systemctl stop containerd
+  fi
   systemctl start containerd
   own=$(ctr -n k8s.io images ls -q)
-  for image in $(printf '%s\n' "$wanted" "$@" | sort -u | grep -E '/(kube-[a-z-]+|etcd|coredns|pause):[^@]*$' | grep -vxF "$own"); do
+  # An archive loses the digest of NAME:TAG@DIGEST.
+  for image in $(echo "$pinned" | grep -E ':[^/]+@'); do
+    found=$(echo "$own" | grep -m 1 -xF -e "${image%@*}" -e "docker.io/${image%@*}" -e "docker.io/library/${image%@*}") || continue
+    ! ctr -n k8s.io images tag "$found" "${found%:*}@${image#*@}" >/dev/null 2>&1 || echo "$image"
+  done
+  for image in $(printf '%s\n' "$wanted" "$system" | sort -u | grep -E '/(kube-[a-z-]+|etcd|coredns|pause):[^@]*$' | grep -vxF "$own"); do
     name=${image##*/}
     found=$(echo "$own" | grep -m 1 "^registry.k8s.io.*/${name%:*}:") || continue
     ctr -n k8s.io images tag "$found" "$image" >/dev/null
