@@ -24,7 +24,7 @@ const TOPICS = [
   ["Clusters", ["target", "rbac", "status", "up", "down"]],
   ["Playbooks", ["init", "validate", "explain"]],
   ["Exercises", ["approve", "answer", "note", "stop"]],
-  ["Backups", ["rehearse-backup"]],
+  ["Backups", ["rehearse-backup", "kit"]],
   ["Evidence", ["report", "ledger", "keys"]],
   ["Fleets", ["fleet", "overdue"]],
   ["Setup", ["completion", "schema"]],

@@ -88,7 +88,7 @@ test("a cluster is identified by its UID and machine ids, so a clone with only t
   });
   expect(compareIdentity("prod", profile, { uid: "u", machines: new Map([["new-cp-1", "9"]]) })).toMatchObject({
     ok: false,
-    detail: reports("rebuilt copy"),
+    detail: expect.stringContaining("may be a rebuilt copy"),
   });
   expect(compareIdentity("prod", profile, { uid: null, machines: new Map() })).toMatchObject({ ok: false });
 });
