@@ -11,7 +11,7 @@ import { BUDGET_MINUTES, CLUSTER_SUITES, chooseSuites } from "../scripts/tests/c
 import { type Report, readResults, summaryLines, withRerun } from "../scripts/tests/results.ts";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
-const COMMITS = [0, 1, 2, 3, 4, 5];
+const COMMITS = [0, 1, 2, 3, 4, 5, 6];
 
 function tempFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), "fd-ci-"));
@@ -32,6 +32,7 @@ describe("chooseSuites", () => {
       ["data"],
       ["ssh", "dependencies"],
       ["runbooks"],
+      ["rebuild"],
     ]);
   });
 
@@ -44,6 +45,7 @@ describe("chooseSuites", () => {
       ["k3s"],
       ["k3s", "ssh"],
       ["k3s"],
+      ["k3s", "rebuild"],
     ]);
   });
 

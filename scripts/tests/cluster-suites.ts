@@ -78,15 +78,6 @@ export const CLUSTER_SUITES: readonly ClusterSuite[] = [
     paths: [...MACHINES, ...under("src/nodes/layouts", "kubeadm/ systemd/"), "test/ssh/", "docs/guides/real-clusters.md"],
   },
   {
-    name: "rebuild",
-    minutes: 11,
-    paths: [
-      ...under("src", "rebuild/ nodes/layouts/rebuild/ drills/cluster-rebuild/ targets/standalone/rebuild"),
-      ...under("test", "rebuild/ bed/original"),
-      "docs/guides/rebuild.md",
-    ],
-  },
-  {
     name: "runbooks",
     minutes: 16,
     paths: [
@@ -111,6 +102,15 @@ export const CLUSTER_SUITES: readonly ClusterSuite[] = [
       "Dockerfile",
       "test/fleet/",
       "docs/guides/fleet.md",
+    ],
+  },
+  {
+    name: "rebuild",
+    minutes: 11,
+    paths: [
+      ...under("src", "rebuild/ nodes/layouts/rebuild/ drills/cluster-rebuild/ targets/standalone/rebuild"),
+      ...under("test", "rebuild/ bed/original"),
+      "docs/guides/rebuild.md",
     ],
   },
 ];

@@ -103,7 +103,7 @@ test("a check finds nothing on a healthy lab, and each of a dozen faults on a br
   );
   // A kubeconfig alone shows every in-cluster finding, but does not mark the cluster as disposable.
   const alone = await runForFindings(lab.cli, ["check"], { KUBECONFIG: kubeconfig });
-  expect(alone).toEqual(["high backup-age", ...IN_CLUSTER, "medium restore-drill"].toSorted());
+  expect(alone).toEqual(["high backup-age", ...IN_CLUSTER, "medium restore-drill", "low recovery-kit"].toSorted());
 });
 
 /** Time for pods to be scheduled and for controllers to notice. */

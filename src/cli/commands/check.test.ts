@@ -57,7 +57,7 @@ test("check needs only a kubeconfig, and a baseline lets accepted findings pass"
   );
   expect(found.code, found.err).toBe(1);
   const { findings, target } = JSON.parse(found.out) as ReadinessReport;
-  expect(findings.map(({ id }) => id)).toEqual(["restore-drill"]);
+  expect(findings.map(({ id }) => id)).toEqual(["restore-drill", "recovery-kit"]);
   expect(target).toMatchObject({ type: "cluster", name: "test", environment: "production", kubernetes: "v1.34.4" });
   expect(readFileSync(join(dir, "check.xml"), "utf8")).toContain("<failure");
   expect(JSON.parse(readFileSync(join(dir, "check.sarif"), "utf8"))).toMatchObject({ version: "2.1.0" });

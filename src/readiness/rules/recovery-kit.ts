@@ -9,7 +9,8 @@ export const recoveryKit = defineRule({
   title: say`The kit was shown to fit a snapshot in the last 90 days`,
   why: say`A snapshot is of little use without the keys that are lost with the machines.`,
   fix: say`Collect them with firedrill kit --out kit.tar.gz, then run: firedrill rehearse-backup --kit kit.tar.gz PATH.`,
-  severity: "medium",
+  // Below the default of --fail-on, so that a check that passed before this rule keeps its exit code.
+  severity: "low",
   needs: ["kitChecks", "datastore"],
   source: "https://kubernetes.io/docs/setup/best-practices/certificates/",
   judge: ({ kitChecks, datastore }, nowMs) => {

@@ -227,7 +227,7 @@ const FAULTS: readonly (readonly [name: string, fault: (cluster: ReadyCluster) =
     (cluster) => void (cluster.outside = { ...cluster.outside, restores: [{ run: "R", playbook: "p", at: ago(60), isOfObjects: true }] }),
     ["medium restore-drill"],
   ],
-  ["a kit that was never tried", (cluster) => void (cluster.outside = { ...cluster.outside, kitChecks: [] }), ["medium recovery-kit"]],
+  ["a kit that was never tried", (cluster) => void (cluster.outside = { ...cluster.outside, kitChecks: [] }), ["low recovery-kit"]],
   [
     "a kit that no longer fits",
     (cluster) =>
@@ -238,7 +238,7 @@ const FAULTS: readonly (readonly [name: string, fault: (cluster: ReadyCluster) =
           { run: "B", fits: false, at: ago(60) },
         ],
       }),
-    ["medium recovery-kit"],
+    ["low recovery-kit"],
   ],
   ["no restore that passed", (cluster) => void (cluster.outside = { ...cluster.outside, restores: [] }), ["medium restore-drill"]],
   [
