@@ -18,18 +18,18 @@ test("a fleet's pod rebuilds a cluster on spare machines", needs(whyNot), async 
     cli.dir,
     IMAGE,
   );
-  await using spares = await startSpares(cli);
+  await using spares = await startSpares(cli, "", "reserve");
   const before = await spares.readState();
   // The pod comes from its node's address, not through the jump host.
   await sh(
-    'for n in 1 2 3; do docker exec "spare-server-$n" sh -c "sed -i s/@.*// /etc/ssh/sshd_config.d/testbed.conf; systemctl restart ssh"; done',
+    'for n in 1 2 3; do docker exec "reserve-server-$n" sh -c "sed -i s/@.*// /etc/ssh/sshd_config.d/testbed.conf; systemctl restart ssh"; done',
   );
   const hosts = Array.from(
-    readFileSync(join(cli.dir, "spare/ssh_config"), "utf8").matchAll(/server-\d\s+HostName (\S+)/g),
+    readFileSync(join(cli.dir, "reserve/ssh_config"), "utf8").matchAll(/server-\d\s+HostName (\S+)/g),
     ([, host]) => host,
   );
   expect(await lab.firedrill("kit", "--target", "kind:fleet-a", "--out", "kit.tar.gz")).toMatchObject({ code: 0 });
-  const files = [`${cli.dir}/kit.tar.gz`, `${cli.dir}/spare/known_hosts`, `ssh-privatekey=${cli.dir}/spare/id`].map(
+  const files = [`${cli.dir}/kit.tar.gz`, `${cli.dir}/reserve/known_hosts`, `ssh-privatekey=${cli.dir}/reserve/id`].map(
     (file) => `--from-file=${file}`,
   );
   await sh('kubectl "$@"', "--kubeconfig", join(cli.dir, "management"), "-n", lab.name, "create", "secret", "generic", "kit", ...files);
