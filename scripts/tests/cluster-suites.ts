@@ -116,7 +116,7 @@ export const CLUSTER_SUITES: readonly ClusterSuite[] = [
 ];
 
 /** The rotation. Each turn fits into the budget. */
-const TURNS = [["k3s", "kind-small"], ["kind"], ["pod", "fleet"], ["data"], ["ssh", "dependencies"], ["runbooks"]];
+const TURNS = [["k3s", "kind-small"], ["kind"], ["pod", "fleet"], ["data"], ["ssh", "dependencies"], ["runbooks"], ["rebuild"]];
 
 export interface Choice {
   readonly name: string;
