@@ -1,6 +1,6 @@
 # Marks a new node with the tag $1, and records what it has, so that the script $2 can delete everything else. The remaining arguments are the paths
 # of the kit's files.
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2094 # "addresses" and "tables" are also subcommands.
 
 set -e
 for tool in bash curl nft ip unshare getent openssl shred timeout flock; do
