@@ -18,7 +18,7 @@ const TOKEN_SECONDS = 5 * 365 * 24 * 3600;
 export interface KitList {
   readonly distribution: string;
   readonly files: readonly KitFile[];
-  /** What comes from the API, by its name in the kit. */
+  /** Files that come from the API, by their names in the kit. */
   readonly extras: readonly { readonly path: string; readonly why: Text }[];
   /** A ready control plane node. */
   readonly node: string;

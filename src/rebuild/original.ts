@@ -1,4 +1,4 @@
-// What a rebuild has to know about the original, gathered in one pass over its objects.
+// Facts about the original cluster, gathered in one pass over its objects.
 
 import { type Sighting } from "../clients/kube/inventory.ts";
 import { createError } from "../core/errors.ts";

@@ -44,7 +44,7 @@ export const rebuildShape = z.object({
   /** Counts of the workloads that had a pod when the snapshot was taken. */
   workloads: z.object({ running: z.number(), total: z.number() }),
   stopped: z.array(readingShape.extend({ name: z.string() })),
-  /** Where the copy differs from the original by design. */
+  /** Intended differences between the copy and the original. */
   differences: z.array(readingShape),
   /** Time until the last level or workload came up. */
   tookMs: z.number(),

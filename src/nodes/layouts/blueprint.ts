@@ -1,4 +1,4 @@
-// What a distribution knows about rebuilding a cluster on new machines.
+// A distribution's procedure for rebuilding a cluster on new machines.
 import type { NewNodeName } from "../../core/backup/rebuild.ts";
 import { type AnyObject, getObjects, getString } from "../../core/kube/api-signs.ts";
 import type { Text } from "../../text/say.ts";
@@ -61,7 +61,7 @@ export interface RebuildProcedures {
   /** Repository of public node images, tagged by version; null if there is none. */
   readonly nodeImages: string | null;
   readonly needsEtcdutl: boolean;
-  /** What a person has to prepare, as items of a Markdown list. */
+  /** Manual preparations, as items of a Markdown list. */
   readonly prerequisites: readonly string[];
   /**
    * Shell functions for a new node: `print_version`, `load_images FILE`, `use_mirror URL REGISTRY…`, `fit_container ARGUMENT…`, which prints the images

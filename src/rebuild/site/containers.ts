@@ -26,7 +26,7 @@ const PROXY_VARIABLES = ["HTTP_PROXY", "HTTPS_PROXY", "ALL_PROXY", "http_proxy",
 
 export async function readFreeMemory(signal: AbortSignal): Promise<number> {
   const { stdout } = await dockerOrThrow(["info", "--format", "{{.MemTotal}}"], {}, signal);
-  // Some versions exit with 0 when there is no daemon.
+  // In some versions, `docker info` exits with 0 even if the daemon is down.
   if (!(Number(stdout) > 0)) await dockerOrThrow(["ps"], {}, signal);
   return Math.min(freemem(), Number(stdout));
 }

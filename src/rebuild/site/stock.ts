@@ -24,7 +24,7 @@ export interface Stock {
   readonly original: Original;
   readonly distribution: Distribution;
   readonly files: readonly PlacedFile[];
-  /** What the control planes get of the kit. */
+  /** Kit files for the control planes. */
   readonly kit: ReadonlyMap<string, Buffer>;
   /** Files on this machine. */
   readonly snapshot: string;
