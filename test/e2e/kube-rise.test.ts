@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { needs } from "../support/needs.ts";
+import { tempCli } from "./support/cli.ts";
+import { whyNoKubernetes } from "./support/kube-lab.ts";
+
+test("a flood rises until an ordinary client waits too long", needs(await whyNoKubernetes()), async () => {
+  await using cli = tempCli();
+  const file = cli.file(
+    "rise.yaml",
+    `apiVersion: firedrill.dev/v1
+kind: Playbook
+metadata: { name: rise, title: rise }
+spec:
+  target:
+    type: local
+    members: 1
+    kubernetes: { nodes: 100, apiServer: { args: [--max-requests-inflight=20, --max-mutating-requests-inflight=10] } }
+  baseline: 1s
+  objectives: [{ id: fast, latency: 300ms, percentile: 50, probes: [client], source: test }]
+  probes: { client: { type: api-read, as: ordinary-client, every: 200ms, deadline: 5s } }
+  method:
+    - { name: flood, drill: api-overload, rise: { from: 8, to: 512, factor: 64 }, hold: 10s }
+  after: { recoveredFor: 1s, soak: 1s }
+`,
+  );
+  const { code, stdout, stderr } = await cli.run(["run", file]);
+  expect(code, stdout + stderr).toBe(0);
+  const { objectives, steps, residue } = cli.record();
+  expect(objectives[0]?.margin?.doses.map(({ dose, verdict }) => `${dose} ${verdict}`)).toEqual(["8 met", "512 missed"]);
+  expect([steps[0]?.undo?.verified, residue]).toEqual([true, []]);
+});
