@@ -63,7 +63,10 @@ export const siteOutage = defineDrill({
     const { machines = [] } = await target.readState(signal);
     const closed = nodes.filter((node) => !machines.some((each) => each.name === node && each.closed !== true));
     if (closed.length > 0)
-      refuse(say`Firedrill can't reach ${abbreviateList(closed)}, which would go on serving`, say`add its machine to the profile`);
+      refuse(
+        say`Firedrill can't reach ${abbreviateList(closed)}, which would go on serving`,
+        say`give the profile SSH to every node; pods reach only workers that are ready`,
+      );
     await target.machines?.enter?.(nodes, signal);
     const peers = distinct([
       ...addresses,

@@ -43,12 +43,14 @@ export function openShop(folder: string) {
   const docker = (...args: readonly string[]): string => execFileSync("docker", args, { encoding: "utf8" }).trim();
   const address = (site: Site): string =>
     docker("inspect", "-f", "{{.NetworkSettings.Networks.kind.IPAddress}}", `${CLUSTERS[site]}-control-plane`);
+  const kubeconfig = (site: Site): string => join(folder, CLUSTERS[site]);
   const kubectl = async (site: Site, ...args: readonly string[]): Promise<string> =>
-    (await run("kubectl", ["--kubeconfig", join(folder, CLUSTERS[site]), "-n", "shop", ...args])).stdout.trim();
+    (await run("kubectl", ["--kubeconfig", kubeconfig(site), "-n", "shop", ...args])).stdout.trim();
   const sql = (site: Site, text: string) => kubectl(site, "exec", "db-0", "--", "psql", "-XAtq", "-U", "postgres", "app", "-c", text);
   const moveTraffic = join(folder, "move-traffic");
   return {
     cli,
+    kubeconfig,
     kubectl,
     sql,
     moveTraffic,
