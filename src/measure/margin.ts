@@ -58,8 +58,8 @@ export function judgeMargin(spec: ObjectiveSpec, collected: Collected, evidence:
   const required = doseText(kind, atLeast);
   const sentences = [
     held === undefined
-      ? say`${subject} kept ${promise} at no dose; ${required} is required.`
-      : say`${subject} kept ${promise} up to ${at(held)}; ${required} is required.`,
+      ? say`${subject} kept ${promise} at no dose; it must hold at ${required}.`
+      : say`${subject} kept ${promise} up to ${at(held)}; it must hold at ${required}.`,
     end === undefined
       ? say`No higher dose was tried.`
       : end.verdict === "missed"
