@@ -1,6 +1,6 @@
 // S3 servers with quirks. Each is either supported or rejected before a drill begins.
 import type { IncomingMessage } from "node:http";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { attempt } from "../../test/support/attempts.ts";
 import { type FakeBucket, fakeBucket } from "../../test/support/fake-bucket.ts";
 import { webServer } from "../../test/support/web-server.ts";
@@ -8,6 +8,9 @@ import { type Bucket, openBucket } from "../clients/bucket/bucket.ts";
 import { openStore } from "../clients/bucket/open-store.ts";
 import { proveBucket } from "./prove.ts";
 import { addAttempts, readAttempts } from "./records.ts";
+
+// Every draw is the same, so a retry that can meet its own earlier write always does.
+vi.mock("node:crypto", async (original) => ({ ...(await original<object>()), randomInt: () => 0 }));
 
 const { signal } = new AbortController();
 let server: FakeBucket;

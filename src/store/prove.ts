@@ -1,5 +1,6 @@
 // Verifies before any fault that a bucket supports what journals and records need: create, update by ETag, read back, and list.
 
+import { randomInt } from "node:crypto";
 import type { Bucket } from "../clients/bucket/bucket.ts";
 import { wrongServerHint } from "../clients/bucket/errors.ts";
 import { createError, type FiredrillError } from "../core/errors.ts";
@@ -7,14 +8,17 @@ import { type Message, say, type Text } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { randomHex } from "../util/random.ts";
 
+const KEY_COUNT = 256;
 const MAX_TRIES = 4;
 const PAUSE_MS = 300;
 
 /** Returns a warning if the server doesn't enforce conditional writes. Throws BUCKET_UNREACHABLE. */
 export async function proveBucket(bucket: Bucket, signal: AbortSignal): Promise<Text | null> {
+  // Firedrill deletes nothing, so the checks reuse their keys. Runners that collide on one try another.
+  const untried = Array.from({ length: KEY_COUNT }, (_, n) => n.toString(16).padStart(2, "0"));
   for (let tries = 1; ; tries++) {
-    // Firedrill deletes nothing, so the checks reuse 256 keys. Runners that collide on one try another.
-    const problem = await findProblem(bucket, `write-checks/${randomHex(1)}.txt`, signal);
+    const [name = ""] = untried.splice(randomInt(untried.length), 1);
+    const problem = await findProblem(bucket, `write-checks/${name}.txt`, signal);
     if (problem === null) break;
     if (tries === MAX_TRIES) throw problem;
     await sleep(PAUSE_MS, signal);
