@@ -17,6 +17,10 @@ import { roundMs, type Timeline } from "./timeline.ts";
 
 export type Observed = Extract<EventBody, { type: "observed" }>["data"];
 
+export function isAbout(kind: RecoveryKind, { what }: Observed): boolean {
+  return what === kind || (kind === "redundancyRestored" && what === "redundancyLost");
+}
+
 /** Probe types that watch the cluster's internals instead of acting as clients. */
 const INTERNAL_TYPES: ReadonlySet<string> = new Set(["etcd-status", "etcd-redundancy", "kube-redundancy"]);
 
@@ -218,7 +222,7 @@ function toFinding(kind: RecoveryKind, window: FaultWindow, answer: HoldResult):
 function fromObserved(kind: Exclude<RecoveryKind, "serviceRestored">, window: FaultWindow, evidence: Evidence): RecoveryFinding {
   const isLoss = (poll: Observed): boolean => poll.what === "redundancyLost" || (poll.what === kind && !poll.ok);
   const relevant = evidence.observed
-    .filter(({ what, atMs }) => atMs >= window.faultAtMs && (what === kind || (kind === "redundancyRestored" && what === "redundancyLost")))
+    .filter((poll) => poll.atMs >= window.faultAtMs && isAbout(kind, poll))
     .toSorted((a, b) => a.atMs - b.atMs);
   const own = relevant.filter(({ atMs }) => atMs < window.untilMs);
   // If recovery was not seen before the next fault, a later observation still gives an upper bound.

@@ -1,7 +1,7 @@
 // What is broken and since when, and the clocks.
 import { openIntents } from "../../core/records/open-intents.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
-import { isClientProbe } from "../../measure/recovery.ts";
+import { isAbout, isClientProbe } from "../../measure/recovery.ts";
 import { storedEnglish } from "../../text/layout.ts";
 import { joinNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -69,7 +69,8 @@ function objectiveClocks(run: LiveRun, nowMs: number): readonly Markup[] {
       const watched = run.probes().filter(({ row }) => (probes.length === 0 ? isClientProbe(row.type) : probes.includes(row.probe)));
       return [clock(say`Fully down for`, Math.max(0, ...watched.map(({ downMs }) => downMs)), promise.limitMs)];
     }
-    const seen = findEvents(run, "observed").find(({ seq, data }) => seq > fault.seq && data.what === promise.of && data.ok);
+    const last = findEvents(run, "observed").findLast(({ seq, data }) => seq > fault.seq && isAbout(promise.of, data));
+    const seen = last?.data.ok === true ? last : undefined;
     const name = recoveryName({ kind: promise.of });
     return [clock(seen === undefined ? say`${name}: not yet` : name, (seen?.data.atMs ?? nowMs) - faultTime(run, fault), promise.limitMs)];
   });

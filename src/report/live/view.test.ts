@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { buildSamples, down, intent, row, runStarted } from "../../../test/support/synthetic-run.ts";
+import { buildSamples, down, intent, RTO_5S, row, runStarted } from "../../../test/support/synthetic-run.ts";
 import type { EventBody, RunStarted } from "../../core/records/event.ts";
 import type { Stage } from "../../core/records/runbook.ts";
 import { ENGLISH, messageText } from "../../text/say.ts";
@@ -36,6 +36,20 @@ test("shows the fault, and the clocks against their limits", () => {
   expect(draw()).toContain("Broken since 00:00:10 UTC: Kill the leader (m2)");
   expect(draw().replace(/<.*?>/g, "")).toContain("Time on the runbook0:15 limit 60 sSafety net fires in0:45");
   expect(draw(3_611_000)).toContain("<b>1:00:01</b> <span>over the limit of 60 s");
+});
+
+test.each([
+  ["dataVerified", "dataVerified"],
+  ["redundancyRestored", "redundancyLost"],
+] as const)("the clock of %s runs on when the fault takes effect late", (of, loss) => {
+  const { add, draw } = handOver({ objectives: [{ ...RTO_5S, promise: { kind: "rto", of, limitMs: 5000 } }] });
+  const observe = (what: typeof of | typeof loss, ok: boolean, atMs: number) =>
+    add({ type: "observed", data: { what, ok, detail: "", atMs, resolutionMs: 0 } }, atMs);
+  observe(of, true, 11_000);
+  observe(loss, false, 14_000);
+  expect(draw()).toContain("not yet");
+  observe(of, true, 19_000);
+  expect(draw()).toContain("<b>0:09</b> <span>over the limit of 5 s");
 });
 
 test("a blind run shows its steps after the decision, and the rest after the runbook", () => {

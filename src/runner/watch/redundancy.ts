@@ -16,6 +16,8 @@ export interface RedundancyWatch {
   /** Records a poll that began at `atMs`, `everyMs` after the previous one. Returns what is missing or unreadable, or null. */
   readonly see: (view: ClusterView, atMs: number, everyMs: number) => Message | null;
   readonly redundant: () => boolean;
+  /** Redundancy was lost at least once since the last fault. */
+  readonly wasLost: () => boolean;
   /** The last poll found redundancy missing, but one poll alone is not a loss. */
   readonly doubted: () => boolean;
   /** Redundant, and not doubted. */
@@ -34,6 +36,7 @@ const MIN_POLLS_FOR_LOSS = 3;
 /** Journals each loss and restoration. Once restored, redundancy is lost again only if all polls over one second agree. */
 export function watchRedundancy({ journal, expectedVoters, expectedComponents }: RedundancyOptions): RedundancyWatch {
   let lost = false;
+  let wasLost = false;
   let redundant = true;
   let doubt: { readonly atMs: number; readonly everyMs: number; looks: number } | null = null;
   const observed = (
@@ -53,11 +56,11 @@ export function watchRedundancy({ journal, expectedVoters, expectedComponents }:
       if (look.atMs - doubt.atMs < RECHECK_AFTER_MS || doubt.looks < MIN_POLLS_FOR_LOSS) return;
     }
     observed("redundancyLost", recordField("detail", problem), doubt ?? look);
-    [lost, redundant, doubt] = [true, false, null];
+    [lost, wasLost, redundant, doubt] = [true, true, false, null];
   };
   return {
     expectLoss: () => {
-      [lost, redundant, doubt] = [false, false, null];
+      [lost, wasLost, redundant, doubt] = [false, false, false, null];
     },
     see: (view, atMs, everyMs) => {
       // Unreadable state counts as neither lost nor restored.
@@ -80,6 +83,7 @@ export function watchRedundancy({ journal, expectedVoters, expectedComponents }:
       return null;
     },
     redundant: () => redundant,
+    wasLost: () => wasLost,
     doubted: () => doubt !== null,
     whole: () => redundant && doubt === null,
   };

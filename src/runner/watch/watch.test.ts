@@ -52,6 +52,31 @@ test("a data check begun before a fault does not count for the time after it", a
   expect(checks).toBeGreaterThan(3);
 });
 
+test.each([
+  ["is repeated if the member only fails after it", true, [true, false, true]],
+  ["counts if the member failed before it", false, [true]],
+])("a data check %s", async (_what, isLate, expected) => {
+  const memory = memoryTarget();
+  let answers = isLate;
+  const readState = async (signal: AbortSignal) => {
+    const view = await memory.readState(signal);
+    return { ...view, members: view.members.map((member) => ({ ...member, answers: answers || member.name !== "m2" })) };
+  };
+  const until = (holds: () => boolean) => poll(async () => holds() || undefined, { everyMs: 5, signal: AbortSignal.timeout(10_000) });
+  const journal = createJournal(join(dir, "events.jsonl"), monoMs(), () => undefined);
+  const sentinel = { prefix: "/firedrill/r/", everyMs: 50 };
+  const options = { journal, runId: "r", expectedVoters: 3, expectedComponents: [], sentinel, writes: () => [] };
+  await using watch = watchCluster({ ...options, target: { ...memory, readState } });
+  watch.injected();
+  await until(watch.dataVerified);
+  answers = true;
+  await until(watch.redundant);
+  answers = false;
+  await until(() => !watch.redundant() && watch.dataVerified());
+  const { events } = readJournal(journal.file);
+  expect(events.flatMap(({ type, data }) => (type === "observed" && data.what === "dataVerified" ? [data.ok] : []))).toEqual(expected);
+});
+
 test("polling continues while the data is checked", async () => {
   const memory = memoryTarget();
   const held = deferred<null>();

@@ -74,9 +74,10 @@ export function watchCluster(options: WatchOptions): Watch {
   const leaders = leaderSightings(options.journal);
   let lastView: ReturnType<Watch["lastView"]> = null;
   let armed = false;
-  /** Incremented at each fault, to discard reads and checks that began before it. */
+  /** Incremented at each fault and its first effect, to discard reads and checks that began before it. */
   let generation = 0;
   const redundancy = watchRedundancy(options);
+  const hasData = options.target.capabilities.has("etcd") && (options.sentinel !== null || options.target.kube !== null);
   let verified = true;
   let hopeless: Text | null = null;
   let missing: Text = say`nothing`;
@@ -106,7 +107,9 @@ export function watchCluster(options: WatchOptions): Watch {
     outages.see(view, atMs);
     leaders.see(view, atMs, everyMs);
     if (!armed || begun !== generation) return;
+    const wasLost = redundancy.wasLost();
     missing = redundancy.see(view, atMs, everyMs) ?? missing;
+    if (hasData && !wasLost && redundancy.wasLost()) discardCheck();
     // In the background, since a large check takes seconds and leader changes must still be seen.
     if (!verified && hopeless === null && view.leader !== null && atMs >= nextCheckMs && checking === null) {
       checking = check(view)
@@ -117,6 +120,16 @@ export function watchCluster(options: WatchOptions): Watch {
           checking = null;
         });
     }
+  };
+
+  // Some faults act late: etcd outlives a full disk by seconds. A check from that time says nothing about them.
+  const discardCheck = (): void => {
+    generation += 1;
+    if (!verified) return;
+    verified = false;
+    const detail = recordField("detail", say`too early, since redundancy was lost only afterwards`);
+    const data = { what: "dataVerified", ok: false, ...detail, atMs: options.journal.nowMs(), resolutionMs: 0 } as const;
+    appendIfPossible(options.journal, { type: "observed", data });
   };
 
   const check = async (view: ClusterView): Promise<void> => {
@@ -172,7 +185,7 @@ export function watchCluster(options: WatchOptions): Watch {
       injectedMs = options.journal.nowMs();
       generation += 1;
       if (options.expectedVoters > 0 || options.target.kube !== null) redundancy.expectLoss();
-      verified = !options.target.capabilities.has("etcd") || (options.sentinel === null && options.target.kube === null);
+      verified = !hasData;
       stale = 0;
       nextCheckMs = 0;
       armed = true;
