@@ -44,11 +44,18 @@ export async function checkSentinel(
     return { ...comparison, complete: seen.problem === null, ...seen, hashesAgree: agree };
   } catch (error) {
     signal.throwIfAborted();
-    const { firstLost: _firstLost, ...comparison } = compareSentinel({ ...options, kvs: [], revisionNow: 0 });
-    // Nothing was read, so nothing counts as lost.
-    const unknown = { lost: 0, lostExamples: [], lostMs: 0, mismatched: 0, landed: 0, wentBackwards: false };
-    return { ...comparison, ...unknown, complete: false, ...recordField("problem", errorText(error)), hashes: {}, hashesAgree: false };
+    return unreadCheck(options, error);
   }
+}
+
+/** The result of a check that read nothing, so that nothing counts as lost. */
+export function unreadCheck(
+  written: { readonly prefix: string; readonly writes: readonly SentinelWrite[]; readonly everyMs: number },
+  error: unknown,
+): SentinelCheck {
+  const { firstLost: _firstLost, ...comparison } = compareSentinel({ ...written, kvs: [], revisionNow: 0 });
+  const unknown = { lost: 0, lostExamples: [], lostMs: 0, mismatched: 0, landed: 0, wentBackwards: false };
+  return { ...comparison, ...unknown, complete: false, ...recordField("problem", errorText(error)), hashes: {}, hashesAgree: false };
 }
 
 async function hashMembers(etcd: EtcdReader, members: readonly string[], signal: AbortSignal): Promise<Hashes> {

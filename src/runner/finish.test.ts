@@ -5,10 +5,11 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { reports } from "../../test/support/message-values.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
+import { SENTINEL_OK } from "../../test/support/synthetic-run.ts";
 import { createJournal, readJournal } from "../journal/journal.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
 import { monoMs } from "../util/clock.ts";
-import { checkAfter, ownLeftovers } from "./finish.ts";
+import { checkAfter, lastDataCheck, ownLeftovers } from "./finish.ts";
 import type { StepContext } from "./step.ts";
 
 let dir = "";
@@ -50,4 +51,18 @@ test("etcd keys are cleaned up only if the target has etcd access", () => {
   const cleanupOps = (target: ReturnType<typeof memoryTarget>) => ownLeftovers(target, "r", null).map(({ op }) => op);
   expect(cleanupOps(memoryTarget({ kubernetes: "own" }))).toEqual(["etcd.deletePrefix", "kube.deleteNamespace"]);
   expect(cleanupOps(memoryTarget({ kubernetes: "own", lacks: ["etcd"] }))).toEqual(["kube.deleteNamespace"]);
+});
+
+test("a last data check that can't be made leaves the loss unknown, whatever an earlier one found", async () => {
+  const journal = createJournal(join(dir, "events.jsonl"), monoMs(), () => undefined);
+  journal.append({ type: "data.checked", data: SENTINEL_OK });
+  const target = { ...memoryTarget(), readState: () => Promise.reject(new Error("no route")) };
+  const sentinel = { prefix: "/firedrill/r/", everyMs: 50 };
+  await lastDataCheck(
+    { target, journal },
+    { sentinel, writes: () => [], earlier: () => null, waitUntilNothingCanLand: async () => undefined },
+  );
+  journal.close();
+  const last = readJournal(journal.file).events.findLast(({ type }) => type === "data.checked");
+  expect(last?.data).toMatchObject({ complete: false, problem: "no route" });
 });

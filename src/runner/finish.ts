@@ -11,7 +11,9 @@ import { recordField } from "../core/records/recorded.ts";
 import { atSite, splitBySite } from "../core/sites/sites.ts";
 import type { Target } from "../core/target/target.ts";
 import type { Journal } from "../journal/journal.ts";
-import { type Message, say, type Text } from "../text/say.ts";
+import { joinChecks } from "../probes/compare-sentinel.ts";
+import { unreadCheck } from "../probes/sentinel-check.ts";
+import { type Message, say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { appendIfPossible, performOpsWithRetries } from "./acts.ts";
@@ -75,7 +77,7 @@ export async function checkAfter(
   appendIfPossible(journal, { type: "observed", data });
 }
 
-/** The data check that decides the RPO, made once no pending write can still commit. Null if it could not be made. */
+/** The data check that decides the RPO, made once no pending write can still commit. Null without a sentinel. */
 export async function lastDataCheck(
   context: Pick<StepContext, "target" | "journal">,
   measure: Pick<Measuring, "sentinel" | "writes" | "earlier" | "waitUntilNothingCanLand">,
@@ -85,21 +87,22 @@ export async function lastDataCheck(
   await measure.waitUntilNothingCanLand(budget.signal);
   const options = { target: context.target, sentinel: measure.sentinel, writes: measure.writes, earlier: measure.earlier };
   let last: SentinelCheck | null = null;
-  let problem: Text = "";
+  let problem: unknown = budget.signal.reason;
   // On a busy machine one attempt may time out and the next succeed.
   for (let attempt = 1; attempt <= DATA_CHECKS && last?.complete !== true && !budget.signal.aborted; attempt++) {
     try {
       if (attempt > 1) await sleep(DATA_CHECK_PAUSE_MS, budget.signal);
       last = await checkData(options, await readCluster(context.target, budget.signal), budget.signal);
     } catch (error) {
-      problem = errorText(error);
+      problem = error;
     }
   }
-  if (last !== null) appendIfPossible(context.journal, { type: "data.checked", data: last });
-  else {
-    const failed = recordField("text", say`the last data check failed: ${problem}`);
-    appendIfPossible(context.journal, { type: "note", data: { kind: "warning", ...failed } });
+  // Unless the failure is recorded, a check from the middle of the run would decide.
+  if (last === null) {
+    const [earlier, unread] = [measure.earlier(), unreadCheck({ ...measure.sentinel, writes: measure.writes() }, problem)];
+    last = earlier === null ? unread : joinChecks(earlier, unread);
   }
+  appendIfPossible(context.journal, { type: "data.checked", data: last });
   return last;
 }
 

@@ -6,7 +6,7 @@ import { nameToUuid } from "../../util/uuid.ts";
 import { NO_VALUE, promiseLimit } from "../format.ts";
 import { OBJECTIVE_UNIT } from "../history/trend.ts";
 import { oneLine } from "../html/escape.ts";
-import { dataFinding } from "../run/data-finding.ts";
+import { dataFinding, isLossCounted } from "../run/data-finding.ts";
 import { controlEvidence } from "./controls.ts";
 
 const OSCAL_VERSION = "1.2.1";
@@ -126,7 +126,7 @@ function observations(record: RunRecord, evidence: Evidence): readonly object[] 
       : [
           observation("data", "Acknowledged writes", messageText(dataFinding(record.data)), [
             prop("writes-acknowledged", String(record.data.acked)),
-            prop("writes-lost", String(record.data.lost)),
+            ...(isLossCounted(record.data) ? [prop("writes-lost", String(record.data.lost))] : []),
           ]),
         ]),
   ];

@@ -144,7 +144,8 @@ function describeEvent(event: RunEvent, shorten: Shorten): ProgressLine<Text> | 
     case "alarm.seen":
       return alarmLine(event.data);
     case "data.checked": {
-      const { acked, lost } = event.data;
+      const { acked, lost, complete, problem, message } = event.data;
+      if (!complete) return { kind: "warn", text: say`the last data check failed: ${recordedText(problem ?? "", message)}` };
       return { kind: lost === 0 ? "detail" : "warn", text: say`data: ${lost} of ${counted(acked, "acknowledged write")} lost` };
     }
     case "ledger.checked":

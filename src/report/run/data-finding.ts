@@ -6,6 +6,11 @@ import { formatCount } from "../../text/count.ts";
 import { counted, oneOrMany, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 
+/** A check that stopped early may have read nothing. */
+export function isLossCounted({ complete, lost }: SentinelCheck): boolean {
+  return complete || lost > 0;
+}
+
 export function dataFinding(data: SentinelCheck): Text {
   if (!data.complete) return say`The data check stopped early: ${data.problem ?? say`no reason was recorded`}.`;
   if (data.firstLost === true)

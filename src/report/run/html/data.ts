@@ -7,7 +7,7 @@ import { listNames } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
 import { type Cell, code, facts, type Part, paragraph, passFailBadge, table } from "../../html/parts.ts";
-import { dataFinding } from "../data-finding.ts";
+import { dataFinding, isLossCounted } from "../data-finding.ts";
 
 export function dataPart(record: RunRecord): Part | null {
   const { data } = record;
@@ -96,7 +96,7 @@ function countRows(data: SentinelCheck): readonly (readonly Cell[])[] {
     [say`Sent`, formatCount(data.acked + data.failed + data.indeterminate), say`all writes`],
     [say`Acknowledged`, formatCount(data.acked), say`etcd promised to keep them`],
     [say`Present`, formatCount(data.present), say`found by the check`],
-    [say`Lost`, badCount(data.lost), say`acknowledged and missing`],
+    [say`Lost`, isLossCounted(data) ? badCount(data.lost) : say`not measured`, say`acknowledged and missing`],
     [say`Changed`, badCount(data.mismatched), say`present with another value or an older revision`],
     [say`Failed{@calls}`, formatCount(data.failed), say`etcd said no`],
     [say`Unanswered`, formatCount(data.indeterminate), say`no answer in time: written or not`],
