@@ -6,11 +6,13 @@ import { captureIo, invokeCli } from "../../../test/support/run-cli.ts";
 import { NET_FIRED, runbookRun } from "../../../test/support/runbook-run.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import type { RunEvent } from "../../core/records/event.ts";
+import { createJournal } from "../../journal/journal.ts";
 import { plainProgress } from "../../report/progress/plain.ts";
 import { openInbox } from "../../runner/runbook/inbox.ts";
 import { openActive, thisProcess } from "../../runner/state.ts";
 import { ENGLISH } from "../../text/say.ts";
 import { guideRunbooks } from "./guide.ts";
+import { answerStage } from "./participate.ts";
 import { refusePeopleInFleet } from "./people.ts";
 
 function show(events: readonly RunEvent[], display: { readonly blind?: true; readonly quiet?: true }): string {
@@ -72,6 +74,24 @@ test("an answer names its run if several are waiting", async () => {
   expect((await invokeCli(dir, "answer", "noticed")).err).toContain("--run: aaa (local:lab), bbb (local:lab)");
   expect((await invokeCli(dir, "answer", "noticed", "--run", "bbb")).err).toContain("answer step 2");
   expect((await invokeCli(dir, "answer", "step", "2", "other")).err).toContain("what you did instead");
+});
+
+test("an answer that follows the last one at once waits until the runner asks for it", async () => {
+  const dir = tempFolder();
+  const { io } = captureIo(dir);
+  const journal = createJournal(join(dir, "events.jsonl"), 0, () => undefined);
+  onTestFinished(() => journal.close());
+  const target = { type: "local", name: "lab", fingerprint: "f", throwAway: false };
+  openActive(io.home, { ...thisProcess("run"), journal: journal.file, playbook: "walrus", target });
+  const inbox = openInbox(io.home, "run");
+  const next = { step: "s2", stage: 1, answer: "done", by: "ann" } as const;
+  inbox.ask({ step: "s2", stage: "decide" });
+  inbox.answer({ ...next, stage: "decide" });
+  const answered = answerStage(io, undefined, next);
+  inbox.ask(next);
+  await expect.poll(() => inbox.findAnswer(next), { timeout: 10_000 }).toEqual(next);
+  journal.append({ type: "runbook.answered", data: next });
+  expect(await answered).toBe("run");
 });
 
 test("a fleet refuses only the runbooks that people follow", () => {

@@ -1,4 +1,5 @@
 // Answers and notes from another terminal. Nothing here names a blind run's playbook.
+
 import { existsSync } from "node:fs";
 import { createError } from "../../core/errors.ts";
 import type { RunEvent } from "../../core/records/event.ts";
@@ -9,6 +10,7 @@ import { openInbox } from "../../runner/runbook/inbox.ts";
 import { type ActiveRun, isRunnerAlive, listActive, shownId } from "../../runner/state.ts";
 import { say } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
+import { holdsWithin } from "../../util/holds-within.ts";
 import { poll } from "../../util/poll.ts";
 import type { Io } from "../io.ts";
 
@@ -61,7 +63,12 @@ function findRun(home: string, wanted = "", isLikely: (run: ActiveRun) => boolea
 export async function answerStage(io: Io, wanted: string | undefined, given: Omit<StageAnswer, "step">): Promise<string> {
   const run = findRun(io.home, wanted, (each) => openInbox(io.home, each.run).question() !== null);
   const inbox = openInbox(io.home, run.run);
-  const open = inbox.question();
+  // The runner reads the cluster's health between the decision and the first step.
+  const hasMovedOn = (): boolean => {
+    const asked = inbox.question();
+    return asked === null || asked.stage === given.stage || inbox.findAnswer(asked) === null;
+  };
+  const open = (await holdsWithin(RECORDED_WITHIN_MS, hasMovedOn, io.interrupted)) ? inbox.question() : null;
   if (open === null) throw createError("GUARD_REFUSED", say`the run is not waiting for an answer`);
   const answer = { ...given, step: open.step };
   if (open.stage !== given.stage && inbox.findAnswer(answer) === null)
