@@ -1,6 +1,7 @@
 // Builds dist and points `npx firedrill` at this checkout. Runs after `npm ci` and `npm install` in a checkout, and before packing.
 // Plain JavaScript, because the system's Node may be too old for TypeScript.
 import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
 import {
   chmodSync,
   copyFileSync,
@@ -110,6 +111,26 @@ async function build() {
   writeFileSync(fromRoot("dist/sbom.cdx.json"), renderSbom(require("../package.json"), bundled));
 }
 
+const INPUTS = ["src/**", "scripts/*.js", "{package,package-lock,tsconfig}.json", "node_modules/.package-lock.json"];
+
+async function hashFiles(patterns) {
+  const { glob } = await import("tinyglobby");
+  const files = await glob(patterns, { cwd: root, ignore: ["**/*.test.ts"] });
+  const hash = createHash("sha256");
+  for (const file of files.sort()) hash.update(`\0${file}\0`).update(readFileSync(fromRoot(file)));
+  return hash.digest("hex");
+}
+
+/** The stamp also covers dist, so that a damaged build is replaced. */
+async function buildIfChanged() {
+  const inputs = await hashFiles(INPUTS);
+  const state = async () => `${inputs} ${await hashFiles(["dist/**"])}`;
+  const stamp = fromRoot("dist/.built");
+  if (existsSync(stamp) && readFileSync(stamp, "utf8") === (await state())) return;
+  await build();
+  writeFileSync(stamp, await state());
+}
+
 /**
  * Works around npm/cli#9406: `npm install -g GIT-URL` also installs its clone "globally". The clone gets no build tools, and a link to it occupies
  * the install path, so the package would be unpacked into the clone and deleted with it.
@@ -136,7 +157,7 @@ if (!existsSync(fromRoot("node_modules/rolldown"))) {
   process.stderr.write("firedrill: the build tools are not installed\n  next: run `npm ci`, with development dependencies\n");
   process.exit(1);
 }
-await build();
+await buildIfChanged();
 mkdirSync(fromRoot("node_modules/.bin"), { recursive: true });
 rmSync(fromRoot("node_modules/.bin/firedrill"), { force: true });
 symlinkSync("../../bin/firedrill.js", fromRoot("node_modules/.bin/firedrill"));
