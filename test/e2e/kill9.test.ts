@@ -19,7 +19,7 @@ interface Case {
   readonly method: string;
 }
 
-/** etcd-quorum-loss is covered in killed.test.ts, which `npm test` runs. */
+/** etcd-quorum-loss is covered in killed.test.ts. */
 const ELSEWHERE = "etcd-quorum-loss";
 const cases: readonly Case[] = [
   { drill: "etcd-member-stop", method: heldStep("etcd-member-stop", "member: leader") },

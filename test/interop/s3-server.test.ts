@@ -9,8 +9,8 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { fetchBackup, findBackup } from "../src/backups/find.ts";
-import { needs } from "./support/needs.ts";
+import { fetchBackup, findBackup } from "../../src/backups/find.ts";
+import { needs } from "../support/needs.ts";
 
 /** With two objects per page, the snapshot is on the third. Its name has every character that can break a signature. */
 const SNAPSHOT = "etcd/né w+1 (a&b)=~'*!.db";
@@ -26,7 +26,7 @@ const OBJECTS = {
 
 const never = new AbortController().signal;
 const { FIREDRILL_TEST_PYTHONPATH: path, ...inherited } = process.env;
-const server = spawn("python3", [fileURLToPath(new URL("./support/s3-server.py", import.meta.url))], {
+const server = spawn("python3", [fileURLToPath(new URL("../support/s3-server.py", import.meta.url))], {
   env: { ...inherited, ...(path === undefined ? {} : { PYTHONPATH: path }) },
 });
 afterAll(() => void server.kill());

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { eventsOfType, processesNaming, tempCli } from "./support/cli.ts";
+import { eventsOfType, processesNaming, tempCli } from "../e2e/support/cli.ts";
 
 const cli = tempCli();
 beforeAll(async () => {

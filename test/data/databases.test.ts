@@ -2,10 +2,20 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
+import {
+  inPrimary,
+  mariadb,
+  PASSWORD,
+  primary,
+  psql,
+  replicate,
+  startMariaDb,
+  startPatroni,
+  whyNoDatabases,
+} from "../pod/support/databases.ts";
+import { admin, PATIENTLY, startPodLab } from "../pod/support/lab.ts";
 import { playbookYaml } from "../support/drill-cases.ts";
 import { needs } from "../support/needs.ts";
-import { inPrimary, mariadb, PASSWORD, primary, psql, replicate, startMariaDb, startPatroni, whyNoDatabases } from "./support/databases.ts";
-import { admin, PATIENTLY, startPodLab } from "./support/lab.ts";
 
 const shippedArgs = (...values: readonly string[]): readonly string[] => [
   ...["namespace=shop", ...values].flatMap((value) => ["--set", value]),

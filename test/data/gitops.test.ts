@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from "vitest";
 import { restoredCopies } from "../../src/report/backup/facts.ts";
+import { ARGOCD, FLUX, startArgoCd, startFlux } from "../pod/support/gitops.ts";
+import { admin, applyIn, PATIENTLY, startPodLab, whyNoCluster } from "../pod/support/lab.ts";
 import { needs } from "../support/needs.ts";
-import { ARGOCD, FLUX, startArgoCd, startFlux } from "./support/gitops.ts";
-import { admin, applyIn, PATIENTLY, startPodLab, whyNoCluster } from "./support/lab.ts";
 
 const [metadata, labels] = [{ name: "web", namespace: "site" }, { app: "web" }];
 const pod = { terminationGracePeriodSeconds: 0, containers: [{ name: "web", image: "registry.k8s.io/pause:3.10" }] };

@@ -2,10 +2,10 @@ import { chmodSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { type Cli, processesNaming, tempCli } from "../e2e/support/cli.ts";
+import { BIN, type Postgres, startPostgres, whyNoPostgres } from "../e2e/support/postgres.ts";
 import { needs, needsPrograms } from "../support/needs.ts";
 import { createReader } from "../support/reader.ts";
-import { type Cli, processesNaming, tempCli } from "./support/cli.ts";
-import { BIN, type Postgres, startPostgres, whyNoPostgres } from "./support/postgres.ts";
 
 const COUNT = ["--query", "SELECT count(*) FROM orders", "--prints", "42"];
 

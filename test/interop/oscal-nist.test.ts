@@ -5,15 +5,15 @@ import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { foldRunFolder, renderRun } from "../src/evidence/reports.ts";
-import { type OscalRun, renderOscal } from "../src/report/controls/oscal.ts";
-import { ENGLISH } from "../src/text/say.ts";
-import { sha256 } from "../src/util/digest.ts";
-import { hostileRecord, RECORDS } from "./fixtures/record.ts";
-import { needs } from "./support/needs.ts";
+import { foldRunFolder, renderRun } from "../../src/evidence/reports.ts";
+import { type OscalRun, renderOscal } from "../../src/report/controls/oscal.ts";
+import { ENGLISH } from "../../src/text/say.ts";
+import { sha256 } from "../../src/util/digest.ts";
+import { hostileRecord, RECORDS } from "../fixtures/record.ts";
+import { needs } from "../support/needs.ts";
 
-const script = fileURLToPath(new URL("./support/oscal-nist.py", import.meta.url));
-const folders = ["../reports/samples/", "../reports/samples/suite/", "./fixtures/runs/"].map((path) =>
+const script = fileURLToPath(new URL("../support/oscal-nist.py", import.meta.url));
+const folders = ["../../reports/samples/", "../../reports/samples/suite/", "../fixtures/runs/"].map((path) =>
   fileURLToPath(new URL(path, import.meta.url)),
 );
 const runs = folders.flatMap((folder) =>

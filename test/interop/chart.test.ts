@@ -4,15 +4,15 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
-import { getObjects } from "../src/core/kube/api-signs.ts";
-import { fleetMetrics } from "../src/report/fleet/metrics.ts";
-import { clusterStatus } from "../src/report/fleet/status.ts";
-import { isObject } from "../src/util/json.ts";
-import { version } from "../src/util/version.ts";
-import { attempt } from "./support/attempts.ts";
-import { needsPrograms } from "./support/needs.ts";
+import { getObjects } from "../../src/core/kube/api-signs.ts";
+import { fleetMetrics } from "../../src/report/fleet/metrics.ts";
+import { clusterStatus } from "../../src/report/fleet/status.ts";
+import { isObject } from "../../src/util/json.ts";
+import { version } from "../../src/util/version.ts";
+import { attempt } from "../support/attempts.ts";
+import { needsPrograms } from "../support/needs.ts";
 
-const chart = fileURLToPath(new URL("../charts/firedrill", import.meta.url));
+const chart = fileURLToPath(new URL("../../charts/firedrill", import.meta.url));
 const REQUIRED = ["image.repository=firedrill", "reports.url=s3://drills", "playbooks.run={pod-kill}"];
 
 function render(...values: readonly string[]): { readonly stdout: string; readonly stderr: string } {

@@ -1,10 +1,7 @@
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { restoredCopies } from "../../src/report/backup/facts.ts";
 import type { Cli } from "../e2e/support/cli.ts";
-import { playbookYaml } from "../support/drill-cases.ts";
-import { needs } from "../support/needs.ts";
-import { createReader } from "../support/reader.ts";
-import { admin, applyIn, docker, nodesWith, PATIENTLY, provideDefaultImage } from "./support/lab.ts";
+import { admin, applyIn, docker, nodesWith, PATIENTLY, provideDefaultImage } from "../pod/support/lab.ts";
 import {
   claim,
   damageRepository,
@@ -21,7 +18,10 @@ import {
   untilBackedUp,
   VELERO,
   whyNoVelero,
-} from "./support/velero.ts";
+} from "../pod/support/velero.ts";
+import { playbookYaml } from "../support/drill-cases.ts";
+import { needs } from "../support/needs.ts";
+import { createReader } from "../support/reader.ts";
 
 const LONG = "a-namespace-whose-name-leaves-no-room-for-any-prefix-at-all-ok";
 const COPY = "firedrill-copy-store";

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { eventsOfType, processesNaming, tempCli } from "../e2e/support/cli.ts";
 import { createReader } from "../support/reader.ts";
-import { eventsOfType, processesNaming, tempCli } from "./support/cli.ts";
 
 test("leader-crash runs by name, journals its undo first, has a reproducible report and is recorded in the ledger", async () => {
   await using cli = tempCli();

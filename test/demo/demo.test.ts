@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { processesNaming, root, tempCli } from "./support/cli.ts";
+import { processesNaming, root, tempCli } from "../e2e/support/cli.ts";
 
 test("demo crashes a leader, restores a backup, reports, and leaves nothing running", async () => {
   await using cli = tempCli();

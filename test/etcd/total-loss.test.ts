@@ -1,7 +1,7 @@
 // Measures RPO by counting: exactly the writes acknowledged after the snapshot are lost.
 import { expect, test } from "vitest";
 import { WRITE } from "../../src/core/probe.ts";
-import { eventsOfType, tempCli } from "./support/cli.ts";
+import { eventsOfType, tempCli } from "../e2e/support/cli.ts";
 
 test("total-loss-restore reports exactly the acknowledged writes after the snapshot as lost", async () => {
   await using cli = tempCli();

@@ -1,9 +1,9 @@
 // A real operator, which backs up into Velero's S3 server. FIREDRILL_CNPG_IMAGE is its database's image.
 import { execFileSync } from "node:child_process";
 import { beforeAll, describe, expect, test, vi } from "vitest";
+import { admin, applyIn, PATIENTLY, startPodLab, whyNoCluster } from "../pod/support/lab.ts";
 import { needs } from "../support/needs.ts";
 import { createReader } from "../support/reader.ts";
-import { admin, applyIn, PATIENTLY, startPodLab, whyNoCluster } from "./support/lab.ts";
 
 const IMAGE = process.env["FIREDRILL_CNPG_IMAGE"] ?? "";
 const whyNot = whyNoCluster ?? (IMAGE === "" ? "it needs CloudNativePG: .ci/turn data --all" : null);

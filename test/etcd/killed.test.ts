@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { pause } from "./support/cli.ts";
-import { type EtcdLab, type EtcdLabState, heldStep, killedPlaybook, startEtcdLab } from "./support/etcd-lab.ts";
-import { expectBrokenThenRestored, isHolding, killAt } from "./support/killing.ts";
-import { shareLab } from "./support/share-lab.ts";
+import { pause } from "../e2e/support/cli.ts";
+import { type EtcdLab, type EtcdLabState, heldStep, killedPlaybook, startEtcdLab } from "../e2e/support/etcd-lab.ts";
+import { expectBrokenThenRestored, isHolding, killAt } from "../e2e/support/killing.ts";
+import { shareLab } from "../e2e/support/share-lab.ts";
 
 let lab: EtcdLab;
 let before: EtcdLabState;
