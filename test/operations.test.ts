@@ -23,8 +23,10 @@ test("the data of a released operation never changes", () => {
   const released = readFileSync(new URL("fixtures/released-operations.jsonl", import.meta.url), "utf8")
     .trim()
     .split("\n");
-  const current = (z.toJSONSchema(opSchema).oneOf ?? []).map((schema) => JSON.stringify(withoutAdditions(schema)));
-  expect(current.filter((schema) => released.includes(schema))).toEqual(released);
+  const current = (z.toJSONSchema(opSchema).oneOf ?? [])
+    .flatMap((schema) => [schema, withoutAdditions(schema)])
+    .map((schema) => JSON.stringify(schema));
+  expect(released.filter((schema) => !current.includes(schema))).toEqual([]);
 });
 
 test("no two operations share a name", () => {

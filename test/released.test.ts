@@ -26,6 +26,7 @@ import { type CliResult, captureIo, invokeCli } from "./support/run-cli.ts";
 const archives = fileURLToPath(new URL("./fixtures/released/", import.meta.url));
 /** Original location of the archives' targets and reports. */
 const ORIGINAL_ROOT = "/srv/drills";
+const FORMATS = ["html", "md", "github", "junit", "ctrf", "oscal", "json", "csv"];
 
 describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))("%s", (archive) => {
   const made = archive.replace(".tar.gz", "");
@@ -62,8 +63,8 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     const output = await runOk("report", "verify", "--key", "test-run.pub", "--review-key", "test-reviewer.pub", signed);
     expect(output).toMatch(/ok +signature/);
     expect(output).toMatch(/ok +review/);
-    // Today's wording of its pages differs, which is reported but does not fail.
-    expect(output).toContain(`version ${made} made the run and this is version ${version()}`);
+    // The pages of these versions were worded differently, which is reported but does not fail.
+    if (made < "0.4.0") expect(output).toContain(`version ${made} made the run and this is version ${version()}`);
     for (const run of [refused, recovered]) await runOk("report", "verify", run);
     expect((await cli("report", "verify", open)).out).toContain("without a seal");
     const journal = join(cwd, "reports", signed, "events.jsonl");
@@ -95,8 +96,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   });
 
   test("every format renders, and the stored page stays unchanged", async () => {
-    for (const format of ["html", "md", "github", "junit", "ctrf", "oscal", "json", "csv"])
-      expect((await runOk("report", "render", "--format", format, signed)).length, format).toBeGreaterThan(500);
+    for (const format of FORMATS) expect((await runOk("report", "render", "--format", format, signed)).length, format).toBeGreaterThan(500);
     const page = join("reports", signed, "report.html");
     expect(readFileSync(join(cwd, page)).equals(readFileSync(join(stored, page)))).toBe(true);
   });
@@ -201,8 +201,49 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   );
 
   test("a kind cluster's stored records are read", () => {
-    expect(kindRecords(join(cwd, "home"))).toMatchObject([{ name: "fixture-lab", config: "single", complete: true }]);
-    expect(readAddresses(join(cwd, "home"), "fixture-lab")).toHaveLength(3);
+    const [config, nodes] = made < "0.4.0" ? ["single", 3] : ["one-node.yaml", 1];
+    expect(kindRecords(join(cwd, "home"))).toMatchObject([{ name: "fixture-lab", config, complete: true }]);
+    expect(readAddresses(join(cwd, "home"), "fixture-lab")).toHaveLength(nodes);
+  });
+
+  if (made < "0.4.0") return;
+
+  test.each([
+    ["full-runbook", "Clear the alarm"],
+    ["cluster-rebuild", "5 of 5 workloads"],
+    ["slow-disk", "196 ms"],
+  ])("%s verifies, still passes, and keeps its result", async (playbook, result) => {
+    const run = runOf(playbook);
+    expect(await runOk("report", "verify", "--key", "test-run.pub", run)).toMatch(/ok +signature/);
+    expect(foldRunFolder(join(cwd, "reports", run)).outcome).toBe("passed");
+    for (const format of FORMATS) await runOk("report", "render", "--format", format, run);
+    expect(await runOk("report", "render", "--format", "md", run)).toContain(result);
+  });
+
+  test("a runbook and its plan are read", async () => {
+    await runOk("validate", "playbooks/full.yaml", "playbooks/disk.yaml");
+    expect(await runOk("approve", "--show", "runbook-plan.json")).toContain("etcdctl alarm disarm");
+  });
+
+  const runApproved = async (...args: readonly string[]): Promise<CliResult> => {
+    const { io, ran } = captureIo(join(cwd, "approved"), { env: { PATH: process.env["PATH"] } });
+    return ran(await runCli(["run", "--operator-key", "test-operator", ...args], io));
+  };
+
+  test("an approved plan runs on production, and only once", { timeout: 180_000 }, async () => {
+    const args = ["--target", "standalone:orders", "--plan", "plan.json", "failover.yaml"];
+    const { code, out, err } = await runApproved(...args);
+    expect(code, out + err).toBe(0);
+    expect(out + err).toContain("approver@example.com approved this plan");
+    expect((await runApproved(...args)).code).toBe(5);
+  });
+
+  test("an open exercise continues under its approval", { timeout: 180_000 }, async () => {
+    const { code, out, err } = await runApproved("--plan", "exercise.json");
+    expect(code, out + err).toBe(0);
+    expect(out + err).toContain("approver@example.com approved this plan");
+    expect(out + err).toContain("2 of 2 drills passed");
+    expect(globSync("approved/reports/*-failover-*/run.json", { cwd })).toHaveLength(1);
   });
 });
 
