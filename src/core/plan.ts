@@ -69,6 +69,8 @@ export interface PlannedStep {
   /** Things that exist only on these nodes. Not part of the digest. */
   readonly stands?: readonly AtRisk[];
   readonly runbook?: PlannedRunbook;
+  /** The titles of its steps with their strike-through, if any has one. Not part of the digest. */
+  readonly runbookTitles?: readonly string[];
   /** What `validate` finds in the runbook, for the target's versions. Not part of the digest. */
   readonly runbookProblems?: readonly { readonly line: number; readonly code: string; readonly message: string }[];
 }

@@ -60,8 +60,9 @@ export function renderApprovable(plan: Plan, digest: string, origin: PlanOrigin 
         : `Planned by ${JSON.stringify(origin.plannedBy)} at ${oneLine(formatInstant(origin.plannedAt))} (not verified)`,
       ...Object.entries(parameters).map(([name, value]) => redact(`Parameter ${name} = ${JSON.stringify(value)}`)),
       "",
-      ...plan.steps.flatMap(({ notes: _notes, runbookProblems: _problems, stands: _stands, autoUndo: _autoUndo, ...step }, index) =>
-        renderStep(step, index, (command) => command),
+      ...plan.steps.flatMap(
+        ({ notes: _notes, runbookProblems: _problems, runbookTitles: _titles, stands: _stands, autoUndo: _autoUndo, ...step }, index) =>
+          renderStep(step, index, (command) => command),
       ),
       ...renderUnsigned(plan),
       `Plan digest ${digest}`,
@@ -136,7 +137,7 @@ export function renderStep(step: PlannedStep, index: number, shorten: (command: 
   ];
 }
 
-export function renderRunbook({ runbook, runbookProblems = [] }: PlannedStep): readonly string[] {
+export function renderRunbook({ runbook, runbookProblems = [], runbookTitles = [] }: PlannedStep): readonly string[] {
   if (runbook === undefined) return [];
   const { file, sha256, by, limitMs, steps, outside } = runbook;
   return [
@@ -144,7 +145,7 @@ export function renderRunbook({ runbook, runbookProblems = [] }: PlannedStep): r
     `SHA-256 ${sha256}`,
     "No guard limits what these commands do, and no undo reverses them.",
     ...steps.flatMap(({ title, on, commands }, index) => [
-      `  ${index + 1}. ${oneLine(title)}${on.length === 0 ? "" : ` (on ${on.join(", ")})`}`,
+      `  ${index + 1}. ${oneLine(runbookTitles[index] ?? title)}${on.length === 0 ? "" : ` (on ${on.join(", ")})`}`,
       ...commands.flatMap((code) => code.split("\n")).flatMap((line) => (line.trim() === "" ? [] : [`     | ${line}`])),
     ]),
     ...(runbook.leftOut ?? []),

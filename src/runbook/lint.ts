@@ -3,6 +3,7 @@ import type { Problem } from "../core/playbook.ts";
 import { type Block, commandBlocks, type LeftOut, type Runbook } from "../core/runbook/document.ts";
 import { type Call, findCalls } from "./calls.ts";
 import { checkCall, chooseRelease, type Mistake, type Versions } from "./check-call.ts";
+import { findDoubtfulStrikes } from "./content/struck.ts";
 import { findPlaceholders } from "./placeholders.ts";
 import { findSyntaxError, locate, parseShell } from "./shell.ts";
 import { minorOf } from "./tool-table.ts";
@@ -26,6 +27,7 @@ const WHY_LEFT_OUT: Readonly<Record<LeftOut["reason"], string>> = {
   output: "taken for sample output; to include it, add { ignore=false }",
   comments: 'only comments; if "#" is a prompt, begin it with ```console',
   markup: "inside HTML or indented too far, or never closed; make it a fence with a blank line above",
+  struck: "struck out, or under a struck-out title",
 };
 
 /** The problems of the blocks that run. */
@@ -40,7 +42,12 @@ export function reviewRunbook(runbook: Runbook, { values, versions }: LintOption
   const typed = leftOut.filter(({ reason }) => reason === "aside" || reason === "language").map(({ block }) => block);
   const blocks = [...steps.flatMap(commandBlocks), ...typed].filter(({ interpreter }) => interpreter === undefined);
   const problems = findMissingValues(runbook, values);
-  const notes = [...describeLeftOut(runbook)];
+  const notes = [
+    ...describeLeftOut(runbook),
+    ...findDoubtfulStrikes(runbook).map(
+      (line) => `line ${line} runs, though text above it is struck out; to leave it out, put <del> around the block`,
+    ),
+  ];
   const shortcuts = new Map<string, Call>();
   const tools = new Set<string>();
   for (const block of blocks.toSorted((a, b) => a.line - b.line)) {

@@ -16,6 +16,7 @@ export interface Section extends Passage {
 }
 
 export const STEP_LABEL = /^(?:(?:step|phase|步骤) ?\d+(?:\.\d+)*[a-z]?\b|第.{1,3}步)[\s.:：)、–—-]*/i;
+export const BURIED_FENCE = /^[ \t]*(?:```|~~~)|<pre\b/m;
 const TASK = /^\[[ xX]\]\s+/;
 const ROLLBACK_LABEL = /^\*\*roll ?back:?\*\*:?$|<summary>\s*roll ?back\s*</i;
 const MAX_NESTING = 40;
@@ -90,7 +91,7 @@ function addPart({ parts }: Passage, token: Token, context: string | undefined):
 function readRaw(token: Token): readonly (string | Fence)[] {
   const isHtml = token.type === "html_block";
   const text = isHtml ? token.content.replace(/<!--[\s\S]*?(?:-->|$)/g, blank) : token.content;
-  const isBuried = /^[ \t]*(?:```|~~~)|<pre\b/m.test(text);
+  const isBuried = BURIED_FENCE.test(text);
   const plain = isHtml ? text.replace(/<[^<>\n]*>/g, "") : text;
   if (isBuried)
     return [{ block: { kind: "block", line: lineOf(token), code: plain.trimEnd(), runs: false }, reason: "markup", isForced: false }];
@@ -99,7 +100,7 @@ function readRaw(token: Token): readonly (string | Fence)[] {
 }
 
 /** Removes what wikis and site generators add, and keeps every line's number. */
-function normalize(text: string): string {
+export function normalize(text: string): string {
   return text
     .replace(/\r\n?/g, "\n")
     .replace(/[\u00a0\u2007\u202f]/g, " ")

@@ -4,6 +4,7 @@ import type { Runbook } from "../core/runbook/document.ts";
 import { sha256 } from "../util/digest.ts";
 import { decodeText } from "../util/files/decode-text.ts";
 import { formatSize } from "../util/size.ts";
+import { attachContent } from "./content/attach.ts";
 import { readOutline } from "./outline.ts";
 import { splitSteps } from "./split.ts";
 
@@ -36,5 +37,5 @@ export function readRunbook(path: string, shownAs: string): Read {
   if (split.steps.length === 0) return refuse("no-steps", "the runbook has no steps", "give each step a heading, or write a numbered list");
   const extra = split.steps[MAX_STEPS];
   if (extra) return refuse("too-large", `the runbook has more than ${MAX_STEPS} steps`, "keep one procedure in each file", extra.line);
-  return { runbook: { file: shownAs, sha256: sha256(bytes), ...split }, text: decoded.text };
+  return { runbook: attachContent({ file: shownAs, sha256: sha256(bytes), ...split }, decoded.text), text: decoded.text };
 }

@@ -26,7 +26,7 @@ export function isComplete(code: string): boolean {
 }
 
 /** The line in the file, and the column in the block's code. */
-export function locate({ code, line }: Block, offset: number): { readonly line: number; readonly column: number } {
+export function locate({ code, line }: Pick<Block, "code" | "line">, offset: number): { readonly line: number; readonly column: number } {
   const lines = code.slice(0, offset).split("\n");
   return { line: line + lines.length - 1, column: (lines.at(-1)?.length ?? 0) + 1 };
 }

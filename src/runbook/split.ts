@@ -11,7 +11,7 @@ const BACKGROUND =
   /^(?:before you|pre-?requisites?|preconditions|requirements|assumptions|overview|introduction|background|purpose|scope|summary|meaning|impact|symptoms?|when to|roles|contacts?$|escalation|(?:table of )?contents|references?|related|see also|further reading|links|notes?$|change ?log|(?:revision )?history|前提|概述|背景|参考)/i;
 const MAX_TITLE_LENGTH = 100;
 
-export function splitSteps(root: Section): Pick<Runbook, "title" | "steps" | "leftOut"> {
+export function splitSteps(root: Section): Pick<Runbook, "title" | "steps" | "leftOut" | "asides"> {
   const [first, second] = root.children;
   const top = first !== undefined && !isNumbered(first) && (first.level === 1 || second === undefined) ? first : undefined;
   const sections = descend(root);
@@ -49,7 +49,21 @@ export function splitSteps(root: Section): Pick<Runbook, "title" | "steps" | "le
       return block.runs && asides.has(section) ? [{ block: { ...block, runs: false }, reason: "aside" }] : [];
     }),
   );
-  return { title: top?.title ?? null, steps: visit(root).map(toStep), leftOut };
+  const passages = visit(root);
+  return {
+    title: top?.title ?? null,
+    steps: passages.map((passage, index) => toStep(passage, index, findEnd(passage, passages[index + 1], sections, top))),
+    leftOut,
+    asides: sections.flatMap((one, index) => (asides.has(one) ? [[one.line, sections[index + 1]?.line ?? Infinity] as const] : [])),
+  };
+}
+
+/** A step keeps its subsections, up to the one that leads to the next step. */
+function findEnd({ line }: Passage, next: Passage | undefined, sections: readonly Section[], top?: Section): number | undefined {
+  const own = sections.findLast((one) => one.line === line && one.level > 0 && one !== top);
+  const holdsNext = (one: Section): boolean => descend(one).some((each) => [each, ...each.items].some((part) => part.line === next?.line));
+  const between = sections.filter((one) => one.line > line && one.line < (next?.line ?? Infinity));
+  return (between.find((one) => own === undefined || one.level <= own.level || holdsNext(one)) ?? next)?.line;
 }
 
 function keepOnlyForced(aside: Section): void {
@@ -59,31 +73,34 @@ function keepOnlyForced(aside: Section): void {
         parts[index] = { ...part, block: { ...part.block, runs: false }, reason: "aside" };
 }
 
-/** Prose above a list often says where its steps run, so the first step keeps it. */
 function splitList(section: Section): readonly Passage[] {
   if (hasCommands(section)) return [section, ...section.items];
+  // A playbook may name the first step by a block above the list.
   return section.items.map((item, index) => (index === 0 ? { ...item, parts: [...section.parts, ...item.parts] } : item));
 }
 
 function merge(first: Passage, others: readonly Passage[]): Passage {
-  return { ...first, parts: [...first.parts, ...others.flatMap(({ title, parts }) => [title, ...parts])] };
+  return { ...first, parts: [...first.parts, ...others.flatMap(({ parts }) => parts)] };
 }
 
-function toStep({ title, line, parts }: Passage, index: number): RunbookStep {
-  const whole = bareTitle(title).replace(/[.:：。]$/, "");
-  const sentence = whole.split(/(?<!e\.g|i\.e)\. (?=[A-Z])|。/)[0] ?? "";
-  const short = sentence.length > MAX_TITLE_LENGTH ? `${sentence.slice(0, MAX_TITLE_LENGTH).replace(/ \S*$/, "")}…` : sentence;
+/** `attachContent` adds the prose. */
+function toStep({ title, line, parts }: Passage, index: number, endLine: number | undefined): RunbookStep {
   return {
     number: index + 1,
-    title: short || `Step ${index + 1}`,
+    title: shortTitle(title) || `Step ${index + 1}`,
     line,
-    parts: (short === whole ? parts : [title, ...parts]).map((part) =>
-      typeof part === "string" ? { kind: "prose", text: part } : part.block,
-    ),
+    ...(endLine !== undefined && { endLine }),
+    parts: parts.flatMap((part) => (typeof part === "string" ? [] : [part.block])),
   };
 }
 
-function bareTitle(title: string): string {
+export function shortTitle(title: string): string {
+  const whole = bareTitle(title).replace(/[.:：。]$/, "");
+  const sentence = whole.split(/(?<!e\.g|i\.e)\. (?=[A-Z])|。/)[0] ?? "";
+  return sentence.length > MAX_TITLE_LENGTH ? `${sentence.slice(0, MAX_TITLE_LENGTH).replace(/ \S*$/, "")}…` : sentence;
+}
+
+export function bareTitle(title: string): string {
   return undecorated(title).replace(STEP_LABEL, "").replace(NUMBER, "");
 }
 

@@ -149,6 +149,9 @@ function stepLines({ steps }: Runbook): readonly string[] {
     "# For --set by=firedrill, say where each step runs, such as { on: victims }.",
     `# Places: ${MACHINE_GROUPS.join(", ")}, or a list of machines.`,
     "steps:",
-    ...steps.map((step) => `  ${step.number}: {} # ${redact(step.title)}${commandBlocks(step).length === 0 ? " (nothing to run)" : ""}`),
+    ...steps.map(
+      (step) =>
+        `  ${step.number}: {} # ${redact(step.markedTitle ?? step.title)}${commandBlocks(step).length === 0 ? " (nothing to run)" : ""}`,
+    ),
   ];
 }

@@ -1,10 +1,12 @@
 import { resolve } from "node:path";
 import type { Problem, RunbookSpec } from "../../core/playbook.ts";
-import { commandBlocks } from "../../core/runbook/document.ts";
+import { commandBlocks, type Runbook } from "../../core/runbook/document.ts";
 import { stepSettings } from "../../core/runbook/steps.ts";
 import type { Versions } from "../../runbook/check-call.ts";
 import { reviewRunbook } from "../../runbook/lint.ts";
+import { describeLogin, findBlockingLogins, findLogins, LOGIN_CURE } from "../../runbook/logins/find.ts";
 import { readRunbook } from "../../runbook/read.ts";
+import { messageText } from "../../text/say.ts";
 import { redact } from "../../util/redact.ts";
 
 export interface CheckedRunbook {
@@ -39,11 +41,34 @@ export function validateRunbook(
     const shift = (lines[problem.line - 1]?.trimEnd().length ?? 0) - (code.get(problem.line)?.trimEnd().length ?? 0);
     return { ...problem, column: problem.column + shift, endColumn: problem.endColumn + shift, message: redact(problem.message) };
   };
+  const logins = reviewLogins(read.runbook, lines, spec);
   return {
     file,
     text: lines.map((line) => redact(line)).join("\n"),
-    problems: problems.filter((problem) => !open.includes(problem)).map(align),
-    hints: [...open.map(({ line, message }) => `line ${line}: ${message}`), ...notes],
-    steps: steps.map((step) => ({ number: step.number, title: redact(step.title), line: step.line, blocks: commandBlocks(step).length })),
+    problems: [...problems.filter((problem) => !open.includes(problem)).map(align), ...logins.problems],
+    hints: [...logins.hints, ...open.map(({ line, message }) => `line ${line}: ${message}`), ...notes],
+    steps: steps.map((step) => ({
+      number: step.number,
+      title: redact(step.markedTitle ?? step.title),
+      line: step.line,
+      blocks: commandBlocks(step).length,
+    })),
   };
+}
+
+/** People can follow a login, so it is a problem only where a playbook has Firedrill run the blocks. */
+function reviewLogins(runbook: Runbook, lines: readonly string[], spec?: RunbookSpec): Pick<CheckedRunbook, "problems" | "hints"> {
+  const hint = messageText(LOGIN_CURE);
+  if (spec?.by !== "firedrill") {
+    const hints = findLogins(runbook, spec?.values).map((login) => `line ${login.line}: ${messageText(describeLogin(login))}`);
+    const cure = `people can follow such a login, but Firedrill refuses to run it: ${hint}`;
+    return { problems: [], hints: hints.length === 0 ? [] : [...hints, cure] };
+  }
+  const problems = findBlockingLogins(runbook, spec).map((login) => {
+    const { line, program } = login;
+    const column = Math.max(0, lines[line - 1]?.indexOf(program) ?? 0) + 1;
+    const message = messageText(describeLogin(login));
+    return { file: runbook.file, line, column, endColumn: column + program.length, code: "login", message, hint };
+  });
+  return { problems, hints: [] };
 }

@@ -6,6 +6,8 @@ import { blindProgress } from "../../report/progress/blind.ts";
 import type { Progress } from "../../report/progress/progress.ts";
 import { stageLabel } from "../../report/progress/runbook.ts";
 import { answerCommand, describeNet, type HandOver, netTime, stageLines } from "../../report/progress/stage.ts";
+import { withoutTitle } from "../../report/runbook/select.ts";
+import { contentLines } from "../../report/runbook/text.ts";
 import { openInbox, type Question } from "../../runner/runbook/inbox.ts";
 import { requestStop } from "../../runner/state.ts";
 import { printLines } from "../../text/layout.ts";
@@ -24,19 +26,21 @@ export function guideRunbooks(io: Io, log: Progress, { json, quiet, blind, langu
   let handOver: HandOver | undefined;
   let open = new AbortController();
   let asking = Promise.resolve();
-  const ask = (asked: RunStarted, question: Question): void => {
+  const ask = (asked: RunStarted, question: Question, { file, content = [] }: HandOver["data"]): void => {
+    if (question.stage === 1) print([say`${say`The whole runbook`}: ${file}`]);
+    const showFile = (): void => print(["", ...contentLines(content), ""]);
     print([say`From another terminal: ${answerCommand(question.stage)}`]);
     open = new AbortController();
     const { signal } = open;
     // A withdrawn prompt closes late, and would take the next one's input.
-    if (io.isUnattended !== true) asking = asking.then(() => prompt(io, asked, question, language, signal));
+    if (io.isUnattended !== true) asking = asking.then(() => prompt(io, asked, question, { language, showFile }, signal));
   };
   return {
     line: progress.line,
     event: (event) => {
       const { type, data } = event;
       if (type === "run.started") run = data;
-      if (type === "runbook.started") handOver = event;
+      if (type === "runbook.started") handOver = blind === true ? { ...event, data: withoutTitle(data) } : event;
       if (["runbook.answered", "runbook.ended", "aborted", "run.finished"].includes(type)) open.abort();
       progress.event(event);
       if (run === undefined || handOver === undefined) return;
@@ -47,7 +51,7 @@ export function guideRunbooks(io: Io, log: Progress, { json, quiet, blind, langu
       const net = describeNet(netTime(handOver), new Date(event.ts));
       if (type === "runbook.asked") {
         print(["", ...stageLines(handOver, data.stage), net]);
-        if (isByPeople) ask(run, data);
+        if (isByPeople) ask(run, data, handOver.data);
       } else if (isByPeople && data.stage === handOver.data.steps.length)
         print(["", say`That was the last step. Waiting for probes and checks to pass.`, net]);
     },
@@ -58,8 +62,13 @@ export function guideRunbooks(io: Io, log: Progress, { json, quiet, blind, langu
   };
 }
 
-async function prompt(io: Io, run: RunStarted, question: Question, language: Language, signal: AbortSignal): Promise<void> {
-  const words = typeof question.stage === "number" ? "done, skip, other NOTE, note TEXT, stop" : "done, note TEXT, stop";
+interface Screen {
+  readonly language: Language;
+  readonly showFile: () => void;
+}
+
+async function prompt(io: Io, run: RunStarted, question: Question, { language, showFile }: Screen, signal: AbortSignal): Promise<void> {
+  const words = typeof question.stage === "number" ? "done, skip, other NOTE, note TEXT, stop, file" : "done, note TEXT, stop";
   const text = messageText(say`${stageLabel(question.stage)}: type one of: ${words}`, language);
   const inbox = openInbox(io.home, run.run);
   const by = run.operator;
@@ -75,6 +84,7 @@ async function prompt(io: Io, run: RunStarted, question: Question, language: Lan
       if (word === "stop") return requestStop(io.home, run.exercise?.id ?? run.run, note || `asked by ${by}`);
       const given = parseStageAnswer(question.stage, word, note);
       if (word === "note") inbox.remark({ kind: "note", text: note, by });
+      else if (word === "file" && note === "" && typeof question.stage === "number") showFile();
       else if (given === null) warn(say`That is not an answer. Run the runbook's commands in another terminal.`);
       else if (monoMs() - askedMs <= TYPED_AHEAD_MS) warn(say`"${word}" came too soon to be meant for this question. Type it again.`);
       else return inbox.answer({ ...question, ...given, by });

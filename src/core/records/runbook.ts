@@ -1,4 +1,6 @@
 // Journal events of a runbook. `step` is the playbook's step, and a *stage* is one timed part of following the runbook.
+
+import type { Piece } from "../runbook/content.ts";
 import type { RunbookStep } from "../runbook/document.ts";
 import type { FromMessage } from "./recorded.ts";
 
@@ -25,7 +27,7 @@ export interface Remark {
 }
 
 /** A step with its placeholders filled in, except those that differ by machine. A blind run leaves out whatever names a victim. */
-export interface ShownStep extends RunbookStep {
+export interface ShownStep extends Omit<RunbookStep, "markedTitle"> {
   /** Machines, or "runner". Empty if the playbook doesn't say. */
   readonly on: readonly string[];
 }
@@ -45,6 +47,8 @@ export interface RunbookStarted {
   /** When the runner undoes the faults itself, in ms since the run's start. */
   readonly netAtMs: number;
   readonly steps: readonly ShownStep[];
+  /** The whole file. Missing up to 0.4. */
+  readonly content?: readonly Piece[];
 }
 
 /** One block that Firedrill ran on one machine. */

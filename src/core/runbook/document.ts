@@ -1,4 +1,5 @@
 // A team's Markdown runbook, split into the steps that a reader sees. Lines start at 1.
+import type { Piece } from "./content.ts";
 
 export interface Runbook {
   /** Relative to the working directory, for messages and annotations. */
@@ -8,25 +9,33 @@ export interface Runbook {
   readonly title: string | null;
   readonly steps: readonly RunbookStep[];
   readonly leftOut?: readonly LeftOut[];
+  readonly content?: readonly Piece[];
+  /** Sections such as Rollback, each with its first line and the line after its last. */
+  readonly asides?: readonly (readonly [number, number])[];
 }
 
 /** A block that may hold commands, but doesn't run. */
 export interface LeftOut {
   readonly block: Block;
-  readonly reason: "aside" | "language" | "excluded" | "output" | "comments" | "markup";
+  readonly reason: "aside" | "language" | "excluded" | "output" | "comments" | "markup" | "struck";
 }
 
 export interface RunbookStep {
   /** Counted from 1 through the whole file, whatever its lists say. */
   readonly number: number;
+  /** Playbooks name the step by this, and a plan's digest covers it. */
   readonly title: string;
+  /** The title for people, if some of it is struck out: that part stands between "~~". */
+  readonly markedTitle?: string;
   readonly line: number;
+  /** The first line after the step; missing if the file ends with it. */
+  readonly endLine?: number;
   readonly parts: readonly (Prose | Block)[];
 }
 
 interface Prose {
   readonly kind: "prose";
-  /** Plain text, never markup. */
+  /** Plain text, with struck-out words between "~~". */
   readonly text: string;
 }
 

@@ -7,6 +7,7 @@ import { markup, trusted } from "../html/markup.ts";
 import { htmlPage } from "../html/page.ts";
 import { list, outcomeBadge } from "../html/parts.ts";
 import { styleSheet } from "../html/style.ts";
+import { CONTENT_STYLE } from "../runbook/html.ts";
 import { textures } from "../svg/defs.ts";
 import { banner } from "./status.ts";
 
@@ -30,7 +31,7 @@ button{cursor:pointer;font-weight:600;overflow-wrap:normal}button:disabled{curso
 .block{display:flex;align-items:start;gap:.5rem;margin:.4rem 0}
 pre{text-indent:4ch hanging each-line;flex:1;min-width:0;margin:0;padding:.35rem .6rem;background:var(--paper);border:1px solid var(--rule)}pre code{font-size:.95rem}
 .answers,form p{display:flex;flex-wrap:wrap;align-items:center;gap:.5rem}
-.answers{position:sticky;bottom:0;background:var(--panel);padding:.4rem 0}.answers button{padding:.45rem 1.3rem}
+.answers{position:sticky;border-top:1px solid var(--rule);bottom:0;background:var(--panel);padding:.4rem 0}.answers button{padding:.45rem 1.3rem}
 .answers :first-child{background:var(--ink);color:var(--paper)}
 textarea{display:block;width:100%;margin:.1rem 0 .5rem;resize:vertical}input{width:8rem}
 .newest-first{display:flex;flex-direction:column-reverse}#log{font-size:.88rem;margin-top:.7rem}
@@ -45,7 +46,7 @@ export function livePage(language: Language, { canAct, operator }: { readonly ca
 <label>${say`Your name`} <input id="by" maxlength="${MAX_NAME_LENGTH}" value="${operator}"></label></p></form>`;
   const page = markup`<!doctype html>
 <html lang="${language.lang}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-<link rel="icon" href="data:,"><title>Firedrill</title><style>${trusted(styleSheet(language.lang) + STYLE)}</style>
+<link rel="icon" href="data:,"><title>Firedrill</title><style>${trusted(styleSheet(language.lang) + STYLE + CONTENT_STYLE)}</style>
 <script type="module" src="client.js"></script></head>
 <body class="${!canAct && "watch"}">${textures()}<header><div id="head"><h1>Firedrill</h1></div>
 ${canAct ? markup`<button id="stop">${say`Stop and undo`}</button>` : markup`<span class="tag">${say`Watching only`}</span>`}
@@ -54,7 +55,7 @@ ${canAct ? markup`<button id="stop">${say`Stop and undo`}</button>` : markup`<sp
 <p id="refusal" class="alarm" role="alert" data-unsent="${say`Firedrill did not answer. Use the terminal; to stop, run: firedrill stop`}"></p></header>
 <main><div id="faults" aria-live="polite"></div><div id="clocks"></div><div class="columns">
 <div><section id="step" tabindex="-1" aria-live="polite" aria-label="${say`This step`}"></section>${canAct && form}<div id="notes" class="newest-first"></div><div id="log"></div></div>
-<div><h2>${say`What customers see`}</h2><div id="probes"></div><div id="chart"></div><div id="runbook"></div><div id="drills"></div></div>
+<div><h2>${say`What customers see`}</h2><div id="probes"></div><div id="chart"></div><div id="runbook"></div><div id="file"></div><div id="drills"></div></div>
 </div></main></body></html>
 `;
   return messageText(page.markup, language);

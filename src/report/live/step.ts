@@ -1,12 +1,13 @@
 // The current step with its commands and answers, and the runbook's other steps.
 import { recordedText } from "../../core/records/recorded.ts";
-import type { ShownStep, StageAnswer } from "../../core/records/runbook.ts";
+import type { StageAnswer } from "../../core/records/runbook.ts";
 import { storedEnglish } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
-import { wasRedacted } from "../../util/redact.ts";
-import { type Markup, markup, NOTHING } from "../html/markup.ts";
+import { type Markup, markup, NOTHING, sayMarkup } from "../html/markup.ts";
 import { passFailBadge } from "../html/parts.ts";
+import { drawContent, drawPreface, drawTitle, drawWholeFile } from "../runbook/html.ts";
+import { selectStep, withoutTitle } from "../runbook/select.ts";
 import { findEvents, isConcealed, type LiveRun, openRunbook, openStage, questionKey } from "./run.ts";
 import { stopwatch } from "./status.ts";
 
@@ -17,22 +18,9 @@ const ANSWER_TEXT: Readonly<Record<StageAnswer["answer"], Text>> = {
   failed: say`failed`,
 };
 
-export function stepCard(key: string, title: Text, body: Markup = NOTHING, answers: Readonly<Record<string, Text>> = {}): Markup {
+export function stepCard(key: string, title: Text | Markup, body: Markup = NOTHING, answers: Readonly<Record<string, Text>> = {}): Markup {
   const buttons = Object.entries(answers).map(([answer, label]) => markup`<button data-answer="${answer}">${label}</button>`);
   return markup`<div data-key="${key}"><h2>${title}</h2>${body}${buttons.length > 0 && markup`<p class="answers control">${buttons}</p>`}</div>`;
-}
-
-/** Escaping cuts long values, and a command that is cut must never be copied. */
-function uncut(text: string): readonly string[] {
-  return text.match(/.{1,150}/gsu) ?? [];
-}
-
-function drawPart(part: ShownStep["parts"][number]): Markup {
-  if (part.kind === "prose") return markup`<p class="prose">${uncut(part.text)}</p>`;
-  const code = markup`<pre><code>${uncut(part.code.replace(/^\n+/, "").trimEnd())}</code></pre>`;
-  if (wasRedacted(part.code))
-    return markup`<div class="block">${code}</div><p class="inconclusive">${say`A secret is hidden here. Copy line ${part.line} from the runbook itself.`}</p>`;
-  return markup`<div class="block">${code}${part.runs && markup`<button data-copied="${say`Copied`}">${say`Copy`}</button>`}</div>`;
 }
 
 function mayShowSteps(run: LiveRun, step: string): boolean {
@@ -48,12 +36,21 @@ export function drawStep(run: LiveRun): Markup {
   const step = runbook.steps.find(({ number }) => number === stage);
   if (step === undefined || !mayShowSteps(run, runbook.step)) return drawActivity(run);
   const where = step.on.length > 0 && markup`<p class="soft">${say`Run it on: ${listNames(step.on)}`}</p>`;
-  return stepCard(
+  const shown = isConcealed(run) ? withoutTitle(runbook) : runbook;
+  const card = stepCard(
     key,
-    say`Step ${stage} of ${runbook.steps.length}: ${step.title}`,
-    markup`${where}${step.parts.map(drawPart)}`,
+    sayMarkup`Step ${stage} of ${runbook.steps.length}: ${drawTitle(step.title)}`,
+    markup`${where}${drawContent(selectStep(shown, step), { step, canCopy: true })}`,
     runbook.by === "people" ? { done: say`Done`, skipped: say`Skip`, other: say`Did something else` } : {},
   );
+  return markup`${drawPreface(shown, step)}${card}`;
+}
+
+/** A region of its own, which doesn't change and so stays unfolded. */
+export function drawFile(run: LiveRun): Markup {
+  const runbook = findEvents(run, "runbook.started").at(-1)?.data;
+  if (runbook === undefined || !mayShowSteps(run, runbook.step)) return NOTHING;
+  return drawWholeFile(isConcealed(run) ? withoutTitle(runbook) : runbook);
 }
 
 function drawActivity(run: LiveRun): Markup {
@@ -83,7 +80,7 @@ export function drawRunbook(run: LiveRun): Markup {
     const result =
       given !== undefined &&
       markup` <small>${ANSWER_TEXT[given.data.answer]} · ${stopwatch(given.atMs - (asked ?? given).atMs)} · ${given.data.by}</small>`;
-    return markup`<li aria-current="${String(number === current)}">${title}${result}</li>`;
+    return markup`<li aria-current="${String(number === current)}">${drawTitle(title)}${result}</li>`;
   });
-  return markup`<h2>${isConcealed(run) ? say`Runbook` : (runbook.title ?? runbook.file)}</h2><ol>${items}</ol>`;
+  return markup`<h2>${isConcealed(run) ? say`Runbook` : drawTitle(runbook.title ?? runbook.file)}</h2><ol>${items}</ol>`;
 }

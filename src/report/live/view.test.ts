@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { fence, runbookFrom } from "../../../test/support/runbook-text.ts";
 import { buildSamples, down, intent, RTO_5S, row, runStarted } from "../../../test/support/synthetic-run.ts";
 import type { EventBody, RunStarted } from "../../core/records/event.ts";
 import type { Stage } from "../../core/records/runbook.ts";
@@ -15,8 +16,9 @@ function handOver(started: Partial<RunStarted>, code = "systemctl start etcd") {
   const stamp = (atMs: number) => ({ seq: seq++, ts: new Date(atMs).toISOString(), atMs, prev: "" });
   const run = liveRun({ ...stamp(0), type: "run.started", data: runStarted({ ...started, monoAnchorMs: 0 }) }, ENGLISH);
   const add = (body: EventBody, atMs = 10_000): void => run.add({ ...stamp(atMs), ...body });
-  const steps = [{ number: 1, title: "Start <it>", line: 3, on: [], parts: [{ kind: "block", line: 5, code, runs: true } as const] }];
-  const file = { file: "lost-member.md", title: "Lost member", sha256: "", commit: null };
+  const { steps: read, content = [] } = runbookFrom(`# Lost member\nTake care.\n## 1. Start <it>${fence(code)}`);
+  const steps = read.map((step) => ({ ...step, on: [] }));
+  const file = { file: "lost-member.md", title: "Lost member", sha256: "", commit: null, content };
   add({ type: "probes.started", data: { rows: [ROW], sentinel: null } }, 0);
   add({ type: "samples", data: { row: 0, shots: buildSamples(ROW, 10_000, () => 2) } });
   add({ type: "step.started", data: { step: "s1", name: "Kill the leader", kind: "drill", drill: "etcd-member-crash" } });
@@ -57,10 +59,10 @@ test("a blind run shows its steps after the decision, and the rest after the run
   const names = /m2\b|leader|crash|abc123|[lL]ost.member/;
   ask("decide");
   expect(draw()).not.toMatch(names);
-  expect(draw()).not.toMatch(/Start &lt;|systemctl|healthy/);
+  expect(draw()).not.toMatch(/Start &lt;|systemctl|healthy|Take care/);
   add({ type: "runbook.answered", data: { step: "s2", stage: "decide", answer: "done", by: "Ana" } });
   ask(1);
-  expect(draw()).toContain("systemctl");
+  expect(draw()).toMatch(/Take care.*Step 1 of 1.*systemctl.*The whole runbook/s);
   expect(draw()).not.toMatch(names);
   add({ type: "runbook.ended", data: { step: "s2", result: "failed", netFired: true, at: null, because: "time ran out" } });
   expect(draw()).toContain("Kill the leader (m2)");

@@ -15,7 +15,7 @@ import { drawSites } from "../svg/sites.ts";
 import { drawProbes } from "./chart.ts";
 import { isConcealed, isOver, type LiveRun, WINDOW_MS } from "./run.ts";
 import { banner, drawClocks, drawFaults } from "./status.ts";
-import { drawHealth, drawRunbook, drawStep, stepCard } from "./step.ts";
+import { drawFile, drawHealth, drawRunbook, drawStep, stepCard } from "./step.ts";
 
 const MAX_LOG_EVENTS = 80;
 
@@ -47,6 +47,7 @@ export function drawRegions(view: LiveView, monoMs: number, language: Language):
         ? markup`<p>${say`No probe is running.`}</p>`
         : markup`${drawHealth(running)}${drawLiveSites(running, monoMs)}${drawProbes(running)}`,
     runbook: running === null ? NOTHING : drawRunbook(running),
+    file: running === null ? NOTHING : drawFile(running),
     drills: drawDrills(view),
     notes: drawNotes(view),
     log: run === null || isConcealed(run) ? NOTHING : drawLog(run, language),

@@ -1,11 +1,11 @@
-// The open stage of a runbook, in full. Code is never cut, wrapped or indented, so that a copied here-document still works.
+// The open stage of a runbook, in full.
 import type { RunEvent } from "../../core/records/event.ts";
 import type { Stage } from "../../core/records/runbook.ts";
-import type { Block } from "../../core/runbook/document.ts";
-import { concat, joinWith } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { oneLine } from "../html/escape.ts";
+import { selectPreface, selectStep } from "../runbook/select.ts";
+import { contentLines, titleText } from "../runbook/text.ts";
 
 export type HandOver = Extract<RunEvent, { type: "runbook.started" }>;
 
@@ -24,7 +24,8 @@ export function answerCommand(stage: Stage): string {
   return `firedrill answer ${stage === "notice" ? "noticed" : "decided"}`;
 }
 
-export function stageLines({ data: { steps, file } }: HandOver, stage: Stage): readonly Text[] {
+export function stageLines({ data }: HandOver, stage: Stage): readonly Text[] {
+  const { steps, file } = data;
   const step = steps.find(({ number }) => number === stage);
   if (step === undefined)
     return [
@@ -32,19 +33,13 @@ export function stageLines({ data: { steps, file } }: HandOver, stage: Stage): r
         ? say`Answer when an alert, a dashboard or a user has shown you that something is wrong.`
         : say`Answer when you have decided which runbook to follow.`,
     ];
+  const body = contentLines(selectStep(data, step), step);
+  const preface = data.by === "people" ? selectPreface(data, step) : [];
   return [
-    oneLine(say`Step ${step.number} of ${steps.length}: ${step.title} (${`${file}:${step.line}`})`),
+    ...preface.flatMap(({ label, pieces }) => [label, "", ...contentLines(pieces), ""]),
+    oneLine(say`Step ${step.number} of ${steps.length}: ${titleText(step.title)} (${`${file}:${step.line}`})`),
     ...(step.on.length === 0 ? [] : [say`Run it on: ${step.on.join(", ")}`]),
-    ...step.parts.flatMap((part) => (part.kind === "prose" ? ["", part.text] : ["", ...blockLines(part)])),
+    ...(body.length === 0 ? [] : ["", ...body]),
     "",
   ];
-}
-
-function blockLines({ code, runs, cwd, interpreter, background }: Block): readonly Text[] {
-  const about = [
-    runs ? (interpreter ?? say`commands{@block}`) : say`for reference`,
-    ...(cwd === undefined ? [] : [say`in folder ${cwd}`]),
-    ...(background === true ? [say`in the background`] : []),
-  ];
-  return [oneLine(concat`# --- ${joinWith(about, " · ")}`), code.replace(/^\n+/, "").trimEnd(), "# ---"];
 }

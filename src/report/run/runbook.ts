@@ -8,6 +8,7 @@ import { concat, joinWith } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { formatMoment, NO_VALUE } from "../format.ts";
+import { titleText } from "../runbook/text.ts";
 import { SEVERITY_TEXT } from "../terms.ts";
 
 const STAGE_TEXT = { notice: say`Noticing`, decide: say`Deciding` };
@@ -35,7 +36,7 @@ function formatTime(ms: number | null | undefined): string {
 }
 
 function stageLabel({ stage, title }: StageTime): Text {
-  return typeof stage === "number" ? `${stage}. ${title}` : STAGE_TEXT[stage];
+  return typeof stage === "number" ? concat`${String(stage)}. ${titleText(title)}` : STAGE_TEXT[stage];
 }
 
 export function joinDetails(parts: readonly (Text | undefined | false)[]): Text {
@@ -117,7 +118,7 @@ export function diffRows({ stages }: RunbookDiff): readonly (readonly [label: Te
   const side = ({ answer, tookMs }: StageTime): Text =>
     answer === "done" ? formatTime(tookMs) : answer === undefined ? say`not finished` : ANSWER_TEXT[answer];
   return stages.map(({ a, b }) => {
-    if (b === null) return [a?.title ?? "", a === null ? NO_VALUE : side(a), NO_VALUE, say`removed step`];
+    if (b === null) return [titleText(a?.title ?? ""), a === null ? NO_VALUE : side(a), NO_VALUE, say`removed step`];
     if (a === null) return [stageLabel(b), NO_VALUE, side(b), say`new step`];
     const ms = (b.tookMs ?? 0) - (a.tookMs ?? 0);
     const change = a.answer === "done" && b.answer === "done" ? `${ms < 0 ? "−" : "+"}${formatDuration(Math.abs(ms))}` : NO_VALUE;

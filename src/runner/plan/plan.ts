@@ -357,6 +357,7 @@ export function planDigest(plan: Plan): string {
       autoUndo: _autoUndo,
       undoesEarly: _undoesEarly,
       runbookProblems: _runbookProblems,
+      runbookTitles: _runbookTitles,
       ...step
     }) => ({
       ...step,

@@ -28,7 +28,7 @@ export async function runRunbookStep(
   const { method } = context.playbook;
   const { id } = stepIds(runId, index);
   const { path, runbook } = requireLoaded(spec);
-  const { file, sha256, title } = runbook;
+  const { file, sha256, title, content = [] } = runbook;
   const { name, by, limitMs } = spec;
   const made = target.newMachines?.list() ?? [];
   if (proveBuild !== null && made.length === 0) return await proveBuild(false).then(() => false);
@@ -51,7 +51,7 @@ export async function runRunbookStep(
   const netAtMs = journal.nowMs() + limitMs;
   journal.append({
     type: "runbook.started",
-    data: { step: id, file, sha256, commit, title, by, limitMs, netAtMs, steps, faults: faults.map(({ step }) => step) },
+    data: { step: id, file, sha256, commit, title, by, limitMs, netAtMs, steps, content, faults: faults.map(({ step }) => step) },
   });
   // Firedrill can't see which commands people run.
   if (by === "people")

@@ -13,6 +13,7 @@ import { stepSettings } from "../../core/runbook/steps.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { describeLeftOut, lintRunbook } from "../../runbook/lint.ts";
+import { describeLogin, findBlockingLogins, LOGIN_CURE } from "../../runbook/logins/find.ts";
 import { findOtherTargets } from "../../runbook/other-targets.ts";
 import { findPlaceholders } from "../../runbook/placeholders.ts";
 import { type Message, say } from "../../text/say.ts";
@@ -34,7 +35,7 @@ export async function planRunbook(
   view: ClusterView,
   signal: AbortSignal,
   sites?: { readonly contexts: ReadonlyMap<string, readonly string[]>; readonly lost: readonly string[] },
-): Promise<Pick<PlannedStep, "runbook" | "runbookProblems">> {
+): Promise<Pick<PlannedStep, "runbook" | "runbookProblems" | "runbookTitles">> {
   const { runbook } = requireLoaded(spec);
   const { file, by, limitMs } = spec;
   const made = earlier.flatMap(({ byRunbook }) => byRunbook?.machines ?? []).map((name) => ({ name, address: `address-of-${name}` }));
@@ -46,6 +47,8 @@ export async function planRunbook(
     );
   if (by === "firedrill" && target.environment !== "disposable" && !isSealed)
     refuse(say`Firedrill runs a runbook's blocks only on a disposable cluster`, say`set by: people`);
+  const [login] = findBlockingLogins(runbook, spec);
+  if (login !== undefined) refuse(say`at ${`${file}:${login.line}`}, ${describeLogin(login)}`, say`${LOGIN_CURE}; or set by: people`);
   const faults = earlier.filter(({ breaks, recovers }) => recovers.length === 0 && breaks.some((op) => opFacts(op).role !== "offline"));
   if (made.length === 0 && (spec.becomes === undefined || faults.length > 0)) checkNet(faults, view);
   const scene = {
@@ -74,11 +77,13 @@ export async function planRunbook(
     );
   const { versions } = await target.facts(signal);
   const problems = await lintRunbook(runbook, { values: Object.keys(spec.values), versions }, signal);
-  const steps = showSteps(spec, scene, false).map((step) => ({
-    title: redact(step.title),
-    on: step.on,
-    commands: by === "firedrill" && stepSettings(spec, step).skip ? [] : commandBlocks(step).map(({ code }) => redact(code)),
-  }));
+  const shown = showSteps(spec, scene, false);
+  const steps = runbook.steps.map((step, index) => {
+    const { on = [], parts = [] } = shown[index] ?? {};
+    const isSkipped = by === "firedrill" && stepSettings(spec, step).skip;
+    return { title: redact(step.title), on, commands: isSkipped ? [] : commandBlocks({ parts }).map(({ code }) => redact(code)) };
+  });
+  const hasStrikes = runbook.steps.some(({ markedTitle }) => markedTitle !== undefined);
   return {
     runbook: {
       file,
@@ -90,6 +95,7 @@ export async function planRunbook(
       leftOut: describeLeftOut(runbook),
       outside: [...new Set(others.map(({ text }) => text))],
     },
+    ...(hasStrikes && { runbookTitles: shown.map(({ title }) => redact(title)) }),
     runbookProblems: [...problems, ...renamed].map(({ line, code, message }) => ({ line, code, message: redact(message) })),
   };
 }

@@ -69,8 +69,11 @@ export function resolveMachines(spec: RunbookSpec, step: RunbookStep, scene: Sce
 }
 
 /** The machines that a step's title names, or else the first. */
-function namedMachines({ title }: RunbookStep, known: readonly string[]): readonly string[] {
-  const named = title.split(/[^\w.-]+|\.(?!\w)/).filter((word) => known.includes(word));
+function namedMachines({ title, markedTitle = title }: RunbookStep, known: readonly string[]): readonly string[] {
+  const named = markedTitle
+    .replace(/~~.*?~~/g, " ")
+    .split(/[^\w.-]+|\.(?!\w)/)
+    .filter((word) => known.includes(word));
   return named.length > 0 ? [...new Set(named)] : known.slice(0, 1);
 }
 
@@ -128,6 +131,7 @@ export function showSteps(spec: RunbookSpec, scene: Scene, isBlind: boolean): re
     const parts = step.parts.map((part) =>
       part.kind === "block" ? { ...part, code: fillPlaceholders(part.code, values, requireLoaded(spec).assigned) } : part,
     );
-    return { ...step, on, parts };
+    const { markedTitle: title = step.title, ...rest } = step;
+    return { ...rest, title, on, parts };
   });
 }

@@ -9,17 +9,20 @@ import { formatDuration } from "../../../util/duration.ts";
 import { clip } from "../../html/escape.ts";
 import { type Markup, markup, sayMarkup } from "../../html/markup.ts";
 import { type Cell, code, facts, list, type Part, paragraph, table, unfold, withNote } from "../../html/parts.ts";
+import { CONTENT_STYLE, drawContent, drawPreface, drawWholeFile } from "../../runbook/html.ts";
+import { selectStep } from "../../runbook/select.ts";
+import { titleText } from "../../runbook/text.ts";
 import { drawnRows } from "../../svg/rows.ts";
 import { type Bar, timeline } from "../../svg/timeline.ts";
 import { faultBands } from "../phases.ts";
 import { joinDetails, proposalLines, remarkLines, STAGE_COLUMNS, type StageRow, sourceFacts, stageRows, timeFacts } from "../runbook.ts";
 
 /** Only pages with a runbook get it, so that other reports keep their bytes. */
-export const RUNBOOK_STYLE = `
+export const RUNBOOK_STYLE: string = `${CONTENT_STYLE}
 .stages details{margin:0}.stages summary{color:var(--ink);font-size:1em}
 .stages details div{font-weight:400}
-.stages code{display:block;margin:.3rem 0;padding:.3rem .5rem;background:var(--panel)}
-.stages thead th:first-child{width:50%}
+.stages details>div>code{display:block;margin:.3rem 0;padding:.3rem .5rem;background:var(--panel)}
+.stages thead th:first-child{width:50%}.stages .book thead th{width:auto}
 `;
 
 export function runbookParts(record: RunRecord): readonly Part[] {
@@ -61,13 +64,14 @@ function runbookPart(record: RunRecord, runbook: RunbookResult, id: string): Par
   return {
     id,
     title: (record.runbooks?.length ?? 0) > 1 ? joinDetails([title, runbook.step]) : title,
-    finding: clip(runbook.title ?? "", 160),
+    finding: clip(titleText(runbook.title ?? ""), 160),
     isOpen: true,
     body: [
       ...describeReturn(runbook).map(paragraph),
       facts(timeFacts(runbook)),
       chart(record, runbook, rows, `${id}-line`),
       markup`<div class="stages">${steps}</div>`,
+      drawWholeFile(runbook),
       facts(sourceFacts(runbook)),
     ],
   };
@@ -90,17 +94,23 @@ function chart(record: RunRecord, runbook: RunbookResult, rows: readonly StageRo
   return markup`<figure>${timeline({ record, span, originMs, id, title, description: describeRunbook(runbook), ...drawn })}<figcaption>${title}</figcaption></figure>\n`;
 }
 
-function stageCells({ stage, label, reached, began, took, result, detail, isBlamed }: StageRow, { steps }: RunbookResult): readonly Cell[] {
-  const step = steps.find(({ number }) => number === stage);
+function stageCells({ stage, label, reached, began, took, result, detail, isBlamed }: StageRow, runbook: RunbookResult): readonly Cell[] {
+  const step = runbook.steps.find(({ number }) => number === stage);
   const status = isBlamed ? markup`<strong class="missed">✗ ${result}</strong>` : result;
-  return [step === undefined ? label : unfold(label, stepBody(step, reached?.blocks ?? [])), began, took, withNote(status, detail)];
+  return [
+    step === undefined ? label : unfold(label, stepBody(runbook, step, reached?.blocks ?? [])),
+    began,
+    took,
+    withNote(status, detail),
+  ];
 }
 
-function stepBody({ parts, line, on }: ShownStep, blocks: StageResult["blocks"]): Markup {
-  const text = parts.map((part) => (part.kind === "prose" ? paragraph(part.text) : code(part.code)));
+function stepBody(runbook: RunbookResult, step: ShownStep, blocks: StageResult["blocks"]): Markup {
+  const { line, on } = step;
+  const text = drawContent(selectStep(runbook, step), { step });
   const ran = blocks.map(({ exitCode, output, ...block }) => {
     const ending = exitCode === null ? say`timed out` : say`exit code ${exitCode}`;
     return markup`<small>${joinDetails([say`line ${block.line}`, block.on, formatDuration(block.tookMs), ending])}</small>${output !== undefined && output !== "" && code(output)}`;
   });
-  return markup`<div><small>${joinDetails([say`line ${line}`, on.length > 0 && listNames(on)])}</small>${text}${ran}</div>`;
+  return markup`<div>${drawPreface(runbook, step)}<small>${joinDetails([say`line ${line}`, on.length > 0 && listNames(on)])}</small>${text}${ran}</div>`;
 }

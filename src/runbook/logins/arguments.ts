@@ -1,0 +1,79 @@
+// What the rules for programs share.
+
+export type Words = readonly string[];
+
+/** A program waits at a prompt, runs another command or a script, or does its own work and ends. */
+export type Effect = "prompt" | "ends" | { readonly command: Words } | { readonly script: string };
+export type Rule = (args: Words) => Effect;
+/** Keys are names of programs, separated by spaces. */
+export type Rules = Readonly<Record<string, Rule>>;
+
+export interface Arguments {
+  /** Whether one of these flags is given. Names have no dashes, and are separated by spaces. */
+  readonly has: (names: string) => boolean;
+  readonly value: (names: string) => string | undefined;
+  readonly operands: Words;
+  readonly command: Words;
+}
+
+/**
+ * Reads arguments as getopt does. `valued` names the flags that take a value.
+ * The command begins after `maxOperands` operands, or without that limit after "--".
+ */
+export function readArguments(args: Words, valued: string, maxOperands: number = Infinity): Arguments {
+  const takesValue = new Set(valued.split(" "));
+  const flags = new Map<string, string>();
+  const operands: string[] = [];
+  const rest = [...args];
+  for (let word = rest[0]; word !== undefined; word = rest[0]) {
+    if (!word.startsWith("-") && operands.length >= maxOperands) break;
+    rest.shift();
+    if (word === "--" && maxOperands === Infinity) break;
+    if (word.startsWith("--") || (word.length > 2 && word.startsWith("-") && takesValue.has(word.slice(1)))) {
+      const [name = "", value] = word.replace(/^-+/, "").split(/=(.*)/s);
+      flags.set(name, value ?? (name !== "" && takesValue.has(name) ? (rest.shift() ?? "") : ""));
+    } else if (word.startsWith("-")) {
+      const letters = word.slice(1).split("");
+      const at = letters.findIndex((letter) => takesValue.has(letter));
+      for (const letter of at < 0 ? letters : letters.slice(0, at)) flags.set(letter, "");
+      if (at >= 0) flags.set(word.charAt(at + 1), word.slice(at + 2) || (rest.shift() ?? ""));
+    } else operands.push(word);
+  }
+  const value = (names: string): string | undefined => names.split(" ").flatMap((name) => flags.get(name) ?? [])[0];
+  return { has: (names) => (value(names) ?? "false") !== "false", value, operands, command: rest };
+}
+
+export function promptIf(condition: boolean): Effect {
+  return condition ? "prompt" : "ends";
+}
+
+export function commandOrPrompt(command: Words): Effect {
+  return command.length === 0 ? "prompt" : { command };
+}
+
+export function scriptOrPrompt(script = ""): Effect {
+  return script.trim() === "" ? "prompt" : { script };
+}
+
+/** A program that runs the command after its operands, and a shell if there is none. */
+export function enters(valued: string, operands: number, endsWith = "V"): Rule {
+  return (args) => {
+    const read = readArguments(args, valued, operands);
+    return read.operands.length < operands || read.has(endsWith) ? "ends" : commandOrPrompt(read.command);
+  };
+}
+
+/** `valued` are the flags that may stand before the subcommand. */
+export function subcommands(valued: string, rules: Rules): Rule {
+  return (args) => {
+    const [name = "", ...rest] = readArguments(args, valued, 0).command;
+    // An unknown variable in this place holds flags.
+    if (name.startsWith("$")) return subcommands(valued, rules)(rest);
+    return findRule(rules, name)?.(rest) ?? "ends";
+  };
+}
+
+/** A later rule overrides an earlier one. */
+export function findRule(rules: Rules, name: string): Rule | undefined {
+  return Object.entries(rules).findLast(([names]) => names.split(" ").includes(name))?.[1];
+}

@@ -1,0 +1,61 @@
+// Shells in containers and pods.
+import { commandOrPrompt, enters, promptIf, type Rule, type Rules, readArguments, subcommands, type Words } from "./arguments.ts";
+
+const KUBECTL_VALUED =
+  "n s v c f namespace context kubeconfig cluster user server token as as-group request-timeout certificate-authority container filename shell";
+const DOCKER_GLOBAL = "H c l n r a f p host context config namespace address runtime-endpoint file project-name env-file profile";
+/** `docker run` has far more long flags with a value than without. */
+const DOCKER_SWITCH =
+  /^--(?:rm|interactive|tty|detach|privileged|init|read-only|quiet|publish-all|no-[\w-]+|service-ports|build|replace|net-host|sync|)$/;
+
+function dockerValued(args: Words): string {
+  const long = args.filter((word) => /^--[\w-]+$/.test(word) && !DOCKER_SWITCH.test(word));
+  return ["a c e h l m p u v w", ...long.map((word) => word.slice(2))].join(" ");
+}
+
+const inContainer: Rule = (args) => {
+  const { has, value, command: rest } = readArguments(args, dockerValued(args), 0);
+  if (has("d detach") || rest.length === 0) return "ends";
+  const entrypoint = value("entrypoint");
+  const command = [...(entrypoint ? [entrypoint] : []), ...rest.slice(rest[1] === "--" ? 2 : 1)];
+  return command.length > 0 ? { command } : promptIf(has("i interactive"));
+};
+
+const docker: Rule = subcommands(DOCKER_GLOBAL, {
+  "exec run": inContainer,
+  "container compose task tasks t": (args) => docker(args),
+  "attach debug": (args) => promptIf(args.length > 0 && !readArguments(args, "").has("no-stdin c command")),
+  start: (args) => promptIf(readArguments(args, "").has("i interactive")),
+});
+
+/** Without --stdin, kubectl doesn't attach to the container that it starts. */
+const inNewPod: Rule = (args) => {
+  const { has, value, command } = readArguments(args, `${KUBECTL_VALUED} o l`);
+  const isAttached = has("i stdin") && value("attach") !== "false" && !has("dry-run");
+  if (isAttached) return commandOrPrompt(command);
+  return value("attach") === "false" || !args.some((word) => word.startsWith("node/")) ? "ends" : { command };
+};
+
+const onNode: Rule = (args) => {
+  const { has, operands, command } = readArguments(args, `${KUBECTL_VALUED} o`);
+  return operands.length === 0 || has("o output dry-run") ? "ends" : commandOrPrompt(command);
+};
+
+const KUBECTL: Rules = {
+  exec: (args) => {
+    const { operands, command } = readArguments(args, KUBECTL_VALUED);
+    // The older form has no "--", and kubectl takes every flag as its own.
+    const hasScript = args.lastIndexOf("-c") > args.lastIndexOf(operands[1] ?? "") && /\s/.test(args.at(-1) ?? "");
+    return { command: command.length > 0 || hasScript ? command : operands.slice(1) };
+  },
+  "run attach debug": inNewPod,
+  "node-shell ssh ssh-jump": onNode,
+  cnpg: subcommands(KUBECTL_VALUED, { psql: (args) => ({ command: ["psql", ...readArguments(args, "").command] }) }),
+};
+
+export const CONTAINERS: Rules = {
+  "docker podman nerdctl crictl ctr runc docker-compose podman-compose": docker,
+  "kubectl k kc microk8s.kubectl": subcommands(KUBECTL_VALUED, KUBECTL),
+  oc: subcommands(KUBECTL_VALUED, { ...KUBECTL, debug: onNode, rsh: enters(KUBECTL_VALUED, 1) }),
+  cephadm: subcommands("image", { "shell enter": enters("n m c k name fsid mount", 0) }),
+};

@@ -1,0 +1,156 @@
+import { expect, test } from "vitest";
+import { fence, runbookFrom } from "../../../test/support/runbook-text.ts";
+import type { RunbookSpec } from "../../core/playbook.ts";
+import { findBlockingLogins, findLogins } from "./find.ts";
+
+const book = (text: string) => runbookFrom(`## 1. Enter\n${text}\n## 2. Clear\n${fence("rm -r data")}`);
+const lines = (text: string): readonly number[] => findLogins(book(text)).map(({ line }) => line);
+
+test.each([
+  "ssh ops@cp1",
+  "ssh -i key -p2222 -o StrictHostKeyChecking=no -J jump <control plane>",
+  "ssh cp1 -l ops -L 8080:localhost:80 2>/dev/null # log in",
+  '/usr/bin/ssh -tt -- "$NODE" | tee log',
+  "ssh $SSH_OPTS ops@$(cat host | head -1)",
+  "ssh -t cp1 sudo -i",
+  "ssh -t cp1 'cd /data && exec $SHELL -l'",
+  "ssh -t jump ssh cp1",
+  'ssh -o RemoteCommand="sudo -i" cp1',
+  "sshpass -p x timeout 5 env A=1 ssh cp1",
+  "retry 3 ssh cp1",
+  "./node-ssh.sh cp1",
+  "autossh -M 0 cp1",
+  "tsh --proxy p ssh --cluster c root@cp1",
+  "gcloud compute ssh cp1 --zone a -- -A",
+  "aws --region r ssm start-session --target i-1",
+  "aws ecs execute-command --task t --interactive --command /bin/sh",
+  "az ssh vm -g g -n cp1",
+  "vagrant ssh",
+  "gcloud compute --project p ssh cp1",
+  "ssh $KEY ops@cp1",
+  "kubectl $NS exec -it p -- sh",
+  "retry 3 psql",
+  "sudo pgb-console",
+  "minikube ssh -n m2",
+  "multipass shell cp1",
+  "lxc exec cp1 -- bash",
+  "sudo -s",
+  "sudo -iu postgres",
+  "sudo --login --user postgres",
+  "sudo su - postgres",
+  "su -s /bin/bash etcd",
+  "runuser -l postgres",
+  "exec bash -l",
+  "bash -euo pipefail",
+  "bash +x",
+  "chroot /host",
+  "chroot /host /bin/bash",
+  "nsenter -t 1 -m -u -n -i",
+  "ip netns exec blue sh",
+  "machinectl shell root@",
+  "docker exec -it -u root etcd sh",
+  "docker compose -f a.yaml exec db psql -U app",
+  "podman run --rm -it --network host -v /a:/b alpine",
+  "nerdctl -n k8s.io run -it --entrypoint bash etcd",
+  "crictl exec -it $(crictl ps -q --name etcd) sh",
+  "ctr -n k8s.io tasks exec -t --exec-id a etcd sh",
+  "kubectl -n a exec -it etcd -c etcd -- sh",
+  "kubectl exec -it etcd bash -n a",
+  "kubectl exec -it p -- sh -c 'bash || sh'",
+  "k3s kubectl debug node/a -it --image busybox",
+  "kubectl run a --rm -it --image=busybox -- sh",
+  "kubectl cnpg psql db",
+  "oc debug node/a",
+  "oc rsh -n a etcd",
+  "sudo -u postgres psql -h db app",
+  "mysql -uroot -psecret app",
+  "redis-cli -h cache -n 1",
+  "mongosh mongodb://db",
+  "sqlite3 state.db",
+  "python3",
+  "tmux new -s repair",
+  "true && ssh cp1 || exit",
+  "for h in a b; do ssh $h; done",
+  "while read h; do ssh $h; done < hosts",
+  'on() { local h=$1; shift; ssh "$h" "$@"; }; on cp1',
+  'GO="ssh -i key"; $GO cp1',
+  'export O="-i key"; ssh $O cp1',
+  `GO=(ssh -i key); "\${GO[@]}" cp1`,
+  "alias go='ssh -A'; go cp1",
+  'eval "$SSH cp1"',
+])("%j is a login", (code) => {
+  expect(lines(fence(code))).toEqual([4]);
+});
+
+test.each([
+  "ssh cp1 rm -r data",
+  "ssh -t cp1 sudo -i systemctl stop etcd",
+  'ssh cp1 "$COMMAND"',
+  "ssh cp1 <<E\nsudo -i\nls\nE",
+  "ssh cp1 'bash -s' < repair.sh",
+  "echo ls | ssh cp1 sudo bash",
+  "cat a.sql | { psql; }",
+  "ssh -fNL 1:a:2 cp1",
+  "ssh -O exit cp1",
+  "ssh -V",
+  "ssh -T git@example.org",
+  "ssh-keygen -R cp1; ssh-copy-id cp1; ssh-add key; eval $(ssh-agent -s)",
+  "systemctl restart ssh etcd; which bash; command -v psql; echo ssh cp1",
+  "rsync -e ssh a cp1:; usermod -aG sudo ops; grep -- bash file",
+  "gcloud compute ssh cp1 --command ls",
+  "gcloud compute ssh cp1 -- -N -L 1:a:2",
+  "aws ssm start-session --document-name AWS-StartPortForwardingSession",
+  "vagrant ssh -c ls",
+  "sudo -v; sudo -l; sudo sed -i s/a/b/ file",
+  "su - postgres -c 'psql -l'",
+  'bash repair.sh; bash -lc ls; bash --version; bash <(cat a); sh -c "$(cat a)"',
+  "chroot /host ls; nsenter -t 1 -m -- ls",
+  "docker exec -it etcd etcdctl version",
+  "docker run -dit alpine sh; docker run --rm job; docker pull mysql",
+  "docker run -it --rm tool --help",
+  "kubectl exec -i db -- psql < a.sql",
+  "kubectl exec -it mysql -c mysql -- sh -c ls",
+  "kubectl run web --image=nginx",
+  "oc debug node/a -- chroot /host ls",
+  "psql -Atc 'select 1'; psql --file=a.sql; psql <<< 'select 1'",
+  "mysql -p -Ne 'select 1'; redis-cli -a x ping; redis-cli --scan",
+  "mongosh --eval 1; sqlite3 a.db .dump; python3 -m venv a",
+  "tmux new -d -s a; screen -ls",
+  "db() { psql -h db \"$@\"; }; db -c 'select 1'; echo 1 | db",
+  'GO="ssh cp1"; $GO ls',
+  "again() { again; again; }; again",
+  "cat > file <<E\nssh cp1\nE",
+])("%j is not a login", (code) => {
+  expect(lines(fence(code))).toEqual([]);
+});
+
+test.each([
+  [fence("$ ls\nbash\n$ ssh cp1\nroot@cp1:~# ls", "console"), [6]],
+  [fence("laptop % ssh cp1", "console"), [4]],
+  [fence("$ ls\n# chroot /host", "console"), [5]],
+  [fence("ssh cp1", ""), [4]],
+  [fence("ssh cp1", "sh { ignore=true }"), [4]],
+  [fence("GO='ssh cp1'") + fence("$GO"), [9]],
+  ["Log in with `ssh cp1`.", [2]],
+  ["Take care,\nand log in with `ssh cp1`.", [3]],
+  ["Run `psql`.", [2]],
+  ["You need `ssh`, `bash`, `psql` and `kubectl exec`. Never use `sudo -i`. ~~`ssh cp1`~~", []],
+  [fence("NAME    READY\nmysql   1/1\nbash", "text"), []],
+  ["## Troubleshooting\nTry `ssh cp1`.", []],
+])("%j has logins at %j", (text, expected) => {
+  expect(lines(text)).toEqual(expected);
+});
+
+const SKIP = { key: "1", skip: true };
+
+test.each([
+  ["a login that ends its block", "ssh cp1", {}, 1],
+  ["people", "ssh cp1", { by: "people" }, 0],
+  ["a login in a value", "<client> cp1", { values: { client: "ssh" } }, 1],
+  ["a skipped login whose commands fall to the runner", "ssh cp1", { steps: [SKIP] }, 1],
+  ["a skipped login whose commands have a machine", "ssh cp1", { steps: [SKIP, { key: "2", on: "victims" }] }, 0],
+  ["a skipped login that logs out", "ssh cp1\nls\nexit", { steps: [SKIP] }, 0],
+])("what blocks a run: %s", (_name, code, settings, count) => {
+  const spec = { by: "firedrill", on: "runner", values: {}, steps: [], ...settings } as unknown as RunbookSpec;
+  expect(findBlockingLogins(book(fence(code)), spec)).toHaveLength(count);
+});
