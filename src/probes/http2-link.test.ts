@@ -1,17 +1,21 @@
 import { once } from "node:events";
 import { createServer } from "node:http2";
 import type { AddressInfo } from "node:net";
-import { expect, test, vi } from "vitest";
-import { sleep } from "../util/clock.ts";
-import { openLink } from "./http2-link.ts";
-
-// The clock is frozen, so every connection appears to end instantly.
-vi.mock("../util/clock.ts", async (original) => {
-  const clock = await original<typeof import("../util/clock.ts")>();
-  return { ...clock, monoMs: () => 0, sleep: vi.fn<typeof sleep>(clock.sleep) };
-});
+import { expect, test } from "vitest";
+import { type Clock, machineClock, withClock } from "../util/clock.ts";
+import { openLink, RECONNECT_MS } from "./http2-link.ts";
 
 test("a peer that hangs up at once is dialled again after a pause", async () => {
+  const waitsMs: number[] = [];
+  // Time stands still, so every connection appears to end at once.
+  const clock: Clock = {
+    ...machineClock,
+    monoMs: () => 0,
+    after: (ms, due) => {
+      waitsMs.push(ms);
+      return machineClock.after(ms, due);
+    },
+  };
   let sessions = 0;
   const server = createServer().on("session", (session) => {
     sessions += 1;
@@ -19,9 +23,9 @@ test("a peer that hangs up at once is dialled again after a pause", async () => 
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   {
-    using _link = openLink(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, {});
+    using _link = withClock(clock, () => openLink(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, {}));
     await expect.poll(() => sessions, { timeout: 20_000 }).toBeGreaterThan(3);
   }
   server.close();
-  expect(vi.mocked(sleep).mock.calls.length).toBeGreaterThanOrEqual(sessions - 1);
+  expect(waitsMs.filter((ms) => ms === RECONNECT_MS).length).toBeGreaterThanOrEqual(sessions - 1);
 });

@@ -6,7 +6,7 @@ import { deadline, every, monoMs, sleep } from "../util/clock.ts";
 import { type Deferred, deferred } from "../util/deferred.ts";
 
 /** Short, so that our waiting is not measured as member downtime. */
-const RECONNECT_MS = 20;
+export const RECONNECT_MS = 20;
 /** Restart an unanswered attempt before the kernel's retransmission backoff grows. */
 const CONNECT_WITHIN_MS = 3000;
 /** Pings detect a peer that vanished silently. */

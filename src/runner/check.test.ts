@@ -1,15 +1,11 @@
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { z } from "zod";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { smallRegistry } from "../../test/support/small-registry.ts";
+import { inVirtualTime } from "../../test/support/virtual-clock.ts";
 import { defineAssertion, type Finding } from "../core/assertion.ts";
 import type { AssertionChecked } from "../core/records/event.ts";
 import { checkExpectation } from "./check.ts";
-
-vi.mock("../util/clock.ts", async (original) => {
-  const clock = await original<typeof import("../util/clock.ts")>();
-  return { ...clock, sleep: async (_ms: number, signal: AbortSignal) => clock.sleep(1, signal) };
-});
 
 const bad: Finding = { ok: false, observed: "m2 does not answer" };
 const good: Finding = { ok: true, observed: "all answer" };
@@ -32,7 +28,7 @@ async function check(...findings: readonly (Finding | Error)[]): Promise<readonl
   const context = { target: memoryTarget(), runId: "r", baseline: null, output: () => undefined };
   const expectation = { assertion: "seen", params: {}, withinMs: 0 };
   const registry = { ...smallRegistry, assertions: [assertion] };
-  const checked = await checkExpectation(registry, expectation, context, "after", null, new AbortController().signal);
+  const checked = await inVirtualTime(() => checkExpectation(registry, expectation, context, "after", null, new AbortController().signal));
   return [checked.ok, checked.observed, polls];
 }
 

@@ -178,7 +178,7 @@ async function runJournaled(
 ): Promise<Ended> {
   const { playbook: paced, notice } = gentlePace(request.playbook, request.registry, request.target);
   const options = { ...request, playbook: paced };
-  const { registry } = options;
+  const { registry, adapters } = options;
   journal.append({ type: "run.started", data: runStarted(options, runId, journal, ledgerHead, startTime) });
   if (notice !== null) journal.append({ type: "note", data: { kind: "evidence", ...recordField("text", notice) } });
   if (options.retryOf !== undefined) {
@@ -196,7 +196,12 @@ async function runJournaled(
   };
   using remarks = every(REMARKS_EVERY_MS, journalRemarks);
 
-  const sites = options.target.sites && { ...siteSettings(options, runId), target: options.target, env: options.shell?.env ?? {} };
+  const sites = options.target.sites && {
+    ...siteSettings(options, runId),
+    target: options.target,
+    env: options.shell?.env ?? {},
+    adapters,
+  };
   const earlier = sites && findEarlierSwitch(options.reportsDir, options.target);
   if (earlier != null) journal.append({ type: "site.continued", data: earlier });
   let context: StepContext | null = null;
@@ -210,12 +215,12 @@ async function runJournaled(
     await using alarms = await followRunAlarms({ playbook: paced, journal }, signal);
     const { plan, target } = await prepareRun(options, runId, journal, held, stop);
     const shell = { surroundings: resolveSurroundings(options, runId).own, env: { ...options.shell?.env } };
-    const playbook = await placeServiceProbes({ playbook: paced, registry, target, plan, runId, journal, shell }, signal);
+    const playbook = await placeServiceProbes({ playbook: paced, registry, target, plan, runId, journal, shell, adapters }, signal);
     const open: StepIntent[] = [];
     const referee =
       sites && (await import("./sites/referee.ts")).createReferee({ ...sites, target, playbook, registry, journal, open, stop: stop.end });
     await using measure = await startMeasuring(
-      { playbook, registry, target, journal, runId, shell, referee, onLive: stop.live, onChange: changed },
+      { playbook, registry, target, journal, runId, shell, adapters, referee, onLive: stop.live, onChange: changed },
       signal,
     );
     measuring = measure;
@@ -254,6 +259,7 @@ async function runJournaled(
       watch,
       live: measure.live,
       shell,
+      adapters,
       isBlind: options.isBlind,
       offsite: options.offsite,
       onAct,

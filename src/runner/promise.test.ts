@@ -13,19 +13,6 @@ vi.mock("node:fs", async (original) => {
   };
   return { ...fs, fsyncSync };
 });
-// Run the clock twenty times faster, since the only waits here are retries and polls.
-vi.mock("../util/clock.ts", async (original) => {
-  const clock = await original<typeof import("../util/clock.ts")>();
-  return {
-    ...clock,
-    sleep: (ms: number, signal: AbortSignal) => clock.sleep(ms / 20, signal),
-    deadline: (what: string, ms: number, parent?: AbortSignal) => clock.deadline(what, ms / 20, parent),
-  };
-});
-// There is nothing to probe, and a thread for it takes longer than everything else here.
-vi.mock("../probes/client.ts", () => ({
-  startProbes: async () => ({ rows: [], sentinelPrefix: null, attend: () => undefined, stop: async () => undefined }),
-}));
 
 const killed = (member: string): readonly string[] => [`kill ${member}: undo on the disk, timer armed`, "proved"];
 const undone = (member: string): readonly string[] => [`start ${member}`, "undone and verified", "timer taken back"];

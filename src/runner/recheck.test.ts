@@ -1,26 +1,13 @@
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { memoryTarget } from "../../test/support/memory-target.ts";
 import { reports } from "../../test/support/message-values.ts";
+import { inVirtualTime } from "../../test/support/virtual-clock.ts";
 import { createError } from "../core/errors.ts";
 import { pickMembers } from "../core/kube/selector.ts";
 import type { Residue, Target } from "../core/target/target.ts";
 import type { ClusterView } from "../core/target/view.ts";
 import { say } from "../text/say.ts";
 import { findResidue, readCluster, retryUntilPicked } from "./recheck.ts";
-
-// These tests count reads, not seconds.
-vi.mock("../util/clock.ts", async (original) => {
-  const clock = await original<typeof import("../util/clock.ts")>();
-  let sleptMs = 0;
-  return {
-    ...clock,
-    monoMs: () => clock.monoMs() + sleptMs,
-    sleep: async (ms: number, signal: AbortSignal) => {
-      sleptMs += ms;
-      await clock.sleep(1, signal);
-    },
-  };
-});
 
 const never = new AbortController().signal;
 
@@ -56,53 +43,60 @@ test.each([
       components: components.map((each) => (each.role === "apiserver" ? { ...each, ready: false } : each)),
     })),
   ],
-] as const)("a read in which %s is repeated, and the second one counts", async (_what, bad) => {
-  const { target, looks } = flakyTarget(1, bad);
-  expect(await readCluster(target, never)).toEqual(await target.readState(never));
-  expect(looks()).toBe(3);
-});
+] as const)("a read in which %s is repeated, and the second one counts", (_what, bad) =>
+  inVirtualTime(async () => {
+    const { target, looks } = flakyTarget(1, bad);
+    expect(await readCluster(target, never)).toEqual(await target.readState(never));
+    expect(looks()).toBe(3);
+  }),
+);
 
-test("a member known to be down needs no second read, and one that stays silent is reported", async () => {
-  const { target, looks } = flakyTarget(0, silent);
-  await target.perform({ op: "member.stop", member: "m2", how: "kill" }, never);
-  await readCluster(target, never);
-  expect(looks()).toBe(1);
-  expect((await readCluster(flakyTarget(9, silent).target, never)).leader).toBeNull();
-});
+test("a member known to be down needs no second read, and one that stays silent is reported", () =>
+  inVirtualTime(async () => {
+    const { target, looks } = flakyTarget(0, silent);
+    await target.perform({ op: "member.stop", member: "m2", how: "kill" }, never);
+    await readCluster(target, never);
+    expect(looks()).toBe(1);
+    expect((await readCluster(flakyTarget(9, silent).target, never)).leader).toBeNull();
+  }));
 
-test("residue that is gone on the second scan is ignored", async () => {
-  const down: Residue = { kind: "component-down", what: "kubelet-n1 is down", fix: [] };
-  const found = [[down], [], [down], [down]];
-  const target = { residue: async () => found.shift() ?? [] };
-  expect(await findResidue(target, never)).toEqual([]);
-  expect(await findResidue(target, never)).toEqual([down]);
-});
+test("residue that is gone on the second scan is ignored", () =>
+  inVirtualTime(async () => {
+    const down: Residue = { kind: "component-down", what: "kubelet-n1 is down", fix: [] };
+    const found = [[down], [], [down], [down]];
+    const target = { residue: async () => found.shift() ?? [] };
+    expect(await findResidue(target, never)).toEqual([]);
+    expect(await findResidue(target, never)).toEqual([down]);
+  }));
 
-test("picking by role is retried until silent members respond", async () => {
-  const { target } = flakyTarget(5, silent);
-  const picked = await retryUntilPicked(target, async (patient) => pickMembers(await patient.readState(never), "leader", () => 0), never);
-  expect(picked.map(({ name }) => name)).toEqual(["m1"]);
-});
+test("picking by role is retried until silent members respond", () =>
+  inVirtualTime(async () => {
+    const { target } = flakyTarget(5, silent);
+    const picked = await retryUntilPicked(target, async (patient) => pickMembers(await patient.readState(never), "leader", () => 0), never);
+    expect(picked.map(({ name }) => name)).toEqual(["m1"]);
+  }));
 
-test("a failed pick names the members that don't respond", async () => {
-  const { target } = flakyTarget(Number.POSITIVE_INFINITY, silent);
-  const picked = retryUntilPicked(target, async (patient) => pickMembers(await patient.readState(never), "leader", () => 0), never);
-  await expect(picked).rejects.toMatchObject({
-    code: "NOTHING_PICKED",
-    message: reports('"leader"', "m1, m2, m3", "not answer"),
-    hint: expect.stringContaining("too busy"),
-  });
-});
+test("a failed pick names the members that don't respond", () =>
+  inVirtualTime(async () => {
+    const { target } = flakyTarget(Number.POSITIVE_INFINITY, silent);
+    const picked = retryUntilPicked(target, async (patient) => pickMembers(await patient.readState(never), "leader", () => 0), never);
+    await expect(picked).rejects.toMatchObject({
+      code: "NOTHING_PICKED",
+      message: reports('"leader"', "m1, m2, m3", "not answer"),
+      hint: expect.stringContaining("too busy"),
+    });
+  }));
 
-test("on a responsive cluster a failed pick is reported after two tries, and a refusal after one", async () => {
-  let tries = 0;
-  const pick = (code: "NOTHING_PICKED" | "GUARD_REFUSED") => async (patient: Target) => {
-    tries += 1;
-    await patient.readState(never);
-    throw createError(code, say`no`);
-  };
-  await expect(retryUntilPicked(memoryTarget(), pick("NOTHING_PICKED"), never)).rejects.toThrow("no");
-  expect(tries).toBe(2);
-  await expect(retryUntilPicked(memoryTarget(), pick("GUARD_REFUSED"), never)).rejects.toThrow("no");
-  expect(tries).toBe(3);
-});
+test("on a responsive cluster a failed pick is reported after two tries, and a refusal after one", () =>
+  inVirtualTime(async () => {
+    let tries = 0;
+    const pick = (code: "NOTHING_PICKED" | "GUARD_REFUSED") => async (patient: Target) => {
+      tries += 1;
+      await patient.readState(never);
+      throw createError(code, say`no`);
+    };
+    await expect(retryUntilPicked(memoryTarget(), pick("NOTHING_PICKED"), never)).rejects.toThrow("no");
+    expect(tries).toBe(2);
+    await expect(retryUntilPicked(memoryTarget(), pick("GUARD_REFUSED"), never)).rejects.toThrow("no");
+    expect(tries).toBe(3);
+  }));

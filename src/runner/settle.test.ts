@@ -1,22 +1,18 @@
 // Tests when a run considers its cluster recovered. The fake clock advances only during waits, so all times are exact.
-import { beforeEach, expect, test, vi } from "vitest";
+
+import { expect, test } from "vitest";
 import { reports } from "../../test/support/message-values.ts";
-import { clock, resetClock } from "../../test/support/waiting-clock.ts";
+import { virtualClock } from "../../test/support/virtual-clock.ts";
 import type { Playbook } from "../core/playbook.ts";
 import type { EventBody } from "../core/records/event.ts";
 import { recordedText } from "../core/records/recorded.ts";
 import type { Journal } from "../journal/journal.ts";
 import { CHINESE } from "../text/languages.ts";
 import { messageText, say, type Text } from "../text/say.ts";
+import { monoMs } from "../util/clock.ts";
 import type { Live } from "./live.ts";
 import { holdBetween, settleDown } from "./settle.ts";
 import type { Watch } from "./watch/watch.ts";
-
-vi.mock("../util/clock.ts", async (original) => {
-  const { deadline, sleep } = await import("../../test/support/waiting-clock.ts");
-  return { ...(await original<typeof import("../util/clock.ts")>()), deadline, sleep };
-});
-beforeEach(resetClock);
 
 const HOLD_MS = 10_000;
 const PROBE_DEADLINE_MS = 1000;
@@ -50,12 +46,12 @@ async function settle(cluster: Cluster, options: Options = {}) {
   const journaled: (readonly [number, string])[] = [];
   const inChinese: string[] = [];
   const append = (event: EventBody): void => {
-    if (event.type === "hold") journaled.push([clock.nowMs, event.data.step]);
+    if (event.type === "hold") journaled.push([monoMs(), event.data.step]);
     if (event.type === "note") {
-      journaled.push([clock.nowMs, event.data.text]);
+      journaled.push([monoMs(), event.data.text]);
       inChinese.push(messageText(recordedText(event.data.text, event.data.message), CHINESE));
     }
-    if (event.type === "observed") journaled.push([clock.nowMs, `${event.data.what}: ${event.data.detail}`]);
+    if (event.type === "observed") journaled.push([monoMs(), `${event.data.what}: ${event.data.detail}`]);
   };
   const playbook = {
     probes: Object.keys(probes).map(probe),
@@ -67,23 +63,25 @@ async function settle(cluster: Cluster, options: Options = {}) {
   } as unknown as Playbook;
   const watch = {
     injectedMs: () => options.injectedMs ?? null,
-    redundant: () => clock.nowMs >= redundantFromMs,
-    dataVerified: () => clock.nowMs >= dataFromMs,
+    redundant: () => monoMs() >= redundantFromMs,
+    dataVerified: () => monoMs() >= dataFromMs,
     hopeless: () => hopeless,
     missing: (): Text => say`member ${"m2"} does not answer`,
   } as unknown as Watch;
   const live = {
     probes: () => Object.keys(probes).map((id) => ({ probe: id, everyMs: 100, lastOkMs: 1, lastOutageEndMs: null })),
     goodSinceMs: (id: string, nowMs: number) => probes[id]?.(nowMs),
-    stalledMs: () => stalledMs(clock.nowMs),
-    provedGoodMs: () => provedGoodMs(clock.nowMs),
+    stalledMs: () => stalledMs(monoMs()),
+    provedGoodMs: () => provedGoodMs(monoMs()),
   } as unknown as Live;
-  const journal = { append, nowMs: () => clock.nowMs } as unknown as Journal;
+  const journal = { append, nowMs: () => monoMs() } as unknown as Journal;
   const all = { playbook, watch, live, journal, aborted: options.aborted === true };
-  if (options.earlier === undefined) await settleDown(all);
-  else await holdBetween(all, options.earlier, new AbortController().signal);
+  const clock = virtualClock();
+  await clock.run(() =>
+    options.earlier === undefined ? settleDown(all) : holdBetween(all, options.earlier, new AbortController().signal),
+  );
   chineseNotes = inChinese;
-  return { journaled, endedMs: clock.nowMs };
+  return { journaled, endedMs: clock.monoMs() };
 }
 /** The notes of the last run, as a Chinese report has them. */
 let chineseNotes: readonly string[] = [];
@@ -99,16 +97,13 @@ test("an interruption restarts the hold window", async () => {
 
 test("redundancy and verified data are waited for, but not data that is lost for good", async () => {
   expect(await settle({ redundantFromMs: 30_000 })).toEqual(soakedFrom(30_000));
-  clock.nowMs = 0;
   expect(await settle({ dataFromMs: 40_000 })).toEqual(soakedFrom(40_000));
-  clock.nowMs = 0;
   expect(await settle({ dataFromMs: 40_000, hopeless: "3 writes differ" })).toEqual(soakedFrom(11_000));
 });
 
 test("only probes bound by objectives are waited for, plus nodes and workloads", async () => {
   const reads = (): null => null;
   expect(await settle({ goodSinceMs: { reads } }, { bound: ["writes"] })).toEqual(soakedFrom(11_000));
-  clock.nowMs = 0;
   const cluster = { goodSinceMs: { reads, "kube-redundancy": (nowMs: number) => (nowMs < 20_000 ? null : 20_000) } };
   expect(await settle(cluster, { bound: ["writes"] })).toEqual(soakedFrom(31_000));
 });
@@ -118,7 +113,6 @@ test("settling gives up after recoverWithin, reports what is missing and skips t
     journaled: [[60_000, reports("not recovered", "60 s", '"writes"', "down")]],
     endedMs: 60_000,
   });
-  clock.nowMs = 0;
   expect((await settle({ redundantFromMs: 90_000 })).journaled).toEqual([
     [60_000, "redundancyLost: member m2 does not answer"],
     [60_000, reports("not recovered", "60 s", "redundancy", "m2", "not answer")],
@@ -131,7 +125,6 @@ test("the next fault waits until recoveries bound to earlier steps have held", a
   const cluster = { goodSinceMs: { writes }, redundantFromMs: 30_000 };
   const bound = ["writes"];
   const after = async (options: Options): Promise<number> => {
-    clock.nowMs = 0;
     return (await settle(cluster, { bound, ...options })).endedMs;
   };
   expect(await after({ earlier: ["Snapshot", "Crash"] })).toBe(16_000);
@@ -145,26 +138,23 @@ test("the next fault waits until recoveries bound to earlier steps have held", a
 test("after an abort only redundancy is waited for, and for half a minute", async () => {
   const down = { goodSinceMs: { writes: () => null }, dataFromMs: 90_000 };
   expect(await settle({ ...down, redundantFromMs: 20_000 }, { aborted: true })).toEqual({ journaled: [], endedMs: 20_000 });
-  clock.nowMs = 0;
   expect((await settle({ ...down, redundantFromMs: 90_000 }, { aborted: true })).endedMs).toBe(30_000);
 });
 
 test("a runner stalled for a fifth of the time does not wait for a hold window", async () => {
   const writes = (nowMs: number): number => nowMs;
   expect((await settle({ goodSinceMs: { writes }, stalledMs: (nowMs) => nowMs * 0.3 })).journaled).toEqual([[20_100, "soak"]]);
-  clock.nowMs = 0;
   expect((await settle({ goodSinceMs: { writes }, stalledMs: (nowMs) => nowMs * 0.1 })).endedMs).toBe(60_000);
 });
 
 test("after the soak the runner waits up to 20 s for a window without stalls", async () => {
   expect((await settle({ provedGoodMs: (nowMs) => nowMs - 9000 })).endedMs).toBe(18_900);
-  clock.nowMs = 0;
   expect((await settle({ provedGoodMs: () => 0 })).endedMs).toBe(11_000 + SOAK_MS + 20_000);
 });
 
 test("an outage that begins during the soak is measured to its end", async () => {
-  await settle({ goodSinceMs: { writes: (nowMs) => (nowMs < 12_000 ? 0 : nowMs < 30_000 ? null : 30_000) } });
-  expect(clock.nowMs).toBe(30_000 + HOLD_MS + PROBE_DEADLINE_MS);
+  const { endedMs } = await settle({ goodSinceMs: { writes: (nowMs) => (nowMs < 12_000 ? 0 : nowMs < 30_000 ? null : 30_000) } });
+  expect(endedMs).toBe(30_000 + HOLD_MS + PROBE_DEADLINE_MS);
 });
 
 test("redundancy that is lost again during the soak is waited for, though no objective binds its probe", async () => {

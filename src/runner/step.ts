@@ -17,6 +17,7 @@ import { deadline, sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { isObject, type Json } from "../util/json.ts";
 import { type ActContext, performOps } from "./acts.ts";
+import type { Adapters } from "./adapters.ts";
 import { isFinding } from "./end-early.ts";
 import { holdFault } from "./hold.ts";
 import { type Live } from "./live.ts";
@@ -38,6 +39,7 @@ import type { FaultWatch } from "./watch/faults.ts";
 import type { Watch } from "./watch/watch.ts";
 
 export interface StepContext extends ActContext {
+  readonly adapters?: Adapters | undefined;
   readonly home: string;
   readonly reportsDir: string;
   readonly runId: string;

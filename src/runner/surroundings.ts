@@ -14,6 +14,7 @@ import type { RunSurroundings } from "../core/target/surroundings.ts";
 import type { Target } from "../core/target/target.ts";
 import { SHIPPED_PREFIX } from "../util/files/package-files.ts";
 import { isObject } from "../util/json.ts";
+import type { Adapters } from "./adapters.ts";
 
 /** The shell in which Firedrill was started. */
 export interface Shell {
@@ -24,6 +25,7 @@ export interface Shell {
 }
 
 export interface PlaybookContext {
+  readonly adapters?: Adapters | undefined;
   readonly playbook: Playbook;
   readonly registry: Registry;
   readonly target: Target;

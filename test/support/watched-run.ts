@@ -1,4 +1,5 @@
 // Runs the real runner on an in-memory cluster, and logs in order every event behind its promise to undo each fault.
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,6 +18,7 @@ import { recoverRun } from "../../src/runner/undo/recover.ts";
 import { sleep } from "../../src/util/clock.ts";
 import { memoryTarget } from "./memory-target.ts";
 import { smallRegistry } from "./small-registry.ts";
+import { virtualClock } from "./virtual-clock.ts";
 
 const memberPid = async (target: Target, name: string, signal: AbortSignal): Promise<number | null> =>
   (await target.readState(signal)).members.find((member) => member.name === name)?.pid ?? null;
@@ -119,8 +121,12 @@ export async function watchedRun(
     reportsDir: join(home, "reports"),
     operator: "test",
     version: "test",
+    adapters: { startProbes: async () => ({ rows: [], sentinelPrefix: null, attend: () => undefined, stop: async () => undefined }) },
   };
-  const result = await runPlaybook({ ...options, seed: 1, approvedPlan: null, repeat: null, onEvent }, interruption.signal);
+  const clock = virtualClock();
+  const result = await clock.run(() =>
+    runPlaybook({ ...options, seed: 1, approvedPlan: null, repeat: null, onEvent }, interruption.signal),
+  );
   return {
     log,
     result,
@@ -136,10 +142,12 @@ export async function watchedRun(
       openActive(home, active);
       for (const member of killed) await cluster.perform({ op: "member.stop", member, how: "kill" }, new AbortController().signal);
       log.length = 0;
-      await recoverRun(
-        active,
-        { ...target, precautions: loggingPrecautions(log) },
-        { home, operator: "test", onEvent, onProgress: () => undefined },
+      await clock.run(() =>
+        recoverRun(
+          active,
+          { ...target, precautions: loggingPrecautions(log) },
+          { home, operator: "test", onEvent, onProgress: () => undefined },
+        ),
       );
       return log;
     },

@@ -13,12 +13,20 @@ const READ_MS = 10_000;
 
 export interface SiteDatabases extends Omit<PoolContext, "kube"> {
   readonly params: SiteLedgerParams;
+  readonly open?: OpenSitePool | undefined;
 }
 
-export function openSitePool({ params, ...around }: SiteDatabases, site: string, target: Target, signal: AbortSignal): Promise<Pool> {
+export type OpenSitePool = typeof openPool;
+
+export function openSitePool(
+  { params, open = openPool, ...around }: SiteDatabases,
+  site: string,
+  target: Target,
+  signal: AbortSignal,
+): Promise<Pool> {
   const own = params.at[site];
   const database = { ...params, ...(own?.host !== undefined && { service: undefined }), ...own };
-  return openPool("postgres", database, { ...around, kube: target.connection().kube }, signal);
+  return open("postgres", database, { ...around, kube: target.connection().kube }, signal);
 }
 
 export type DatabaseState =

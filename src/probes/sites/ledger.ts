@@ -136,7 +136,10 @@ export async function startSiteLedger(options: SiteLedgerOptions, events: ProbeE
 }
 
 function askOf(pool: Pool): RunSql {
-  return (sql) => pool.query(dialect.withOptions(sql), AbortSignal.timeout(ASK_MS));
+  return async (sql) => {
+    using limit = deadline(say`reading the ledger`, ASK_MS);
+    return await pool.query(dialect.withOptions(sql), limit.signal);
+  };
 }
 
 /** Throws unless exactly one site is seen to be writable. */

@@ -1,33 +1,30 @@
 // Exercise failures that need a fake clock or machine.
-import { afterEach, expect, test, vi } from "vitest";
+
+import { expect, test } from "vitest";
 import { reports } from "../../../test/support/message-values.ts";
+import { virtualClock } from "../../../test/support/virtual-clock.ts";
 import type { Plan } from "../../core/plan.ts";
 import type { EventBody, RunEvent } from "../../core/records/event.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { Journal } from "../../journal/journal.ts";
+import { sleep, withClock } from "../../util/clock.ts";
 import { stopConditions } from "../watch/stop-conditions.ts";
 import { watchBystanders } from "./bystanders.ts";
 import { checkRule } from "./rule.ts";
 
-const clock = { monoMs: 0, uptimeMs: 0 };
-vi.mock("../../util/clock.ts", async (original) => ({
-  ...(await original<object>()),
-  monoMs: () => clock.monoMs,
-  uptimeMs: () => clock.uptimeMs,
-}));
-afterEach(() => vi.useRealTimers());
 const signal = new AbortController().signal;
 
-test("a suspend voids the run, but elapsed time alone does not", () => {
-  vi.useFakeTimers();
+test("a suspend voids the run, but elapsed time alone does not", async () => {
+  const clock = virtualClock();
   const events: EventBody[] = [];
   const journal = { append: (event: EventBody) => events.push(event), diskFull: () => false, nowMs: () => 0 } as unknown as Journal;
-  using stop = stopConditions({ home: "/nonexistent", runId: "r", maxDurationMs: 1, stopWhen: [], journal }, signal);
-  Object.assign(clock, { monoMs: 60_000, uptimeMs: 60_000 });
-  vi.advanceTimersByTime(1000);
+  using stop = withClock(clock, () =>
+    stopConditions({ home: "/nonexistent", runId: "r", maxDurationMs: 1, stopWhen: [], journal }, signal),
+  );
+  await clock.run(() => sleep(60_000, signal));
   expect(stop.signal.aborted).toBe(false);
-  clock.uptimeMs += 120_000;
-  vi.advanceTimersByTime(1000);
+  clock.suspend(120_000);
+  await clock.run(() => sleep(1000, signal));
   expect(events).toMatchObject([{ type: "aborted", data: { voidsResult: true, reason: reports("slept", "2 min") } }]);
 });
 
@@ -35,22 +32,24 @@ test.each([
   ["a bystander is an incident, and no leftover", ["w-2"], ["w-2"]],
   ["a victim is the drill's, and so is the machine of a member", ["w-1", "store"], []],
   ["all machines at once is our way in", ["w-1", "w-2", "store"], []],
-])("unresponsive machines: %s", async (_title, silent, incidents) => {
-  const machines = ["w-1", "w-2", "store"].map((name) => ({ name, power: silent.includes(name) ? "silent" : "running" }));
-  const cluster = {
-    readState: async () => ({ members: [{ name: "etcd1", machine: "store" }], machines }),
-    residue: async () => silent.map((machine) => ({ kind: "node-off", machine, what: machine, fix: [] })),
-  } as unknown as Target;
-  const lost = new Set<string>();
-  const { target, event } = watchBystanders(cluster, (name) => lost.add(name));
-  event({ type: "probes.started" } as RunEvent);
-  event({ type: "step.intent", data: { victims: ["w-1", "etcd1"], breaks: [] } } as unknown as RunEvent);
-  await target.readState(signal);
-  expect([...lost]).toEqual([]);
-  clock.monoMs += 20_000;
-  const excused = (await target.residue([], signal)).filter(({ harmless }) => harmless).map(({ machine }) => machine);
-  expect([[...lost], excused]).toEqual([incidents, incidents]);
-});
+])("unresponsive machines: %s", (_title, silent, incidents) =>
+  virtualClock().run(async () => {
+    const machines = ["w-1", "w-2", "store"].map((name) => ({ name, power: silent.includes(name) ? "silent" : "running" }));
+    const cluster = {
+      readState: async () => ({ members: [{ name: "etcd1", machine: "store" }], machines }),
+      residue: async () => silent.map((machine) => ({ kind: "node-off", machine, what: machine, fix: [] })),
+    } as unknown as Target;
+    const lost = new Set<string>();
+    const { target, event } = watchBystanders(cluster, (name) => lost.add(name));
+    event({ type: "probes.started" } as RunEvent);
+    event({ type: "step.intent", data: { victims: ["w-1", "etcd1"], breaks: [] } } as unknown as RunEvent);
+    await target.readState(signal);
+    expect([...lost]).toEqual([]);
+    await sleep(20_000, signal);
+    const excused = (await target.residue([], signal)).filter(({ harmless }) => harmless).map(({ machine }) => machine);
+    expect([[...lost], excused]).toEqual([incidents, incidents]);
+  }),
+);
 
 test("a rule may pick other victims than were planned, but not more, and not with other parameters", () => {
   const plan = (victims: string[], zone = "a") =>

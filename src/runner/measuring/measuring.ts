@@ -19,6 +19,7 @@ import { deadline, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
 import { resourceStack } from "../../util/opened.ts";
 import { appendIfPossible } from "../acts.ts";
+import type { Adapters } from "../adapters.ts";
 import { type Live, liveProbes } from "../live.ts";
 import { GENTLE_POLL_MS } from "../plan/pace.ts";
 import { readCluster } from "../recheck.ts";
@@ -35,6 +36,7 @@ const REDUNDANCY_EVERY_MS = 200;
 const ANSWER_MS = 25;
 
 export interface MeasuringOptions {
+  readonly adapters?: Adapters | undefined;
   readonly playbook: Playbook;
   readonly registry: Registry;
   readonly target: Target;
@@ -92,7 +94,8 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
   let turned: { readonly found: SentinelCheck; readonly atMs: number } | null = null;
   let isFenced = false;
   options.referee?.onLive(live);
-  const run = await (options.referee === undefined ? startProbes : siteProbes(playbook, target, options.referee))(
+  const start = options.adapters?.startProbes ?? startProbes;
+  const run = await (options.referee === undefined ? start : siteProbes(playbook, target, options.referee, start))(
     {
       connection: target.connection(),
       expectedVoters,

@@ -22,6 +22,7 @@ import { abbreviateList, joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { DeadlineError } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
+import type { Adapters } from "../adapters.ts";
 import type { GuardFinding } from "../guards/finding.ts";
 import { refuse } from "../guards/guards.ts";
 import { missingPermissions } from "../guards/permissions.ts";
@@ -30,6 +31,7 @@ import { missingPermissions } from "../guards/permissions.ts";
 const SILENCE_MS = 120_000;
 
 export interface ServiceContext {
+  readonly adapters?: Adapters | undefined;
   readonly playbook: Playbook;
   readonly registry: Registry;
   readonly target: Target;
@@ -70,7 +72,7 @@ export async function placeServiceProbes(
     const { asked, unasked, objections, places, kube } = await planProbe(atSite(context, probe.site), probe, signal);
     const connection = siteTarget(target, probe.site).connection().kube;
     if (connection === null) throw noPods();
-    const { working, failing } = await placeProbe(
+    const { working, failing } = await (context.adapters?.placeProbe ?? placeProbe)(
       { probe, destinations: asked, places, kube, connection, shell, runId, silenceMs },
       signal,
     );

@@ -1,25 +1,22 @@
-import { beforeEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { errorWith, reports } from "../../../test/support/message-values.ts";
-import { clock, resetClock } from "../../../test/support/waiting-clock.ts";
+import { inVirtualTime } from "../../../test/support/virtual-clock.ts";
 import type { EventBody } from "../../core/records/event.ts";
 import type { Journal } from "../../journal/journal.ts";
+import { monoMs } from "../../util/clock.ts";
 import { liveProbes } from "../live.ts";
 import { requireWorkingProbes } from "./working-probes.ts";
-
-vi.mock("../../util/clock.ts", async (original) => {
-  const { sleep } = await import("../../../test/support/waiting-clock.ts");
-  return { ...(await original<typeof import("../../util/clock.ts")>()), sleep };
-});
-beforeEach(resetClock);
 
 const shop = { id: "shop", type: "http", everyMs: 1000, deadlineMs: 1000, params: {} };
 
 async function baseline(worksFromMs: number, as: "probes" | "lifelines" = "probes"): Promise<readonly EventBody[]> {
   const events: EventBody[] = [];
-  const journal = { append: (event: EventBody) => void events.push(event), nowMs: () => clock.nowMs } as unknown as Journal;
-  const live = { ...liveProbes(), goodSinceMs: () => (clock.nowMs < worksFromMs ? null : 0) };
+  const journal = { append: (event: EventBody) => void events.push(event), nowMs: () => monoMs() } as unknown as Journal;
+  const live = { ...liveProbes(), goodSinceMs: () => (monoMs() < worksFromMs ? null : 0) };
   const playbook = { probes: [], lifelines: [], [as]: [shop] };
-  await requireWorkingProbes({ playbook, journal, live, failures: new Map([["shop", "404"]]) }, new AbortController().signal);
+  await inVirtualTime(() =>
+    requireWorkingProbes({ playbook, journal, live, failures: new Map([["shop", "404"]]) }, new AbortController().signal),
+  );
   return events;
 }
 

@@ -47,7 +47,7 @@ export async function runRunbookStep(
     outputs: faults.map((intent) => context.outputs.get(intent.name)),
   };
   const steps = showSteps(spec, scene, context.isBlind === true && by === "people");
-  const commit = await findCommit(path, sha256, signal);
+  const commit = await (context.adapters?.findCommit ?? findCommit)(path, sha256, signal);
   const netAtMs = journal.nowMs() + limitMs;
   journal.append({
     type: "runbook.started",
@@ -61,7 +61,7 @@ export async function runRunbookStep(
     const following = { context, spec, id, scene, netAtMs };
     ended = await (proveBuild === null ? followRunbook(following, signal) : followBuild(following, proveBuild, signal));
   } finally {
-    await endBlocks(target, runId, by === "people" ? [] : steps.flatMap(({ on }) => on));
+    await (context.adapters?.endBlocks ?? endBlocks)(target, runId, by === "people" ? [] : steps.flatMap(({ on }) => on));
   }
   journal.append({ type: "runbook.ended", data: ended });
   journal.append({ type: "step.finished", data: { step: id, ok: true, problem: null } });

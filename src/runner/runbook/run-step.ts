@@ -45,7 +45,7 @@ export async function runStep(following: Following, step: RunbookStep, signal: A
       const startedMs = journal.nowMs();
       // No block may still run when a timer undoes the fault.
       const timeoutMs = Math.min(block.background === true ? spec.limitMs : ownMs, netAtMs - startedMs);
-      const result = await runBlock(block, { ...request, on, timeoutMs }, signal);
+      const result = await (context.adapters?.runBlock ?? runBlock)(block, { ...request, on, timeoutMs }, signal);
       const { exitCode, line } = result;
       const output = spec.showOutput && { output: redactOutput(result.output, shell.env).slice(-OUTPUT_CHARS) };
       const tookMs = journal.nowMs() - startedMs;

@@ -70,7 +70,7 @@ export async function checkSwitch(context: PlaybookContext, signal: AbortSignal)
   if (target.sites === undefined) return [];
   const params = findLedgerParams(playbook);
   const found = await readSites(
-    { target, params, surroundings: resolveSurroundings(context, "plan").own, env: shell?.env ?? {} },
+    { target, params, surroundings: resolveSurroundings(context, "plan").own, env: shell?.env ?? {}, adapters: context.adapters },
     new Map(),
     signal,
   );

@@ -1,21 +1,29 @@
 // Starts a probe worker for each site that has probes, and joins their rows.
+
 import type { Playbook } from "../../core/playbook.ts";
 import { SITE_LEDGER } from "../../core/sites/records.ts";
 import { splitBySite } from "../../core/sites/sites.ts";
 import type { Target } from "../../core/target/target.ts";
-import { type ProbeEvents, type ProbeRun, startProbes } from "../../probes/client.ts";
+import type { ProbeEvents, ProbeRun, startProbes } from "../../probes/client.ts";
 import type { ProbeSetup } from "../../probes/protocol.ts";
+import { say } from "../../text/say.ts";
+import { deadline } from "../../util/clock.ts";
 import type { Referee } from "./referee.ts";
 
 const STOP_MS = 30_000;
 
-export function siteProbes(playbook: Playbook, target: Target, { startLedger, onAnswer, flush }: Referee): typeof startProbes {
+export function siteProbes(
+  playbook: Playbook,
+  target: Target,
+  { startLedger, onAnswer, flush }: Referee,
+  startWorker: typeof startProbes,
+): typeof startProbes {
   return async (setup: ProbeSetup, events, signal) => {
     const starters = splitBySite(playbook, target).flatMap((part) => {
       const probes = [...part.playbook.probes, ...part.playbook.lifelines].filter(({ type }) => type !== SITE_LEDGER);
       const connection = part.target.connection();
       const own = { ...setup, probes, connection, expectedVoters: connection.members.length, tellsAnswers: true };
-      return probes.length === 0 ? [] : [(each: ProbeEvents) => startProbes(own, each, signal)];
+      return probes.length === 0 ? [] : [(each: ProbeEvents) => startWorker(own, each, signal)];
     });
     const runs: ProbeRun[] = [];
     const rows: ProbeRun["rows"][number][] = [];
@@ -28,7 +36,8 @@ export function siteProbes(playbook: Playbook, target: Target, { startLedger, on
         rows.push(...run.rows.map((row) => ({ ...row, row: first + row.row })));
       }
     } catch (error) {
-      await stop(AbortSignal.timeout(STOP_MS));
+      using limit = deadline(say`stopping the probes`, STOP_MS);
+      await stop(limit.signal);
       throw error;
     }
     const attend = (): void => {

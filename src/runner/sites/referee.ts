@@ -152,7 +152,7 @@ export function createReferee(options: RefereeOptions): Referee {
       probe === undefined || params === undefined
         ? null
         : (events, signal) => {
-            const databases = { params, env: options.env, folder: surroundings.folder };
+            const databases = { params, env: options.env, folder: surroundings.folder, open: options.adapters?.openSitePool };
             return startSiteLedger(
               { probe, databases, targets: target.sites?.targets ?? new Map(), book, nowMs: journal.nowMs, hasCustomers, onEvent },
               events,

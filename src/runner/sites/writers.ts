@@ -1,4 +1,5 @@
 // Reads who writes, for the guards, the undo and `recover`. Nothing here picks a writer, lifts a fence or promotes a site.
+
 import { commandExit } from "../../core/operations/commands.ts";
 import type { RunEvent, StepIntent } from "../../core/records/event.ts";
 import { recordField } from "../../core/records/recorded.ts";
@@ -11,6 +12,7 @@ import { type Message, say, type Text } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { shellWords } from "../../util/shell-words.ts";
 import { appendIfPossible } from "../acts.ts";
+import type { Adapters } from "../adapters.ts";
 
 const CHECK_MS = 30_000;
 /** A fence or a promotion may have restarted a database. */
@@ -24,6 +26,7 @@ export interface SiteSettings {
 }
 
 export interface SiteAccess extends SiteSettings {
+  readonly adapters?: Adapters | undefined;
   readonly target: Target;
   readonly env: Readonly<Record<string, string | undefined>>;
 }
@@ -49,7 +52,9 @@ export async function readSites(
   const { readDatabase } = await import("../../probes/sites/databases.ts");
   return await Promise.all(
     [...(access.target.sites?.targets ?? [])].map(async ([site, target]): Promise<SiteState> => {
-      const read = params && (await readDatabase({ params, env, folder: surroundings.folder }, site, target, signal));
+      const read =
+        params &&
+        (await readDatabase({ params, env, folder: surroundings.folder, open: access.adapters?.openSitePool }, site, target, signal));
       const fence = fences.get(site);
       const isFenced =
         (read?.state ?? "unknown") === "unknown" && fence !== undefined && (await isFenceInPlace(target, fence, surroundings, signal));

@@ -78,7 +78,7 @@ export async function recoverRun(run: ActiveRun, first: Target, options: Recover
   const journal = continueJournal(run.journal, clockAnchor(read.events), options.onEvent);
   // A run that was taken over from another machine has only its fences' checks.
   const settings = run.sites ?? { params: undefined, surroundings: { folder: process.cwd(), kubeconfig: null, path: "", variables: {} } };
-  const sites = first.sites && { ...settings, target: first, env: options.env ?? {} };
+  const sites = first.sites && { ...settings, target: first, env: options.env ?? {}, adapters: options.adapters };
   const whyKeep = sites && ((intent: StepIntent) => whyKeepCut(sites, journal, intent));
   const undo = async (intent: StepIntent): Promise<Undone> => {
     const undone = await undoStep({ journal, target, whyKeep }, run.run, intent);
@@ -95,7 +95,7 @@ export async function recoverRun(run: ActiveRun, first: Target, options: Recover
   for (const { type, data } of read.events)
     if (type === "runbook.started" && data.by === "firedrill")
       for (const each of listClusters(target))
-        await endBlocks(
+        await (options.adapters?.endBlocks ?? endBlocks)(
           each,
           run.run,
           data.steps.flatMap(({ on }) => on),

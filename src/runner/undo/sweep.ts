@@ -8,6 +8,7 @@ import { harmfulResidue, type Residue, type Target } from "../../core/target/tar
 import { type Message, say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
 import { isObject } from "../../util/json.ts";
+import type { Adapters } from "../adapters.ts";
 import { takeOver } from "../claim.ts";
 import { silentApiServers, waitForApiReady } from "../measuring/api-servers.ts";
 import { findResidue } from "../recheck.ts";
@@ -20,6 +21,7 @@ const SWEEP_BUDGET_MS = 900_000;
 const API_BUDGET_MS = 240_000;
 
 export interface RecoverOptions {
+  readonly adapters?: Adapters | undefined;
   /** For a database's password. */
   readonly env?: Readonly<Record<string, string | undefined>>;
   readonly home: string;

@@ -2,6 +2,7 @@ import { describe, expect, test, vi } from "vitest";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { reports } from "../../../test/support/message-values.ts";
 import { intent, journal } from "../../../test/support/synthetic-run.ts";
+import { inVirtualTime } from "../../../test/support/virtual-clock.ts";
 import type { KubeComponentView } from "../../core/kube/client.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { EventBody, RunEvent } from "../../core/records/event.ts";
@@ -144,22 +145,19 @@ test("an undo gets its drill's time limit or three minutes, with a timer armed b
   const target = { ...memoryTarget(), armUndoTimer: async ({ afterMs }: { readonly afterMs: number }) => void armed.push(afterMs) };
   const context = { target, journal: { append: () => undefined, nowMs: () => 0 } as unknown as Journal };
   const recorded = intent("s1", "x", { undo: [] });
-  await undoStep(context, "run", recorded);
-  await undoStep(context, "run", { ...recorded, undoWithinMs: 400_000 });
+  await inVirtualTime(() => undoStep(context, "run", recorded));
+  await inVirtualTime(() => undoStep(context, "run", { ...recorded, undoWithinMs: 400_000 }));
   expect(armed).toEqual([240_000, 460_000]);
 });
 
 test("a timer that can't be re-armed takes none of the undo's time", async () => {
-  vi.useFakeTimers();
   const armUndoTimer = async (_timer: unknown, signal: AbortSignal): Promise<void> =>
     new Promise((_resolve, reject) => signal.addEventListener("abort", () => reject(new Error("no answer"))));
   const context = {
     target: { ...memoryTarget(), armUndoTimer },
     journal: { append: () => undefined, nowMs: () => 0 } as unknown as Journal,
   };
-  const undone = undoStep(context, "run", intent("s1", "x", { undo: [] }));
-  await vi.advanceTimersByTimeAsync(60_000);
-  vi.useRealTimers();
+  const undone = inVirtualTime(() => undoStep(context, "run", intent("s1", "x", { undo: [] })));
   expect(await undone).toMatchObject({ verified: true });
 });
 
@@ -174,7 +172,7 @@ test("a firing timer is waited for before it is re-armed, and the firing is jour
   };
   const lines: EventBody[] = [];
   const context = { target, journal: { append: (body: EventBody) => void lines.push(body), nowMs: () => 0 } as unknown as Journal };
-  await undoStep(context, "run", intent("s1", "x", { undo: [] }));
+  await inVirtualTime(() => undoStep(context, "run", intent("s1", "x", { undo: [] })));
   expect(lines).toMatchObject([
     { type: "note", data: { text: expect.stringMatching(/"x" fired on the target .*m1: done/) as string } },
     { type: "step.undone", data: { verified: true } },
@@ -187,7 +185,9 @@ test("an undo to older etcd data names what to restart on Kubernetes", async () 
     const lines: EventBody[] = [];
     const sink = { append: (body: EventBody) => void lines.push(body), nowMs: () => 0 } as unknown as Journal;
     const undo: Op[] = [{ op: "data.bringBack", member: "m1", tag: "fd-a-1" }];
-    await undoStep({ target: { ...target, perform: async () => null }, journal: sink }, "run", intent("s1", "x", { undo }));
+    await inVirtualTime(() =>
+      undoStep({ target: { ...target, perform: async () => null }, journal: sink }, "run", intent("s1", "x", { undo })),
+    );
     return JSON.stringify(lines);
   };
   expect(await journaled(memoryTarget({ kubernetes: "own" }))).toContain("Restart every kubelet");
@@ -202,6 +202,6 @@ test.each([
   const perform = vi.fn(async () => null);
   const target = { ...memoryTarget(), perform, undoTimers: async () => [{ id: "run/s1", afterMs: 1, ops: undo, state, detail: "" }] };
   const context = { target, journal: { append: () => undefined, nowMs: () => 0 } as unknown as Journal };
-  expect(await undoStep(context, "run", intent("s1", "x", { undo }))).toMatchObject({ verified: true });
+  expect(await inVirtualTime(() => undoStep(context, "run", intent("s1", "x", { undo }))).toMatchObject({ verified: true }));
   expect(perform).toHaveBeenCalledTimes(times);
 });

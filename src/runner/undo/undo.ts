@@ -65,7 +65,8 @@ export async function undoStep(whole: ActContext, run: string, intent: StepInten
   const withinMs = intent.undoWithinMs ?? UNDO_BUDGET_MS;
   const isHeld = (await context.heartbeats?.get(intent.step)?.()) ?? true;
   if (kept != null) {
-    await disarm(context, run, intent.step, false, AbortSignal.timeout(ARM_MS));
+    using limit = deadline(id, ARM_MS);
+    await disarm(context, run, intent.step, false, limit.signal);
     const refused = { verified: false, ...recordField("because", kept) };
     appendIfPossible(context.journal, { type: "step.undone", data: { step: intent.step, ...refused, startedAtMs } });
     return refused;

@@ -1,4 +1,5 @@
 import { beforeEach, expect, test, vi } from "vitest";
+import { type Clock, machineClock, withClock } from "../../util/clock.ts";
 import { deferred, unlessAborted } from "../../util/deferred.ts";
 import { type ApiState, readApiState } from "./api.ts";
 import type { ChosenProfile } from "./choose.ts";
@@ -7,10 +8,6 @@ import { readStateHurriedly } from "./read-state.ts";
 
 vi.mock("./api.ts", () => ({ readFrontUrl: async () => "https://front", readApiState: vi.fn() }));
 vi.mock("./machines.ts", async (original) => ({ ...(await original()), checkMachines: vi.fn() }));
-vi.mock("../../util/clock.ts", async (original) => ({
-  ...(await original()),
-  sleep: () => new Promise((resolve) => void setImmediate(resolve)),
-}));
 
 const chosen = {
   name: "shop",
@@ -26,6 +23,8 @@ beforeEach(() => {
   vi.mocked(readApiState).mockImplementation((_kube, _front, _nodes, signal) => unlessAborted(api.promise, signal));
 });
 
+const impatientClock: Clock = { ...machineClock, after: (_ms, due) => machineClock.after(0, due) };
+
 async function read(wasSilent: boolean) {
   vi.mocked(checkMachines).mockImplementation(async (_profile, expected) =>
     expected.map(({ name }) => {
@@ -34,7 +33,7 @@ async function read(wasSilent: boolean) {
       return { machine: { name, wasSilent, access } } as unknown as CheckedMachine;
     }),
   );
-  const { apiProblem, machines } = await readStateHurriedly(chosen, new AbortController().signal);
+  const { apiProblem, machines } = await withClock(impatientClock, () => readStateHurriedly(chosen, new AbortController().signal));
   return [apiProblem?.code, ...machines.map(({ machine }) => machine.name)];
 }
 

@@ -20,6 +20,7 @@ export async function openSites(
   home: string,
   name: string,
   openers: readonly { readonly site: string; readonly open: () => Promise<Target> }[],
+  openAccess: typeof openSwitchAccess = openSwitchAccess,
 ): Promise<Target> {
   await using opening = resourceStack();
   const targets = new Map<string, Target>();
@@ -32,7 +33,7 @@ export async function openSites(
       say`name two clusters, each with its own certificate authority`,
     );
   const approvers = findApprovers(all);
-  const access = opening.use(await openSwitchAccess(home, targets));
+  const access = opening.use(await openAccess(home, targets));
   const fromAll = async <T>(read: (target: Target, site: string) => Promise<readonly T[]>): Promise<readonly T[]> =>
     (await Promise.all([...targets].map(([site, target]) => read(target, site)))).flat();
   const noSite = (): never => {

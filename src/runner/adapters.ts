@@ -1,0 +1,16 @@
+// The runner's ways out of its process, apart from the target. A caller may pass its own.
+// Each default is named where it is used, so that a run loads only those that it needs.
+import type { startProbes } from "../probes/client.ts";
+import type { placeProbe } from "../probes/service/place.ts";
+import type { OpenSitePool } from "../probes/sites/databases.ts";
+import type { findCommit } from "../runbook/commit.ts";
+import type { endBlocks, runBlock } from "../runbook/run-block.ts";
+
+export interface Adapters {
+  readonly startProbes?: typeof startProbes;
+  readonly placeProbe?: typeof placeProbe;
+  readonly openSitePool?: OpenSitePool;
+  readonly findCommit?: typeof findCommit;
+  readonly runBlock?: typeof runBlock;
+  readonly endBlocks?: typeof endBlocks;
+}
