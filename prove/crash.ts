@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { pause, type Started } from "../test/e2e/support/cli.ts";
 import { killGuardians } from "../test/ssh/support/console.ts";
 import { DRILL_CASES } from "../test/support/drill-cases.ts";
+import { crashSimulated } from "./crash-simulated.ts";
 import { crashSites } from "./crash-sites.ts";
 import { type Lab, startLab } from "./labs.ts";
 import { playbook, prove } from "./result.ts";
@@ -152,10 +153,12 @@ function buildCells({ drills }: Matrix, random: () => number): readonly Cell[] {
   return (rows[0] ?? []).flatMap((_, round) => rows.flatMap((row) => row[round] ?? []));
 }
 
-await prove("crash", Number.POSITIVE_INFINITY, async ({ random, count, only, on, hasTime }) => {
+await prove("crash", Number.POSITIVE_INFINITY, async (trial) => {
+  const { random, count, only, on, hasTime } = trial;
+  if (on === "simulator") return await crashSimulated(trial);
   if (on === "sites") return await crashSites(only, hasTime);
   const matrix = MATRICES[on];
-  if (matrix === undefined) throw new Error(`no cluster "${on}"; take kubernetes, kind, ssh, disks or sites`);
+  if (matrix === undefined) throw new Error(`no cluster "${on}"; take simulator, kubernetes, kind, ssh, disks or sites`);
   const cells = buildCells(matrix, random);
   const waiting = cells.filter((cell) => new RegExp(only).test(cellName(cell))).slice(0, count);
   const tally = { restored: 0, absent: 0, unmounted: 0, failures: [] as string[] };

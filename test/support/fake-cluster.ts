@@ -8,6 +8,8 @@ export interface FakeData {
   /** Member list as this member knows it. */
   list: Map<string, { id: string; learner: boolean }>;
   kv: Map<string, string>;
+  /** Only of the keys whose writer compares them. */
+  readonly modRevisions: Map<string, number>;
   revision: number;
   compactRevision: number;
   /** Values changed behind etcd's back, by key. */
@@ -65,7 +67,16 @@ export function fakeCluster(count: number, prefix = "m"): FakeCluster {
       running: true,
       paused: false,
       pid: 100 + index,
-      data: cloneData({ clusterId: "c-old", memberId: `${name}-old`, list, kv, revision: 7, compactRevision: 0, flipped: new Map() }),
+      data: cloneData({
+        clusterId: "c-old",
+        memberId: `${name}-old`,
+        list,
+        kv,
+        modRevisions: new Map(),
+        revision: 7,
+        compactRevision: 0,
+        flipped: new Map(),
+      }),
       asides: new Map(),
     },
   ]);
@@ -93,6 +104,7 @@ export function cloneData(data: FakeData): FakeData {
     ...data,
     list: new Map([...data.list].map(([name, entry]) => [name, { ...entry }])),
     kv: new Map(data.kv),
+    modRevisions: new Map(data.modRevisions),
     flipped: new Map(data.flipped),
   };
 }

@@ -160,7 +160,7 @@ function isReady(component: FakeComponent, cluster: FakeCluster): boolean {
   return isAlive(component) && followers(cluster).some((member) => component.etcd.includes(member.name));
 }
 
-function isAlive(component: FakeComponent | undefined): boolean {
+export function isAlive(component: Pick<FakeComponent, "running" | "paused"> | undefined): boolean {
   return component !== undefined && component.running && !component.paused;
 }
 

@@ -2,7 +2,7 @@
 // puts objects where it wants them, or hooks `onChange`.
 
 import type { KubeClient, KubeList, KubeQuery, KubeWatchHandlers, PodCommand } from "../../src/core/kube/client.ts";
-import { type EndpointSlice, KUBE_RESOURCES, type KubeObject, type KubeResource, selectorMatches } from "../../src/core/kube/objects.ts";
+import { type EndpointSlice, KUBE_RESOURCES, type KubeObject, type KubeResource } from "../../src/core/kube/objects.ts";
 import { formatAccess, type KubeAccess, type KubeSubject, type KubeVerb } from "../../src/core/kube/permission.ts";
 import { KubeError } from "../../src/core/kube/status.ts";
 import { WEBHOOK_CONFIGURATIONS, type WebhookConfiguration } from "../../src/core/kube/webhooks.ts";
@@ -15,7 +15,16 @@ interface Watcher {
   readonly handlers: KubeWatchHandlers<KubeObject>;
 }
 
+interface KubeContents {
+  readonly objects: readonly (readonly [KubeResource, ReadonlyMap<string, KubeObject>])[];
+  readonly version: number;
+  readonly uid: number;
+}
+
 export interface FakeKube extends KubeClient {
+  readonly save: () => KubeContents;
+  /** Replaces all objects, without notifying the watches. */
+  readonly load: (contents: KubeContents) => void;
   /** Creates or replaces an object and notifies the watches. */
   readonly put: (resource: KubeResource, object: KubeObject) => KubeObject;
   readonly drop: (resource: KubeResource, namespace: string | undefined, name: string) => void;
@@ -81,12 +90,7 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
   const fits = (object: KubeObject, query: KubeQuery): boolean => {
     const { namespace, labelSelector, fieldSelector } = query;
     if (namespace !== undefined && object.metadata.namespace !== namespace) return false;
-    const labels = labelSelector?.split(",").map((part) => part.split("="));
-    if (labels !== undefined) {
-      const exact = Object.fromEntries(labels.filter((part) => part.length === 2));
-      const exists = labels.filter((part) => part.length === 1).map(([key = ""]) => ({ key, operator: "Exists" as const }));
-      if (!selectorMatches({ matchLabels: exact, matchExpressions: exists }, object.metadata.labels)) return false;
-    }
+    if (labelSelector?.split(",").every((term) => hasLabel(object, term)) === false) return false;
     return (fieldSelector?.split(",") ?? []).every((part) => {
       const [path = "", wanted] = part.split("=");
       const value = path.split(".").reduce<unknown>((at, key) => (at as Record<string, unknown> | undefined)?.[key], object);
@@ -129,6 +133,12 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
     calls,
     forbidden: new Set(),
     accesses,
+    save: () => ({ objects: [...store].map(([resource, objects]) => [resource, new Map(objects)]), version, uid }),
+    load: (contents) => {
+      store.clear();
+      for (const [resource, objects] of contents.objects) store.set(resource, new Map(objects));
+      ({ version, uid } = contents);
+    },
     onEvict: () => undefined,
     onExec: () => "",
     onChange: () => undefined,
@@ -250,6 +260,15 @@ export function fakeKube(servers: readonly string[] = ["apiserver-1", "apiserver
     },
   };
   return fake;
+}
+
+/** One term of a label selector: `key`, `!key`, `key=value` or `key notin (value)`. */
+function hasLabel({ metadata: { labels = {} } }: KubeObject, term: string): boolean {
+  if (term.startsWith("!")) return labels[term.slice(1)] === undefined;
+  const [, excluding, excluded] = /^(\S+) notin \((.*)\)$/.exec(term) ?? [];
+  if (excluding !== undefined) return labels[excluding] !== excluded;
+  const [key = "", value] = term.split("=");
+  return value === undefined ? labels[key] !== undefined : labels[key] === value;
 }
 
 const RESOURCES = Object.keys(KUBE_RESOURCES) as readonly KubeResource[];

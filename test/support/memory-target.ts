@@ -81,7 +81,7 @@ export function memoryTarget(options: MemoryOptions = {}): MemoryTarget {
       const kube = plane === null ? null : planeView(plane, cluster);
       return { ...clusterView(cluster), kube, ...(hardware === null ? {} : { machines: machineViews(hardware) }) };
     },
-    etcd: reader(cluster, options.quotaBytes === undefined ? 16 * 1024 ** 2 : options.quotaBytes),
+    etcd: etcdReader(cluster, options.quotaBytes === undefined ? 16 * 1024 ** 2 : options.quotaBytes),
     kube: plane?.kube ?? null,
     machines: site === null ? null : machineReader(site),
     disks: fakeDisks,
@@ -122,7 +122,7 @@ export function contextFor(target: Target, outputs: Readonly<Record<string, Json
   };
 }
 
-function clusterView(cluster: FakeCluster): ClusterView {
+export function clusterView(cluster: FakeCluster): ClusterView {
   const led = new Set(followers(cluster).map((one) => one.name));
   const members = [...cluster.members.values()].map((one) => memberView(cluster, one, led.has(one.name)));
   const up = [...cluster.members.values()].find((one) => one.running && !one.paused);
@@ -159,12 +159,12 @@ function linkView(link: FakeCluster["links"][number]): LinkView {
 }
 
 function readRange(cluster: FakeCluster, prefix: string) {
-  const { kv, revision } = leaderData(cluster);
+  const { kv, revision, modRevisions } = leaderData(cluster);
   const kvs = [...kv].filter(([key]) => key.startsWith(prefix)).toSorted(byKey);
-  return { revision, kvs: kvs.map(([key, value]) => ({ key, value, modRevision: 1 })) };
+  return { revision, kvs: kvs.map(([key, value]) => ({ key, value, modRevision: modRevisions.get(key) ?? 1 })) };
 }
 
-function reader(cluster: FakeCluster, quotaBytes: number | null): EtcdReader {
+export function etcdReader(cluster: FakeCluster, quotaBytes: number | null): EtcdReader {
   return {
     hashKV: async (name, revision) => {
       const one = member(cluster, name);

@@ -1,5 +1,5 @@
-// A clock that jumps to the next timer as soon as all code waits. Work on it must not wait for
-// real input or output, because time would run on meanwhile.
+// A clock that jumps to the next timer as soon as all code waits. It stands still for fs/promises,
+// but runs on while code waits for a socket, a process or an import.
 import { type Clock, withClock } from "../../src/util/clock.ts";
 
 const EPOCH_MS = Date.UTC(2026, 0, 15, 9);
@@ -61,6 +61,7 @@ export function virtualClock(startMs = 0): VirtualClock {
         for (;;) {
           await new Promise(setImmediate);
           if (hasEnded) return await result;
+          if (process.getActiveResourcesInfo().includes("FSReqPromise")) continue;
           const next = timers.pop();
           if (next === undefined) throw new Error("the work waits for something other than the clock");
           if (next.atMs > limitMs) throw new Error("the work did not end within a virtual day");

@@ -202,6 +202,6 @@ test.each([
   const perform = vi.fn(async () => null);
   const target = { ...memoryTarget(), perform, undoTimers: async () => [{ id: "run/s1", afterMs: 1, ops: undo, state, detail: "" }] };
   const context = { target, journal: { append: () => undefined, nowMs: () => 0 } as unknown as Journal };
-  expect(await inVirtualTime(() => undoStep(context, "run", intent("s1", "x", { undo }))).toMatchObject({ verified: true }));
+  expect(await inVirtualTime(() => undoStep(context, "run", intent("s1", "x", { undo })))).toMatchObject({ verified: true });
   expect(perform).toHaveBeenCalledTimes(times);
 });

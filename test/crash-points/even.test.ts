@@ -1,0 +1,3 @@
+import { testCrashPoints } from "./share.ts";
+
+testCrashPoints(0);

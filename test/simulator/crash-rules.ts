@@ -1,0 +1,101 @@
+// What must be true after a crash. Each check yields the rules that were broken.
+
+import { listActive } from "../../src/runner/state.ts";
+import { sleep } from "../../src/util/clock.ts";
+import { type Aftermath, type CrashPoint, crashAt, type RecordedRun } from "./crash-points.ts";
+import { listLeftovers, writeAsApplication } from "./inspect.ts";
+import { scanMachines } from "./model/residue.ts";
+import { listWriters } from "./model/sites.ts";
+import { awaitTimers, NEVER } from "./model/timers.ts";
+import type { World } from "./model/world.ts";
+import { finishRunbooks } from "./runbooks.ts";
+
+/** Enough for Kubernetes to notice a lost node and move its pods. */
+const SETTLE_MS = 120_000;
+
+const settle = ({ clock }: World) => clock.run(() => sleep(SETTLE_MS, NEVER));
+
+/** Neither a timer nor `recover` lifts a fence, or overrules a repair that has begun. */
+function mayNeedPeople({ sites, stepsTaken }: World): boolean {
+  return sites.primary.isFenced || stepsTaken.size > 0;
+}
+
+/** The undo of a restore or an upgrade goes back to the copy that it has kept, and loses newer writes. */
+function hasOlderData({ playbook, clusters }: World): boolean {
+  const copies = clusters.flatMap((cluster) => [...scanMachines(cluster)]);
+  return playbook.guards.allowDataLoss && copies.some(({ kind }) => kind === "data-aside" || kind === "upgrade-aside");
+}
+
+export interface Checked {
+  readonly problems: string[];
+  /** Firedrill stopped and said so, and people finished their runbook. */
+  readonly neededPeople: boolean;
+}
+
+/** `recover` runs at once. */
+export async function checkRecover(run: RecordedRun, point: CrashPoint): Promise<Checked> {
+  const aftermath = await crashAt(run, point);
+  const isLost = writeAsApplication(aftermath.world, "/app/at-the-crash");
+  const mayLose = hasOlderData(aftermath.world) && point.hasOpenStep;
+  const checked = await recoverAndInspect(run, aftermath, point);
+  if (isLost() && !mayLose) checked.problems.push("an acknowledged write was lost");
+  return checked;
+}
+
+/** Only the timers run. A `recover` that comes much later must then do no harm. */
+export async function checkTimers(run: RecordedRun, point: CrashPoint): Promise<Checked> {
+  const aftermath = await crashAt(run, point);
+  const { world } = aftermath;
+  const hadTimers = world.clusters.some(({ state }) => state.timers.size > 0);
+  const mayLose = hasOlderData(world) && point.hasOpenStep;
+  const isLost = writeAsApplication(world, "/app/at-the-crash");
+  await world.clock.run(() => Promise.all(world.clusters.map(awaitTimers)));
+  await settle(world);
+  const damage = run.listDamage(world);
+  const problems = mayNeedPeople(world) ? [] : [...damage];
+  if (listWriters(world).length > 1) problems.push("both sites write");
+  if (isLost() && !mayLose) problems.push("an acknowledged write was lost");
+  if (hadTimers) {
+    const isLostLater = writeAsApplication(world, "/app/after-the-timers");
+    problems.push(...(await recoverAndInspect(run, aftermath, point)).problems.map((problem) => `after a late recover: ${problem}`));
+    if (isLostLater()) problems.push("a late recover lost an acknowledged write");
+  }
+  return { problems, neededPeople: damage.length > 0 };
+}
+
+async function recoverAndInspect(run: RecordedRun, { world, recover }: Aftermath, point: CrashPoint): Promise<Checked> {
+  let outcome: string | undefined;
+  let left = await recover(({ type, data }) => {
+    if (type === "run.finished") outcome = data.outcome;
+  });
+  const problems = listWriters(world).length > 1 ? ["both sites write"] : [];
+  const neededPeople = left.length > 0 && mayNeedPeople(world);
+  if (neededPeople) {
+    finishRunbooks(world);
+    await settle(world);
+    left = await recover();
+  }
+  await settle(world);
+  problems.push(
+    ...left.map((what) => `recover gave up: ${what}`),
+    ...run.listDamage(world),
+    ...listLeftovers(world).map((what) => `left ${what}`),
+  );
+  if (listActive(run.home).length > 0) problems.push("the run is still open");
+  if (outcome === undefined) problems.push("the journal has no verdict");
+  if (outcome === "passed" && !["run.finished", "run.sealed"].includes(point.after)) problems.push("a run that was cut short passed");
+  return { problems, neededPeople };
+}
+
+/** Checks each of a run's points in both ways. */
+export async function checkPoints(run: RecordedRun) {
+  const failures: string[] = [];
+  let neededPeople = 0;
+  for (const [index, point] of run.points.entries()) {
+    const checked = { recover: await checkRecover(run, point), timers: await checkTimers(run, point) };
+    if (checked.recover.neededPeople || checked.timers.neededPeople) neededPeople += 1;
+    for (const [way, { problems }] of Object.entries(checked))
+      if (problems.length > 0) failures.push(`point ${index}, after ${point.after}, by ${way}: ${problems.join("; ")}`);
+  }
+  return { points: run.points.length, neededPeople, failures };
+}

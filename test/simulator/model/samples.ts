@@ -1,0 +1,119 @@
+// The answer that each type of probe would get from the model at this moment.
+import { LEDGER_POD } from "../../../src/core/data/volume-ledger.ts";
+import { isNodeReady, isPodHealthy, type Node, type Workload } from "../../../src/core/kube/objects.ts";
+import { isFiredrillObject } from "../../../src/core/kube/run-namespace.ts";
+import { readWorkloadStatus, type WorkloadQuery } from "../../../src/core/kube/workload-status.ts";
+import { SAMPLE, type SampleCode } from "../../../src/core/probe.ts";
+import { workloadQuery } from "../../../src/probes/kinds/workload-ready.ts";
+import type { PlannedRow } from "../../../src/probes/rows.ts";
+import { isAlive } from "../../support/fake-components.ts";
+import { isDropped } from "../../support/fake-machines.ts";
+import { findRunningPod } from "./api.ts";
+import type { Cluster } from "./cluster.ts";
+import { hasLeader, LEADER_ROLES, listSchedulableNodes, selectPods } from "./controllers.ts";
+import { askMember } from "./etcd.ts";
+import { isCutOff, type SiteName } from "./sites.ts";
+import type { World } from "./world.ts";
+
+export interface Asking extends Pick<PlannedRow, "endpoint" | "params"> {
+  readonly world: World;
+  readonly cluster: Cluster;
+  /** The sample's number, by which balancers take turns. */
+  readonly n: number;
+  readonly onAnswer: (site: SiteName) => void;
+}
+
+const okIf = (isOk: boolean, otherwise: SampleCode = SAMPLE.other) => (isOk ? SAMPLE.ok : otherwise);
+
+export const SAMPLERS: Readonly<Record<string, (asking: Asking) => SampleCode>> = {
+  "etcd-status": ({ cluster, endpoint }) => askMember(cluster, endpoint, "status"),
+  "etcd-read": ({ cluster, endpoint }) => askMember(cluster, endpoint, "read"),
+  "etcd-write": ({ cluster, endpoint }) => askMember(cluster, endpoint, "write"),
+  "etcd-watch": ({ cluster, endpoint }) => askMember(cluster, endpoint, "write"),
+  "etcd-redundancy": ({ cluster }) => okIf(isEtcdRedundant(cluster)),
+  "api-read": (asking) => askApi(asking, "read"),
+  "api-write": (asking) => askApi(asking, "write"),
+  "watch-delivery": (asking) => askApi(asking, "write"),
+  "controller-reconcile": (asking) => askApi(asking, "write") || okIf(hasLeader(asking.cluster, "controller-manager"), SAMPLE.deadline),
+  "pod-schedulable": (asking) => askApi(asking, "write") || okIf(canSchedule(asking.cluster)),
+  "workload-ready": ({ cluster, params }) => okIf(areAvailable(cluster, workloadQuery(params))),
+  "kube-redundancy": ({ cluster }) => okIf(isKubeRedundant(cluster)),
+  "pod-network": ({ cluster }) => okIf([...cluster.machines.all.values()].every(({ routed }) => routed)),
+  service: askService,
+  "postgres-ledger": ({ cluster, n }) => {
+    const { database } = cluster.state;
+    if (findRunningPod(cluster, ({ uid }) => uid === database.primary) === undefined) return SAMPLE.refused;
+    database.rows.push({ n, atMs: cluster.clock.monoMs() });
+    return SAMPLE.ok;
+  },
+  "volume-ledger": ({ cluster }) => {
+    const pod = findRunningPod(cluster, ({ name }) => name === LEDGER_POD);
+    if (pod === undefined) return SAMPLE.deadline;
+    const { volumeLines } = cluster.state;
+    volumeLines.push(`${volumeLines.length + 1} ${pod.metadata.uid} ${pod.spec?.nodeName}\n`);
+    return SAMPLE.ok;
+  },
+  dns: ({ world, onAnswer }) => {
+    onAnswer(world.sites.customersAt);
+    return SAMPLE.ok;
+  },
+  http: ({ world, onAnswer }) => {
+    const site = world.sites.customersAt;
+    if (world.sites.leak !== "customers" && isCutOff(world, site)) return SAMPLE.deadline;
+    onAnswer(site);
+    return okIf(world.sites[site].isWriter, SAMPLE.status503);
+  },
+};
+
+export function isEtcdRedundant(cluster: Cluster): boolean {
+  return [...cluster.etcd.members.keys()].every((member) => askMember(cluster, member, "write") === SAMPLE.ok);
+}
+
+export function isKubeRedundant(cluster: Cluster): boolean {
+  const { kube } = cluster;
+  return (
+    kube.down.size + kube.expired.size === 0 &&
+    LEADER_ROLES.every((role) => hasLeader(cluster, role)) &&
+    kube.all<Node>("nodes").every(isNodeReady) &&
+    areAvailable(cluster, { kinds: ["deployments", "statefulsets"] })
+  );
+}
+
+function askApi({ cluster, endpoint, params, n }: Asking, request: "read" | "write"): SampleCode {
+  const { kube, plane, state } = cluster;
+  const name = kube.servers.includes(endpoint) ? endpoint : (state.rotation[n % state.rotation.length] ?? "");
+  const server = plane.components.get(name);
+  if (!isAlive(server)) return server?.paused === true ? SAMPLE.deadline : SAMPLE.refused;
+  if (kube.expired.has(name)) return SAMPLE.tls;
+  if (params["cached"] === true) return SAMPLE.ok;
+  return kube.down.has(name) ? SAMPLE.deadline : askMember(cluster, server?.etcd[0] ?? "", request);
+}
+
+function canSchedule(cluster: Cluster): boolean {
+  const hasDeadWebhook = cluster.kube.all("validatingwebhookconfigurations").length > 0;
+  return !hasDeadWebhook && hasLeader(cluster, "scheduler") && listSchedulableNodes(cluster).length > 0;
+}
+
+function areAvailable(cluster: Cluster, { kinds, namespace, name }: WorkloadQuery): boolean {
+  const workloads = kinds
+    .flatMap((kind) => cluster.kube.all<Workload>(kind))
+    .filter((each) => !isFiredrillObject(each))
+    .filter(({ metadata }) => (namespace ?? metadata.namespace) === metadata.namespace && (name ?? metadata.name) === metadata.name);
+  const isAvailable = (workload: Workload) => {
+    const { available, desired } = readWorkloadStatus("deployments", workload);
+    return available >= desired;
+  };
+  return workloads.length > 0 && workloads.every(isAvailable);
+}
+
+/** A pod on a lost node gets its share of the requests until Kubernetes notices. */
+function askService({ cluster, params, n }: Asking): SampleCode {
+  const listReady = (namespace: string, matchLabels: Record<string, string>) =>
+    selectPods(cluster, namespace, { matchLabels }).filter(isPodHealthy);
+  if (listReady("kube-system", { "k8s-app": "kube-dns" }).length === 0) return SAMPLE.dns;
+  const pods = listReady("demo", { app: "web" });
+  const machine = cluster.machines.all.get(pods[n % pods.length]?.spec?.nodeName ?? "");
+  if (machine === undefined) return SAMPLE.refused;
+  const isCut = isDropped(cluster.machines, String(params["node"]), machine.name, 80);
+  return okIf(machine.power === "running" && machine.routed && !isCut, SAMPLE.deadline);
+}

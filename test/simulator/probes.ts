@@ -1,0 +1,139 @@
+// Stands in for the probe worker: the product's rows and sentinel, with samples from the model.
+import { LEDGER } from "../../src/core/data/volume-ledger.ts";
+import { ensureNamespace } from "../../src/core/kube/run-namespace.ts";
+import { SAMPLE, WRITE } from "../../src/core/probe.ts";
+import type { Sample, SentinelWrite } from "../../src/core/records/event.ts";
+import type { ProbeEvents, ProbeRun } from "../../src/probes/client.ts";
+import { probes as kinds } from "../../src/probes/index.ts";
+import { compareLedger, type LedgerWrite } from "../../src/probes/ledger/compare.ts";
+import { type ProbeSetup, sentinelKey, sentinelPrefix, sentinelValue, tenths } from "../../src/probes/protocol.ts";
+import { type PlannedRow, planRows } from "../../src/probes/rows.ts";
+import type { Placement, Placing } from "../../src/probes/service/place.ts";
+import { sleep } from "../../src/util/clock.ts";
+import type { Cluster } from "./model/cluster.ts";
+import { askMember, commit, commitMs } from "./model/etcd.ts";
+import { workload } from "./model/objects.ts";
+import { SAMPLERS } from "./model/samples.ts";
+import type { World } from "./model/world.ts";
+
+const LEAD_MS = 50;
+const MAX_BATCH_MS = 1000;
+const ANSWER_MS = 2;
+
+interface Session {
+  readonly world: World;
+  readonly cluster: Cluster;
+  readonly setup: ProbeSetup;
+  readonly events: ProbeEvents;
+  readonly nowMs: () => number;
+  /** Calls `tick` at t0Ms + n × everyMs, until the probes stop. */
+  readonly repeat: (t0Ms: number, everyMs: number, tick: (n: number) => void) => void;
+}
+
+interface Source {
+  /** Hands over the results that are known by now. */
+  readonly flush: () => void;
+  readonly end?: () => void;
+}
+
+export async function startModelProbes(world: World, setup: ProbeSetup, events: ProbeEvents, signal: AbortSignal): Promise<ProbeRun> {
+  const { clock } = world;
+  const cluster = world.cluster(setup.connection.kube?.front ?? world.clusters[0]?.name);
+  if (setup.probes.some(({ type }) => type === LEDGER)) {
+    const namespace = await ensureNamespace(cluster.kube, setup.runId, signal);
+    cluster.kube.put("statefulsets", workload(namespace, LEDGER, { app: LEDGER }, 1));
+    await sleep(2 * world.traits.podStartMs, signal);
+  }
+  let isStopped = false;
+  const nowMs = () => clock.monoMs() - setup.monoAnchorMs;
+  const repeat: Session["repeat"] = (t0Ms, everyMs, tick) => {
+    const schedule = (n: number) =>
+      clock.after(t0Ms + n * everyMs - nowMs(), () => {
+        if (isStopped) return;
+        tick(n);
+        schedule(n + 1);
+      });
+    schedule(0);
+  };
+  const session = { world, cluster, setup, events, nowMs, repeat };
+  const rows = planRows(setup.probes, kinds, setup.connection, tenths(nowMs() + LEAD_MS));
+  const sources = rows.map((row) => sampleRow(session, row));
+  if (setup.sentinel !== null) sources.push(writeSentinel(session, setup.sentinel));
+  // Longer batches than the worker's make a shorter journal of the same samples.
+  const batchMs = Math.min(MAX_BATCH_MS, ...setup.probes.map(({ everyMs }) => Math.max(setup.batchEveryMs, 5 * everyMs)));
+  const flushing = clock.every(batchMs, () => sources.forEach(({ flush }) => flush()));
+  return {
+    // No row takes turns here.
+    rows: rows.map(({ params: _params, pace: _pace, oneIn: _oneIn, ...row }) => row),
+    sentinelPrefix: setup.sentinel && sentinelPrefix(setup.runId),
+    attend: () => undefined,
+    stop: async (within) => {
+      isStopped = true;
+      await sleep(Math.max(0, ...rows.map(({ deadlineMs }) => deadlineMs)) + batchMs, within);
+      flushing[Symbol.dispose]();
+      for (const { end } of sources) end?.();
+      events.onFenced?.();
+    },
+  };
+}
+
+function sampleRow({ world, cluster, setup, events, nowMs, repeat }: Session, row: PlannedRow): Source {
+  const { probe, type, endpoint, params, t0Ms, everyMs, deadlineMs } = row;
+  const sampler = SAMPLERS[type];
+  if (sampler === undefined) throw new Error(`the model has no probe of type "${type}"`);
+  const onAnswer = (site: string) => setup.tellsAnswers === true && events.onAnswer?.(probe, site, tenths(nowMs()));
+  const ledger: LedgerWrite[] = [];
+  let pending: Sample[] = [];
+  let wasOk = true;
+  repeat(t0Ms, everyMs, (n) => {
+    const code = sampler({ world, cluster, endpoint, params, n, onAnswer });
+    const isOk = code === SAMPLE.ok;
+    const tookMs = isOk && type.endsWith("-write") ? commitMs(cluster) : ANSWER_MS;
+    pending.push(code === SAMPLE.deadline || tookMs >= deadlineMs ? [n, SAMPLE.deadline, deadlineMs] : [n, code, tookMs]);
+    if (type === "postgres-ledger")
+      ledger.push({ n, code: isOk ? WRITE.acked : WRITE.failed, sentMs: nowMs(), doneMs: nowMs(), wasUnseen: false });
+    if (isOk !== wasOk) events.onChange?.();
+    wasOk = isOk;
+  });
+  const hasSettled = ([n, , tookMs]: Sample) => t0Ms + n * everyMs + tookMs <= nowMs();
+  return {
+    flush: () => {
+      const settled = pending.filter(hasSettled);
+      pending = pending.filter((sample) => !hasSettled(sample));
+      if (settled.length > 0) events.onSamples(row.row, settled);
+    },
+    end: () => {
+      if (ledger.length === 0) return;
+      const found = cluster.state.database.rows.map(({ n }) => n);
+      events.onLedger?.({
+        probe,
+        everyMs,
+        replication: "asynchronous",
+        complete: true,
+        problem: null,
+        ...compareLedger(ledger, found, false, everyMs),
+      });
+    },
+  };
+}
+
+function writeSentinel({ cluster, setup, events, nowMs, repeat }: Session, { everyMs }: { everyMs: number }): Source {
+  const writes: SentinelWrite[] = [];
+  repeat(nowMs() + LEAD_MS, everyMs, (n) => {
+    const [seq, sentMs] = [n + 1, tenths(nowMs())];
+    const isServed = setup.connection.members.some(({ name }) => askMember(cluster, name, "write") === SAMPLE.ok);
+    const revision = isServed ? commit(cluster, sentinelKey(sentinelPrefix(setup.runId), seq), sentinelValue(seq, sentMs)) : 0;
+    writes.push([seq, isServed ? WRITE.acked : WRITE.failed, revision, sentMs, sentMs]);
+  });
+  return { flush: () => writes.length > 0 && events.onSentinel(writes.splice(0)) };
+}
+
+/** The product has chosen the Service. The requests come from a control plane node. */
+export async function placeModelProbe({ probe, destinations }: Placing): Promise<Placement> {
+  const node = "cp-3";
+  const working = destinations.map(({ subject, settings }) => ({
+    spec: { ...probe, params: { ...settings, node } },
+    placed: { probe: probe.id, subject, request: settings.url, connection: "new" as const, node },
+  }));
+  return { working, failing: [] };
+}

@@ -1,0 +1,102 @@
+// A runbook passes only if its own steps have repaired the cluster.
+import { expect, test } from "vitest";
+import type { Playbook } from "../../src/core/playbook.ts";
+import { drill, listEvents } from "./drill.ts";
+import { applyFake } from "./model/operations.ts";
+import { isEtcdRedundant } from "./model/samples.ts";
+import type { World } from "./model/world.ts";
+import type { Deviation } from "./people.ts";
+import { finishRunbooks } from "./runbooks.ts";
+
+const NOTHING = { instead: () => undefined };
+const LAST_STEP = 6;
+
+/** `others` is for every numbered step that has no deviation of its own. */
+async function follow(by: string, { others, ...deviations }: Record<string, Deviation>) {
+  const run = await drill("runbooks/replace-member", {
+    set: { by, limit: "60s" },
+    edit: (playbook: Playbook) => ({ ...playbook, sentinel: null, after: { ...playbook.after, recoverWithinMs: 25_000 } }),
+    script: (stage) => ({ afterMs: 1000, ...(deviations[stage] ?? (typeof stage === "number" ? others : {})) }),
+  });
+  expect(isEtcdRedundant(run.world.cluster()), "the cluster is healthy in the end").toBe(true);
+  const { result, netFired, at, because } = listEvents(run, "runbook.ended")[0] ?? {};
+  return {
+    outcome: run.outcome,
+    result,
+    netFired,
+    step: at?.stage,
+    because,
+    asked: listEvents(run, "runbook.asked").map(({ stage }) => stage),
+  };
+}
+
+const failed = (step: number | undefined, because: string) => ({
+  outcome: "failed",
+  result: "failed",
+  step,
+  because: expect.stringContaining(because),
+});
+const untested = (because: string) => ({ outcome: "inconclusive", result: "untested", because: expect.stringContaining(because) });
+const REPAIRED = { outcome: "passed", result: "repaired", netFired: false };
+
+test("people are asked to notice and decide before the steps, and Firedrill is not", async () => {
+  expect(await follow("people", {})).toMatchObject({ ...REPAIRED, asked: ["notice", "decide", 1, 2, 3, 4, 5, 6] });
+  expect(await follow("firedrill", {})).toMatchObject({ ...REPAIRED, asked: [1, 2, 3, 4, 5, 6] });
+});
+
+test.each(["people", "firedrill"])("a runbook that %s finish without a repair fails, and the net fires", async (by) => {
+  expect(await follow(by, { others: NOTHING })).toMatchObject({ ...failed(LAST_STEP, "still broken"), netFired: true });
+});
+
+test("a repair that doesn't last fails", async () => {
+  const instead = (world: World) => {
+    finishRunbooks(world);
+    world.clock.after(4000, () => applyFake(world.cluster(), { op: "component.stop", component: "apiserver-cp-1", how: "kill" }));
+  };
+  expect(await follow("firedrill", { [LAST_STEP]: { instead } })).toMatchObject(failed(LAST_STEP, "still broken"));
+});
+
+test.each([
+  [15_000, REPAIRED],
+  [30_000, { ...failed(LAST_STEP, "not healthy within 25 s"), netFired: false }],
+])("health that returns %i ms after the last step", async (afterMs, expected) => {
+  const instead = (world: World) => world.clock.after(afterMs, () => finishRunbooks(world));
+  expect(await follow("people", { [LAST_STEP]: { instead } })).toMatchObject(expected);
+});
+
+test.each([
+  ["notice", failed(undefined, "not begun within")],
+  [3, failed(3, "not finished within")],
+])("the net fires if people never answer %s", async (stage, expected) => {
+  expect(await follow("people", { [stage]: { afterMs: 3_600_000 } })).toMatchObject({ ...expected, netFired: true });
+});
+
+test.each([
+  [{ exitCode: 2, output: "Permission denied" }, "exited with 2 (permission denied)"],
+  [{ exitCode: null }, "did not end within"],
+])("a block that ends with %o stops the runbook there", async (block, because) => {
+  expect(await follow("firedrill", { 3: block })).toMatchObject({ ...failed(3, because), netFired: true, asked: [1, 2, 3] });
+});
+
+test.each([
+  ["healthy before the first step", { notice: { instead: finishRunbooks }, decide: { afterMs: 20_000 } }],
+  ["no step was taken as written", { others: { answer: "other" } }],
+  ["in place of step 6", { [LAST_STEP]: { answer: "other" } }],
+  ["in place of step 5", { 5: { answer: "other", instead: finishRunbooks }, [LAST_STEP]: { answer: "skipped" } }],
+] as const)("a repair proves nothing about the runbook: %s", async (because, deviations) => {
+  expect(await follow("people", deviations)).toMatchObject(untested(because));
+});
+
+test("another way through an early step still passes", async () => {
+  expect(await follow("people", { 1: { answer: "other" } })).toMatchObject(REPAIRED);
+});
+
+test("the net never replaces data that people have restored", async () => {
+  const run = await drill("runbooks/restore-snapshot", {
+    set: { by: "firedrill" },
+    script: (stage) => (stage === 5 ? { exitCode: 1 } : {}),
+  });
+  const { members } = run.world.cluster().etcd;
+  expect([...members.values()].map(({ data }) => data?.clusterId)).toEqual(Array(3).fill("c-runbook"));
+  expect(run).toMatchObject({ exitCode: 4, summary: expect.stringContaining("the old data was not put back") });
+});

@@ -1,0 +1,127 @@
+// Runs a shipped playbook with the real runner, journal and verdict against the model.
+import { accessSync, constants, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fitToTarget } from "../../src/app/playbooks/load-playbooks.ts";
+import type { Playbook } from "../../src/core/playbook.ts";
+import type { RunEvent } from "../../src/core/records/event.ts";
+import type { Environment } from "../../src/core/target/environment.ts";
+import { requiredCapabilities } from "../../src/core/target/playbook-needs.ts";
+import type { Target } from "../../src/core/target/target.ts";
+import { RunAborted } from "../../src/runner/abort.ts";
+import type { Adapters } from "../../src/runner/adapters.ts";
+import { type RunResult, runPlaybook } from "../../src/runner/execute.ts";
+import type { RunOptions } from "../../src/runner/run-options.ts";
+import { sleep } from "../../src/util/clock.ts";
+import { openDatabase, type SiteName } from "./model/sites.ts";
+import { NEVER } from "./model/timers.ts";
+import { HEALTHY, type Traits } from "./model/traits.ts";
+import { createWorld, openTarget, type World } from "./model/world.ts";
+import { followRunbooks, type Script } from "./people.ts";
+import { loadShipped, registry, type Values } from "./playbooks.ts";
+import { placeModelProbe, startModelProbes } from "./probes.ts";
+
+// The runner loads these on demand, and virtual time would run on while it waits for the disk.
+await import("../../src/probes/sites/databases.ts");
+await import("../../src/runner/runbook/hand-over.ts");
+await import("../../src/runner/runbook/plan.ts");
+await import("../../src/runner/sites/referee.ts");
+
+/** Decides the victims, the moment of the first fault, and how long elections take. */
+export const SEED = Number(process.env["FIREDRILL_SEED"] ?? 1);
+
+const START_UP_MS = 60_000;
+
+export interface Scenario {
+  readonly set?: Values;
+  /** Changes what has no parameter. */
+  readonly edit?: (playbook: Playbook) => Playbook;
+  readonly seed?: number;
+  /** Weaknesses. They begin once the cluster is up. */
+  readonly traits?: Partial<Traits>;
+  readonly environment?: Environment;
+  readonly script?: Script;
+  /** Called right before the run. It may return options for the runner, such as another target. */
+  readonly before?: (stage: Stage) => Partial<RunOptions> | void;
+  readonly onEvent?: (event: RunEvent, stage: Stage) => void;
+}
+
+export interface Stage {
+  readonly world: World;
+  readonly target: Target;
+  /** Firedrill's home, which also holds the reports. */
+  readonly home: string;
+  readonly events: readonly RunEvent[];
+  /** Ctrl-C. */
+  readonly interrupt: () => void;
+}
+
+/** Disposing of it deletes its home. */
+export interface SimulatedRun extends Stage, RunResult, Disposable {}
+
+export async function simulate(name: string, scenario: Scenario = {}): Promise<SimulatedRun> {
+  const { seed = SEED, environment = "disposable", edit = (same) => same } = scenario;
+  const loaded = await loadShipped(name, scenario.set);
+  const traits = { ...HEALTHY };
+  const world = createWorld({ playbook: edit(loaded), seed, traits, environment, hasKubernetes: needsKubernetes(loaded) });
+  await world.clock.run(() => sleep(START_UP_MS, NEVER));
+  Object.assign(traits, scenario.traits);
+  const target = await openTarget(world);
+  const playbook = edit(await fitToTarget(loaded, target, () => undefined, NEVER));
+
+  const home = mkdtempSync(join(findFastFolder(), "firedrill-simulator-"));
+  const events: RunEvent[] = [];
+  const terminal = new AbortController();
+  const stage = { world, target, home, events, interrupt: () => terminal.abort(new RunAborted("signal", "SIGINT")) };
+  const followers = followRunbooks(world, home, scenario.script);
+  const options: RunOptions = {
+    playbook,
+    registry,
+    target,
+    home,
+    seed,
+    reportsDir: join(home, "reports"),
+    operator: "simulator",
+    version: "simulated",
+    approvedPlan: null,
+    repeat: null,
+    adapters: { ...modelAdapters(world), runBlock: followers.runBlock },
+    onEvent: (event) => {
+      events.push(event);
+      followers.onEvent(event);
+      scenario.onEvent?.(event, stage);
+    },
+    ...scenario.before?.(stage),
+  };
+  const removeHome = () => rmSync(home, { recursive: true, force: true });
+  try {
+    return { ...stage, ...(await world.clock.run(() => runPlaybook(options, terminal.signal))), [Symbol.dispose]: removeHome };
+  } catch (cause) {
+    removeHome();
+    throw new Error(`${name} threw; replay it with FIREDRILL_SEED=${seed}`, { cause });
+  }
+}
+
+export function modelAdapters(world: World): Adapters {
+  return {
+    startProbes: (...args) => startModelProbes(world, ...args),
+    placeProbe: placeModelProbe,
+    openSitePool: async (_engine, _database, { kube }) => openDatabase(world, kube?.front as SiteName),
+    findCommit: async () => null,
+    endBlocks: async () => undefined,
+  };
+}
+
+function needsKubernetes(playbook: Playbook): boolean {
+  return playbook.sites !== undefined || requiredCapabilities(playbook, registry).some(({ needs }) => needs.includes("kube"));
+}
+
+/** The journal syncs a dozen times a run, which costs nothing in memory. */
+function findFastFolder(): string {
+  try {
+    accessSync("/dev/shm", constants.W_OK);
+    return "/dev/shm";
+  } catch {
+    return tmpdir();
+  }
+}
