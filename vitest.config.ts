@@ -2,6 +2,7 @@
 import { availableParallelism } from "node:os";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { NO_METADATA } from "./test/support/no-metadata.ts";
+import { totalsReporter } from "./test/support/totals-reporter.ts";
 
 type Suite = NonNullable<TestProjectInlineConfiguration["test"]>;
 
@@ -18,7 +19,7 @@ const minutes = (count: number): Suite => ({
 const shared: Suite = { isolate: false, maxWorkers: availableParallelism(), ...minutes(2) };
 
 const real: Suite = {
-  globalSetup: ["test/setup-etcd.ts", "test/setup-build.ts"],
+  globalSetup: ["test/setup-etcd.ts", "test/setup-package.ts"],
   maxWorkers: 1,
   // Tests compare entire cluster states, and the failure message alone must show the difference.
   chaiConfig: { truncateThreshold: 0 },
@@ -28,7 +29,7 @@ function folder(name: string, options: Suite): Suite {
   return { name, include: [`test/${name}/**/*.test.ts`], ...options };
 }
 
-const suites: readonly Suite[] = [
+export const SUITES: readonly Suite[] = [
   { name: "unit", include: ["src/**/*.test.ts"], exclude: ["**/*.integration.test.ts"], ...shared },
   folder("simulator", shared),
   folder("crash-points", { ...shared, ...minutes(20) }),
@@ -49,9 +50,10 @@ const suites: readonly Suite[] = [
 
 export default defineConfig({
   test: {
+    reporters: [process.env["npm_lifecycle_event"] === "test" ? "minimal" : "default", totalsReporter],
     // Suites run one at a time, in this order.
-    projects: suites.map((suite, index) => ({
-      test: { ...suite, sequence: { groupOrder: index + 1 } },
+    projects: SUITES.map((suite, index) => ({
+      test: { ...suite, setupFiles: ["test/setup-seed.ts"], sequence: { groupOrder: index + 1 } },
     })),
   },
 });

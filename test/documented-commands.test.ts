@@ -14,8 +14,8 @@ const NOT_RUN: Readonly<Record<string, readonly string[]>> = {
     "docs/guides/gke.md: gcloud container clusters get-credentials",
     "docs/guides/backups.md: firedrill rehearse-backup --fetch 'gcloud",
   ],
-  "starts the tests themselves; .ci/run calls it": ["README.md: npm test", "README.md: npm run test:all"],
-  "needs the internet; .ci/turn fleet builds the image with options for a mirror": [
+  "starts the tests themselves": ["README.md: npm test", "README.md: .ci/run", "README.md: .ci/full"],
+  "needs the internet; .ci/full fleet builds the image with options for a mirror": [
     "docs/guides/fleet.md: docker build",
     "docs/start/macos.md: docker build",
   ],

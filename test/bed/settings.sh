@@ -1,4 +1,4 @@
-# Image names, versions and folders of the test bed. Sourced by the scripts beside it and by .ci/run and .ci/turn.
+# Image names, versions and folders of the test bed. Sourced by the scripts beside it and by those in .ci.
 # shellcheck shell=bash disable=SC2034
 bed_scripts=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 kubernetes_version=v1.34.4

@@ -6,7 +6,7 @@ import { needs } from "../support/needs.ts";
 import { createReader } from "../support/reader.ts";
 
 const IMAGE = process.env["FIREDRILL_CNPG_IMAGE"] ?? "";
-const whyNot = whyNoCluster ?? (IMAGE === "" ? "it needs CloudNativePG: .ci/turn data --all" : null);
+const whyNot = whyNoCluster ?? (IMAGE === "" ? "it needs CloudNativePG: .ci/full data" : null);
 const cnpg = (kind: string, name: string, spec: object): object => ({
   apiVersion: "postgresql.cnpg.io/v1",
   kind,

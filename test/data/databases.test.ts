@@ -16,6 +16,7 @@ import {
 import { admin, PATIENTLY, startPodLab } from "../pod/support/lab.ts";
 import { playbookYaml } from "../support/drill-cases.ts";
 import { needs } from "../support/needs.ts";
+import { WIDE_PROBE } from "../support/wide-limits.ts";
 
 const shippedArgs = (...values: readonly string[]): readonly string[] => [
   ...["namespace=shop", ...values].flatMap((value) => ["--set", value]),
@@ -26,7 +27,7 @@ const TABLES = "SELECT table_name FROM information_schema.tables WHERE table_nam
 /** The fault doesn't touch the database, and lasts while the test tampers with rows. */
 function tamperPlaybook(probe: string, expected = ""): string {
   const method = "    - { name: fault, drill: pod-kill, with: { namespace: demo, selector: app=web }, hold: 8s }\n";
-  const probes = `  probes: { rows: { ${probe}, secret: shop/db-app, every: 200ms, deadline: 2s } }\n  objectives: [{ id: kept, rpo: 0 writes }]\n`;
+  const probes = `  probes: { rows: { ${probe}, secret: shop/db-app, ${WIDE_PROBE} } }\n  objectives: [{ id: kept, rpo: 0 writes }]\n`;
   return playbookYaml("meddled", method, `recoveredFor: 1s, soak: 1s, expect: [${expected}]`, probes);
 }
 

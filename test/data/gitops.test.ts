@@ -23,7 +23,7 @@ for (const [tool, program, start] of [
   ["Argo CD", ARGOCD, startArgoCd],
   ["Flux", FLUX, startFlux],
 ] as const) {
-  describe(tool, needs(whyNoCluster ?? (program === "" ? `it needs ${tool}: .ci/turn data --all` : null)), () => {
+  describe(tool, needs(whyNoCluster ?? (program === "" ? `it needs ${tool}: .ci/full data` : null)), () => {
     test("rebuilds a namespace, and names and restores hand-made objects, also after kill -9", async () => {
       admin("delete", "namespace", "site", "--ignore-not-found");
       using _tool = await start(IN_GIT);

@@ -6,12 +6,11 @@ import type { DiskFault } from "../../src/core/target/disks.ts";
 import { diskReader } from "../../src/operations/disk/reader.ts";
 import { FAULTS, RELEASE } from "../../src/operations/disk/scripts.ts";
 import { root, tempCli } from "../e2e/support/cli.ts";
-import { ALL } from "../kind/support/lab.ts";
 import { needs } from "../support/needs.ts";
 
-const whyNot = process.env["FIREDRILL_TEST_VM"] === "1" ? null : "it needs QEMU and Debian's kernel: .ci/turn disks";
+const whyNot = process.env["FIREDRILL_TEST_VM"] === "1" ? null : "it needs QEMU and Debian's kernel: .ci/full disks";
 
-describe.each(ALL ? [2, 1] : [2])("cgroup v%i", needs(whyNot), (version) => {
+describe.each([2, 1])("cgroup v%i", needs(whyNot), (version) => {
   let seen: Record<string, string>;
   const check = (name: string, fault: DiskFault) =>
     diskReader(

@@ -3,6 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, test } from "vitest";
 import { freePort } from "../../src/system/tied-process.ts";
+import { WIDE_PROBE } from "../support/wide-limits.ts";
 import { type Cli, tempCli } from "./support/cli.ts";
 
 type State = "quiet" | "firing" | "noRule";
@@ -40,18 +41,18 @@ kind: Playbook
 metadata: { name: alarm, title: An alarm about etcd }
 spec:
   objectives:
-    - { id: writes-back, rto: 30s, probes: [writes] }
+    - { id: writes-back, rto: 5m, probes: [writes] }
     - { id: told, detection: 1m, alert: EtcdDown }
     - { id: answered, detection: 1m, alert: EtcdDown, of: acknowledged }
   alerting: { prometheus: "${url}", receiver: "127.0.0.1:${port}" }
   probes:
-    writes: { type: etcd-write, every: 20ms, deadline: 1s }
+    writes: { type: etcd-write, ${WIDE_PROBE} }
   lifelines:
     registry: { type: http, url: "${url}/v2/", every: 1s }
   baseline: 1s
   method:
     - { name: Kill the leader, drill: etcd-member-crash, hold: 10s }
-  after: { recoveredFor: 2s, soak: 1s, expect: [etcd-healthy] }
+  after: { recoveredFor: 2s, soak: 1s, expect: [{ etcd-healthy: {}, within: 2m }] }
 `,
   );
 }

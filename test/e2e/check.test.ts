@@ -81,15 +81,13 @@ test("a check finds nothing on a healthy lab, and each of a dozen faults on a br
   expect(healthy.code).toBe(0);
 
   const { kubeconfig } = lab.connection;
-  // Retry, since a call may be interrupted on a busy machine.
-  const kubectl = (args: string, input = "") =>
-    vi.waitFor(() => execFileSync("kubectl", ["--kubeconfig", kubeconfig, ...args.split(" ")], { input }), WAIT);
+  const kubectl = (args: string, input = "") => execFileSync("kubectl", ["--kubeconfig", kubeconfig, ...args.split(" ")], { input });
   const apply = (items: readonly object[]) =>
     kubectl("apply --validate=false -f -", JSON.stringify({ apiVersion: "v1", kind: "List", items }));
   // Pods must be ready first: a change to a pod updates only one of its budgets, and the member's crash may interrupt a pod's start.
-  await apply(FAULTS.filter((object) => "kind" in object && object.kind === "Deployment"));
-  await kubectl("-n default rollout status deployment --timeout 50s");
-  await apply(FAULTS);
+  apply(FAULTS.filter((object) => "kind" in object && object.kind === "Deployment"));
+  kubectl("-n default rollout status deployment --timeout 5m");
+  apply(FAULTS);
   const view = await readLabState(lab.cli.home, AbortSignal.timeout(10_000));
   const member = view === null ? undefined : findMember(view, "m3");
   signalExactly(member?.pid ?? 0, member?.startTime ?? "", "SIGKILL");
@@ -107,7 +105,7 @@ test("a check finds nothing on a healthy lab, and each of a dozen faults on a br
 });
 
 /** Time for pods to be scheduled and for controllers to notice. */
-const WAIT = { timeout: 60_000, interval: 1000 };
+const WAIT = { timeout: 180_000, interval: 1000 };
 
 async function runForFindings(cli: Cli, args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<readonly string[]> {
   const { code, stdout, stderr } = await cli.run([...args, "--sample", "0s", "--json"], { env });

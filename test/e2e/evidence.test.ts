@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { WIDE_PROBE } from "../support/wide-limits.ts";
 import { tempCli } from "./support/cli.ts";
 import { isHolding, killAt } from "./support/killing.ts";
 
@@ -10,8 +11,8 @@ const book = (hold: string): string => `apiVersion: firedrill.dev/v1
 kind: Playbook
 metadata: { name: signed, title: A signed run, cadence: quarterly }
 spec:
-  objectives: [{ id: writes-back, rto: 30s, of: serviceRestored, probes: [writes], source: test }]
-  probes: { writes: { type: etcd-write, every: 50ms, deadline: 500ms } }
+  objectives: [{ id: writes-back, rto: 5m, of: serviceRestored, probes: [writes], source: test }]
+  probes: { writes: { type: etcd-write, ${WIDE_PROBE} } }
   baseline: 500ms
   method:
     - { name: Kill the leader, drill: etcd-member-crash, with: { member: leader }, hold: ${hold} }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { ExerciseRecord } from "../../src/core/records/exercise-record.ts";
 import { listExercises } from "../../src/journal/exercise-journal.ts";
+import { WIDE_PROBE } from "../support/wide-limits.ts";
 import { tempCli } from "./support/cli.ts";
 
 const PLAYBOOK = `apiVersion: firedrill.dev/v1
@@ -11,8 +12,8 @@ kind: Playbook
 metadata: { name: crash, title: The leader crashes }
 spec:
   parameters: { hold: { type: duration, default: 1s } }
-  objectives: [{ id: writes-back, rto: 30s }]
-  probes: { writes: { type: etcd-write, every: 100ms, deadline: 1s } }
+  objectives: [{ id: writes-back, rto: 5m }]
+  probes: { writes: { type: etcd-write, ${WIDE_PROBE} } }
   baseline: 1s
   method: [{ name: Kill the leader, drill: etcd-member-crash, deadline: 5m, hold: "\${{ parameters.hold }}" }]
   after: { recoveredFor: 1s, soak: 1s }

@@ -5,6 +5,7 @@ import { basename, join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
 import { shellWords } from "../../src/util/shell-words.ts";
 import { createReader } from "../support/reader.ts";
+import { WIDE_PROBE } from "../support/wide-limits.ts";
 import { eventsOfType, pause, root, tempCli } from "./support/cli.ts";
 
 const cli = tempCli();
@@ -22,7 +23,7 @@ kind: Playbook
 metadata: { name: walrus, title: The walrus dies }
 spec:
   baseline: 500ms
-  probes: { write: { type: etcd-write, every: 100ms, deadline: 2s } }
+  probes: { write: { type: etcd-write, ${WIDE_PROBE} } }
   after: { recoveredFor: 1s, soak: 0s }
   method:
     - { name: Kill the walrus, drill: etcd-member-crash, with: { member: follower } }

@@ -5,6 +5,7 @@ import { delimiter, join } from "node:path";
 import { expect, test } from "vitest";
 import { needs } from "../support/needs.ts";
 import { createReader } from "../support/reader.ts";
+import { widenPlaybooks } from "../support/wide-limits.ts";
 import { root, tempCli } from "./support/cli.ts";
 
 const whyNot = existsSync(join(root, ".git")) ? null : "this is not a git checkout";
@@ -20,7 +21,11 @@ test("a clone runs the demo, and installs from its tarball and its git URL", { .
     npm_config_prefer_offline: "true",
     npm_config_audit: "false",
   });
-  await reader.runBlock("README.md", "git clone", { values: { "<this repository>": root } });
+  const origin = join(cli.dir, "origin");
+  await reader.shell(`git clone --quiet "${root}" origin`);
+  widenPlaybooks(origin);
+  await reader.shell("git -C origin -c user.name=test -c user.email=test@example.com commit -qam wide");
+  await reader.runBlock("README.md", "git clone", { values: { "<this repository>": origin } });
   expect(cli.record().outcome).toBe("passed");
 
   const cwd = join(cli.dir, "firedrill");

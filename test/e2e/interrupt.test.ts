@@ -1,12 +1,13 @@
 // Ending a run early with signals or `firedrill stop`. The undo is never skipped.
 import { expect, test } from "vitest";
+import { WIDE_PROBE } from "../support/wide-limits.ts";
 import { type Cli, eventsOfType, tempCli } from "./support/cli.ts";
 
 const HOLDING = `apiVersion: firedrill.dev/v1
 kind: Playbook
 metadata: { name: holding, title: A long hold }
 spec:
-  probes: { writes: { type: etcd-write, every: 50ms, deadline: 500ms } }
+  probes: { writes: { type: etcd-write, ${WIDE_PROBE} } }
   baseline: 500ms
   method:
     - { name: Keep a follower down, drill: etcd-member-crash, with: { member: follower }, hold: 120s }

@@ -58,7 +58,7 @@ describe("recover after kill -9 during a fault", () => {
     // The killed run has a report, which shows that it was recovered later and did not pass.
     const record = lab.cli.record();
     expect(record.recoveredLater).toBe(true);
-    expect(record.outcome).not.toBe("passed");
+    expect(record.outcome).toBe("inconclusive");
     expect(record.leftBroken).toBe(false);
   });
 });

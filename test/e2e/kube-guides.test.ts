@@ -61,8 +61,12 @@ describe("the guides", needs(missing), () => {
     await desk.runBlock("docs/guides/readiness.md", "firedrill rbac");
     await desk.shell(`kubectl config set-credentials checker --token "$(kubectl -n firedrill create token checker)"
       kubectl config set-context prod --user checker`);
-    // A busy machine can add a finding about latency between two checks.
-    await vi.waitFor(() => desk.runBlock("docs/guides/readiness.md", "--sarif"), WAIT);
+    // These findings depend on the machine's speed.
+    const speeds = ["etcd-fsync", "api-latency", "scheduling-time"].map(
+      (rule) => `  - { finding: ${rule}*, until: 2999-01-01, by: test, why: test }\n`,
+    );
+    desk.cli.file("accepted.yaml", desk.read("accepted.yaml") + speeds.join(""));
+    await desk.runBlock("docs/guides/readiness.md", "--sarif");
     for (const name of ["accepted.yaml", "check.html", "check.sarif", "check.xml"]) expect(desk.read(name), name).toContain("backup-age");
   });
 
@@ -149,7 +153,7 @@ describe("the guides", needs(missing), () => {
     await desk.shell(`${TWO_PEOPLE}; firedrill target add staging --no-ssh --environment staging --allowed-signers allowed_signers`);
     await desk.runBlock("docs/start/exercise.md", "firedrill init");
     // The page skips a third drill, and adopts a finding, which takes a missed limit.
-    await desk.shell("firedrill init --from coredns-outage; sed -i 's/rto: 60s/rto: 3s/' playbooks/coredns-outage.yaml");
+    await desk.shell("firedrill init --from coredns-outage; sed -i 's/rto: 5m/rto: 3s/' playbooks/coredns-outage.yaml");
     const first = "    - { playbook: ../playbooks/coredns-outage.yaml, set: { hold: 10s } }\n";
     desk.cli.file("exercises/staging.yaml", desk.read("exercises/staging.yaml").replace("\n  playbooks:\n", `$&${first}`));
     await desk.runBlock("docs/start/exercise.md", "firedrill plan");

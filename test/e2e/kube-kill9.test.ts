@@ -72,7 +72,7 @@ describe("recover after kill -9 during a fault", needs(missing), () => {
     expect([again.code, again.stdout]).toEqual([0, "nothing to recover\n"]);
     const record = lab.cli.record();
     expect(record.recoveredLater).toBe(true);
-    expect(record.outcome).not.toBe("passed");
+    expect(record.outcome).toBe("inconclusive");
     expect(record.leftBroken).toBe(false);
   });
 

@@ -19,7 +19,7 @@ spec:
   requires: { kubernetes: { apiServers: ">=1" } }
   canaries: { namespace: default }
   baseline: 1s
-  probes: { writes: { type: api-write, every: 500ms } }
+  probes: { writes: { type: api-write, every: 500ms, deadline: 5s } }
   after: { recoveredFor: 1s, soak: 1s }
   method:
     - { name: drain, drill: node-drain, with: { node: one }, hold: ${hold} }
@@ -32,12 +32,12 @@ describe("macOS as the runner", needs(missing), () => {
   let kubeconfig = "";
   const start = (...args: readonly string[]): Started =>
     cli.start(args, { prefix: mac.prefix, env: { KUBECONFIG: kubeconfig }, cwd: cli.dir });
-  const exits = async (codes: readonly number[], { ended, output }: Started): Promise<string> => {
+  const exits = async (expected: number, { ended, output }: Started): Promise<string> => {
     const { code } = await ended;
-    expect(codes, output()).toContain(code);
+    expect(code, output()).toBe(expected);
     return output();
   };
-  const succeeds = (...args: readonly string[]): Promise<string> => exits([0], start(...args));
+  const succeeds = (...args: readonly string[]): Promise<string> => exits(0, start(...args));
   const isCordoned = (): boolean => execFileSync("kubectl", ["--kubeconfig", kubeconfig, "get", "nodes"]).includes("SchedulingDisabled");
   const startFault = async (): Promise<Started> => {
     const after = cli.newestRun();
@@ -52,7 +52,7 @@ describe("macOS as the runner", needs(missing), () => {
     [lab, cli] = [tempCli(), tempCli()];
     mac = simulateMac(cli.dir);
     kubeconfig = join(lab.dir, "config");
-    await exits([0], lab.start(["up", "--with", "kubernetes", "--members", "1", "--kubeconfig", kubeconfig]));
+    await exits(0, lab.start(["up", "--with", "kubernetes", "--members", "1", "--kubeconfig", kubeconfig]));
     await succeeds("target", "add", "lab", "--context", "firedrill-lab", "--no-ssh", "--environment", "disposable");
   });
   afterAll(async () => {
@@ -62,11 +62,11 @@ describe("macOS as the runner", needs(missing), () => {
 
   test("other types of target are refused", async () => {
     for (const args of [["demo"], ["up"], ["plan", "--target", "kind:a", "leader-crash"]])
-      expect(await exits([3], start(...args))).toContain("does not work on macOS");
+      expect(await exits(3, start(...args))).toContain("does not work on macOS");
   });
 
   test("check, plan, approve, run and report", async () => {
-    await exits([0, 1], start("check", ...TARGET));
+    await exits(1, start("check", ...TARGET));
     const book = cli.file("short.yaml", playbook("0s"));
     await succeeds("plan", ...TARGET, "--out", "plan.json", book);
     execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", join(cli.dir, "key")]);
@@ -82,10 +82,10 @@ describe("macOS as the runner", needs(missing), () => {
   test("a live run keeps the machine awake, excludes a second one, and stops on request", async () => {
     const runner = await startFault();
     expect(mac.caffeinated()).toContain(`-i -w ${runner.child.pid ?? 0}\n`);
-    expect(await exits([5], start("run", ...TARGET, "long.yaml"))).toMatch(/is\s+using\s+this\s+cluster/);
+    expect(await exits(5, start("run", ...TARGET, "long.yaml"))).toMatch(/is\s+using\s+this\s+cluster/);
     expect(await succeeds("status")).toContain(`(pid ${runner.child.pid ?? 0})\n`);
     await succeeds("stop", "--wait");
-    await exits([130], runner);
+    await exits(130, runner);
     expect(isCordoned()).toBe(false);
   });
 
@@ -104,7 +104,7 @@ describe("macOS as the runner", needs(missing), () => {
     mac.recordSleep();
     await pause(4000);
     runner.child.kill("SIGCONT");
-    expect(await exits([5], runner)).toContain("slept");
+    expect(await exits(5, runner)).toContain("slept");
     expect(isCordoned()).toBe(false);
   });
 });

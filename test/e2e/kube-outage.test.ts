@@ -9,31 +9,33 @@ import { needs } from "../support/needs.ts";
 import { apartMs, type Call, callAnsweredAt, callText, longestGap, probeRows } from "./support/calls.ts";
 import { readRunEvents } from "./support/cli.ts";
 import { startKubeLab, whyNoKubernetes } from "./support/kube-lab.ts";
-import { expectPassed, runShipped, SHORT_LIMITS } from "./support/playbooks.ts";
+import { expectPassed, FILLING, runShipped } from "./support/playbooks.ts";
 
-const EVERY_MS = 50;
+const EVERY_MS = 250;
+/** Only shows that both saw the same outage: prove:truth tests the accuracy. */
+const MAX_APART_MS = 5000;
 const PLAYBOOK = `apiVersion: firedrill.dev/v1
 kind: Playbook
 metadata: { name: outage, title: An outage that two measure }
 spec:
   requires: { kubernetes: { apiServers: 3 } }
   baseline: 1s
-  probes: { each: { type: api-read, through: servers, every: ${EVERY_MS}ms, deadline: 1s }, front: { type: api-read, through: front, every: ${EVERY_MS}ms, deadline: 1s } }
+  probes: { each: { type: api-read, through: servers, every: ${EVERY_MS}ms, deadline: 5s }, front: { type: api-read, through: front, every: ${EVERY_MS}ms, deadline: 5s } }
   after: { recoveredFor: 2s, soak: 1s }
   method:
-    - { name: Kill, drill: apiserver-kill, with: { server: apiserver-2 }, hold: 6s }
+    - { name: Kill, drill: apiserver-kill, with: { server: apiserver-2 }, hold: 20s }
 `;
 
 const missing = await whyNoKubernetes();
 
 test(
-  "the outage of a killed API server agrees with an independent prober within one interval, and the front has none past its health checks",
+  "the outage of a killed API server agrees with an independent prober, and the front has none past its health checks",
   needs(missing),
   async () => {
     await using lab = await startKubeLab();
     const file = lab.cli.file("outage.yaml", PLAYBOOK);
     const server = lab.connection.servers.find(({ name }) => name === "apiserver-2");
-    await using prober = startIndependentProber(server?.url ?? "", lab.connection.kubeconfig, 20);
+    await using prober = startIndependentProber(server?.url ?? "", lab.connection.kubeconfig, EVERY_MS);
     const ended = await lab.cli.run(["run", "--target", "local:lab", file]);
     expect(ended.code, ended.stdout + ended.stderr).toBe(0);
     const record = lab.cli.record();
@@ -44,17 +46,12 @@ test(
     const anchorMs = record.run.monoAnchorMs;
     const ours = (ackMs: number): Call => callAnsweredAt(readRunEvents(lab.cli.newestRun()), "each", ackMs, anchorMs, "apiserver-2");
     expect(independent.to.answeredMs - independent.from.answeredMs).toBeGreaterThan(4000);
-    // Allow one interval for each prober, plus the independent prober's own lag at that moment.
     const pairs = [
       { name: "from", mine: ours(gap?.fromMs ?? 0), other: independent.from },
       { name: "to", mine: ours(gap?.toMs ?? 0), other: independent.to },
     ];
     for (const { name, mine, other } of pairs) {
-      const late = prober.lagAround(other.answeredMs);
-      expect(
-        apartMs(mine, other),
-        `${name}: ours ${callText(mine)}, the prober's ${callText(other)}, late by ${late.toFixed(0)}`,
-      ).toBeLessThanOrEqual(EVERY_MS + 20 + late);
+      expect(apartMs(mine, other), `${name}: ours ${callText(mine)}, the prober's ${callText(other)}`).toBeLessThanOrEqual(MAX_APART_MS);
     }
     const events = readRunEvents(lab.cli.newestRun());
     const faultAtMs = events.find((event) => event.type === "step.injected")?.data.faultAtMs ?? Number.NaN;
@@ -73,11 +70,10 @@ test(
 
 const NEEDS_TIME = { ...needs(missing), timeout: 600_000 };
 
-test("playbooks with short limits meet them, prove their effects and restore everything", NEEDS_TIME, async () => {
-  // Two of them fill the quota.
+test("playbooks that fill the quota prove their effects and restore everything", NEEDS_TIME, async () => {
   await using lab = await startKubeLab(["--quota", "32MiB"]);
   const before = await lab.see();
-  for (const name of SHORT_LIMITS) {
+  for (const name of FILLING) {
     expectPassed(lab.cli, await runShipped(lab.cli, name, "--target", "local:lab"));
     expect(await lab.differsButForIds(before, 100_000)).toEqual([]);
   }
@@ -91,10 +87,8 @@ function startIndependentProber(url: string, kubeconfig: string, everyMs: number
   const credentials = { ca: pem("certificate-authority-data"), cert: pem("client-certificate-data"), key: pem("client-key-data") };
   const agent = new Agent({ keepAlive: true, maxSockets: 50, ...credentials });
   const answered: Call[] = [];
-  const ticks: number[] = [];
   const timer = setInterval(() => {
     const sentMs = nowMs();
-    ticks.push(sentMs);
     const call = get(`${url}/api/v1/namespaces/default`, { agent }, (response) => {
       response.resume();
       response.on("end", () => {
@@ -104,15 +98,10 @@ function startIndependentProber(url: string, kubeconfig: string, everyMs: number
     });
     call.on("error", () => undefined);
     // A timeout for the whole call, not just for an idle socket.
-    const late = setTimeout(() => call.destroy(), 1000);
+    const late = setTimeout(() => call.destroy(), 5000);
     call.on("close", () => clearTimeout(late));
   }, everyMs);
   return {
-    /** The prober's worst tick lag around a moment, in ms. */
-    lagAround: (ms: number) => {
-      const near = ticks.filter((at) => Math.abs(at - ms) < 200);
-      return Math.max(0, ...near.slice(1).map((at, index) => at - (near[index] ?? at) - everyMs));
-    },
     longestGap: (): { readonly from: Call; readonly to: Call } => longestGap(answered),
     [Symbol.asyncDispose]: async () => {
       clearInterval(timer);

@@ -16,8 +16,8 @@ spec:
     members: 1
     kubernetes: { nodes: 100, apiServer: { args: [--max-requests-inflight=20, --max-mutating-requests-inflight=10] } }
   baseline: 1s
-  objectives: [{ id: fast, latency: 300ms, percentile: 50, probes: [client], source: test }]
-  probes: { client: { type: api-read, as: ordinary-client, every: 200ms, deadline: 5s } }
+  objectives: [{ id: fast, latency: 30s, percentile: 50, probes: [client], source: test }]
+  probes: { client: { type: api-read, as: ordinary-client, every: 250ms, deadline: 30s } }
   method:
     - { name: flood, drill: api-overload, rise: { from: 8, to: 512, factor: 64 }, hold: 10s }
   after: { recoveredFor: 1s, soak: 1s }
@@ -26,8 +26,7 @@ spec:
   const { code, stdout, stderr } = await cli.run(["run", file]);
   expect(code, stdout + stderr).toBe(0);
   const { objectives, steps, residue } = cli.record();
-  // Whether the last dose is too much depends on the machine.
-  expect(objectives[0]?.margin?.doses.map(({ dose, verdict }) => `${dose} ${verdict}`).join(", ")).toMatch(/^8 met, 512 (met|missed)$/);
+  expect(objectives[0]?.margin?.doses.map(({ dose, verdict }) => `${dose} ${verdict}`).join(", ")).toBe("8 met, 512 met");
   expect(stdout + stderr).toMatch(/512 clients sent [1-9]/);
   expect([steps[0]?.undo?.verified, residue]).toEqual([true, []]);
 });

@@ -7,12 +7,13 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { freePort } from "../../src/system/tied-process.ts";
 import { playbookYaml } from "../support/drill-cases.ts";
 import { needs } from "../support/needs.ts";
+import { WIDE_PROBE } from "../support/wide-limits.ts";
 import { type Cli, tempCli } from "./support/cli.ts";
 import { PASSWORD, type Postgres, startPostgres, whyNoPostgres } from "./support/postgres.ts";
 
 async function drill(cli: Cli, probe: string, meddle: () => unknown = () => undefined) {
   const method = "    - { name: fault, drill: etcd-member-pause, with: { member: follower }, hold: 3s }\n";
-  const rest = `  probes: { rows: { ${probe}, every: 100ms, deadline: 3s } }\n  objectives: [{ id: kept, rpo: 0 writes, probes: [rows] }]\n`;
+  const rest = `  probes: { rows: { ${probe}, ${WIDE_PROBE} } }\n  objectives: [{ id: kept, rpo: 0 writes, probes: [rows] }]\n`;
   cli.file("rows.yaml", playbookYaml("rows", method, "recoveredFor: 1s, soak: 0s", rest).replace(/ {2}requires: .*\n/, ""));
   const { ended, child } = cli.start(["run", "rows.yaml"], { cwd: cli.dir, env: { SHOP_PASSWORD: PASSWORD } });
   await cli.untilEvent(({ type }) => type === "step.injected", { runner: child }).then(meddle, () => undefined);

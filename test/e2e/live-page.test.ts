@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { axeViolations } from "../browser/support/chromium.ts";
 import { inChromium } from "../browser/support/pages.ts";
 import { createReader } from "../support/reader.ts";
+import { WIDE_PROBE } from "../support/wide-limits.ts";
 import { eventsOfType, processesNaming, tempCli } from "./support/cli.ts";
 import { readLinks } from "./support/live-page.ts";
 
@@ -39,7 +40,7 @@ kind: Playbook
 metadata: { name: ${name}, title: A follower freezes }
 spec:
   objectives: [{ id: writes-back, rto: 2m }]
-  probes: { writes: { type: etcd-write, every: 200ms, deadline: 1s } }
+  probes: { writes: { type: etcd-write, ${WIDE_PROBE} } }
   baseline: 1s
   guards: { maxDuration: 10m }
   steadyState: [{ etcd-healthy: {}, within: 30s }]

@@ -45,7 +45,7 @@ beforeEach(() => {
   signal = AbortSignal.timeout(170_000);
 });
 
-// Keep a failed test's leftovers from failing the next test or its own retry.
+// Keep a failed test's leftovers from failing the next test.
 afterEach(async ({ task }) => {
   if (task.result?.state !== "fail") return;
   signal = AbortSignal.timeout(60_000);

@@ -39,7 +39,7 @@ test("a plan names victims, exact commands and their undo, and run --plan only r
   expect(tampered.stderr).toContain("was changed after it was made");
 
   const same = await cli.run(["run", "--target", "local:lab", "--plan", out, file]);
-  expect([0, 3], same.stdout + same.stderr).toContain(same.code);
+  expect(same.code, same.stdout + same.stderr).toBe(0);
   expect(eventsOfType(cli.newestRun(), "act").length).toBeGreaterThan(0);
   expect(eventsOfType(cli.newestRun(), "guard.checked").find(({ data }) => data.guard === "approved plan")?.data.ok).toBe(true);
 });

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { root, tempCli } from "./support/cli.ts";
+import { packageDir, root, tempCli } from "./support/cli.ts";
 import { ETCD_PLAYBOOKS, expectPassed, runShipped } from "./support/playbooks.ts";
 
 test.each(ETCD_PLAYBOOKS)("%s passes, proves its effects and restores everything", async (name) => {
@@ -16,7 +16,9 @@ test("manual.yaml asks a person at a terminal, and fails to start without one", 
   expect(without.code, without.stdout + without.stderr).toBe(5);
   expect(without.stdout + without.stderr).not.toContain("undo recorded");
   expect(without.stdout + without.stderr).toContain("needs a person at a terminal");
-  const command = [process.execPath, join(root, "bin", "firedrill.js"), "run", "-q", join(root, "playbooks", "manual.yaml")].join(" ");
+  const command = [process.execPath, join(root, "bin", "firedrill.js"), "run", "-q", join(packageDir, "playbooks", "manual.yaml")].join(
+    " ",
+  );
   // script(1) provides a terminal. The answer is sent once, whatever the prompt.
   const asked = spawnSync("script", ["-qec", command, "/dev/null"], {
     encoding: "utf8",

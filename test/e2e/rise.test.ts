@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { WIDE_PROBE } from "../support/wide-limits.ts";
 import { eventsOfType, tempCli } from "./support/cli.ts";
 
 test("a delay rises until writes are too slow, and is then undone", { timeout: 240_000 }, async () => {
@@ -11,7 +12,7 @@ metadata: { name: rise, title: rise }
 spec:
   baseline: 1s
   objectives: [{ id: fast, latency: 500ms, percentile: 50, source: test }]
-  probes: { etcd-write: { type: etcd-write, every: 200ms, deadline: 2s } }
+  probes: { etcd-write: { type: etcd-write, ${WIDE_PROBE} } }
   method:
     - { name: delay, drill: etcd-delay, rise: { from: 10ms, to: 2s, factor: 30 }, hold: 10s }
     - { name: rest, hold: 1s }

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { needs } from "../support/needs.ts";
 import { createReader } from "../support/reader.ts";
+import { WIDE_PROBE } from "../support/wide-limits.ts";
 import { type Cli, root, tempCli } from "./support/cli.ts";
 import { PASSWORD, type Postgres, startPostgres, whyNoPostgres } from "./support/postgres.ts";
 
@@ -70,7 +71,7 @@ describe("with PostgreSQL", needs(whyNoPostgres), () => {
   }
 
   function withLedger(): string {
-    const probe = `{ type: postgres-ledger, host: localhost, port: ${live.port}, database: shop, user: app, passwordVariable: SHOP_PASSWORD, every: 100ms }`;
+    const probe = `{ type: postgres-ledger, host: localhost, port: ${live.port}, database: shop, user: app, passwordVariable: SHOP_PASSWORD, ${WIDE_PROBE} }`;
     return failover(`  probes: { rows: ${probe} }\n  objectives: [{ id: kept, rpo: 0 writes, probes: [rows] }]`, "1s");
   }
 

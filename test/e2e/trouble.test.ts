@@ -5,7 +5,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { readJournal } from "../../src/journal/journal.ts";
-import { needs } from "../support/needs.ts";
+import { doesNotApply } from "../support/needs.ts";
 import { eventsOfType, readRunEvents, tempCli } from "./support/cli.ts";
 
 const notRoot = process.getuid?.() === 0 ? null : "only root can give a folder away, or mount one";
@@ -99,7 +99,7 @@ test("a member that fails to start shows its last output, exits 3 and leaves not
 
 test(
   "the undo fails with exit 4 and names the owner if a data folder changed owner, and recover succeeds once that is fixed",
-  needs(notRoot),
+  doesNotApply(notRoot),
   async () => {
     await using cli = tempCli();
     expect((await cli.run(["up", "--name", "lab"])).code).toBe(0);
@@ -123,31 +123,35 @@ test(
   },
 );
 
-test("a disk that fills up during journaling stops and undoes the run, and the journal records what was done", needs(notRoot), async () => {
-  await using cli = tempCli();
-  const small = join(cli.dir, "small");
-  mkdirSync(small);
-  if (spawnSync("mount", ["-t", "tmpfs", "-o", "size=640k", "tmpfs", small]).status !== 0)
-    throw new Error("this machine cannot mount a tmpfs; run as a user that can, or not as root");
-  try {
-    const file = cli.file(
-      "full.yaml",
-      `${HEAD}  probes:\n    w: { type: etcd-write, every: 10ms, deadline: 1s }\n    r: { type: etcd-read, every: 10ms, deadline: 1s }\n  baseline: 500ms\n  method:\n    - { name: one, drill: etcd-member-crash, with: { member: follower }, hold: 120s }\n  after: { recoveredFor: 1s, soak: 1s }\n`,
-    );
-    const ended = await cli.run(["run", "--reports", small, file]);
-    expect(ended.code, ended.stdout + ended.stderr).toBe(5);
-    expect(ended.stdout).toMatch(/disk .*full/);
-    const run = readdirSync(small).find((name) => /^\d{8}T/.test(name));
-    const journal = readJournal(join(small, run ?? "", "events.jsonl"));
-    expect(journal.problem).toBeNull();
-    expect(journal.sealed).toBe(true);
-    expect(journal.events.some((event) => event.type === "step.undone" && event.data.verified)).toBe(true);
-    const ledger = readFileSync(join(small, "ledger.jsonl"), "utf8").trim().split("\n");
-    expect(ledger.map((line) => (JSON.parse(line) as { event: string }).event)).toEqual(["opened", "closed"]);
-  } finally {
-    spawnSync("umount", [small]);
-  }
-});
+test(
+  "a disk that fills up during journaling stops and undoes the run, and the journal records what was done",
+  doesNotApply(notRoot),
+  async () => {
+    await using cli = tempCli();
+    const small = join(cli.dir, "small");
+    mkdirSync(small);
+    if (spawnSync("mount", ["-t", "tmpfs", "-o", "size=640k", "tmpfs", small]).status !== 0)
+      throw new Error("this machine cannot mount a tmpfs; run as a user that can, or not as root");
+    try {
+      const file = cli.file(
+        "full.yaml",
+        `${HEAD}  probes:\n    w: { type: etcd-write, every: 10ms, deadline: 1s }\n    r: { type: etcd-read, every: 10ms, deadline: 1s }\n  baseline: 500ms\n  method:\n    - { name: one, drill: etcd-member-crash, with: { member: follower }, hold: 120s }\n  after: { recoveredFor: 1s, soak: 1s }\n`,
+      );
+      const ended = await cli.run(["run", "--reports", small, file]);
+      expect(ended.code, ended.stdout + ended.stderr).toBe(5);
+      expect(ended.stdout).toMatch(/disk .*full/);
+      const run = readdirSync(small).find((name) => /^\d{8}T/.test(name));
+      const journal = readJournal(join(small, run ?? "", "events.jsonl"));
+      expect(journal.problem).toBeNull();
+      expect(journal.sealed).toBe(true);
+      expect(journal.events.some((event) => event.type === "step.undone" && event.data.verified)).toBe(true);
+      const ledger = readFileSync(join(small, "ledger.jsonl"), "utf8").trim().split("\n");
+      expect(ledger.map((line) => (JSON.parse(line) as { event: string }).event)).toEqual(["opened", "closed"]);
+    } finally {
+      spawnSync("umount", [small]);
+    }
+  },
+);
 
 test("unknown commands, options and targets get a did-you-mean, exit 2", async () => {
   await using cli = tempCli();
@@ -180,7 +184,7 @@ globalThis.Date = class extends Real {
 };
 `,
   );
-  const started = cli.start(["run", "--set", "hold=3s", "playbooks/leader-crash.yaml"], { env: { NODE_OPTIONS: `--import=${shim}` } });
+  const started = cli.start(["run", "--set", "hold=3s", "etcd-quorum-loss"], { env: { NODE_OPTIONS: `--import=${shim}` } });
   await cli.untilEvent((event) => event.type === "step.injected");
   cli.file("jump-now", "");
   const ended = await started.ended;
@@ -193,6 +197,6 @@ globalThis.Date = class extends Real {
   const record = cli.record();
   const restored = record.steps.flatMap(({ recoveries }) => recoveries).find(({ kind }) => kind === "serviceRestored");
   expect(restored?.measured?.valueMs).toBeGreaterThan(0);
-  expect(restored?.measured?.valueMs).toBeLessThan(60_000);
+  expect(restored?.measured?.valueMs).toBeLessThan(record.durationMs);
   expect((await cli.run(["status"])).code).toBe(0);
 });

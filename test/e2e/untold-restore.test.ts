@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { root, tempCli } from "./support/cli.ts";
+import { packageDir, tempCli } from "./support/cli.ts";
 
 test("a restore without a revision bump is caught by the revision check", async () => {
   await using cli = tempCli();
-  const text = readFileSync(join(root, "playbooks", "total-loss-restore.yaml"), "utf8")
+  const text = readFileSync(join(packageDir, "playbooks", "total-loss-restore.yaml"), "utf8")
     .replace(/(drill: etcd-snapshot-restore\n\s+with: \{)/, "$1 bumpRevision: 0, markCompacted: false,")
     .replace(/\n  after:\n/, "\n  after:\n    recoverWithin: 15s\n");
   expect(text).toContain("bumpRevision: 0");

@@ -23,7 +23,7 @@ test("after a kill during quorum loss, recover restores quorum once and the repo
   expect([again.code, again.stdout]).toEqual([0, "nothing to recover\n"]);
   const { recoveredLater, outcome, leftBroken } = lab.cli.record();
   expect([recoveredLater, leftBroken]).toEqual([true, false]);
-  expect(outcome).not.toBe("passed");
+  expect(outcome).toBe("inconclusive");
 });
 
 test("recover restores the cluster after a kill between intent and effect", async () => {
@@ -44,7 +44,7 @@ test("an undo with a password runs as written, although the journal omits the pa
 });
 
 test("without recover, the undo timer on the target restores the cluster by its deadline", async () => {
-  const method = "    - { name: fault, drill: etcd-member-crash, with: { member: leader }, hold: 4s, deadline: 5s }\n";
+  const method = "    - { name: fault, drill: etcd-member-crash, with: { member: leader }, hold: 15s, deadline: 20s }\n";
   await killAt(lab.cli, (event) => event.type === "hold", killedPlaybook("killed", method));
   for (const untilMs = Date.now() + 90_000; Date.now() < untilMs; await pause(250)) {
     if ((await lab.see()).members.every(({ running, answers }) => running && answers)) break;

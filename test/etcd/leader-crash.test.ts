@@ -9,6 +9,7 @@ test("leader-crash runs by name, journals its undo first, has a reproducible rep
   await using cli = tempCli();
   const output = await createReader(cli).runBlock("README.md", "firedrill up --name lab");
   expect(cli.record(), output).toMatchObject({ outcome: "passed", run: { target: { name: "lab" } } });
+  expect(cli.record().data).toMatchObject({ complete: true, lost: 0 });
   expect(processesNaming(cli.home)).toEqual([]);
 
   // The report can be rebuilt from the journal alone, byte for byte.

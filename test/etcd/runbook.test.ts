@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { eventsOfType, processesNaming, tempCli } from "../e2e/support/cli.ts";
+import { WIDE_PROBE } from "../support/wide-limits.ts";
 
 const cli = tempCli();
 beforeAll(async () => {
@@ -23,7 +24,7 @@ kind: Playbook
 metadata: { name: book, title: Book }
 spec:
   baseline: 500ms
-  probes: { write: { type: etcd-write, every: 100ms, deadline: 2s } }
+  probes: { write: { type: etcd-write, ${WIDE_PROBE} } }
   after: { recoveredFor: 1s, recoverWithin: 15s, soak: 0s }
   method:
     - { name: Break, ${fault} }

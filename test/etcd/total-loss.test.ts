@@ -12,7 +12,7 @@ test("total-loss-restore reports exactly the acknowledged writes after the snaps
   const saved = eventsOfType(dir, "act").find(({ data }) => data.op.op === "snapshot.verify" && data.ok);
   const snapshotRevision = (saved?.data.evidence as { revision: number } | undefined)?.revision ?? 0;
   expect(snapshotRevision).toBeGreaterThan(1);
-  const destroyedAtMs = record.steps.find(({ drill }) => drill === "etcd-snapshot-restore")?.faultAtMs ?? 0;
+  const destroyedAtMs = eventsOfType(dir, "step.injected").at(-1)?.atMs ?? 0;
   const acked = eventsOfType(dir, "sentinel").flatMap(({ data }) => data.writes.filter(([, code]) => code === WRITE.acked));
   const raise = eventsOfType(dir, "act").find(({ data }) => data.op.op === "snapshot.raise");
   // An etcd that can't bump the revision on restore gets a snapshot that is already bumped.
@@ -20,7 +20,7 @@ test("total-loss-restore reports exactly the acknowledged writes after the snaps
   // Writes acknowledged before the data was destroyed, at revisions the snapshot doesn't have.
   const lost = acked.filter(([, , revision]) => revision > snapshotRevision && revision < raisedTo);
   expect(lost.length).toBeGreaterThan(0);
-  expect(lost.every(([, , , sentMs]) => sentMs < destroyedAtMs + 5000)).toBe(true);
+  expect(lost.every(([, , , sentMs]) => sentMs < destroyedAtMs)).toBe(true);
   expect(record.data?.complete).toBe(true);
   expect(record.data?.lost).toBe(lost.length);
   expect(record.data?.lostExamples).toEqual(lost.map(([seq]) => seq).slice(0, record.data?.lostExamples.length));

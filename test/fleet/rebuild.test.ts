@@ -6,9 +6,7 @@ import { startSpares } from "../rebuild/support/spares.ts";
 import { needs } from "../support/needs.ts";
 import { clusterSecret, deployDemoWorkloads, fleetLab, IMAGE, kindKubeconfig, pushSnapshot, whyNoFleet } from "./support/fleet.ts";
 
-const whyNot = whyNoFleet ?? (process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "it takes minutes: .ci/turn fleet --all rebuild");
-
-test("a fleet's pod rebuilds a cluster on spare machines", needs(whyNot), async () => {
+test("a fleet's pod rebuilds a cluster on spare machines", needs(whyNoFleet), async () => {
   await deployDemoWorkloads();
   await using lab = await fleetLab(clusterSecret("alpha", await kindKubeconfig("fleet-a")));
   const { cli } = lab;

@@ -27,7 +27,6 @@ import {
 } from "./support/fleet.ts";
 import { GIT_LOGIN, pushArtifact, serveGit } from "./support/sources.ts";
 
-const whyNotEnabled = process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "it takes 20 min: .ci/turn fleet --all";
 const FIREDRILL_LABEL = "app.kubernetes.io/name=firedrill";
 
 async function bothClusterSecrets(): Promise<readonly object[]> {
@@ -37,7 +36,7 @@ async function bothClusterSecrets(): Promise<readonly object[]> {
 const byCommand = (name: string, argv: string, undo: string): string =>
   playbookYaml(name, `    - { name: fault, drill: command, with: { argv: ${argv}, undo: ${undo}, timeout: 10m }, deadline: 20m }\n`);
 
-describe("a fleet in trouble", needs(whyNoFleet ?? whyNotEnabled), () => {
+describe("a fleet in trouble", needs(whyNoFleet), () => {
   beforeAll(deployDemoWorkloads);
 
   test("when no pod comes, the node's own timer undoes the fault; the next pod closes the report", async () => {

@@ -1,5 +1,5 @@
 // Tests buckets against moto, a third-party S3 server that checks signatures. If the package is not on python3's path, FIREDRILL_TEST_PYTHONPATH may
-// name a folder that has it; .ci/run gets one from PyPI.
+// name a folder that has it; .ci/full gets one from PyPI.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";

@@ -1,4 +1,4 @@
-// One contract for all stores, on third-party servers that .ci/run installs.
+// One contract for all stores, on third-party servers that .ci/full installs.
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { get } from "node:http";

@@ -1,15 +1,14 @@
-// dependency-outage with its controls, against a server beside the cluster. FIREDRILL_KIND_CLUSTER names a cluster from `firedrill up --target kind:NAME`.
+// dependency-outage with its controls, against a server beside the cluster.
 import { execFileSync } from "node:child_process";
-import { describe, expect, vi } from "vitest";
+import { describe, expect } from "vitest";
 import { openKind } from "../../src/targets/kind/open.ts";
-import { tempCli } from "../e2e/support/cli.ts";
 import { startDependency } from "../ssh/support/dependency.ts";
 import type { DrillCase } from "../support/drill-cases.ts";
 import { drillControls } from "../support/drill-controls.ts";
 import { needs } from "../support/needs.ts";
+import { LAB_NAME, startKindLab, whyNoKind } from "./support/lab.ts";
 
-const name = process.env["FIREDRILL_KIND_CLUSTER"] ?? "";
-const [worker, target] = [`${name}-worker`, `kind:${name}`];
+const worker = `${LAB_NAME}-worker`;
 const PODS = "namespace: demo, selector: app=agent";
 
 const docker = (...args: readonly string[]): string => execFileSync("docker", args, { encoding: "utf8" }).trim();
@@ -26,9 +25,9 @@ for net in /proc/1/ns/net /run/netns/*; do nsenter --net="$net" sh -c 'iptables-
 grep -s '^firedrill-delay' /proc/[0-9]*/comm
 true`;
 
-describe("a dependency's outage", needs(name === "" ? "FIREDRILL_KIND_CLUSTER names no cluster" : null), () => {
+describe("a dependency's outage", needs(await whyNoKind()), () => {
   drillControls({
-    all: false,
+    onlyMarked: true,
     cases: [
       outage("silent for pods", PODS),
       outage("refused for pods", `${PODS}, how: refused`),
@@ -38,11 +37,10 @@ describe("a dependency's outage", needs(name === "" ? "FIREDRILL_KIND_CLUSTER na
       outage("slow for a node", "how: slow"),
     ],
     start: async () => {
+      const lab = await startKindLab("ci-small");
+      const { cli, name, target } = lab;
       const server = startDependency(worker);
-      const hosts = docker("exec", worker, "cat", "/etc/hosts");
-      const writeHosts = (text: string): string => docker("exec", worker, "sh", "-c", 'echo "$1" > /etc/hosts', "sh", text);
-      writeHosts(`${hosts}\n${server.address} db.test`);
-      const cli = tempCli();
+      lab.on(worker, "sh", "-c", `echo ${server.address} db.test >>/etc/hosts`);
       return {
         cli,
         target,
@@ -51,12 +49,11 @@ describe("a dependency's outage", needs(name === "" ? "FIREDRILL_KIND_CLUSTER na
         open: async (signal) => openKind({ home: cli.home, name, env: cli.env }, signal),
         whole: async () => {
           expect(docker("exec", worker, "sh", "-c", LEFT)).toBe("");
-          await vi.waitFor(async () => expect((await cli.run(["status", target])).code).toBe(0), { timeout: 120_000, interval: 2000 });
+          await lab.whole();
         },
         [Symbol.asyncDispose]: async () => {
-          writeHosts(hosts);
           server[Symbol.dispose]();
-          await cli[Symbol.asyncDispose]();
+          await lab[Symbol.asyncDispose]();
         },
       };
     },

@@ -1,4 +1,4 @@
-// Every drill on a real kind cluster of three control planes and two workers.
+// Every drill on a real kind cluster of three control planes and a worker.
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { drills } from "../../src/drills/index.ts";
@@ -6,18 +6,15 @@ import { openKind } from "../../src/targets/kind/open.ts";
 import { DRILL_CASES, NOT_HERE } from "../support/drill-cases.ts";
 import { drillControls } from "../support/drill-controls.ts";
 import { needs } from "../support/needs.ts";
-import { ALL, image, QUICK, startKindLab, whyNoKind } from "./support/lab.ts";
+import { image, QUICK, startHaLab, whyNoKind } from "./support/lab.ts";
 
 const missing = await whyNoKind();
-if (missing === null && !ALL)
-  console.warn("!! short form: every drill works; the other controls for one of each mark. All of it: npm run test:kind -- --all");
 
 describe("drills on kind", needs(missing), () => {
   drillControls({
-    all: ALL,
     cases: DRILL_CASES,
     start: async () => {
-      const lab = await startKindLab("ha", image ?? "", QUICK);
+      const lab = await startHaLab(image ?? "", QUICK);
       const { cli, name } = lab;
       return {
         ...lab,
@@ -25,7 +22,7 @@ describe("drills on kind", needs(missing), () => {
           rule: `isolate: ${name}-worker`,
           "paused process": `server: apiserver-${name}-control-plane3`,
           manifest: `member: ${name}-control-plane2`,
-          "stopped kubelet": `node: ${name}-worker2`,
+          "stopped kubelet": `node: ${name}-control-plane`,
         },
         snapshots: join(cli.home, "kind", name, "snapshots"),
         open: async (signal) => openKind({ home: cli.home, name, env: cli.env }, signal),

@@ -10,13 +10,12 @@ import { killAt } from "../e2e/support/killing.ts";
 import { playbookYaml } from "../support/drill-cases.ts";
 import { needs } from "../support/needs.ts";
 import { DockerProxy, daemonSocket } from "./support/docker-proxy.ts";
-import { ALL, type KindLab, startKindLab, whyNoKind } from "./support/lab.ts";
+import { type KindLab, startKindLab, whyNoKind } from "./support/lab.ts";
 
 const daemon = daemonSocket();
 const missing = (await whyNoKind()) ?? whyNot();
 
 function whyNot(): string | null {
-  if (!ALL) return "it is in the long form only: npm run test:kind -- --all";
   return daemon === null ? "the docker daemon is not on a socket of this machine" : null;
 }
 
@@ -163,13 +162,12 @@ describe("trouble on kind", needs(missing), () => {
     }
 
     test("down for six seconds mid-drill: the fault is undone and verified, and the report notes the gap", async () => {
-      const ended = await duringHold(kubeletStop("docker-restarted"), async () => {
+      const ended = await duringHold(kubeletStop("docker-restarted", "45s"), async () => {
         await proxy.down();
         await pause(6000);
         await proxy.up();
       });
-      // The run passes if everything was still proved, and is inconclusive otherwise. Neither leaves anything behind.
-      expect([0, 3], ended.stdout + ended.stderr).toContain(ended.code);
+      expect(ended.code, ended.stdout + ended.stderr).toBe(0);
       expectNoStack(ended);
       const record = lab.cli.record();
       expect(record.steps[0]?.undo).toMatchObject({ verified: true });

@@ -2,14 +2,14 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { eventsOfType, root } from "../e2e/support/cli.ts";
+import { eventsOfType, packageDir } from "../e2e/support/cli.ts";
 import { isHolding, killAt } from "../e2e/support/killing.ts";
 import { needs } from "../support/needs.ts";
 import { type KindLab, startKindLab, whyNoKind } from "./support/lab.ts";
 import { type MovingVolumes, movingVolumes } from "./support/moving-volumes.ts";
 
 const missing = await whyNoKind();
-const BOOK = join(root, "playbooks", "nodes", "node-lost-with-volumes.yaml");
+const BOOK = join(packageDir, "playbooks", "nodes", "node-lost-with-volumes.yaml");
 
 /** Nodes count as lost after 10 s instead of 50. */
 const QUICK = `kubeadmConfigPatches:

@@ -6,6 +6,5 @@ import { needs } from "../support/needs.ts";
 import { startPodLab, whyNoCluster } from "./support/lab.ts";
 
 describe("drills by pod", needs(whyNoCluster), () => {
-  const all = process.env["FIREDRILL_KIND_ALL"] === "1";
-  drillControls({ all, short: { tours: ["workers"], controls: ["killed"] }, cases: POD_CASES, start: startPodLab });
+  drillControls({ cases: POD_CASES, start: startPodLab });
 });

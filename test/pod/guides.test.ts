@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { type Cli, root, tempCli } from "../e2e/support/cli.ts";
+import { type Cli, packageDir, tempCli } from "../e2e/support/cli.ts";
 import { offerVolume } from "../ssh/support/lab.ts";
 import { needs } from "../support/needs.ts";
 import { createReader, type Reader } from "../support/reader.ts";
@@ -21,8 +21,6 @@ import {
   whyNoProbeImage,
 } from "./support/lab.ts";
 import { claim } from "./support/velero.ts";
-
-const whyNotEnabled = process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "faults on nodes take minutes: .ci/turn pod --all guides";
 
 function createAdministrator(cli: Cli): Reader {
   const reader = createReader(cli);
@@ -86,7 +84,7 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
     await expect.poll(() => admin("-n", "backups", "get", "pods", "-o", "name"), PATIENTLY).toBe("");
   });
 
-  test("a kubelet is stopped through a pod", needs(whyNoCluster ?? whyNotEnabled), async () => {
+  test("a kubelet is stopped through a pod", async () => {
     await using cli = tempCli();
     spreadPods();
     await createAdministrator(cli).runBlock("docs/guides/nodes-by-pod.md", "target add", { values: { front: "cart" } });
@@ -95,7 +93,7 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
     expect(ourObjects()).toBe("");
   });
 
-  test("the report of a lost worker says what customers saw", needs(whyNoCluster ?? whyNotEnabled), async () => {
+  test("the report of a lost worker says what customers saw", async () => {
     await using cli = tempCli();
     const reader = createAdministrator(cli);
     spreadPods();
@@ -105,7 +103,7 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
     expect(cli.record().customers?.[0]?.outages[0]?.summary).toContain("of requests to cart/front failed");
   });
 
-  test("nodes/node-command passes, and a copy whose undo leaves the Service cut off fails", needs(whyNotEnabled), async () => {
+  test("nodes/node-command passes, and a copy whose undo leaves the Service cut off fails", async () => {
     await using cli = tempCli();
     const reader = createAdministrator(cli);
     await reader.shell("firedrill rbac nodes/node-command --nodes-by pod --group sre | kubectl apply -f -");
@@ -116,11 +114,11 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
     onTestFinished(() => {
       for (const node of workers) docker("exec", node, "sh", "-c", `iptables -D ${rule} || true`);
     });
-    const copy = readFileSync(join(root, "playbooks/nodes/node-command.yaml"), "utf8")
+    const copy = readFileSync(join(packageDir, "playbooks/nodes/node-command.yaml"), "utf8")
       .replace(/argv: .*/, `argv: [sh, -c, "touch /run/fault; iptables -I ${rule}"]`)
       .replace(/undo: \[.*/, "undo: [rm, /run/fault]")
       .replace(/effect: .*/, "effect: { argv: [test, -e, /run/fault] }")
-      .replace("rto: 2m", "rto: 20s")
+      .replace("rto: 5m", "rto: 20s")
       .replace("recoverWithin: 5m", "recoverWithin: 30s");
     await reader.shell(`${run} ${cli.file("copy.yaml", copy)}`, { code: 1 });
     expect(cli.record().objectives.map(({ verdict }) => verdict)).toEqual(["missed", "met"]);

@@ -8,9 +8,7 @@ import { needs } from "../support/needs.ts";
 import { createReader } from "../support/reader.ts";
 import { admin, KUBECONFIG, provideDefaultImage, startPodLab, whyNoCluster } from "./support/lab.ts";
 
-const whyNotEnabled = process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "the whole suite takes 15 min: .ci/turn pod --all managed";
-
-test("suites/managed passes as one exercise", { ...needs(whyNoCluster ?? whyNotEnabled), timeout: 2_400_000 }, async () => {
+test("suites/managed passes as one exercise", { ...needs(whyNoCluster), timeout: 2_400_000 }, async () => {
   await using lab = await startPodLab();
   const { workers } = lab;
   provideDefaultImage();

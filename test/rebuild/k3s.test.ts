@@ -12,7 +12,6 @@ import {
   type Outside,
   startOriginal,
   whyNoBed,
-  whyNotAll,
 } from "./support/lost.ts";
 import { startSpares } from "./support/spares.ts";
 
@@ -28,13 +27,13 @@ describe("a lost k3s cluster", needs(whyNoBed), () => {
     cli = tempCli();
     outside = await listenOutside();
     // Started later, one would get the original's address and be refused.
-    if (whyNotAll === null) spares = await startSpares(cli, K3S_IMAGE);
+    spares = await startSpares(cli, K3S_IMAGE);
     const original = await startOriginal(cli, "k3s", outside);
     await cli.run(["kit", "--target", "cluster:prod", "--out", "kit.tgz"], { cwd: cli.dir });
     snapshot = await original.lose();
   });
   afterAll(async () => {
-    if (whyNotAll === null) await spares[Symbol.asyncDispose]();
+    await spares[Symbol.asyncDispose]();
     await cli[Symbol.asyncDispose]();
   });
 
@@ -57,7 +56,7 @@ describe("a lost k3s cluster", needs(whyNoBed), () => {
     expect(await leftovers()).toBe("");
   });
 
-  test("its written runbook passes on spare machines, which are empty again afterwards", needs(whyNotAll), async () => {
+  test("its written runbook passes on spare machines, which are empty again afterwards", async () => {
     const before = await spares.readState();
     const { code, stdout } = await rebuild("kit.tgz", "--runbook", runbook, ...spares.flags);
     expect([code, cli.record().runbooks?.[0]?.result], stdout).toEqual([0, "repaired"]);

@@ -15,7 +15,6 @@ import {
   sh,
   startOriginal,
   whyNoBed,
-  whyNotAll,
 } from "./support/lost.ts";
 import { startSpares } from "./support/spares.ts";
 
@@ -64,10 +63,10 @@ describe("a lost kubeadm cluster", needs(whyNoBed), () => {
     cli = tempCli();
     outside = await listenOutside();
     // Started later, one would get the original's address and be refused.
-    if (whyNotAll === null) spares = await startSpares(cli);
+    spares = await startSpares(cli);
   });
   afterAll(async () => {
-    if (whyNotAll === null) await spares[Symbol.asyncDispose]();
+    await spares[Symbol.asyncDispose]();
     await cli[Symbol.asyncDispose]();
   });
 
@@ -163,12 +162,12 @@ describe("a lost kubeadm cluster", needs(whyNoBed), () => {
     ["skips the restore", /^etcdutl snapshot/m, ": ", "objects no"],
     ["changes the token issuer", /https:\/\/kubernetes\.default/, "https://other", "token no"],
     ["leaves kube-proxy its old address", /s#server: /, "s#nothing: ", "dns no"],
-  ])("a runbook that %s fails, although every command works", needs(whyNotAll), async (_what, line, instead, level) => {
+  ])("a runbook that %s fails, although every command works", async (_what, line, instead, level) => {
     const { code, stdout } = await rebuild("--runbook", cli.file("flawed.md", written().replace(line, instead)));
     expect([code, lastRebuild(cli).unreached?.[0], cli.record().runbooks?.[0]?.result], stdout).toEqual([1, level, "failed"]);
   });
 
-  test("spare machines must be empty, serve the shop sealed, and wipe themselves when their lease ends", needs(whyNotAll), async () => {
+  test("spare machines must be empty, serve the shop sealed, and wipe themselves when their lease ends", async () => {
     await sh("docker exec spare-server-1 sh -c 'mkdir /etc/site; echo own >/etc/site/encryption.yaml'");
     const before = await spares.readState();
     await sh("docker exec spare-server-2 mkdir -p /var/lib/etcd/member");

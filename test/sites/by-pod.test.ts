@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { root } from "../e2e/support/cli.ts";
+import { packageDir } from "../e2e/support/cli.ts";
 import { needs } from "../support/needs.ts";
 import { PATIENTLY, useShop, whyNoSites } from "./support/lab.ts";
 
@@ -25,7 +25,7 @@ describe("two sites without SSH", needs(whyNoSites), () => {
   });
 
   test("a lost site is failed over and cloned again", async () => {
-    cpSync(join(root, "playbooks/sites"), cli.dir, { recursive: true });
+    cpSync(join(packageDir, "playbooks/sites"), cli.dir, { recursive: true });
     const file = cli.file("own.yaml", fillIn(readFileSync(join(cli.dir, "postgres-failover.yaml"), "utf8")));
     const roles = await succeed("rbac", file, "--nodes-by", "pod", "--service-account", "firedrill/runner");
     for (const site of BOTH) {

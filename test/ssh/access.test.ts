@@ -5,12 +5,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { readIdentity, sshNode, sshSettings } from "../../src/nodes/access/ssh/node.ts";
-import { needs } from "../support/needs.ts";
+import { doesNotApply } from "../support/needs.ts";
 import { clusters, whyNoMachines } from "./support/lab.ts";
 
 const { sshConfig: config = "", hosts: [host = ""] = [] } = clusters[0] ?? {};
 
-describe("a machine by ssh", needs(whyNoMachines), () => {
+describe("a machine by ssh", doesNotApply(whyNoMachines), () => {
   const signal = AbortSignal.timeout(600_000);
   let dir = "";
   beforeAll(() => {

@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { FENCE_LABEL, STEP_LABEL, WEBHOOKS_ANNOTATION } from "../../src/core/kube/client.ts";
 import { OUT_OF_SERVICE } from "../../src/core/kube/objects.ts";
 import { API_FUNCTIONS } from "../../src/targets/cluster/undo-timers/api-functions.ts";
-import { needs } from "../support/needs.ts";
+import { doesNotApply } from "../support/needs.ts";
 import { clusters, kubectl, whyNoMachines } from "./support/lab.ts";
 
 const kubeconfig = clusters[0]?.kubeconfig ?? "";
@@ -29,7 +29,7 @@ function create(apiVersion: string, kind: string, labels: object, rest: object):
   return (path) => kubectl(kubeconfig, ["get", kind, name, "-o", `jsonpath=${path}`]);
 }
 
-describe("undo by kubectl", needs(whyNoMachines), () => {
+describe("undo by kubectl", doesNotApply(whyNoMachines), () => {
   test("externally changed replicas are kept, and our mark is removed", () => {
     const template = { metadata: { labels: { name } }, spec: { containers: [{ name, image: "none" }] } };
     const spec = { paused: true, replicas: 5, selector: { matchLabels: { name } }, template };

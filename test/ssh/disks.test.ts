@@ -1,9 +1,8 @@
 // Stalled and full disks where systemd runs etcd: on hosts of its own, and inside k3s. test/disks has the static pods.
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { EXIT } from "../../src/core/outcome.ts";
-import { ALL } from "../kind/support/lab.ts";
 import { playbookYaml } from "../support/drill-cases.ts";
-import { needs } from "../support/needs.ts";
+import { doesNotApply } from "../support/needs.ts";
 import { changes, onConsole, readState, type State } from "./support/console.ts";
 import { allClusters, type Machines, type SshLab, startSshLab } from "./support/lab.ts";
 
@@ -38,8 +37,7 @@ function withOwnDisks(machines: Machines): void {
   };
   const drill = async (playbook: string): Promise<string> => {
     const run = await start(playbook);
-    // How well this cluster's API copes is not under test.
-    expect((await run.ended).code, run.output()).toBeOneOf([EXIT.passed, EXIT.failed]);
+    expect((await run.ended).code, run.output()).toBe(EXIT.passed);
     expect(lab.cli.record(), run.output()).toMatchObject({ data: { complete: true, lost: 0 }, residue: [] });
     return run.output().replaceAll(/\s+/g, " ");
   };
@@ -81,7 +79,7 @@ function withOwnDisks(machines: Machines): void {
 const found = allClusters.filter(({ isK3s, stores }) => isK3s || stores.length > 0);
 const whyNoCluster = found.length > 0 ? null : "FIREDRILL_MACHINES names neither k3s nor a cluster with external etcd";
 
-describe("disks over ssh", needs(whyNoCluster ?? (ALL ? null : "it takes minutes: .ci/turn ssh --all, or k3s --all")), () => {
+describe("disks over ssh", doesNotApply(whyNoCluster), () => {
   if (found.length === 0) test("every fault", () => undefined);
   for (const machines of found) describe(machines.name, () => withOwnDisks(machines));
 });

@@ -3,11 +3,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { tempCli } from "../e2e/support/cli.ts";
-import { needs } from "../support/needs.ts";
+import { doesNotApply } from "../support/needs.ts";
 import { createReader } from "../support/reader.ts";
 import { clusters, whyNoMachines } from "./support/lab.ts";
 
-test("the guide's commands add a cluster and crash its etcd leader", needs(whyNoMachines), async () => {
+test("the guide's commands add a cluster and crash its etcd leader", doesNotApply(whyNoMachines), async () => {
   for (const { kubeconfig, sshConfig, hosts, planes } of clusters) {
     await using cli = tempCli();
     const reader = createReader(cli);
@@ -17,9 +17,8 @@ test("the guide's commands add a cluster and crash its etcd leader", needs(whyNo
     for (const host of hosts) expect(readFileSync(join(cli.dir, "firedrill.config.yaml"), "utf8")).toContain(host);
     expect(await reader.runBlock("docs/guides/real-clusters.md", "target inspect")).toContain(planes[0]);
     await reader.runBlock("docs/guides/real-clusters.md", "firedrill plan");
-    // The test bed's election timeout of 5 s equals the playbook's first limit, so that verdict may be any.
-    await reader.runLine("docs/guides/real-clusters.md", "firedrill run", { code: [0, 1, 3] });
-    const objectives = [{ measuredValue: expect.any(Number) as number }, { verdict: "met" }, { verdict: "met" }];
+    await reader.runLine("docs/guides/real-clusters.md", "firedrill run");
+    const objectives = [{ verdict: "met" }, { verdict: "met" }, { verdict: "met" }];
     expect(cli.record()).toMatchObject({ objectives, residue: [] });
     expect(cli.record().steps[0]).toMatchObject({ drill: "etcd-member-crash", effect: { proved: true } });
 

@@ -6,12 +6,11 @@ import { EXIT } from "../../src/core/outcome.ts";
 import { tempCli } from "../e2e/support/cli.ts";
 import { K3S_CASES, playbookYaml, tourYaml } from "../support/drill-cases.ts";
 import { drillControls } from "../support/drill-controls.ts";
-import { needs } from "../support/needs.ts";
+import { doesNotApply } from "../support/needs.ts";
 import { createReader } from "../support/reader.ts";
 import { changes, onConsole, readState } from "./support/console.ts";
 import { allClusters, kubectl, type Machines, type SshLab, startSshLab } from "./support/lab.ts";
 
-const ALL = process.env["FIREDRILL_KIND_ALL"] === "1";
 const k3s = allClusters.find(({ isK3s }) => isK3s);
 
 function withItsOwnSnapshots(machines: Machines): void {
@@ -62,10 +61,9 @@ function withItsOwnSnapshots(machines: Machines): void {
   });
 }
 
-describe("k3s over ssh", needs(k3s === undefined ? "FIREDRILL_MACHINES names no k3s cluster" : null), () => {
+describe("k3s over ssh", doesNotApply(k3s === undefined ? "FIREDRILL_MACHINES names no k3s cluster" : null), () => {
   if (k3s === undefined) return test("every drill", () => undefined);
-  describe("drills", () =>
-    drillControls({ all: ALL, cases: K3S_CASES, without: ["killed", "nobody comes"], start: () => startSshLab(k3s) }));
+  describe("drills", () => drillControls({ cases: K3S_CASES, without: ["killed", "nobody comes"], start: () => startSshLab(k3s) }));
   test("the guide's commands add the cluster and crash a server", async () => {
     await using cli = tempCli();
     const reader = createReader(cli);

@@ -4,7 +4,7 @@ import { NODE_COMMANDS } from "../../src/nodes/layouts/own-paths.ts";
 import { eventsOfType } from "../e2e/support/cli.ts";
 import { killAt } from "../e2e/support/killing.ts";
 import { abandonedPlaybook } from "../support/abandoned-runs.ts";
-import { needs } from "../support/needs.ts";
+import { doesNotApply } from "../support/needs.ts";
 import { killGuardians, onConsole } from "./support/console.ts";
 import { clusters, type Machines, type SshLab, startSshLab, whyNoMachines } from "./support/lab.ts";
 
@@ -43,7 +43,7 @@ function commandRuns(machines: Machines): void {
   });
 }
 
-describe("node-command over ssh", needs(whyNoMachines), () => {
+describe("node-command over ssh", doesNotApply(whyNoMachines), () => {
   for (const machines of clusters.slice(0, 1)) describe(machines.name, () => commandRuns(machines));
   if (clusters.length === 0) test("every case", () => undefined);
 });

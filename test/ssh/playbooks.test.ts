@@ -7,7 +7,7 @@ import { EXIT } from "../../src/core/outcome.ts";
 import { deployment } from "../../src/operations/kube/sample-workloads.ts";
 import { shippedNames } from "../../src/playbook/shipped.ts";
 import type { DrillLab } from "../support/drill-controls.ts";
-import { needs } from "../support/needs.ts";
+import { doesNotApply } from "../support/needs.ts";
 import { DEPENDENCY_PORT, startDependency } from "./support/dependency.ts";
 import { clusters, kubectl, type Machines, offerVolume, startSshLab, whyNoMachines } from "./support/lab.ts";
 
@@ -38,8 +38,6 @@ const SETTINGS: Readonly<Record<string, readonly string[]>> = {
   "api-overload": ["clients=8", "hold=2s"],
   "managed/volume-node-lost": ["hold=5s"],
   "managed/zone-cut-off": ["zone=site-0"],
-  // All members share one disk here.
-  "metrics-after-crash": ["fsync=1s", "commit=1s"],
   "outages/reddit-2023": ["hold=5s"],
   "outages/skyscanner-2021": [`namespace=${NAMESPACE}`],
   "outages/zalando-2019": ["hold=5s"],
@@ -115,14 +113,11 @@ function sweep(machines: Machines): void {
   });
 }
 
-// Shipped limits assume kubeadm's defaults, such as an election timeout of 1 s.
 const stacked = clusters.find(({ planes, workers, stores }) => planes.length >= 3 && workers.length > 0 && stores.length === 0);
 const whyNoCluster =
   stacked === undefined ? "FIREDRILL_MACHINES names no cluster with stacked etcd, three control planes and a worker" : null;
-const whyNotEnabled =
-  process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "every shipped playbook takes over an hour: npm test -- --project ssh --all playbooks";
 
-describe("shipped playbooks over ssh", needs(whyNoMachines ?? whyNotEnabled ?? whyNoCluster), () => {
+describe("shipped playbooks over ssh", doesNotApply(whyNoMachines ?? whyNoCluster), () => {
   if (stacked === undefined) test("every playbook", () => undefined);
   else sweep(stacked);
 });

@@ -4,20 +4,19 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { RunEvent } from "../../src/core/records/event.ts";
-import { eventsOfType, root } from "../e2e/support/cli.ts";
+import { eventsOfType, packageDir } from "../e2e/support/cli.ts";
 import { killAt } from "../e2e/support/killing.ts";
-import { needs } from "../support/needs.ts";
+import { doesNotApply } from "../support/needs.ts";
 import { createReader } from "../support/reader.ts";
 import { clusters, kubectl, type Machines, type SshLab, startSshLab } from "./support/lab.ts";
 
 const stacked = clusters.find(({ planes, stores }) => planes.length === 3 && stores.length === 0);
-const LONG = needs(process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "it is in the long form only: .ci/turn runbooks --all");
-const shipped = (name: string): string => readFileSync(join(root, "playbooks/runbooks", name), "utf8");
+const shipped = (name: string): string => readFileSync(join(packageDir, "playbooks/runbooks", name), "utf8");
 const DEAD_COMMAND = "etcdctl snapshot restore <snapshot>";
 const ROTTEN = shipped("restore-snapshot.md").replace(/etcdutl snapshot restore .*?--mark-compacted/s, DEAD_COMMAND);
 const ROTTEN_LINE = ROTTEN.split("\n").indexOf(DEAD_COMMAND) + 1;
 
-describe("runbooks", needs(stacked === undefined ? "FIREDRILL_MACHINES names no cluster with three stacked members" : null), () => {
+describe("runbooks", doesNotApply(stacked === undefined ? "FIREDRILL_MACHINES names no cluster with three stacked members" : null), () => {
   const machines = stacked as Machines;
   let lab: SshLab;
   beforeAll(async () => {
@@ -81,19 +80,18 @@ describe("runbooks", needs(stacked === undefined ? "FIREDRILL_MACHINES names no 
 
   test.each(["replace-member", "renew-certificates"])(
     "with no one acting on %s, the net repairs the cluster and the run fails",
-    LONG,
     async (name) => {
       await run(playbook(name, { by: "people", limit: "10s" }), 1);
       expect([ending(), net()]).toMatchObject([{ netFired: true }, { did: expect.stringMatching(/old data|put back/) }]);
     },
   );
 
-  test("a runbook that fails after stopping the survivor leaves the old cluster to the net", LONG, async () => {
+  test("a runbook that fails after stopping the survivor leaves the old cluster to the net", async () => {
     await run(playbook("lost-quorum", { runbook: shipped("lost-quorum.md").replace("cp -a", "false\n$&") }), 1);
     expect([net(), lab.cli.record().data]).toMatchObject([{ did: "old data" }, { lost: 0 }]);
   });
 
-  test("after kill -9 in step 4, recover ends the block and finishes the replacement", LONG, async () => {
+  test("after kill -9 in step 4, recover ends the block and finishes the replacement", async () => {
     const runbook = shipped("replace-member.md").replace("until added=", "sleep 301\n$&");
     await kill(playbook("replace-member", { runbook }), ({ type, data }) => type === "runbook.asked" && data.stage === 4);
     await recover("inconclusive");
@@ -101,12 +99,12 @@ describe("runbooks", needs(stacked === undefined ? "FIREDRILL_MACHINES names no 
     for (const node of machines.planes) expect(String(execFileSync("docker", ["top", node]))).not.toContain("sleep 301");
   });
 
-  test("after kill -9 with a rotten runbook, recover repairs the cluster and the run fails", LONG, async () => {
+  test("after kill -9 with a rotten runbook, recover repairs the cluster and the run fails", async () => {
     await kill(playbook("restore-snapshot", { runbook: ROTTEN }), ({ type }) => type === "runbook.ended");
     await recover("failed");
   });
 
-  test("after kill -9 with no one acting, the timer repairs the cluster", LONG, async () => {
+  test("after kill -9 with no one acting, the timer repairs the cluster", async () => {
     await kill(playbook("lost-quorum", { by: "people", limit: "5s" }), ({ type }) => type === "runbook.started");
     const write = () => kubectl(machines.kubeconfig, ["--request-timeout=3s", "label", "--overwrite", "ns/demo", `at=${Date.now()}`]);
     expect(write).toThrow("kubectl");
@@ -114,7 +112,7 @@ describe("runbooks", needs(stacked === undefined ? "FIREDRILL_MACHINES names no 
     await recover("inconclusive");
   });
 
-  test("after a restore and kill -9, recover keeps what was written since", LONG, async () => {
+  test("after a restore and kill -9, recover keeps what was written since", async () => {
     await kill(playbook("restore-snapshot"), ({ type, data }) => type === "runbook.answered" && data.stage === 6);
     await ask("create", "configmap", "since").toContain("created");
     await recover("inconclusive");
@@ -127,7 +125,7 @@ const external = clusters.find(({ stores }) => stores.length > 0);
 
 test(
   "a runbook's systemctl start works on a crashed member",
-  needs(external === undefined ? "no cluster has external etcd" : null),
+  doesNotApply(external === undefined ? "no cluster has external etcd" : null),
   async () => {
     await using lab = await startSshLab(external as Machines);
     lab.cli.file("replace-member.md", "# Restart\n\n## 1. Start etcd\n\n```sh\nsystemctl start etcd\n```\n");

@@ -7,7 +7,7 @@ import { UNDO_TIMERS_DIR } from "../../src/nodes/layouts/own-paths.ts";
 import { eventsOfType, pause } from "../e2e/support/cli.ts";
 import { killAt } from "../e2e/support/killing.ts";
 import { ABANDONED_ON_K3S, ABANDONED_RUNS, type AbandonedRun, abandonedPlaybook, runTitle, SHORT_RUN } from "../support/abandoned-runs.ts";
-import { needs, skipBecause } from "../support/needs.ts";
+import { doesNotApply } from "../support/needs.ts";
 import {
   changes,
   cutJumpHost,
@@ -21,7 +21,6 @@ import {
 import { startDependency } from "./support/dependency.ts";
 import { allClusters, type Machines, offerVolume, type SshLab, startSshLab } from "./support/lab.ts";
 
-const ALL = process.env["FIREDRILL_KIND_ALL"] === "1";
 /** After this long, the cluster is not coming back. */
 const GIVE_UP_MS = 300_000;
 
@@ -101,7 +100,7 @@ function abandonedRuns(machines: Machines): void {
       await nodesUndo(SHORT_RUN, () => Promise.all(planes.map((host) => onConsole(machines, host, "systemctl daemon-reload"))));
     });
 
-  const runs = machines.isK3s ? ABANDONED_ON_K3S.slice(0, ALL ? undefined : 1) : ALL ? ABANDONED_RUNS : [];
+  const runs = machines.isK3s ? ABANDONED_ON_K3S : ABANDONED_RUNS;
   for (const run of runs) {
     if (run.recovered) {
       test(`${runTitle(run)}: recover restores`, async () => {
@@ -114,7 +113,7 @@ function abandonedRuns(machines: Machines): void {
           run.needsFolder !== undefined &&
           spawnSync("docker", ["exec", machines.planes[0] ?? "", "test", "-d", run.needsFolder]).status !== 0
         )
-          skipBecause(context, `the nodes have no ${run.needsFolder} to upgrade to`);
+          context.skip(`the nodes have no ${run.needsFolder} to upgrade to`);
         using _volume = run.probes?.includes("volume-ledger") === true ? offerVolume(machines) : null;
         const plan = await lab.cli.run(["plan", "--target", lab.target, lab.cli.file("planned.yaml", abandonedPlaybook(run, ""))]);
         expect(plan.stdout.match(/NEEDS THIS MACHINE/g), plan.stdout + plan.stderr).toHaveLength(run.faults.length);
@@ -133,9 +132,9 @@ function abandonedRuns(machines: Machines): void {
 
 describe(
   "the runner's machine is gone",
-  needs(allClusters.length > 0 ? null : "FIREDRILL_MACHINES names no cluster that is reached by ssh"),
+  doesNotApply(allClusters.length > 0 ? null : "FIREDRILL_MACHINES names no cluster that is reached by ssh"),
   () => {
-    for (const machines of ALL ? allClusters : allClusters.slice(0, 1)) describe(machines.name, () => abandonedRuns(machines));
+    for (const machines of allClusters) describe(machines.name, () => abandonedRuns(machines));
     if (allClusters.length === 0) test("every drill", () => undefined);
   },
 );

@@ -1,15 +1,13 @@
 // One playbook on one cluster, whose worker is reached by docker, by SSH and by a pod in turn.
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { EXIT } from "../../src/core/outcome.ts";
-import { needs } from "../support/needs.ts";
+import { doesNotApply } from "../support/needs.ts";
 import { clusters, kubectl, type SshLab, startSshLab, whyNoMachines } from "./support/lab.ts";
 
 const [machines] = clusters;
 const PLAYBOOK = "nodes/kubelet-stop";
-const whyNotEnabled =
-  process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "three runs take ten minutes: npm test -- --project ssh --all ways-in";
 
-describe("every access method gives the same verdict", needs(whyNoMachines ?? whyNotEnabled), () => {
+describe("every access method gives the same verdict", doesNotApply(whyNoMachines), () => {
   if (machines === undefined) return test(PLAYBOOK, () => undefined);
   let lab: SshLab;
   beforeAll(async () => {

@@ -146,7 +146,6 @@ export const ABANDONED_RUNS: readonly AbandonedRun[] = [
 
 const RESET: Fault = { drill: "etcd-snapshot-restore", with: "from: backup", changes: "data", takesS: 60 };
 
-/** The short run uses only the first. */
 export const ABANDONED_ON_K3S: readonly AbandonedRun[] = [
   // The first server has its own quorum on the restored data, and the other two have one on the old data.
   { faults: [RESET], after: "wait.answers", lateS: 80 },

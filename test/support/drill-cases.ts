@@ -15,10 +15,8 @@ export interface DrillCase {
   readonly with: string;
   /** Steps that must precede it in a method. */
   readonly before?: string;
-  /** The trace it leaves. The short run uses the marked cases for the other controls. */
+  /** The trace it leaves. The marked cases are also injected all at once. */
   readonly mark?: Mark;
-  /** Overlaps another case, so the short run skips it. */
-  readonly again?: boolean;
   /** Undo timer deadline, for faults that take over ten seconds to inject. The timer must not fire before injection ends. */
   readonly deadline?: string;
   /** Has no undo, so no undo timer and nothing to recover. */
@@ -40,7 +38,6 @@ export const DRILL_CASES: readonly DrillCase[] = [
     drill: "etcd-partition",
     how: "a follower that cannot hear the leader",
     with: "isolate: follower, from: leader, direction: outgoing",
-    again: true,
   },
   { tour: "etcd", drill: "etcd-delay", how: "the leader's links", with: "between: leader, delay: 60ms, jitter: 10ms" },
   { tour: "etcd", drill: "disk-slow", how: "a follower", with: "member: follower", deadline: "120s" },
@@ -56,25 +53,22 @@ export const DRILL_CASES: readonly DrillCase[] = [
     drill: "etcd-nospace",
     how: "by a quota for the drill",
     with: "quota: 24MiB",
-    again: true,
     deadline: "120s",
   },
   { tour: "nodes", drill: "node-offline", how: "frozen", with: "node: one, how: freeze" },
-  { tour: "nodes", drill: "node-offline", how: "powered off", with: "node: one, how: poweroff", again: true },
-  { tour: "nodes", drill: "node-offline", how: "cut off", with: "node: one, how: cut", again: true },
+  { tour: "nodes", drill: "node-offline", how: "powered off", with: "node: one, how: poweroff" },
+  { tour: "nodes", drill: "node-offline", how: "cut off", with: "node: one, how: cut" },
   { tour: "nodes", drill: "network-service-restart", how: "its routes", with: "how: routes" },
   {
     tour: "nodes",
     drill: "node-offline",
     how: "a zone powered off",
     with: "selector: topology.kubernetes.io/zone=b, how: poweroff",
-    again: true,
     deadline: "90s",
   },
   { tour: "nodes", drill: "node-reboot", how: "a worker", with: "node: one", leavesNothing: true },
   { tour: "nodes", drill: "certificate-expiry", how: "", with: "", deadline: "240s" },
-  // Restarts everything on a node, and certificate-expiry renews the same way.
-  { tour: "nodes", drill: "certificate-renewal", how: "", with: "", again: true, deadline: "120s" },
+  { tour: "nodes", drill: "certificate-renewal", how: "", with: "", deadline: "120s" },
   {
     tour: "nodes",
     drill: "etcd-snapshot-restore",
@@ -91,13 +85,12 @@ export const DRILL_CASES: readonly DrillCase[] = [
     before: "    - { name: objects, drill: etcd-snapshot }\n",
     deadline: "120s",
   },
-  // Waits minutes for machines, which the powered-off zone already covers.
-  { tour: "nodes", drill: "cold-start", how: "", with: "within: 5m", again: true, deadline: "300s" },
+  { tour: "nodes", drill: "cold-start", how: "", with: "within: 5m", deadline: "300s" },
   { tour: "nodes", drill: "node-label-remove", how: "of control planes", with: "label: node-role.kubernetes.io/control-plane" },
   { tour: "nodes", drill: "etcd-force-new-cluster", how: "", with: "", deadline: "40s" },
-  { tour: "nodes", drill: "server-lost", how: "", with: "", again: true, deadline: "40s" },
+  { tour: "nodes", drill: "server-lost", how: "", with: "", deadline: "40s" },
   { tour: "nodes", drill: "apiserver-kill", how: "one", with: "server: one" },
-  { tour: "nodes", drill: "apiserver-kill", how: "all", with: "server: all", again: true },
+  { tour: "nodes", drill: "apiserver-kill", how: "all", with: "server: all" },
   { tour: "nodes", drill: "apiserver-pause", how: "one", with: "server: one", mark: "paused process" },
   { tour: "nodes", drill: "controller-manager-failover", how: "", with: "" },
   { tour: "nodes", drill: "scheduler-failover", how: "", with: "" },
@@ -114,22 +107,20 @@ export const DRILL_CASES: readonly DrillCase[] = [
     drill: "network-partition",
     how: "two control planes",
     with: "isolate: etcd-leader, from: one-control-plane",
-    again: true,
   },
   {
     tour: "nodes",
     drill: "network-partition",
     how: "a kubelet that nobody can dial",
     with: "isolate: one-worker, ports: [10250], direction: incoming",
-    again: true,
   },
 ];
 
 export const K3S_CASES: readonly DrillCase[] = [
   { tour: "nodes", drill: "server-lost", how: "", with: "", mark: "manifest" },
   { tour: "nodes", drill: "disk-slow", how: "a follower", with: "member: follower", deadline: "120s" },
-  { tour: "nodes", drill: "etcd-member-pause", how: "a follower", with: "member: follower", again: true },
-  { tour: "nodes", drill: "etcd-partition", how: "a follower", with: "isolate: follower", again: true },
+  { tour: "nodes", drill: "etcd-member-pause", how: "a follower", with: "member: follower" },
+  { tour: "nodes", drill: "etcd-partition", how: "a follower", with: "isolate: follower" },
   { tour: "nodes", drill: "container-kill", how: "", with: "namespace: demo, selector: app=web", leavesNothing: true },
   { tour: "nodes", drill: "certificate-renewal", how: "", with: "" },
 ];
@@ -174,7 +165,8 @@ export function caseTitle({ drill, how }: DrillCase): string {
   return `${drill} ${how}`.trim();
 }
 
-const GUARDS = "  guards: { allowQuorumLoss: true, allowDataLoss: true, allowApiOutage: true, maxUnavailableMembers: 3 }\n";
+const GUARDS =
+  "  guards: { allowQuorumLoss: true, allowDataLoss: true, allowApiOutage: true, maxUnavailableMembers: 3, maxDuration: 1h }\n";
 
 /** A playbook without objectives around a method. */
 export function playbookYaml(name: string, method: string, after = "recoveredFor: 2s, soak: 1s", more = ""): string {
@@ -215,14 +207,14 @@ export function methodYaml(
     .join("");
 }
 
-const ETCD_HEALTHY = "        - etcd-healthy: {}\n          within: 60s\n";
+const ETCD_HEALTHY = "        - etcd-healthy: {}\n          within: 5m\n";
 /** Includes workloads, because a node that just returned has no ready pod for the next drill to pick. */
 const KUBERNETES_HEALTHY = `        - api-ready: {}
-          within: 120s
+          within: 5m
         - nodes-ready: {}
-          within: 120s
+          within: 5m
         - workloads-available: { namespace: demo }
-          within: 180s
+          within: 5m
 `;
 
 /** One playbook that runs several drills in turn, undoing each and waiting for a healthy cluster before the next. */
@@ -235,7 +227,7 @@ export function tourYaml(name: string, cases: readonly DrillCase[]): string {
 ${each.tour === "workers" ? "" : ETCD_HEALTHY}${each.tour === "etcd" ? "" : KUBERNETES_HEALTHY}`;
   });
   // Checked only at the end, because waiting for a renewal takes over a second. Each drill's undo checks its own lease.
-  const leases = `    - name: all is well\n      check:\n${KUBERNETES_HEALTHY}        - lease-held: {}\n          within: 60s\n`;
+  const leases = `    - name: all is well\n      check:\n${KUBERNETES_HEALTHY}        - lease-held: {}\n          within: 5m\n`;
   // Snapshot restores lose writes, which makes a run inconclusive unless it has an RPO.
   const objectives = "  objectives: [{ id: since-the-snapshot, rpo: 10m, source: test }]\n";
   return playbookYaml(

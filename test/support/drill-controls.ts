@@ -32,38 +32,31 @@ export interface DrillLab extends AsyncDisposable {
 export interface Controls {
   readonly start: () => Promise<DrillLab>;
   readonly cases: readonly DrillCase[];
-  /** Every control for every drill, instead of every drill once and the controls for one of each mark. */
-  readonly all: boolean;
+  /** Controls only the marked cases, because the others are variants of the same drill. */
+  readonly onlyMarked?: boolean;
   /** Controls that another test covers. */
   readonly without?: readonly Control[];
-  /** The tours and controls of the short run; absent means all. */
-  readonly short?: { readonly tours: readonly Tour[]; readonly controls: readonly Control[] };
 }
 
-type Tour = (typeof TOURS)[number];
+type CaseSet = readonly [title: string, cases: readonly DrillCase[]];
 type Control = "without effect" | "killed" | "nobody comes";
 
 /** Declares the tests. Call inside a `describe`. */
-export function drillControls({ start, cases, all, short, without = [] }: Controls): void {
-  const tours = TOURS.filter((name) => cases.some(({ tour }) => tour === name) && (all || short?.tours.includes(name) !== false));
-  const has = <T>(control: Control, sets: readonly T[]): readonly T[] =>
-    !without.includes(control) && (all || short?.controls.includes(control) !== false) ? sets : [];
-  const controlled = cases.filter(({ mark, leavesNothing }) => leavesNothing !== true && (all || mark !== undefined));
-  /** The full run tests each case alone. The short run injects all marks at once, which also shows that they don't interfere. */
-  const killedSets: readonly (readonly [title: string, cases: readonly DrillCase[]])[] = all
-    ? controlled.map((each) => [caseTitle(each), [each]] as const)
-    : [[controlled.map(({ mark }) => mark).join(", "), controlled]];
-  const idled = cases.filter(({ mark }) => all || mark !== undefined);
+export function drillControls({ start, cases, onlyMarked = false, without = [] }: Controls): void {
+  const tours = TOURS.filter((name) => cases.some(({ tour }) => tour === name));
+  const has = (control: Control, sets: readonly CaseSet[]) => (without.includes(control) ? [] : sets);
+  const marked = cases.filter(({ mark }) => mark !== undefined);
+  const controlled = onlyMarked ? marked : cases;
+  const killedSets = controlled.filter(({ leavesNothing }) => leavesNothing !== true).map((each): CaseSet => [caseTitle(each), [each]]);
+  // All marks at once show that their undos don't interfere.
+  if (marked.length > 1) killedSets.push([marked.map(({ mark }) => mark).join(", "), marked]);
   /** Two runs, because restoring a snapshot needs a real one. */
-  const idledSets: readonly (readonly [title: string, cases: readonly DrillCase[]])[] = all
-    ? [
-        ["etcd-snapshot", idled.filter(({ drill }) => drill === "etcd-snapshot")],
-        ["all others", idled.filter(({ drill }) => drill !== "etcd-snapshot")],
-      ]
-    : [[idled.map(({ mark }) => mark).join(", "), idled]];
+  const idledSets: readonly CaseSet[] = [
+    ["etcd-snapshot", controlled.filter(({ drill }) => drill === "etcd-snapshot")],
+    ["all others", controlled.filter(({ drill }) => drill !== "etcd-snapshot")],
+  ];
 
   let lab: DrillLab;
-  const signal = AbortSignal.timeout(3_600_000);
   beforeAll(async () => {
     lab = await start();
     await lab.whole();
@@ -76,8 +69,8 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
 
   if (tours.length > 0)
     describe("each drill is proved, undone and verified, with no leftovers", () => {
-      test.each(tours)("%s", { timeout: 1_200_000 }, async (name) => {
-        const own = cases.filter(({ tour, again }) => tour === name && (all || again !== true));
+      test.each(tours)("%s", { timeout: 3_600_000 }, async (name) => {
+        const own = cases.filter(({ tour }) => tour === name);
         const ended = await lab.cli.run(["run", "--target", lab.target, lab.cli.file(`${name}.yaml`, tourYaml(name, own))]);
         expect(ended.code, ended.stdout + ended.stderr).toBe(0);
         const record = lab.cli.record();
@@ -97,14 +90,9 @@ export function drillControls({ start, cases, all, short, without = [] }: Contro
     async (_title, set) => {
       const idles = new Set(set.map(({ drill }) => drill));
       const registry = { ...(await loadRegistry()), drills: drills.map((drill) => (idles.has(drill.id) ? idle(drill) : drill)) };
-      const text = all
-        ? tourYaml("idle", set)
-        : playbookYaml(
-            "idle",
-            methodYaml(set, lab.places, () => "hold: 0s"),
-          );
-      const parsed = parsePlaybook(text, "idle.yaml", registry, { set: {} });
+      const parsed = parsePlaybook(tourYaml("idle", set), "idle.yaml", registry, { set: {} });
       if (!("playbook" in parsed)) throw new Error(JSON.stringify(parsed));
+      const signal = AbortSignal.timeout(1_200_000);
       await using target = await lab.open(signal);
       const { home, reports } = lab.cli;
       const options = {

@@ -5,14 +5,14 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterEach, expect, onTestFinished, type RunnerTask } from "vitest";
 import { parse } from "yaml";
-import { type Cli, root } from "../e2e/support/cli.ts";
+import { type Cli, FIREDRILL } from "../e2e/support/cli.ts";
 import { claimedCommands, type Scope, selectCommands } from "./documented-commands.ts";
 
 interface Options {
   /** The reader's own paths, names and IDs, by the text that they replace. */
   readonly values?: Readonly<Record<string, string>>;
-  /** The expected exit codes, 0 by default. */
-  readonly code?: number | readonly number[];
+  /** The expected exit code, 0 by default. */
+  readonly code?: number;
   readonly cwd?: string;
   readonly env?: NodeJS.ProcessEnv;
 }
@@ -32,6 +32,15 @@ export interface Reader {
   readonly useCluster: (kubeconfig: string, ...contexts: readonly string[]) => void;
   readonly useSshConfig: (file: string) => void;
 }
+
+/** Fixes the seed, as `tempCli` does. */
+const LAUNCHER = `#!/bin/sh
+case "$* " in
+*" --seed"* | *" --plan"*) ;;
+"run "* | "plan "* | "demo "*) set -- "$@" --seed 1 ;;
+esac
+exec "${FIREDRILL.join('" "')}" "$@"
+`;
 
 const succeeded = new Set<string>();
 
@@ -63,7 +72,7 @@ async function runShell(script: string, { code = 0, cwd, env }: Options): Promis
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", (text: string) => (output += text));
   await once(child, "close");
-  expect([code].flat(), `${script}\n${output}`).toContain(child.exitCode);
+  expect(child.exitCode, `${script}\n${output}`).toBe(code);
   return output;
 }
 
@@ -74,7 +83,7 @@ export function createReader({ dir, env: base }: Pick<Cli, "dir" | "env">, more:
     mkdirSync(dirname(join(home, name)), { recursive: true });
     writeFileSync(join(home, name), text, { mode });
   };
-  write("bin/firedrill", `#!/bin/sh\nexec "${process.execPath}" "${root}bin/firedrill.js" "$@"\n`, 0o755);
+  write("bin/firedrill", LAUNCHER, 0o755);
   const inherited = Object.entries(base).filter(([name]) => !/^(KUBECONFIG|SSH_AUTH_SOCK|XDG_|npm_)/.test(name));
   const env = { ...Object.fromEntries(inherited), HOME: home, PATH: `${home}/bin:${base["PATH"]}`, ...more };
   const shell: Reader["shell"] = (script, options) => runShell(script, { cwd: dir, ...options, env: { ...env, ...options?.env } });

@@ -2,7 +2,7 @@ import { chmodSync, chownSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } f
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { needs } from "../../../test/support/needs.ts";
+import { doesNotApply } from "../../../test/support/needs.ts";
 import { makeFolder, requireOwnFolder, userName } from "./folders.ts";
 
 const NOBODY = 65_534;
@@ -29,15 +29,19 @@ test("rejects a file where a folder is needed", () => {
   expect(() => makeFolder(join(folder, "file", "targets"))).toThrow(`"${join(folder, "file")}" is a file, and a folder is needed there`);
 });
 
-test("rejects another user's data folder, naming the owner and the fix", needs(isRoot ? null : "only root can give a folder away"), () => {
-  mkdirSync(join(folder, "data"));
-  chownSync(join(folder, "data"), NOBODY, NOBODY);
-  expect(() => requireOwnFolder(join(folder, "data"))).toThrow(
-    `"${join(folder, "data")}" belongs to ${userName(NOBODY)}, not to you (root)`,
-  );
-});
+test(
+  "rejects another user's data folder, naming the owner and the fix",
+  doesNotApply(isRoot ? null : "only root can give a folder away"),
+  () => {
+    mkdirSync(join(folder, "data"));
+    chownSync(join(folder, "data"), NOBODY, NOBODY);
+    expect(() => requireOwnFolder(join(folder, "data"))).toThrow(
+      `"${join(folder, "data")}" belongs to ${userName(NOBODY)}, not to you (root)`,
+    );
+  },
+);
 
-test("rejects an unwritable folder", needs(isRoot ? "root can write everywhere" : null), () => {
+test("rejects an unwritable folder", doesNotApply(isRoot ? "root can write everywhere" : null), () => {
   chmodSync(folder, 0o500);
   expect(() => makeFolder(join(folder, "targets"))).toThrow("cannot be written by you");
 });

@@ -21,14 +21,14 @@ export function apartMs(a: Call, b: Call): number {
   return Math.max(0, a.sentMs - b.answeredMs, b.sentMs - a.answeredMs);
 }
 
-/** The calls on either side of the longest gap between responses that ends after `fromMs`. */
-export function longestGap(calls: readonly Call[], fromMs = 0): { readonly from: Call; readonly to: Call } {
+/** The calls on either side of the longest gap between responses. */
+export function longestGap(calls: readonly Call[]): { readonly from: Call; readonly to: Call } {
   const none = { sentMs: 0, answeredMs: 0 };
   let best = { from: none, to: none };
   const sorted = calls.toSorted((a, b) => a.answeredMs - b.answeredMs);
   for (const [index, to] of sorted.entries()) {
     const from = sorted[index - 1];
-    if (from === undefined || to.answeredMs <= fromMs) continue;
+    if (from === undefined) continue;
     if (to.answeredMs - from.answeredMs > best.to.answeredMs - best.from.answeredMs) best = { from, to };
   }
   return best;

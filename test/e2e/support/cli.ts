@@ -8,7 +8,21 @@ import type { EventBody, RunEvent } from "../../../src/core/records/event.ts";
 import type { RunRecord } from "../../../src/core/records/record.ts";
 
 export const root: string = fileURLToPath(new URL("../../../", import.meta.url));
-const bin = join(root, "bin", "firedrill.js");
+const packed = process.env["FIREDRILL_TEST_PACKAGE"];
+/** The package under test, from test/setup-package.ts. Proofs and benchmarks run the checkout. */
+export const packageDir: string = packed ?? root;
+/** The command that starts it. */
+export const FIREDRILL: readonly string[] = [
+  process.env["FIREDRILL_TEST_NODE"] ?? process.execPath,
+  join(packageDir, "bin", "firedrill.js"),
+];
+
+/** Makes a test pick the same victims every time. A saved plan has its own seed. */
+function withSeed(args: readonly string[]): readonly string[] {
+  const picks = ["run", "plan", "demo"].includes(args[0] ?? "");
+  const hasSeed = args.some((arg) => /^--(seed|plan)/.test(arg));
+  return packed !== undefined && picks && !hasSeed ? [...args, "--seed", "1"] : args;
+}
 
 export interface Ended {
   readonly code: number | null;
@@ -95,9 +109,9 @@ export function tempCli(): Cli {
   };
   const children = new Set<ChildProcess>();
   const start: Cli["start"] = (args, options = {}) => {
-    const [program = "", ...rest] = [...(options.prefix ?? []), process.execPath, bin, ...args];
+    const [program = "", ...rest] = [...(options.prefix ?? []), ...FIREDRILL, ...withSeed(args)];
     const child = spawn(program, rest, {
-      cwd: options.cwd ?? root,
+      cwd: options.cwd ?? packageDir,
       env: { ...env, ...options.env },
       stdio: ["pipe", "pipe", "pipe"],
     });
@@ -134,7 +148,7 @@ export function tempCli(): Cli {
     },
     newestRun,
     record: () => JSON.parse(readFileSync(join(newestRun(), "run.json"), "utf8")) as RunRecord,
-    untilEvent: async (wanted, { timeoutMs = 60_000, after, runner } = {}) => {
+    untilEvent: async (wanted, { timeoutMs = 240_000, after, runner } = {}) => {
       for (let waited = 0; waited < timeoutMs; waited += 20) {
         const over = runner !== undefined && (runner.exitCode !== null || runner.signalCode !== null);
         // Read the folder once per iteration, since a new run may appear while the previous one's events are scanned.

@@ -1,4 +1,4 @@
-// An independent prober that uses none of Firedrill's code. It sends a put to every member every 20 ms through etcd's JSON gateway over HTTPS, and
+// An independent prober that uses none of Firedrill's code. It sends a put to every member every 250 ms through etcd's JSON gateway over HTTPS, and
 // records only when each was sent and acknowledged.
 import { readFileSync } from "node:fs";
 import { Agent, request } from "node:https";
@@ -12,13 +12,11 @@ export interface ProberTarget {
 export interface Prober extends AsyncDisposable {
   /** Puts that were acknowledged, on the machine's monotonic clock. */
   readonly calls: () => readonly Call[];
-  /** The prober's worst tick lag around a moment, in ms. Its observations then may be late by that much. */
-  readonly lagAround: (ms: number) => number;
 }
 
-const EVERY_MS = 20;
-const DEADLINE_MS = 1000;
-const TICK_MS = 2;
+const EVERY_MS = 250;
+const DEADLINE_MS = 5000;
+const TICK_MS = 20;
 
 const nowMs = (): number => Number(process.hrtime.bigint()) / 1e6;
 
@@ -51,11 +49,9 @@ export function startProber(target: ProberTarget): Prober {
   };
   const t0 = nowMs();
   let n = 0;
-  // Probe each member every 20 ms, staggered.
+  // Probe each member every 250 ms, staggered.
   const turnMs = EVERY_MS / target.members.length;
-  const ticks: number[] = [];
   const timer = setInterval(() => {
-    ticks.push(nowMs());
     for (; t0 + n * turnMs <= nowMs(); n++) {
       const member = target.members[n % target.members.length];
       if (member !== undefined) takeSample(member.name, member.clientUrl);
@@ -63,10 +59,6 @@ export function startProber(target: ProberTarget): Prober {
   }, TICK_MS);
   return {
     calls: () => calls,
-    lagAround: (ms) => {
-      const near = ticks.filter((at) => Math.abs(at - ms) < 200);
-      return Math.max(0, ...near.slice(1).map((at, index) => at - (near[index] ?? at) - TICK_MS));
-    },
     [Symbol.asyncDispose]: async () => {
       clearInterval(timer);
       for (const agent of agents.values()) agent.destroy();

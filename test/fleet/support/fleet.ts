@@ -1,4 +1,4 @@
-// Three kind clusters beside a registry, an S3 server and Prometheus, as `.ci/turn fleet` makes them: "fleet" manages "fleet-a" and "fleet-b".
+// Three kind clusters beside a registry, an S3 server and Prometheus, as `.ci/full fleet` makes them: "fleet" manages "fleet-a" and "fleet-b".
 import { execFile } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,13 +9,13 @@ import { openBucket } from "../../../src/clients/bucket/bucket.ts";
 import type { Attempt } from "../../../src/core/records/bucket-records.ts";
 import { demoWorkloads } from "../../../src/operations/kube/sample-workloads.ts";
 import { readAttempts } from "../../../src/store/records.ts";
-import { type Cli, type Ended, root, tempCli } from "../../e2e/support/cli.ts";
+import { type Cli, type Ended, packageDir, root, tempCli } from "../../e2e/support/cli.ts";
 import { NO_METADATA } from "../../support/no-metadata.ts";
 
 export const IMAGE: string = process.env["FIREDRILL_FLEET_IMAGE"] ?? "";
 /** Prometheus reads its rules from this folder. */
 const RULES = process.env["FIREDRILL_FLEET_RULES"] ?? "";
-export const whyNoFleet: string | null = IMAGE === "" ? "it needs clusters of its own: .ci/turn fleet" : null;
+export const whyNoFleet: string | null = IMAGE === "" ? "it needs clusters of its own: .ci/full fleet" : null;
 export const PATIENTLY = { timeout: 420_000, interval: 2000 };
 const CHART = join(root, "charts", "firedrill");
 export const KEYS = { AWS_ACCESS_KEY_ID: "testbed", AWS_SECRET_ACCESS_KEY: "testbed-secret" };
@@ -187,7 +187,7 @@ export function playbooks(data: Readonly<Record<string, string>>): object {
 
 /** A shipped playbook that may run on production, too. */
 export function forProduction(name: string): string {
-  return readFileSync(join(root, "playbooks", `${name}.yaml`), "utf8").replace(
+  return readFileSync(join(packageDir, "playbooks", `${name}.yaml`), "utf8").replace(
     "\nspec:\n",
     "\nspec:\n  environments: [staging, production]\n",
   );

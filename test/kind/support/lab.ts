@@ -1,11 +1,11 @@
 // A real kind cluster shared by the tests of a file, created and deleted through the CLI.
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { findProgram } from "../../../src/system/assets/etcd-probe.ts";
 import { type Cli, pause, root, tempCli } from "../../e2e/support/cli.ts";
 
-export const ALL: boolean = process.env["FIREDRILL_KIND_ALL"] === "1";
+export const ALL: boolean = true;
 const IMAGES = [process.env["FIREDRILL_KIND_IMAGE"], "kindest/node:v1.34.4"].filter((image) => image !== undefined && image !== "");
 
 /** The locally available node image; null if there is none, or no docker or kind. */
@@ -66,14 +66,25 @@ export const QUICK = `kubeadmConfigPatches:
     crashLoopBackOff: { maxContainerRestartPeriod: 1s }
 `;
 
-let made = 0;
+/** The files run in processes of their own, and have one cluster at a time. */
+export const LAB_NAME: string = `fdt-${process.pid}`;
 
-/** Creates a cluster from a shipped layout. `more` is appended to its configuration. */
+/** Three control planes and a worker: a fifth node would starve two cores. */
+export async function startHaLab(nodeImage: string, more = ""): Promise<KindLab> {
+  const lab = await startKindLab(join(import.meta.dirname, "four-nodes.yaml"), nodeImage, more);
+  // The worker's pods need somewhere to go.
+  const kubeconfig = join(lab.cli.home, "kind", lab.name, "kubeconfig");
+  const role = "node-role.kubernetes.io/control-plane";
+  execFileSync("kubectl", ["--kubeconfig", kubeconfig, "taint", "nodes", "-l", role, `${role}-`]);
+  return lab;
+}
+
+/** Creates a cluster from a shipped layout or a file. `more` is appended to its configuration. */
 export async function startKindLab(layout: string, nodeImage: string = image ?? "", more = ""): Promise<KindLab> {
   const cli = tempCli();
-  const name = `fdt-${process.pid}-${++made}`;
-  const config =
-    more === "" ? layout : cli.file(`${layout}.yaml`, `${readFileSync(join(root, "kind-configs", `${layout}.yaml`), "utf8")}${more}`);
+  const name = LAB_NAME;
+  const file = layout.endsWith(".yaml") ? layout : join(root, "kind-configs", `${layout}.yaml`);
+  const config = more === "" ? layout : cli.file("kind.yaml", readFileSync(file, "utf8") + more);
   const up = await cli.run(["up", "--target", "kind", "--name", name, "--config", config, "--image", nodeImage]);
   if (up.code !== 0) {
     await cli[Symbol.asyncDispose]();

@@ -3,7 +3,7 @@ import { expect, vi } from "vitest";
 import { admin, applyIn, PATIENTLY, whyNoCluster } from "./lab.ts";
 
 const IMAGE = process.env["FIREDRILL_DATABASE_IMAGE"] ?? "";
-export const whyNoDatabases: string | null = whyNoCluster ?? (IMAGE === "" ? "it needs the databases' image: .ci/turn data" : null);
+export const whyNoDatabases: string | null = whyNoCluster ?? (IMAGE === "" ? "it needs the databases' image: .ci/full data" : null);
 export const PASSWORD = "of-the-shop-3f9a";
 
 function apply(...items: readonly object[]): void {

@@ -8,7 +8,7 @@ import { kubectl } from "../../ssh/support/lab.ts";
 import { admin, applyIn, docker, KUBECONFIG, nodesWith, PATIENTLY, whyNoCluster } from "./lab.ts";
 
 export const VELERO: string = process.env["FIREDRILL_VELERO"] ?? "";
-export const whyNoVelero: string | null = whyNoCluster ?? (VELERO === "" ? "it needs Velero: .ci/turn data" : null);
+export const whyNoVelero: string | null = whyNoCluster ?? (VELERO === "" ? "it needs Velero: .ci/full data" : null);
 export const IMAGE = "busybox:1.35";
 export const SOON = { ...PATIENTLY, interval: 1000 };
 /** The folder on each node that the driver below mounts. */

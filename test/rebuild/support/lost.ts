@@ -9,8 +9,7 @@ import { expect, vi } from "vitest";
 import { type Cli, root } from "../../e2e/support/cli.ts";
 
 export const K3S_IMAGE = process.env["FIREDRILL_K3S_IMAGE"] ?? "";
-export const whyNoBed = K3S_IMAGE === "" ? "it needs Docker and node images: .ci/turn rebuild" : null;
-export const whyNotAll = whyNoBed ?? (process.env["FIREDRILL_KIND_ALL"] === "1" ? null : "it takes minutes: .ci/turn rebuild --all");
+export const whyNoBed = K3S_IMAGE === "" ? "it needs Docker and node images: .ci/full rebuild" : null;
 export const PATIENTLY = { timeout: 240_000, interval: 1000 };
 
 export async function sh(script: string, ...args: readonly string[]): Promise<string> {

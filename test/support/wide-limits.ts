@@ -1,0 +1,71 @@
+// Real tests assert effect, undo and counted loss, which don't depend on the machine's speed.
+// The simulator tests the shipped limits, and prove:truth the accuracy.
+import { readFileSync, writeFileSync } from "node:fs";
+import { globSync } from "tinyglobby";
+import { type Document, isPair, isScalar, parseDocument, type Scalar, visit } from "yaml";
+import { parseDuration } from "../../src/util/duration.ts";
+
+/** For a probe in a test's own playbook. */
+export const WIDE_PROBE = "every: 250ms, deadline: 5s";
+
+/** Shorter durations are raised to these. A count such as `rpo: 0 writes` stays. */
+const MIN_DURATIONS: Readonly<Record<string, string>> = {
+  every: "250ms",
+  deadline: "5s",
+  rto: "5m",
+  rpo: "10m",
+  downFor: "5m",
+  within: "2m",
+  latency: "30s",
+  under: "30s",
+  p99: "30s",
+  below: "5s",
+  above: "8s",
+};
+
+const SHARES: Readonly<Record<string, string>> = {
+  availability: "50%",
+  failedRequests: "50%",
+  percentile: "50",
+};
+
+/** Rewrites the playbooks in a copy of the package. */
+export function widenPlaybooks(copy: string): void {
+  for (const file of globSync("playbooks/**/*.yaml", { cwd: copy, absolute: true })) {
+    writeFileSync(file, widenLimits(readFileSync(file, "utf8")));
+  }
+}
+
+/** A playbook with wide limits, probe intervals and deadlines. Its faults and layout stay. */
+export function widenLimits(text: string): string {
+  const document = parseDocument(text);
+  const edits = new Map<Scalar, string>();
+  visit(document, (_position, node) => {
+    if (!isPair(node)) return undefined;
+    const field = String(node.key);
+    if (field === "with" || field === "rise") return visit.SKIP;
+    const written = followParameter(document, node.value);
+    if (!isScalar(written)) return undefined;
+    const wide = widenValue(field, edits.get(written) ?? String(written.value));
+    if (wide !== undefined) edits.set(written, wide);
+    return undefined;
+  });
+  return [...edits]
+    .map(([{ range }, wide]) => ({ from: range?.[0] ?? 0, to: range?.[1] ?? 0, wide }))
+    .toSorted((a, b) => b.from - a.from)
+    .reduce((rest, { from, to, wide }) => rest.slice(0, from) + wide + rest.slice(to), text);
+}
+
+/** A limit that is a parameter is widened at its default, so that `--set` still works. */
+function followParameter(document: Document, value: unknown): unknown {
+  if (!isScalar(value)) return value;
+  const name = /^\$\{\{ parameters\.(\w+) \}\}$/.exec(String(value.value))?.[1];
+  return name === undefined ? value : document.getIn(["spec", "parameters", name, "default"], true);
+}
+
+function widenValue(field: string, value: string): string | undefined {
+  const min = MIN_DURATIONS[field];
+  if (min === undefined) return SHARES[field];
+  const ms = parseDuration(value);
+  return ms !== undefined && ms < (parseDuration(min) ?? 0) ? min : undefined;
+}
