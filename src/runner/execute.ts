@@ -33,6 +33,7 @@ import type { RunOptions } from "./run-options.ts";
 import { runStarted } from "./run-started.ts";
 import { openInbox } from "./runbook/inbox.ts";
 import { holdBetween, settleDown } from "./settle.ts";
+import { listCustomers } from "./sites/customers.ts";
 import { findEarlierSwitch } from "./sites/earlier.ts";
 import { watchSiteFaults } from "./sites/faults.ts";
 import { findLedgerParams } from "./sites/steps.ts";
@@ -162,7 +163,11 @@ export async function runPlaybook(request: RunOptions, userSignal: AbortSignal):
 }
 
 function siteSettings(options: RunOptions, runId: string): SiteSettings {
-  return { params: findLedgerParams(options.playbook), surroundings: resolveSurroundings(options, runId).own };
+  return {
+    params: findLedgerParams(options.playbook),
+    customers: listCustomers(options.playbook),
+    surroundings: resolveSurroundings(options, runId).own,
+  };
 }
 
 type Ended = Pick<RunResult, "outcome" | "exitCode" | "leftBroken" | "reasons">;

@@ -1,4 +1,5 @@
 // Switches that go wrong.
+import { execFileSync } from "node:child_process";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { needs } from "../support/needs.ts";
 import { PATIENTLY, useShop, whyNoSites } from "./support/lab.ts";
@@ -87,6 +88,26 @@ describe("two sites in trouble", needs(whyNoSites), () => {
     await expect.poll(isCut, PATIENTLY).toBe(false);
     expect(await listWriters()).toEqual(["standby"]);
     await expectEnd(["recover"], 0, '"standby" is the writer, and no standby was seen');
+  });
+
+  test("after kill -9 behind the fence, status and recover say broken until customers are served", async () => {
+    await cli.run(["run", ...playbook([FENCE, switchStep("kill -9 $PPID")])]);
+    await expectEnd(["recover"], 4, "STILL BROKEN: No site accepts writes");
+    await expectEnd(["status"], 4, /BROKEN NOW: .*fence of "primary". No site accepts writes/);
+    await sql("standby", "SELECT pg_promote()");
+    await expectEnd(["status", "kind:us", "--json"], 4, /"state":"broken".*Send the customers.*"broken":true/);
+    await expectEnd(["recover", "--target", "kind:eu"], 4, 'Send the customers to "standby"');
+    expect(cli.record().verdict).toMatch(/^Still broken: "standby" is the writer, but probe "customers" fails/);
+    execFileSync(moveTraffic, ["standby"]);
+    await expectEnd(["recover"], 0, '"standby" is the writer');
+    expect(cli.record().verdict).toContain('died during the switch away from "primary"');
+    await expectEnd(["status", "--json"], 0, '"broken":false');
+  });
+
+  test("a switch that ends without moving the customers is left broken", async () => {
+    await expectEnd(["run", ...playbook([FENCE, switchStep(`${promote("standby")}; false`)])], 4, 'Send the customers to "standby"');
+    execFileSync(moveTraffic, ["standby"]);
+    await expectEnd(["recover"], 0, '"standby" is the writer');
   });
 
   test("a standby that stops in the last second fails the run, and lost safeguards are named", async () => {

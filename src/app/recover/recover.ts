@@ -10,6 +10,7 @@ import type { TargetName } from "../../core/target/target-type.ts";
 import { type ActiveRun, isRunnerAlive, listActive } from "../../runner/state.ts";
 import type { Recovered } from "../../runner/undo/sweep.ts";
 import { targetText } from "../../targets/index.ts";
+import { withSites } from "../../targets/sites/type.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Language, type Message, say, type Text } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
@@ -78,7 +79,9 @@ async function recoverOpenRuns(io: Io, options: RecoverOptions, listener: Recove
   const { run: wanted, target: named, language } = options;
   const print = listener.onProgress;
   const isNamed = (target: string): boolean => named === null || target === targetText(named);
-  const all = listActive(io.home).filter(({ run, target }) => run.endsWith(wanted ?? "") && isNamed(targetText(target)));
+  // A sweep refuses a site that is still being switched, and names the run.
+  const namesOf = (target: TargetName): readonly string[] => (options.sweep === true ? [target] : withSites(target)).map(targetText);
+  const all = listActive(io.home).filter(({ run, target }) => run.endsWith(wanted ?? "") && namesOf(target).some(isNamed));
   if (wanted !== undefined && all.length === 0)
     throw createError("RUN_UNKNOWN", say`no open run "${wanted}"`, say`nothing is recorded as left broken by it; see: firedrill status`);
   const dead = all.filter((active) => !isRunnerAlive(io.home, active));

@@ -1,4 +1,5 @@
 import type { Io } from "../../app/io.ts";
+import { readSwitch } from "../../app/recover/read-switch.ts";
 import { findOpenRunbook, type OpenRunbook } from "../../app/runbook/participate.ts";
 import { describedClusters } from "../../app/target/described-clusters.ts";
 import { createTargetHost, isOutOfReach, openTarget } from "../../app/target/open-target.ts";
@@ -6,6 +7,7 @@ import { parseNamed } from "../../app/target/use-target.ts";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import type { KubeComponentView } from "../../core/kube/client.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { SITES_TYPE } from "../../core/sites/sites.ts";
 import { harmfulResidue, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ListedTarget, TargetName } from "../../core/target/target-type.ts";
 import type { ClusterView } from "../../core/target/view.ts";
@@ -16,6 +18,7 @@ import { findResidue, readCluster } from "../../runner/recheck.ts";
 import { type ActiveRun, isRunnerAlive, listActive, lockHolder } from "../../runner/state.ts";
 import { type Aftermath, assessDeadRun } from "../../runner/undo/dead-run.ts";
 import { requireType, targetText, targetTypes } from "../../targets/index.ts";
+import { withSites } from "../../targets/sites/type.ts";
 import { messageText, say } from "../../text/say.ts";
 import { deadline, wallNow } from "../../util/clock.ts";
 import { formatSize } from "../../util/size.ts";
@@ -107,8 +110,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       type === null ? undefined : await requireType({ ...wanted, type }).find?.(createTargetHost(io), wanted.name, io.interrupted);
     if (type !== null && found !== undefined) await addTarget(type, found);
   }
-  const open = listActive(io.home).filter((active) => isWanted(active.target));
-  const runs = open.map((active) => runStatus(io, active, open, targets));
+  const open = listActive(io.home).filter((active) => withSites(active.target).some(isWanted));
+  const runs = await Promise.all(open.map((active) => runStatus(io, active, open, targets)));
   // Faults are expected while a drill is running.
   const broken =
     runs.some(({ alive }) => !alive) ||
@@ -124,7 +127,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return targets.some(({ unreachable }) => unreachable === true) ? EXIT.inconclusive : EXIT.passed;
 }
 
-function runStatus(io: Io, active: ActiveRun, open: readonly ActiveRun[], targets: readonly TargetStatus[]): RunStatus {
+async function runStatus(io: Io, active: ActiveRun, open: readonly ActiveRun[], targets: readonly TargetStatus[]): Promise<RunStatus> {
   const { type, name, fingerprint } = active.target;
   const alive = isRunnerAlive(io.home, active);
   const listed = { run: active.run, playbook: active.playbook, target: name, type, pid: active.pid, alive };
@@ -133,7 +136,9 @@ function runStatus(io: Io, active: ActiveRun, open: readonly ActiveRun[], target
   const drill = open.find(({ isExercise, pid, target }) => isExercise !== true && pid === active.pid && target.fingerprint === fingerprint);
   const seen = targets.find((each) => each.type === type && each.name === name);
   const now = seen === undefined || seen.view === null ? null : { ...seen, view: seen.view };
-  return { ...listed, ...assessDeadRun(active.isExercise === true ? (drill ?? active) : active, now) };
+  using budget = deadline(say`looking at ${targetText(active.target)}`, INSPECT_TIMEOUT_MS, io.interrupted);
+  const writers = await readSwitch(io, active, budget.signal);
+  return { ...listed, ...assessDeadRun(active.isExercise === true ? (drill ?? active) : active, now, writers) };
 }
 
 async function readTargetStatus(io: Io, type: string, { name, about, throwAway, there, info }: ListedTarget): Promise<TargetStatus> {
@@ -211,7 +216,7 @@ function describeCleanUp(target: TargetStatus): string {
 function runLines(io: Io, unchecked: readonly string[], runs: readonly RunStatus[]): readonly string[] {
   const lines: string[] = [];
   for (const target of unchecked) {
-    const isQuiet = !runs.some((run) => targetText({ type: run.type, name: run.target }) === target);
+    const isQuiet = !runs.some((run) => withSites({ type: run.type, name: run.target }).map(targetText).includes(target));
     lines.push(
       `${paint(io, "bold", target)}  ${isQuiet ? "no open run on this machine; " : ""}look at the cluster: firedrill status ${target}`,
     );
@@ -226,7 +231,9 @@ function runLines(io: Io, unchecked: readonly string[], runs: readonly RunStatus
       // An exercise and its drill share a verdict, so print it once.
       if (verdict !== lastVerdict) lines.push(verdict);
       lastVerdict = verdict;
-      lines.push(`  the runner of ${where} died; ${next}: firedrill recover`);
+      // A switch has no undo, and stays open also when its runner ended in good order.
+      if (run.type === SITES_TYPE) lines.push(`  run ${where} is still open; check and close it: firedrill recover`);
+      else lines.push(`  the runner of ${where} died; ${next}: firedrill recover`);
     }
   }
   return lines;

@@ -1,6 +1,7 @@
 import type { Io } from "../../app/io.ts";
 import type { Display } from "../../app/progress.ts";
 import type { Recovery, RecoveryListener } from "../../app/recover/recover.ts";
+import { SITES_TYPE } from "../../core/sites/sites.ts";
 import { targetTypes } from "../../targets/index.ts";
 import { printLines } from "../../text/layout.ts";
 import { messageJson, say, type Text } from "../../text/say.ts";
@@ -32,7 +33,7 @@ export function recoveryPrinter(io: Io, { json = false, language }: Display, has
 function advise({ broken, unreached }: Recovery, hasSwept: boolean, print: (line: Text) => void): void {
   for (const target of broken) {
     print(say`The cluster is still broken. See what is wrong: firedrill status ${target}`);
-    if (!hasSwept)
+    if (!hasSwept && !target.startsWith(`${SITES_TYPE}:`))
       print(
         say`To repair what the journal does not know of, such as API servers that are down: firedrill recover --target ${target} --sweep`,
       );

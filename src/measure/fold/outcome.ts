@@ -305,6 +305,8 @@ function journalDamageReasons({ problem }: Closing): readonly Text[] {
 }
 
 function describeDeath(collected: Collected): Text {
+  const fenced = collected.steps.findLast(({ intent }) => intent?.siteEffect?.fence !== undefined)?.intent?.site;
+  if (fenced !== undefined) return say`the firedrill process died during the switch away from "${fenced}", whose fence has no undo`;
   if (collected.steps.some((step) => isOpen(step, collected))) return say`the firedrill process died during the drill`;
   const { steps, notes } = collected;
   const byTimer = steps.flatMap(({ intent }) => (intent === null ? [] : (undoneByTimerAt(notes, intent.name) ?? []))).toSorted();

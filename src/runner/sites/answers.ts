@@ -39,7 +39,7 @@ function answerKind({ type, params }: ProbeSpec): Answers["kind"] {
   return params["connection"] === "kept" || params["resolve"] === "once" ? "kept" : "new";
 }
 
-function findSite(sites: readonly SiteSpec[], answer: string): string | null {
+export function findSite(sites: readonly SiteSpec[], answer: string): string | null {
   const fits = (part: string, known: string): boolean => part === known || isInNetwork(part, known);
   const [only, second] = sites.filter(({ name, addresses }) =>
     answer.split(",").some((part) => [name, ...addresses].some((known) => fits(part, known))),

@@ -12,8 +12,9 @@ import { checkCapabilities } from "../guards/guards.ts";
 import { checkPermissions } from "../guards/permissions.ts";
 import { readCluster } from "../recheck.ts";
 import { type PlaybookContext, resolveSurroundings } from "../surroundings.ts";
+import { describeFailingArchive, mayDemote } from "./demotion.ts";
 import { findLedgerParams, otherSite, readSiteStep } from "./steps.ts";
-import { readSites } from "./writers.ts";
+import { readSites, type SiteState } from "./writers.ts";
 
 type Findings = readonly GuardFinding[];
 
@@ -89,6 +90,7 @@ export async function checkSwitch(context: PlaybookContext, signal: AbortSignal)
     ...(params === undefined ? [] : silent.map(({ site, why = "" }) => say`the database at "${site}" can't be reached: ${why}`)),
     ...(writers.length > 1 ? [say`both sites accept writes`] : []),
     ...(params !== undefined && writers.length + silent.length === 0 ? [say`no site accepts writes`] : []),
+    ...findFailingArchives(playbook, registry, found),
     ...findUnsafeSteps(playbook, registry, writers.length === 1 ? writers[0] : undefined),
   ];
   if (problems.length > 0) return problems.map(refusal);
@@ -97,6 +99,14 @@ export async function checkSwitch(context: PlaybookContext, signal: AbortSignal)
     ok: true,
     ...recordField("detail", say`"${site}" is the writer, and each promotion follows a fence`),
   }));
+}
+
+function findFailingArchives({ method }: Playbook, registry: Registry, found: readonly SiteState[]): readonly Message[] {
+  const steps = method.flatMap((step) => readSiteStep(step, registry) ?? []);
+  const demoted = new Set(steps.filter(({ fence }) => fence !== undefined && mayDemote(fence)).map(({ site }) => site));
+  return found.flatMap(({ site, unarchivedWal }) =>
+    unarchivedWal !== undefined && demoted.has(site) ? [describeFailingArchive(site, unarchivedWal)] : [],
+  );
 }
 
 /** Without `firstWriter`, either site may be the one that writes. */

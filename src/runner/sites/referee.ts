@@ -20,7 +20,7 @@ import type { Live } from "../live.ts";
 import { neededProbes } from "../settle.ts";
 import { logAnswers } from "./answers.ts";
 import { otherSite, readSiteStep, type SiteStep } from "./steps.ts";
-import { isFenceInPlace, type SiteAccess } from "./writers.ts";
+import { isFenceInPlace, type SiteAccess, whyNotFence } from "./writers.ts";
 
 /** Silence that shows a cut or a fence to work. At least three samples long. */
 const QUIET_MS = 2000;
@@ -167,7 +167,8 @@ export function createReferee(options: RefereeOptions): Referee {
     admit: async (step, signal) => {
       askedMs = journal.nowMs();
       const own = readSiteStep(step, registry);
-      const obstacle = own && (await findObstacle(own, signal));
+      const obstacle =
+        own && ((await findObstacle(own, signal)) ?? (own.fence ? await whyNotFence(options, own.site, own.fence, signal) : null));
       if (obstacle !== null) throw new RunAborted("guard", say`"${step.name}" was not begun: ${obstacle}`);
       // Rows that come by an archive take longer to show than the cut's proof waits.
       for (const site of lostSites())

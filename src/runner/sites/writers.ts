@@ -13,16 +13,23 @@ import { sleep } from "../../util/clock.ts";
 import { shellWords } from "../../util/shell-words.ts";
 import { appendIfPossible } from "../acts.ts";
 import type { Adapters } from "../adapters.ts";
+import { type Customers, findUnserved, wereCustomersElsewhere } from "./customers.ts";
+import { describeFailingArchive, describeStuckDemotion, isDemotion, mayDemote } from "./demotion.ts";
+import { isSwitchUnfinished, lastFencedSite, listFences, sinceLastFence } from "./progress.ts";
 
 const CHECK_MS = 30_000;
 /** A fence or a promotion may have restarted a database. */
 const READS = { count: 10, everyMs: 2000 };
+/** An operator carries out a fence some time after its command has returned. */
+const LATE_FENCE_MS = 15_000;
 const NEVER = new AbortController().signal;
 
 /** Kept with an open run, so that `recover` needs no playbook. */
 export interface SiteSettings {
   readonly params: SiteLedgerParams | undefined;
   readonly surroundings: Surroundings;
+  /** Absent in runs of 0.4.0, and on another machine. */
+  readonly customers?: Customers | undefined;
 }
 
 export interface SiteAccess extends SiteSettings {
@@ -37,6 +44,8 @@ export interface SiteState {
   readonly state: "writable" | "readOnly" | "fenced" | "unknown";
   readonly why?: Text;
   readonly unlogged?: readonly string[];
+  /** The WAL file that CloudNativePG keeps failing to archive. */
+  readonly unarchivedWal?: string;
 }
 
 export async function isFenceInPlace(target: Target, { check }: Fence, surroundings: Surroundings, signal: AbortSignal): Promise<boolean> {
@@ -47,11 +56,13 @@ export async function readSites(
   access: SiteAccess,
   fences: ReadonlyMap<string, Fence>,
   signal: AbortSignal,
+  only?: string,
 ): Promise<readonly SiteState[]> {
   const { params, surroundings, env } = access;
   const { readDatabase } = await import("../../probes/sites/databases.ts");
+  const wanted = [...(access.target.sites?.targets ?? [])].filter(([site]) => site === (only ?? site));
   return await Promise.all(
-    [...(access.target.sites?.targets ?? [])].map(async ([site, target]): Promise<SiteState> => {
+    wanted.map(async ([site, target]): Promise<SiteState> => {
       const read =
         params &&
         (await readDatabase({ params, env, folder: surroundings.folder, open: access.adapters?.openSitePool }, site, target, signal));
@@ -63,15 +74,13 @@ export async function readSites(
   );
 }
 
-/** The last fence of each site, the newest last. */
-function listFences(events: readonly RunEvent[]): ReadonlyMap<string, Fence> {
-  const fences = new Map<string, Fence>();
-  for (const { type, data } of events) {
-    if (type !== "step.intent" || data.site === undefined || data.siteEffect?.fence === undefined) continue;
-    fences.delete(data.site);
-    fences.set(data.site, data.siteEffect.fence);
-  }
-  return fences;
+/** Null if the fence may begin. The archive can have failed since the plan. */
+export async function whyNotFence(access: SiteAccess, site: string, fence: Fence, signal: AbortSignal): Promise<Message | null> {
+  if (access.params === undefined || !mayDemote(fence)) return null;
+  const own = (await readSites(access, new Map(), signal, site))[0];
+  if (own?.unarchivedWal !== undefined) return describeFailingArchive(site, own.unarchivedWal);
+  // Any other fence has to work on a database that is down.
+  return own?.state === "unknown" && isDemotion(fence) ? say`the database at "${site}" can't be reached: ${own.why ?? ""}` : null;
 }
 
 async function readPatiently(access: SiteAccess, fences: ReadonlyMap<string, Fence>): Promise<readonly SiteState[]> {
@@ -89,8 +98,7 @@ export async function whyKeepCut(access: SiteAccess, journal: Journal, { site = 
   const fences = listFences(events);
   const found = await readPatiently(access, fences);
   if (found.some(({ state }) => state === "readOnly" || state === "fenced")) return null;
-  const fencedAt = events.findLastIndex(({ type, data }) => type === "step.intent" && data.siteEffect?.fence !== undefined);
-  const mayBePromoted = fencedAt !== -1 && events.slice(fencedAt).some(({ type }) => type === "step.started");
+  const mayBePromoted = sinceLastFence(events).some(({ type }) => type === "step.started");
   if (!mayBePromoted && found.some(({ state }) => state !== "writable")) return null;
   return say`"${site}" stays cut off, because reconnecting it could make two writers`;
 }
@@ -98,19 +106,76 @@ export async function whyKeepCut(access: SiteAccess, journal: Journal, { site = 
 export interface Writers {
   readonly writer: string | null;
   readonly isSafe: boolean;
+  /** Not safe for want of evidence, rather than seen to be broken. */
+  readonly isUnsure?: true;
   readonly text: Message;
 }
 
 /** Journals who writes now, and what remains to do. Null if the run has changed neither. */
 export async function checkWriters(access: SiteAccess, journal: Journal): Promise<Writers | null> {
   const { events } = readJournal(journal.file);
-  const fences = listFences(events);
-  if (fences.size === 0 && (access.params === undefined || !events.some(({ type }) => type === "step.started"))) return null;
+  if (!hasBegun(access, events)) return null;
+  let states = await readPatiently(access, listFences(events));
+  const isOldWriting = states.some(({ site, state }) => site === lastFencedSite(events) && state === "writable");
+  if (isOldWriting && !sinceLastFence(events).some(({ type }) => type === "effect.checked")) {
+    await sleep(LATE_FENCE_MS, NEVER);
+    states = await readPatiently(access, listFences(events));
+  }
+  const found = await judgeSwitch(access, events, states, NEVER);
+  const { writer, isSafe, text } = found;
+  appendIfPossible(journal, { type: "site.checked", data: { writer, isSafe, ...recordField("text", text) } });
+  return found;
+}
+
+/** The same for `status`, which journals nothing, and sends no request that is meant to change anything. */
+export async function peekWriters(access: SiteAccess, events: readonly RunEvent[], signal: AbortSignal): Promise<Writers | null> {
+  if (!hasBegun(access, events)) return null;
+  const customers = access.customers && {
+    ...access.customers,
+    probes: access.customers.probes.filter(({ params: { method = "GET" } }) => method === "GET" || method === "HEAD"),
+  };
+  return await judgeSwitch({ ...access, customers }, events, await readSites(access, listFences(events), signal), signal);
+}
+
+function hasBegun({ params }: SiteAccess, events: readonly RunEvent[]): boolean {
+  return listFences(events).size > 0 || (params !== undefined && events.some(({ type }) => type === "step.started"));
+}
+
+/** One writer is not enough while the customers still go to the other site. */
+async function judgeSwitch(
+  access: SiteAccess,
+  events: readonly RunEvent[],
+  found: readonly SiteState[],
+  signal: AbortSignal,
+): Promise<Writers> {
   const roles = new Map(events.flatMap(({ type, data }) => (type === "site.seen" ? [[data.site, data.role] as const] : [])));
   const standby = [...roles].find(([, role]) => role === "standby")?.[0];
-  const found = judgeWriters(await readPatiently(access, fences), fences, standby, access.params !== undefined);
-  appendIfPossible(journal, { type: "site.checked", data: { ...found, ...recordField("text", found.text) } });
-  return found;
+  const writers = judgeWriters(found, listFences(events), standby, access.params !== undefined);
+  if (!writers.isSafe || !isSwitchUnfinished(events)) return writers;
+
+  const { writer } = writers;
+  const fenced = lastFencedSite(events) ?? "";
+  const run = events[0]?.type === "run.started" ? events[0].data.run : "";
+  const unsure = (text: Message): Writers => ({ writer, isSafe: false, isUnsure: true, text });
+  if (writer === null)
+    return unsure(
+      say`"${fenced}" is fenced, the switch did not finish, and Firedrill can't tell whether any site writes. Make sure that one does and has the customers, then run "firedrill recover --forget ${run}".`,
+    );
+  if (access.customers === undefined) {
+    if (!wereCustomersElsewhere(events, writer)) return writers;
+    return unsure(
+      say`"${writer}" is the writer, but customers were last seen elsewhere, and this run kept no request to check that with. Send them to "${writer}", then run "firedrill recover --forget ${run}".`,
+    );
+  }
+  const unserved = await findUnserved(access, access.customers, writer === fenced ? undefined : fenced, signal);
+  if (unserved === null) return writers;
+  const { probe, why, wasTried } = unserved;
+  if (!wasTried)
+    return unsure(
+      say`"${writer}" is the writer, but probe "${probe}" could not be tried: ${why}. Correct that, then run "firedrill recover".`,
+    );
+  const text = say`"${writer}" is the writer, but probe "${probe}" fails: ${why}. Send the customers to "${writer}", then run "firedrill recover".`;
+  return { writer, isSafe: false, text };
 }
 
 export function judgeWriters(
@@ -120,6 +185,7 @@ export function judgeWriters(
   hasLedger: boolean,
 ): Writers {
   const unsafe = (text: Message): Writers => ({ writer: null, isSafe: false, text });
+  const unsure = (text: Message): Writers => ({ ...unsafe(text), isUnsure: true });
   const [old = "", fence] = [...fences].at(-1) ?? [];
   const lift = shellWords(fence?.lift ?? []);
   const other = (site: string): string => found.find((each) => each.site !== site)?.site ?? "";
@@ -130,10 +196,12 @@ export function judgeWriters(
           isSafe: true,
           text: say`"${old}" stays fenced. Without a site-ledger, Firedrill can't tell whether "${other(old)}" writes.`,
         }
-      : unsafe(say`The fence of "${old}" is not in place, and both sites may write. Check that, then run "firedrill recover".`);
+      : unsure(say`The fence of "${old}" is not in place, and both sites may write. Check that, then run "firedrill recover".`);
   const silent = found.find(({ state }) => state === "unknown");
+  const isOldDown = found.every(({ site, state }) => (site === old ? state === "unknown" || state === "fenced" : state === "readOnly"));
+  if (isOldDown && fence !== undefined && isDemotion(fence)) return unsafe(describeStuckDemotion(old, other(old), lift));
   if (silent !== undefined)
-    return unsafe(
+    return unsure(
       say`Firedrill can't tell whether "${silent.site}" writes: ${silent.why ?? ""}. Reach or fence it, then run "firedrill recover".`,
     );
   const [writer, second] = found.filter(({ state }) => state === "writable").map(({ site }) => site);

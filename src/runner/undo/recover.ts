@@ -22,6 +22,7 @@ import { type ActContext, appendIfPossible, performOpsWithRetries } from "../act
 import { createAnnouncer } from "../announce.ts";
 import { takeOver } from "../claim.ts";
 import { ownLeftovers, probingPodLeftovers } from "../finish.ts";
+import { lastFencedSite } from "../sites/progress.ts";
 import { checkWriters, whyKeepCut } from "../sites/writers.ts";
 import { type ActiveRun, closeActive, lockCluster, lockTarget, thisProcess } from "../state.ts";
 import { exactIntent, undoByHand } from "./exact-undo.ts";
@@ -36,9 +37,11 @@ export function describePending(run: ActiveRun): readonly Message[] {
   if (run.isExercise === true) return [say`release the cluster that the exercise held`];
   const events = existsSync(run.journal) ? readJournal(run.journal).events : [];
   if (findRunStarted(events) === null) return [say`search the target for leftovers (there is no journal to follow)`];
+  const fenced = lastFencedSite(events);
   return [
     ...openIntents(events).map((intent): Message => say`undo "${intent.name}" (${drillText(intent)})`),
     ...uncleanedIntents(events).map(({ name }): Message => say`clean up after "${name}"`),
+    ...(fenced === undefined ? [] : [say`check who writes and serves the customers since the fence of "${fenced}"`]),
   ];
 }
 

@@ -17,6 +17,11 @@ export function parseSites(text: string): readonly (TargetName & { readonly site
   return sites.toSorted((a, b) => compareText(a.site, b.site));
 }
 
+/** A run on two sites is also a run on each of them. */
+export function withSites(target: TargetName): readonly TargetName[] {
+  return target.type === SITES_TYPE ? [target, ...parseSites(target.name)] : [target];
+}
+
 export function createSitesType(requireType: (name: TargetName) => TargetType): TargetType {
   return {
     type: SITES_TYPE,

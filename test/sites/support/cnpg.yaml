@@ -12,6 +12,7 @@ spec:
   imageName: firedrill-cnpg:15
   storage: { size: 1Gi, storageClass: orders }
   resources: { requests: { cpu: 100m } }
+  env: [{ name: AWS_EC2_METADATA_DISABLED, value: "true" }]
   smartShutdownTimeout: 1
   postgresql: { pg_hba: [host replication app all scram-sha-256] }
   bootstrap:

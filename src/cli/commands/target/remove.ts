@@ -7,6 +7,7 @@ import { listActive } from "../../../runner/state.ts";
 import { targetText } from "../../../targets/index.ts";
 import { readConfig, unknownProfile } from "../../../targets/profile/profile.ts";
 import { describedTargets } from "../../../targets/profile/standalone.ts";
+import { withSites } from "../../../targets/sites/type.ts";
 import { say } from "../../../text/say.ts";
 import { type CommandHelp, parseOptions } from "../../command.ts";
 import { expectPositionals } from "../../parse-flags.ts";
@@ -34,7 +35,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const described = describedTargets(config).find((each) => each.name === name);
   if (config === null || described === undefined) throw unknownProfile(name, config, []);
   const target = targetText(described);
-  const open = listActive(io.home).find((active) => targetText(active.target) === target);
+  const open = listActive(io.home).find((active) => withSites(active.target).map(targetText).includes(target));
   if (open !== undefined) {
     throw createError(
       "LOCKED",
