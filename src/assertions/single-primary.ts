@@ -11,8 +11,20 @@ import { withKube } from "./kube-read.ts";
 
 const EVERY_MS = 1000;
 
-/** `unasked`: pods that gave no answer while another one was primary. */
-type Watched = { looks: number; together: string[]; togetherMs: number; unasked: string[] };
+type Watched = {
+  /** Polls that a pod answered. */
+  looks: number;
+  /** Polls that none did. */
+  missed: number;
+  /** The pods could not be listed twice in a row, which is long enough to hide a split brain. */
+  wasBlind: boolean;
+  together: string[];
+  togetherMs: number;
+  /** Pods that gave no answer while another one was primary. */
+  unasked: string[];
+};
+
+const UNWATCHED: Watched = { looks: 0, missed: 0, wasBlind: false, together: [], togetherMs: 0, unasked: [] };
 
 /** Pure. Pods answer at slightly different moments, so they only count as simultaneous primaries if two consecutive polls agree. */
 function together(before: readonly string[], now: readonly string[]): readonly string[] {
@@ -24,19 +36,27 @@ export const singlePrimary = defineAssertion({
   id: "single-primary",
   title: "The database never had two primaries",
   summary:
-    "Asks each PostgreSQL pod for its role once a second, from the start of the run. Two primaries at once are a split brain, and fail the run. A pod whose kubelet is out of reach can't be asked. Belongs into after.expect.",
+    "Asks each PostgreSQL pod for its role once a second, from the start of the run. Two primaries at once are a split brain, and fail the run. A pod whose kubelet is out of reach can't be asked. If the pods can't be listed twice in a row, the run is inconclusive. Belongs into after.expect.",
   needs: ["kube"],
   params: z.strictObject(databasePods),
   permissions: ({ namespace }) => execPermissions(namespace),
   follow: async ({ target: { kube } }, params) => {
-    const watched: Watched = { looks: 0, together: [], togetherMs: 0, unasked: [] };
+    const watched: Watched = { ...UNWATCHED };
     const ending = new AbortController();
     const { signal } = ending;
     const loop = async (): Promise<void> => {
       let before = { primaries: [] as readonly string[], atMs: 0 };
+      let failedListings = 0;
       if (kube === null) return;
       for (; !signal.aborted; await sleep(EVERY_MS, signal)) {
-        const servers = await queryServers(kube, await listDatabasePods(kube, params, signal).catch(() => []), params.container, signal);
+        const pods = await listDatabasePods(kube, params, signal).catch(() => null);
+        failedListings = pods === null ? failedListings + 1 : 0;
+        watched.wasBlind ||= failedListings > 1;
+        const servers = await queryServers(kube, pods ?? [], params.container, signal);
+        if (servers.every(({ role }) => role === "silent")) {
+          watched.missed += 1;
+          continue;
+        }
         const now = { primaries: primaryNames(servers), atMs: monoMs() };
         const split = together(before.primaries, now.primaries);
         const silent = now.primaries.length === 0 ? [] : servers.filter(({ role }) => role === "silent").map(({ name }) => name);
@@ -58,7 +78,7 @@ export const singlePrimary = defineAssertion({
   },
   check: (context, params) =>
     withKube(context, async (kube) => {
-      const watched = (context.followed ?? { looks: 0, together: [], togetherMs: 0, unasked: [] }) as Watched;
+      const watched = (context.followed ?? UNWATCHED) as Watched;
       if (watched.together.length > 0) {
         const split = say`split brain: ${abbreviateList(watched.together)} were both primary for at least ${formatDuration(watched.togetherMs)}`;
         return { ok: false, certain: true, evidence: watched, ...recordField("observed", split) };
@@ -71,6 +91,11 @@ export const singlePrimary = defineAssertion({
         return { ok: false, ...recordField("observed", why === undefined ? count : say`${count}: ${why}`) };
       }
       const one = say`${abbreviateList(primaries)} is the only primary`;
+      if (watched.wasBlind || (watched.looks === 0 && watched.missed > 0)) {
+        const polls = watched.looks + watched.missed;
+        const blind = say`${one}, but ${watched.missed} of ${polls} earlier checks reached no pod, so a split brain may have gone unseen`;
+        return { ok: false, unclear: true, certain: true, evidence: watched, ...recordField("observed", blind) };
+      }
       const never = watched.looks === 0 ? one : say`${one}, and none of ${watched.looks} earlier looks saw two`;
       const seen =
         watched.unasked.length === 0 ? never : say`${never}; at times there was no answer from ${abbreviateList(watched.unasked)}`;
