@@ -13,7 +13,7 @@ import { messageText } from "../src/text/say.ts";
 import { pod } from "./support/fake-components.ts";
 import { memoryTarget } from "./support/memory-target.ts";
 import { printedRun } from "./support/printed-run.ts";
-import { crashRun, intent, RTO_5S, row, runStarted } from "./support/synthetic-run.ts";
+import { crashRun, intent, OLDEST_RULES, RTO_5S, row } from "./support/synthetic-run.ts";
 
 const { signal } = new AbortController();
 const registry = { drills, assertions, probes };
@@ -96,7 +96,7 @@ function fold(reach: Reach, judgedBy = ["shop"], hasRule = true, promise = RTO_5
   ];
   const events = crashRun({
     rows: rows.map((each) => ({ row: each, behave: () => 2 })),
-    started: { objectives: [objective], rules: { ...runStarted().rules, ...(hasRule && { watchedPodsHit: true }) } },
+    started: { objectives: [objective], rules: { ...OLDEST_RULES, ...(hasRule && { watchedPodsHit: true }) } },
     more: [[9996, { type: "step.intent", data: intent("s1", "Kill the leader", { reach }) }]],
   });
   // The fixture's crash loses redundancy, and these faults don't.

@@ -9,10 +9,10 @@ import {
   FAILED,
   heldRequests,
   intent,
+  OLDEST_RULES,
   RPO_0,
   RTO_5S,
   row,
-  runStarted,
   SENTINEL_OK,
 } from "../../test/support/synthetic-run.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
@@ -31,14 +31,13 @@ test("an availability objective needs enough requests to tolerate one failure", 
 
 test("too few requests are inconclusive; a stored run keeps its outcome and gets a caveat", () => {
   const rows = [{ row: row({ everyMs: 1000 }), behave: () => 2 }];
-  const rules = { ...runStarted().rules, enoughRequests: true } as const;
   const why = ["30", "etcd-write", "99 %", "at least 100"];
-  expect(fold({ rows, started: { rules, objectives: [share(0.99)] } }).verdict).toEqual(mentions("Inconclusive", ...why));
-  expect(fold({ rows, started: { objectives: [share(0.99)] } })).toMatchObject({
+  expect(fold({ rows, started: { objectives: [share(0.99)] } }).verdict).toEqual(mentions("Inconclusive", ...why));
+  expect(fold({ rows, started: { rules: OLDEST_RULES, objectives: [share(0.99)] } })).toMatchObject({
     outcome: "passed",
     verdict: mentions(...why),
   });
-  expect(fold({ rows, started: { rules, objectives: [share(0.95)] } }).outcome).toBe("passed");
+  expect(fold({ rows, started: { objectives: [share(0.95)] } }).outcome).toBe("passed");
 });
 
 function twoFaults(breaks: readonly Op[], firstLimitMs: number): CrashOptions {

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { mentions } from "../../test/support/message-values.ts";
 import { printedRun } from "../../test/support/printed-run.ts";
-import { crashRun, intent, RPO_0, row, runStarted, SENTINEL_OK } from "../../test/support/synthetic-run.ts";
+import { crashRun, intent, OLDEST_RULES, RPO_0, row, runStarted, SENTINEL_OK } from "../../test/support/synthetic-run.ts";
 import type { LedgerCheck } from "../core/data/data-ledger.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Op } from "../core/operations/index.ts";
@@ -22,7 +22,7 @@ const RESTORE: Op = {
   bumpRevision: 0,
   markCompacted: false,
 };
-const RULES = { ...runStarted().rules, lossBounds: true } as const;
+const RULES = { ...OLDEST_RULES, lossBounds: true } as const;
 
 function backupDate(by: BackupDate["by"], beforeRunMs: number): { readonly dated: BackupDate } {
   return { dated: { by, at: new Date(STARTED_MS - beforeRunMs).toISOString() } };
@@ -93,8 +93,11 @@ test("a ledger that lost its first row can't meet a limit", () => {
 });
 
 test("stored runs keep their outcome, with a caveat", () => {
-  const sentinel = printedRun(crashRun({ started: { objectives: [{ ...RPO_0, promise: MINUTE }] }, data: ALL_LOST }), INTACT);
-  for (const record of [sentinel, withLedger("2-11", runStarted().rules)])
+  const sentinel = printedRun(
+    crashRun({ started: { objectives: [{ ...RPO_0, promise: MINUTE }], rules: OLDEST_RULES }, data: ALL_LOST }),
+    INTACT,
+  );
+  for (const record of [sentinel, withLedger("2-11", OLDEST_RULES)])
     expect(record).toMatchObject({ outcome: "passed", verdict: mentions("first test write", "lost") });
-  expect(withLedger("21-30", runStarted().rules).verdict).not.toContain("first test write");
+  expect(withLedger("21-30", OLDEST_RULES).verdict).not.toContain("first test write");
 });

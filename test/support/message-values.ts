@@ -37,3 +37,8 @@ export function reports(...parts: readonly string[]): unknown {
 export function errorWith(code: ErrorCode, ...parts: readonly string[]): Error {
   return expect.objectContaining({ code, message: mentions(...parts) }) as Error;
 }
+
+/** Matches a list with exactly one text for each part, in order. */
+export function saying(...parts: readonly string[]): unknown[] {
+  return parts.map((part) => expect.stringContaining(part));
+}

@@ -71,6 +71,18 @@ export const SENTINEL_OK: SentinelCheck = {
   hashesAgree: true,
 };
 
+/** The rules of 0.1.0, by which its stored runs are still judged. */
+export const OLDEST_RULES: RunStarted["rules"] = { recoveredForMs: 5000, recoverWithinMs: 120_000, soakMs: 5000 };
+
+export const CURRENT_RULES: Required<RunStarted["rules"]> = {
+  ...OLDEST_RULES,
+  enoughRequests: true,
+  requestTime: true,
+  watchedPodsHit: true,
+  lossBounds: true,
+  partialOutages: true,
+};
+
 export function runStarted(over: Partial<RunStarted> = {}): RunStarted {
   return {
     run: "20260101T000000Z-etcd-leader-crash-abc123",
@@ -94,7 +106,7 @@ export function runStarted(over: Partial<RunStarted> = {}): RunStarted {
     repeat: null,
     monoAnchorMs: 0,
     ledgerHead: "0".repeat(64),
-    rules: { recoveredForMs: 5000, recoverWithinMs: 120_000, soakMs: 5000 },
+    rules: CURRENT_RULES,
     ...over,
   };
 }
@@ -119,7 +131,7 @@ export function intent(step: string, name: string, over: Partial<StepIntent> = {
   };
 }
 
-type Timed = readonly [atMs: number, body: EventBody];
+export type Timed = readonly [atMs: number, body: EventBody];
 
 /** Events with sequence numbers and times, in order of time; `seal` adds `run.finished` and the seal. */
 export function journal(bodies: readonly Timed[], seal = true): readonly RunEvent[] {

@@ -114,3 +114,20 @@ test.each<[Partial<BackupInspection>, Partial<BackupDemands>, string]>([
 ])("the headline includes the backup's age (%#)", (facts, demands, expected) =>
   expect(messageText(backupHeadline(judge(facts, demands)))).toBe(expected),
 );
+
+test("a named backup needs no age, but all other evidence", () => {
+  expect(outcome({ picked: "named", findings: [] })).toBe("right unknown, whole unknown");
+});
+
+test("a warning beside a yes is a yes", () => {
+  expect(judge({ findings: [finding("right", "warning", "x"), finding("right", "yes", "x")] }).answers[0]?.answer).toBe("yes");
+});
+
+test.each([
+  ["etcd", ["opens"]],
+  ["k3s", ["opens"]],
+  ["dump", []],
+] as const)("for %s, a kit would answer %j", (kind, questions) => {
+  const findings = judge({ kind, findings: [] }).answers.flatMap((each) => each.findings);
+  expect(findings.filter(({ cure }) => cure?.includes("--kit")).map(({ question }) => question)).toEqual(questions);
+});

@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
+import { act, at, objective, otherFault, rto } from "../../../test/support/judged-run.ts";
 import { printedRun } from "../../../test/support/printed-run.ts";
 import { runbookRecord as fold, NET_FIRED, type RunbookOptions, runbookRun } from "../../../test/support/runbook-run.ts";
 import { crashRun, down, RPO_0, SENTINEL_OK } from "../../../test/support/synthetic-run.ts";
+import { type ObjectiveSpec } from "../../core/objective.ts";
 import { judge } from "../fold/fold.ts";
 
 const INTACT = { head: "h".repeat(64), problem: null };
@@ -62,4 +64,71 @@ test("noticing counts from the fault, and the repair is the runbook's", () => {
 
 test("other runs gain no fields", () => {
   expect(JSON.stringify(printedRun(crashRun(), INTACT))).not.toMatch(/runbook|remarks/);
+});
+
+const FEW_FAILURES = objective({ kind: "failed-requests", limit: 1000 });
+const REDUNDANT = objective({ kind: "rto", of: "redundancyRestored", limitMs: 60_000 });
+const EARLY = { ...NET_FIRED, behave: down(10_000, 18_000) };
+const UNDO_AT_17 = act(17_000, { op: "member.start", member: "m2" }, { phase: "undo" });
+
+// The net fires at 24 s, and the undo starts at 25 s.
+test.each<[string, ObjectiveSpec, RunbookOptions, string]>([
+  ["an outage that the net ended", FEW_FAILURES, NET_FIRED, "inconclusive"],
+  ["an outage that ended before the net", FEW_FAILURES, EARLY, "met"],
+  ["no outage", rto(60_000), { ...NET_FIRED, behave: () => 2 }, "met"],
+  ["an outage that never ended", FEW_FAILURES, { ...NET_FIRED, behave: down(30_000, 99_000) }, "inconclusive"],
+  ["a miss", rto(1000), NET_FIRED, "missed"],
+  ["redundancy that the net restored", REDUNDANT, EARLY, "inconclusive"],
+  ["redundancy without the net", REDUNDANT, {}, "met"],
+  ["requests that count from an earlier fault", FEW_FAILURES, { ...NET_FIRED, more: otherFault(1000) }, "inconclusive"],
+  [
+    "requests of the earlier fault alone",
+    objective({ kind: "availability", atLeast: 0.9 }, { step: "Other" }),
+    { ...NET_FIRED, more: otherFault(1000) },
+    "met",
+  ],
+  ["the RTO of the earlier fault", rto(60_000), { ...NET_FIRED, more: otherFault(1000) }, "met"],
+  ["a stop after the repair", rto(60_000, { step: "s1" }), { ended: null, more: otherFault(1000) }, "met"],
+  ["a stop whose undo came first", rto(60_000), { ended: null, more: [UNDO_AT_17] }, "inconclusive"],
+  ["a death after which the timer came first", rto(60_000), { ended: null, runbook: { netAtMs: 18_002 } }, "inconclusive"],
+])("credit for %s", (_name, spec, options, verdict) => {
+  expect(fold({ ...options, started: { objectives: [spec] } }).objectives).toMatchObject([{ verdict }]);
+});
+
+test("a failed runbook fails the run even if a timer lapsed", () => {
+  expect(fold({ ...NET_FIRED, more: [at(25_000, "deadman.lapsed", { step: "s1" })] }).outcome).toBe("failed");
+});
+
+test("only health that lasts until the end dates the repair", () => {
+  const health = (atMs: number, isHealthy: boolean) => at(atMs, "runbook.health", { step: "s2", isServing: true, isHealthy, because: "" });
+  const repairMs = (options: RunbookOptions) => fold(options).runbooks?.[0]?.repairMs;
+  expect(repairMs({ more: [health(15_000, true), health(16_000, false)] })).toBe(7000);
+  expect(repairMs({ more: [health(22_000, false)] })).toBeNull();
+  expect(repairMs({ more: [health(12_000, true)] })).toBeNull();
+  expect(repairMs({ ...NET_FIRED, more: [health(22_000, true)] })).toBeNull();
+});
+
+test("blocks belong to their stage, and an unanswered stage has no time", () => {
+  const block = { line: 12, on: "m2", tookMs: 5, exitCode: 0 };
+  const more = [at(23_500, "runbook.asked", { step: "s2", stage: 4 }), at(23_600, "runbook.ran", { step: "s2", stage: 4, ...block })];
+  const [runbook] = fold({ ended: null, more: [...more, ...otherFault(1000)] }).runbooks ?? [];
+  expect(runbook).toMatchObject({ netFired: false, faultAtMs: 10_000, endedAtMs: null, returned: { stage: 2 } });
+  expect(runbook?.stages.slice(-2)).toMatchObject([{ blocks: [] }, { tookMs: null, blocks: [block] }]);
+});
+
+test("an untested runbook gets no credit for the service's return", () => {
+  expect(fold({ ended: { result: "untested" } }).runbooks).toMatchObject([{ returned: null, endedAtMs: 24_000 }]);
+});
+
+test("one runbook's result doesn't count for another that never ran", () => {
+  const second = at(30_000, "step.started", { step: "s3", name: "Second", kind: "runbook", drill: null });
+  expect(fold({ more: [second] }).outcome).toBe("inconclusive");
+});
+
+test.each<[RunbookOptions, string]>([
+  [{ ended: null }, "did not finish"],
+  [{ ended: { result: "untested" } }, "was not tested"],
+])("a runbook without a result is inconclusive by itself, and is named beside a failure: %j", (options, why) => {
+  expect(fold({ ...options, started: { objectives: [] } }).outcome).toBe("inconclusive");
+  expect(fold({ ...options, started: { objectives: [rto(1)] } }).verdict).toContain(why);
 });
