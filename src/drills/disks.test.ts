@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { bound, planStep } from "../../test/support/drill-steps.ts";
+import { bound, perform, planStep } from "../../test/support/drill-steps.ts";
 import { contextFor, type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
 import { loadRegistry } from "../app/registry.ts";
 import { diskReader } from "../operations/disk/reader.ts";
@@ -112,4 +112,18 @@ test.each([
   expect(parsed).toMatchObject({
     problems: expect.arrayContaining([expect.objectContaining({ message: expect.stringContaining(message) })]),
   });
+});
+
+test.each([
+  ["production", 3, [], "planned"],
+  ["production", 3, ["m3"], "needs two healthy others"],
+  ["staging", 2, [], "needs two healthy others"],
+  ["disposable", 2, [], "planned"],
+] as const)("a full disk in %s, with %i members and %j down: %s", async (environment, members, down, result) => {
+  const target = memoryTarget({ environment, members });
+  await perform(
+    target,
+    down.map((member) => ({ op: "member.stop", member, how: "kill" })),
+  );
+  expect(await planStep(target, "disk-full", { member: "m2" }).then(() => "planned", String)).toContain(result);
 });

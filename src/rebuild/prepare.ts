@@ -118,9 +118,7 @@ export async function prepareCopy(
   };
   const site = (await openNodes(op, stock, place, signal)) as Site;
   await requireRelease(site, distribution, signal);
-  await claimSite(site, op.tag, stock, signal);
-  await sealSite(site, stock.mirror, signal);
-  const standIns = await stockSite(site, stock, signal);
+  const standIns = await sealAndStock(site, op.tag, stock, signal);
   const staticPods = original.staticPods.filter((pod) => getString(pod, "metadata", "labels", "tier") !== "control-plane");
   const leftOut = op.wholeKit ? [] : [...new Set(distribution.blueprint.leftOut)];
   const differences = [
@@ -130,6 +128,13 @@ export async function prepareCopy(
       say`these static pods were not checked: ${abbreviateList(staticPods.map((pod) => getString(pod, "metadata", "name")))}`,
   ].flatMap((note) => (note === false ? [] : [reading("warning", note)]));
   return { ...stock, site, differences, kitToken: kit.get(KIT_TOKEN.file)?.toString("utf8").trim() ?? null };
+}
+
+/** The cluster's keys reach a node only after its undo is recorded and its seal is proved. */
+export async function sealAndStock(site: Site, tag: string, stock: Stock, signal: AbortSignal): Promise<readonly string[]> {
+  await claimSite(site, tag, stock, signal);
+  await sealSite(site, stock.mirror, signal);
+  return await stockSite(site, stock, signal);
 }
 
 async function openNodes(op: OpOf<"rebuild.prepare">, stock: Stock, place: Place, signal: AbortSignal): Promise<readonly NewNode[]> {
