@@ -1,10 +1,12 @@
 // Wording of each approval refusal: the English that journals have always had, and Chinese from the same record.
 import { expect, test } from "vitest";
+import { rulings } from "../../../test/support/guarded.ts";
+import { saying } from "../../../test/support/message-values.ts";
 import type { Approval, KnownSigner } from "../../core/records/approval.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import { CHINESE } from "../../text/languages.ts";
 import { messageText } from "../../text/say.ts";
-import { type ApprovalFacts, checkApproval } from "./approval-guards.ts";
+import { type ApprovalFacts, checkApproval, usedApproval } from "./approval-guards.ts";
 
 const AGAIN = "ask for a new one: firedrill approve plan.json";
 const target = {
@@ -65,4 +67,33 @@ test.each<[Partial<ApprovalFacts>, string, string]>([
   const [finding] = checkApproval(target, { ...facts, ...over });
   expect(finding).toMatchObject({ ok: false, detail: english });
   expect(finding && messageText(recordedText(finding.detail, finding.message), CHINESE)).toContain(chinese);
+});
+
+const approvedFor = (name: string) => ({ approval: { ...approval, approved: { ...approved, target: name } } });
+
+test.each<[string, Partial<ApprovalFacts>, string]>([
+  ["a valid approval", {}, "approval allows: ada approved this plan, and bob runs it"],
+  ["at its first moment", { now: new Date(approved.notBefore) }, "approval allows"],
+  ["ending at its last moment", { longestMs: 3_600_000 }, "approval allows"],
+  ["ending after it", { longestMs: 3_600_001 }, "approval refuses"],
+  ["one key under two names", { approval: { ...approval, operator: { ...signer("ada"), name: "bob" } } }, "approval refuses"],
+  ["one name with two keys", { approval: { ...approval, operator: { ...signer("bob"), name: "ada" } } }, "approval refuses"],
+  ["for this target", approvedFor("cluster:prod (production)"), "approval allows"],
+  ["for the same cluster as staging", approvedFor("cluster:prod (staging)"), "approval refuses"],
+])("%s", (_name, over, ruling) => {
+  expect(rulings(checkApproval(target, { ...facts, ...over }))).toEqual(saying(ruling));
+});
+
+test("only production with approvers needs an approval, but one that is given must be valid", () => {
+  const { approvers: _approvers, ...unguarded } = target;
+  for (const each of [unguarded, { ...target, environment: "staging" as const }]) {
+    expect(checkApproval(each, { ...facts, approval: null })).toEqual([]);
+    expect(checkApproval(each, { ...facts, digest: "p2" })).toMatchObject([{ ok: false }]);
+  }
+});
+
+test("an approval is recorded as used only with both signatures", () => {
+  const bad = { problem: "no key" };
+  const given = [approval, null, { ...approval, approver: bad }, { ...approval, operator: bad }];
+  expect(given.map(usedApproval)).toEqual([approval, null, null, null]);
 });

@@ -1,6 +1,7 @@
 // A run that would hit a permission error midway is refused before anything is broken.
 import { expect, test } from "vitest";
 import { fakeKube } from "../../../test/support/fake-kube.ts";
+import { playbookWith } from "../../../test/support/guarded.ts";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { assertions } from "../../assertions/index.ts";
 import { refusedAccesses } from "../../clients/kube/access-review.ts";
@@ -9,7 +10,7 @@ import { drills } from "../../drills/index.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { probes } from "../../probes/index.ts";
 import { say } from "../../text/say.ts";
-import { checkPermissions, requiredPermissions } from "./permissions.ts";
+import { checkPermissions, missingPermissions, requiredPermissions } from "./permissions.ts";
 
 const registry = { drills, assertions, probes };
 const { signal } = new AbortController();
@@ -55,4 +56,45 @@ test("canaries need permission to create a namespace, unless the playbook names 
   expect(named.filter((each) => /configmaps in every|(create|delete) namespaces/.test(each))).toEqual([]);
   expect(listPermissions(DRAIN).filter((each) => /configmaps|(create|delete) namespaces/.test(each))).toEqual([]);
   expect(listPermissions(DRAIN, true)).toContain("create configmaps in every namespace");
+});
+
+test("each part of a playbook asks for its own permissions", () => {
+  const parts = playbookWith({
+    steadyState: [{ "nodes-ready": {} }],
+    probes: { writes: { type: "api-write" }, etcd: { type: "etcd-write" } },
+    method: [
+      { name: "Drain", drill: "node-drain" },
+      { name: "Check", check: [{ "api-ready": {} }] },
+    ],
+    after: { expect: [{ "lease-held": {} }] },
+  });
+  const asked = requiredPermissions(parts, registry, false);
+  const checks = ["nodes-ready", "api-ready", "lease-held"].map((id) => `assertion "${id}"`);
+  expect([...new Set(asked.map(({ by }) => by))]).toEqual(['drill "node-drain"', ...checks, 'probe "api-write"', "every run"]);
+  expect(asked).toContainEqual(expect.objectContaining({ by: 'assertion "lease-held"', on: "leases" }));
+});
+
+const SERVICE = "  probes: { shop: { type: service, namespace: shop } }\n";
+const CANARIES = "  canaries: { namespace: drills }\n";
+
+test.each([
+  [DRAIN, "watch nodes"],
+  [DRAIN, "get namespaces"],
+  [CANARIES + DRAIN, "list configmaps in namespace drills"],
+  [SERVICE + DRAIN, "create pods in namespace firedrill-probes"],
+  [SERVICE + CANARIES + DRAIN, "create pods in namespace drills"],
+  [
+    `  steadyState: [pod-command: { namespace: firedrill-copy-a, selector: a=b, argv: [ls] }]\n${DRAIN}`,
+    "create pods/exec in every namespace",
+  ],
+])("%j needs to %s", (spec, access) => {
+  expect(listPermissions(spec)).toContain(access);
+});
+
+test.each([true, false])("only a required probe's permissions refuse a run (optional: %s)", async (optional) => {
+  const refused = async (asked: Parameters<typeof refusedAccesses>[1]) => asked.filter(({ on }) => on === "services");
+  const probing = playbookWith({ probes: { shop: { type: "service", namespace: "shop", ...(!optional && { service: "web" }) } } });
+  const given = [probing, registry, { ...memoryTarget(), permissions: { own: [], refused } }, signal] as const;
+  expect(await checkPermissions(...given)).toMatchObject([{ ok: optional }]);
+  expect(await missingPermissions(...given)).toHaveLength(1);
 });

@@ -157,3 +157,50 @@ test.each([true, false])("a guard that could not read never reports an empty clu
     { guard: "healers", ...unread },
   ]);
 });
+
+test.each([
+  [85_000, 0],
+  [84_999, 1],
+  [null, 0],
+])("a member may be 5000 entries behind: at %s of 90000", (raftIndex, count) => {
+  expect(refusals({}, view(member("m1"), member("m2", { raftIndex })))).toHaveLength(count);
+});
+
+test.each([true, false])("a member on an unknown machine must answer too (%s)", (answers) => {
+  const strays = [{ name: "m4", id: "4", peerUrl: "", clientUrl: "", learner: false, answers }];
+  expect(refusals({}, { ...view(member("m1")), strays })).toHaveLength(answers ? 0 : 1);
+});
+
+test.each([
+  [60_500, 0],
+  [60_501, 1],
+  [-60_501, 1],
+])("clocks may differ by a minute plus the reading's error: %i ms", (offsetMs, count) => {
+  const clocks = [offsetMs, 0].map((each) => ({ node: `at ${each}`, offsetMs: each, withinMs: 500 }));
+  expect(refusals({ clocks })).toHaveLength(count);
+});
+
+test.each<[Partial<Healer>, boolean, boolean]>([
+  [{ actsAfterMs: 240_000 }, false, false],
+  [{ actsAfterMs: 240_000, actsOn: "drained-node" }, false, false],
+  [{ actsAfterMs: 240_001 }, true, true],
+  [{ actsAfterMs: 300_000 }, true, true],
+  [{ actsAfterMs: 300_001 }, true, false],
+  [{ actsAfterMs: null }, true, false],
+  [{ actsAfterMs: 1, actsOn: "changed-workload" }, true, false],
+  [{ actsAfterMs: 1, deletes: false }, true, false],
+])("four minutes off, a timer of five, and a healer with %j: allowed %s, warned %s", (over, ok, isWarned) => {
+  const brief = step("brief", 1, { nodesDown: ["w-2"], recovers: ["x"] });
+  const planned = plan(brief, { ...off, deadlineMs: 300_000 }, step("crash", 0, { deadlineMs: 900_000 }));
+  const healers = [
+    { ...healer, deletes: false },
+    { ...healer, ...over },
+  ];
+  const finding = checkCircumstances(planned, view(), { ...quiet, healers }).at(-1);
+  expect([finding?.ok, finding?.detail.includes("timer fires only")]).toEqual([ok, isWarned]);
+});
+
+test("what could not be asked is reported", () => {
+  const findings = checkCircumstances(plan(), view(), { ...quiet, notAsked: ["the clock of w-1"] });
+  expect(findings.at(-1)).toMatchObject({ guard: "not asked", ok: true, detail: "the clock of w-1" });
+});

@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
+import { inVirtualTime } from "../../../test/support/virtual-clock.ts";
 import type { Beat } from "../../core/target/heartbeat.ts";
+import { sleep } from "../../util/clock.ts";
 import { startHeartbeat } from "./heartbeat.ts";
 
 const SILENT = null;
@@ -26,4 +28,16 @@ test.each([
   const stop = startHeartbeat([node(true, true), node(...answers)], () => nowMs);
   nowMs += pauseMs;
   expect(await stop()).toBe(isHeld);
+});
+
+test.each([
+  [20, true],
+  [1, false],
+])("a node answers %i beats of a minute's 20, and then none: %s", async (count, isHeld) => {
+  const held = await inVirtualTime(async () => {
+    const stop = startHeartbeat([node(...Array.from({ length: count }, () => true))]);
+    await sleep(59_000, new AbortController().signal);
+    return await stop();
+  });
+  expect(held).toBe(isHeld);
 });

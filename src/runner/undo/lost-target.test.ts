@@ -51,3 +51,12 @@ test("a target whose state can't be read is reported as lost", async () => {
     why: say`${say`${say`its supervisor does not answer`} (${"TARGET_UNREACHABLE"})`}; when it can be reached again: firedrill recover`,
   });
 });
+
+test.each([
+  [{ power: "paused" }, null],
+  [{ power: "silent" }, undefined],
+  [{ power: "silent", why: "no route" }, expect.objectContaining({ gone: false })],
+] as const)("a target is not gone while one machine is %j", (other, loss) => {
+  const deleted = { name: "cp-1", controlPlane: true, power: "gone", boot: null, address: null, cuts: [] } as const;
+  expect(classifyLoss({ machines: [deleted, { ...deleted, ...other }] }, "kind:lab")).toEqual(loss);
+});

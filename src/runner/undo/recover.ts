@@ -1,6 +1,7 @@
 // Repairs what a dead runner left: from its journal if there is one, otherwise by scanning the target (sweep.ts).
 
 import { existsSync } from "node:fs";
+import { dirname } from "node:path";
 import { isStandaloneCommand } from "../../core/operations/commands.ts";
 import { opFacts, opsSchema } from "../../core/operations/index.ts";
 import { exitCode } from "../../core/outcome.ts";
@@ -240,7 +241,7 @@ function close(
 
 /** `<reports>` of a journal at `<reports>/<run>/events.jsonl`. */
 function runReportsDir(run: ActiveRun): string {
-  return run.journal.split("/").slice(0, -2).join("/") || ".";
+  return dirname(dirname(run.journal));
 }
 
 function findRunStarted(events: readonly RunEvent[]): RunStarted | null {

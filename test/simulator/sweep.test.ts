@@ -3,14 +3,18 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { type MemoryTarget, memoryTarget } from "../../../test/support/memory-target.ts";
-import { loggingPrecautions } from "../../../test/support/watched-run.ts";
-import { createError } from "../../core/errors.ts";
-import type { Node } from "../../core/kube/objects.ts";
-import type { Residue, Target } from "../../core/target/target.ts";
-import { findKubeResidue } from "../../operations/kube/residue/residue.ts";
-import { messageText, say } from "../../text/say.ts";
-import { startApiServers, sweepTarget } from "./sweep.ts";
+import { createError } from "../../src/core/errors.ts";
+import type { Node } from "../../src/core/kube/objects.ts";
+import { type Op } from "../../src/core/operations/index.ts";
+import type { Residue, Target } from "../../src/core/target/target.ts";
+import { type UndoTimerState } from "../../src/core/target/target.ts";
+import { findKubeResidue } from "../../src/operations/kube/residue/residue.ts";
+import { type ActiveRun, openActive } from "../../src/runner/state.ts";
+import { startApiServers, sweepTarget } from "../../src/runner/undo/sweep.ts";
+import { messageText, say } from "../../src/text/say.ts";
+import { type MemoryTarget, memoryTarget } from "../support/memory-target.ts";
+import { inVirtualTime } from "../support/virtual-clock.ts";
+import { loggingPrecautions } from "../support/watched-run.ts";
 
 const signal = new AbortController().signal;
 const SERVERS = ["apiserver-1", "apiserver-2", "apiserver-3"];
@@ -20,6 +24,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(home, { recursive: true, force: true }));
 const options = () => ({ home, operator: "test", onEvent: () => undefined, onProgress: () => undefined });
+const sweep = (target: Target, more = {}) => inVirtualTime(() => sweepTarget(target, null, { ...options(), ...more }));
 
 /** Adds realistic residue: processes that are down, and API objects if a server is ready. */
 function withResidue(memory: MemoryTarget): Target {
@@ -50,7 +55,7 @@ test("API servers are started and waited for before a recorded undo that goes th
   const memory = await strandedTarget();
   const undo = [{ op: "kube.cordon", node: "node-1", unschedulable: false, tag: "fd-ab12-1" } as const];
   await memory.armUndoTimer({ id: "ab12/1", afterMs: 60_000, ops: undo }, signal);
-  const swept = await sweepTarget(withResidue(memory), null, options());
+  const swept = await sweep(withResidue(memory));
   expect(swept.left).toEqual([]);
   expect(swept.restored.map((what) => messageText(what))).toEqual([...SERVERS.map((name) => `${name} is down`), "recorded undo of ab12/1"]);
   expect(done(memory)).toEqual([...SERVERS.map(() => "component.start"), "kube.cordon"]);
@@ -65,10 +70,10 @@ test("a dead runner's claim is taken over before anything is undone", async () =
     return memory.perform(op, within);
   };
   const target = { ...withResidue(memory), perform, precautions: loggingPrecautions(log) };
-  await startApiServers(target, options());
+  await inVirtualTime(() => startApiServers(target, options()));
   expect(log).toEqual(["taken over", ...SERVERS.map(() => "component.start"), "given back"]);
   log.length = 0;
-  await sweepTarget(target, null, options());
+  await sweep(target);
   expect(log).toEqual(["taken over", "kube.cordon", "given back"]);
 });
 
@@ -91,7 +96,7 @@ test("residue in the API is found in the same sweep, even if a server starts slo
       return memory.perform(op, within);
     },
   };
-  const swept = await sweepTarget(target, null, options());
+  const swept = await sweep(target);
   expect(swept.left).toEqual([]);
   expect(done(memory)).toEqual([...SERVERS.map(() => "component.start"), "wait.apiReady", "kube.cordon"]);
   expect(cordoned(memory)).toBe(false);
@@ -109,9 +114,9 @@ test("an API server whose etcd is down is not waited for", async () => {
       return memory.perform(op, within);
     },
   };
-  expect((await startApiServers(target, options())).map((what) => messageText(what))).toEqual(["apiserver-2 is down"]);
+  expect((await inVirtualTime(() => startApiServers(target, options()))).map((what) => messageText(what))).toEqual(["apiserver-2 is down"]);
   expect(waited).toEqual([]);
-  await sweepTarget(target, null, options());
+  await sweep(target);
   expect(waited).not.toContain("apiserver-1");
 });
 
@@ -124,8 +129,64 @@ test("an API server that never becomes ready is reported and doesn't block the r
       return memory.perform(op, within);
     },
   };
-  const swept = await sweepTarget(target, null, options());
+  const swept = await sweep(target);
   expect(swept.left[0]).toBe("apiserver-1 is down");
   expect(swept.left.map((what) => messageText(what))).toContainEqual(expect.stringContaining("it does not start"));
   expect(cordoned(memory)).toBe(false);
+});
+
+const START: Op = { op: "member.start", member: "m1" };
+const REWIND: Op = { op: "data.bringBack", member: "m1", tag: "t" };
+
+test.each<[UndoTimerState["state"], Op, string[]]>([
+  ["armed", START, ["member.start"]],
+  ["armed", REWIND, ["postpone new", "data.bringBack"]],
+  ["failed", REWIND, ["data.bringBack"]],
+  ["firing", REWIND, []],
+  ["fired", REWIND, []],
+])("a timer that is %s, with %j", async (state, op, expected) => {
+  const log: string[] = [];
+  const timer = { afterMs: 1, ops: [op], detail: "" };
+  await sweep({
+    ...memoryTarget(),
+    undoTimers: async () => [
+      { ...timer, id: "old", state: "fired" },
+      { ...timer, id: "new", state },
+    ],
+    armUndoTimer: async ({ id }) => void log.push(`postpone ${id}`),
+    disarmUndoTimer: async (id) => log.push(`disarm ${id}`) > 0,
+    perform: async (each) => log.push(each.op),
+  });
+  expect(log).toEqual([...expected, "disarm new", "disarm old"]);
+});
+
+const LEFTOVER: Residue = { kind: "rule", what: "a rule", fix: [START] };
+
+test.each<[string, Partial<Residue>, number, string[]]>([
+  ["is tried three times", {}, 3, ["a rule"]],
+  ["has no fix", { fix: [] }, 0, ["a rule"]],
+  ["is harmless", { harmless: true }, 1, []],
+])("a leftover that stays and %s", async (_name, over, tries, left) => {
+  let performed = 0;
+  const progress: unknown[] = [];
+  const target = { ...memoryTarget(), residue: async () => [{ ...LEFTOVER, ...over }], perform: async () => ({ left: ++performed }) };
+  const swept = await sweep(target, { onProgress: (line: unknown) => progress.push(line) });
+  expect(swept).toMatchObject({ target: "memory:memory", left, restored: [] });
+  expect([performed, progress.includes("a rule")]).toEqual([tries, left.length === 0]);
+});
+
+test("a fix that reports an error but works leaves nothing, and claims nothing", async () => {
+  const found = [LEFTOVER];
+  const perform = () => Promise.reject(new Error(`no answer about ${found.pop()?.what}`));
+  expect(await sweep({ ...memoryTarget(), residue: async () => [...found], perform })).toMatchObject({ left: [], restored: [] });
+});
+
+test("a site is not swept while a run is switching it", async () => {
+  const target = memoryTarget();
+  const open = (run: string, more = {}) => openActive(home, { run, journal: "", ...more } as ActiveRun);
+  open("plain");
+  open("elsewhere", { sites: { fingerprints: ["other"] } });
+  await sweep(target);
+  open("here", { sites: { fingerprints: [target.fingerprint] } });
+  await expect(sweep(target)).rejects.toMatchObject({ code: "LOCKED" });
 });
