@@ -127,3 +127,15 @@ test.each([
   );
   expect(await planStep(target, "disk-full", { member: "m2" }).then(() => "planned", String)).toContain(result);
 });
+
+test.each([
+  ["disk-stall", null, { name: "m2", hangs: true }, true],
+  ["disk-stall", null, { name: "m2", hangs: false }, false],
+  ["disk-stall", null, { name: "m1", hangs: true }, false],
+  ["disk-full", { hasEnded: true, error: "no space" }, {}, true],
+  ["disk-full", { hasEnded: true, error: "" }, { availableBytes: 0 }, true],
+  ["disk-full", { hasEnded: true, error: "" }, { availableBytes: 1024 ** 2 }, false],
+  ["disk-full", { hasEnded: false, error: "" }, { availableBytes: 0 }, false],
+])("%s on m2, with %j and %j, is proved: %s", (drill, after, evidence, proved) => {
+  expect(bound(drill).prove(null, after, { members: ["m2"] }, [evidence]).proved).toBe(proved);
+});

@@ -147,6 +147,9 @@ describe("before a node is made", () => {
     [{ addresses: ["10.9.0.1", "10.0.0.5"] }, /original's node old/],
     [{ machineId: "known" }, /one of your clusters/],
     [{ machineId: "a" }, /machine id of "a"/],
+    [{ hostName: "a" }, /machine id of "a"/],
+    [{ addresses: ["fd00::1"] }, /not reached by IPv4/],
+    [{ freeBytes: 0 }, /free memory/],
     [{ inUse: ["tcp/5432"] }, /not empty: it has tcp\/5432/],
   ])("a spare machine with %o", (facts, expected) => {
     const spare = (host: string) => ({ host, hostName: host, machineId: host, addresses: ["10.9.0.1"], freeBytes: 2, inUse: [] });

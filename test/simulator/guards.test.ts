@@ -88,3 +88,19 @@ test("sampling goes on until an objective has enough requests", async () => {
     expect.objectContaining({ kind: "evidence", text: expect.stringContaining("enough requests") }),
   );
 });
+
+test("a check that can't work refuses the run", async () => {
+  const expectGone = [{ assertion: "workloads-available", params: { namespace: "gone" }, withinMs: 0 }];
+  using run = await simulate(
+    "node-drain",
+    edited(({ after }) => ({ after: { ...after, expect: expectGone } })),
+  );
+  expect(listRefusals(run.events)).toEqual(["measurable"]);
+});
+
+test("a manual step refuses an unattended run", async () => {
+  const method = [{ kind: "drill", name: "Pull", drill: "manual", with: { prompt: "Pull" }, holdMs: 0, deadlineMs: null }] as const;
+  const before = () => ({ shell: { cwd: ".", env: {}, isUnattended: true } });
+  using run = await simulate("leader-crash", { ...edited(() => ({ method })), before });
+  expect(JSON.stringify(run.events.at(-2))).toContain("needs a person at a terminal");
+});

@@ -4,6 +4,7 @@ import { printedRun } from "../../../test/support/printed-run.ts";
 import { runbookRecord as fold, NET_FIRED, type RunbookOptions, runbookRun } from "../../../test/support/runbook-run.ts";
 import { crashRun, down, RPO_0, SENTINEL_OK } from "../../../test/support/synthetic-run.ts";
 import { type ObjectiveSpec } from "../../core/objective.ts";
+import { type RunbookStarted } from "../../core/records/runbook.ts";
 import { judge } from "../fold/fold.ts";
 
 const INTACT = { head: "h".repeat(64), problem: null };
@@ -131,4 +132,42 @@ test.each<[RunbookOptions, string]>([
 ])("a runbook without a result is inconclusive by itself, and is named beside a failure: %j", (options, why) => {
   expect(fold({ ...options, started: { objectives: [] } }).outcome).toBe("inconclusive");
   expect(fold({ ...options, started: { objectives: [rto(1)] } }).verdict).toContain(why);
+});
+
+test.each([
+  [0, null],
+  [3, 3],
+])("after the net, %i lost writes are reported as %s, and meet no limit", (lost, measuredValue) => {
+  const objectives = [objective({ kind: "rpo-writes", limit: 9 }), rto(60_000)];
+  expect(fold({ ...NET_FIRED, data: { ...SENTINEL_OK, lost }, started: { objectives } }).objectives).toMatchObject([
+    { verdict: "inconclusive", measuredValue },
+    { verdict: "inconclusive", measuredValue: null },
+  ]);
+});
+
+test.each([
+  ["the net", []],
+  ["a lapsed timer", [at(25_000, "deadman.lapsed", { step: "s1" })]],
+])("an objective that %s voids still names its fault", (_name, more) => {
+  const [result] = fold({ ...NET_FIRED, more: [...more, ...otherFault(33_000)] }).objectives;
+  expect(result).toMatchObject({ verdict: "inconclusive", fault: expect.stringContaining("m2") });
+});
+
+test("the net doesn't void an alarm that came before it", () => {
+  const objectives = [objective({ kind: "detection", limitMs: 5000, of: "firing", alert: "Down" })];
+  const more = [at(12_000, "alarm.seen", { alert: "Down", stage: "firing", atMs: 12_000, resolutionMs: 100 })];
+  expect(fold({ ...NET_FIRED, more, started: { objectives } }).objectives).toMatchObject([{ verdict: "met" }]);
+});
+
+test("a second runbook that fails before its first step fails the run", () => {
+  const first = runbookRun().find((event) => event.type === "runbook.started")?.data as RunbookStarted;
+  const more = [
+    at(30_000, "runbook.started", { ...first, step: "s3", faults: [] }),
+    at(30_500, "runbook.health", { step: "s3", isServing: true, isHealthy: true, because: "" }),
+    at(31_000, "runbook.ended", { step: "s3", result: "failed", netFired: false, at: null, because: "" }),
+  ];
+  expect(fold({ more })).toMatchObject({
+    outcome: "failed",
+    runbooks: [{ returned: { what: "service" } }, { faultAtMs: 30_000, repairMs: null, returned: null }],
+  });
 });

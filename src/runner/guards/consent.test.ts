@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { rulings } from "../../../test/support/guarded.ts";
 import { memoryTarget } from "../../../test/support/memory-target.ts";
 import { saying } from "../../../test/support/message-values.ts";
+import { type Plan } from "../../core/plan.ts";
 import { checkApproved, checkConsent, checkTarget } from "./target-guards.ts";
 
 test.each([
@@ -26,4 +27,13 @@ test("a saved plan must match", () => {
 test("a runner inside its own target is warned of", () => {
   const findings = checkTarget({ name: "p", environments: ["disposable"] }, { ...memoryTarget(), hostsRunner: true });
   expect(rulings(findings)).toEqual(saying("environment allows", "own cluster allows: Firedrill runs in a pod"));
+});
+
+test("a refusal lists what has changed since the saved plan", () => {
+  const planWith = (value: number) => {
+    const parameters = Object.fromEntries(["a", "b", "c", "d", "e"].map((name) => [name, value]));
+    return { playbook: {}, parameters, target: { members: [] }, steps: [] } as unknown as Plan;
+  };
+  const [finding] = checkApproved("a", "b", { saved: planWith(1), now: planWith(2) });
+  expect(finding?.detail.split("; ").slice(4)).toEqual(saying("and 1 more", "make a new one"));
 });

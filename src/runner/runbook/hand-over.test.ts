@@ -19,6 +19,7 @@ import { openInbox } from "./inbox.ts";
 
 const { signal } = new AbortController();
 const CLEANUP: Op = { op: "snapshot.remove", file: "/old-data" };
+const STEADY = { assertion: "steady", params: {}, site: "a", withinMs: 0 };
 const NEVER_MS = Number.POSITIVE_INFINITY;
 /** Its commands are in lines 4 and 9. */
 const RUNBOOK = runbookFrom(`## 1. Page the on-call\n## 2. Stop${fence("stop")}## 3. Start${fence("start")}`);
@@ -67,7 +68,7 @@ async function handOver(scene: Scene) {
   const context = {
     home,
     runId: "run",
-    playbook: { ...playbook, steadyState: [{ assertion: "steady", params: {}, site: "a" }] },
+    playbook: { ...playbook, steadyState: [STEADY] },
     registry: { assertions: [steady] },
     plan: { steps: [{}, { id: "s2", ...scene.planned }] },
     target: { ...memory, ...scene.target },
@@ -118,6 +119,7 @@ const DONE = ["done", "done", "done"] as const;
 const BROKEN = { probe: from(NEVER_MS) };
 const skipping = (...keys: string[]) => ({ steps: keys.map((key) => ({ key, skip: true, mayFail: false, expect: [] })) });
 const DEAD_COMMAND = { runbookProblems: [{ code: "unknown-command", line: 4, message: "no such command" }] };
+const PROSE = { loaded: { runbook: runbookFrom("1. Call\n2. Stop\n3. Start\n"), path: "r.md", assigned: new Set<string>() } };
 const NO_WRITER = { open: [], referee: { findMissing: () => "no writer" } };
 
 test.each<[string, Scene, object]>([
@@ -152,6 +154,23 @@ test.each<[string, Scene, object]>([
   ],
   ["people only page", { answers: ["done", "skipped", "skipped"] }, ending("untested", "no step was taken")],
   ["people only page, in vain", { ...BROKEN, answers: ["done", "other", "skipped"] }, ending("failed", "is down")],
+  [
+    "people skip the rest after their own way",
+    { answers: ["done", "other", "skipped"], spec: PROSE },
+    ending("untested", "in place of step 2"),
+  ],
+  ["people follow prose in vain", { ...BROKEN, answers: DONE, spec: PROSE }, ending("failed", "is down", { at: { stage: 3 } })],
+  ["no fault is open any more", { ...BROKEN, context: { open: [] } }, ending("failed", "is down", { netFired: true })],
+  [
+    "a block may fail",
+    { exitCode: 1, spec: { steps: ["2", "3"].map((key) => ({ key, skip: false, mayFail: true, expect: [] })) } },
+    REPAIRED,
+  ],
+  [
+    "a step has no effect",
+    { check: from(7000), spec: { steps: [{ key: "2", skip: false, mayFail: false, expect: [STEADY] }] } },
+    ending("failed", "had no effect"),
+  ],
   ["people end in their own way", { answers: ["done", "done", "other"] }, ending("untested", "in place of step 3")],
 ])("%s", async (_name, scene, expected) => {
   expect(await handOver(scene)).toMatchObject(expected);
@@ -163,6 +182,20 @@ test.each<[string, Scene, string[]]>([
   ["kept until the new data is verified", { isDataVerified: false }, ["member.start"]],
 ])("after a repair, the old data is %s", async (_name, scene, performed) => {
   expect(await handOver(scene)).toMatchObject({ performed });
+});
+
+test("an error of the runner is not blamed on the runbook", async () => {
+  const onAct = (): never => {
+    throw new Error("disk full");
+  };
+  await expect(handOver({ context: { onAct } })).rejects.toThrow("disk full");
+});
+
+test("blocks are filled in from the fault", async () => {
+  const loaded = { ...PROSE.loaded, runbook: runbookFrom(`## 1. Restore${fence("restore <node> <file>")}`) };
+  const spec = { loaded, values: { node: { from: "victim" }, file: { from: "snapshot" } } } as const;
+  const { events } = await handOver({ spec, context: { outputs: new Map([["Crash", { snapshot: "/b.db" }]]) } });
+  expect(JSON.stringify(events)).toContain("restore m2 /b.db");
 });
 
 test("an undo that fails after a repair ends the run", async () => {

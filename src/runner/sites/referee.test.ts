@@ -88,6 +88,7 @@ function inSwitch(work: (scene: Awaited<ReturnType<typeof startSwitch>>) => Prom
 test("a promotion needs a fence that is in place, and a site that has been quiet", () =>
   inSwitch(async ({ sites, admit, fence }) => {
     expect(await admit("fence")).toBe("primary");
+    expect(monoMs(), "it waits only for the standby's next row").toBeLessThan(4000);
     fence();
     await wait(QUIET_MS);
     await expect(admit("promote")).rejects.toThrow("still writable");

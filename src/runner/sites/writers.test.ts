@@ -7,7 +7,7 @@ import { createJournal } from "../../journal/journal.ts";
 import { IS_READ_ONLY } from "../../probes/sites/databases.ts";
 import { messageText } from "../../text/say.ts";
 import { monoMs } from "../../util/clock.ts";
-import { checkWriters, judgeWriters, type SiteAccess, whyKeepCut } from "./writers.ts";
+import { checkWriters, judgeWriters, peekWriters, type SiteAccess, whyKeepCut } from "./writers.ts";
 
 const FENCE = { check: ["is-fenced"], lift: ["unfence"] };
 const CUT = intent("s1", "Cut", { site: "a", siteEffect: { cuts: { customers: true, replication: true, isStateless: false } } });
@@ -79,4 +79,21 @@ test.each([
     { site: "b", state: "unknown" },
   ] as const;
   expect(judgeWriters(found, new Map([["a", FENCE]]), undefined, false)).toMatchObject({ writer: null, isSafe });
+});
+
+const PROVED: EventBody = { type: "effect.checked", data: { step: "s2", proved: true, because: "", before: 1, after: 2 } };
+
+test.each([
+  ["writes reads", [FENCED], 15_000],
+  ["writes reads", [FENCED, PROVED], 0],
+  ["reads writes", [FENCED], 0],
+])("only a fence that may still be on its way is waited for: %s (%#)", async (states, events, waitedMs) => {
+  using sites = openSites(states, events);
+  expect(await inVirtualTime(() => checkWriters(sites.access, sites.journal).then(monoMs))).toBe(waitedMs);
+});
+
+test("nothing is said of writers that the run can't have changed", async () => {
+  using sites = openSites("down down", [STARTED]);
+  expect(await checkWriters({ ...sites.access, params: undefined }, sites.journal)).toBeNull();
+  expect(await peekWriters(sites.access, [], new AbortController().signal)).toBeNull();
 });

@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import { type Dialect, type LedgerTable } from "./dialect.ts";
+import { refuseSideEffects } from "./sql-store.ts";
+
+const effects = ["trigger mail", "publication all"].map((name) => ({ name, harm: "it reaches others" }));
+
+function check(place: object, ...accept: string[]) {
+  const table = { effects: [], unfit: null, ...place } as unknown as LedgerTable;
+  return () => refuseSideEffects("app", table, accept, { columns: "" } as Dialect);
+}
+
+test("a ledger writes only where all that its rows set off is accepted", () => {
+  expect(check({})).not.toThrow();
+  expect(check({ effects }, "trigger mail")).toThrow("publication all");
+  expect(check({ effects }, "trigger mail", "publication all")).not.toThrow();
+  expect(check({ unfit: "it is a view" })).toThrow("no place for the ledger");
+});
