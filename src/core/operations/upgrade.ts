@@ -14,7 +14,7 @@ const binaries = z.string().regex(/^\/[\w./-]+$/);
 const ignorePreflight = z.array(z.string().regex(/^[A-Za-z0-9_-]+$/));
 
 export const upgradeOperations = [
-  /** Runs `kubeadm upgrade plan VERSION` with the new kubeadm, to get its plan or its reason for refusing. */
+  /** Runs the new kubeadm's `upgrade plan VERSION` on a control plane, and its preflight checks on any node. */
   operation("upgrade.plan", {
     role: "change",
     data: { node, version, binaries, ignorePreflight },

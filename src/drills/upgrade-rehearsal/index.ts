@@ -95,6 +95,7 @@ export const upgradeRehearsal = defineDrill({
       membersDown: [first],
       componentsDown: [`apiserver-${first}`, `controller-manager-${first}`, `scheduler-${first}`],
       nodesDown: [first],
+      notes: ['every node must first pass "kubeadm upgrade node phase preflight"; on kind, SystemVerification is always ignored'],
       output: { order: nodes, from: state.from, to: params.version, warnings: state.warnings, snapshot },
     };
   },

@@ -155,6 +155,8 @@ export interface UpgradeProcedures {
   readonly stateOf: (machine: NodeMachine, tag: string, signal: AbortSignal) => Promise<UpgradeState>;
   /** Ends an upgrade that outlived its runner. */
   readonly abort: (machine: NodeMachine, signal: AbortSignal) => Promise<unknown>;
+  /** Whether an upgrade that has begun has touched the node. Throws if that can't be checked. */
+  readonly hasChanged: (machine: NodeMachine, tag: string, signal: AbortSignal) => Promise<boolean>;
   /** Restores the copy's files and programs; held components stay down. */
   readonly putBack: (machine: NodeMachine, tag: string, signal: AbortSignal) => Promise<void>;
   /** Removes the copy and returns a description of what it did. */

@@ -7,6 +7,7 @@ import {
   readdirSync,
   readFileSync,
   readlinkSync,
+  renameSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -20,6 +21,7 @@ import { HELD, MANIFESTS } from "./paths.ts";
 import {
   UPGRADE_BEGIN,
   UPGRADE_BINARIES,
+  UPGRADE_CHANGED,
   UPGRADE_COPY_ASIDE,
   UPGRADE_DISCARD,
   UPGRADE_INSTALL,
@@ -65,14 +67,60 @@ test("copies the existing files that an upgrade changes into a private folder", 
 
 test("reports none, copied and begun, and refuses to begin without a copy", async () => {
   expect(await sh(UPGRADE_STATE, [aside])).toBe("none");
-  await expect(sh(UPGRADE_BEGIN, [aside])).rejects.toMatchObject({ code: "TOOL_FAILED" });
+  await expect(sh(UPGRADE_BEGIN, [aside, root])).rejects.toMatchObject({ code: "TOOL_FAILED" });
   await sh(UPGRADE_COPY_ASIDE, [aside, root]);
   expect(await sh(UPGRADE_STATE, [aside])).toBe("copied");
-  await sh(UPGRADE_BEGIN, [aside]);
+  await sh(UPGRADE_BEGIN, [aside, root]);
   expect(await sh(UPGRADE_STATE, [aside])).toBe("begun");
   expect(await sh(UPGRADE_DISCARD, [aside])).toBe("removed");
   expect(await sh(UPGRADE_DISCARD, [aside])).toBe("nothing: nothing was aside");
   expect(await sh(UPGRADE_STATE, [aside])).toBe("none");
+});
+
+async function begin(): Promise<void> {
+  await sh(UPGRADE_COPY_ASIDE, [aside, root]);
+  await sh(UPGRADE_BEGIN, [aside, root]);
+}
+
+function moveAwayAndBack(path: string): void {
+  renameSync(at(path), at("away"));
+  renameSync(at("away"), at(path));
+}
+
+test("kubeadm's own temporary files are no change", async () => {
+  await begin();
+  write("etc/kubernetes/tmp/kubeadm-upgraded-manifests/etcd.yaml", "etcd 3.6");
+  expect(await sh(UPGRADE_CHANGED, [aside, root])).toBe("unchanged");
+});
+
+test.each([
+  ["a new manifest of the same size", () => write(`${MANIFESTS}/etcd.yaml`, "etcd 3.6", 0o600)],
+  ["a missing manifest", () => rmSync(at(`${MANIFESTS}/etcd.yaml`))],
+  ["a manifest that kubeadm moved back", () => moveAwayAndBack(`${MANIFESTS}/etcd.yaml`)],
+  ["a new certificate", () => write("etc/kubernetes/pki/etcd/peer.crt", "new")],
+  ["a new setting of the kubelet", () => write("var/lib/kubelet/config.yaml", "new")],
+  ["an upgrade that 0.4 began", () => rmSync(join(aside, "stamps"))],
+])("%s counts as a change, even after a second start or half a rollback", async (_name, change) => {
+  await begin();
+  change();
+  expect(await sh(UPGRADE_CHANGED, [aside, root])).toBe("changed");
+  await sh(UPGRADE_BEGIN, [aside, root]);
+  await sh(UPGRADE_RESTORE, [aside, root]);
+  expect(await sh(UPGRADE_CHANGED, [aside, root])).toBe("changed");
+});
+
+test("a change is found in a folder that is a symlink", async () => {
+  renameSync(at(MANIFESTS), at("elsewhere"));
+  symlinkSync(at("elsewhere"), at(MANIFESTS));
+  await begin();
+  write(`${MANIFESTS}/etcd.yaml`, "etcd 3.6");
+  expect(await sh(UPGRADE_CHANGED, [aside, root])).toBe("changed");
+});
+
+test("files that can't be read are an error, not a change", async () => {
+  await begin();
+  write("usr/bin/stat", "#!/bin/sh\nexit 1\n", 0o755);
+  await expect(sh(UPGRADE_CHANGED, [aside, root])).rejects.toMatchObject({ code: "TOOL_FAILED" });
 });
 
 test("restores changed files, keeps a held manifest held, and leaves no stray manifests", async () => {

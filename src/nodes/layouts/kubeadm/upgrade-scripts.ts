@@ -15,8 +15,13 @@ export const UPGRADE_STATE = `
 if [ -e "$1/begun" ]; then echo begun; elif [ -d "$1" ]; then echo copied; else echo none; fi
 `;
 
+const STAMPS = readScript(import.meta.url, "scripts/upgrade-stamps.sh", { LIST });
+
 /** $1 the copy. Fails when there is none. */
-export const UPGRADE_BEGIN: string = readScript(import.meta.url, "scripts/upgrade-begin.sh");
+export const UPGRADE_BEGIN: string = readScript(import.meta.url, "scripts/upgrade-begin.sh", { STAMPS });
+
+/** $1 the copy of an upgrade that has begun. Prints "changed" or "unchanged". */
+export const UPGRADE_CHANGED: string = readScript(import.meta.url, "scripts/upgrade-changed.sh", { STAMPS });
 
 /** Replaces kubeadm, kubelet and kubectl on the node's PATH with those in $1. */
 export const UPGRADE_INSTALL: string = readScript(import.meta.url, "scripts/upgrade-install.sh");

@@ -16,6 +16,7 @@ import { HELD, MANIFESTS, PKI } from "./paths.ts";
 import {
   UPGRADE_BEGIN,
   UPGRADE_BINARIES,
+  UPGRADE_CHANGED,
   UPGRADE_COPY_ASIDE,
   UPGRADE_DISCARD,
   UPGRADE_END_KUBEADM,
@@ -29,6 +30,8 @@ type UpgradeNodeOp = OpOf<"upgrade.node">;
 
 /** kubeadm queries every component and checks images. */
 const PLAN_MS = 180_000;
+/** On a control plane, kubeadm pulls missing images. */
+const PREFLIGHT_MS = 600_000;
 /** Allows for 100 MB binaries on a slow disk. */
 const COPY_MS = 120_000;
 const SHOWN_CHARS = 2000;
@@ -82,6 +85,7 @@ export const kubeadmUpgrade: UpgradeProcedures = {
   stateOf: readUpgradeState,
   abort: (machine, signal) =>
     runScript(machine, UPGRADE_END_KUBEADM, [], { timeoutMs: SHORT_MS, what: say`ending a kubeadm that was left behind` }, signal),
+  hasChanged,
   putBack,
   discard: (machine, tag, signal) =>
     runScript(machine, UPGRADE_DISCARD, [upgradeAside(tag)], { timeoutMs: COPY_MS, what: say`removing the copy of an upgrade` }, signal),
@@ -89,6 +93,11 @@ export const kubeadmUpgrade: UpgradeProcedures = {
 
 function planArgv({ binaries, version, ignorePreflight }: UpgradePlanOp): readonly string[] {
   return [`${binaries}/kubeadm`, "upgrade", "plan", version, ...ignorePreflightArgs(ignorePreflight)];
+}
+
+/** Also for the first node, because `upgrade apply` has no phases before 1.32. */
+function preflightArgv({ binaries, ignorePreflight }: UpgradePlanOp): readonly string[] {
+  return [`${binaries}/kubeadm`, "upgrade", "node", "phase", "preflight", ...ignorePreflightArgs(ignorePreflight)];
 }
 
 function kubeadmArgv({ binaries, version, first, ignorePreflight }: UpgradeNodeOp): readonly string[] {
@@ -121,10 +130,14 @@ async function plan(op: UpgradePlanOp, machine: NodeMachine, signal: AbortSignal
   const { version, binaries } = op;
   const why = await lacksPrograms(machine, op, signal);
   if (why !== null) throw createError("TOOL_MISSING", say`"${machine.name}" cannot be upgraded to ${version}: ${why}`, programsHint(op));
-  if (!machine.controlPlane) return { node: machine.name, binaries, version };
   const argv = planArgv(op);
-  const planned = await runOn(machine, argv, PLAN_MS, signal);
-  return { node: machine.name, binaries, version, argv, tookMs: Math.round(planned.tookMs), output: planned.stdout.slice(-SHOWN_CHARS) };
+  const planned = machine.controlPlane ? await runOn(machine, argv, PLAN_MS, signal) : null;
+  // kubeadm's plan doesn't check the node, and a node that fails only in its turn costs a restore.
+  const preflight = preflightArgv(op);
+  await runOn(machine, preflight, PREFLIGHT_MS, signal);
+  const checked = { node: machine.name, binaries, version, preflight };
+  if (planned === null) return checked;
+  return { ...checked, argv, tookMs: Math.round(planned.tookMs), output: planned.stdout.slice(-SHOWN_CHARS) };
 }
 
 /** A kubeadm failure or timeout is what a rehearsal exists to find. */
@@ -132,7 +145,7 @@ const FINDING_CODES: ReadonlySet<string> = new Set(["TOOL_FAILED", "TIMED_OUT"])
 
 async function upgrade(op: UpgradeNodeOp, machine: NodeMachine, signal: AbortSignal): Promise<Json> {
   // Mark this first, so that a rollback always knows something may have changed.
-  await runScript(machine, UPGRADE_BEGIN, [upgradeAside(op.tag)], { timeoutMs: SYSTEMCTL_MS, what: say`beginning an upgrade` }, signal);
+  await runScript(machine, UPGRADE_BEGIN, [upgradeAside(op.tag), ""], { timeoutMs: SYSTEMCTL_MS, what: say`beginning an upgrade` }, signal);
   const argv = kubeadmArgv(op);
   const kubeadm = await runOn(machine, [...MARK, ...argv], op.timeoutMs, signal).catch((error: unknown) => {
     throw error instanceof FiredrillError && FINDING_CODES.has(error.code) ? recodeError("NOT_ACCOMPLISHED", error) : error;
@@ -141,6 +154,13 @@ async function upgrade(op: UpgradeNodeOp, machine: NodeMachine, signal: AbortSig
   await restartKubelet(machine, signal);
   const { stdout, tookMs } = kubeadm;
   return { node: op.node, version: op.version, argv, kubeadmMs: Math.round(tookMs), output: stdout.trim().slice(-SHOWN_CHARS) };
+}
+
+/** kubeadm replaces certificates and manifests before it upgrades anything in etcd. */
+async function hasChanged(machine: NodeMachine, tag: string, signal: AbortSignal): Promise<boolean> {
+  const options = { timeoutMs: ASK_MS, what: say`checking what kubeadm changed` };
+  const answer = await runScript(machine, UPGRADE_CHANGED, [upgradeAside(tag), ""], options, signal);
+  return answer !== "unchanged";
 }
 
 async function putBack(machine: NodeMachine, tag: string, signal: AbortSignal): Promise<void> {

@@ -1,7 +1,7 @@
 // Node-by-node upgrade and rollback. The layout provides the steps for each node.
 
 import { createError } from "../../../../core/errors.ts";
-import type { Op } from "../../../../core/operations/index.ts";
+import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import { upgradeOperations } from "../../../../core/operations/upgrade.ts";
 import { recordField } from "../../../../core/records/recorded.ts";
 import type { Residue } from "../../../../core/target/target.ts";
@@ -24,7 +24,7 @@ export function upgradeFamily(context: ClusterContext, perform: Perform): Family
   return {
     operations: {
       "upgrade.plan": {
-        perform: (op, signal) => upgrade.plan.perform(op, machineOf(op.node), signal),
+        perform: (op, signal) => upgrade.plan.perform(withIgnoredChecks(op, context), machineOf(op.node), signal),
         describe: (op) => upgrade.plan.describe(op, machineOf(op.node)),
         needs: (op) => upgrade.plan.needs(op, machineOf(op.node)),
         undoTimer: byGuardian,
@@ -39,7 +39,7 @@ export function upgradeFamily(context: ClusterContext, perform: Perform): Family
         perform: async (op, signal) => {
           const machine = machineOf(op.node);
           await requireDrained(op.node, context, signal);
-          return upgrade.node.perform(op, machine, signal);
+          return upgrade.node.perform(withIgnoredChecks(op, context), machine, signal);
         },
         describe: (op) => upgrade.node.describe(op, machineOf(op.node)),
         needs: (op) => [
@@ -81,6 +81,17 @@ export function upgradeFamily(context: ClusterContext, perform: Perform): Family
       byHand: ({ nodes, tagsIn }) => nodes.flatMap((node) => tagsIn(node, UPGRADE_ASIDES).map((tag) => upgradeResidue(node, tag))),
     },
   };
+}
+
+/**
+ * A kind node often can't read the kernel's configuration, so kubeadm's check of the system fails.
+ * Descriptions leave this out, because saved plans must keep their digest; a plan's note says it.
+ */
+function withIgnoredChecks<T extends OpOf<"upgrade.plan" | "upgrade.node">>(op: T, { type }: ClusterContext): T {
+  // kubeadm refuses any other name beside "all".
+  const isIgnored = op.ignorePreflight.some((check) => /^(all|SystemVerification)$/i.test(check));
+  if (type !== "kind" || isIgnored) return op;
+  return { ...op, ignorePreflight: [...op.ignorePreflight, "SystemVerification"] };
 }
 
 function unsupportedOperations(): Family<OperationNames<typeof upgradeOperations>>["operations"] {

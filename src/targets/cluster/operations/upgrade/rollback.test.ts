@@ -3,7 +3,13 @@ import type { Op } from "../../../../core/operations/index.ts";
 import type { NodeMachine, NodeResult } from "../../../../nodes/access/node-access.ts";
 import { kubeadm } from "../../../../nodes/layouts/kubeadm/index.ts";
 import { kubeadmUpgrade } from "../../../../nodes/layouts/kubeadm/upgrade.ts";
-import { UPGRADE_DISCARD, UPGRADE_END_KUBEADM, UPGRADE_RESTORE, UPGRADE_STATE } from "../../../../nodes/layouts/kubeadm/upgrade-scripts.ts";
+import {
+  UPGRADE_CHANGED,
+  UPGRADE_DISCARD,
+  UPGRADE_END_KUBEADM,
+  UPGRADE_RESTORE,
+  UPGRADE_STATE,
+} from "../../../../nodes/layouts/kubeadm/upgrade-scripts.ts";
 import type { Json } from "../../../../util/json.ts";
 import { defaultMember } from "../../places.ts";
 import { rollBack } from "./rollback.ts";
@@ -19,15 +25,22 @@ const op = {
 } as const satisfies Op;
 
 type State = "none" | "copied" | "begun";
+type Files = "changed" | "unchanged" | "changed as kubeadm ends" | "unreadable";
 
 /** Nodes with copies in these states; `did` is everything that was done, in order. `failAt` makes the first operation of that name fail. */
-function cluster(states: Record<string, State>, failAt: string | null = null) {
+function cluster(states: Record<string, State>, failAt: string | null = null, files: Record<string, Files> = {}) {
   const did: string[] = [];
   let failing = failAt;
   const ok = (stdout = ""): NodeResult => ({ exitCode: 0, stdout, stderr: "", tookMs: 1 });
   const machineOf = (name: string): NodeMachine => {
     const script = async (text: string): Promise<NodeResult> => {
       if (text === UPGRADE_STATE) return ok(`${states[name] ?? "none"}\n`);
+      if (text === UPGRADE_CHANGED) {
+        const now = files[name] ?? "changed";
+        if (now === "unreadable") return { ...ok(), exitCode: 1 };
+        return ok(now === "changed" ? "changed" : "unchanged");
+      }
+      if (text === UPGRADE_END_KUBEADM && files[name] === "changed as kubeadm ends") files[name] = "changed";
       const what = text === UPGRADE_RESTORE ? "restore" : text === UPGRADE_DISCARD ? "discard" : text === UPGRADE_END_KUBEADM ? "end" : "?";
       did.push(`${what} ${name}`);
       if (text === UPGRADE_DISCARD) states[name] = "none";
@@ -68,6 +81,31 @@ test("an upgrade that never began only discards its copies and leaves etcd alone
   const { did, run } = cluster({ "cp-1": "copied", "cp-2": "copied", "w-1": "copied" });
   await run();
   expect(did).toEqual(["discard cp-1", "discard cp-2", "discard w-1", "snapshot.remove"]);
+});
+
+test("a kubeadm that changed nothing is ended, and etcd is left alone", async () => {
+  const { did, run } = cluster({ "cp-1": "begun", "cp-2": "copied" }, null, { "cp-1": "unchanged" });
+  await run();
+  expect(did).toEqual(["end cp-1", "discard cp-1", "discard cp-2", "snapshot.remove"]);
+});
+
+test("a change in kubeadm's last moment is rolled back", async () => {
+  const { did, run } = cluster({ "cp-1": "begun" }, null, { "cp-1": "changed as kubeadm ends" });
+  await run();
+  expect(did).toContain("data.restore cp-1");
+});
+
+test("if the files can't be checked, nothing is restored or discarded", async () => {
+  const { did, run } = cluster({ "cp-1": "begun" }, null, { "cp-1": "unreadable" });
+  await expect(run()).rejects.toThrow("checking what kubeadm changed");
+  expect(did).toEqual(["end cp-1"]);
+});
+
+test("an unchanged worker is left alone while the upgraded control plane is rolled back", async () => {
+  const { did, run } = cluster({ "cp-1": "begun", "w-1": "begun" }, null, { "w-1": "unchanged" });
+  await run();
+  expect(did).toContain("data.restore cp-1");
+  expect(did.filter((one) => one.endsWith("w-1"))).toEqual(["end w-1", "discard w-1"]);
 });
 
 test("etcd is restored on all members, in order, even if only one node began upgrading", async () => {

@@ -11,7 +11,7 @@ import type { Perform } from "../family.ts";
 
 type RollBackOp = OpOf<"upgrade.rollBack">;
 
-/** Rolls back the nodes that began upgrading. It starts over after an interruption, and does nothing once complete. */
+/** Rolls back the nodes that the upgrade changed. It starts over after an interruption, and does nothing once complete. */
 export async function rollBack(
   op: RollBackOp,
   context: Pick<ClusterContext, "machineOf" | "members"> & { readonly upgrade: UpgradeProcedures },
@@ -26,20 +26,24 @@ export async function rollBack(
   const begun = machines.filter(({ name }) => states.get(name) === "begun");
   const done: string[] = [];
   for (const machine of begun) await upgrade.abort(machine, signal);
-  // The first node is upgraded first, so unless it is marked, the control plane is untouched or already restored.
-  const first = op.controlPlanes[0];
-  if (first !== undefined && states.get(first) === "begun") {
+  // Checked only now, because a running kubeadm could still make its first change.
+  const changed: NodeMachine[] = [];
+  for (const machine of begun) {
+    if (await upgrade.hasChanged(machine, op.tag, signal)) changed.push(machine);
+  }
+  // The first node is upgraded first, so unless it has changed, the control plane is untouched or already restored.
+  if (changed.some(({ name }) => name === op.controlPlanes[0])) {
     await rollControlPlaneBack(
       op,
       context.members.map((member) => member.name),
-      begun,
+      changed,
       upgrade,
       signal,
       perform,
     );
     done.push(`control plane restored from ${op.snapshot}`);
   }
-  for (const machine of begun.filter(({ controlPlane }) => !controlPlane)) {
+  for (const machine of changed.filter(({ controlPlane }) => !controlPlane)) {
     await upgrade.putBack(machine, op.tag, signal);
     done.push(machine.name);
   }
@@ -49,14 +53,15 @@ export async function rollBack(
     await upgrade.discard(machine, op.tag, signal);
   }
   await perform({ op: "snapshot.remove", file: op.snapshot }, signal);
-  return { was: initialStates, did: done.length === 0 ? "nothing: no upgrade was begun" : done };
+  const nothing = begun.length === 0 ? "nothing: no upgrade was begun" : "nothing: no change was left to roll back";
+  return { was: initialStates, did: done.length === 0 ? nothing : done };
 }
 
 /** Independent steps run on all nodes in parallel, because the API is down meanwhile. */
 async function rollControlPlaneBack(
   op: RollBackOp,
   members: readonly string[],
-  begun: readonly NodeMachine[],
+  changed: readonly NodeMachine[],
   upgrade: UpgradeProcedures,
   signal: AbortSignal,
   perform: Perform,
@@ -68,7 +73,7 @@ async function rollControlPlaneBack(
     await onAll((node) => perform({ op: "component.stop", component: componentName(role, node), how: "kill" }, signal));
   }
   await onMembers((member) => perform({ op: "member.stop", member, how: "kill" }, signal));
-  await Promise.all(begun.filter(({ controlPlane }) => controlPlane).map((machine) => upgrade.putBack(machine, tag, signal)));
+  await Promise.all(changed.filter(({ controlPlane }) => controlPlane).map((machine) => upgrade.putBack(machine, tag, signal)));
   await onMembers(async (member) => {
     // Data left by an interrupted rollback is obsolete; the snapshot replaces it.
     await perform({ op: "data.discardAside", member, tag }, signal);

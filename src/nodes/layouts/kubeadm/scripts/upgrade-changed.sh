@@ -1,0 +1,8 @@
+# Prints whether a file below the root $2 has changed since the upgrade of the copy $1 began.
+# shellcheck shell=sh
+
+__STAMPS__
+# Versions up to 0.4 recorded no stamps.
+if [ ! -e "$1/stamps" ]; then echo changed; exit 0; fi
+before=$(cat "$1/stamps") && now=$(stamps "$2") || exit 1
+if [ "$now" = "$before" ]; then echo unchanged; else echo changed; fi

@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import { kubeadm } from "../../../../nodes/layouts/kubeadm/index.ts";
+import type { ClusterContext } from "../../context.ts";
+import { upgradeFamily } from "./index.ts";
+
+const { signal } = new AbortController();
+const common = { node: "one", version: "v1.34.4", binaries: "/new" };
+
+/** One drained node, whose kubeadm fails if `failing` is among its arguments. */
+function oneNode(type: ClusterContext["type"], controlPlane: boolean, failing = "") {
+  const commands: (readonly string[])[] = [];
+  const result = { exitCode: 0, stdout: common.version, stderr: "", tookMs: 1 };
+  const exec = async (argv: readonly string[]) => {
+    if (argv.includes("/new/kubeadm")) commands.push(argv);
+    return { ...result, exitCode: argv.includes(failing) ? 1 : 0 };
+  };
+  const machine = { name: "one", controlPlane, access: { exec, script: async () => result, via: "" } };
+  const kube = { list: async () => ({ items: [] }) };
+  const context = { type, layout: kubeadm, machineOf: () => machine, members: [], kube };
+  return { commands, ...upgradeFamily(context as unknown as ClusterContext, async () => null) };
+}
+
+test.each([true, false])("a failed preflight is found while planning (control plane: %s)", async (controlPlane) => {
+  const { operations } = oneNode("cluster", controlPlane, "preflight");
+  const planned = operations["upgrade.plan"].perform({ op: "upgrade.plan", ...common, ignorePreflight: [] }, signal);
+  await expect(planned).rejects.toMatchObject({ code: "TOOL_FAILED" });
+});
+
+test.each([
+  ["kind", "CreateJob", "CreateJob,SystemVerification"],
+  ["kind", "All", "All"],
+  ["cluster", "CreateJob", "CreateJob"],
+] as const)("on %s, ignoring %s makes every kubeadm ignore %s", async (type, asked, ignored) => {
+  const { commands, operations } = oneNode(type, true);
+  const op = { ...common, ignorePreflight: [asked] };
+  await operations["upgrade.plan"].perform({ op: "upgrade.plan", ...op }, signal);
+  await operations["upgrade.node"].perform({ op: "upgrade.node", ...op, tag: "fd-ab12-1", first: true, timeoutMs: 1 }, signal);
+  const flag = `--ignore-preflight-errors=${ignored}`;
+  expect(commands.map((argv) => argv.at(-1))).toEqual([flag, flag, flag]);
+});
