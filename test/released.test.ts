@@ -274,6 +274,26 @@ test.each(readdirSync(join(archives, "buckets")))(
   },
 );
 
+test.each(readdirSync(join(archives, "sites")))("the two sites of %s keep their results and their open run", async (archive) => {
+  const cwd = mkdtempSync(join(tmpdir(), "fd-released-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  unpack(join(archives, "sites", archive), cwd);
+  const runs = readdirSync(join(cwd, "reports")).filter((name) => /^\d{8}T/.test(name));
+  const [switchover = "", failover = "", open = ""] = runs.toSorted();
+  const fold = (run: string) => foldRunFolder(join(cwd, "reports", run));
+
+  for (const run of runs) expect(findImpossible(fold(run)), run).toEqual([]);
+  for (const run of [switchover, failover]) {
+    expect(fold(run).outcome).toBe("passed");
+    for (const args of [["verify"], ...FORMATS.map((format) => ["render", "--format", format])])
+      expect(await invokeCli(cwd, "report", ...args, run)).toMatchObject({ code: 0 });
+  }
+  expect(fold(failover).verdict).toContain('from "standby" to "primary" in 24.6 s');
+  expect(await invokeCli(cwd, "ledger", "verify")).toMatchObject({ code: 0 });
+  expect(await invokeCli(cwd, "validate", "playbooks")).toMatchObject({ code: 0 });
+  expect(listActive(join(cwd, "home"))).toMatchObject([{ run: open, sites: { params: { service: "shop/db" } } }]);
+});
+
 function unpack(archive: string, into: string): void {
   const { status, stderr } = spawnSync("sh", ["-c", 'mkdir -p "$2" && tar -C "$2" -xzf "$1"', "sh", archive, into], { encoding: "utf8" });
   if (status !== 0) throw new Error(stderr);
