@@ -23,10 +23,9 @@ test("the data of a released operation never changes", () => {
   const released = readFileSync(new URL("fixtures/released-operations.jsonl", import.meta.url), "utf8")
     .trim()
     .split("\n");
-  const current = (z.toJSONSchema(opSchema).oneOf ?? [])
-    .flatMap((schema) => [schema, withoutAdditions(schema)])
-    .map((schema) => JSON.stringify(schema));
-  expect(released.filter((schema) => !current.includes(schema))).toEqual([]);
+  const schemas = (z.toJSONSchema(opSchema).oneOf ?? []).flatMap((schema) => [schema, withoutAdditions(schema)]);
+  const current = new Set(schemas.map((schema) => JSON.stringify(schema)));
+  expect(released.filter((schema) => !current.has(schema))).toEqual([]);
 });
 
 test("no two operations share a name", () => {
