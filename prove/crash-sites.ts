@@ -1,4 +1,5 @@
 // The crash matrix around a promotion. Its judge: exactly one writer, or none and said so.
+import { execFileSync } from "node:child_process";
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -35,6 +36,8 @@ async function tryCell(shop: Shop, moment: keyof typeof MOMENTS, death: "KILL" |
     pattern === null ? (await cli.run(args)).stdout : await stopAt(args, pattern, moment === "during recover" ? "SIGKILL" : `SIG${death}`);
   if (moment === "during recover") said += await stopAt(["recover"], '"type":"act"', `SIG${death}`);
   if ((await listWriters()).length > 1) return "two writers before recover";
+  // A promotion that was cut short may have left the customers behind, and only people move them.
+  if ((await listWriters()).includes("standby")) execFileSync(shop.moveTraffic, ["standby"]);
   const { code, stdout, stderr } = await cli.run(["recover"]);
   said = `${said} ${stdout} ${stderr}`.replace(/\s+/g, " ");
   await pause(2000);

@@ -13,6 +13,7 @@ spec:
   storage: { size: 1Gi, storageClass: orders }
   resources: { requests: { cpu: 100m } }
   env: [{ name: AWS_EC2_METADATA_DISABLED, value: "true" }]
+  livenessProbeTimeout: 300
   smartShutdownTimeout: 1
   postgresql: { pg_hba: [host replication app all scram-sha-256] }
   bootstrap:
