@@ -39,4 +39,4 @@ export function requireType({ type, name }: TargetName): TargetType {
   );
 }
 
-export { parseSites } from "./sites/type.ts";
+export { parseSites, withSites } from "./sites/type.ts";
