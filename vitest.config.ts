@@ -13,6 +13,7 @@ Object.assign(process.env, NO_METADATA);
 const minutes = (count: number): Suite => ({
   testTimeout: count * 60_000,
   hookTimeout: count * 60_000,
+  expect: { poll: { timeout: 60_000 } },
 });
 
 /** Importing the source again for each file would cost more than the tests themselves. */

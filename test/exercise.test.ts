@@ -75,7 +75,7 @@ const noTerminal: Io["ask"] = () => Promise.reject(createError("USAGE", say`no t
 function start(args: readonly string[] = [], piped = "") {
   const { io, ran } = captureIo(cwd, { stdin: async () => Buffer.from(piped) });
   const ended = runCli(["run", "--plan", "exercise.json", ...args], { ...io, ask: noTerminal }).then(ran);
-  return { ended, until: (words: string) => expect.poll(() => ran(0).out, { timeout: 60_000 }).toContain(words) };
+  return { ended, until: (words: string) => expect.poll(() => ran(0).out).toContain(words) };
 }
 const run = (...args: readonly string[]) => start(args).ended;
 const step = (answers: string, ...args: readonly string[]) => start(["--step", ...args], answers.replaceAll(" ", "\n")).ended;

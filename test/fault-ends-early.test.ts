@@ -90,7 +90,7 @@ test.each([
   ["passed", `{ ${KILL}, healsWithin: 5m }`, true, /healed after .* \(limit 5 min\): something else started m1/],
   ["failed", `{ ${KILL}, healsWithin: 300ms }`, false, /did not heal within 300 ms/],
   ["refused", "{ name: Move, drill: etcd-leader-move, healsWithin: 1m }", false, /remove healsWithin/],
-])("a run is %s: %s, restarted by something else: %s", { timeout: 30_000 }, async (outcome, method, restarts, reason) => {
+])("a run is %s: %s, restarted by something else: %s", async (outcome, method, restarts, reason) => {
   const home = mkdtempSync(join(tmpdir(), "fd-ended-"));
   onTestFinished(() => rmSync(home, { recursive: true }));
   const target = memoryTarget({ lacks: ["etcd", "kube"] });

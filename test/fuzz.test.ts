@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { FORMATS, fuzz } from "./support/fuzz.ts";
 
-test.each(Object.entries(FORMATS))("damaged %s give no stack trace and no wrong verdict", { timeout: 120_000 }, async (name, format) => {
+test.each(Object.entries(FORMATS))("damaged %s give no stack trace and no wrong verdict", async (name, format) => {
   expect(await fuzz(format, 1, name === "journals" ? 20 : 200)).toEqual([]);
 });
 

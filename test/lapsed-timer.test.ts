@@ -44,7 +44,7 @@ test.concurrent.for([
   ["hold: 0s", "list", "inconclusive"],
   // It would have failed.
   ["healsWithin: 100ms", "heartbeat", "inconclusive"],
-] as const)("with %s and %s showing a fired timer, a run is %s", { timeout: 90_000 }, async ([fields, firedBy, outcome], context) => {
+] as const)("with %s and %s showing a fired timer, a run is %s", async ([fields, firedBy, outcome], context) => {
   const home = mkdtempSync(join(tmpdir(), "fd-lapsed-"));
   context.onTestFinished(() => rmSync(home, { recursive: true }));
   const options = { registry, home, reportsDir: home, operator: "test", version: "test", seed: 1, approvedPlan: null, repeat: null };

@@ -55,7 +55,7 @@ async function findPassing(ids: readonly string[], passes: (id: string) => Promi
   return ids.filter((_, index) => answers[index]);
 }
 
-test("no assertion passes on a cluster that is down", { timeout: 60_000 }, async () => {
+test("no assertion passes on a cluster that is down", async () => {
   const ids = assertions.map(({ id }) => id);
   const passing = await findPassing(ids, async (id) => {
     const [kube, params] = [fakeKube(), PARAMS[id] ?? {}];
@@ -70,7 +70,7 @@ test("no assertion passes on a cluster that is down", { timeout: 60_000 }, async
   expect(passing).toEqual([]);
 });
 
-test("no probe succeeds where nothing listens", { timeout: 60_000 }, async () => {
+test("no probe succeeds where nothing listens", async () => {
   const connection: Connection = {
     members: [{ name: "m1", clientUrl: `http://${CLOSED}` }],
     tls: null,

@@ -1,5 +1,5 @@
 // Runs the drill's real operations against a policy engine on an in-memory API that enforces its webhooks. The undo must work from any point.
-import { beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import type { StepPlan } from "../src/core/drill.ts";
 import { STEP_LABEL, WEBHOOKS_ANNOTATION } from "../src/core/kube/client.ts";
 import type { EndpointSlice, KubeObject, Workload } from "../src/core/kube/objects.ts";
@@ -148,7 +148,7 @@ test("webhooks stay open until their service has endpoints, or they would refuse
   const policies = () => kube.all<WebhookConfiguration>(RESOURCE)[0]?.webhooks?.map(({ failurePolicy }) => failurePolicy);
   const closing = performKubeOp({ op: "kube.closeWebhooks", resource: RESOURCE, name: "engine" }, { kube }, signal);
   // It has checked once and will poll again.
-  await vi.waitFor(() => expect(kube.calls.at(-1)).toBe("list endpointslices"));
+  await expect.poll(() => kube.calls.at(-1)).toBe("list endpointslices");
   expect(policies()).toEqual(["Ignore", "Ignore"]);
   await perform(undo.filter(({ op }) => op === "kube.scale"));
   await closing;

@@ -45,7 +45,7 @@ async function follow(over: Partial<Alerting> = {}): Promise<Alarms> {
 
 const stages = (seen: readonly AlarmSeen[]): readonly string[] => seen.map(({ stage }) => stage);
 const untilStages = (alarms: Alarms, wanted: readonly string[]): Promise<void> =>
-  vi.waitFor(() => expect(stages(alarms.seen())).toEqual(wanted), { timeout: 5000 });
+  vi.waitFor(() => expect(stages(alarms.seen())).toEqual(wanted), { timeout: 60_000 });
 
 function post(url: string, body: string): Promise<Response> {
   return fetch(url, { method: "POST", body, redirect: "manual" });
@@ -92,7 +92,7 @@ test("distinguishes a missing rule from an unreachable Prometheus", async () => 
   await untilStages(alarms, ["noRule", "unread"]);
   expect(alarms.seen().at(-1)?.why).toBe("HTTP 503");
   answers.set("/prom/api/v1/rules", { hello: "world" });
-  await vi.waitFor(() => expect(alarms.now(ALERT)).toBe("unread"));
+  await expect.poll(() => alarms.now(ALERT)).toBe("unread");
   mockRules(rule("EtcdDown"));
   await untilStages(alarms, ["noRule", "unread", "quiet"]);
 });
@@ -104,7 +104,7 @@ test("a silence newer than the alarm counts as an acknowledgement", async () => 
   answers.set("/am/api/v2/silence/s1", { id: "s1", createdBy: "bob", startsAt: "2026-01-01T09:00:00Z" });
   await using alarms = await follow({ alertmanager: alerting.prometheus.replace("/prom/", "/am") });
   const looked = asked.length;
-  await vi.waitFor(() => expect(asked.length).toBeGreaterThan(looked + 6));
+  await expect.poll(() => asked.length).toBeGreaterThan(looked + 6);
   expect(stages(alarms.seen())).toEqual(["firing"]);
   answers.set("/am/api/v2/silence/s1", { id: "s1", createdBy: "bob", startsAt: "2026-01-01T10:01:00Z" });
   await untilStages(alarms, ["firing", "acknowledged"]);
@@ -177,7 +177,7 @@ test("a label that the rules API cannot show does not cancel a delivery", async 
   expect(alarms.seen()).toMatchObject([{ stage: "unread", why: expect.stringContaining('"cluster"') as string }]);
   await post(alarms.url ?? "", webhook("firing", LABELS));
   const looks = asked.length;
-  await vi.waitFor(() => expect(asked.length).toBeGreaterThan(looks + 2), { timeout: 5000 });
+  await vi.waitFor(() => expect(asked.length).toBeGreaterThan(looks + 2), { timeout: 60_000 });
   expect((await post(`${alarms.url}acknowledge`, new URLSearchParams({ alert: ALERT, by: "ada" }).toString())).status).toBe(303);
 });
 

@@ -11,7 +11,7 @@ const REQUIRED: Record<string, Record<string, unknown>> = {
   "single-primary": PODS,
 };
 
-test.each(KUBE_IDS)("%s: an unreachable API or a target without Kubernetes yields a finding", { timeout: 30_000 }, async (id) => {
+test.each(KUBE_IDS)("%s: an unreachable API or a target without Kubernetes yields a finding", async (id) => {
   const kube = fakeKube();
   for (const server of kube.servers) kube.down.add(server);
   const finding = await runCheck(kube, id, REQUIRED[id]);

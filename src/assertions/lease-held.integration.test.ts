@@ -13,7 +13,7 @@ const lease = (name: string, renewTime: string, holderIdentity = "host_uuid"): L
   spec: { holderIdentity, leaseDurationSeconds: 1, renewTime },
 });
 
-test("lease-held requires a renewal during the check and names the holder", { timeout: 20_000 }, async () => {
+test("lease-held requires a renewal during the check and names the holder", async () => {
   const kube = fakeKube();
   const scheduler = { lease: "kube-scheduler" };
   expect(await runCheck(kube, "lease-held", scheduler)).toMatchObject({

@@ -4,7 +4,7 @@ import { RUN, runCheck } from "../../test/support/kube-checks.ts";
 import { mentions } from "../../test/support/message-values.ts";
 import type { Pod } from "../core/kube/objects.ts";
 
-test("pod-schedulable passes once a node is assigned, and deletes its canary", { timeout: 30_000 }, async () => {
+test("pod-schedulable passes once a node is assigned, and deletes its canary", async () => {
   const kube = fakeKube();
   kube.onChange = (type, resource, object) => {
     if (type === "ADDED" && resource === "namespaces")

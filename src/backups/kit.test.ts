@@ -21,7 +21,7 @@ beforeAll(async () => {
     tokens: [token],
     hasExternalEtcd: false,
   };
-}, 60_000);
+});
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 async function check(kit: string, against: KitLocks = locks): Promise<readonly string[]> {

@@ -192,4 +192,4 @@ test("a private certificate authority comes from AWS_CA_BUNDLE", async () => {
     hint: expect.stringContaining("AWS_CA_BUNDLE") as string,
   });
   expect((await findBackup("s3://backups/a.db", { ...own, AWS_CA_BUNDLE: pki.file("ca.crt") }, never)).sizeBytes).toBe(5);
-}, 60_000);
+});

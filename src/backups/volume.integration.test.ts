@@ -23,7 +23,7 @@ let created: Record<string, unknown>[] = [];
 
 beforeAll(async () => {
   pki = await testPki();
-}, 60_000);
+});
 afterAll(() => pki[Symbol.dispose]());
 
 beforeEach(async () => {

@@ -127,7 +127,7 @@ describe("worker imports", () => {
     return (JSON.parse(stdout) as readonly string[]).map((url) => url.split("/node_modules/").at(-1) ?? "");
   }
 
-  it("etcd-only probes load no Kubernetes library", { timeout: 60_000 }, () => {
+  it("etcd-only probes load no Kubernetes library", () => {
     const dir = mkdtempSync(join(tmpdir(), "firedrill-probes-"));
     try {
       const kubeconfig = join(dir, "config");

@@ -11,7 +11,7 @@ function* replaceEachField(value: unknown, by: unknown): Generator {
   }
 }
 
-test.each([[null], [undefined], [7], ["x"], [[null]], [{}]])("no rule breaks on a field that is %j", { timeout: 120_000 }, async (odd) => {
+test.each([[null], [undefined], [7], ["x"], [[null]], [{}]])("no rule breaks on a field that is %j", async (odd) => {
   for (const [path, served] of Object.entries(readyCluster().api)) {
     for (const changed of replaceEachField(served, odd)) {
       const cluster = readyCluster();

@@ -48,14 +48,14 @@ test("a command with an unset variable never runs", async () => {
 
 test("a block that hangs is killed with its children", async () => {
   expect(await run("trap '' TERM; sleep 99 & echo $! > pid\nwait", { timeoutMs: 2000 })).toMatchObject({ exitCode: null, line: 11 });
-  await expect.poll(isRunning, { timeout: 10_000 }).toBe(false);
+  await expect.poll(isRunning).toBe(false);
 });
 
 test("a background block runs until the runbook ends", async () => {
   await run("echo $$ > pid; sleep 99", { background: true });
-  await expect.poll(isRunning, { timeout: 10_000 }).toBe(true);
+  await expect.poll(isRunning).toBe(true);
   await endBlocks(target, dir, ["runner"]);
-  await expect.poll(isRunning, { timeout: 10_000 }).toBe(false);
+  await expect.poll(isRunning).toBe(false);
 });
 
 test("a block gets the target's kubeconfig, and another interpreter its text", async () => {

@@ -14,7 +14,7 @@ import { webService } from "../support/shop.ts";
 
 const PATIENTLY = { timeout: 300_000, interval: 1000 };
 
-describe("a control plane and two workers", needs((await whyNoKind()) ?? whyNoProbeImage()), () => {
+describe("a control plane and a worker", needs((await whyNoKind()) ?? whyNoProbeImage()), () => {
   let lab: KindLab;
   let worker: string;
   let kubeconfig: string;
@@ -29,13 +29,13 @@ describe("a control plane and two workers", needs((await whyNoKind()) ?? whyNoPr
   };
 
   beforeAll(async () => {
-    lab = await startKindLab("single");
+    lab = await startKindLab("ci-small");
     worker = `${lab.name}-worker`;
     kubeconfig = join(lab.cli.home, "kind", lab.name, "kubeconfig");
     const store = JSON.stringify({ apiVersion: "v1", kind: "List", items: webService("web", 2) });
     admin("create", "namespace", "store");
     kubectl(kubeconfig, ["-n", "store", "apply", "-f", "-"], store);
-    loadProbeImage([worker, `${worker}2`]);
+    loadProbeImage([worker]);
     admin("-n", "store", "rollout", "status", "deployment/web", "--timeout=5m");
     const access = ["--kubeconfig", kubeconfig, "--no-ssh"];
     await succeed("target", "add", "api", ...access, "--environment", "disposable");
@@ -69,9 +69,11 @@ describe("a control plane and two workers", needs((await whyNoKind()) ?? whyNoPr
   test("a drain empties a node, which takes pods again afterwards", async () => {
     const nodesInUse = (): readonly string[] =>
       admin("-n", "demo", "get", "pods", "-l", "app=web", "-o", "jsonpath={..nodeName}").split(" ");
-    const [node] = nodesInUse().toSorted();
-    expectPassed(lab.cli, await run(lab.target, "node-drain", `node=${node}`, "service=none"));
-    expect(nodesInUse()).not.toContain(node);
+    expect(nodesInUse()).toContain(worker);
+    // The pods need somewhere to go.
+    admin("taint", "node", `${lab.name}-control-plane`, "node-role.kubernetes.io/control-plane-");
+    expectPassed(lab.cli, await run(lab.target, "node-drain", `node=${worker}`, "service=none"));
+    expect(nodesInUse()).not.toContain(worker);
     expect(admin("get", "nodes")).not.toContain("SchedulingDisabled");
   });
 

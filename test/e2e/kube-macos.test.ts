@@ -91,7 +91,7 @@ describe("macOS as the runner", needs(missing), () => {
 
   test("after kill -9 the guardian undoes the fault, and recover closes the run", async () => {
     const runner = await startFault();
-    await expect.poll(() => globSync("**/*.runner", { cwd: cli.home }), { timeout: 60_000 }).toHaveLength(1);
+    await expect.poll(() => globSync("**/*.runner", { cwd: cli.home })).toHaveLength(1);
     runner.child.kill("SIGKILL");
     await expect.poll(isCordoned, { timeout: 90_000, interval: 1000 }).toBe(false);
     await succeeds("recover");

@@ -20,7 +20,7 @@ describe("Kubernetes playbooks", needs(missing), () => {
     },
   );
 
-  test.each(KUBE_PLAYBOOKS)("%s passes, proves its effects and restores everything", { timeout: 300_000 }, async (name) => {
+  test.each(KUBE_PLAYBOOKS)("%s passes, proves its effects and restores everything", async (name) => {
     const ended = await runShipped(lab.cli, name, "--target", "local:lab");
     expectPassed(lab.cli, ended);
     // The report prints the settings that recovery times depend on.

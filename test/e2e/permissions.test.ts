@@ -93,7 +93,7 @@ describe("least privilege", needs(missing), () => {
       .filter(({ user }) => user.username === USER)
       .map(parseAccess);
 
-  test("a run passes with the printed permissions, and uses exactly those", { timeout: 240_000 }, async () => {
+  test("a run passes with the printed permissions, and uses exactly those", async () => {
     apply([{ apiVersion: "v1", kind: "Namespace", metadata: { name: "drills" } }]);
     const printed = await firedrill("rbac", book, "--service-account", "firedrill/runner");
     kubectl(["--context", "firedrill-lab", "apply", "-f", "-"], printed.stdout);

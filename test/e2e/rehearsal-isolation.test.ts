@@ -108,7 +108,7 @@ describe("a rehearsal beside live data", { ...needs(whyNoPostgres), timeout: 600
         const child = spawn("setpriv", [...become, "--", ...command], { cwd: home, env, stdio: ["ignore", "pipe", "pipe"] });
         const output = (await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")])).slice(0, 2).join("");
         expect([liveState(), connections], output).toEqual([before, 0]);
-        await expect.poll(() => processesNaming(`${home}/firedrill-postgres`), { timeout: 30_000 }).toEqual([]);
+        await expect.poll(() => processesNaming(`${home}/firedrill-postgres`)).toEqual([]);
         return { outcome: [child.exitCode, readIsolation(folders.FIREDRILL_REPORTS)], output };
       } finally {
         rmSync(home, { recursive: true, force: true, maxRetries: 5 });

@@ -87,4 +87,4 @@ test("a Kubernetes backup is booted, decrypted, reported and deleted, and a miss
     notServed: null,
   });
   expect(readdirSync(join(cli.dir, "scratch"))).toEqual([]);
-}, 300_000);
+});

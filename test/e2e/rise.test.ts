@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
 import { eventsOfType, tempCli } from "./support/cli.ts";
 
-test("a delay rises until writes are too slow, and is then undone", { timeout: 240_000 }, async () => {
+test("a delay rises until writes are too slow, and is then undone", async () => {
   await using cli = tempCli();
   const file = cli.file(
     "rise.yaml",

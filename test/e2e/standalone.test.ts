@@ -50,7 +50,7 @@ test("a production target needs a plan, and recover undoes a killed run from ano
   expect((await run("plan", ...target, "--out", "plan.json", "failover.yaml")).code).toBe(0);
   const earlier = cli.newestRun();
   const { child, ended } = cli.start(["run", ...target, "--plan", "plan.json", "failover.yaml"], options);
-  await expect.poll(() => existsSync(join(cli.dir, "stopped")), { timeout: 60_000 }).toBe(true);
+  await expect.poll(() => existsSync(join(cli.dir, "stopped"))).toBe(true);
   child.kill("SIGKILL");
   await ended;
   expect((await cli.run(["status"])).code).toBe(4);

@@ -89,7 +89,7 @@ test("an answer that follows the last one at once waits until the runner asks fo
   inbox.answer({ ...next, stage: "decide" });
   const answered = answerStage(io, undefined, next);
   inbox.ask(next);
-  await expect.poll(() => inbox.findAnswer(next), { timeout: 10_000 }).toEqual(next);
+  await expect.poll(() => inbox.findAnswer(next)).toEqual(next);
   journal.append({ type: "runbook.answered", data: next });
   expect(await answered).toBe("run");
 });

@@ -29,7 +29,7 @@ test("api-ready asks every server and names the checks that fail", async () => {
   );
 });
 
-test("api-latency checks quantiles and counts a failed GET as infinitely slow", { timeout: 20_000 }, async () => {
+test("api-latency checks quantiles and counts a failed GET as infinitely slow", async () => {
   const kube = fakeKube();
   kube.put("namespaces", { metadata: { name: "default" } });
   const samples = { shots: 10 };
@@ -127,7 +127,7 @@ test("api-error-rate counts 5xx since the run began; a restarted server counts f
   expect(await runCheck(client, "api-error-rate", {}, { baseline: {} })).toMatchObject({ ok: false });
 });
 
-test("api-error-rate with from: shots counts Firedrill's own GETs", { timeout: 20_000 }, async () => {
+test("api-error-rate with from: shots counts Firedrill's own GETs", async () => {
   const kube = fakeKube();
   let calls = 0;
   const flaky: KubeClient = {

@@ -344,7 +344,7 @@ test("completion for another shell is a usage error", async () => {
   });
 });
 
-test("commands that need no cluster load none of the heavy clients", { timeout: 90_000 }, () => {
+test("commands that need no cluster load none of the heavy clients", () => {
   const entry = fileURLToPath(new URL("../main.ts", import.meta.url));
   write("p.yaml", GOOD);
   const script = `

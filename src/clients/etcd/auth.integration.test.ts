@@ -30,7 +30,7 @@ beforeAll(async () => {
   await save("own", root);
   await ctl(root, "auth", "disable");
   await save("off");
-}, 60_000);
+});
 afterAll(async () => etcd[Symbol.asyncDispose]());
 
 test("the certificate's common name is the login", () => {

@@ -14,7 +14,7 @@ beforeAll(async () => {
   clients = connectEtcd(etcd.connection);
   reader = etcdReader(clients);
   for (const value of ["1", "2", "3", "4"]) await clients.of("m1").put("/a", value, 10_000);
-}, 60_000);
+});
 afterAll(async () => {
   clients[Symbol.dispose]();
   await etcd[Symbol.asyncDispose]();
@@ -27,7 +27,7 @@ test("hashKV works at exactly the compacted revision, but not before it", async 
   expect(await reader.hashKV("m1", 0, never)).toMatchObject({ revision: 5 });
   await expect(reader.hashKV("m1", 4, never)).rejects.toThrow("compacted");
   expect(before).toMatchObject({ revision: 5 });
-}, 30_000);
+});
 
 test("historyGone is true for a compacted revision and false for a current one", async () => {
   expect(await reader.historyGone(3, never)).toBe(true);
@@ -45,4 +45,4 @@ test("large values are read in small pages, at one revision, and every key once"
   expect(pages.flatMap(({ keys }) => keys)).toEqual(names);
   expect(pages.map(({ keys }) => keys.length)).toEqual([32, 16, 12]);
   expect(new Set(pages.map(({ revision }) => revision)).size).toBe(1);
-}, 60_000);
+});

@@ -19,7 +19,7 @@ beforeAll(async () => {
   // Preload the kubeconfig library, which takes half a second, or far longer on a busy machine.
   using kube = openKube(pki.connection([]));
   await kube.raw("/", {}, never).catch(() => undefined);
-}, 60_000);
+});
 afterAll(() => {
   pki[Symbol.dispose]();
   otherPki[Symbol.dispose]();
@@ -357,4 +357,4 @@ it("a disposed client does not keep the process alive", async () => {
     kube[Symbol.dispose]();`;
   const { stdout } = await promisify(execFile)(process.execPath, ["--input-type=module", "-e", script], { timeout: 60_000 });
   expect(stdout).toBe("connected");
-}, 90_000);
+});

@@ -24,7 +24,7 @@ let named: FakeApiServer;
 beforeAll(async () => {
   pki = await testPki({ named: { ...ALWAYS, dns: "api.example.test" } });
   [server, named] = await Promise.all([fakeApiServer(pki), fakeApiServer(pki, { certificate: "named" })]);
-}, 60_000);
+});
 afterAll(async () => {
   await Promise.all([server[Symbol.asyncDispose](), named[Symbol.asyncDispose]()]);
   pki[Symbol.dispose]();

@@ -25,7 +25,7 @@ beforeAll(async () => {
   pki = await testPki();
   using transport = openTransport(pki.connection([]));
   await transport.ready();
-}, 60_000);
+});
 afterAll(() => pki[Symbol.dispose]());
 
 /** Queued server responses for lists and streams. The last one repeats. */
@@ -89,7 +89,7 @@ async function startWatch(
 }
 
 async function expectLog(...lines: readonly string[]): Promise<void> {
-  await expect.poll(() => log, { timeout: 10_000 }).toEqual(lines);
+  await expect.poll(() => log).toEqual(lines);
 }
 
 it("lists, then watches from the list's version with bookmarks and a timeout", async () => {
@@ -146,7 +146,7 @@ it.each([
   script.lists.splice(0, 1, listOf("5", "a"), listOf("20", "b"));
   script.streams.unshift(answer);
   await using it = await startWatch();
-  await expect.poll(() => it.streams(), { timeout: 10_000 }).toEqual(["5", "20"]);
+  await expect.poll(() => it.streams()).toEqual(["5", "20"]);
   await expect.poll(() => log.filter((each) => each.startsWith("sync"))).toEqual(["sync 5 [a]", "sync 20 [b]"]);
   expect(log).not.toContain("lost");
 });
@@ -216,11 +216,11 @@ it("a server that is down at the start is reported as lost, then connected", asy
   const why: string[] = [];
   using _watch = openKubeWatch(transport, "nodes", { server: "apiserver-1" }, { onState: (_state, line) => why.push(line) }, LONG);
   await expect
-    .poll(() => why, { timeout: 10_000 })
+    .poll(() => why)
     .toEqual([expect.stringMatching(/^cannot list nodes at "apiserver-1": .*ECONNREFUSED.*\(KUBE_UNREACHABLE\)$/)]);
   server.answer = ({ path }, response) => (path.includes("watch=true") ? response.writeHead(200).flushHeaders() : listOf("1")(response));
   await server.start();
-  await expect.poll(() => why.at(-1), { timeout: 10_000 }).toBe("connected");
+  await expect.poll(() => why.at(-1)).toBe("connected");
   transport[Symbol.dispose]();
   await server[Symbol.asyncDispose]();
 });
@@ -248,7 +248,7 @@ it("a refusal, an error event and a malformed line are reported as lost, with a 
   using transport = openTransport(pki.connection([server]));
   using _watch = openKubeWatch(transport, "pods", {}, { onState: (state, why) => whys.push(state === "lost" ? why : state) }, LONG);
   await expect
-    .poll(() => whys, { timeout: 10_000 })
+    .poll(() => whys)
     .toEqual([
       expect.stringMatching(/^cannot watch pods: .*"jane" cannot watch.*\(KUBE_FORBIDDEN\)$/),
       "connected",
@@ -281,7 +281,7 @@ it("disposing stops all callbacks and closes the connection", async () => {
   await expectLog("sync 1 []", "connected", "ADDED a");
   it.stop();
   stream?.write(line("ADDED", named("b", "7")));
-  await expect.poll(() => it.server.sockets.size, { timeout: 10_000 }).toBe(0);
+  await expect.poll(() => it.server.sockets.size).toBe(0);
   expect(log).toEqual(["sync 1 []", "connected", "ADDED a"]);
 });
 
@@ -297,8 +297,8 @@ it("a handler may dispose the watch, which drops the remaining events in the chu
     watch[Symbol.dispose]();
   };
   const watch = openKubeWatch(transport, "pods", {}, { onEvent }, LONG);
-  await expect.poll(() => log, { timeout: 10_000 }).toEqual(["a"]);
-  await expect.poll(() => server.sockets.size, { timeout: 10_000 }).toBe(0);
+  await expect.poll(() => log).toEqual(["a"]);
+  await expect.poll(() => server.sockets.size).toBe(0);
   expect(log).toEqual(["a"]);
 });
 
@@ -311,4 +311,4 @@ it("an exception in a handler is not swallowed", async () => {
     openKube(${JSON.stringify(pki.connection([it.server]))}).watch("pods", {}, { onEvent: () => { throw new Error("a bug of the handler"); } });`;
   const run = promisify(execFile)(process.execPath, ["--input-type=module", "-e", code], { timeout: 60_000 });
   await expect(run).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining("a bug of the handler") as string });
-}, 90_000);
+});

@@ -122,7 +122,7 @@ test("a slightly lagging cache with different differences at each check counts a
   expect(await checkWatchCaches(busy, { ...options, canary: false }, signal)).toMatchObject({ ok: true });
 });
 
-test("a server whose watches deliver nothing is named after three canary writes", { timeout: 30_000 }, async () => {
+test("a server whose watches deliver nothing is named after three canary writes", async () => {
   const kube = cluster();
   kube.deaf.add("apiserver-2");
   const finding = await checkWatchCaches(kube, options, signal);
@@ -130,7 +130,7 @@ test("a server whose watches deliver nothing is named after three canary writes"
   expect(kube.calls.filter((call) => call.startsWith("patch configmaps"))).toHaveLength(2);
 });
 
-test("an unreachable server and an API that rejects writes are both findings", { timeout: 30_000 }, async () => {
+test("an unreachable server and an API that rejects writes are both findings", async () => {
   const kube = cluster();
   kube.down.add("apiserver-1");
   const finding = await checkWatchCaches(kube, { ...options, canary: false }, signal);

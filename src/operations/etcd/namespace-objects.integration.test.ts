@@ -53,7 +53,7 @@ beforeAll(async () => {
     perform: async () => null,
   };
   for (const [key, value] of OBJECTS) await clients.of("m1").put(key, value, 8000);
-}, 60_000);
+});
 afterAll(async () => {
   clients[Symbol.dispose]();
   await etcd[Symbol.asyncDispose]();

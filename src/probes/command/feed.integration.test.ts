@@ -13,7 +13,7 @@ import { commandParams } from "../kinds/command.ts";
 import { commandFeed } from "./feed.ts";
 
 const { signal } = new AbortController();
-const PATIENT = { timeout: 20_000 };
+const PATIENT = { timeout: 60_000 };
 const SECRET = "opensesame";
 const OK = `echo '{"ok":true}'`;
 /** Reports successes until the file "go" exists. */

@@ -136,7 +136,7 @@ describe("watch-delivery", () => {
     await samples.sample(-1);
     fake.deaf.add("apiserver-1");
     const firing = samples.sample(0);
-    await vi.waitFor(() => expect(fake.all("configmaps")).toMatchObject([{ data: { n: "0" } }]));
+    await expect.poll(() => fake.all("configmaps")).toMatchObject([{ data: { n: "0" } }]);
     watches[0]?.handlers.onSync?.(await fake.list("configmaps", {}, new AbortController().signal));
     expect(await firing).toBe(SAMPLE.deadline);
   });
@@ -147,7 +147,7 @@ describe("watch-delivery", () => {
     await samples.sample(-1);
     fake.deaf.add("apiserver-1");
     const lost = samples.sample(0);
-    await vi.waitFor(() => expect(fake.all("configmaps")).toMatchObject([{ data: { n: "0" } }]));
+    await expect.poll(() => fake.all("configmaps")).toMatchObject([{ data: { n: "0" } }]);
     fake.deaf.clear();
     expect(await samples.sample(1)).toBe(SAMPLE.ok);
     expect(await lost).toBe(SAMPLE.deadline);
@@ -187,7 +187,7 @@ describe("pod-schedulable", () => {
     expect(await Promise.all([samples.sample(0), samples.sample(1)])).toEqual([SAMPLE.ok, SAMPLE.ok]);
     scheduler.on = false;
     expect(await Promise.all([samples.sample(2), samples.sample(3)])).toEqual([SAMPLE.deadline, SAMPLE.deadline]);
-    await vi.waitFor(() => expect(fake.all("pods")).toEqual([]));
+    await expect.poll(() => fake.all("pods")).toEqual([]);
     scheduler.on = true;
     expect(await samples.sample(4)).toBe(SAMPLE.ok);
   });
@@ -210,7 +210,7 @@ describe("pod-schedulable", () => {
     using samples = podSchedulableProber(sampleContext({ endpoint: "-", deadlineMs: SHORT_MS }), fakeOpener(fake));
     expect(await samples.sample(0)).toBe(SAMPLE.deadline);
     fake.put("pods", { metadata: { name: "probe-0-0", namespace: RUN_NAMESPACE, labels: { "firedrill.dev/probe": "probe-0" } } });
-    await vi.waitFor(() => expect(fake.all("pods")).toEqual([]));
+    await expect.poll(() => fake.all("pods")).toEqual([]);
   });
 
   it("fails when the API refuses the pod", async () => {
@@ -268,7 +268,7 @@ describe("controller-reconcile", () => {
     const ancient = { metadata, status: { observedGeneration: 500 } };
     fake.put("deployments", ancient);
     using samples = controllerReconcileProber(sampleContext({ endpoint: "-", deadlineMs: SHORT_MS }), open);
-    await vi.waitFor(() => expect(watches).toHaveLength(1));
+    await expect.poll(() => watches).toHaveLength(1);
     await Promise.resolve();
     watches[0]?.handlers.onEvent?.("MODIFIED", ancient);
     // After a restore, generations restart from a lower number.

@@ -1,5 +1,5 @@
 // Tests of probes that watch cluster state, including how they handle stale data.
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { type FakeKube, fakeKube } from "../../../test/support/fake-kube.ts";
 import { fakeOpener, RUN_NAMESPACE, sampleContext, watchedOpener } from "../../../test/support/kube-samples.ts";
 import type { Lease } from "../../core/kube/objects.ts";
@@ -115,7 +115,7 @@ describe("workload-ready", () => {
     fake.put("deployments", deployment("web", 1));
     await sleep(100, on);
     expect(await samples.sample(1)).toBe(SAMPLE.deadline);
-    await vi.waitFor(() => expect(watches[0]?.disposed).toBe(true));
+    await expect.poll(() => watches[0]?.disposed).toBe(true);
     expect(await samples.sample(2)).toBe(SAMPLE.other);
     expect(watches.filter(({ disposed }) => !disposed)).toHaveLength(1);
   });

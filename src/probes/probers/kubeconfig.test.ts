@@ -9,7 +9,7 @@ let server: FakeApiServer;
 beforeAll(async () => {
   pki = await testPki();
   server = await fakeApiServer(pki);
-}, 60_000);
+});
 afterAll(async () => {
   await server[Symbol.asyncDispose]();
   pki[Symbol.dispose]();

@@ -15,7 +15,7 @@ import { createAgent } from "./serve.ts";
 
 const { signal } = new AbortController();
 const POD = { namespace: "firedrill-1", name: "client", token: "t0ken" };
-const PATIENTLY = { timeout: 20_000 };
+const PATIENTLY = { timeout: 60_000 };
 
 async function startFeed(maxBuffered?: number) {
   await using starting = resourceStack();

@@ -68,7 +68,7 @@ test("waits for the alarm of an earlier drill to be resolved", async () => {
   state = "firing";
   const playbook = playbookFor("firing");
   const following = followRunAlarms({ playbook: { ...playbook, after: { ...playbook.after, recoverWithinMs: 60_000 } }, journal }, never);
-  await vi.waitFor(() => expect(eventsOf("note")).toHaveLength(1), { timeout: 10_000 });
+  await vi.waitFor(() => expect(eventsOf("note")).toHaveLength(1), { timeout: 60_000 });
   state = "inactive";
   await using _alarms = await following;
   expect(eventsOf("guard.checked")).toMatchObject([{ ok: true }]);

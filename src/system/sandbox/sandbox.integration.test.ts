@@ -79,7 +79,7 @@ describe.each(["bubblewrap", "unshare"] as const)("%s", (method) => {
   });
 });
 
-describe("without a sandbox", { timeout: 120_000 }, () => {
+describe("without a sandbox", () => {
   /** Stubs the search, which would otherwise scan the entire machine. */
   const open = (writable: string): ReturnType<typeof openSandbox> => {
     const path = pathWithOnly("neither", base);

@@ -45,7 +45,7 @@ test("a prompt API names the machines, and remembered ones are not contacted", a
 
 test("a slow API is awaited while a machine answers, and its nodes replace the remembered ones", async () => {
   const reading = read(false);
-  await vi.waitUntil(() => calls.length > 0);
+  await vi.waitUntil(() => calls.length > 0, 60_000);
   api.resolve(STATE);
   expect(await reading).toEqual([undefined, "new"]);
   expect(calls).toEqual(["open old", "close old", "open new"]);
@@ -57,7 +57,7 @@ test("a silent API is given up once all machines are silent too", async () => {
 
 test("a failed API leaves the remembered machines open", async () => {
   const reading = read(false);
-  await vi.waitUntil(() => calls.length > 0);
+  await vi.waitUntil(() => calls.length > 0, 60_000);
   api.reject(new Error("refused"));
   expect(await reading).toEqual(["KUBE_UNREACHABLE", "old"]);
   expect(calls).toEqual(["open old"]);

@@ -15,7 +15,7 @@ beforeAll(async () => {
   pki = await testPki();
   server = await fakeApiServer(pki);
   await kubeCredentialSource(pki.connection([])).load();
-}, 60_000);
+});
 afterAll(async () => {
   await server[Symbol.asyncDispose]();
   pki[Symbol.dispose]();

@@ -99,7 +99,7 @@ test("a hung script is killed on the node and the next one gets a new shell", as
   await node.script(":", [], {}, never);
   await expect(node.script("sleep 300", [], { timeoutMs: 200 }, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
   expect((await node.script("echo on", [], {}, never)).stdout).toBe("on\n");
-  await expect.poll(() => docker.calls().filter((call) => call.includes("kill -KILL")).length, { timeout: 10_000 }).toBe(1);
+  await expect.poll(() => docker.calls().filter((call) => call.includes("kill -KILL")).length).toBe(1);
 });
 
 test("a shell that opens after its caller timed out serves the next caller", async () => {
@@ -183,7 +183,7 @@ test("no exec starts while a node is being paused, which would hang docker", asy
   await using node = dockerNode({ node: "n1", address: null });
   await node.script(":", [], {}, never);
   const pausing = node.setPower?.("pause", never);
-  await expect.poll(() => docker.calls().includes("docker pause n1"), { timeout: 5_000 }).toBe(true);
+  await expect.poll(() => docker.calls().includes("docker pause n1")).toBe(true);
   // A short poll times out, as on any unresponsive machine; a longer timeout waits.
   await expect(node.script(":", [], { timeoutMs: 50 }, never)).rejects.toMatchObject({ code: "TARGET_UNREACHABLE" });
   await node.exec(["true"], {}, never);
@@ -200,7 +200,7 @@ test("a pause waits for pending execs to start", async () => {
   );
   await using node = dockerNode({ node: "n1", address: null });
   const running = node.exec(["true"], {}, never);
-  await expect.poll(() => docker.calls().some((call) => call.startsWith("docker exec")), { timeout: 5_000 }).toBe(true);
+  await expect.poll(() => docker.calls().some((call) => call.startsWith("docker exec"))).toBe(true);
   await node.setPower?.("pause", never);
   await running;
   expect(docker.calls().filter((call) => call === "done" || call.startsWith("docker pause"))).toEqual(["done", "docker pause n1"]);

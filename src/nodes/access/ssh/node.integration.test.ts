@@ -72,9 +72,7 @@ test("a lost connection is reopened, and disposing the node removes all sockets"
   const socket = readdirSync(ssh.dir).find((name) => name !== ".keep") ?? "";
   rmSync(join(ssh.dir, socket));
   process.kill(Number(stdout), "SIGKILL");
-  await expect
-    .poll(async () => ssh.node.script("echo on", [], {}, never).then((result) => result.stdout, String), { timeout: 10_000 })
-    .toBe("on\n");
+  await expect.poll(async () => ssh.node.script("echo on", [], {}, never).then((result) => result.stdout, String)).toBe("on\n");
   expect(ssh.logins()).toHaveLength(2);
   await ssh.node[Symbol.asyncDispose]();
   expect(readdirSync(ssh.dir)).toEqual([".keep"]);
@@ -92,7 +90,7 @@ test("a hung script is killed on the node", async () => {
   });
   const pid = readFileSync(mark, "utf8").trim();
   expect(pid).toMatch(/^\d+$/);
-  await expect.poll(() => existsSync(`/proc/${pid}`), { timeout: 10_000 }).toBe(false);
+  await expect.poll(() => existsSync(`/proc/${pid}`)).toBe(false);
 });
 
 test("a refused login is not tried again at once", async () => {

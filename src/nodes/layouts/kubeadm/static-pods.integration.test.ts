@@ -92,7 +92,7 @@ test("start waits for a process, and a second start changes nothing", async () =
   expect(await pod.start(context, never)).toMatchObject({ did: "nothing: it runs", process: "12@120" });
 });
 
-test("a stuck kubelet is restarted, but not while the container runtime is busy", { timeout: 20_000 }, async () => {
+test("a stuck kubelet is restarted, but not while the container runtime is busy", async () => {
   const { node, state, context, pod, launch } = cluster();
   await pod.stop("kill", context, never);
   const left: number[] = [];

@@ -36,12 +36,12 @@ test("a disposable member ends with its runner, also when that is killed", async
     const code = `const { startScratchMember } = await import(${JSON.stringify(module)});
       await startScratchMember({ etcd: ${JSON.stringify(etcd)} }, ${JSON.stringify(dir)}, "", new AbortController().signal);`;
     const runner = spawn(process.execPath, ["--input-type=module", "-e", code], { stdio: "ignore" });
-    await expect.poll(() => existsSync(started), { timeout: 30_000 }).toBe(true);
+    await expect.poll(() => existsSync(started)).toBe(true);
     expect(processesNaming(etcd)).not.toEqual([]);
     runner.kill("SIGKILL");
     await once(runner, "exit");
-    await expect.poll(() => processesNaming(etcd), { timeout: 10_000 }).toEqual([]);
+    await expect.poll(() => processesNaming(etcd)).toEqual([]);
   } finally {
     rmSync(dir, { recursive: true, force: true });
   }
-}, 60_000);
+});

@@ -35,7 +35,7 @@ beforeAll(async () => {
   await client.compact(KEYS + 2, true, 30_000);
   compacted = join(etcd.dir, "compacted.db");
   await client.snapshot(compacted, never);
-}, 60_000);
+});
 afterAll(async () => {
   clients[Symbol.dispose]();
   await etcd[Symbol.asyncDispose]();

@@ -35,7 +35,7 @@ beforeAll(async () => {
   await etcd.ctl("del", "/other/b");
   good = join(etcd.dir, "good.db");
   await performSnapshotOp({ op: "snapshot.save", member: "m1", file: good }, context, never);
-}, 60_000);
+});
 afterAll(async () => {
   clients[Symbol.dispose]();
   await etcd[Symbol.asyncDispose]();
@@ -111,7 +111,7 @@ test("saving from a member that does not answer fails and leaves nothing", async
   await expect(performSnapshotOp({ op: "snapshot.save", member: "m9", file }, context, never)).rejects.toMatchObject({
     code: "NOTHING_PICKED",
   });
-}, 30_000);
+});
 
 test("a good snapshot passes all five steps", async () => {
   const report = await verify(good);
@@ -121,7 +121,7 @@ test("a good snapshot passes all five steps", async () => {
   expect(readdirSync(scratchDir)).toEqual([]);
   const evidence = await performSnapshotOp({ op: "snapshot.verify", file: good, sentinelPrefix: null }, context, never);
   expect(evidence).toMatchObject({ keys: 6, sentinelHighest: null, steps: { length: 5 } });
-}, 60_000);
+});
 
 test.each([
   ["empty", () => Buffer.alloc(0)],
@@ -163,7 +163,7 @@ test("step 3 fails if the restore does, or if the member does not serve the resu
   expect(stepDetail(report, "restore")).toMatch(/etcd ended with exit code 7: cannot open database/);
   expect(report.revision).toBe(10);
   expect(readdirSync(scratchDir)).toEqual([]);
-}, 60_000);
+});
 
 test("step 4 fails on more keys or a different revision than the file reports", async () => {
   const less = overrideTool("*status*", `echo '{"revision":10,"totalKey":5}'`);
@@ -172,7 +172,7 @@ test("step 4 fails on more keys or a different revision than the file reports", 
   expect(stepResults(more).slice(2)).toEqual(["restore true", "contents false", "sentinel false"]);
   expect(stepDetail(more, "contents")).toEqual(reports("restored", "10", "6", "file", "10", "5"));
   expect(stepResults(await verify(good, PREFIX, { etcdutl: later })).slice(2, 4)).toEqual(["restore true", "contents false"]);
-}, 60_000);
+});
 
 test("step 4 passes when the newest record was compacted away and the tool reports the previous one", async () => {
   const file = join(etcd.dir, "just-compacted.db");
@@ -185,7 +185,7 @@ test("step 4 passes when the newest record was compacted away and the tool repor
   const report = await verify(file, PREFIX, { etcdutl: older });
   expect(stepResults(report)).toEqual(["trailer true", "status true", "restore true", "contents true", "sentinel true"]);
   expect(report.revision).toBe(12);
-}, 60_000);
+});
 
 test("step 5 fails on missing or malformed sentinel keys", async () => {
   const absent = await verify(good, "/firedrill/run-2/s/");
@@ -193,7 +193,7 @@ test("step 5 fails on missing or malformed sentinel keys", async () => {
   expect(stepDetail(absent, "sentinel")).toEqual(reports("no key", "/firedrill/run-2/s/"));
   expect(absent).toMatchObject({ keys: 6, sentinelHighest: null });
   expect(stepDetail(await verify(good, "/other/"), "sentinel")).toContain("does not end in a sequence number");
-}, 60_000);
+});
 
 test("aborting throws the reason and leaves no folder and no process", async () => {
   const controller = new AbortController();
@@ -202,21 +202,19 @@ test("aborting throws the reason and leaves no folder and no process", async () 
   writeFileSync(hung, `#!/bin/sh\ntouch started\nwhile sleep 1; do :; done\n`);
   chmodSync(hung, 0o755);
   const running = verifySnapshot(good, { tools: { ...tools, etcd: hung }, scratchDir, sentinelPrefix: null }, controller.signal);
-  await expect
-    .poll(() => readdirSync(scratchDir).some((name) => existsSync(join(scratchDir, name, "started"))), { timeout: 30_000 })
-    .toBe(true);
+  await expect.poll(() => readdirSync(scratchDir).some((name) => existsSync(join(scratchDir, name, "started")))).toBe(true);
   controller.abort(new Error("enough"));
   await expect(running).rejects.toThrow("enough");
   expect(readdirSync(scratchDir)).toEqual([]);
-  await expect.poll(() => processesNaming(hung), { timeout: 10_000 }).toEqual([]);
-}, 60_000);
+  await expect.poll(() => processesNaming(hung)).toEqual([]);
+});
 
 test("a killed runner's scratch folder is removed, and one in use is kept", async () => {
   mkdirSync(join(scratchDir, "scratch-999999999-1-abcd"), { recursive: true });
   mkdirSync(join(scratchDir, "mine"), { recursive: true });
   await verify(good, null);
   expect(readdirSync(scratchDir)).toEqual(["mine"]);
-}, 60_000);
+});
 
 test("remove deletes one file, is idempotent and refuses a folder", async () => {
   const file = join(etcd.dir, "to-remove.db");

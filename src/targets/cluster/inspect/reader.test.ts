@@ -175,7 +175,7 @@ describe("an unavailable machine", () => {
       throw createError("TARGET_UNREACHABLE", say`the docker daemon does not answer`);
     };
     await expect
-      .poll(async () => (await look()).machines?.[1], { timeout: 5000 })
+      .poll(async () => (await look()).machines?.[1])
       .toMatchObject({ power: "silent", why: "the docker daemon does not answer" });
     nodeOf("cp-2").power = "running";
     nodeOf("cp-2").onPower = async () => "running";

@@ -7,7 +7,7 @@ import { claimByKey } from "./claim-key.ts";
 
 const { signal } = new AbortController();
 
-test("a key keeps a second run out, and only recover takes it from a dead runner", { timeout: 60_000 }, async () => {
+test("a key keeps a second run out, and only recover takes it from a dead runner", async () => {
   await using etcd = await startOneEtcd(await toolsOnPath());
   using clients = connectEtcd(etcd.connection);
   const claim = (run: string, takeOver = false) => claimByKey(clients, { run, operator: "ops", takeOver }, signal, 50);

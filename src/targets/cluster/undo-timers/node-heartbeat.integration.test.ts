@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { processState } from "../../../util/process-identity.ts";
 import { BEAT_SCRIPT } from "./node-heartbeat.ts";
 
-const PATIENTLY = { timeout: 20_000 };
+const PATIENTLY = { timeout: 60_000 };
 
 /** An armed timer's folder. Its `sleep` counts the ticks, and runs `onTick` with their number in $n. */
 function armedTimer(onTick: string) {

@@ -40,7 +40,7 @@ said=$(dm_await_members)
 dm_rewind back fd-1
 wait`;
   const output = execa("sh", ["-c", script, "sh", data, String(port)]).then(({ stdout }) => stdout);
-  const untilWaiting = () => expect.poll(() => existsSync(join(data, "asked-again")), { timeout: 25_000 }).toBe(true);
+  const untilWaiting = () => expect.poll(() => existsSync(join(data, "asked-again"))).toBe(true);
   return { dir, server, output, untilWaiting };
 }
 

@@ -127,7 +127,7 @@ test("a guardian fires when the runner that it is tied to has ended", async () =
   const tie = `${fileOf("run/1")}.runner`;
   expect(JSON.parse(readFileSync(tie, "utf8"))).toMatchObject({ pid: process.pid });
   writeFileSync(tie, JSON.stringify({ pid: process.pid, startTime: "0" }));
-  await expect.poll(() => readGuardian(fileOf("run/1"))?.firedAt, { timeout: 20_000 }).not.toBeNull();
+  await expect.poll(() => readGuardian(fileOf("run/1"))?.firedAt).not.toBeNull();
   expect([await timers.disarm("run/1", never), readdirSync(join(dir, "dead-men"))]).toEqual([false, []]);
 });
 

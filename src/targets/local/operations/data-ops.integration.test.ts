@@ -244,4 +244,4 @@ test("a real snapshot is restored with a bumped revision, but not over existing 
   await expect(performDataOp({ ...restore, markCompacted: false }, here, never)).rejects.toMatchObject({ code: "USAGE" });
   await perform("bringBack");
   expect(content()).toBe("original");
-}, 60_000);
+});

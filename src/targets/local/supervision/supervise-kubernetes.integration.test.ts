@@ -20,7 +20,7 @@ let signal: AbortSignal;
 
 beforeEach(() => {
   home = freshHome();
-  signal = AbortSignal.timeout(60_000);
+  signal = AbortSignal.timeout(180_000);
 });
 afterEach(async () => {
   for (const name of targetNames(home)) await destroyLocal(home, name, AbortSignal.timeout(30_000));

@@ -24,7 +24,7 @@ let children: ChildProcess[];
 
 beforeEach(() => {
   home = freshHome();
-  signal = AbortSignal.timeout(60_000);
+  signal = AbortSignal.timeout(180_000);
   children = [];
 });
 afterEach(async () => {

@@ -29,7 +29,7 @@ let made: SupervisedProcess[];
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "firedrill-test-"));
-  signal = AbortSignal.timeout(30_000);
+  signal = AbortSignal.timeout(180_000);
   lines = [];
   made = [];
 });

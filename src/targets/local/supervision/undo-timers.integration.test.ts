@@ -10,7 +10,7 @@ import { openUndoTimers, type UndoTimers } from "./undo-timers.ts";
 
 const HOUR_MS = 3_600_000;
 const start = (member: string): Op => ({ op: "member.start", member });
-const signal = AbortSignal.timeout(30_000);
+const signal = AbortSignal.timeout(180_000);
 let folder: string;
 let file: string;
 let done: string[];

@@ -82,7 +82,7 @@ test("two undos wait for a running command, and only one runs", async () => {
   const node = startNode();
   await node.save({ undo: node.sh("echo undo >> log; sleep 0.3; rm -f fault") });
   const running = node.run(node.sh("touch fault; sleep 1; echo command >> log"));
-  await expect.poll(() => node.has("fault"), { timeout: 20_000 }).toBe(true);
+  await expect.poll(() => node.has("fault")).toBe(true);
   await Promise.all([running, node.undo(), node.undo()]);
   expect(node.read("log")).toBe("command\nundo\n");
 });
@@ -92,7 +92,7 @@ test("a daemon that the command starts blocks neither it nor the undo", async ()
   await node.save();
   await node.run(node.sh("touch fault; while test -e fault; do sleep 0.1; echo x >&2; test -e ping && touch pong; done &"));
   writeFileSync(join(node.root, "ping"), "");
-  await expect.poll(() => node.has("pong"), { timeout: 20_000 }).toBe(true);
+  await expect.poll(() => node.has("pong")).toBe(true);
   expect(await node.undo()).toEqual({ undoneOn: ["w-1"] });
 });
 
