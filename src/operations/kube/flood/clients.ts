@@ -7,7 +7,7 @@ import { monoMs } from "../../../util/clock.ts";
 import type { FloodSettings } from "./settings.ts";
 
 /** Indexes into the memory shared by both threads. */
-export const COUNTERS = { wanted: 0, answered: 1, rejected: 2, failed: 3 } as const;
+export const COUNTERS = { wanted: 0, answered: 1, rejected: 2, failed: 3, ready: 4 } as const;
 
 /** The requests of a typical per-node telemetry agent, which lists and then watches. */
 const REQUEST_PATHS = [
@@ -52,11 +52,17 @@ export async function runClients({ connection, tag }: FloodSettings, counters: I
       if (status !== 200) await sleep(PAUSE_MS);
     }
   };
+  Atomics.store(counters, COUNTERS.ready, 1);
   let clients = 0;
   for (;;) {
     while (clients < Atomics.load(counters, COUNTERS.wanted)) void client(clients++);
     await sleep(POLL_EVERY_MS);
   }
+}
+
+/** A ramp that began without the clients would skip its low steps, or end before any request. */
+export async function waitForClients(counters: Int32Array): Promise<void> {
+  while (Atomics.load(counters, COUNTERS.ready) === 0) await sleep(POLL_EVERY_MS);
 }
 
 /** Returns a function that reports the rates since its last call. */

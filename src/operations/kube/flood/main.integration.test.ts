@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { execPath } from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import {
   type FakeApiServer,
   fakeApiServer,
@@ -74,14 +74,17 @@ test("ramps up to its limit if it has no impact, and continues until stopped", a
   expect(await endFlood(TAG)).toBeNull();
 });
 
-test("stops ramping up when an ordinary client is rejected", async () => {
+test("stops ramping up when an ordinary client is rejected, even if the clients load late", async () => {
+  const delay = `import { isMainThread } from "node:worker_threads";
+    if (!isMainThread) await new Promise((resolve) => setTimeout(resolve, 15_000));`;
+  vi.stubEnv("NODE_OPTIONS", `--import=data:text/javascript,${encodeURIComponent(delay)}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
   server.asked.length = 0;
   server.answer = (asked, response) => {
     const isOrdinary = asked.headers["impersonate-user"] === "firedrill:bystander";
     reply(response, isOrdinary && server.asked.some(floods) ? 429 : 200, {});
   };
-  // Leave room to ramp up, since on a busy machine the flood's thread starts many windows late.
-  const risen = await startFlood(settings({ from: 1, clients: 64, windowMs: 1000 }), 30_000, never);
+  const risen = await startFlood(settings({ from: 1, clients: 64, windowMs: 1000 }), 120_000, never);
   expect(risen.felt).toBe(true);
   await endFlood(TAG);
 });

@@ -6,7 +6,7 @@ import { isMainThread, workerData } from "node:worker_threads";
 import type { FloodWindow } from "../../../core/kube/flood.ts";
 import { listenToParent, startThread } from "../../../util/thread.ts";
 import { openBystanders } from "./bystanders.ts";
-import { COUNTERS, rateMeter, runClients } from "./clients.ts";
+import { COUNTERS, rateMeter, runClients, waitForClients } from "./clients.ts";
 import { hasImpact, isLeaderStarved } from "./rise.ts";
 import type { FloodLine, FloodSettings } from "./settings.ts";
 
@@ -30,6 +30,7 @@ async function flood(settings: FloodSettings): Promise<never> {
   startThread(fileURLToPath(import.meta.url), { workerData: { settings, counters } }).worker.on("error", (error) => {
     throw error;
   });
+  await waitForClients(counters);
   const rates = rateMeter(counters);
   const watch = async (clients: number): Promise<FloodWindow> => {
     Atomics.store(counters, COUNTERS.wanted, clients);
