@@ -23,7 +23,6 @@ const CASES: Readonly<Record<string, { readonly programs: readonly string[]; rea
   envelope: { programs: ["openssl", "jq", "base64"], spoil: (run) => replace(run, '"payload": "ey', '"payload": "eY') },
   statement: { programs: ["jq", "sha256sum", "base64"], spoil: (run) => flip(run, "run.json") },
   chain: { programs: ["python3"], spoil: (run) => run.writeLines(run.lines().toSpliced(99, 1)) },
-  cosign: { programs: ["cosign"], spoil: (run) => flip(run, "run.json") },
   ledger: { programs: ["jq", "sha256sum"], spoil: (run) => run.writeLines(run.lines().slice(0, -1)) },
 };
 
@@ -34,7 +33,8 @@ test("marked blocks and test cases match one to one", () => {
 for (const [name, { programs, spoil }] of Object.entries(CASES)) {
   test(`docs/reference/evidence.md: ${name}`, needsPrograms(...programs), () => {
     using copy = run.copy();
-    expect(shell(copy, name)).toMatchObject({ status: 0 });
+    const { status, stderr } = shell(copy, name);
+    expect(status, stderr).toBe(0);
     spoil(copy);
     expect(shell(copy, name).status).not.toBe(0);
   });

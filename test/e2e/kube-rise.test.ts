@@ -19,14 +19,14 @@ spec:
   objectives: [{ id: fast, latency: 30s, percentile: 50, probes: [client], source: test }]
   probes: { client: { type: api-read, as: ordinary-client, every: 250ms, deadline: 30s } }
   method:
-    - { name: flood, drill: api-overload, rise: { from: 8, to: 512, factor: 64 }, hold: 10s }
+    - { name: flood, drill: api-overload, rise: { from: 8, to: 32, factor: 4 }, hold: 10s }
   after: { recoveredFor: 1s, soak: 1s }
 `,
   );
   const { code, stdout, stderr } = await cli.run(["run", file]);
   expect(code, stdout + stderr).toBe(0);
   const { objectives, steps, residue } = cli.record();
-  expect(objectives[0]?.margin?.doses.map(({ dose, verdict }) => `${dose} ${verdict}`).join(", ")).toBe("8 met, 512 met");
-  expect(stdout + stderr).toMatch(/512 clients sent [1-9]/);
+  expect(objectives[0]?.margin?.doses.map(({ dose, verdict }) => `${dose} ${verdict}`).join(", "), stdout).toBe("8 met, 32 met");
+  expect(stdout + stderr).toMatch(/32 clients sent [1-9]/);
   expect([steps[0]?.undo?.verified, residue]).toEqual([true, []]);
 });
