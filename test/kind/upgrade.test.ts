@@ -1,28 +1,28 @@
-// Rehearses an upgrade with the shipped playbook on a real kind cluster of three control planes and two workers: once to the end, once with a
-// failing gate. It takes 15 minutes, so the short run skips it.
+// Rehearses an upgrade with the shipped playbook on a real kind cluster of three control planes and a worker: once to the end, once with a
+// failing gate.
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { packageDir } from "../e2e/support/cli.ts";
 import { needs } from "../support/needs.ts";
-import { ALL, type KindLab, startKindLab, whyNoKind } from "./support/lab.ts";
+import { type KindLab, startHaLab, whyNoKind } from "./support/lab.ts";
 
 /** The image to upgrade from. Its nodes have the new binaries in /usr/local/lib/VERSION. */
 const FROM = process.env["FIREDRILL_KIND_UPGRADE_IMAGE"] ?? "kindest/node:v1.33.13";
 const TO = "v1.34.4";
-const BOOK = fileURLToPath(new URL("../../playbooks/maintenance/upgrade-rehearsal.yaml", import.meta.url));
+const BOOK = join(packageDir, "playbooks/maintenance/upgrade-rehearsal.yaml");
 
 const missing = (await whyNoKind()) ?? whyNot();
 
 function whyNot(): string | null {
-  if (!ALL) return "it is in the long form only: npm run test:kind -- --all";
   return spawnSync("docker", ["image", "inspect", FROM]).status === 0 ? null : `the image ${FROM} is not here`;
 }
 
 describe("an upgrade on kind", needs(missing), () => {
   let lab: KindLab;
   beforeAll(async () => {
-    lab = await startKindLab("ha-upgrade", FROM);
+    lab = await startHaLab(FROM);
     await lab.whole();
   });
   afterAll(() => lab?.[Symbol.asyncDispose]());
@@ -54,7 +54,7 @@ describe("an upgrade on kind", needs(missing), () => {
     ]);
     expect(ended.code, ended.stdout + ended.stderr).toBe(1);
     const [step] = lab.cli.record().steps;
-    expect([step?.effect?.proved, step?.effect?.failed, step?.undo?.verified], ended.stdout).toEqual([expect.any(Boolean), true, true]);
+    expect([step?.effect?.failed, step?.undo?.verified], ended.stdout).toEqual([true, true]);
     await lab.whole(300_000);
     expect(versions()).toEqual(before);
     expect(lab.cli.record().residue).toEqual([]);
@@ -66,7 +66,7 @@ describe("an upgrade on kind", needs(missing), () => {
     const record = lab.cli.record();
     expect(record.outcome).toBe("passed");
     expect(record.steps[0]?.effect?.proved).toBe(true);
-    expect(versions()).toEqual([TO, TO, TO, TO, TO]);
+    expect(versions()).toEqual([TO, TO, TO, TO]);
     await lab.whole(300_000);
   });
 });

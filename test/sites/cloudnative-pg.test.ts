@@ -2,19 +2,18 @@ import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { root } from "../e2e/support/cli.ts";
-import { ALL } from "../kind/support/lab.ts";
+import { packageDir } from "../e2e/support/cli.ts";
 import { needs } from "../support/needs.ts";
 import { type Archive, openArchive } from "./support/archive.ts";
 import { PATIENTLY, useShop, whyNoSites } from "./support/lab.ts";
 import { SITES } from "./support/shop.ts";
 
-describe("CloudNativePG at two sites", needs(whyNoSites ?? (ALL ? null : "it builds the operator: .ci/turn sites --all")), () => {
+describe("CloudNativePG at two sites", needs(whyNoSites), () => {
   const { cli, bed, fillIn, kubeconfig, kubectl, moveTraffic } = useShop();
   beforeAll(async () => {
     await bed("cnpg");
     execFileSync(moveTraffic, ["primary"]);
-    cpSync(join(root, "playbooks/sites"), cli.dir, { recursive: true });
+    cpSync(join(packageDir, "playbooks/sites"), cli.dir, { recursive: true });
   }, 1_200_000);
   afterAll(async () => {
     for (const site of ["primary", "standby"] as const) await kubectl(site, "delete", "namespace", "orders");

@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { findProgram } from "../../../src/system/assets/etcd-probe.ts";
 import { type Cli, pause, root, tempCli } from "../../e2e/support/cli.ts";
 
-export const ALL: boolean = true;
 const IMAGES = [process.env["FIREDRILL_KIND_IMAGE"], "kindest/node:v1.34.4"].filter((image) => image !== undefined && image !== "");
 
 /** The locally available node image; null if there is none, or no docker or kind. */
