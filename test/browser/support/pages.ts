@@ -76,7 +76,7 @@ export function checkPages(pages: Readonly<Record<string, () => string>>, tab: T
       const hidden =
         "[...document.querySelectorAll('details>:not(summary)')].filter((each) => !each.checkVisibility({ contentVisibilityAuto: true })).length";
       // Printing releases the page shortly after the PDF is ready, and resets it to screen styles.
-      await expect.poll(async () => await opened.page.evaluate(hidden), { timeout: 10_000 }).toBe(0);
+      await expect.poll(async () => await opened.page.evaluate(hidden)).toBe(0);
       await opened.page.emulateMedia({ media: "screen" });
     });
 

@@ -14,7 +14,7 @@ import { lastFourQuarters } from "../../src/report/history/quarter.ts";
 import { renderHtml } from "../../src/report/run/html/page.ts";
 import { CHINESE } from "../../src/text/languages.ts";
 import { ENGLISH } from "../../src/text/say.ts";
-import { checkPages, DESK, inChromium } from "./support/pages.ts";
+import { checkPages, DESK, inChromium } from "../browser/support/pages.ts";
 
 const samples = fileURLToPath(new URL("../../reports/samples/", import.meta.url));
 const suite = join(samples, "suite");
