@@ -32,10 +32,19 @@ export interface Trial {
   readonly hasTime: () => boolean;
 }
 
-/** `--count N`, `--seed N`, `--only TEXT`, `--on CLUSTER`, `--minutes N`; `--keep` writes the result for the manual. Exits with 1 when the promise doesn't hold. */
+const HELP = `  --count N      how many cases to run
+  --seed N       repeat the run that printed this seed
+  --only TEXT    only cases or files whose name contains this
+  --on CLUSTER   the kind of cluster, for proofs that use one
+  --minutes N    end early, for proofs that crash the runner
+  --keep         write the result to prove/results, for the manual`;
+
+/** Exits with 1 when the promise doesn't hold. */
 export async function prove(name: string, usualCount: number, run: (trial: Trial) => Promise<Result>): Promise<void> {
   const text = { type: "string" } as const;
-  const { values } = parseArgs({ options: { count: text, seed: text, only: text, on: text, minutes: text, keep: { type: "boolean" } } });
+  const flag = { type: "boolean" } as const;
+  const { values } = parseArgs({ options: { count: text, seed: text, only: text, on: text, minutes: text, keep: flag, help: flag } });
+  if (values.help === true) return console.log(`npm run prove:${name} -- [FLAGS]\n${HELP}`);
   const [seed, count, only] = [Number(values.seed ?? freshSeed()), Number(values.count ?? usualCount), values.only ?? ""];
   const { on = "", minutes } = values;
   const hasTime = (): boolean => minutes === undefined || process.uptime() < Number(minutes) * 60;

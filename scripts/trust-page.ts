@@ -45,6 +45,16 @@ const CLAIMS: readonly Claim[] = [
       "Where half of the requests fail, two clients meet their first and last failure by chance, so those edges are shown and not judged. Clients that reuse source ports: both take theirs in turn. Meshes, network policies and kept connections.",
   },
   {
+    results: { "": "mutations" },
+    title: "The tests notice when a safety rule is gone",
+    how:
+      "Stryker makes one small change at a time to the verdicts, guards, undo, the sites' referee, the runbook's result and the rebuild's seal. " +
+      "Such a mutant is killed if a unit test or the simulator, both part of `npm test`, fails or hangs. One that no test reaches, or that changes no behaviour, counts as a survivor. " +
+      "Only wording is left out: a `say` template, a choice between two, and a function that always returns one sentence.",
+    notCovered:
+      "The figure is a sample. Stryker changes no number, and removes no single call from a block. Files outside `prove/mutations/scope.ts`, such as the drills, the timing of recoveries and the shell scripts.",
+  },
+  {
     results: { "": "fuzz" },
     title: "Damaged input gives an explanation, not a stack trace or a wrong verdict",
     how: "Good files are damaged at random. Firedrill may refuse them in its own words. A changed journal must not verify, and a changed snapshot must not count as whole.",

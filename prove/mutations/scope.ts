@@ -1,0 +1,14 @@
+/** The files that hold the safety rules, by area. */
+export const SCOPE: Readonly<Record<string, readonly string[]>> = {
+  verdicts: [
+    "src/measure/fold/{fold,outcome,not-shown,lapsed-timer,findings}.ts",
+    "src/measure/{objectives,requests,rpo,loss,restored-age,ledgers,healing}.ts",
+    "src/core/outcome.ts",
+    "src/core/backup/{verdict,age,contents}.ts",
+  ],
+  guards: ["src/runner/guards/*.ts", "src/runner/sites/guards.ts", "src/runner/runbook/plan.ts"],
+  undo: ["src/runner/undo/*.ts"],
+  sites: ["src/runner/sites/{referee,writers,progress}.ts", "src/measure/sites/*.ts"],
+  runbook: ["src/runner/runbook/{follow,hand-over,health}.ts", "src/measure/runbook/{facts,fold}.ts"],
+  seal: ["src/rebuild/site/seal.ts"],
+};
