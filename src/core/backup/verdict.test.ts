@@ -3,7 +3,7 @@ import { goodInspection, hoursAgo, tableRows } from "../../../test/support/inspe
 import { messageText } from "../../text/say.ts";
 import { backupHeadline } from "./headline.ts";
 import { type Amount, type BackupInspection, finding } from "./inspection.ts";
-import { type BackupDemands, blockingAnswers, judgeBackup } from "./verdict.ts";
+import { type BackupDemands, blockingAnswers, judgeBackup, readVerdict } from "./verdict.ts";
 
 const HOUR_MS = 3_600_000;
 
@@ -130,4 +130,9 @@ test.each([
 ] as const)("for %s, a kit would answer %j", (kind, questions) => {
   const findings = judge({ kind, findings: [] }).answers.flatMap((each) => each.findings);
   expect(findings.filter(({ cure }) => cure?.includes("--kit")).map(({ question }) => question)).toEqual(questions);
+});
+
+test("a verdict is read back from the journal unchanged", () => {
+  const { answers: _answers, ...fields } = judge({});
+  expect(readVerdict(JSON.parse(JSON.stringify(judge({}))))).toMatchObject(fields);
 });

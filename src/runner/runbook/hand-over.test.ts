@@ -120,6 +120,7 @@ const BROKEN = { probe: from(NEVER_MS) };
 const skipping = (...keys: string[]) => ({ steps: keys.map((key) => ({ key, skip: true, mayFail: false, expect: [] })) });
 const DEAD_COMMAND = { runbookProblems: [{ code: "unknown-command", line: 4, message: "no such command" }] };
 const PROSE = { loaded: { runbook: runbookFrom("1. Call\n2. Stop\n3. Start\n"), path: "r.md", assigned: new Set<string>() } };
+const SLOW_START = { findCommit: () => sleep(10_000, signal), endBlocks: async () => undefined };
 const NO_WRITER = { open: [], referee: { findMissing: () => "no writer" } };
 
 test.each<[string, Scene, object]>([
@@ -152,6 +153,7 @@ test.each<[string, Scene, object]>([
     { answers: ["done", "done", null] },
     ending("failed", "not finished", { at: { stage: 3, line: 7 }, tookS: 30 }),
   ],
+  ["the limit counts from the hand-over", { answers: [null], context: { adapters: SLOW_START } }, { tookS: 40 }],
   ["people only page", { answers: ["done", "skipped", "skipped"] }, ending("untested", "no step was taken")],
   ["people only page, in vain", { ...BROKEN, answers: ["done", "other", "skipped"] }, ending("failed", "is down")],
   [

@@ -70,6 +70,7 @@ test.each<[string, Scene, string, string]>([
   ["its timer fired, and one site writes", { writers: { ...NO_WRITER, isSafe: true } }, "undone-by-timer", "Kill"],
   ["the member is down during a runbook", { cluster: "down", later: [RUNBOOK] }, "broken", "is down; the runbook r.md"],
   ["only an earlier runbook repaired it", { later: [ended("s4", "repaired"), RUNBOOK, ended("s5", "failed")] }, "unknown", "r.md"],
+  ["its timer is gone during a runbook", { timers: [], later: [RUNBOOK] }, "unknown", "r.md"],
   ["it ended broken", { faults: [], later: ENDED_BROKEN }, "unknown", "No quorum"],
   ["it ended broken, and then its timer fired", { later: ENDED_BROKEN }, "undone-by-timer", "Kill"],
   [
