@@ -66,7 +66,10 @@ describe("macOS as the runner", needs(missing), () => {
   });
 
   test("check, plan, approve, run and report", async () => {
-    await exits(1, start("check", ...TARGET));
+    // Pods scheduled while only one node was ready all run on that node, which is a finding.
+    for (const verb of ["restart", "status"])
+      execFileSync("kubectl", ["--kubeconfig", kubeconfig, "-n", "demo", "rollout", verb, "deployment/web"]);
+    await succeeds("check", "--sample", "0s", ...TARGET);
     const book = cli.file("short.yaml", playbook("0s"));
     await succeeds("plan", ...TARGET, "--out", "plan.json", book);
     execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", join(cli.dir, "key")]);
