@@ -9,7 +9,7 @@ let wanted = pattern === undefined ? null : new RegExp(pattern);
 const { writeSync } = fs;
 fs.writeSync = (handle, bytes, ...rest) => {
   const written = writeSync(handle, bytes, ...rest);
-  if (wanted?.test(String(bytes))) {
+  if (wanted?.test(Buffer.from(bytes).toString())) {
     wanted = null;
     process.kill(process.pid, "SIGSTOP");
   }
