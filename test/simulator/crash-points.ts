@@ -67,7 +67,7 @@ export async function recordCrashPoints(name: string, scenario: Omit<Scenario, "
   return { ...run, points, listDamage };
 }
 
-function sampleRarely(playbook: Playbook): Playbook {
+export function sampleRarely(playbook: Playbook): Playbook {
   const slower = <T extends { everyMs: number }>(each: T) => ({ ...each, everyMs: Math.max(each.everyMs, MIN_SAMPLE_MS) });
   return { ...playbook, probes: playbook.probes.map(slower), sentinel: playbook.sentinel && slower(playbook.sentinel) };
 }

@@ -13,7 +13,7 @@ import { finishRunbooks } from "./runbooks.ts";
 /** Enough for Kubernetes to notice a lost node and move its pods. */
 const SETTLE_MS = 120_000;
 
-const settle = ({ clock }: World) => clock.run(() => sleep(SETTLE_MS, NEVER));
+export const settle = ({ clock }: World) => clock.run(() => sleep(SETTLE_MS, NEVER));
 
 /** Neither a timer nor `recover` lifts a fence, or overrules a repair that has begun. */
 function mayNeedPeople({ sites, stepsTaken }: World): boolean {
