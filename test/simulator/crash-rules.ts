@@ -1,9 +1,10 @@
 // What must be true after a crash. Each check yields the rules that were broken.
 
 import { listActive } from "../../src/runner/state.ts";
+import { assessDeadRun } from "../../src/runner/undo/dead-run.ts";
 import { sleep } from "../../src/util/clock.ts";
 import { type Aftermath, type CrashPoint, crashAt, type RecordedRun } from "./crash-points.ts";
-import { listLeftovers, writeAsApplication } from "./inspect.ts";
+import { DEGRADED, listLeftovers, writeAsApplication } from "./inspect.ts";
 import { scanMachines } from "./model/residue.ts";
 import { listWriters } from "./model/sites.ts";
 import { awaitTimers, NEVER } from "./model/timers.ts";
@@ -37,8 +38,12 @@ export async function checkRecover(run: RecordedRun, point: CrashPoint): Promise
   const aftermath = await crashAt(run, point);
   const isLost = writeAsApplication(aftermath.world, "/app/at-the-crash");
   const mayLose = hasOlderData(aftermath.world) && point.hasOpenStep;
+  // After a verified undo, pods may still be starting.
+  const [hidden] = run.listDamage(aftermath.world).filter((damage) => damage !== DEGRADED);
+  const isHidden = hidden !== undefined && (await givesAllClear(run, aftermath));
   const checked = await recoverAndInspect(run, aftermath, point);
   if (isLost() && !mayLose) checked.problems.push("an acknowledged write was lost");
+  if (isHidden) checked.problems.push(`status hides that ${hidden}`);
   return checked;
 }
 
@@ -55,12 +60,24 @@ export async function checkTimers(run: RecordedRun, point: CrashPoint): Promise<
   const problems = mayNeedPeople(world) ? [] : [...damage];
   if (listWriters(world).length > 1) problems.push("both sites write");
   if (isLost() && !mayLose) problems.push("an acknowledged write was lost");
+  if (damage.length > 0 && (await givesAllClear(run, aftermath))) problems.push(`status hides that ${damage[0]}`);
   if (hadTimers) {
     const isLostLater = writeAsApplication(world, "/app/after-the-timers");
     problems.push(...(await recoverAndInspect(run, aftermath, point)).problems.map((problem) => `after a late recover: ${problem}`));
     if (isLostLater()) problems.push("a late recover lost an acknowledged write");
   }
   return { problems, neededPeople: damage.length > 0 };
+}
+
+/** Whether `firedrill status` says that nothing is broken. */
+async function givesAllClear({ home }: RecordedRun, { world, target }: Aftermath): Promise<boolean> {
+  const [open] = listActive(home);
+  if (open === undefined) return true;
+  const [view, residue, timers] = await world.clock.run(() =>
+    Promise.all([target.readState(NEVER), target.residue([], NEVER), target.undoTimers(NEVER)]),
+  );
+  const { state } = assessDeadRun(open, { view, residue, timers });
+  return state === "nothing-broken" || state === "undone-by-timer";
 }
 
 async function recoverAndInspect(run: RecordedRun, { world, recover }: Aftermath, point: CrashPoint): Promise<Checked> {

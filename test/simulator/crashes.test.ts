@@ -10,7 +10,7 @@ test.each([
   ["etcd-member-crash", ["step.intent", "member.stop", "step.undone"]],
   ["etcd-snapshot-restore", ["step.recovered", "step.settled"]],
   ["node-drain", ["kube.drain"]],
-  ["sites/postgres-failover", ["step.settled"]],
+  ["sites/postgres-failover", ["step.settled", "postgres-failover.md:2"]],
 ])("%s is restored after a crash at %j", async (name, moments) => {
   nameSeedOnFailure();
   using run = await recordCrashPoints(name);

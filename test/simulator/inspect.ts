@@ -10,6 +10,8 @@ import { isEtcdRedundant, isKubeRedundant } from "./model/samples.ts";
 import { listWriters } from "./model/sites.ts";
 import type { World } from "./model/world.ts";
 
+export const DEGRADED = "Kubernetes is degraded";
+
 /** Copies that take space and break nothing. */
 const COPIES = /-aside$|^routes-kept$/;
 
@@ -34,7 +36,7 @@ export function watchDamage(healthy: World): (world: World) => string[] {
   const inspect = function* (cluster: Cluster, index: number) {
     for (const { kind, what } of scanMachines(cluster)) if (!COPIES.test(kind)) yield what;
     if (!isEtcdRedundant(cluster)) yield "not every member takes writes";
-    if (cluster.hasKubernetes && !isKubeRedundant(cluster)) yield "Kubernetes is degraded";
+    if (cluster.hasKubernetes && !isKubeRedundant(cluster)) yield DEGRADED;
     const hashes = [...cluster.etcd.members.values()].map(({ data }) => data && hashKeySpace(data));
     if (new Set(hashes).size > 1) yield "the members' data differs";
     if (!hasKey(cluster, "/app/a")) yield "the application's data is missing";
