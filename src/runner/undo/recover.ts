@@ -128,6 +128,7 @@ export async function recoverRun(run: ActiveRun, first: Target, options: Recover
   }
   const context = { journal, target };
   using budget = deadline(say`cleaning up`, CLEANUP_BUDGET_MS);
+  await reportRevertedSteps(context, run.run, read.events, options, budget.signal);
   await disarmEnded(context, run.run, read.events, budget.signal);
   for (const intent of uncleanedIntents(read.events)) {
     options.onProgress(say`cleaning up after "${intent.name}"`);
@@ -163,6 +164,26 @@ export async function recoverRun(run: ActiveRun, first: Target, options: Recover
   claim = null;
   if (left.length === 0) closeActive(options.home, run.run);
   return { run: run.run, target: `${target.type}:${target.name}`, restored, left, dir: journal.file };
+}
+
+/** The journal and a timer can't change at once, so a timer can outlive a completed procedure and undo it. */
+async function reportRevertedSteps(
+  { target, journal }: ActContext,
+  run: string,
+  events: readonly RunEvent[],
+  { onProgress }: RecoverOptions,
+  signal: AbortSignal,
+): Promise<void> {
+  const completed = uncleanedIntents(events).filter(({ undo }) => undo.length > 0);
+  if (completed.length === 0) return;
+  // The scan for leftovers reports a target that can't be read.
+  const timers = await target.undoTimers(signal).catch(() => []);
+  for (const { step, name } of completed) {
+    if (!timers.some(({ id, state }) => id === undoTimerId(run, step) && state !== "armed")) continue;
+    const text = say`"${name}" had completed, but the runner died before it could cancel the auto-undo timer, which then fired. If that took etcd back to older data, newer writes are lost: restart every kubelet and your operators`;
+    appendIfPossible(journal, { type: "note", data: { kind: "deviation", ...recordField("text", text) } });
+    onProgress(text);
+  }
 }
 
 /** A runner that died right after a step had ended left its timer, which would undo a completed procedure. */
