@@ -8,12 +8,12 @@ export async function crashSimulated({ seed, only, hasTime }: Trial): Promise<Re
   const failures: string[] = [];
   const playbooks = new Set<string>();
   let [points, neededPeople] = [0, 0];
-  for (const { title, name, set } of CASES.filter((each) => new RegExp(only).test(each.title))) {
+  for (const { title, name, set, outcome } of CASES.filter((each) => new RegExp(only).test(each.title))) {
     if (!hasTime()) break;
     using run = await recordCrashPoints(name, { set, seed });
     const checked = await checkPoints(run);
     console.log(`${title}: ${checked.points} points, ${checked.failures.length} failures`);
-    if (run.outcome !== "passed") failures.push(`${title} did not pass: ${run.reasons[0]}`);
+    if (run.outcome !== outcome) failures.push(`${title} ended as ${run.outcome}: ${run.reasons[0]}`);
     failures.push(...checked.failures.map((failure) => `${title}, ${failure}`));
     playbooks.add(name);
     points += checked.points;

@@ -31,6 +31,16 @@ const CLAIMS: readonly Claim[] = [
       "With Kubernetes a cell takes about a minute, so those figures are samples. kind and SSH have half of the drills; the test suites kill the others during their hold. The runner's home always survives here. The matrix has no database drills and no backup rehearsals.",
   },
   {
+    results: { Simulated: "crash-simulator" },
+    title: "Every crash point is restored, in a simulator",
+    how:
+      "These figures come from a model, and those above from real clusters. The real runner takes the shipped playbooks through the model on virtual time, and dies after each operation and each journal event, except samples and guards' findings. " +
+      "The model's own state decides whether the cluster is restored. CI repeats this for every commit.",
+    notCovered:
+      "Shell scripts, kernels, SSH, the timers on nodes, and the inside of a backup's restore or a rebuild. Only the model's etcd is compared with a real one. " +
+      "The undo of a restore or an upgrade loses the writes since; that includes a runner that dies after completing one, and before it has cancelled the timer.",
+  },
+  {
     results: { "": "truth" },
     title: "Times have an error bar, and loss is counted",
     how: "A server drops all requests for a random time, and writes down when it answers again. That is compared with the report of a probe that fires every 100 ms. Then the runner is frozen at random, and random writes are deleted from etcd during a run. `test/says-no.test.ts` lists every assertion and probe that says yes to a dead cluster; there is none.",

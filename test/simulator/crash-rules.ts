@@ -5,6 +5,7 @@ import { assessDeadRun } from "../../src/runner/undo/dead-run.ts";
 import { sleep } from "../../src/util/clock.ts";
 import { type Aftermath, type CrashPoint, crashAt, type RecordedRun } from "./crash-points.ts";
 import { DEGRADED, listLeftovers, writeAsApplication } from "./inspect.ts";
+import { isElecting } from "./model/etcd.ts";
 import { scanMachines } from "./model/residue.ts";
 import { listWriters } from "./model/sites.ts";
 import { awaitTimers, NEVER } from "./model/timers.ts";
@@ -38,9 +39,9 @@ export async function checkRecover(run: RecordedRun, point: CrashPoint): Promise
   const aftermath = await crashAt(run, point);
   const isLost = writeAsApplication(aftermath.world, "/app/at-the-crash");
   const mayLose = hasOlderData(aftermath.world) && point.hasOpenStep;
-  // After a verified undo, pods may still be starting.
-  const [hidden] = run.listDamage(aftermath.world).filter((damage) => damage !== DEGRADED);
-  const isHidden = hidden !== undefined && (await givesAllClear(run, aftermath));
+  // After a verified undo, pods may still be starting, and etcd electing.
+  const hidden = run.listDamage(aftermath.world).find((damage) => damage !== DEGRADED);
+  const isHidden = hidden !== undefined && !aftermath.world.clusters.some(isElecting) && (await givesAllClear(run, aftermath));
   const checked = await recoverAndInspect(run, aftermath, point);
   if (isLost() && !mayLose) checked.problems.push("an acknowledged write was lost");
   if (isHidden) checked.problems.push(`status hides that ${hidden}`);
@@ -52,7 +53,7 @@ export async function checkTimers(run: RecordedRun, point: CrashPoint): Promise<
   const aftermath = await crashAt(run, point);
   const { world } = aftermath;
   const hadTimers = world.clusters.some(({ state }) => state.timers.size > 0);
-  const mayLose = hasOlderData(world) && point.hasOpenStep;
+  const mayLose = hasOlderData(world) && hadTimers;
   const isLost = writeAsApplication(world, "/app/at-the-crash");
   await world.clock.run(() => Promise.all(world.clusters.map(awaitTimers)));
   await settle(world);

@@ -42,6 +42,7 @@ export interface Case {
   readonly title: string;
   readonly name: string;
   readonly set: Values;
+  readonly outcome: "passed" | "inconclusive";
 }
 
 /** Parameters that give a playbook other operations, or another way through the runner. */
@@ -51,5 +52,13 @@ function listVariants(name: string): readonly Values[] {
 }
 
 export const CASES: readonly Case[] = SHIPPED.filter((name) => !(name in NOT_SIMULATED)).flatMap((name) =>
-  [{}, ...listVariants(name)].map((set) => ({ name, set, title: [name, ...Object.entries(set).map((pair) => pair.join("="))].join(" ") })),
+  [{}, ...listVariants(name)].map(
+    (set: Values): Case => ({
+      name,
+      set,
+      // A rollback loses writes, and that playbook has no RPO to judge them by.
+      outcome: set["afterwards"] === "rollBack" ? "inconclusive" : "passed",
+      title: [name, ...Object.entries(set).map((pair) => pair.join("="))].join(" "),
+    }),
+  ),
 );

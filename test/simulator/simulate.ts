@@ -21,12 +21,6 @@ import { followRunbooks, type Script } from "./people.ts";
 import { loadShipped, registry, type Values } from "./playbooks.ts";
 import { placeModelProbe, startModelProbes } from "./probes.ts";
 
-// The runner loads these on demand, and virtual time would run on while it waits for the disk.
-await import("../../src/probes/sites/databases.ts");
-await import("../../src/runner/runbook/hand-over.ts");
-await import("../../src/runner/runbook/plan.ts");
-await import("../../src/runner/sites/referee.ts");
-
 /** Decides the victims, the moment of the first fault, and how long elections take. */
 export const SEED = Number(process.env["FIREDRILL_SEED"] ?? 1);
 

@@ -15,7 +15,7 @@ interface Watcher {
   readonly handlers: KubeWatchHandlers<KubeObject>;
 }
 
-interface KubeContents {
+export interface KubeContents {
   readonly objects: readonly (readonly [KubeResource, ReadonlyMap<string, KubeObject>])[];
   readonly version: number;
   readonly uid: number;

@@ -5,7 +5,7 @@ import { sleep } from "../../../src/util/clock.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Perform } from "./operations.ts";
 
-export const NEVER = new AbortController().signal;
+export const NEVER: AbortSignal = new AbortController().signal;
 
 type Timers = Required<Pick<Target, "armUndoTimer" | "disarmUndoTimer" | "undoTimers" | "runnerWatch">>;
 
