@@ -55,6 +55,7 @@ test.each([
   ["an alias without anchor", GOOD.replace("title: t", "title: *t"), ["3:29 bad-alias"]],
   ["an alias within its own anchor", GOOD.replace("drill: crash", "drill: crash, with: &w { member: *w }"), ["6:54 bad-alias"]],
   ["a billion laughs", laughs, ["1:1 too-large"]],
+  ["100 nested keys", staircase.split("\n", 100).join("\n"), ["66:66 too-large"]],
   ["40 000 keys", manyKeys, ["1:1 too-large"]],
   ["40 000 aliases", manyAliases, ["1:1 too-large"]],
   ["10 000 open brackets", "[".repeat(10_000), ["1:257 too-large"]],

@@ -48,6 +48,9 @@ export function readTree(text: string): TreeReading {
   }
   const cutTexts: CutText[] = [];
   const tree = buildTree(doc.contents, text, problems, cutTexts);
+  // Whether yaml's own stack overflows first varies from run to run, so both ways end alike.
+  const depthProblem = problems.find(({ code }) => code === "too-large");
+  if (depthProblem !== undefined) return { tree: null, lines, problems: [depthProblem] };
   if (tree !== null && tree.weight > MAX_VALUES) {
     const message = `the playbook has more than ${MAX_VALUES} values once aliases are expanded`;
     const hint = "write it without nested aliases, as several playbooks";
