@@ -2,11 +2,12 @@
 import { commandOrPrompt, enters, promptIf, type Rule, type Rules, readArguments, subcommands, type Words } from "./arguments.ts";
 
 const KUBECTL_VALUED =
-  "n s v c f namespace context kubeconfig cluster user server token as as-group request-timeout certificate-authority container filename shell";
+  "n s v c f namespace context kubeconfig cluster user server token as as-group request-timeout certificate-authority container filename shell" +
+  " client-key client-certificate tls-server-name cache-dir as-uid username password kuberc";
 const DOCKER_GLOBAL = "H c l n r a f p host context config namespace address runtime-endpoint file project-name env-file profile";
 /** `docker run` has far more long flags with a value than without. */
 const DOCKER_SWITCH =
-  /^--(?:rm|interactive|tty|detach|privileged|init|read-only|quiet|publish-all|no-[\w-]+|service-ports|build|replace|net-host|sync|)$/;
+  /^--(?:rm|interactive|tty|detach|privileged|init|read-only|quiet|publish-all|no-[\w-]+|service-ports|build|replace|remove-orphans|oom-kill-disable|sig-proxy|net-host|sync|)$/;
 
 function dockerValued(args: Words): string {
   const long = args.filter((word) => /^--[\w-]+$/.test(word) && !DOCKER_SWITCH.test(word));

@@ -22,7 +22,10 @@ const sudo: Rule = (args) => {
 };
 
 const su: Rule = (args) => {
-  const { value, operands, command } = readArguments(args, "c s g G w command session-command shell group");
+  const { value, operands, command } = readArguments(
+    args,
+    "c s g G w command session-command shell group supp-group whitelist-environment",
+  );
   const script = value("c command session-command");
   return script === undefined ? shell([...operands.slice(1), ...command]) : { script };
 };
