@@ -97,7 +97,9 @@ function planArgv({ binaries, version, ignorePreflight }: UpgradePlanOp): readon
 
 /** Also for the first node, because `upgrade apply` has no phases before 1.32. */
 function preflightArgv({ binaries, ignorePreflight }: UpgradePlanOp): readonly string[] {
-  return [`${binaries}/kubeadm`, "upgrade", "node", "phase", "preflight", ...ignorePreflightArgs(ignorePreflight)];
+  // This early, kubeadm asks for the old version's images, which the upgrade doesn't use. It rejects "all" beside other names.
+  const ignored = ignorePreflight.some((check) => check.toLowerCase() === "all") ? ignorePreflight : [...ignorePreflight, "ImagePull"];
+  return [`${binaries}/kubeadm`, "upgrade", "node", "phase", "preflight", ...ignorePreflightArgs(ignored)];
 }
 
 function kubeadmArgv({ binaries, version, first, ignorePreflight }: UpgradeNodeOp): readonly string[] {

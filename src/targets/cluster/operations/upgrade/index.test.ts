@@ -36,5 +36,6 @@ test.each([
   await operations["upgrade.plan"].perform({ op: "upgrade.plan", ...op }, signal);
   await operations["upgrade.node"].perform({ op: "upgrade.node", ...op, tag: "fd-ab12-1", first: true, timeoutMs: 1 }, signal);
   const flag = `--ignore-preflight-errors=${ignored}`;
-  expect(commands.map((argv) => argv.at(-1))).toEqual([flag, flag, flag]);
+  const earlyPreflight = ignored.toLowerCase() === "all" ? flag : `${flag},ImagePull`;
+  expect(commands.map((argv) => argv.at(-1))).toEqual([flag, earlyPreflight, flag]);
 });
