@@ -22,6 +22,9 @@ if [ -x "$supplier/up" ]; then
 	pushgateway_server=(testbed/metrics prometheus-pushgateway)
 else
 	supplier=
+	# kind publishes images for a few patches only. This one came with kind 0.30.
+	kind_image=kindest/node:v1.34.0
+	export FIREDRILL_KIND_IMAGE=${FIREDRILL_KIND_IMAGE:-$kind_image}
 	bed_state=${XDG_CACHE_HOME:-$HOME/.cache}/firedrill-testbed
 	bed_bin=$bed_state/bin
 	machine_image=firedrill-testbed/machine:$kubernetes_version
