@@ -11,9 +11,11 @@ import { EtcdCallError, GRPC } from "./errors.ts";
 const READ_DEADLINE_MS = 2500;
 /** Hashing reads the whole key space of a member; etcd allows at most 8 GiB, usually far less. */
 const HASH_DEADLINE_MS = 15_000;
+/** For a page that no member delivered in time: up to 48 MiB, over a slow link or to a busy machine. */
+const SLOW_PAGE_DEADLINE_MS = 60_000;
 const QUOTA = "etcd_server_quota_backend_bytes";
 const MAX_KEYS = 1000;
-/** Page size while value sizes are unknown. 32 maximum-size values (1.5 MiB each) can be read within the deadline. */
+/** Page size while value sizes are unknown. A value has at most 1.5 MiB. */
 const FIRST_KEYS = 32;
 const PAGE_BYTES = 8 * 1024 ** 2;
 /** A member reports a compacted revision to watchers from a loop that runs every 100 ms (watchableStore.syncWatchersLoop). */
@@ -45,14 +47,16 @@ export function etcdReader(clients: EtcdClients): EtcdReader {
     let limit = FIRST_KEYS;
     let fromKey: Uint8Array | null | undefined;
     while (fromKey !== null) {
-      const read = (maxKeys: number) => {
+      const read = (maxKeys: number, deadlineMs: number) => {
         const options = { limit: maxKeys, revision, ...(fromKey === undefined || fromKey === null ? {} : { fromKey }) };
-        return anyMember(signal, (client) => client.rangePage(prefix, options, READ_DEADLINE_MS));
+        return anyMember(signal, (client) => client.rangePage(prefix, options, deadlineMs));
       };
       // Small values may be followed by large ones.
-      const page = await read(limit).catch((error: unknown) => {
-        if (limit <= FIRST_KEYS || !(error instanceof EtcdCallError) || error.grpcCode !== GRPC.deadlineExceeded) throw error;
-        return read(FIRST_KEYS);
+      const page = await read(limit, READ_DEADLINE_MS).catch(async (error: unknown) => {
+        if (!(error instanceof EtcdCallError) || error.grpcCode !== GRPC.deadlineExceeded) throw error;
+        // Only a member that answers a small read is worth the longer wait.
+        await anyMember(signal, (client) => client.get("/firedrill/", { serializable: false }, READ_DEADLINE_MS));
+        return read(Math.min(limit, FIRST_KEYS), SLOW_PAGE_DEADLINE_MS);
       });
       if (revision === 0) revision = page.revision;
       yield { revision, kvs: page.kvs };
