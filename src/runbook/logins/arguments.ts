@@ -3,7 +3,8 @@
 export type Words = readonly string[];
 
 /** A program waits at a prompt, runs another command or a script, or does its own work and ends. */
-export type Effect = "prompt" | "ends" | { readonly command: Words } | { readonly script: string };
+export type Effect = "prompt" | "ends" | (Nested & { readonly dropsInput?: boolean });
+type Nested = { readonly command: Words } | { readonly script: string };
 export type Rule = (args: Words) => Effect;
 /** Keys are names of programs, separated by spaces. */
 export type Rules = Readonly<Record<string, Rule>>;

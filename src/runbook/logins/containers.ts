@@ -1,5 +1,15 @@
 // Shells in containers and pods.
-import { commandOrPrompt, enters, promptIf, type Rule, type Rules, readArguments, subcommands, type Words } from "./arguments.ts";
+import {
+  commandOrPrompt,
+  type Effect,
+  enters,
+  promptIf,
+  type Rule,
+  type Rules,
+  readArguments,
+  subcommands,
+  type Words,
+} from "./arguments.ts";
 
 const KUBECTL_VALUED =
   "n s v c f namespace context kubeconfig cluster user server token as as-group request-timeout certificate-authority container filename shell" +
@@ -14,20 +24,27 @@ function dockerValued(args: Words): string {
   return ["a c e h l m p u v w", ...long.map((word) => word.slice(2))].join(" ");
 }
 
-const inContainer: Rule = (args) => {
+/** When a program passes its input on to the container. */
+type Input = "always" | "with -i";
+
+function inContainer(args: Words, input: Input): Effect {
   const { has, value, command: rest } = readArguments(args, dockerValued(args), 0);
   if (has("d detach") || rest.length === 0) return "ends";
   const entrypoint = value("entrypoint");
   const command = [...(entrypoint ? [entrypoint] : []), ...rest.slice(rest[1] === "--" ? 2 : 1)];
-  return command.length > 0 ? { command } : promptIf(has("i interactive"));
-};
+  if (command.length === 0) return promptIf(has("i interactive"));
+  return { command, dropsInput: input === "with -i" && !has("i interactive") };
+}
 
-const docker: Rule = subcommands(DOCKER_GLOBAL, {
-  "exec run": inContainer,
-  "container compose task tasks t": (args) => docker(args),
-  "attach debug": (args) => promptIf(args.length > 0 && !readArguments(args, "").has("no-stdin c command")),
-  start: (args) => promptIf(readArguments(args, "").has("i interactive")),
-});
+function docker(input: Input): Rule {
+  return subcommands(DOCKER_GLOBAL, {
+    "exec run": (args) => inContainer(args, input),
+    "container task tasks t": (args) => docker(input)(args),
+    compose: (args) => docker("always")(args),
+    "attach debug": (args) => promptIf(args.length > 0 && !readArguments(args, "").has("no-stdin c command")),
+    start: (args) => promptIf(readArguments(args, "").has("i interactive")),
+  });
+}
 
 /** Without --stdin, kubectl doesn't attach to the container that it starts. */
 const inNewPod: Rule = (args) => {
@@ -44,10 +61,10 @@ const onNode: Rule = (args) => {
 
 const KUBECTL: Rules = {
   exec: (args) => {
-    const { operands, command } = readArguments(args, KUBECTL_VALUED);
+    const { has, operands, command } = readArguments(args, KUBECTL_VALUED);
     // The older form has no "--", and kubectl takes every flag as its own.
     const hasScript = args.lastIndexOf("-c") > args.lastIndexOf(operands[1] ?? "") && /\s/.test(args.at(-1) ?? "");
-    return { command: command.length > 0 || hasScript ? command : operands.slice(1) };
+    return { command: command.length > 0 || hasScript ? command : operands.slice(1), dropsInput: !has("i stdin") };
   },
   "run attach debug": inNewPod,
   "node-shell ssh ssh-jump": onNode,
@@ -55,7 +72,8 @@ const KUBECTL: Rules = {
 };
 
 export const CONTAINERS: Rules = {
-  "docker podman nerdctl crictl ctr runc docker-compose podman-compose": docker,
+  "docker podman nerdctl crictl": docker("with -i"),
+  "ctr runc docker-compose podman-compose": docker("always"),
   "kubectl k kc microk8s.kubectl": subcommands(KUBECTL_VALUED, KUBECTL),
   oc: subcommands(KUBECTL_VALUED, { ...KUBECTL, debug: onNode, rsh: enters(KUBECTL_VALUED, 1) }),
   cephadm: subcommands("image", { "shell enter": enters("n m c k name fsid mount", 0) }),

@@ -22,7 +22,7 @@ const ORDERS =
   /(?:\b(?:run|type|enter|open|start|launch|execute|then)|\b(?:root|connect|log ?in|shell)\b[^.]*(?:with|using|via|:)|运行|执行)[:：]? *$/i;
 const FORBIDS = /(?:\b(?:never|not|don['’]t|avoid|instead of|without|no need (?:to|for))(?: (?:use|run|type|need|a|bare))*|不要.{0,2}) *$/i;
 
-export const LOGIN_CURE: Message = say`give it its commands, as in ssh HOST 'COMMAND' or with a here-document; or remove it, and name the machine with "on" in the playbook`;
+export const LOGIN_CURE: Message = say`give it its commands, as in ssh HOST 'COMMAND' or with a here-document (exec needs -i for that); or remove it, and name the machine with "on" in the playbook`;
 
 export function describeLogin({ program }: Login): Message {
   return say`"${program}" opens a shell or prompt, and Firedrill would run the next commands outside it`;

@@ -54,7 +54,7 @@ function visit(node: SyntaxNode, scope: Scope, inheritsInput: boolean): readonly
   if (node.type !== "Command") return found;
   define(node, scope);
   const words = [node.name, ...node.args].flatMap((word) => (word?.type === "Word" ? expand(word, scope) : []));
-  return !hasInput && opensPrompt(words, scope) ? [node] : found;
+  return opensPrompt(words, scope, hasInput) ? [node] : found;
 }
 
 function isInput({ operator, descriptor }: Redirection): boolean {
@@ -102,20 +102,21 @@ function expand({ text, value }: Word, scope: Scope): Words {
   return /["'\\]/.test(text) ? [expanded] : expanded.split(/\s+/).filter((word) => word !== "");
 }
 
-function opensPrompt(words: Words, outer: Scope): boolean {
+function opensPrompt(words: Words, outer: Scope, hasInput: boolean): boolean {
   const at = words.findIndex((word) => !/^\w+=/.test(word));
   if (at < 0 || outer.callers.length > MAX_DEPTH) return false;
   const [name = "", ...args] = words.slice(at);
   const scope = { ...outer, callers: [...outer.callers, name] };
-  const scriptOpens = (script: string): boolean => visit(parse(script), scope, false).length > 0;
   if (!outer.callers.includes(name)) {
     const alias = scope.aliases.get(name);
     const body = alias === undefined ? scope.functions.get(name) : parse(`${alias} "$@"`);
-    if (body !== undefined) return visit(body, { ...scope, args }, false).length > 0;
+    if (body !== undefined) return visit(body, { ...scope, args }, hasInput).length > 0;
   }
   const effect = findEffect(name, args);
-  if (typeof effect === "string") return effect === "prompt" && !args.some((word) => /^--(?:help|version)$/.test(word));
-  return "script" in effect ? scriptOpens(effect.script) : opensPrompt(effect.command, scope);
+  if (typeof effect === "string") return effect === "prompt" && !hasInput && !args.some((word) => /^--(?:help|version)$/.test(word));
+  const passesInput = hasInput && effect.dropsInput !== true;
+  if ("command" in effect) return opensPrompt(effect.command, scope, passesInput);
+  return visit(parse(effect.script), scope, passesInput).length > 0;
 }
 
 function findEffect(name: string, given: Words): Effect {
