@@ -124,6 +124,7 @@ describe("a rehearsal beside live data", { ...needs(whyNoPostgres), timeout: 600
     test("live data is untouched by a plain dump with shell commands, a tablespace, a subscription and \\connect", options, async () => {
       const { outcome, output } = await rehearse(`dump://${at("plain.dump")}`);
       expect(outcome[0], output).toBe(sandbox === "neither" ? REFUSED : 3);
+      expect(output).not.toContain("was killed");
     });
     test(`a ${format} dump with COPY TO and dblink`, options, () => expectPass([`dump://${at(`${format}.dump`)}`]));
     test("live data is untouched by a pgBackRest restore with a tablespace newer than its backup", options, () =>

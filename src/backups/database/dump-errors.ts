@@ -39,6 +39,11 @@ function needsOutside({ sqlState, text }: SqlError): boolean {
   return /^(08|HV|2F003|58P01)/.test(sqlState) || text.startsWith("user mapping not found");
 }
 
+/** libpq words a connection that the dump asks for like the loss of our own. */
+export function isFailedDial({ sqlState, text }: SqlError): boolean {
+  return text.includes("connection to server") && (sqlState.startsWith("08") || text.startsWith("\\connect:"));
+}
+
 export interface ErrorWatch {
   /** Materialized views that read from outside of the database, or from such a view. */
   readonly unfilled: readonly string[];

@@ -10,7 +10,7 @@ import { say } from "../../text/say.ts";
 import { readPart } from "../../util/files/read-part.ts";
 import { seriesName } from "../names.ts";
 import { obtainBackup } from "../obtain.ts";
-import { cureForScriptError, statementHead, watchErrors } from "./dump-errors.ts";
+import { cureForScriptError, isFailedDial, statementHead, watchErrors } from "./dump-errors.ts";
 import { areFilesComplete } from "./dump-files.ts";
 import { adaptScript, type ScriptFitting, type ScriptTally } from "./dump-script.ts";
 import { killedFinding, type Load, type LoadContext, lastLines, restoreFailure, SESSION_ENV, wasKilled } from "./load.ts";
@@ -83,6 +83,11 @@ export const loadDump: Load = async (place, context) => {
 function truncatedFinding(): BackupFinding {
   const cure = say`read the backup job's log, and let the job fail when pg_dump does (set -o pipefail)`;
   return finding("whole", "no", say`it doesn't end as a dump of PostgreSQL does: it is cut short, or something else`, cure);
+}
+
+function dialFinding(): BackupFinding {
+  const cure = say`the copy can't reach other servers; leave subscriptions and connections to them out of the dump`;
+  return finding("whole", "unknown", say`a connection that the dump asks for could not be opened`, cure);
 }
 
 /** psql silently accepts a truncated file. */
@@ -215,6 +220,7 @@ async function runScript({ context: { server, record }, bin, database, fitting, 
   }
   const error = errors.first();
   if (isSent && tally.unfinished > 0) record(truncatedFinding());
+  else if (error !== null && isFailedDial(error)) record(dialFinding());
   else if (wasKilled(ended) || LOST_SERVER.test(error?.text ?? "")) record(killedFinding("psql"));
   else if (error !== null) {
     const note = say`${statementHead(error.statement)} failed: ${describeSqlError(error)}`;

@@ -15,7 +15,7 @@ export function mayDemote(fence: Fence): boolean {
 }
 
 export function describeFailingArchive(site: string, wal: string): Message {
-  return say`"${site}" fails to archive WAL file ${wal}, so CloudNativePG would stop it and never finish the demotion; repair the archive, and wait for the Cluster's condition ContinuousArchiving`;
+  return say`"${site}" fails to archive WAL file ${wal}, and a demotion by CloudNativePG would stop it for good; repair the archive, and wait for the Cluster's condition ContinuousArchiving`;
 }
 
 export function describeStuckDemotion(old: string, other: string, lift: string): Message {
