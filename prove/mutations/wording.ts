@@ -10,7 +10,7 @@ export interface SyntaxNode {
 
 /**
  * Wording is code that always yields one sentence: a `say` template, a choice between two, or a
- * function that returns exactly one. Whether a sentence is said at all is logic.
+ * function that returns exactly one. The choice to print a sentence counts as logic.
  */
 export function isWording(node: SyntaxNode | undefined): boolean {
   if (node?.type === "ConditionalExpression") return isWording(node.consequent) && isWording(node.alternate);

@@ -121,7 +121,7 @@ describe("requests", () => {
     ["a miss outweighs a doubt", { "http a": unseen, "http b": down(10_000, 10_100) }, [], "missed"],
     ["the application's requests count", { http: ALWAYS_UP, "etcd-write": failing }, [], "met"],
     ["unless another probe is named", { http: ALWAYS_UP, "etcd-write": failing }, ["http", "etcd-write"], "missed"],
-    ["the status of pods is no request", { "workload-ready": ALWAYS_UP }, [], "inconclusive"],
+    ["pod status doesn't count as requests", { "workload-ready": ALWAYS_UP }, [], "inconclusive"],
   ])("%s", (_name, rows, probes, verdict) => {
     expect(judgeOne(failedRequests(0, { probes }), { rows: probeRows(rows) }).verdict).toBe(verdict);
   });

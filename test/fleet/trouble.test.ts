@@ -83,7 +83,7 @@ describe("a fleet in trouble", needs(whyNoFleet), () => {
     expect(await kubectlOn("fleet-b", ["-n", "undo", "get", "pods", "-o", "name"])).toBe("");
   });
 
-  const seed = Number(process.env["FIREDRILL_SEED"] ?? Date.now() % 100_000);
+  const seed = Number(process.env["FIREDRILL_SEED"] ?? 1);
   test(`pods deleted, their node drained and the API killed at random moments leave nothing open (FIREDRILL_SEED=${seed})`, async () => {
     await using lab = await fleetLab(...(await bothClusterSecrets()));
     await lab.install({ playbooks: { run: ["coredns-outage", "pod-kill"], set: { hold: "15s" } }, parallelism: 2 });

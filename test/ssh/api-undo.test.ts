@@ -14,11 +14,15 @@ const kubeconfig = clusters[0]?.kubeconfig ?? "";
 const name = "api-undo";
 const TAG = "fd-undo-1";
 
-/** Two tries, since a controller may write to a new object in between. */
+/** As a timer calls it: `dm_api` repeats a write that conflicts with a controller's. */
 function undo(...argv: readonly string[]): void {
+  call("dm_api", ...argv);
+}
+
+function call(...argv: readonly string[]): void {
   const dir = mkdtempSync(join(tmpdir(), "firedrill-api-undo-"));
   onTestFinished(() => rmSync(dir, { recursive: true }));
-  const script = `dm_kubectl() { kubectl "$@"; }\ndm_seconds() { echo 999; }\n${API_FUNCTIONS}\ndm_api "$@" || dm_api "$@"`;
+  const script = `dm_kubectl() { kubectl "$@"; }\nbegan=$(date +%s)\ndm_seconds() { echo $(($(date +%s) - began)); }\n${API_FUNCTIONS}\n"$@"`;
   execFileSync("sh", ["-c", script, "sh", ...argv], { env: { ...process.env, KUBECONFIG: kubeconfig, fd_dir: dir } });
 }
 
@@ -58,7 +62,7 @@ describe("undo by kubectl", doesNotApply(whyNoMachines), () => {
     const read = create("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration", {}, { webhooks });
     const policies = "{range .webhooks[*]}{.failurePolicy}{.timeoutSeconds},{end}";
     undo("dm_open_webhooks", resource, name, TAG, "w7.example.com w9.example.com");
-    expect(() => undo("dm_close_webhooks", resource, name)).toThrow("Command failed");
+    expect(() => call("dm_close_webhooks", resource, name)).toThrow("Command failed");
     expect(read(policies)).toBe("Ignore1,Fail8,Ignore1,");
     expect(JSON.parse(read("{.metadata.annotations}"))).toEqual({ [WEBHOOKS_ANNOTATION]: '{"w7.example.com":7,"w9.example.com":9}' });
     create(

@@ -66,7 +66,7 @@ export function mergeByStrike(spans: readonly Span[]): readonly Span[] {
   return merged;
 }
 
-/** Where only a string is stored, as in a title, struck-out text stands between "~~". */
+/** Where only a string is stored, as in a title, struck-out text is enclosed in "~~". */
 export function markStrikes(spans: readonly Span[]): string {
   return mergeByStrike(spans)
     .map(({ text, struck }) => (struck ? `~~${text}~~` : text))

@@ -25,7 +25,7 @@ export interface RunbookStep {
   readonly number: number;
   /** Playbooks name the step by this, and a plan's digest covers it. */
   readonly title: string;
-  /** The title for people, if some of it is struck out: that part stands between "~~". */
+  /** The title for people, if some of it is struck out: that part is enclosed in "~~". */
   readonly markedTitle?: string;
   readonly line: number;
   /** The first line after the step; missing if the file ends with it. */

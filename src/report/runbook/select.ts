@@ -34,7 +34,7 @@ export function selectStep({ content }: ShownRunbook, step: ShownStep): readonly
   );
 }
 
-/** What stands between a step and the one before. Step 1 also gets what follows the last step, since a warning there would come too late. */
+/** The text between a step and the one before. Step 1 also gets what follows the last step, since a warning there would come too late. */
 export function selectPreface({ content = [], steps }: ShownRunbook, step: ShownStep): readonly Excerpt[] {
   const from = steps[step.number - 2]?.endLine ?? 0;
   const end = steps.at(-1)?.endLine ?? Infinity;
