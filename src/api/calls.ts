@@ -4,7 +4,7 @@ import { readFromBucket } from "../app/bucket/as-folder.ts";
 import { writeToBucket } from "../app/bucket/writing.ts";
 import type { Io } from "../app/io.ts";
 import { planPlaybook } from "../app/plan/plan.ts";
-import { readPlanFile } from "../app/plan/plan-file.ts";
+import { readPlanFile, type SavedPlan } from "../app/plan/plan-file.ts";
 import { type LoadedPlaybook, readNamedPlaybooks } from "../app/playbooks/load-playbooks.ts";
 import { validateFiles, validatePlaybooks } from "../app/playbooks/validate.ts";
 import { recover as recoverRuns } from "../app/recover/recover.ts";
@@ -64,7 +64,7 @@ async function run(io: Io, given: object, emit: (event: Api.RunEvent) => void): 
   if (saved !== undefined && "exercise" in saved) throw severalPlaybooks(planFile ?? "");
   const target = resolveTarget(options);
   const loaded = {
-    playbooks: [await loadOne(io, options.playbook, options.set)],
+    playbooks: [await loadOne(io, options.playbook, options.set, saved)],
     registry: await loadRegistry(),
     approval: await loadApproval(io, { planFile }),
     signer: loadSigner(io, undefined),
@@ -142,8 +142,8 @@ async function verify(io: Io, given: object): Promise<Api.VerifyResult> {
   };
 }
 
-async function loadOne(io: Io, name: string, set: Readonly<Record<string, string>>): Promise<LoadedPlaybook> {
-  const read = await readNamedPlaybooks(io, [name], set);
+async function loadOne(io: Io, name: string, set: Readonly<Record<string, string>>, saved?: SavedPlan): Promise<LoadedPlaybook> {
+  const read = await readNamedPlaybooks(io, [name], set, saved?.plan);
   const { playbooks, problems } = await validatePlaybooks(io, read, set);
   if (problems.length > 0) throw createError("PLAYBOOK_INVALID", say`invalid playbook: ${renderProblems(problems, read.sources, false)}`);
   const [playbook, another] = playbooks;

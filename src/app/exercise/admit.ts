@@ -20,7 +20,7 @@ export async function plannedPlaybook(
   registry: Registry,
 ): Promise<{ readonly playbook: Playbook } | { readonly problem: Text }> {
   const name = [file, join(dirname(planFile), file)].find((each) => existsSync(resolve(io.cwd, each))) ?? file;
-  const read = await readNamedPlaybooks(io, [name]);
+  const read = await readNamedPlaybooks(io, [name], {}, plan);
   const [text] = read.files;
   if (text === undefined) return { problem: say`playbook "${file}" is gone or can't be read; run from the folder where it was planned` };
   if (text.sha256 !== plan.playbook.sha256) return { problem: say`playbook "${file}" changed after it was planned` };

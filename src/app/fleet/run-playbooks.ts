@@ -18,7 +18,7 @@ import { freshSeed } from "../../util/random.ts";
 import { planExercise } from "../exercise/plan.ts";
 import { runExercise } from "../exercise/run.ts";
 import { readPlanFile, type SavedExercise } from "../plan/plan-file.ts";
-import { fitToTarget, type LoadedPlaybook, loadPlaybooks } from "../playbooks/load-playbooks.ts";
+import { fitToTarget, type LoadedPlaybook, loadPlaybooks, readNamedPlaybooks } from "../playbooks/load-playbooks.ts";
 import { loadRegistry } from "../registry.ts";
 import { type ApprovalFiles, loadApproval } from "../run/approval.ts";
 import { runInTurn } from "../run/in-turn.ts";
@@ -103,10 +103,11 @@ async function runApproved(pod: DrillPod, target: TargetName, playbooks: readonl
   if (single === undefined) throw createError("GUARD_REFUSED", say`the approved plan is for none of this cluster's playbooks`);
   // The plan was made for this playbook alone, so it is loaded again without its suite's values.
   const own = Object.entries(resolveSettings(fleet, target.name).set).filter(
-    ([name]) => name in single.parameters || name.startsWith(`${single.name}.`),
+    ([name]) => name in saved.plan.parameters || name.startsWith(`${single.name}.`),
   );
   const registry = await loadRegistry();
-  const alone = await loadPlaybooks(io, [single.file], registry, Object.fromEntries(own), false);
+  const read = await readNamedPlaybooks(io, [single.file], {}, saved.plan);
+  const alone = await loadPlaybooks(io, read, registry, Object.fromEntries(own), false);
   if (alone === null) return;
   const done = await runMany(io, {
     playbooks: alone,

@@ -1,4 +1,5 @@
 import { errorText } from "../../core/errors.ts";
+import type { Plan } from "../../core/plan.ts";
 import type { Playbook, Problem, Registry } from "../../core/playbook.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { PlaybookTexts } from "../../playbook/read.ts";
@@ -12,9 +13,15 @@ import { loadRegistry } from "../registry.ts";
 export const SHIPPED_PLAYBOOKS: string = packageFile("playbooks");
 
 /** Reads the given playbooks, including bundled ones by name. Prints which one is used if a name is ambiguous. */
-export async function readNamedPlaybooks(io: Io, names: readonly string[], set: Values = {}): Promise<PlaybookTexts> {
+export async function readNamedPlaybooks(
+  io: Io,
+  names: readonly string[],
+  set: Values = {},
+  saved?: Pick<Plan, "playbook">,
+): Promise<PlaybookTexts> {
   const { readPlaybooks } = await import("../../playbook/read.ts");
-  const read = await readPlaybooks(names, { cwd: io.cwd, stdin: io.stdin, shipped: SHIPPED_PLAYBOOKS, set }, io.interrupted);
+  const current = await readPlaybooks(names, { cwd: io.cwd, stdin: io.stdin, shipped: SHIPPED_PLAYBOOKS, set }, io.interrupted);
+  const read = saved === undefined ? current : (await import("./released.ts")).restorePlannedText(current, saved.playbook.sha256, io.cwd);
   for (const note of read.notes) io.stderr.write(`note: ${note}\n`);
   return read;
 }

@@ -117,7 +117,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   }
   const registry = await loadRegistry();
   const json = options.on("json");
-  const read = await readNamedPlaybooks(io, options.positionals, setFlags(options));
+  const read = await readNamedPlaybooks(io, options.positionals, setFlags(options), approved?.plan);
   if (read.suites.some(({ brief }) => brief !== null))
     io.stderr.write("note: spec.exercise is recorded only when the suite runs from a plan (firedrill plan --out exercise.json)\n");
   const playbooks = await loadPlaybooks(io, read, registry, setFlags(options), json);

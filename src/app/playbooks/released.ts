@@ -1,0 +1,43 @@
+// A plan's digest covers its playbook's text, so plans of 0.4.0 need the texts that 0.4.0 shipped.
+import { readFileSync, realpathSync } from "node:fs";
+import { relative, resolve } from "node:path";
+import { brotliDecompressSync } from "node:zlib";
+import type { PlaybookText, PlaybookTexts } from "../../playbook/read.ts";
+import { sha256 } from "../../util/digest.ts";
+import { packageFile, SHIPPED_PREFIX } from "../../util/files/package-files.ts";
+
+const VERSION = "0.4.0";
+
+/** Written by `scripts/archive-playbooks.ts`. */
+export const RELEASED_ARCHIVE: string = packageFile(`playbooks/released-${VERSION}.json.br`);
+
+/** The texts by name, such as "nodes/node-lost". Suites are left out: no digest covers them. */
+export function readReleasedPlaybooks(): ReadonlyMap<string, string> {
+  const json = brotliDecompressSync(readFileSync(RELEASED_ARCHIVE)).toString();
+  return new Map(Object.entries(JSON.parse(json) as Record<string, string>));
+}
+
+/** Replaces a shipped playbook with its released text, if that is the text with the planned digest. */
+export function restorePlannedText(read: PlaybookTexts, digest: string, cwd: string): PlaybookTexts {
+  const sources = new Map(read.sources);
+  const notes = [...read.notes];
+  const files = read.files.map((current): PlaybookText => {
+    if (current.sha256 === digest) return current;
+    const name = nameInPackage(current.file, cwd).replace(/\.yaml$/, "");
+    const text = readReleasedPlaybooks().get(name);
+    if (text === undefined || sha256(text) !== digest) return current;
+    sources.set(current.file, text);
+    notes.push(`using "${name}" of Firedrill ${VERSION}, as planned; make a new plan to get the current playbook`);
+    return { ...current, text, sha256: digest };
+  });
+  return { ...read, files, sources, notes };
+}
+
+/** A user's copy gets no shipped name, so editing it still voids its plan. */
+function nameInPackage(file: string, cwd: string): string {
+  try {
+    return relative(realpathSync(packageFile("playbooks")), realpathSync(resolve(cwd, file)));
+  } catch {
+    return file.startsWith(SHIPPED_PREFIX) ? file.slice(SHIPPED_PREFIX.length) : "";
+  }
+}
