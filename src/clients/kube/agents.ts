@@ -2,6 +2,7 @@
 import type { Agent, AgentOptions } from "node:https";
 import { isIP } from "node:net";
 import { checkServerIdentity } from "node:tls";
+import type { KubeConnection } from "../../core/kube/client.ts";
 import { agentThrough, proxyFor } from "../../system/proxy.ts";
 import type { KubeCredentials } from "./auth/credentials.ts";
 
@@ -12,12 +13,17 @@ const IDLE_MS = 60_000;
  * Creates an agent for the server at `url`, in a cluster whose clients use `front`. A server dialled at its node's address may only have a
  * certificate for the front's name, and presents it when that name is requested.
  */
-export async function agentFor({ secureContext, config }: KubeCredentials, url: URL, front: URL): Promise<Agent> {
+export async function agentFor(
+  { secureContext, config }: KubeCredentials,
+  url: URL,
+  front: URL,
+  redial?: KubeConnection["redial"],
+): Promise<Agent> {
   const names = config.tlsServerName === null ? [certificateHost(url), certificateHost(front)] : [config.tlsServerName];
   const asked = names.findLast((name) => isIP(name) === 0);
   const options: AgentOptions = {
-    keepAlive: true,
-    timeout: IDLE_MS,
+    keepAlive: redial === undefined,
+    timeout: redial?.timeoutMs ?? IDLE_MS,
     // Always do a full handshake, so that its cost does not depend on earlier connections.
     maxCachedSessions: 0,
     secureContext,

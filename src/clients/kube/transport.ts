@@ -62,7 +62,7 @@ export function openTransport(connection: KubeConnection, source: KubeCredential
     if (known?.credentials === credentials) return known.agent;
     const keep = known?.credentials.secureContext === credentials.secureContext;
     const link = {
-      agent: keep && known !== undefined ? known.agent : agentFor(credentials, url, serverUrl(connection, null)),
+      agent: keep && known !== undefined ? known.agent : agentFor(credentials, url, serverUrl(connection, null), connection.redial),
       credentials,
     };
     // Register before any await, so that concurrent calls share connections.

@@ -60,6 +60,8 @@ export interface KubeConnection {
   readonly front: string;
   /** The run's canary settings, passed on to its clients. */
   readonly canaries?: Canaries;
+  /** Opens a connection for each request, and hangs up on a proxy that stays silent for `timeoutMs`. */
+  readonly redial?: { readonly timeoutMs: number };
 }
 
 export interface KubeCall {

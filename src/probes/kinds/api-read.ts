@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
+import { connection } from "./connection.ts";
 import { through } from "./through.ts";
 
 /** Measures reads from the Kubernetes API. */
@@ -18,6 +19,7 @@ export const apiRead: ProbeKind = defineProbe({
   ],
   params: z.strictObject({
     through,
+    connection,
     cached: z
       .boolean()
       .default(false)

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { WRITE_CONFIGMAPS } from "../../core/kube/canary-permissions.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
+import { connection } from "./connection.ts";
 import { through } from "./through.ts";
 
 /** Measures writes to the Kubernetes API. */
@@ -13,5 +14,5 @@ export const apiWrite: ProbeKind = defineProbe({
   writes: 1,
   rows: "per-server",
   permissions: () => [WRITE_CONFIGMAPS],
-  params: z.strictObject({ through }),
+  params: z.strictObject({ through, connection }),
 });

@@ -1,6 +1,6 @@
 import { openKube } from "../../clients/kube/client.ts";
 import { SAMPLE } from "../../core/probe.ts";
-import { type OpenKube, requireKubeConnection, sampleWithin, serverOption } from "./kube-sample.ts";
+import { type OpenKube, sampledConnection, sampleWithin, serverOption } from "./kube-sample.ts";
 import { httpSample, type Prober, type SampleContext } from "./prober.ts";
 
 /** Readable by every authenticated user (role system:discovery). */
@@ -8,7 +8,7 @@ const OPEN_TO_ALL = "/api";
 
 /** Reads one small object that every cluster has. */
 export function apiReadProber(context: SampleContext, open: OpenKube = openKube): Prober {
-  const kube = open(requireKubeConnection(context));
+  const kube = open(sampledConnection(context));
   const cached = context.params["cached"] === true;
   const { as } = context.params;
   return {

@@ -26,6 +26,13 @@ export function requireKubeConnection(context: Pick<SampleContext, "connection">
   return kube;
 }
 
+/** Applies the parameter `connection`. The client stays, so a credential plugin doesn't run again. */
+export function sampledConnection(context: SampleContext): KubeConnection {
+  const kube = requireKubeConnection(context);
+  if (context.params["connection"] !== "new") return kube;
+  return { ...kube, redial: { timeoutMs: context.deadlineMs } };
+}
+
 /** Routes an endpoint's calls to that API server, or through the front. */
 export function serverOption(endpoint: string): { readonly server?: string } {
   return endpoint === FRONT || endpoint === NO_ENDPOINT ? {} : { server: endpoint };
