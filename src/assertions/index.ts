@@ -8,6 +8,7 @@ import { certificatesValid } from "./certificates-valid.ts";
 import { command } from "./command.ts";
 import { etcdConsistent } from "./etcd/consistent.ts";
 import { etcdHealthy } from "./etcd/healthy.ts";
+import { keysKept } from "./etcd/keys-kept.ts";
 import { keyspaceIntact } from "./etcd/keyspace-intact.ts";
 import { etcdLeaderStable } from "./etcd/leader-stable.ts";
 import { etcdMembers } from "./etcd/members.ts";
@@ -40,6 +41,7 @@ export const assertions: readonly Assertion[] = [
   etcdWritable,
   events,
   http,
+  keysKept,
   keyspaceIntact,
   leaseHeld,
   metric,

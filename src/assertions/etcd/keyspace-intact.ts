@@ -3,11 +3,9 @@ import { defineAssertion, readRemembered } from "../../core/assertion.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import type { Target } from "../../core/target/target.ts";
 import { counted, type Message, say } from "../../text/say.ts";
-import { asKeyspace, readKeyspace, SHORT_LIVED } from "./keyspace.ts";
+import { asKeyspace, KUBERNETES_KEYS, readKeyspace, SHORT_LIVED } from "./keyspace.ts";
 
 const ID = "keyspace-intact";
-/** Kubernetes, k3s and RKE2 write here all the time. */
-const KUBERNETES_KEYS = ["/registry/", "compact_rev_key", "k3s/", "rke2/"];
 
 function excludedPrefixes(
   { kube }: Target,

@@ -4,7 +4,9 @@ import { sha256 } from "../../util/digest.ts";
 import { isObject, type Json } from "../../util/json.ts";
 
 /** Prefix of all keys that Firedrill writes; these never count as user data. */
-const OWN_PREFIX = "/firedrill/";
+export const OWN_PREFIX = "/firedrill/";
+/** Kubernetes, k3s and RKE2 write here all the time. */
+export const KUBERNETES_KEYS = ["/registry/", "compact_rev_key", "k3s/", "rke2/"];
 
 export type Keyspace = {
   readonly keys: number;

@@ -1,4 +1,4 @@
-import type { Connection } from "../../core/target/target.ts";
+import type { Connection, ReadKey } from "../../core/target/target.ts";
 import type { EtcdChannel } from "./channel.ts";
 import { readPage } from "./metrics.ts";
 import { saveSnapshot } from "./snapshot-stream.ts";
@@ -65,7 +65,7 @@ export interface Written {
 }
 
 interface EtcdPage {
-  readonly kvs: readonly { readonly key: string; readonly value: string; readonly modRevision: number }[];
+  readonly kvs: readonly ReadKey[];
   /** First key of the next page, or null on the last page. */
   readonly nextKey: Uint8Array | null;
   readonly count: number;
@@ -190,6 +190,7 @@ export function memberClient(
           key: each.key.toString(),
           value: each.value.toString(),
           modRevision: Number(each.mod_revision),
+          ...(Number(each.lease ?? 0) !== 0 && { isLeased: true }),
         })),
         nextKey: reply.more && last !== undefined ? keyAfter(last.key) : null,
         count: Number(reply.count),

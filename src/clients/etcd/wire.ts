@@ -14,6 +14,7 @@ interface KeyValue {
   readonly value: Buffer;
   readonly create_revision: string;
   readonly mod_revision: string;
+  readonly lease?: string;
 }
 export interface RangeReply {
   readonly header: Header;

@@ -53,6 +53,8 @@ export interface ReadKey {
   readonly key: string;
   readonly value: string;
   readonly modRevision: number;
+  /** The key expires with a lease. */
+  readonly isLeased?: boolean;
 }
 
 /** Client-side reads of etcd. Every call has its own deadline besides the signal. Times are in ms, and members are given by name. */

@@ -1,0 +1,82 @@
+import { z } from "zod";
+import { defineAssertion, type Finding, readRemembered } from "../../core/assertion.ts";
+import { errorText } from "../../core/errors.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import type { ReadKey } from "../../core/target/target.ts";
+import { abbreviateList, joinTexts } from "../../text/lists.ts";
+import { counted, say, type Text } from "../../text/say.ts";
+import { compareKeys, indexKeys, type KeyChanges, type KeyIndex } from "./key-index.ts";
+import { KUBERNETES_KEYS } from "./keyspace.ts";
+import { isLasting } from "./lasting-keys.ts";
+
+const ID = "keys-kept";
+const MAX_NAMED = 5;
+/** The share of its keys that a live cluster's own users may well delete during a run. */
+const MAX_CHURN = 0.02;
+
+type Remembered = KeyIndex | { readonly problem: Text } | undefined;
+
+export const keysKept = defineAssertion({
+  id: ID,
+  title: "No key is lost or changed",
+  summary:
+    "Compares etcd's keys with the start of the run, and fails with the names of those that are missing, or have another value without a newer revision. Leaves out Firedrill's keys, keys with a lease, short-lived kinds such as pods, and objects with an owner, except Secrets and volumes. Inconclusive where another client may be the cause: up to 2 % are missing on a cluster that isn't disposable, or a key outside Kubernetes was overwritten on one that is.",
+  needs: ["etcd"],
+  readsAll: true,
+  params: z.strictObject({
+    ignore: z.array(z.string().min(1)).default([]).describe("Prefixes of keys that may go or change, such as /registry/configmaps/ci/."),
+  }),
+  remember: async ({ target, signal }, { ignore }) => {
+    const isWanted = (each: ReadKey): boolean => isLasting(each) && !hasPrefix(each.key, ignore);
+    try {
+      return await indexKeys(target.etcd, isWanted, signal);
+    } catch (error) {
+      signal.throwIfAborted();
+      return { problem: errorText(error) };
+    }
+  },
+  check: async ({ target, baseline, signal }, params) => {
+    if (baseline === null) return { ok: true, ...recordField("observed", say`keys are compared once the run has begun`) };
+    const before = readRemembered(baseline, ID, params) as Remembered;
+    if (before === undefined || "problem" in before)
+      return unclear(say`could not read the keys when the run began: ${before?.problem ?? say`not checked`}`);
+    try {
+      const changes = await compareKeys(target.etcd, before, signal);
+      return judgeChanges(changes, before.count, target.environment === "disposable");
+    } catch (error) {
+      return unclear(say`could not read the keys: ${errorText(error)}`);
+    }
+  },
+});
+
+function judgeChanges({ missing, changed, rewritten }: KeyChanges, count: number, isDisposable: boolean): Finding {
+  const overwritten = rewritten.filter((key) => !hasPrefix(key, KUBERNETES_KEYS));
+  const parts = [say`${counted(count, "key")} compared with the start of the run`];
+  if (missing.length > 0) parts.push(say`${missing.length} missing: ${listKeys(missing)}`);
+  if (changed.length > 0) parts.push(say`${changed.length} changed to older or damaged values: ${listKeys(changed)}`);
+  if (rewritten.length > 0) {
+    const names = listKeys([...new Set([...overwritten, ...rewritten])]);
+    parts.push(say`${rewritten.length} written again since: ${names}`);
+  }
+  const seen = joinTexts(parts, ";");
+  if (changed.length > 0 || missing.length > (isDisposable ? 0 : count * MAX_CHURN)) return { ok: false, ...recordField("observed", seen) };
+  if (missing.length > 0 || (isDisposable && overwritten.length > 0))
+    return unclear(say`${seen}; if your own clients did that, list the prefixes under ignore`);
+  return { ok: true, ...recordField("observed", say`${seen}; none is lost`) };
+}
+
+function listKeys(keys: readonly string[]): Text {
+  // A key may hold any bytes, and quoting escapes control characters.
+  return abbreviateList(
+    keys.map((key) => JSON.stringify(key)),
+    MAX_NAMED,
+  );
+}
+
+function hasPrefix(key: string, prefixes: readonly string[]): boolean {
+  return prefixes.some((prefix) => key.startsWith(prefix));
+}
+
+function unclear(why: Text): Finding {
+  return { ok: false, unclear: true, ...recordField("observed", why) };
+}
