@@ -309,3 +309,10 @@ describe("node-lost-with-volumes", () => {
     expect(withValues(proof)).toMatchObject(unproved(["w-1"], "not tainted"));
   });
 });
+
+test.each(["node-offline", "cold-start"])("%s is abrupt only with how: unplug, and has the same undo", async (drill) => {
+  const polite = await planStep(machines(), drill, { how: "poweroff" });
+  const abrupt = await planStep(machines(), drill, { how: "unplug" });
+  expect(polite.breaks[0]).toEqual({ op: "node.power", node: expect.any(String), how: "stop" });
+  expect(abrupt).toEqual({ ...polite, breaks: polite.breaks.map((op) => ({ ...op, abrupt: true })) });
+});

@@ -97,7 +97,7 @@ export function fakeNode(
     isOff: async () => node.power === "stopped",
     setPower: async (how) => {
       calls.push(`power ${how}`);
-      node.power = how === "pause" ? "paused" : how === "stop" ? "stopped" : "running";
+      node.power = how === "pause" ? "paused" : how === "stop" || how === "kill" ? "stopped" : "running";
     },
     [Symbol.asyncDispose]: async () => {
       node.disposed = true;

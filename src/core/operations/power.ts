@@ -12,12 +12,12 @@ export type ReturningWorkload = z.output<typeof workload>;
 export const powerOperations = [
   /**
    * `pause` freezes the machine, `stop` shuts it down, `start` boots it with its previous address, and `reboot` does both. Does nothing if it is
-   * already in that state.
+   * already in that state. An `abrupt` stop cuts the power without a shutdown, where the machine's switch can.
    */
   operation("node.power", {
     role: "fault",
     afterRepair: "harmless",
-    data: { node, how: z.enum(["pause", "unpause", "stop", "start", "reboot"]) },
+    data: { node, how: z.enum(["pause", "unpause", "stop", "start", "reboot"]), abrupt: z.literal(true).optional() },
     permissions: null,
     part: "machine",
     // A zone's machines go down and come back together.

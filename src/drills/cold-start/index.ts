@@ -19,6 +19,7 @@ import { isObject, type Json } from "../../util/json.ts";
 import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
 import { nodesInventory, refuseSecondOff, waitForAllRecovery } from "../shared/nodes.ts";
 import { asFingerprint } from "../shared/own.ts";
+import { powerLoss, switchOff } from "../shared/power.ts";
 import { unproved } from "../shared/unproved.ts";
 
 /** Each machine's boot ID, which changes on every start. */
@@ -40,6 +41,7 @@ export const coldStart = defineDrill({
   needs: ["kube", "nodePower"],
   blastRadius: "majority",
   params: z.strictObject({
+    how: powerLoss,
     within: duration()
       .default(600_000)
       .describe(
@@ -69,8 +71,8 @@ export const coldStart = defineDrill({
       ...(await listExpectedRecovery(context)),
     };
   },
-  plan: ({ machines, standing, tag, workloads, webhooks }, { within }) => {
-    const power = (how: "stop" | "start"): readonly Op[] => machines.map((node) => ({ op: "node.power", node, how }));
+  plan: ({ machines, standing, tag, workloads, webhooks }, { within, how }) => {
+    const switchOn = machines.map((node): Op => ({ op: "node.power", node, how: "start" }));
     const back: Op = {
       op: "wait.returned",
       nodes: [...standing.nodes],
@@ -80,10 +82,10 @@ export const coldStart = defineDrill({
     };
     const [answers, ...nodes] = waitForAllRecovery(standing);
     return {
-      breaks: power("stop"),
-      recovers: [...power("start"), back],
+      breaks: machines.map((node) => switchOff(node, how)),
+      recovers: [...switchOn, back],
       undo: [
-        ...power("start"),
+        ...switchOn,
         ...(answers === undefined ? [] : [answers]),
         ...nodes.filter(({ op }) => op === "wait.apiReady"),
         { op: "kube.openUnanswered", tag },

@@ -19,7 +19,7 @@ import {
   waitForRecovery,
 } from "../shared/nodes.ts";
 import { asFingerprint } from "../shared/own.ts";
-import { provePower } from "../shared/power.ts";
+import { powerLoss, provePower, switchOff } from "../shared/power.ts";
 import { sample } from "../shared/sample.ts";
 import { NOTICED_WITHIN_MS, type NodeReadiness, proveNodeNotReady, READ_NODE, readNodeReadiness } from "../shared/silence.ts";
 import { unproved } from "../shared/unproved.ts";
@@ -46,6 +46,7 @@ export const nodeLostWithVolumes = defineDrill({
       .describe(
         `Which node, among those that are ready: ledger (where the probe volume-ledger writes; without it, a worker whose pods use volumes), ${NODE_CHOICES}.`,
       ),
+    how: powerLoss,
     fence: z
       .enum(["none", "taint"])
       .default("taint")
@@ -101,12 +102,12 @@ export const nodeLostWithVolumes = defineDrill({
       );
     return { tag: context.tag, standing, pods };
   },
-  plan: ({ tag, standing }, { fence }): StepPlan => {
+  plan: ({ tag, standing }, { fence, how }): StepPlan => {
     const { node, members, components } = standing;
     const fenced = fence === "taint";
     const taint = (op: "node.fence" | "node.unfence"): readonly Op[] => (fenced ? [{ op, node, tag }] : []);
     return {
-      breaks: [{ op: "node.power", node, how: "stop" }, ...taint("node.fence")],
+      breaks: [switchOff(node, how), ...taint("node.fence")],
       recovers: [],
       undo: [{ op: "node.power", node, how: "start" }, ...taint("node.unfence"), ...waitForRecovery(standing)],
       undoWithinMs: UNDO_MS,

@@ -23,7 +23,7 @@ import {
   waitForAllRecovery,
 } from "../shared/nodes.ts";
 import { asFingerprint } from "../shared/own.ts";
-import { provePower } from "../shared/power.ts";
+import { provePower, switchOff } from "../shared/power.ts";
 import { NOTICED_WITHIN_MS, type NodeReadiness, proveNodeNotReady, READ_NODE, readNodeReadiness } from "../shared/silence.ts";
 import { unproved } from "../shared/unproved.ts";
 import { AT_RISK_PERMISSIONS, findAtRisk, listRiskInputs } from "./at-risk.ts";
@@ -46,7 +46,7 @@ export const nodeOffline = defineDrill({
   scenario: "machine",
   title: "Lose a node",
   summary:
-    "Silences a node, or every node with a label, such as a whole zone: its kubelet ends or is frozen, its network is cut, or its whole machine is frozen or shut down, so that its heartbeat stops. The controller manager notices after the grace period, taints the node, and evicts its pods once they tolerate it no longer. Shows how long a workload goes without the pods it lost.",
+    "Silences a node, or every node with a label, such as a whole zone: its kubelet ends or is frozen, its network is cut, or its whole machine is frozen, shut down or unplugged, so that its heartbeat stops. The controller manager notices after the grace period, taints the node, and evicts its pods once they tolerate it no longer. Shows how long a workload goes without the pods it lost.",
   needs: ["kube", "kubelet"],
   blastRadius: "minority",
   params: z.strictObject({
@@ -63,17 +63,18 @@ export const nodeOffline = defineDrill({
         "Instead of node: a label selector. All nodes that fit go together, for example topology.kubernetes.io/zone=b. The plan says what the cluster has there and nowhere else.",
       ),
     how: z
-      .enum(["kill", "pause", "cut", "freeze", "poweroff"])
+      .enum(["kill", "pause", "cut", "freeze", "poweroff", "unplug"])
       .default("kill")
       .describe(
-        "kill: the kubelet ends (SIGKILL); pause: it is frozen (SIGSTOP); cut: a worker reaches no other node and no API server; freeze: the whole machine stands still and keeps its connections; poweroff: it shuts down. freeze needs a kind target, poweroff machines that Firedrill can switch.",
+        "kill: the kubelet ends (SIGKILL); pause: it is frozen (SIGSTOP); cut: a worker reaches no other node and no API server; freeze: the whole machine stands still and keeps its connections; poweroff: it shuts down; unplug: it loses power at once. freeze needs a kind target, poweroff and unplug machines that Firedrill can switch.",
       ),
   }),
   effect:
     "The kubelet is gone or stopped, the cut has dropped packets and a pod on the node no longer reaches pods on others, or the machine is frozen or off; the node's condition Ready is no longer True, and it has the taint not-ready or unreachable. With a selector, all of this for each of the nodes.",
   undoes:
     "Starts the kubelet again, or lets it go on; removes the cut; switches the machine on, or lets it go on, and waits until what stood on it is ready. Pods that moved stay where they are.",
-  alsoNeeds: ({ how }) => (({ kill: [], pause: [], cut: ["nodeNetwork"], freeze: ["nodeFreeze"], poweroff: ["nodePower"] }) as const)[how],
+  alsoNeeds: ({ how }) =>
+    (({ kill: [], pause: [], cut: ["nodeNetwork"], freeze: ["nodeFreeze"], poweroff: ["nodePower"], unplug: ["nodePower"] }) as const)[how],
   permissions: ({ node, selector }) => [
     ...(node === "ledger" ? [READ_LEDGER_NODE] : []),
     PICK_NODE,
@@ -85,7 +86,8 @@ export const nodeOffline = defineDrill({
   proveAfter: "break",
   effectWithinMs: NOTICED_WITHIN_MS,
   prepare: async (context, { node, selector, how }) => {
-    const isWholeMachine = how === "freeze" || how === "poweroff";
+    const losesPower = how === "poweroff" || how === "unplug";
+    const isWholeMachine = how === "freeze" || losesPower;
     if (isWholeMachine) requirePowerControl(context, how);
     if (selector !== undefined && node !== "one") {
       throw createError(
@@ -96,7 +98,7 @@ export const nodeOffline = defineDrill({
     }
     const { lost, view } = selector === undefined ? await pickOneNode(context, node) : await pickNodes(context, selector);
     const nodes = lost.map((each) => each.node);
-    if (how === "poweroff") refuseSecondOff(view, ...nodes);
+    if (losesPower) refuseSecondOff(view, ...nodes);
     const machines = isWholeMachine ? nodesInventory(view, nodes) : null;
     const cut = how === "cut" ? prepareCut(view, nodes, context.tag) : null;
     const state = {
@@ -121,10 +123,10 @@ export const nodeOffline = defineDrill({
       const undo = (component: string): Op => ({ op: how === "kill" ? "component.start" : "component.resume", component });
       return { ...base, breaks: kubelets.map(fault), undo: kubelets.map(undo), membersDown: [], componentsDown: kubelets };
     }
-    const [off, on] = how === "freeze" ? (["pause", "unpause"] as const) : (["stop", "start"] as const);
+    const on = how === "freeze" ? "unpause" : "start";
     return {
       ...base,
-      breaks: nodes.map((node) => ({ op: "node.power", node, how: off })),
+      breaks: nodes.map((node) => (how === "freeze" ? { op: "node.power", node, how: "pause" } : switchOff(node, how))),
       undo: [...nodes.map((node): Op => ({ op: "node.power", node, how: on })), ...waitForAllRecovery(machines)],
       membersDown: machines.members,
       componentsDown: machines.components,

@@ -1,8 +1,19 @@
+import { z } from "zod";
 import type { Proof } from "../../core/drill.ts";
+import type { Op } from "../../core/operations/index.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { POWER_TEXT } from "../../core/target/view.ts";
 import { say, type Text } from "../../text/say.ts";
 import { unproved } from "./unproved.ts";
+
+export const powerLoss = z
+  .enum(["poweroff", "unplug"])
+  .default("poweroff")
+  .describe("poweroff: an orderly shutdown; unplug: an abrupt loss of power. On your own machines, both run the profile's power.off.");
+
+export function switchOff(node: string, how: string): Op {
+  return { op: "node.power", node, how: "stop", ...(how === "unplug" && { abrupt: true }) };
+}
 
 type PowerFingerprint = { readonly power: string | null };
 

@@ -71,8 +71,8 @@ export interface NodeAccess extends AsyncDisposable {
   readonly isOff: ((signal: AbortSignal) => Promise<boolean>) | null;
   /** Whether `setPower` can pause the machine. */
   readonly canPause?: boolean;
-  /** Idempotent. Null if power can't be controlled (SSH without power commands). */
-  readonly setPower: ((how: "pause" | "unpause" | "stop" | "start", signal: AbortSignal) => Promise<void>) | null;
+  /** Idempotent; `kill` is a stop without a shutdown, if there is one. Null if power can't be controlled (SSH without power commands). */
+  readonly setPower: ((how: "pause" | "unpause" | "stop" | "kill" | "start", signal: AbortSignal) => Promise<void>) | null;
 }
 
 /** A machine and the facts known without querying it. */

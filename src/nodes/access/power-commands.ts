@@ -49,13 +49,13 @@ export function powerByCommands({ node, power }: PowerOptions, ask: NodeAccess["
         say`stop it instead, or use a target whose machines can be paused: kind`,
       );
     }
-    const wanted = how === "stop" ? "stopped" : "running";
+    const wanted = how === "start" ? "running" : "stopped";
     // If the state is unknown, run the command anyway.
     if ((await ask(signal).catch(() => null)) === wanted) return;
     signal.throwIfAborted();
-    await run(how === "stop" ? power.off : power.on, signal);
+    await run(how === "start" ? power.on : power.off, signal);
     await drop();
-    await until(wanted, how === "stop" ? OFF_MS : ON_MS, signal);
+    await until(wanted, how === "start" ? ON_MS : OFF_MS, signal);
   };
 }
 

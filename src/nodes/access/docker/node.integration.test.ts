@@ -147,6 +147,8 @@ test.each([
   ["unpause", "running", []],
   ["stop", "paused", ["unpause n1", "stop --time 30 n1"]],
   ["stop", "exited", []],
+  ["kill", "running", ["kill n1"]],
+  ["kill", "exited", []],
   ["start", "running", []],
   ["start", "paused", ["unpause n1"]],
   ["start", "exited", ["start n1"]],

@@ -10,7 +10,7 @@ import { dockerOrThrow } from "./command.ts";
 export interface PowerRequest {
   readonly node: string;
   readonly address: string | null;
-  readonly how: "pause" | "unpause" | "stop" | "start";
+  readonly how: "pause" | "unpause" | "stop" | "kill" | "start";
   readonly now: NodePower;
 }
 
@@ -34,5 +34,7 @@ export async function setContainerPower({ node, address, how, now }: PowerReques
   // A paused container must be unpaused before it can shut down or run.
   if (how !== "pause" && now === "paused") await run("unpause", node);
   if (how === "stop" && now !== "stopped") await run("stop", "--time", String(STOP_SECONDS), node);
+  // Docker suspends the restart policy for its own SIGKILL, so the node stays off.
+  if (how === "kill" && now !== "stopped") await run("kill", node);
   if (how === "start" && now === "stopped") await startWithAddress(node, address, signal);
 }

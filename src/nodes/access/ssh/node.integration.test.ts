@@ -175,6 +175,8 @@ test("setPower requires power commands and waits for the new state", async () =>
   expect(await powered.node.power(never)).toBe("stopped");
   await powered.node.setPower?.("start", never);
   expect(await powered.node.power(never)).toBe("running");
+  await powered.node.setPower?.("kill", never);
+  expect(await powered.node.power(never)).toBe("stopped");
   await expect(powered.node.setPower?.("unpause", never)).resolves.toBeUndefined();
   await expect(powered.node.setPower?.("pause", never)).rejects.toMatchObject({ code: "TARGET_LACKS_CAPABILITY" });
 });

@@ -49,7 +49,9 @@ export function powerFamily(context: ClusterContext): Family<OperationNames<type
           if (isFromInside(op, access)) return op.how === "reboot" ? `${access.via} systemctl reboot` : `wait until ${op.node} has booted`;
           // The access type decides how a machine is powered, and its command prefix reveals the type.
           const docker = access.via.startsWith("docker exec ");
-          const how = op.how === "reboot" ? ["stop", "start"] : [op.how];
+          if (!docker && op.abrupt === true)
+            return `stop the machine of ${op.node} with power.off, which is abrupt only if that command is`;
+          const how = listSwitches(op);
           return docker ? how.map((each) => `docker ${each} ${op.node}`).join(" && ") : `${how.join(", then ")} the machine of ${op.node}`;
         },
         needs: needsNothing,
@@ -118,13 +120,18 @@ export async function switchPower(
       say`it was removed: take this target down and make a new one`,
     );
   }
-  for (const how of op.how === "reboot" ? (["stop", "start"] as const) : [op.how]) await setPower(how, signal);
+  for (const how of listSwitches(op)) await setPower(how, signal);
   const power = await machine.access.power(signal);
   if (power !== EXPECTED_POWER[op.how]) {
     throw createError("TARGET_UNREACHABLE", say`node "${op.node}" is ${power} after ${op.how}`, say`look at it: ${machine.access.via}`);
   }
   const boot = power === "running" ? await waitForBoot(machine, context, signal) : null;
   return { node: op.node, how: op.how, before, after: { power, boot }, tookMs: Math.round(monoMs() - from) };
+}
+
+function listSwitches({ how, abrupt }: PowerOp) {
+  if (how === "reboot") return ["stop", "start"] as const;
+  return [how === "stop" && abrupt === true ? "kill" : how] as const;
 }
 
 async function readPowerState(
