@@ -12,26 +12,40 @@ export interface Canary<T extends KubeObject> {
   readonly patch: Readonly<Record<string, unknown>>;
 }
 
+/** Names the row that an object belongs to, so that one watch covers all its objects. */
+export const ROW_LABEL = "firedrill.dev/row";
+
 /** Patches the object, or creates it if it is missing. Failed calls are not retried. */
 export async function patchCanary<T extends KubeObject>(
   kube: KubeClient,
   canary: Canary<T>,
   server: { readonly server?: string },
-  { signal, leftMs }: SampleTime,
+  time: SampleTime,
 ): Promise<T> {
   const { resource, namespace, whole, patch } = canary;
-  const query = (): { readonly namespace: string; readonly deadlineMs: number } => ({ namespace, ...server, deadlineMs: leftMs() });
+  const query = () => ({ namespace, ...server, deadlineMs: time.leftMs() });
   try {
-    return await kube.patch<T>(resource, whole.metadata.name, patch, query(), signal);
+    return await kube.patch<T>(resource, whole.metadata.name, patch, query(), time.signal);
   } catch (error) {
     if (kubeErrorStatus(error)?.code !== 404) throw error;
+    return await createCanary(kube, canary, server, time);
   }
+}
+
+/** Creates the object, or patches it if an earlier create took effect without an answer. */
+export async function createCanary<T extends KubeObject>(
+  kube: KubeClient,
+  canary: Canary<T>,
+  server: { readonly server?: string },
+  time: SampleTime,
+): Promise<T> {
+  const { resource, namespace, whole, patch } = canary;
+  const query = () => ({ namespace, ...server, deadlineMs: time.leftMs() });
   try {
-    return await kube.create<T>(resource, whole, query(), signal);
+    return await kube.create<T>(resource, whole, query(), time.signal);
   } catch (error) {
-    // A concurrent sample created it first.
     if (kubeErrorStatus(error)?.reason !== "AlreadyExists") throw error;
-    return await kube.patch<T>(resource, whole.metadata.name, patch, query(), signal);
+    return await kube.patch<T>(resource, whole.metadata.name, patch, query(), time.signal);
   }
 }
 
@@ -41,16 +55,23 @@ export interface Counter extends KubeObject {
 }
 
 /** The row's counter, set to a sample's number. */
-export function counterCanary(kube: KubeClient, { runId, name }: CanaryOwner, n: number): Canary<Counter> {
+export function counterCanary(kube: KubeClient, { runId, name, row = name }: CanaryOwner, n: number): Canary<Counter> {
   const data = { n: String(n) };
-  const whole = { metadata: canaryMeta(kube, name, runId), data };
-  return { resource: "configmaps", namespace: canaryNamespace(kube, runId), whole, patch: { data } };
+  const whole = { metadata: canaryMeta(kube, name, runId, { [ROW_LABEL]: row }), data };
+  return {
+    resource: "configmaps",
+    namespace: canaryNamespace(kube, runId),
+    whole,
+    patch: { data, metadata: { labels: { [ROW_LABEL]: row } } },
+  };
 }
 
 /** The row an object belongs to; see `SampleContext`. */
 export interface CanaryOwner {
   readonly runId: string;
   readonly name: string;
+  /** The row's name, if the object has another. */
+  readonly row?: string;
 }
 
 /** A sample's remaining time. */

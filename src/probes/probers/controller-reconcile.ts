@@ -4,12 +4,14 @@ import type { KubeClient } from "../../core/kube/client.ts";
 import type { KubeObject, Workload } from "../../core/kube/objects.ts";
 import { SAMPLE } from "../../core/probe.ts";
 import { deferred } from "../../util/deferred.ts";
-import { type Canary, type CanaryOwner, patchCanary } from "./canary.ts";
+import { type Canary, type CanaryOwner, ROW_LABEL } from "./canary.ts";
 import { type OpenKube, requireKubeConnection, sampleWithin } from "./kube-sample.ts";
+import { openLanes } from "./lanes.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 
 /** The generation that a sample waits for, and the highest one observed since it began. */
 interface Waiter {
+  name?: string;
   generation: number;
   observed: number;
   readonly done: () => void;
@@ -24,6 +26,7 @@ const HISTORY_LIMIT_RANGE = 1000;
  */
 export function controllerReconcileProber(context: SampleContext, open: OpenKube = openKube): Prober {
   const kube = open(requireKubeConnection(context));
+  const write = openLanes(kube, context);
   const namespace = canaryNamespace(kube, context.runId);
   const waiting = new Set<Waiter>();
   const settle = (waiter: Waiter): void => {
@@ -31,13 +34,14 @@ export function controllerReconcileProber(context: SampleContext, open: OpenKube
   };
   const observe = (deployment: Workload): void => {
     for (const waiter of waiting) {
+      if (waiter.name !== deployment.metadata.name) continue;
       waiter.observed = Math.max(waiter.observed, deployment.status?.observedGeneration ?? 0);
       settle(waiter);
     }
   };
   const watch = kube.watch<Workload>(
     "deployments",
-    { namespace, fieldSelector: `metadata.name=${context.name}` },
+    { namespace, labelSelector: `${ROW_LABEL}=${context.name}` },
     {
       onSync: ({ items }) => items.forEach(observe),
       onEvent: (type, deployment) => {
@@ -52,7 +56,11 @@ export function controllerReconcileProber(context: SampleContext, open: OpenKube
       waiting.add(waiter);
       try {
         return await sampleWithin("reconciling a Deployment", context, async (time) => {
-          const changed = await patchCanary(kube, canaryDeployment(kube, context, n), {}, time);
+          const build = (owner: CanaryOwner) => {
+            waiter.name = owner.name;
+            return canaryDeployment(kube, owner, n);
+          };
+          const changed = await write(build, {}, time);
           waiter.generation = changed.metadata.generation ?? Number.POSITIVE_INFINITY;
           settle(waiter);
           await seen.promise;
@@ -72,11 +80,11 @@ export function controllerReconcileProber(context: SampleContext, open: OpenKube
 /** The pod template must satisfy admission policies too, since many of them check workloads as well as pods. */
 export function canaryDeployment(
   kube: KubeClient,
-  { runId, name }: CanaryOwner,
+  { runId, name, row = name }: CanaryOwner,
   n: number,
 ): Canary<KubeObject & Readonly<Record<string, unknown>>> {
   const labels = { app: name };
-  const meta = canaryMeta(kube, name, runId);
+  const meta = canaryMeta(kube, name, runId, { [ROW_LABEL]: row });
   const revisionHistoryLimit = 1 + ((n + HISTORY_LIMIT_RANGE) % HISTORY_LIMIT_RANGE);
   return {
     resource: "deployments",
@@ -90,6 +98,6 @@ export function canaryDeployment(
         template: { metadata: { labels: { ...meta.labels, ...labels }, annotations: meta.annotations }, spec: canaryPodSpec(kube) },
       },
     },
-    patch: { spec: { revisionHistoryLimit } },
+    patch: { metadata: { labels: { [ROW_LABEL]: row } }, spec: { revisionHistoryLimit } },
   };
 }

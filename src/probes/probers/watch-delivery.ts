@@ -5,8 +5,9 @@ import { SAMPLE } from "../../core/probe.ts";
 import { say } from "../../text/say.ts";
 import { deferred } from "../../util/deferred.ts";
 import { FRONT } from "../rows.ts";
-import { type Counter, counterCanary, patchCanary } from "./canary.ts";
+import { type Counter, counterCanary, ROW_LABEL } from "./canary.ts";
 import { type OpenKube, requireKubeConnection, sampleWithin, serverOption } from "./kube-sample.ts";
+import { openLanes } from "./lanes.ts";
 import type { Prober, SampleContext } from "./prober.ts";
 
 /**
@@ -16,12 +17,13 @@ import type { Prober, SampleContext } from "./prober.ts";
 export function watchDeliveryProber(context: SampleContext, open: OpenKube = openKube): Prober {
   const writer = resolveWriter(context);
   const kube = open(requireKubeConnection(context));
+  const write = openLanes(kube, context);
   const namespace = canaryNamespace(kube, context.runId);
   const waiting = new Map<string, () => void>();
   const synced = deferred<void>();
   const watch = kube.watch<Counter>(
     "configmaps",
-    { namespace, fieldSelector: `metadata.name=${context.name}`, ...serverOption(context.endpoint) },
+    { namespace, labelSelector: `${ROW_LABEL}=${context.name}`, ...serverOption(context.endpoint) },
     {
       onSync: () => synced.resolve(),
       onEvent: (_type, counter) => waiting.get(counter.data?.n ?? "")?.(),
@@ -39,7 +41,7 @@ export function watchDeliveryProber(context: SampleContext, open: OpenKube = ope
           // Wait for the first list. An earlier change would never arrive as an event, and the target would be blamed.
           await synced.promise;
           if (time.over.aborted) return SAMPLE.deadline;
-          await patchCanary(kube, counterCanary(kube, context, n), writer, time);
+          await write((owner) => counterCanary(kube, owner, n), writer, time);
           await delivered.promise;
           return SAMPLE.ok;
         } finally {
