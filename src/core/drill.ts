@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import type { Text } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { BackupVerdict, EarlierRehearsal } from "./backup/verdict.ts";
 import type { Pair } from "./etcd/partition.ts";
@@ -166,6 +167,8 @@ export interface DrillSpec<P extends z.ZodObject, S extends Json> {
   readonly prove: (before: Json, after: Json, state: S, evidence: readonly Json[], params: z.output<P>, history: BackupHistory) => Proof;
   /** Judges the step's hold. Null leaves the first proof standing. */
   readonly proveHold?: (held: Held, state: S, evidence: readonly Json[], params: z.output<P>) => HoldProof | null;
+  /** Tries a network cut again before its undo, within about a second. Names what gets past its rules, or returns null. */
+  readonly findLeak?: (context: ReadContext, state: S, params: z.output<P>) => Promise<Text | null>;
   readonly dose?: Dose;
   readonly siteEffect?: (params: z.output<P>) => SiteEffect;
   /** "break": the effect is visible once the fault operations finish. "recover": only after the recovery procedure. */
@@ -207,6 +210,7 @@ export interface BoundDrill {
   readonly plan: (state: Json) => StepPlan;
   readonly fingerprint: (context: ReadContext, state: Json) => Promise<Json>;
   readonly prove: (before: Json, after: Json, state: Json, evidence: readonly Json[], history?: BackupHistory) => Proof;
+  readonly findLeak: (context: ReadContext, state: Json) => Promise<Text | null>;
   readonly proveHold: ((held: Held, state: Json, evidence: readonly Json[]) => HoldProof | null) | null;
 }
 
@@ -244,6 +248,7 @@ export function defineDrill<P extends z.ZodObject, S extends Json>(spec: DrillSp
         plan: (state) => spec.plan(own(state), params),
         fingerprint: (context, state) => spec.fingerprint(context, own(state), params),
         prove: (before, after, state, evidence, history = NO_HISTORY) => spec.prove(before, after, own(state), evidence, params, history),
+        findLeak: async (context, state) => (await spec.findLeak?.(context, own(state), params)) ?? null,
         proveHold: proveHold === undefined ? null : (held, state, evidence) => proveHold(held, own(state), evidence, params),
       };
     },

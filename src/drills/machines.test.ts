@@ -1,4 +1,5 @@
 // Behaviour specific to drills on node machines. See also test/drills.contract.test.ts.
+
 import { describe, expect, test } from "vitest";
 import { bound, kill, kubernetes, names, perform, plane, planStep, proveStep, why } from "../../test/support/drill-steps.ts";
 import { machineNamed } from "../../test/support/fake-machines.ts";
@@ -8,6 +9,7 @@ import type { Proof } from "../core/drill.ts";
 import type { Pod } from "../core/kube/objects.ts";
 import type { Op } from "../core/operations/index.ts";
 import type { Json } from "../util/json.ts";
+import { findRaftLeak } from "./shared/leaks.ts";
 
 /** The phrase tells apart causes that report the same values. */
 const unproved = (values: readonly string[], phrase = "") => ({ proved: false, values, because: expect.stringContaining(phrase) });
@@ -315,4 +317,10 @@ test.each(["node-offline", "cold-start"])("%s is abrupt only with how: unplug, a
   const abrupt = await planStep(machines(), drill, { how: "unplug" });
   expect(polite.breaks[0]).toEqual({ op: "node.power", node: expect.any(String), how: "stop" });
   expect(abrupt).toEqual({ ...polite, breaks: polite.breaks.map((op) => ({ ...op, abrupt: true })) });
+});
+
+test("a member that follows the leader across a cut shows a leak", async () => {
+  const view = await machines().readState(new AbortController().signal);
+  expect(findRaftLeak(view, (name, leader) => name === "cp-2" && leader === view.leader)).not.toBeNull();
+  expect(findRaftLeak(view, (name, leader) => name === "cp-2" && leader === "cp-3")).toBeNull();
 });

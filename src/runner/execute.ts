@@ -276,6 +276,7 @@ async function runJournaled(
         ? watchSiteFaults(journal, target.sites.targets)
         : watchFaults({ journal, kube: target.kube, machines: target.machines, disks: target.disks, lastView: watch.lastView }),
       heartbeats: new Map(),
+      proved: new Set(),
       open,
       referee,
       whyKeep: sites && ((intent) => whyKeepCut(sites, journal, intent)),

@@ -8,6 +8,7 @@ import { sleep } from "../util/clock.ts";
 import { seededRandom } from "../util/random.ts";
 import { checkExpectation } from "./check.ts";
 import { stepIds } from "./plan/plan.ts";
+import { recheckCuts } from "./recheck-cuts.ts";
 import { type ProveBuild, runDrillStep, type StepContext } from "./step.ts";
 import { type Undone, undoStep } from "./undo/undo.ts";
 
@@ -40,6 +41,7 @@ export async function runMethod(context: StepContext, signal: AbortSignal): Prom
       if (!(await atItsSite(context, step, (own) => runRunbookStep(own, step, index, prove, signal), signal))) return;
     } else await runPlainStep(context, step, index, signal);
   }
+  await recheckCuts(context, context.open, signal);
 }
 
 async function atItsSite<T>(
@@ -78,6 +80,7 @@ async function undoByName(context: StepContext, name: string, signal: AbortSigna
   }
   const intent = open.find((candidate) => candidate.name === name);
   if (intent === undefined) return null;
+  await recheckCuts(context, [intent], signal);
   const undone = await undoStep(context, runId, intent);
   open.splice(open.indexOf(intent), 1);
   concluded();

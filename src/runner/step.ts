@@ -60,6 +60,8 @@ export interface StepContext extends ActContext {
   readonly checkContext: (expectation: Expectation) => Omit<CheckContext, "signal">;
   /** Switches probes to full rate and waits until each endpoint has been probed once. */
   readonly askEveryEndpoint?: (signal: AbortSignal) => Promise<void>;
+  /** Ids of the steps whose effect was shown. */
+  readonly proved?: Set<string>;
   /** Open faults, oldest first. */
   readonly open: StepIntent[];
   /** Settled steps whose leftovers are removed at the end of the run. */
@@ -167,6 +169,7 @@ export async function runDrillStep(
     );
     journal.append({ type: "effect.checked", data: { step: id, ...seen.proof, before, after: seen.after } });
     context.referee?.onProof(intent, seen.proof);
+    if (seen.proof.proved) context.proved?.add(id);
     return seen.proof;
   };
   const { byRunbook } = planned;

@@ -5,7 +5,7 @@ import { PICK_NODE } from "../shared/nodes.ts";
 import { asFingerprint } from "../shared/own.ts";
 import { addressPermissions, refuseClusterTraffic, resolveAll } from "./addresses.ts";
 import { params as outageParams, splitAddresses } from "./params.ts";
-import { type OutageFingerprint, pickTrials, proveOutage, readOutage } from "./prove.ts";
+import { findOutageLeak, type OutageFingerprint, pickTrials, proveOutage, readOutage } from "./prove.ts";
 import { describeUsers } from "./users.ts";
 import { pickVictims } from "./victims.ts";
 
@@ -67,5 +67,6 @@ export const dependencyOutage = defineDrill({
     };
   },
   fingerprint: (context, state, params) => readOutage(context, state, params),
+  findLeak: (context, state, params) => findOutageLeak(context, state, params),
   prove: (_before, after, state, _evidence, params) => proveOutage(asFingerprint<OutageFingerprint>(after), state, params),
 });

@@ -7,6 +7,7 @@ import { abbreviateList, distinctTexts } from "../../text/lists.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { isAddress, networkMatcher } from "../../util/ip.ts";
+import { LEAK_DIAL_MS } from "../shared/leaks.ts";
 import { requireMachines } from "../shared/nodes.ts";
 import { unproved } from "../shared/unproved.ts";
 import { resolve } from "./addresses.ts";
@@ -112,6 +113,21 @@ export function proveOutage({ dialled, packets, uncut }: OutageFingerprint, { tr
     slow: say`connecting from ${from} now takes at least ${formatDuration(Math.min(...dialled.map(({ ms }) => ms)))}`,
   };
   return { proved: true, ...recordField("because", joinClauses(effects[params.how], caught)) };
+}
+
+/** Names the victims that connect as usual although their rules are in force. A pod that has gone took its rules with it. */
+export async function findOutageLeak(context: ReadContext, { tag, victims, trials }: Outage, params: Params): Promise<Message | null> {
+  const tries = victims.map(async ({ node, pods }) => {
+    const own = trials.filter((trial) => trial.node === node);
+    if (own.length === 0) return [];
+    const caught = await requireMachines(context).traffic.caught(node, tag, context.signal);
+    const covered = own.filter(({ network }) => caught[pods.length === 0 ? NODE_NETWORK : network] !== undefined);
+    const dialled = await dialAll(context, covered, LEAK_DIAL_MS);
+    const isOpen = dialled.map(({ result, ms }) => result === "connected" && (params.how !== "slow" || ms < addedMs(params)));
+    return covered.filter((_trial, index) => isOpen[index]);
+  });
+  const open = (await Promise.all(tries)).flat();
+  return open.length === 0 ? null : say`connections from ${sources(open)} don't show the outage`;
 }
 
 /** The delay that the fault adds to a round trip. */

@@ -7,6 +7,7 @@ import { counted, type Message, say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { serversLosingEtcd } from "../shared/component-view.ts";
 import { findLeaderless, findStaleFollowers } from "../shared/leaderless.ts";
+import { findRaftLeak } from "../shared/leaks.ts";
 import { CUT_DIRECTIONS, linkName, linksBetween, linksInDirection, linkViews, sidesBetween } from "../shared/links.ts";
 import { asFingerprint } from "../shared/own.ts";
 import { pickRunning } from "../shared/pick.ts";
@@ -106,6 +107,13 @@ export const etcdPartition = defineDrill({
         }),
       ),
     };
+  },
+  findLeak: async ({ target, signal }, state, { direction }) => {
+    // Nothing can bypass the relays of a local target. After a one-way cut, a leader may still be heard on its own connections.
+    if (target.machines === null || direction !== "both") return null;
+    const view = await target.readState(signal);
+    const links = linkViews(view, state.links).filter(({ cut }) => cut);
+    return findRaftLeak(view, (name, leader) => links.some(({ from, to }) => from === name && to === leader));
   },
   prove: (before, after, state) => {
     const was = asFingerprint<Fingerprint>(before);

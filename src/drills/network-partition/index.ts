@@ -11,9 +11,10 @@ import { type Message, say, type Text } from "../../text/say.ts";
 import { componentsWithRole, serversLosingEtcd } from "../shared/component-view.ts";
 import { waitReady } from "../shared/components.ts";
 import { PODS_ON_NODE } from "../shared/kube/kube.ts";
-import { findPodPaths, type PodsTried, provePodsCut, tryAllPodPaths } from "../shared/kube/pod-cut.ts";
+import { findPodLeak, findPodPaths, type PodsTried, provePodsCut, tryAllPodPaths } from "../shared/kube/pod-cut.ts";
 import { findWatchedNodes } from "../shared/kube/watched.ts";
 import { findLeaderless, findStaleFollowers } from "../shared/leaderless.ts";
+import { findRaftLeak, LEAK_DIAL_MS, nodesWithRules } from "../shared/leaks.ts";
 import { CUT_DIRECTIONS, type CutDirection } from "../shared/links.ts";
 import { findNodeMachine, PICK_NODE, readyNodes, requireMachines } from "../shared/nodes.ts";
 import { asFingerprint } from "../shared/own.ts";
@@ -184,6 +185,19 @@ export const networkPartition = defineDrill({
       led: findStaleFollowers(believes, view.leader, (name, leader) => isDeaf(parted, direction, name, leader)),
       leaderless: losing.filter((name) => believes[name] === null),
     };
+  },
+  findLeak: async (context, { tag, isolated, ways, parted, podPaths }, { direction }) => {
+    const view = await context.target.readState(context.signal);
+    const closed = nodesWithRules(view, isolated, tag);
+    const paths = ways.filter((path) => isCutPath(path, isolated, direction) && (closed.includes(path.from) || closed.includes(path.to)));
+    const [podLeak, ...reached] = await Promise.all([
+      findPodLeak(context, closed, podPaths),
+      ...paths.map(({ from, to, port }) => requireMachines(context).reaches(from, to, port, LEAK_DIAL_MS, context.signal)),
+    ]);
+    const open = paths.filter((_path, index) => reached[index]).map(pathName);
+    if (open.length > 0) return say`still reached: ${abbreviateList(open, 5)}`;
+    const isFullCut = direction === "both" && closed.length === isolated.length;
+    return podLeak ?? findRaftLeak(view, (name, leader) => isFullCut && isDeaf(parted, direction, name, leader));
   },
   prove: (before, after, { isolated, ways, losing, someKeep, podPaths }, evidence, { direction }) => {
     const was = asFingerprint<Fingerprint>(before);

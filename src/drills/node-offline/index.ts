@@ -8,8 +8,9 @@ import { joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import { type ComponentFingerprint, proveGone, proveStopped, readComponents } from "../shared/components.ts";
 import { listNodePods, PODS_ON_NODE } from "../shared/kube/kube.ts";
-import { findPodPaths, type PodsTried, provePodsCut, tryAllPodPaths } from "../shared/kube/pod-cut.ts";
+import { findPodLeak, findPodPaths, type PodsTried, provePodsCut, tryAllPodPaths } from "../shared/kube/pod-cut.ts";
 import { podLosses } from "../shared/kube/pod-losses.ts";
+import { nodesWithRules } from "../shared/leaks.ts";
 import { ledgerNode, READ_LEDGER_NODE } from "../shared/ledger-node.ts";
 import {
   findNodeMachine,
@@ -156,6 +157,13 @@ export const nodeOffline = defineDrill({
       nodes: Object.fromEntries(seen) as Fingerprint["nodes"],
       ...(pods !== null && { pods }),
     };
+  },
+  findLeak: async (context, { nodes, cut, podPaths }) => {
+    if (cut === null) return null;
+    const closed = nodesWithRules(await context.target.readState(context.signal), nodes, cut.tag);
+    const reported = await Promise.all(closed.map((node) => readNodeReadiness(context, node)));
+    const heard = closed.find((_node, index) => reported[index]?.ready === "True");
+    return heard === undefined ? await findPodLeak(context, closed, podPaths) : say`${heard} reports to the API again`;
   },
   prove: (before, after, { nodes, kubelets, machines, tolerated, podPaths }, evidence, { how }) => {
     const was = asFingerprint<Fingerprint>(before);

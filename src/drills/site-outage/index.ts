@@ -111,6 +111,7 @@ export const siteOutage = defineDrill({
       leak: requireSite(context).observer?.findLeak(cut.site) ?? null,
     };
   },
+  findLeak: async (context, { cut }) => requireSite(context).observer?.findLeak(cut.site) ?? null,
   prove: (_before, after, { cut }) => {
     const { open, packets, leak } = asFingerprint<Fingerprint>(after);
     if (open.length > 0) return unproved(say`the rules are missing on ${abbreviateList(open)}`);

@@ -10,6 +10,7 @@ import { recordField } from "../../../core/records/recorded.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { counted, type Message, say } from "../../../text/say.ts";
 import { isObject, type Json } from "../../../util/json.ts";
+import { LEAK_DIAL_MS } from "../leaks.ts";
 import { requireMachines } from "../nodes.ts";
 import { unproved } from "../unproved.ts";
 import { listNodePods } from "./kube.ts";
@@ -49,6 +50,24 @@ export async function tryAllPodPaths(
 ): Promise<{ readonly [node: string]: PodsTried | null }> {
   const tries = Object.entries(paths).map(async ([node, own]) => [node, await tryPodPaths(context, node, own)] as const);
   return Object.fromEntries(await Promise.all(tries));
+}
+
+/** Names a pod on these nodes that reaches across the cut. Pods that have gone since reach nothing, and so don't count. */
+export async function findPodLeak(
+  context: ReadContext,
+  nodes: readonly string[],
+  paths: { readonly [node: string]: PodPaths } = {},
+): Promise<Message | null> {
+  const tries = nodes.map(async (node) => {
+    const own = paths[node];
+    for (const { from, to } of typeof own === "object" ? own : []) {
+      const answering = await dial(context, node, from, to, LEAK_DIAL_MS);
+      if (answering !== null) return answering.map((pod) => `${podName(from)}>${podName(pod)}`);
+    }
+    return [];
+  });
+  const open = (await Promise.all(tries)).flat();
+  return open.length === 0 ? null : say`still reached: ${abbreviateList(open)}`;
 }
 
 /** Tries the first path whose pod still runs. Null when there is none. */
@@ -113,8 +132,14 @@ async function pathsFrom(context: ReadContext, node: string, targets: readonly P
 }
 
 /** The pods that answer. Null if the source pod can't even reach itself: it has exited, so failures prove nothing. */
-async function dial(context: ReadContext, node: string, from: PodEnd, to: readonly PodEnd[]): Promise<readonly PodEnd[] | null> {
-  const reached = await requireMachines(context).reachesPods({ ...from, node }, [from, ...to], DIAL_MS, context.signal);
+async function dial(
+  context: ReadContext,
+  node: string,
+  from: PodEnd,
+  to: readonly PodEnd[],
+  withinMs = DIAL_MS,
+): Promise<readonly PodEnd[] | null> {
+  const reached = await requireMachines(context).reachesPods({ ...from, node }, [from, ...to], withinMs, context.signal);
   return reached.includes(from.address) ? to.filter(({ address }) => reached.includes(address)) : null;
 }
 

@@ -1,0 +1,44 @@
+// A network plugin can put its own rules above a cut's, which then stay in place and drop nothing. So a cut is tried again before its undo.
+import { errorText } from "../core/errors.ts";
+import type { StepIntent } from "../core/records/event.ts";
+import { recordField } from "../core/records/recorded.ts";
+import { siteTarget } from "../core/sites/sites.ts";
+import { say } from "../text/say.ts";
+import { deadline } from "../util/clock.ts";
+import { bindStep, readContext } from "./plan/plan.ts";
+import { siteContext } from "./sites/steps.ts";
+import type { StepContext } from "./step.ts";
+
+/** Short, because the undo waits for it. */
+const RECHECK_MS = 10_000;
+
+/** Journals `fault.ended` for each of these faults that is a cut and has reopened. */
+export async function recheckCuts(context: StepContext, intents: readonly StepIntent[], signal: AbortSignal): Promise<void> {
+  const held = intents.filter(
+    ({ step, healsWithinMs }) => context.proved?.has(step) === true && healsWithinMs === undefined && !context.faults.isOver(step),
+  );
+  await Promise.all(held.map((intent) => recheckCut(context, intent, signal)));
+}
+
+async function recheckCut(context: StepContext, intent: StepIntent, signal: AbortSignal): Promise<void> {
+  const { playbook, journal, target, runId, seed, outputs } = context;
+  const index = playbook.method.findIndex(({ name }) => name === intent.name);
+  const step = playbook.method[index];
+  if (step?.kind !== "drill") return;
+  using limit = deadline(say`checking that the fault lasts`, RECHECK_MS, signal);
+  const reading = {
+    ...readContext(siteTarget(target, step.site), runId, index, seed, outputs, limit.signal),
+    site: siteContext(playbook, target, step.site, context.referee),
+  };
+  const leak = await bindStep(context.registry, step)
+    .findLeak(reading, intent.state)
+    .catch((error: unknown) => {
+      signal.throwIfAborted();
+      const text = say`the cut of "${step.name}" could not be tried again before its undo: ${errorText(error)}`;
+      journal.append({ type: "note", data: { kind: "deviation", ...recordField("text", text) } });
+      return null;
+    });
+  if (leak === null) return;
+  const why = say`the cut had reopened by then, as when a network plugin puts its own rules first (${leak})`;
+  journal.append({ type: "fault.ended", data: { step: intent.step, atMs: journal.nowMs(), ...recordField("because", why) } });
+}
