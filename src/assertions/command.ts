@@ -18,6 +18,7 @@ export const command = defineAssertion({
     timeout: duration().prefault("30s").describe("Longest it may take."),
     inheritKubeconfig,
   }),
+  takesMs: ({ timeout }) => timeout,
   check: async ({ target, signal }, { argv, exitCode, timeout, inheritKubeconfig: inherit }) => {
     const code = await commandExit(target, { argv, timeoutMs: timeout, ...inheritField(inherit) }, signal);
     const program = argv.join(" ");

@@ -49,7 +49,7 @@ export const events = defineAssertion({
       if (context.baseline === null)
         return { ok: true, ...recordField("observed", say`${what} can be read; counted from the start of the run`) };
       const before = readRemembered(context.baseline, ID, params);
-      if (!isObject(before)) return { ok: false, ...recordField("observed", say`${what} were not read when the run began`) };
+      if (!isObject(before)) return { ok: false, unclear: true, ...recordField("observed", say`${what} were not read when the run began`) };
       const fresh = found.flatMap((event) => {
         const known = before[eventUid(event)];
         const times = countOccurrences(event) - (typeof known === "number" ? known : 0);

@@ -25,6 +25,7 @@ export const http = defineAssertion({
     throughApi
       ? [{ verbs: ["get"], on: "services/proxy", namespace: parseServiceUrl(url).namespace, purpose: say`reach a Service through the API` }]
       : [],
+  takesMs: ({ timeout }) => timeout,
   check: async ({ target, signal }, { url, throughApi, status, timeout }) => {
     const startedMs = monoMs();
     using limit = deadline(say`GET ${url}`, timeout, signal);

@@ -1,4 +1,4 @@
-import type { CheckContext, Finding } from "../core/assertion.ts";
+import { type CheckContext, type Finding, isOwnFailure } from "../core/assertion.ts";
 import { errorText, FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import { recordField } from "../core/records/recorded.ts";
@@ -15,7 +15,7 @@ export async function withKube(
   } catch (error) {
     signal.throwIfAborted();
     // A canary refused by cluster policy is not a health problem.
-    if (!(error instanceof FiredrillError) || error.code === "CANARY_REFUSED") throw error;
+    if (!(error instanceof FiredrillError) || isOwnFailure(error) || error.code === "CANARY_REFUSED") throw error;
     return { ok: false, ...recordField("observed", say`could not be seen: ${errorText(error)}`) };
   }
 }

@@ -50,6 +50,7 @@ export const leaseHeld = defineAssertion({
     const ids = leaseIds(lease, await findLeaderLeases(kube, {}, signal));
     return Object.fromEntries(await Promise.all(ids.map(async (id) => [id, await readHolderIdentity(kube, id, signal)] as const)));
   },
+  takesMs: () => MAX_WAIT_MS,
   check: (context, params) =>
     withKube(context, async (kube) => {
       const places = await findLeaderLeases(kube, {}, context.signal);

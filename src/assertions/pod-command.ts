@@ -27,6 +27,7 @@ export const podCommand = defineAssertion({
     timeout: duration().prefault("30s").describe("Longest it may take."),
   }),
   permissions: ({ namespace }) => execPermissions(namespace),
+  takesMs: ({ timeout }) => timeout,
   check: (context, { namespace, selector, container, argv, prints, timeout }) =>
     withKube(context, async (kube) => {
       const { items } = await kube.list<Pod>("pods", { namespace, labelSelector: selector }, context.signal);

@@ -32,6 +32,7 @@ export const volumeIntact = defineAssertion({
           });
     return { seen: () => ({ ...synced }), [Symbol.asyncDispose]: async () => lines?.[Symbol.dispose]() };
   },
+  takesMs: () => READ_MS,
   check: (context) =>
     withKube(context, async (kube) => {
       const synced = (context.followed ?? {}) as Synced;

@@ -1,6 +1,8 @@
 import type { z } from "zod";
 import type { Text } from "../text/say.ts";
+import { DeadlineError } from "../util/clock.ts";
 import { isObject, type Json, stableStringify } from "../util/json.ts";
+import { FiredrillError } from "./errors.ts";
 import type { Permission } from "./kube/permission.ts";
 import type { FromMessage } from "./records/recorded.ts";
 import type { FindObstacle } from "./target/obstacles.ts";
@@ -49,6 +51,8 @@ export interface AssertionSpec<P extends z.ZodObject> {
   readonly permissions?: (params: z.output<P>) => readonly Permission[];
   /** The check reads all of etcd's data, so its timeout scales with the data size. */
   readonly readsAll?: true;
+  /** The time that its parameters allow one check, such as a timeout or a window. */
+  readonly takesMs?: (params: z.output<P>) => number;
   /** Its parameters in `guards.stopWhen`, which stops the run as soon as it holds. Absent if it can't be a stop condition. */
   readonly stops?: P;
   /** Captures state at the start of the run for `check` to compare with; see `readRemembered`. */
@@ -67,6 +71,7 @@ export interface Assertion {
   readonly needs: readonly Capability[];
   readonly params: z.ZodObject;
   readonly readsAll: boolean;
+  readonly takesMs: (params: Readonly<Record<string, unknown>>) => number;
   readonly stops: z.ZodObject | null;
   readonly permissions: (params: Readonly<Record<string, unknown>>) => readonly Permission[];
   readonly bind: (params: Readonly<Record<string, unknown>>) => (context: CheckContext) => Promise<Finding>;
@@ -86,6 +91,7 @@ export function defineAssertion<P extends z.ZodObject>(spec: AssertionSpec<P>): 
     needs: spec.needs,
     params: spec.params,
     readsAll: spec.readsAll === true,
+    takesMs: (raw) => spec.takesMs?.(spec.params.parse(raw)) ?? 0,
     stops: spec.stops ?? null,
     permissions: (raw) => spec.permissions?.(spec.params.parse(raw)) ?? [],
     obstacle: async (kube, raw, signal) => (await spec.obstacle?.(kube, spec.params.parse(raw), signal)) ?? null,
@@ -110,6 +116,13 @@ export function defineAssertion<P extends z.ZodObject>(spec: AssertionSpec<P>): 
           },
         }),
   };
+}
+
+/** Whether a check threw because of Firedrill or its machine, which says nothing about the cluster. */
+export function isOwnFailure(error: unknown): boolean {
+  if (!(error instanceof FiredrillError)) return !(error instanceof DeadlineError);
+  // A refused login is not among them: lost roles and expired certificates are the cluster's.
+  return ["TOOL_MISSING", "KUBECONFIG_INVALID", "TARGET_LACKS_CAPABILITY"].includes(error.code);
 }
 
 /** Captures the baseline of every expectation that needs one, to be stored as `baseline.remembered`. */

@@ -1,4 +1,4 @@
-import type { Assertion, CheckContext, Finding } from "../core/assertion.ts";
+import { type Assertion, type CheckContext, type Finding, isOwnFailure } from "../core/assertion.ts";
 import { createError, errorText, FiredrillError } from "../core/errors.ts";
 import type { Expectation, Registry } from "../core/playbook.ts";
 import type { AssertionChecked } from "../core/records/event.ts";
@@ -11,12 +11,12 @@ import { slowestPassMs } from "../util/size.ts";
 import { RECHECK_AFTER_MS } from "./recheck.ts";
 
 const POLL_EVERY_MS = 200;
-/** Minimum time allowed for one poll. */
+/** Time allowed for one poll, on top of what the assertion's parameters allow. */
 const POLL_TIMEOUT_MS = 15_000;
 
 /**
- * Polls an expectation until it holds or times out, at least twice before it fails. An assertion that throws counts as not holding, never as a
- * Firedrill error.
+ * Polls an expectation until it holds or times out, at least twice before it fails. An assertion that throws counts as not holding if the
+ * cluster is the cause, and as unclear otherwise.
  */
 export async function checkExpectation(
   registry: Registry,
@@ -31,7 +31,7 @@ export async function checkExpectation(
   const startedMs = monoMs();
   let finding: Finding = { ok: false, observed: "" };
   let tookMs: number | null = null;
-  const pollMs = POLL_TIMEOUT_MS + (assertion.readsAll ? await passMs(context, signal) : 0);
+  const pollMs = POLL_TIMEOUT_MS + assertion.takesMs(expectation.params) + (assertion.readsAll ? await passMs(context, signal) : 0);
   for (let polls = 1; ; polls += 1) {
     const pollStartedMs = monoMs();
     using budget = deadline(say`assertion ${assertion.id}`, Math.max(startedMs + expectation.withinMs - pollStartedMs, pollMs), signal);
@@ -41,7 +41,9 @@ export async function checkExpectation(
       signal.throwIfAborted();
       // Before the drill, a refused canary is not a finding about the cluster, and retrying won't help.
       if (phase === "before" && error instanceof FiredrillError && error.code === "CANARY_REFUSED") throw error;
-      finding = { ok: false, ...recordField("observed", errorText(error)) };
+      const unclear = !budget.expired() && isOwnFailure(error);
+      // A poll that could not look doesn't take back a failure that an earlier one saw.
+      if (!unclear || polls === 1) finding = { ok: false, unclear, ...recordField("observed", errorText(error)) };
     }
     if (finding.ok) {
       tookMs = Math.max(1, Math.round(monoMs() - startedMs));
@@ -66,6 +68,11 @@ export async function checkExpectation(
     tookMs,
     withinMs: expectation.withinMs,
   };
+}
+
+/** The time that an expectation's parameters allow one poll. */
+export function checkTimeMs(registry: Registry, { assertion, params }: Expectation): number {
+  return findAssertion(registry, assertion).takesMs(params);
 }
 
 /** Maximum time to read all of etcd; 0 if its size is unknown. */

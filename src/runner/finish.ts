@@ -17,7 +17,7 @@ import { type Message, say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { appendIfPossible, performOpsWithRetries } from "./acts.ts";
-import { checkExpectation } from "./check.ts";
+import { checkExpectation, checkTimeMs } from "./check.ts";
 import type { Measuring } from "./measuring/measuring.ts";
 import { runsRealPods } from "./measuring/service-probes.ts";
 import { findResidue, readCluster } from "./recheck.ts";
@@ -38,17 +38,19 @@ export async function checkAfter(
   journal: Journal,
   leftBroken: boolean,
 ): Promise<void> {
-  using budget = deadline(say`the steady state after`, options.playbook.after.recoverWithinMs);
+  // The checks share the wait for recovery, but each gets its turn, and no poll is cut short.
+  let waitMs = options.playbook.after.recoverWithinMs;
   const startedMs = journal.nowMs();
   const failed: string[] = [];
   for (const expectation of options.playbook.after.expect) {
+    const fromMs = journal.nowMs();
     const checked: AssertionChecked = await checkExpectation(
       options.registry,
-      expectation,
+      { ...expectation, withinMs: Math.min(expectation.withinMs, Math.max(0, waitMs)) },
       context.checkContext(expectation),
       "after",
       null,
-      budget.signal,
+      new AbortController().signal,
     ).catch(
       (error: unknown): AssertionChecked => ({
         phase: "after",
@@ -57,12 +59,14 @@ export async function checkAfter(
         title: expectation.assertion,
         params: expectation.params as Json,
         ok: false,
+        unclear: true,
         ...recordField("observed", errorText(error)),
         tookMs: null,
         withinMs: expectation.withinMs,
       }),
     );
-    appendIfPossible(journal, { type: "assertion.checked", data: checked });
+    waitMs -= Math.max(0, journal.nowMs() - fromMs - checkTimeMs(options.registry, expectation));
+    appendIfPossible(journal, { type: "assertion.checked", data: { ...checked, withinMs: expectation.withinMs } });
     // An unclear check is not a failure; it makes the run inconclusive on its own.
     if (!checked.ok && checked.unclear !== true) failed.push(checked.assertion);
   }

@@ -63,7 +63,7 @@ async function checkMetrics(
     return { ok: true, ...recordField("observed", say`the counters can be read, ${total} calls so far; judged from the start of the run`) };
   }
   const before = countsByServer.safeParse(readRemembered(baseline, ID, params));
-  if (!before.success) return { ok: false, ...recordField("observed", say`the counters were not read when the run began`) };
+  if (!before.success) return { ok: false, unclear: true, ...recordField("observed", say`the counters were not read when the run began`) };
   const first = before.data[BALANCED_SERVER];
   const fits = (now: RequestCounts | undefined): boolean => first !== undefined && isComparable(first, now?.startedAt);
   if (counts.has(BALANCED_SERVER) && !fits(counts.get(BALANCED_SERVER))) {

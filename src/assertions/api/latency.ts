@@ -11,6 +11,7 @@ import { serversFor, withKube } from "../kube-read.ts";
 import { quantile, sendSamples } from "../samples.ts";
 
 const EVERY_MS = 20;
+const MIN_DEADLINE_MS = 5000;
 /** The Kubernetes SLO for single-object calls: p99 within 1 s (sig-scalability, API call latency). */
 const DEFAULT_P99_MS = 1000;
 
@@ -37,6 +38,7 @@ export const apiLatency = defineAssertion({
       .describe("read: through quorum in etcd; cached-read: from the API server's cache."),
   }),
   permissions: () => [READ_ONE],
+  takesMs: (params) => params.shots * EVERY_MS + callDeadlineMs(params),
   check: (context, { shots: samples, through, verb, ...given }) =>
     withKube(context, async (kube) => {
       const servers = serversFor(kube, through);
@@ -45,7 +47,12 @@ export const apiLatency = defineAssertion({
       const times = await Promise.all(
         servers.map(async (server) => ({
           name: server ?? say`the front`,
-          times: await sendSamples(samples, EVERY_MS, () => getOne(kube, server, verb, context.signal), context.signal),
+          times: await sendSamples(
+            samples,
+            EVERY_MS,
+            () => getOne(kube, server, verb, context.signal, callDeadlineMs(limits)),
+            context.signal,
+          ),
         })),
       );
       const judged = times.map(({ name, times: taken }) => judge(name, taken, limits));
@@ -61,15 +68,25 @@ export const apiLatency = defineAssertion({
 export const READ_ONE: Permission = { verbs: ["get"], on: "namespaces", name: "default", purpose: say`time reads of the API` };
 
 /** Reads one small object that always exists. */
-export function getOne(kube: KubeClient, server: string | null, verb: "read" | "cached-read", signal: AbortSignal): Promise<unknown> {
+export function getOne(
+  kube: KubeClient,
+  server: string | null,
+  verb: "read" | "cached-read",
+  signal: AbortSignal,
+  deadlineMs = MIN_DEADLINE_MS,
+): Promise<unknown> {
   const to = server === null ? {} : { server };
-  return kube.get("namespaces", "default", { ...to, cached: verb === "cached-read" }, signal);
+  return kube.get("namespaces", "default", { ...to, deadlineMs, cached: verb === "cached-read" }, signal);
 }
 
 interface Limits {
   readonly p50?: number | undefined;
   readonly p99?: number | undefined;
   readonly max?: number | undefined;
+}
+
+function callDeadlineMs({ p50 = 0, p99 = 0, max = 0 }: Limits): number {
+  return Math.max(MIN_DEADLINE_MS, p50, p99, max);
 }
 
 function judge(name: Text, times: readonly (number | null)[], limits: Limits): { readonly ok: boolean; readonly text: Text } {

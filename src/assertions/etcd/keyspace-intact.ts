@@ -61,7 +61,8 @@ export const keyspaceIntact = defineAssertion({
     if ((!unchanged && maxLostPercent === undefined) || baseline === null)
       return { ok: true, ...recordField("observed", say`${counted(count, "key")} ${where}`) };
     const before = asKeyspace(readRemembered(baseline, ID, params));
-    if (before === undefined) return { ok: false, ...recordField("observed", say`the keys ${where} were not read when the run began`) };
+    if (before === undefined)
+      return { ok: false, unclear: true, ...recordField("observed", say`the keys ${where} were not read when the run began`) };
     const counts: Message = say`${counted(count, "key")} ${where}, ${before.keys} when the run began`;
     if (!unchanged) return { ok: 100 * (before.keys - count) <= before.keys * (maxLostPercent ?? 0), ...recordField("observed", counts) };
     if (count !== before.keys) return { ok: false, ...recordField("observed", counts) };

@@ -19,6 +19,7 @@ export const etcdLeaderStable = defineAssertion({
   params: z.strictObject({
     for: duration().prefault("3s").describe("How long leader and term must not change."),
   }),
+  takesMs: (params) => params.for,
   check: async ({ target, signal }, { for: windowMs }) => {
     const startedMs = monoMs();
     const first = await target.readState(signal);

@@ -15,9 +15,11 @@ export const etcdWritable = defineAssertion({
   params: z.strictObject({
     under: duration().prefault("1s").describe("Longest the write may take."),
   }),
+  // The write, and its deletion.
+  takesMs: ({ under }) => 2 * under,
   check: async ({ target, signal }, { under }) => {
     try {
-      const tookMs = await target.etcd.canary(signal);
+      const tookMs = await target.etcd.canary(signal, under);
       const time = formatDuration(tookMs);
       if (tookMs <= under) return { ok: true, ...recordField("observed", say`a write took ${time}`) };
       return { ok: false, ...recordField("observed", say`a write took ${time}, at most ${formatDuration(under)} allowed`) };

@@ -93,12 +93,19 @@ export function etcdReader(clients: EtcdClients): EtcdReader {
     revision: async (signal) => (await anyMember(signal, (client) => client.count("/firedrill/", READ_DEADLINE_MS))).revision,
     count: async (prefix, signal) => (await anyMember(signal, (client) => client.count(prefix, READ_DEADLINE_MS))).count,
     historyGone: (revision, signal) => anyMember(signal, (client) => refusesWatch(client, revision, signal)),
-    canary: async (signal) => {
+    canary: async (signal, minDeadlineMs = 0) => {
       const key = `/firedrill/canary/${randomHex(8)}`;
-      const startedMs = monoMs();
-      await anyMember(signal, (client) => client.put(key, "canary", READ_DEADLINE_MS));
+      let startedMs = monoMs();
+      // Short tries come first, so that one hung member can't use up the time allowed.
+      const write = (call: (client: MemberClient, deadlineMs: number) => Promise<unknown>) =>
+        anyMember(signal, (client) => call(client, READ_DEADLINE_MS)).catch((error: unknown) => {
+          if (minDeadlineMs <= READ_DEADLINE_MS) throw error;
+          startedMs = monoMs();
+          return anyMember(signal, (client) => call(client, minDeadlineMs));
+        });
+      await write((client, ms) => client.put(key, "canary", ms));
       const tookMs = monoMs() - startedMs;
-      await anyMember(signal, (client) => client.deletePrefix(key, READ_DEADLINE_MS));
+      await write((client, ms) => client.deletePrefix(key, ms));
       return tookMs;
     },
     quotaBytes: async (member, signal) => {

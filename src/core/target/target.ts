@@ -88,7 +88,7 @@ export interface EtcdReader {
   /** Whether a watch resumed from `revision` is rejected as compacted, forcing the client to relist. */
   readonly historyGone: (revision: number, signal: AbortSignal) => Promise<boolean>;
   /** Writes and deletes a canary key, and returns the time taken in ms. Throws if it is not acknowledged. */
-  readonly canary: (signal: AbortSignal) => Promise<number>;
+  readonly canary: (signal: AbortSignal, minDeadlineMs?: number) => Promise<number>;
   /** A member's effective backend quota; null if unknown. */
   readonly quotaBytes: (member: string, signal: AbortSignal) => Promise<number | null>;
 }

@@ -83,7 +83,7 @@ const after = z.strictObject({
     .meta({ description: "Hold window: recovered means good for this long.", examples: ["5s"] }),
   recoverWithin: span()
     .prefault("2m")
-    .meta({ description: "Longest wait for recovery.", examples: ["2m"] }),
+    .meta({ description: "Longest wait for recovery. It also caps the sum of the final checks' within, but not their own timeouts.", examples: ["2m"] }),
   soak: duration()
     .prefault("5s")
     .meta({ description: "How long to go on looking after recovery.", examples: ["5s"] }),

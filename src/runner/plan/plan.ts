@@ -27,6 +27,7 @@ import { UNDO_BUDGET_MS } from "../undo/undo.ts";
 import { requireHealable } from "../watch/faults.ts";
 import { describeReach, readReach } from "./reach.ts";
 import { bindRise, timeDose } from "./rise.ts";
+import { warnOfSlowChecks } from "./slow-checks.ts";
 
 /** Time per step for everything but waiting, added to the holds after a fault if the step has no deadline of its own. */
 const STEP_ALLOWANCE_MS = 60_000;
@@ -271,6 +272,8 @@ async function planStep(
   if (step.heals === true) requireHealable(step, planned);
   outputs.set(step.name, planned.output ?? null);
   const notes = [...describeReach(await readReach(target, playbook.probes, planned, signal)), ...(planned.notes ?? [])];
+  const deadlineMs = stepDeadline(playbook, index, requireDrill(registry, step.drill), planned);
+  if (planned.undo.length > 0 && planned.recovers.length === 0) notes.push(...warnOfSlowChecks(playbook, registry, index, deadlineMs));
   const resolved: PlannedStep = {
     ...base,
     drill: step.drill,
@@ -279,7 +282,7 @@ async function planStep(
     holdMs: step.holdMs,
     ...(step.heals === true && { heals: true }),
     ...(step.rise && { rise: step.rise, holdMs: timeDose(playbook, step).holdMs }),
-    deadlineMs: stepDeadline(playbook, index, requireDrill(registry, step.drill), planned),
+    deadlineMs,
     breaks: planned.breaks.map(target.describe),
     recovers: planned.recovers.map(target.describe),
     undo: planned.undo.map(target.describe),
