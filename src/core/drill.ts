@@ -19,6 +19,10 @@ export type Scenario = "component" | "machine" | "site" | "power" | "network" | 
 /** The share of the cluster that is down during the fault. Guards decide on this. */
 export type BlastRadius = "none" | "member" | "minority" | "majority" | "cluster";
 
+/** Whether the service has to recover while the fault is in, or only once it has ended. */
+export const FAULT_GOALS = ["survive", "come-back"] as const;
+export type FaultGoal = (typeof FAULT_GOALS)[number];
+
 export interface ReadContext {
   readonly target: Target;
   readonly signal: AbortSignal;
@@ -138,6 +142,10 @@ export interface DrillSpec<P extends z.ZodObject, S extends Json> {
   /** Capabilities that only some parameters need. `prepare` refuses without them, and can name an alternative. */
   readonly alsoNeeds?: (params: z.output<P>) => readonly Capability[];
   readonly blastRadius: BlastRadius;
+  /** Only for a fault that stays until its undo. No service is asked to survive the loss of quorum, or of all API servers. */
+  readonly goal?: FaultGoal | ((params: z.output<P>) => FaultGoal);
+  /** Ids of the standard probes that v2 supplies for it, besides those of etcd and the API. */
+  readonly watchers?: readonly string[];
   /** Absent if the playbook decides what happens. */
   readonly scenario?: Scenario;
   /** Later steps may restore the snapshot that it takes: `output` names its `file`. */
@@ -185,6 +193,7 @@ export interface Drill {
   readonly needs: readonly Capability[];
   readonly blastRadius: BlastRadius;
   readonly scenario: Scenario | null;
+  readonly watchers: readonly string[];
   readonly takesSnapshot: boolean;
   readonly restoresBackup: boolean;
   /** It restores a copy, and leaves the original alone. */
@@ -202,6 +211,7 @@ export interface Drill {
 
 /** A drill with its parameters parsed; states pass through as JSON. */
 export interface BoundDrill {
+  readonly goal: FaultGoal | undefined;
   readonly alsoNeeds: readonly Capability[];
   readonly permissions: readonly Permission[];
   readonly backupSubject: string | null;
@@ -223,6 +233,7 @@ export function defineDrill<P extends z.ZodObject, S extends Json>(spec: DrillSp
     needs: spec.needs,
     blastRadius: spec.blastRadius,
     scenario: spec.scenario ?? null,
+    watchers: spec.watchers ?? [],
     takesSnapshot: spec.takesSnapshot === true,
     restoresBackup: spec.restoresBackup === true,
     rehearsesBackup: spec.backupSubject !== undefined,
@@ -240,6 +251,7 @@ export function defineDrill<P extends z.ZodObject, S extends Json>(spec: DrillSp
       // Every state passed in came from this drill's `prepare`.
       const own = (state: Json): S => state as S;
       return {
+        goal: typeof spec.goal === "function" ? spec.goal(params) : spec.goal,
         alsoNeeds: spec.alsoNeeds?.(params) ?? [],
         permissions: spec.permissions?.(params) ?? [],
         backupSubject: spec.backupSubject?.(params) ?? null,

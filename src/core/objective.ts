@@ -26,9 +26,15 @@ export interface ObjectiveSpec {
     | { readonly kind: "detection"; readonly limitMs: number; readonly of: AlarmStage; readonly alert: string };
   /** Ids of the probes to use; empty means every probe that represents clients (etcd-write first). */
   readonly probes: readonly string[];
-  /** Name of the step that it applies to; null means the run's first fault. */
+  /** Name of the step that it applies to; null means every fault, or in v1 the first. */
   readonly step: string | null;
   readonly source: string | null;
   /** Left out of the verdict when its probes were skipped. */
   readonly optional?: true;
+}
+
+export type ServiceRto = ObjectiveSpec & { readonly promise: { readonly kind: "rto"; readonly limitMs: number } };
+
+export function isServiceRto(spec: ObjectiveSpec): spec is ServiceRto {
+  return spec.promise.kind === "rto" && spec.promise.of === "serviceRestored";
 }

@@ -1,7 +1,9 @@
 // A run's plan, resolved against the live target. It is printed, approved and recorded before anything happens.
 
 import type { Json } from "../util/json.ts";
+import type { FaultGoal } from "./drill.ts";
 import type { Pair } from "./etcd/partition.ts";
+import type { Acceptance } from "./harm.ts";
 import type { Rise } from "./rise.ts";
 import type { AtRisk } from "./target/at-risk.ts";
 import type { Need } from "./target/need.ts";
@@ -43,6 +45,10 @@ export interface PlannedStep {
   /** Members, processes and nodes picked when the plan was made. */
   readonly victims: readonly string[];
   readonly holdMs: number;
+  /** Only in v2, or if the step gives it. */
+  readonly goal?: FaultGoal;
+  /** The fault stays until the service has recovered, and at worst this long. */
+  readonly maxHoldMs?: number;
   /** The hold ends when something else ends the fault, and the run fails if nothing does. */
   readonly heals?: true;
   /** `holdMs` is then for each dose. */
@@ -87,6 +93,9 @@ export interface Plan {
     readonly components?: readonly string[];
   };
   readonly seed: number;
+  /** What v2 added to the playbook, or had to leave out. */
+  readonly supplied?: readonly string[];
+  readonly accept?: readonly Acceptance[];
   /** `node: one` prefers nodes with watched pods. Absent in older plans. Not part of the digest, which covers the picks. */
   readonly prefersWatched?: true;
   readonly steps: readonly PlannedStep[];

@@ -1,16 +1,18 @@
 // A playbook after parsing: every default filled in, every duration in milliseconds, every parameter valid.
 
+import type { Message } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { Assertion } from "./assertion.ts";
-import type { Drill } from "./drill.ts";
+import type { Drill, FaultGoal } from "./drill.ts";
 import type { Lookup } from "./findable.ts";
+import type { Acceptance } from "./harm.ts";
 import type { CanarySpec } from "./kube/canary-spec.ts";
 import type { ObjectiveSpec } from "./objective.ts";
 import type { ProbeKind, ProbeSpec } from "./probe.ts";
 import type { Alerting } from "./records/alarm.ts";
 import type { Rise } from "./rise.ts";
-import { type Runbook } from "./runbook/document.ts";
-import { type Machines, type Values } from "./runbook/settings.ts";
+import type { Runbook } from "./runbook/document.ts";
+import type { Machines, Values } from "./runbook/settings.ts";
 import type { SiteGoal, SiteSpec } from "./sites/records.ts";
 import type { Environment } from "./target/environment.ts";
 
@@ -75,6 +77,10 @@ export type MethodStep =
       readonly site?: string;
       readonly with: Readonly<Record<string, unknown>>;
       readonly holdMs: number;
+      /** `holdMs` is then the least. "auto" holds until recovered only on a disposable cluster. */
+      readonly holdUntil?: "auto" | "until-recovered";
+      /** Overrides the drill's. */
+      readonly goal?: FaultGoal;
       /** Something else has to end the fault within `holdMs`. */
       readonly heals?: true;
       /** `holdMs` is then the least for each dose. */
@@ -125,7 +131,26 @@ export interface KindTargetSpec {
 
 export type TargetSpec = LocalTargetSpec | KindTargetSpec | { readonly type: "standalone" };
 
+/** The watchers that a v2 playbook gets if its target allows them. */
+export interface Offered {
+  readonly probes: readonly ProbeSpec[];
+  readonly steadyState: readonly Expectation[];
+  readonly expect: readonly Expectation[];
+}
+
+export interface Supplied {
+  /** One line for each part that the author didn't write. */
+  readonly parts: readonly string[];
+  /** Watchers that had to be left out, each with the reason. */
+  readonly unwatched: readonly Message[];
+}
+
 export interface Playbook {
+  /** Only in v2, until the target is known. */
+  readonly offered?: Offered;
+  /** Only in v2. */
+  readonly supplied?: Supplied;
+  readonly accept?: readonly Acceptance[];
   readonly file: string;
   readonly sha256: string;
   readonly name: string;

@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import { formatDuration } from "../util/duration.ts";
 import type { Permission } from "./kube/permission.ts";
 import type { FindObstacle } from "./target/obstacles.ts";
 import type { Capability } from "./target/target.ts";
@@ -94,3 +95,9 @@ export function statusCode(status: number): SampleCode {
 /** Result codes of a sentinel write. An indeterminate write may have been applied. */
 export const WRITE = { acked: 0, failed: 1, indeterminate: 2 } as const;
 export type WriteCode = (typeof WRITE)[keyof typeof WRITE];
+
+/** One line for a plan. */
+export function describeProbe({ id, type, everyMs, deadlineMs, params }: ProbeSpec): string {
+  const connection = params["connection"] === "new" ? " on new connections" : "";
+  return `probe ${id}: ${type}${connection}, every ${formatDuration(everyMs)}, deadline ${formatDuration(deadlineMs)}`;
+}

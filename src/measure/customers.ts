@@ -124,7 +124,7 @@ function findOutage(timeline: Timeline, window: FaultWindow, evidence: Evidence,
   const what =
     failed === 1
       ? say`1 request to ${to} failed after ${fault}`
-      : delayMs > evidence.recoveredForMs
+      : delayMs > (isSame ? evidence.recoveredForMs : Math.min(evidence.recoveredForMs, outageThresholdMs(series.everyMs)))
         ? say`${share} of requests to ${to} failed for ${time}, starting ${formatDuration(delayMs)} after ${fault}`
         : say`${share} of requests to ${to} failed for ${time} after ${fault}`;
   const reasons = listReasons(failuresBy);

@@ -1,4 +1,8 @@
 // Groups outages after a fault into episodes: outages less than a full hold window apart are one episode.
+
+import { SAMPLE } from "../core/probe.ts";
+import { REPLICAS_PROBE } from "../core/records/customers.ts";
+import { codesBetween, samplesBetween } from "./series.ts";
 import { countBetween, overlapMs, type Span } from "./spans.ts";
 import { outageThresholdMs } from "./threshold.ts";
 import type { Timeline } from "./timeline.ts";
@@ -36,7 +40,9 @@ export interface EpisodeQuery {
   /** Outages closer together than this are merged, even if service held between them. */
   readonly joinMs?: number;
   /** See `rules` of `run.started`. */
-  readonly requestTime?: true | undefined;
+  readonly requestTime?: boolean;
+  /** Replicas that go missing before this time were lost with the fault; Kubernetes only noticed late. */
+  readonly noticedUntilMs?: number;
 }
 
 export interface Course {
@@ -71,6 +77,7 @@ function outagesWithin(timeline: Timeline, question: EpisodeQuery, reading: Read
     toMs: toMs ?? Number.POSITIVE_INFINITY,
   }));
   const pieces = reading === "best" ? gaps.flatMap((gap) => splitAt(gap, timeline, holdMs)) : gaps;
+  const noticedMs = findLateNotice(timeline, question);
   return pieces.flatMap((piece) => {
     if (piece.toMs <= faultAtMs || piece.fromMs >= endMs) return [];
     const fromMs = Math.max(piece.fromMs, faultAtMs - series.everyMs);
@@ -79,8 +86,19 @@ function outagesWithin(timeline: Timeline, question: EpisodeQuery, reading: Read
     // Requests that fail right around a fault were already in flight.
     const failures = countBetween(failedDueMs, Math.max(piece.fromMs, faultAtMs - limitMs), Math.min(piece.toMs, nextFaultMs - limitMs));
     if (silentMs <= limitMs && failures === 0) return [];
-    return [{ fromMs, toMs: piece.toMs > endMs ? null : piece.toMs, everyMs: series.everyMs }];
+    const isLate = noticedMs !== undefined && piece.fromMs <= noticedMs && noticedMs < piece.toMs;
+    return [
+      { fromMs: isLate ? Math.min(fromMs, faultAtMs) : fromMs, toMs: piece.toMs > endMs ? null : piece.toMs, everyMs: series.everyMs },
+    ];
   });
+}
+
+/** When Kubernetes first reported a replica as missing. A status that could not be read doesn't count. */
+function findLateNotice({ series }: Timeline, { faultAtMs, noticedUntilMs = faultAtMs }: EpisodeQuery): number | undefined {
+  if (series.type !== REPLICAS_PROBE) return undefined;
+  const [first] = samplesBetween(series, faultAtMs, noticedUntilMs);
+  const at = codesBetween(series, faultAtMs, noticedUntilMs).indexOf(SAMPLE.other);
+  return at < 0 ? undefined : series.t0Ms + (first + at) * series.everyMs;
 }
 
 /** Splits a gap by removing its unsampled start and unsampled stretches of at least `longMs`. */

@@ -57,7 +57,9 @@ export function findMeasurer(window: FaultWindow, probes: readonly string[], evi
         : application.every((each) => timelines.includes(each)) && (interrupted.length === 0 || isOnly("application"));
     if (!isService) return { ...named, subject: "probes" };
   }
-  return interrupted.some((each) => failuresWithApi(each, evidence) > 0) ? { ...named, subject: "probes" } : named;
+  // Beside a probed API, etcd's own time is not the service's.
+  const isBelowApi = timelines.every(({ series }) => series.type.startsWith("etcd-")) && layerTimelines(evidence, "api").length > 0;
+  return isBelowApi || interrupted.some((each) => failuresWithApi(each, evidence) > 0) ? { ...named, subject: "probes" } : named;
 }
 
 /** A sentence for each probe that may have failed only because it is routed through the API. */

@@ -52,23 +52,9 @@ export function truncateRanges(numbers: string): string {
   return [...ranges.slice(0, 5), ...(ranges.length > 5 ? ["…"] : [])].join(", ");
 }
 
-export function ledgerFailures({ ledgers }: Collected): readonly Text[] {
-  return ledgers.flatMap((check) => {
-    const { doubled, reordered, numbers } = check;
-    const twice = say`${counted(doubled, "write")} came back more than once: ${truncateRanges(numbers.doubled)}`;
-    const early = say`${counted(reordered, "write")} overtook an earlier one: ${truncateRanges(numbers.reordered)}`;
-    return [...(doubled > 0 ? [twice] : []), ...(reordered > 0 ? [early] : [])].map((text) => ledgerSentence(check, text));
-  });
-}
-
-/** Reasons to doubt a run, from ledgers that no objective judges. */
-export function ledgerDoubts(collected: Collected): readonly Text[] {
-  const all = ledgersByProbe(collected);
-  const rpos = collected.objectives.filter(({ promise }) => promise.kind.startsWith("rpo"));
-  return collected.ledgers
-    .filter(({ probe, complete, lost }) => (!complete || lost > 0) && !rpos.some((spec) => boundLedgers(spec, all).has(probe)))
-    .map((check) => {
-      const lost = say`${counted(check.lost, "acknowledged write")} ${oneOrMany(check.lost, "was", "were")} lost, and no objective sets a limit`;
-      return check.complete ? ledgerSentence(check, lost) : ledgerFinding(check);
-    });
+export function ledgerFailures(check: LedgerCheck): readonly Text[] {
+  const { doubled, reordered, numbers } = check;
+  const twice = say`${counted(doubled, "write")} came back more than once: ${truncateRanges(numbers.doubled)}`;
+  const early = say`${counted(reordered, "write")} overtook an earlier one: ${truncateRanges(numbers.reordered)}`;
+  return [...(doubled > 0 ? [twice] : []), ...(reordered > 0 ? [early] : [])].map((text) => ledgerSentence(check, text));
 }

@@ -116,7 +116,7 @@ export function lossScope(windows: readonly FaultWindow[], lost: number): Text |
 /** Null unless an objective that counts requests has too few of them. */
 export function tooFewRequests(spec: ObjectiveSpec, evidence: Evidence): Shortfall | null {
   const { promise } = spec;
-  const window = objectiveWindow(spec, evidence.windows);
+  const [window] = boundWindows(spec, evidence);
   return countsRequests(promise) && window !== undefined ? findShortfall({ spec, promise, window, evidence }) : null;
 }
 
@@ -126,8 +126,18 @@ export function objectiveWindow(spec: ObjectiveSpec, windows: readonly FaultWind
   return windows.find(({ isFault, victims }) => isFault && victims.length > 0) ?? windows.find(({ isFault }) => isFault) ?? windows[0];
 }
 
+/** All faults that an objective judges. Requests are counted from its first fault on. */
+export function boundWindows(spec: ObjectiveSpec, { windows, isV2 }: Evidence): readonly FaultWindow[] {
+  const first = objectiveWindow(spec, windows);
+  if (first === undefined) return [];
+  if (spec.step !== null || !first.isFault) return [first];
+  const faults = windows.filter(({ isFault }) => isFault);
+  if (isV2) return faults;
+  return countsRequests(spec.promise) ? faults.slice(faults.indexOf(first)) : [first];
+}
+
 function judgePromise(spec: ObjectiveSpec, evidence: Evidence, sentinel: SentinelEvidence, ledgers: Ledgers): Judged {
-  const window = objectiveWindow(spec, evidence.windows);
+  const [window] = boundWindows(spec, evidence);
   if (window === undefined) {
     return unmeasured(
       spec.step === null

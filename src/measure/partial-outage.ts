@@ -10,10 +10,10 @@ const MAX_TYPICAL_SAMPLES = 30;
 /** A run ten times the median length occurs by chance once in a thousand. */
 const MEDIANS = 10;
 
-/** The longest that requests to the application may have succeeded by chance in this span; 0 without a partial outage. */
-export function chanceMs(timelines: readonly Timeline[], { fromMs, toMs }: Span): number {
+/** The longest that requests to the application, or the API too, may have succeeded by chance in this span; 0 without a partial outage. */
+export function chanceMs(timelines: readonly Timeline[], { fromMs, toMs }: Span, hasApi = false): number {
   const times = timelines
-    .filter(({ series }) => isApplicationProbe(series.type))
+    .filter(({ series }) => isApplicationProbe(series.type) || (hasApi && series.type.startsWith("api-")))
     .map(({ series: { everyMs }, failedDueMs }) => {
       const failed = failedDueMs.filter((ms) => ms >= fromMs && ms < toMs);
       const runsMs = failed

@@ -3,6 +3,7 @@
 import { REPLICAS_PROBE, SERVICE_PROBE } from "../core/records/customers.ts";
 import { describeLost, type LostWorkload, type Reach } from "../core/records/reach.ts";
 import type { ObjectiveResult, RunRecord } from "../core/records/record.ts";
+import { hasRule } from "../core/records/rules.ts";
 import { storedEnglish } from "../text/layout.ts";
 import { listNames } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
@@ -33,7 +34,7 @@ export function requireWatchedPods(result: ObjectiveResult<Text>, collected: Col
   const isCalmRedundancy = recovery === "redundancyRestored" && result.unseen === true;
   const isSampled = isShare || recovery === "serviceRestored" || isCalmRedundancy;
   const window = objectiveWindow(spec, evidence.windows);
-  if (collected.run.rules.watchedPodsHit !== true || verdict !== "met" || !isSampled || window === undefined) return result;
+  if (!hasRule(collected.run.rules, "watchedPodsHit") || verdict !== "met" || !isSampled || window === undefined) return result;
   const probes = pickTimelines(evidence, spec.probes).timelines.map(({ series }) => series);
   const isCalm = isCalmRedundancy || (result.unseen === true && probes.every(({ type }) => type === SERVICE_PROBE));
   const isMiss = (each: FaultWindow): boolean => {

@@ -1,5 +1,6 @@
 // The four recoveries of one fault. An unobserved recovery is null with a reason, never zero.
 
+import type { FaultGoal } from "../core/drill.ts";
 import type { RecoveryKind } from "../core/fields.ts";
 import { isLifeline } from "../core/probe.ts";
 import type { AlarmSeen } from "../core/records/alarm.ts";
@@ -7,11 +8,13 @@ import { declaredProbe, type ProbePlaced, type ProbeSkipped } from "../core/reco
 import type { EventBody } from "../core/records/event.ts";
 import type { Measured, Recovery } from "../core/records/record.ts";
 import { recordedText } from "../core/records/recorded.ts";
+import { hasRule, type Rules } from "../core/records/rules.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import type { Fault } from "./fold/fault-text.ts";
 import { quotedList } from "./fold/words.ts";
-import { type HoldResult, judgeHold } from "./hold.ts";
+import { type HoldQuery, type HoldResult, judgeHold } from "./hold.ts";
+import { type Intervention, wasFailingAt } from "./interventions.ts";
 import { chanceMs } from "./partial-outage.ts";
 import { roundMs, type Timeline } from "./timeline.ts";
 
@@ -50,6 +53,11 @@ export interface FaultWindow extends Fault {
   readonly endedEarly?: true;
   /** Start times of the undo, recovery procedure or runbook, ascending. */
   readonly repairsAtMs: readonly number[];
+  /** All that Firedrill or the team did to end it, in time order. */
+  readonly interventions: readonly Intervention[];
+  readonly goal?: FaultGoal;
+  /** It takes pods down, or their nodes. */
+  readonly takesPods: boolean;
   /** Set if a runbook had to repair the fault, which then outlasts the start of the repair. */
   readonly heldUntilMs?: number;
 }
@@ -66,10 +74,8 @@ export interface Evidence {
   /** The last data check, if it found the data intact. `isAll` is true if nothing else needs verifying. */
   readonly intactAtEnd: { readonly atMs: number; readonly acked: number; readonly lost: number; readonly isAll: boolean } | null;
   readonly recoveredForMs: number;
-  /** See `rules` of `run.started`. */
-  readonly enoughRequests?: true | undefined;
-  readonly requestTime?: true | undefined;
-  readonly partialOutages?: true | undefined;
+  readonly rules: Rules;
+  readonly isV2: boolean;
   /** End of the run, ms since its start. */
   readonly endMs: number;
 }
@@ -85,6 +91,8 @@ export interface RecoveryFinding {
   readonly unseen: boolean;
   /** "notHeld" means up at the end of the window, but not for a full hold window. */
   readonly status: "measured" | "notHeld" | "notRestored" | "notMeasured";
+  /** What ended the interruption; absent if it ended by itself. */
+  readonly endedBy?: Intervention;
   /** Lower bound of the recovery time if not restored. */
   readonly atLeastMs: number;
   /** Unsampled time after the fault if that limits the result, otherwise 0. */
@@ -106,6 +114,20 @@ export function pickTimelines(
 
 /** One kind of recovery after one fault. `probes` matter for `serviceRestored` only. */
 export function findRecovery(kind: RecoveryKind, window: FaultWindow, probes: readonly string[], evidence: Evidence): RecoveryFinding {
+  const found = timeRecovery(kind, window, probes, evidence);
+  const { recovery } = found;
+  if (recovery.measured === null || found.unseen) return found;
+  const backAtMs = window.faultAtMs + recovery.measured.valueMs;
+  const { timelines } = pickTimelines(evidence, probes);
+  const endedBy = window.interventions.findLast(({ by, atMs }) =>
+    kind === "serviceRestored" && by === "undo"
+      ? timelines.some((timeline) => wasFailingAt(timeline, window.faultAtMs, atMs))
+      : atMs <= backAtMs,
+  );
+  return { ...found, recovery: { ...recovery, by: endedBy?.by ?? "system" }, ...(endedBy && { endedBy }) };
+}
+
+function timeRecovery(kind: RecoveryKind, window: FaultWindow, probes: readonly string[], evidence: Evidence): RecoveryFinding {
   if (kind === "serviceRestored") {
     const { timelines, absent } = pickTimelines(evidence, probes);
     if (absent.length > 0) return notMeasured(kind, describeMissingSamples(absent));
@@ -160,11 +182,24 @@ export function describeMissingSamples(probes: readonly string[]): Text {
   return say`there are no samples of probe ${quotedList(probes)}`;
 }
 
+/** How this run's rules find the interruptions after a fault. */
+export function holdQuery(window: FaultWindow, timelines: readonly Timeline[], { rules, isV2 }: Evidence): HoldQuery {
+  const { faultAtMs, untilMs, takesPods, interventions } = window;
+  const span = { fromMs: faultAtMs, toMs: untilMs };
+  const isNoticedLate = takesPods && hasRule(rules, "replicasFromFault");
+  return {
+    timelines,
+    faultAtMs,
+    untilMs,
+    holdMs: rules.recoveredForMs,
+    joinMs: hasRule(rules, "partialOutages") ? chanceMs(timelines, span, isV2) : 0,
+    requestTime: hasRule(rules, "requestTime"),
+    noticedUntilMs: isNoticedLate ? (interventions[0]?.atMs ?? untilMs) : faultAtMs,
+  };
+}
+
 function fromProbes(kind: RecoveryKind, window: FaultWindow, timelines: readonly Timeline[], evidence: Evidence): RecoveryFinding {
-  const { recoveredForMs: holdMs, requestTime } = evidence;
-  const { faultAtMs, untilMs } = window;
-  const joinMs = evidence.partialOutages === true ? chanceMs(timelines, { fromMs: faultAtMs, toMs: untilMs }) : 0;
-  const answer = judgeHold({ timelines, faultAtMs, untilMs, holdMs, joinMs, requestTime });
+  const answer = judgeHold(holdQuery(window, timelines, evidence));
   const errorMs = Math.max(0, ...timelines.map(({ series }) => series.clockErrorMs ?? 0));
   return { ...withClockError(toFinding(kind, window, answer), errorMs), lostMs: answer.lostMs };
 }

@@ -2,6 +2,7 @@
 
 import type { ObjectiveSpec, RequestPromise } from "../core/objective.ts";
 import { isApplicationProbe, REPLICAS_PROBE } from "../core/records/customers.ts";
+import { hasRule } from "../core/records/rules.ts";
 import { sentence } from "../text/layout.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
@@ -36,7 +37,7 @@ export function judgeRequests(question: RequestQuery): Judged {
   if (found === undefined || found.share === null) return unmeasured(say`No request was sampled after the fault.`);
   const { fact, ...judged } = describeFinding(question, found, found.share);
   if (promise.kind === "failed-requests" ? found.maxFailed <= promise.limit : found.lowShare >= goodShare(promise)) {
-    const few = evidence.enoughRequests === true || promise.kind !== "availability" ? findShortfall(question) : null;
+    const few = hasRule(evidence.rules, "enoughRequests") || promise.kind !== "availability" ? findShortfall(question) : null;
     if (few === null) return { ...judged, verdict: "met", because: sentence(fact) };
     return { ...judged, verdict: "inconclusive", because: say`${few.why}. Probe more often, or hold the fault longer.` };
   }
@@ -100,7 +101,7 @@ function rankFindings(question: RequestQuery): readonly AvailabilityFinding[] {
 }
 
 /** Pod status samples are not requests. Only availability counts them, for backward compatibility. */
-function countedTimelines({ spec, promise, evidence }: RequestQuery): readonly Timeline[] {
+export function countedTimelines({ spec, promise, evidence }: RequestQuery): readonly Timeline[] {
   const { timelines } = pickTimelines(evidence, spec.probes);
   if (promise.kind === "availability") return timelines;
   const application = timelines.filter(({ series }) => isApplicationProbe(series.type));

@@ -1,9 +1,11 @@
 // Judges lost writes: etcd's, those of ledger probes, or the worst of both.
+
 import type { LedgerCheck } from "../core/data/data-ledger.ts";
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { SentinelCheck } from "../core/records/event.ts";
 import type { ObjectiveResult } from "../core/records/record.ts";
 import { recordedProblem } from "../core/records/recorded.ts";
+import { hasRule } from "../core/records/rules.ts";
 import { sentence } from "../text/layout.ts";
 import { counted, oneOrMany, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
@@ -43,7 +45,7 @@ export function judgeRpo(spec: ObjectiveSpec, promise: Rpo, sentinel: SentinelEv
 
 /** Caveat for stored runs that met an RPO on a lower bound alone. */
 export function lossCaveats(collected: Collected, objectives: readonly ObjectiveResult<Text>[]): readonly Text[] {
-  if (collected.run.rules.lossBounds === true) return [];
+  if (hasRule(collected.run.rules, "lossBounds")) return [];
   const isUnderstated = objectives.some(({ spec, verdict }) => {
     if (verdict !== "met" || !spec.promise.kind.startsWith("rpo")) return false;
     const ledgers = [...boundLedgers(spec, ledgersByProbe(collected)).values()];

@@ -8,7 +8,7 @@ import { checkSchema, describe, type Judge } from "./judge.ts";
 import type { Path } from "./problem.ts";
 import { acceptedMs, lifelineKinds, lifelineShape, objectiveShapes, PERCENT, probeShape, RPO, sentinelShape } from "./schema/measuring.ts";
 
-const OBJECTIVE_KEYS = ["rto", "rpo", "availability", "detection", "failedRequests", "latency"] as const;
+export const OBJECTIVE_KEYS = ["rto", "rpo", "availability", "detection", "failedRequests", "latency"] as const;
 
 /** A playbook section that holds probes, and the kinds it allows. */
 interface ProbeSection {

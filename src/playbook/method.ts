@@ -10,6 +10,7 @@ import { checkStep, drillStep, holdStep, undoStep } from "./schema/method.ts";
 
 const KINDS = ["drill", "undo", "check", "hold", "runbook"] as const;
 const STEP_KEYS = ["name", ...KINDS, "with", "healsWithin", "deadline"];
+const MIN_HOLD_MS = 5000;
 
 /** The steps; undefined entries have problems, already reported. */
 export function readMethod(raw: unknown, registry: Registry, judge: Judge): readonly (MethodStep | undefined)[] {
@@ -80,11 +81,12 @@ function readDrillStep(raw: Readonly<Record<string, unknown>>, path: Path, regis
   }
   const step = checkSchema(drillStep(drill), raw, path, judge);
   if (step === undefined) return undefined;
-  if (step.healsWithin !== undefined && step.hold > 0) {
+  const { hold = 0, minHold = MIN_HOLD_MS } = step;
+  if (step.healsWithin !== undefined && hold !== 0) {
     const hint = "remove hold: the fault stays in until it heals, or healsWithin is over";
     judge.report({ code: "step-kind", message: "a step with hold and healsWithin", hint, path: [...path, "hold"] });
   }
-  const holdMs = step.healsWithin ?? step.hold;
+  const holdMs = step.healsWithin ?? (typeof hold === "number" ? hold : minHold);
   if (step.deadline !== undefined && step.deadline <= holdMs) {
     const message = `the deadline ${describe(raw["deadline"])} is over before the hold ${describe(raw["healsWithin"] ?? raw["hold"])} is`;
     judge.report({
@@ -105,6 +107,8 @@ function readDrillStep(raw: Readonly<Record<string, unknown>>, path: Path, regis
     with: given,
     ...(rise && { rise }),
     holdMs,
+    ...(typeof hold === "string" && { holdUntil: hold }),
+    ...(step.goal && { goal: step.goal }),
     ...(step.healsWithin !== undefined && { heals: true }),
     deadlineMs: step.deadline ?? null,
   };

@@ -6,6 +6,7 @@ import { isObject } from "../util/json.ts";
 import { type ParameterValue, type ParameterValues, parameterHint } from "./expression.ts";
 import { checkSchema, type Judge } from "./judge.ts";
 import type { Report } from "./problem.ts";
+import { holdField } from "./schema/method.ts";
 
 interface ParameterType {
   readonly description: string;
@@ -21,6 +22,7 @@ const asNumber = (text: string): number | undefined => (/^-?\d+(\.\d+)?$/.test(t
 /** The types a parameter can have. */
 export const PARAMETER_TYPES = {
   duration: { description: 'A time with a unit, such as "20s".', value: duration(), example: "20s", fromText: asText },
+  hold: { description: "A duration, auto or until-recovered.", value: holdField, example: "20s", fromText: asText },
   string: { description: "Any text.", value: z.string(), example: "text", fromText: asText },
   int: { description: "A whole number.", value: z.int(), example: 3, fromText: asNumber },
   number: { description: "A number.", value: z.number(), example: 1.5, fromText: asNumber },

@@ -20,6 +20,8 @@ import { checkSites } from "./sites.ts";
 import { checkSources, type NamedFile } from "./sources.ts";
 import { readStops, type Stops } from "./stops.ts";
 import { readTree, type Tree } from "./tree.ts";
+import { fillDefaults } from "./v2/fill.ts";
+import { offerDefaults } from "./v2/offer.ts";
 
 /** A hundred times the size of any real playbook. */
 export const MAX_PLAYBOOK_BYTES = 1024 * 1024;
@@ -136,7 +138,9 @@ function readDocument(
     judge,
     reportSet,
   );
-  const root = plainValue(tree, parameters.values, report, skip);
+  const written = plainValue(tree, parameters.values, report, skip);
+  const filled = isObject(written) && written["apiVersion"] === API_VERSION ? fillDefaults(written, registry) : null;
+  const root = filled?.root ?? written;
   const spec = ownField(root, "spec");
   const shape = checkSchema(playbookShape, root, [], judge);
   const expectations = (raw: unknown, path: readonly string[]) => readExpectations(raw, ["spec", ...path], registry, judge);
@@ -166,8 +170,10 @@ function readDocument(
       report,
     );
   const end = shape.spec.after.expect === undefined ? resolved.steadyState : dropUndefined(expect);
-  return {
+  const accept = shape.spec.accept.map(({ upTo, ...rest }) => ({ ...rest, ...(upTo !== undefined && { upToMs: upTo }) }));
+  const document = {
     ...plainParts(shape, stops),
+    ...(accept.length > 0 && { accept }),
     ...resolved,
     ...(sites.length > 0 && { sites }),
     files,
@@ -176,6 +182,7 @@ function readDocument(
     ...(parameters.lookups.length === 0 ? {} : { lookups: parameters.lookups }),
     after: { ...afterTimes(shape), expect: end },
   };
+  return filled === null ? document : offerDefaults(document, filled, registry);
 }
 
 function afterTimes({ spec }: PlaybookShape): Omit<Playbook["after"], "expect"> {

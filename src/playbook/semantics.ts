@@ -1,5 +1,7 @@
 // Checks cross-references, which a schema can't. Works on raw values, so that it also runs when the shape has problems.
+
 import { isLedgerProbe } from "../core/data/data-ledger.ts";
+import { ETCD_STORE } from "../core/harm.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { isObject, ownField } from "../util/json.ts";
 import { stepKind } from "./method.ts";
@@ -25,6 +27,7 @@ export function checkReferences(root: unknown, report: Report): void {
   checkUndos(steps, report);
   checkObjectives(spec, steps, report);
   checkRises(spec, steps, report);
+  checkAcceptances(spec, steps, report);
   asList(ownField(ownField(spec, "guards"), "stopWhen")).forEach((raw, index) => {
     checkProbe(asText(ownField(raw, "probe")), ["spec", "guards", "stopWhen", index, "probe"], spec, report);
   });
@@ -90,6 +93,17 @@ function checkObjectives(spec: unknown, steps: readonly RawStep[], report: Repor
     if (steps.length > 0 && steps.every((candidate) => candidate.kind !== "drill" && candidate.kind !== undefined)) {
       nothing("id", "the method has no drill, so there is nothing to recover from", "add a step with drill:");
     }
+  });
+}
+
+function checkAcceptances(spec: unknown, steps: readonly RawStep[], report: Report): void {
+  asList(ownField(spec, "accept")).forEach((raw, index) => {
+    const path: Path = ["spec", "accept", index];
+    const [probe, store, step] = ["probe", "lostWrites", "step"].map((key) => asText(ownField(raw, key)));
+    checkProbe(probe, [...path, "probe"], spec, report);
+    if (store !== ETCD_STORE) checkProbe(store, [...path, "lostWrites"], spec, report);
+    if (step !== undefined && !steps.some(({ name, kind }) => name === step && kind === "drill"))
+      report({ code: "unknown-step", message: `no drill step called "${step}"`, hint: stepHint(step, steps), path: [...path, "step"] });
   });
 }
 

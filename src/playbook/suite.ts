@@ -1,4 +1,5 @@
 // A suite: playbooks to run one after the other on one cluster, by their paths.
+
 import { z } from "zod";
 import type { Problem } from "../core/playbook.ts";
 import { briefShape, type ExerciseBrief } from "../core/records/exercise.ts";
@@ -7,7 +8,7 @@ import { checkSchema } from "./judge.ts";
 import { locateFinding, makeProblem } from "./place.ts";
 import { type Finding, sortProblems } from "./problem.ts";
 import { id, text } from "./schema/fields.ts";
-import { API_VERSION } from "./schema/schema.ts";
+import { API_V1, API_VERSION } from "./schema/schema.ts";
 import { readTree } from "./tree.ts";
 
 const entryShape = z.strictObject({
@@ -19,7 +20,7 @@ const entryShape = z.strictObject({
 });
 
 export const suiteShape = z.strictObject({
-  apiVersion: z.literal(API_VERSION).meta({ description: "Version of this format." }),
+  apiVersion: z.enum([API_V1, API_VERSION]).meta({ description: "Version of this format." }),
   kind: z.literal("Suite").meta({ description: "Kind of document." }),
   metadata: z
     .strictObject({

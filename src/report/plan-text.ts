@@ -31,6 +31,7 @@ export function renderPlan(
       ...plan.steps.flatMap((step, index) =>
         renderStep(step, index, verbose || runsCustomCommand(step) ? (command) => command : shortCommand),
       ),
+      ...renderDefaults(plan),
       ...renderPrograms(plan).flatMap((line) => [line, ""]),
       ...renderCommands(plan.commands),
       ...renderNeeds(plan.needs ?? []),
@@ -64,12 +65,32 @@ export function renderApprovable(plan: Plan, digest: string, origin: PlanOrigin 
         ({ notes: _notes, runbookProblems: _problems, runbookTitles: _titles, stands: _stands, autoUndo: _autoUndo, ...step }, index) =>
           renderStep(step, index, (command) => command),
       ),
+      ...renderDefaults(plan),
       ...renderUnsigned(plan),
       `Plan digest ${digest}`,
       "An approval signs this digest, the playbook's name, the cluster and a time window. It counts for one run, by another person.",
       "",
     ].join("\n"),
   );
+}
+
+/** What v2 supplied, and the harm that the playbook accepts. */
+export function renderDefaults({ supplied = [], accept = [] }: Plan): readonly string[] {
+  const block = (title: string, lines: readonly string[]): readonly string[] =>
+    lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${oneLine(line)}`), ""];
+  const accepted = accept.map(({ probe, lostWrites, step, upToMs, reason }) => {
+    const what = probe === undefined ? `lost writes of ${lostWrites}` : `failures of probe ${probe}`;
+    const extent = upToMs === undefined ? "without a limit" : `up to ${formatDuration(upToMs)}`;
+    return `${what}${step === undefined ? "" : ` after "${step}"`}, ${extent}: ${reason}`;
+  });
+  return [...block("Supplied:", supplied), ...block("Accepted harm:", accepted)];
+}
+
+function renderGoal({ goal, maxHoldMs }: PlannedStep): readonly string[] {
+  if (goal === undefined) return [];
+  if (goal === "come-back") return ["   the service has to come back after the undo"];
+  const hold = maxHoldMs === undefined ? "" : `; it stays in until then, AT WORST ${formatDuration(maxHoldMs)}`;
+  return [`   the service has to recover while the fault is in${hold}`];
 }
 
 function renderUnsigned(plan: Plan): readonly string[] {
@@ -127,6 +148,7 @@ export function renderStep(step: PlannedStep, index: number, shorten: (command: 
   return [
     `${index + 1}. ${step.name}: ${step.drill ?? ""}${step.site === undefined ? "" : ` at ${step.site}`}${step.victims.length === 0 ? "" : ` on ${step.victims.join(", ")}`}`,
     `   ${step.blastRadius}; ${step.heals === true ? "must heal within" : step.rise === undefined ? "holds" : `rises until an objective breaks, and holds each of up to ${step.rise.doses.length} doses`} ${formatDuration(step.holdMs)}; deadline ${formatDuration(step.deadlineMs)}`,
+    ...renderGoal(step),
     ...list("does", step.breaks),
     ...list("then recovers", step.recovers),
     ...list("undo", step.undo),

@@ -1,6 +1,7 @@
 // Standalone terms shared by all reports.
+
 import type { RecoveryKind } from "../core/fields.ts";
-import type { MeasuredSubject } from "../core/records/record.ts";
+import type { MeasuredSubject, Recoverer } from "../core/records/record.ts";
 import { say, type Text } from "../text/say.ts";
 
 export const OUTCOME_TEXT = {
@@ -76,4 +77,11 @@ export const CHANGED_TEXT = {
   parameters: say`parameters`,
   objective: say`objective`,
   environment: say`environment`,
+};
+
+export const RECOVERER_TEXT: Readonly<Record<Recoverer, Text>> = {
+  system: say`the system itself`,
+  runbook: say`the team's runbook`,
+  procedure: say`Firedrill's procedure`,
+  undo: say`Firedrill's undo`,
 };

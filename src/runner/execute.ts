@@ -28,6 +28,7 @@ import { followRunAlarms } from "./measuring/run-alarms.ts";
 import { placeServiceProbes } from "./measuring/service-probes.ts";
 import { runMethod } from "./method.ts";
 import { gentlePace, stopPollMs, throttleReads } from "./plan/pace.ts";
+import { supplyDefaults } from "./plan/supply.ts";
 import { prepareRun, spendApproval } from "./prepare.ts";
 import type { RunOptions } from "./run-options.ts";
 import { runStarted } from "./run-started.ts";
@@ -181,7 +182,8 @@ async function runJournaled(
   startTime: string,
   userSignal: AbortSignal,
 ): Promise<Ended> {
-  const { playbook: paced, notice } = gentlePace(request.playbook, request.registry, request.target);
+  const supplied = await supplyDefaults(request.playbook, request.registry, request.target, userSignal);
+  const { playbook: paced, notice } = gentlePace(supplied, request.registry, request.target);
   const options = { ...request, playbook: paced };
   const { registry, adapters } = options;
   journal.append({ type: "run.started", data: runStarted(options, runId, journal, ledgerHead, startTime) });

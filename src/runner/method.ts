@@ -7,6 +7,7 @@ import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { seededRandom } from "../util/random.ts";
 import { checkExpectation } from "./check.ts";
+import { holdUntilRecovered } from "./hold-until-recovered.ts";
 import { stepIds } from "./plan/plan.ts";
 import { recheckCuts } from "./recheck-cuts.ts";
 import { type ProveBuild, runDrillStep, type StepContext } from "./step.ts";
@@ -41,6 +42,7 @@ export async function runMethod(context: StepContext, signal: AbortSignal): Prom
       if (!(await atItsSite(context, step, (own) => runRunbookStep(own, step, index, prove, signal), signal))) return;
     } else await runPlainStep(context, step, index, signal);
   }
+  for (const intent of context.open) await holdUntilRecovered(context, intent, signal);
   await recheckCuts(context, context.open, signal);
 }
 
@@ -101,6 +103,7 @@ async function runPlainStep(
     journal.append({ type: "hold", data: { step: id, plannedMs: step.holdMs } });
     await context.faults.during(context.open, () => sleep(step.holdMs, signal), signal);
   } else if (step.kind === "undo") {
+    for (const intent of context.open) await holdUntilRecovered(context, intent, signal);
     const kept = whyKept(context, step.of);
     const undone = kept === null ? await undoByName(context, step.of, signal) : null;
     if (undone === null) {

@@ -2,6 +2,7 @@
 
 import { cpus, hostname, platform, release } from "node:os";
 import type { RunStarted } from "../core/records/event.ts";
+import { RULES_VERSION } from "../core/records/rules.ts";
 import { subjectField } from "../core/records/subject.ts";
 import { onlyRestoresCopies } from "../core/target/playbook-needs.ts";
 import type { Journal } from "../journal/journal.ts";
@@ -51,11 +52,9 @@ export function runStarted(options: RunOptions, runId: string, journal: Journal,
       recoveredForMs: playbook.after.recoveredForMs,
       recoverWithinMs: playbook.after.recoverWithinMs,
       soakMs: playbook.after.soakMs,
-      enoughRequests: true,
-      requestTime: true,
-      watchedPodsHit: true,
-      lossBounds: true,
-      partialOutages: true,
+      version: RULES_VERSION,
     },
+    ...(playbook.supplied && { apiVersion: "v2", unwatched: playbook.supplied.unwatched }),
+    ...(playbook.accept && { accept: playbook.accept }),
   };
 }

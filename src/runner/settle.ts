@@ -1,8 +1,9 @@
-import type { ObjectiveSpec } from "../core/objective.ts";
+import { isServiceRto, type ObjectiveSpec } from "../core/objective.ts";
 import type { Playbook } from "../core/playbook.ts";
+import { declaredProbe } from "../core/records/customers.ts";
 import { recordField } from "../core/records/recorded.ts";
 import type { Journal } from "../journal/journal.ts";
-import { KUBE_REDUNDANCY } from "../measure/recovery.ts";
+import { isClientProbe, KUBE_REDUNDANCY } from "../measure/recovery.ts";
 import { outageThresholdMs } from "../measure/threshold.ts";
 import { type Message, say } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
@@ -46,7 +47,7 @@ export async function settleDown(options: SettleOptions): Promise<void> {
 
 /** Finds a failing probe that a verdict needs. Sampling continues while there is one, however busy this machine is. */
 function findDownProbe({ playbook, live, journal }: SettleOptions, what: "service" | "all"): LiveProbe | undefined {
-  const needed = neededProbes(playbook);
+  const needed = awaitedProbes(playbook);
   const isPromised = playbook.objectives.some(({ promise }) => promise.kind === "rto" && promise.of === "redundancyRestored");
   const etcdId = playbook.probes.find(({ type }) => type === ETCD_REDUNDANCY)?.id ?? ETCD_REDUNDANCY;
   const isInternal = (each: LiveProbe): boolean =>
@@ -60,7 +61,7 @@ function findDownProbe({ playbook, live, journal }: SettleOptions, what: "servic
 
 /** Kubernetes may notice a fault only during the soak. */
 function interruptedSince({ playbook, live, journal }: SettleOptions, fromMs: number): "service" | "all" | null {
-  const needed = neededProbes(playbook);
+  const needed = awaitedProbes(playbook);
   const interrupted = live.probes().filter(({ probe }) => (live.goodSinceMs(probe, journal.nowMs()) ?? Number.POSITIVE_INFINITY) > fromMs);
   if (interrupted.some((each) => isRedundancyProbe(playbook, each))) return "all";
   return interrupted.some(({ probe }) => needed.has(probe)) ? "service" : null;
@@ -82,8 +83,13 @@ export async function holdBetween(options: SettleOptions, earlier: readonly stri
   const { playbook } = options;
   const isBound = ({ promise, step }: ObjectiveSpec): boolean => promise.kind === "rto" && (step === null || earlier.includes(step));
   const objectives = earlier.length === 0 ? [] : playbook.objectives.filter(isBound);
-  if (objectives.length === 0) return;
-  const isService = objectives.every(({ promise }) => promise.kind === "rto" && promise.of === "serviceRestored");
+  // In v2, the next fault always meets a cluster with full redundancy.
+  const isV2 = playbook.supplied !== undefined;
+  const hadFault = playbook.method.some((step) => step.kind === "undo" && earlier.includes(step.of));
+  if (objectives.length === 0 && !(isV2 && hadFault)) return;
+  const isService = !isV2 && objectives.every(isServiceRto);
+  const needed = neededProbes({ ...playbook, objectives });
+  const probes = playbook.probes.filter(({ id, type }) => isV2 || needed.has(id) || !isClientProbe(type));
   // An outage that was too short to be told from a slow answer has ended by then.
   const overMs = (probe: string): number =>
     (options.watch.injectedMs() ?? 0) + outageThresholdMs(playbook.probes.find(({ id }) => id === probe)?.everyMs ?? 0);
@@ -92,7 +98,7 @@ export async function holdBetween(options: SettleOptions, earlier: readonly stri
     return since === null ? null : Math.max(since, overMs(probe));
   };
   const live = { ...options.live, goodSinceMs };
-  await waitForRecovery({ ...options, live, playbook: { ...playbook, objectives } }, signal, isService ? "service" : "all");
+  await waitForRecovery({ ...options, live, playbook: { ...playbook, objectives, probes } }, signal, isService ? "service" : "all");
   signal.throwIfAborted();
 }
 
@@ -117,7 +123,7 @@ async function waitForRecovery(options: SettleOptions, signal?: AbortSignal, wha
     if (down !== undefined) return say`probe "${down.probe}" is down`;
     if (tooBusy()) return null;
     const nowMs = journal.nowMs();
-    const needed = neededProbes(playbook);
+    const needed = awaitedProbes(playbook);
     for (const { probe } of options.live.probes().filter((live) => needed.has(live.probe) || (what === "all" && awaited(live)))) {
       const since = options.live.goodSinceMs(probe, nowMs) ?? nowMs;
       // A failure is known only when its deadline has passed: hold that much longer.
@@ -152,7 +158,7 @@ async function waitForRecovery(options: SettleOptions, signal?: AbortSignal, wha
 
 async function proveHold({ playbook, live }: SettleOptions): Promise<void> {
   using budget = deadline(say`a hold window without stalls`, PROOF_WAIT_MS);
-  const needed = neededProbes(playbook);
+  const needed = awaitedProbes(playbook);
   const isProved = (): boolean =>
     live.probes().every(({ probe, everyMs }) => !needed.has(probe) || live.provedGoodMs(probe) + everyMs >= playbook.after.recoveredForMs);
   while (!isProved() && !budget.signal.aborted) await sleep(100, budget.signal).catch(() => undefined);
@@ -168,6 +174,13 @@ async function soak({ playbook, journal }: SettleOptions): Promise<void> {
 export function neededProbes(playbook: Playbook): ReadonlySet<string> {
   const named = playbook.objectives.flatMap((objective) => objective.probes);
   return new Set(named.length > 0 ? named : playbook.probes.map((probe) => probe.id));
+}
+
+/** Also every other client, since one that stays down fails the run, unless the playbook accepts that. */
+function awaitedProbes(playbook: Playbook): ReadonlySet<string> {
+  const excused = (playbook.accept ?? []).filter(({ step, upToMs }) => (step ?? upToMs) === undefined).map(({ probe }) => probe);
+  const clients = playbook.probes.filter(({ id, type }) => isClientProbe(type) && !excused.includes(declaredProbe(id)));
+  return new Set([...neededProbes(playbook), ...clients.map(({ id }) => id)]);
 }
 
 function probeDeadline(playbook: Playbook, probe: string): number {

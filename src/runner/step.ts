@@ -10,7 +10,7 @@ import type { StepIntent } from "../core/records/event.ts";
 import { watchingProbes } from "../core/records/reach.ts";
 import { recordField } from "../core/records/recorded.ts";
 import { onlyRestoresCopies } from "../core/target/playbook-needs.ts";
-import { type Surroundings } from "../core/target/surroundings.ts";
+import type { Surroundings } from "../core/target/surroundings.ts";
 import type { Target } from "../core/target/target.ts";
 import { say, type Text } from "../text/say.ts";
 import { deadline, sleep } from "../util/clock.ts";
@@ -20,9 +20,10 @@ import { type ActContext, performOps } from "./acts.ts";
 import type { Adapters } from "./adapters.ts";
 import { isFinding } from "./end-early.ts";
 import { holdFault } from "./hold.ts";
-import { type Live } from "./live.ts";
+import type { Live } from "./live.ts";
 import { type OffsiteCopy, secureUndo } from "./offsite.ts";
 import { backupHistory } from "./plan/backup-history.ts";
+import { resolveGoal } from "./plan/goal.ts";
 import { adaptPlan, bindStep, EFFECT_WITHIN_MS, readContext, requireDrill, stepDeadline, stepIds } from "./plan/plan.ts";
 import { readReach } from "./plan/reach.ts";
 import { bindDose } from "./plan/rise.ts";
@@ -108,6 +109,7 @@ export async function runDrillStep(
 
   // 2. Record the intent and its undo, which must be on disk before any action.
   const deadlineMs = stepDeadline(context.playbook, index, drill, planned);
+  const goal = resolveGoal(step, bound.goal, [...victims, ...context.open.flatMap((other) => other.victims)], context.plan.target);
   const intent: StepIntent = {
     step: id,
     name: step.name,
@@ -117,6 +119,7 @@ export async function runDrillStep(
     ...(step.site !== undefined && { site: step.site }),
     ...(bound.siteEffect && { siteEffect: bound.siteEffect }),
     ...(context.referee?.isSwitching() === true && { continues: true }),
+    ...(goal && { goal }),
     ...(reach !== undefined && { reach }),
     state,
     breaks: planned.breaks,

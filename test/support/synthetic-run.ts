@@ -4,6 +4,7 @@ import type { ObjectiveSpec } from "../../src/core/objective.ts";
 import type { Op } from "../../src/core/operations/index.ts";
 import { SAMPLE } from "../../src/core/probe.ts";
 import type { EventBody, ProbeRow, RunEvent, RunStarted, Sample, SentinelCheck, StepIntent } from "../../src/core/records/event.ts";
+import { RULES_VERSION } from "../../src/core/records/rules.ts";
 
 /** The result of a sample due at `dueMs`. A number is a success with that latency in ms; a code is a failure known after `afterMs`. */
 export type Behaviour = (dueMs: number) => number | { readonly code: keyof typeof SAMPLE; readonly afterMs?: number };
@@ -74,14 +75,7 @@ export const SENTINEL_OK: SentinelCheck = {
 /** The rules of 0.1.0, by which its stored runs are still judged. */
 export const OLDEST_RULES: RunStarted["rules"] = { recoveredForMs: 5000, recoverWithinMs: 120_000, soakMs: 5000 };
 
-export const CURRENT_RULES: Required<RunStarted["rules"]> = {
-  ...OLDEST_RULES,
-  enoughRequests: true,
-  requestTime: true,
-  watchedPodsHit: true,
-  lossBounds: true,
-  partialOutages: true,
-};
+export const CURRENT_RULES: RunStarted["rules"] = { ...OLDEST_RULES, version: RULES_VERSION };
 
 export function runStarted(over: Partial<RunStarted> = {}): RunStarted {
   return {

@@ -114,10 +114,11 @@ export async function fitToTarget(
   signal: AbortSignal,
 ): Promise<Playbook> {
   if (playbook.lookups === undefined) return playbook;
-  const [{ lookUp }, { measurableLimits }, { gentlePace }, registry] = await Promise.all([
+  const [{ lookUp }, { measurableLimits }, { gentlePace }, { supplyDefaults }, registry] = await Promise.all([
     import("../../runner/plan/look-up.ts"),
     import("../../runner/guards/measurable.ts"),
     import("../../runner/plan/pace.ts"),
+    import("../../runner/plan/supply.ts"),
     loadRegistry(),
   ]);
   // The guards that follow report API problems and record the attempt in the ledger.
@@ -126,7 +127,8 @@ export async function fitToTarget(
     return {};
   };
   const found = target.kube === null ? {} : await lookUp(playbook.lookups, target.kube, signal).catch(keepDefaults);
-  const limits = measurableLimits(playbook, gentlePace(playbook, registry, target).playbook);
+  const supplied = await supplyDefaults(playbook, registry, target, signal);
+  const limits = measurableLimits(supplied, gentlePace(supplied, registry, target).playbook);
   const values = { ...found, ...limits };
   const fitted = Object.keys(values).length === 0 ? null : await playbook.withValues?.(values);
   if (fitted == null) return playbook;

@@ -4,7 +4,7 @@ import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { BackupVerdict } from "../backup/verdict.ts";
 import type { LedgerCheck } from "../data/data-ledger.ts";
-import type { HoldProof } from "../drill.ts";
+import type { FaultGoal, HoldProof } from "../drill.ts";
 import type { ObjectiveSpec } from "../objective.ts";
 import type { Op } from "../operations/index.ts";
 import type { Outcome, Verdict } from "../outcome.ts";
@@ -18,7 +18,9 @@ import type { UsedApproval } from "./approval.ts";
 import type { ProbeClock, ProbePlaced, ProbeSkipped } from "./customers.ts";
 import type { PartOfExercise } from "./exercise.ts";
 import type { Reach } from "./reach.ts";
+import type { Acceptance } from "../harm.ts";
 import type { FromMessage } from "./recorded.ts";
+import type { Rules } from "./rules.ts";
 import type { RunbookEvent } from "./runbook.ts";
 
 export interface ProbeRow {
@@ -264,25 +266,12 @@ export interface RunStarted {
   readonly ledgerHead: string;
   /** The playbook's canary namespace; absent if the run creates its own. */
   readonly canaryNamespace?: string;
-  /** Rules for judging recovery. */
-  readonly rules: {
-    readonly recoveredForMs: number;
-    readonly recoverWithinMs: number;
-    readonly soakMs: number;
-    /**
-     * An availability objective needs enough requests to be met. Absent up to 0.2, so those runs keep the verdicts in their ledgers and
-     * attestations.
-     */
-    readonly enoughRequests?: true;
-    /** The lower bound of a recovery accounts for the duration of the first successful request. Absent up to 0.2. */
-    readonly requestTime?: true;
-    /** An objective judged only by pod status needs a node fault that hit those pods. Absent up to 0.3. */
-    readonly watchedPodsHit?: true;
-    /** A loss that includes the first test write is only a lower bound. Absent up to 0.3. */
-    readonly lossBounds?: true;
-    /** Chance successes don't end a partial outage. Absent up to 0.3. */
-    readonly partialOutages?: true;
-  };
+  readonly rules: Rules;
+  /** Absent for a v1 playbook. */
+  readonly apiVersion?: "v2";
+  readonly accept?: readonly Acceptance[];
+  /** Supplied watchers that had to be left out, each with the reason. */
+  readonly unwatched?: readonly Message[];
 }
 
 /** Whether redundancy, elections and cluster settings are relevant to a run. */
@@ -329,6 +318,8 @@ export interface StepIntent {
   readonly tag: string;
   readonly site?: string;
   readonly siteEffect?: SiteEffect;
+  /** Absent if no fault waits for an undo, and up to 0.4. */
+  readonly goal?: FaultGoal;
   /** It is part of the recovery from an earlier step, whose measurement goes on. */
   readonly continues?: true;
   readonly victims: readonly string[];

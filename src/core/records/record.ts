@@ -1,7 +1,9 @@
 // run.json, computed from a journal. Every report is derived from it and adds no facts.
 
 import type { LedgerCheck } from "../data/data-ledger.ts";
+import type { FaultGoal } from "../drill.ts";
 import type { RecoveryKind } from "../fields.ts";
+import type { SettledHarm } from "../harm.ts";
 import type { ObjectiveSpec } from "../objective.ts";
 import type { Outcome, Verdict } from "../outcome.ts";
 import type { Plan } from "../plan.ts";
@@ -28,7 +30,12 @@ export interface Measured {
 /** The measured subject, if "service" would be misleading: pod status, the Kubernetes API, or some of several probes. */
 export type MeasuredSubject = "replicas" | "api" | "probes";
 
+/** Who brought a recovery about: the system by itself, the team's runbook, or Firedrill's procedure or undo. */
+export type Recoverer = "system" | "runbook" | "procedure" | "undo";
+
 export interface Recovery<Words = string> {
+  /** Absent if nothing was interrupted, or it didn't recover. */
+  readonly by?: Recoverer;
   readonly kind: RecoveryKind;
   readonly subject?: MeasuredSubject;
   /** Time from the fault to the final recovery. Null if it didn't recover in time or wasn't measured; `why` explains which. */
@@ -126,6 +133,7 @@ export interface StepResult<Words = string> {
   readonly kind: "drill" | "undo" | "hold" | "check" | "runbook";
   readonly drill: string | null;
   readonly victims: readonly string[];
+  readonly goal?: FaultGoal;
   /** Impact on workloads; absent if it takes down no pods, and up to 0.3. */
   readonly reach?: Reach;
   readonly startedAtMs: number;
@@ -172,6 +180,8 @@ export interface ObjectiveResult<Words = string> {
   readonly measured: Words;
   readonly measuredValue: number | null;
   readonly subject?: MeasuredSubject;
+  /** For an RTO that saw an interruption end. */
+  readonly recoveredBy?: Recoverer;
   /** Error bounds of `measuredValue`, if no step's recovery has them. */
   readonly bounds?: { readonly low: number; readonly high: number };
   /** No interruption was seen: `measuredValue` is the longest that may have gone unseen. */
@@ -214,6 +224,8 @@ export interface RunRecord<Words = string> {
   readonly assertions: readonly AssertionChecked[];
   readonly objectives: readonly ObjectiveResult<Words>[];
   readonly steps: readonly StepResult<Words>[];
+  /** Absent if the run saw none. */
+  readonly harms?: readonly SettledHarm<Words>[];
   /** Absent if no runbook was started. */
   readonly runbooks?: readonly RunbookResult<Words>[];
   /** Participants' notes and decisions; absent without any. */

@@ -23,6 +23,7 @@ export const apiOverload = defineDrill({
     "Has more and more simulated clients list and watch nodes and pods, until an ordinary client feels it. Shows whether API Priority and Fairness keeps your controllers at work meanwhile. For disposable clusters only.",
   needs: ["kube"],
   blastRadius: "majority",
+  goal: "come-back",
   params: z.strictObject({
     clients: z.int().min(8).max(MAX_CLIENTS).default(256).describe("How many clients there are at most. Each has one request under way."),
     from: z

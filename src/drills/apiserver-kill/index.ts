@@ -12,6 +12,7 @@ export const apiserverKill = defineDrill({
     "Ends the processes of one, some or all API servers and keeps them down. Clients behind a load balancer should notice for no longer than its health check takes; with all of them gone running workloads should not notice at all. Shows both.",
   needs: ["kube", "kubeProcess"],
   blastRadius: "minority",
+  goal: "survive",
   params: z.strictObject({
     server: z
       .string()

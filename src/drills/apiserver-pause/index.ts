@@ -12,6 +12,7 @@ export const apiserverPause = defineDrill({
     "Stops the processes of one, some or all API servers with SIGSTOP. Connections stay open and are accepted, and nothing answers: load balancers that only connect see nothing wrong, and watches fall silent without an error. Shows who has deadlines.",
   needs: ["kube", "kubeProcess"],
   blastRadius: "minority",
+  goal: "survive",
   params: z.strictObject({
     server: z
       .string()

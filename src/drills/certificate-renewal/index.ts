@@ -14,6 +14,7 @@ export const certificateRenewal = defineDrill({
     "Runs kubeadm certs renew all, or certificate rotate of k3s and RKE2, on one control plane node and restarts etcd, the API server, the controller manager and the scheduler there, as the renewal asks for. Shows whether the procedure works, before the day when it has to, and how many days are left for every certificate. With a single control plane node the API is away meanwhile, for up to a minute.",
   needs: ["kube", "etcd", "etcdProcess", "certificates"],
   blastRadius: "member",
+  goal: "come-back",
   params: z.strictObject({
     node: controlPlaneNode(),
   }),

@@ -19,6 +19,7 @@ export const command = defineDrill({
     "Runs a program with its arguments, never through a shell, and another one to undo it. Without an effect check nobody can tell that anything happened, so the step stays unproved and the run inconclusive.",
   needs: ["command"],
   blastRadius: "minority",
+  goal: "come-back",
   addsObjects: true,
   params: z.strictObject({
     argv: argv().describe("The program and its arguments, one list entry each."),

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill, type ReadContext } from "../../core/drill.ts";
 import { createError } from "../../core/errors.ts";
-import { type Pod } from "../../core/kube/objects.ts";
+import type { Pod } from "../../core/kube/objects.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import type { NodeContainer } from "../../core/target/target.ts";
 import { membersOn } from "../../core/target/view.ts";
@@ -40,6 +40,7 @@ export const containerKill = defineDrill({
     "Ends a container's first process by SIGKILL on its node, as the kernel does for want of memory. The pod stays; the kubelet starts the container again. Works on static pods as well: kube-apiserver-NODE crashes and comes back. Shows how long that takes, and what its users notice.",
   needs: ["kube", "container"],
   blastRadius: "member",
+  watchers: ["workloads", "customers"],
   params: z.strictObject({
     namespace: z.string().min(1).describe("The pod's namespace."),
     pod: z.string().min(1).optional().describe("The pod's name; a static pod's ends in its node's name."),

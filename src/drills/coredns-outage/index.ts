@@ -22,6 +22,8 @@ export const corednsOutage = defineDrill({
     "Scales the DNS deployment to nothing and keeps it there. Names inside the cluster stop resolving while everything that is connected goes on. Shows which of your workloads live without DNS, and how long.",
   needs: ["kube"],
   blastRadius: "majority",
+  goal: "come-back",
+  watchers: ["workloads", "customers"],
   params: z.strictObject({
     namespace: z.string().min(1).default("kube-system").describe("Where the DNS deployment is."),
     selector: z.string().min(1).default("k8s-app=kube-dns").describe("Label selector of the deployment and of its pods."),

@@ -20,6 +20,8 @@ export const dependencyOutage = defineDrill({
     "Cuts pods or whole nodes off from a host, a network or a port: it goes silent, refuses connections or becomes slow. The dependency itself is not touched. Shows what fails with a provider, and whether it recovers without help.",
   needs: ["kube", "container", "nodeNetwork"],
   blastRadius: "minority",
+  goal: "come-back",
+  watchers: ["workloads", "customers"],
   params: outageParams,
   effect:
     "The rules are in force for every picked pod or node, and have caught packets. Given a host and a TCP port, connections that worked before time out, are refused or are delayed; they are tried from up to five nodes.",

@@ -24,6 +24,7 @@ export const diskFull = defineDrill({
     "Takes all free space on a member's file system. Unlike the quota alarm of etcd-nospace, this ends the process. Measures how it ends, and whether it comes back by itself. The data needs a file system of its own.",
   needs: ["etcd", "etcdProcess", "disk"],
   blastRadius: "member",
+  goal: "survive",
   params: z.strictObject({
     member: memberSelector().default("follower").describe("Whose disk: leader, follower, one, or a member's name."),
     backWithin: duration()

@@ -45,6 +45,7 @@ export const diskSlow = defineDrill({
   needs: ["disk"],
   alsoNeeds: ({ volume }) => (volume === undefined ? ["etcd", "etcdProcess"] : ["kube", "container"]),
   blastRadius: "majority",
+  goal: "come-back",
   params: z.strictObject({
     member: memberSelector().optional().describe("Whose disk: leader, follower, majority, or a member's name. The default is the leader."),
     volume: volumeSchema.optional().describe("Instead of member: a pod's volume."),

@@ -23,6 +23,7 @@ export const diskStall = defineDrill({
     "Makes a member's writes hang while its process and its network go on. Measures who takes over, for how long two members claim to lead, and whether a lease is lost. The data needs a disk of its own.",
   needs: ["etcd", "etcdProcess", "disk"],
   blastRadius: "majority",
+  goal: "survive",
   params: z.strictObject({ member: memberSelector().default("leader").describe("Whose disk: a role, or a member's name.") }),
   effect: "A thread of the member has waited for the disk for 1.5 s without running once.",
   undoes: "Puts back the limit that the cgroup had before, and waits until the member answers.",

@@ -14,6 +14,7 @@ export const etcdClusterDamage = defineDrill({
     "Kills a majority of the members, or all, and overwrites their databases and logs, so that they crash at every start. Your own runbook then rebuilds the cluster from a survivor or a snapshot.",
   needs: ["etcd", "etcdProcess", "etcdData", "nodeCommand"],
   blastRadius: "cluster",
+  goal: "come-back",
   addsObjects: true,
   params: z.strictObject({
     members: z.enum(["majority", "all"]).default("majority").describe("The smallest majority, with the leader, or all members."),

@@ -28,6 +28,7 @@ export const etcdCorruptMember = defineDrill({
     "Writes a marker key, stops a member, flips the marker's bytes in its database file, and starts it again. Either the member runs, votes and serves wrong data, and it shows whether anything in your monitoring notices; or etcd checks itself when it starts, as kubeadm has it from 1.34 on, and the member refuses to start.",
   needs: ["etcd", "etcdProcess", "etcdData"],
   blastRadius: "member",
+  goal: "survive",
   params: z.strictObject({
     member: memberSelector().default("follower").describe("Whose database is changed: a role that stands for one member, or a name."),
   }),

@@ -24,6 +24,7 @@ export const etcdDelay = defineDrill({
     "Holds every chunk on the peer links of the picked members for a while. Commits wait for the slow path when it is part of quorum, and elections start when heartbeats come too late; shows how near to that the cluster runs.",
   needs: ["etcd", "peerDelay"],
   blastRadius: "none",
+  goal: "come-back",
   params: z.strictObject({
     between: memberSelector().default("leader").describe("Whose links to all other members are slowed: a role, or a member's name."),
     delay: duration().prefault("100ms").describe("How long each chunk is held, each way."),

@@ -14,6 +14,7 @@ export const etcdMemberDamage = defineDrill({
     "Kills a member and overwrites its database and log, so that it crashes at every start. Nothing else holds it down, so your own runbook can replace it.",
   needs: ["etcd", "etcdProcess", "etcdData", "nodeCommand"],
   blastRadius: "member",
+  goal: "survive",
   params: z.strictObject({
     member: memberSelector().default("follower").describe("Which member: a role that stands for one member, or a name."),
   }),

@@ -18,6 +18,7 @@ export const etcdMemberPause = defineDrill({
     "Stops the member's process with SIGSTOP. Connections stay open and nothing answers, so clients without deadlines hang; shows whether they have deadlines and move on. An API server that is bound to this member alone hangs with it.",
   needs: ["etcd", "etcdProcess"],
   blastRadius: "member",
+  goal: "survive",
   params: z.strictObject({
     member: memberSelector().default("leader").describe("Which member to freeze: a role, or a member's name."),
   }),

@@ -27,6 +27,7 @@ export const etcdNospace = defineDrill({
     "Writes until etcd raises the NOSPACE alarm and refuses every further write; the undo deletes the filler, compacts, defragments each member and disarms the alarm. Rehearses the one etcd outage that no restart ends. Clients of the Kubernetes API read on and see every write refused.",
   needs: ["etcd"],
   blastRadius: "majority",
+  goal: "come-back",
   params: z.strictObject({
     maxFill: size().prefault("64MiB").describe("Most that is written. The drill is refused when the quota is larger."),
     filler: z

@@ -40,6 +40,7 @@ export const etcdPartition = defineDrill({
     "Drops all peer traffic between the picked members and the rest, both ways, while every process runs and clients reach them all. The side without quorum must stop serving; shows that it does, and that nothing it promised is lost. With `from`, two members lose each other while the others reach both; with `direction`, only one of them gets through.",
   needs: ["etcd", "peerNetwork"],
   blastRadius: "minority",
+  goal: "survive",
   params: z.strictObject({
     isolate: memberSelector().default("leader").describe("Who is cut off from the rest: a role, or a member's name."),
     from: memberSelector()

@@ -18,6 +18,7 @@ export const etcdQuorumLoss = defineDrill({
     "Takes down the smallest majority, leader included. The members left neither write nor read through quorum until enough are back; shows what the cluster's clients do without etcd and how fast they return. Clients of the Kubernetes API lose writes and quorum reads; an API server whose own member survives still answers from its watch cache.",
   needs: ["etcd", "etcdProcess"],
   blastRadius: "majority",
+  goal: "come-back",
   params: z.strictObject({
     how: z.enum(["kill", "term"]).default("kill").describe("kill: SIGKILL, as a power cut; term: SIGTERM, as a careless rolling restart."),
   }),

@@ -24,6 +24,7 @@ export const gitopsRebuild = defineDrill({
     "Deletes namespaces with everything in them, has Argo CD or Flux apply them again, and lists each object that did not come back because git doesn't have it. Not for production.",
   needs: ["kube"],
   blastRadius: "minority",
+  watchers: ["workloads", "customers"],
   params: z.strictObject({
     namespaces: z
       .string()

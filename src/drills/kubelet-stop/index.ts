@@ -26,6 +26,8 @@ export const kubeletStop = defineDrill({
     "Stops the kubelet of a node, and nothing else: its containers go on, while the cluster comes to believe that the node is lost and starts their pods a second time elsewhere. Shows what your workloads make of two of them.",
   needs: ["kube", "kubelet", "container"],
   blastRadius: "minority",
+  goal: "survive",
+  watchers: ["workloads", "customers"],
   params: z.strictObject({
     node: z.string().min(1).default("one").describe(`Which node, among those that are ready: ${NODE_CHOICES}.`),
     how: z

@@ -27,6 +27,7 @@ export const namespaceDelete = defineDrill({
     "Deletes a namespace with everything in it, as a wrong template or a script does, and puts its objects back from a snapshot of etcd while the rest of the cluster runs on. Then compares them one by one with what was there. For disposable clusters only.",
   needs: ["etcd", "kube"],
   blastRadius: "minority",
+  watchers: ["workloads", "customers"],
   restoresBackup: true,
   params: z.strictObject({
     namespace: z

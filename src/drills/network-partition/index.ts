@@ -56,6 +56,8 @@ export const networkPartition = defineDrill({
     "Drops the packets between the picked nodes and others, both ways, by rules on the picked ones; everybody else, and Firedrill, still reaches both sides. Shows who goes on by himself, who stops as he must, and how long both take to agree again.",
   needs: ["kube", "nodeNetwork"],
   blastRadius: "minority",
+  goal: ({ isolate }) => (isolate === "workers" ? "come-back" : "survive"),
+  watchers: ["customers"],
   params: z
     .strictObject({
       isolate: z

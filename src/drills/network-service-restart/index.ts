@@ -33,6 +33,7 @@ export const networkServiceRestart = defineDrill({
     "Restarts the service that looks after a node's network, as an update of the operating system does. Such a service may delete the routes and rules that it does not know, and those of pods are among them. Shows whether your network plugin notices, and how long the node's pods are out of reach.",
   needs: ["kube", "kubelet", "container", "nodeNetwork"],
   blastRadius: "minority",
+  watchers: ["customers"],
   params: z.strictObject({
     node: z.string().min(1).default("one").describe(`Which node, among those that are ready: ${NODE_CHOICES}.`),
     how: z

@@ -36,6 +36,8 @@ export const nodeCommand = defineDrill({
     "Runs your program as root on the chosen nodes, and another one to undo it. Each node's auto-undo timer holds the undo, and your check shows on each node that the fault came and went.",
   needs: ["kube", "nodeCommand"],
   blastRadius: "minority",
+  goal: "come-back",
+  watchers: ["workloads", "customers"],
   addsObjects: true,
   params: z.strictObject({
     node: z.string().min(1).default("one").describe(`Which node, among those that are ready: ${NODE_CHOICES}.`),

@@ -22,6 +22,8 @@ export const nodeDrain = defineDrill({
     "Cordons a node and evicts its pods through the eviction API, so that PodDisruptionBudgets are asked. Stays drained for the hold. Shows whether maintenance on a machine gets done, how long that takes, and which budget stands in its way.",
   needs: ["kube"],
   blastRadius: "minority",
+  goal: "survive",
+  watchers: ["workloads", "customers"],
   params: z.strictObject({
     node: z
       .string()

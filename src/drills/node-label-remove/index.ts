@@ -25,6 +25,7 @@ export const nodeLabelRemove = defineDrill({
     "Removes a label from every node that has it, as an upgrade or a cleanup does. DaemonSets that choose nodes by it lose their pods at once, and others find no node for new ones. The plan lists who depends on it.",
   needs: ["kube"],
   blastRadius: "minority",
+  goal: "survive",
   params: z.strictObject({
     label: z
       .string()

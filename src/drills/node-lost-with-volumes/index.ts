@@ -38,6 +38,7 @@ export const nodeLostWithVolumes = defineDrill({
     "Switches off a node whose pods use volumes. Kubernetes can't know that it is off rather than cut off, so it replaces no pod of a StatefulSet, and its volumes stay attached until somebody says so. With fence: taint, Firedrill says so. Shows how long your data is out of reach, with and without that.",
   needs: ["kube", "kubelet", "nodePower"],
   blastRadius: "minority",
+  goal: "survive",
   params: z.strictObject({
     node: z
       .string()

@@ -50,6 +50,9 @@ export const nodeOffline = defineDrill({
     "Silences a node, or every node with a label, such as a whole zone: its kubelet ends or is frozen, its network is cut, or its whole machine is frozen, shut down or unplugged, so that its heartbeat stops. The controller manager notices after the grace period, taints the node, and evicts its pods once they tolerate it no longer. Shows how long a workload goes without the pods it lost.",
   needs: ["kube", "kubelet"],
   blastRadius: "minority",
+  // Without a fence, Kubernetes never moves the ledger's pod and its volume.
+  goal: ({ node }) => (node === "ledger" ? "come-back" : "survive"),
+  watchers: ["workloads", "customers"],
   params: z.strictObject({
     node: z
       .string()

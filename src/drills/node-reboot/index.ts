@@ -38,6 +38,7 @@ export const nodeReboot = defineDrill({
     "Shuts a node's machine down and starts it again, without draining it first. No manual repair: shows whether kubelet, container runtime and static pods come back by themselves, and how long the node's pods are gone.",
   needs: ["kube", "kubelet", "container", "nodeReboot"],
   blastRadius: "minority",
+  watchers: ["workloads", "customers"],
   params: z.strictObject({
     node: z.string().min(1).default("one").describe(`Which node, among those that are ready: ${NODE_CHOICES}.`),
   }),

@@ -25,6 +25,7 @@ export const podKill = defineDrill({
     "Deletes pods that a label selector picks, without asking any budget. Their controllers make new ones. Shows how long that takes and what the workload's users notice.",
   needs: ["kube"],
   blastRadius: "none",
+  watchers: ["workloads", "customers"],
   params: z.strictObject({
     namespace: z.string().min(1).describe("The pods' namespace."),
     selector: z.string().min(1).describe("Label selector that picks the pods, for example app=web."),

@@ -51,6 +51,7 @@ export function primaryLost(faultDrills: Readonly<Record<Params["how"], Drill>>)
       "Finds the primary of a replicated database, and takes its pod, its network or its node away. With a ledger probe it shows how soon writes are back and which acknowledged rows are lost.",
     needs: ["kube"],
     blastRadius: "minority",
+goal: "survive",
     params,
     effect: "As for pod-kill, dependency-outage, or node-offline with how: cut.",
     undoes: "Removes the cut. A deleted pod is its controller's to replace, and a new primary stays primary.",

@@ -21,6 +21,7 @@ export const serverLost = defineDrill({
     "Ends etcd, the API server, the controller manager and the scheduler of one node together, and keeps them down. The machine and its containers go on. This is what a crash of k3s looks like. Shows whether clients move to the other servers, and how soon.",
   needs: ["kube", "server"],
   blastRadius: "member",
+  goal: "survive",
   params: z.strictObject({
     node: z
       .string()

@@ -42,6 +42,8 @@ export function failover(of: {
     needs: ["kube", "kubeProcess"],
     scenario: "component",
     blastRadius: "member",
+goal: "survive",
+watchers: [role === "scheduler" ? "scheduling" : "reconcile"],
     params: z.strictObject({
       how: z.enum(["kill", "term"]).default("kill").describe(`kill: SIGKILL, as a crash; term: SIGTERM, as an upgrade. ${onTerm}`),
     }),

@@ -27,6 +27,7 @@ export const siteOutage = defineDrill({
     "Cuts every node of a site off from its customers and from the other site. Inside, the site goes on running, as it does when only its uplink is gone.",
   needs: ["kube", "nodeNetwork"],
   blastRadius: "none",
+  goal: "survive",
   params: z.strictObject({
     from: z.enum(["both", "customers", "other-site"]).default("both").describe("Whom the site loses. other-site alone stops replication."),
     ports: z

@@ -18,6 +18,8 @@ export const webhookOutage = defineDrill({
     "Takes away every pod of your policy engine, so that the API server can't call its webhooks and refuses what they should check: new pods, the engine's own among them. Without an engine, on disposable clusters, Firedrill adds a webhook that nobody answers. Shows how long no pod can be created, and that you know the way out.",
   needs: ["kube"],
   blastRadius: "majority",
+  goal: "come-back",
+  watchers: ["scheduling"],
   params: z.strictObject({
     engine: z
       .string()

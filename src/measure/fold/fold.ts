@@ -1,21 +1,28 @@
 // Folds a journal's events into the record behind every report, and into the verdict that the runner journals.
 
+import type { ObjectiveSpec } from "../../core/objective.ts";
 import { opFacts } from "../../core/operations/index.ts";
 import { exitCode, type Outcome, type Verdict } from "../../core/outcome.ts";
 import type { RunEvent } from "../../core/records/event.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
+import { hasRule } from "../../core/records/rules.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
+import { worstVerdict } from "../checkers/checker.ts";
 import { summarizeCustomers, viewCustomers } from "../customers.ts";
 import { runnerTimelines } from "../elsewhere.ts";
 import { summarizeProbe } from "../gaps.ts";
+import { harmCaveats } from "../harms/judge.ts";
+import { listHarms } from "../harms/list.ts";
+import { settleHarm } from "../harms/settle.ts";
 import { apiDetours } from "../layers.ts";
 import { downedMembers, leaderLines } from "../leaders.ts";
 import { ledgersByProbe, lostRows } from "../ledgers.ts";
 import { lifelineReasons } from "../lifelines.ts";
 import { judgeMargin, requireMetInHold } from "../margin.ts";
-import { judgeObjective } from "../objectives.ts";
+import { boundWindows, judgeObjective } from "../objectives.ts";
 import { reachCaveats, reachRemarks, requireWatchedPods } from "../reach.ts";
-import { pickTimelines } from "../recovery.ts";
+import { nameRecoverer, undoCaveats } from "../recoverer.ts";
+import { type Evidence, pickTimelines } from "../recovery.ts";
 import { restoredAge } from "../restored-age.ts";
 import { lossCaveats } from "../rpo.ts";
 import { foldRunbooks, voidIfRescued } from "../runbook/fold.ts";
@@ -96,6 +103,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     assertions: collected.assertions.map((check) => (check.tookMs === 0 ? { ...check, tookMs: null } : check)),
     objectives,
     steps: foldSteps(collected, measured.evidence),
+    ...(findings.harms.length > 0 && { harms: findings.harms }),
     ...(findings.runbooks.length > 0 && { runbooks: findings.runbooks }),
     ...(collected.remarks.length > 0 && { remarks: collected.remarks }),
     ...(sites && { sites }),
@@ -137,16 +145,31 @@ function judgeAll(collected: Collected, { evidence }: MeasuredRun): readonly Obj
       opFacts(op).snapshot === "verified" ? [{ fromMs: startedAtMs, toMs: startedAtMs + tookMs }] : [],
     ),
   );
-  const restored = collected.run.rules.lossBounds === true && { restored: restoredAge(collected) };
+  const restored = hasRule(collected.run.rules, "lossBounds") && { restored: restoredAge(collected) };
   const sentinel = { check: collected.data, everyMs: collected.sentinel?.everyMs ?? null, proofs, ...restored };
   const ledgers = ledgersByProbe(collected);
-  return collected.objectives
-    .map(
-      (spec) =>
-        judgeMargin(spec, collected, evidence) ?? requireMetInHold(judgeObjective(spec, evidence, sentinel, ledgers), collected, evidence),
-    )
-    .map((result) => voidIfLapsed(requireWatchedPods(result, collected, evidence), collected))
-    .map((result) => voidIfRescued(result, collected, evidence));
+  const judgeEach = (specs: readonly ObjectiveSpec[]): readonly ObjectiveResult<Text>[] =>
+    specs
+      .map(
+        (spec) =>
+          judgeMargin(spec, collected, evidence) ??
+          requireMetInHold(judgeObjective(spec, evidence, sentinel, ledgers), collected, evidence),
+      )
+      .map((result) => voidIfLapsed(requireWatchedPods(result, collected, evidence), collected))
+      .map((result) => nameRecoverer(voidIfRescued(result, collected, evidence), evidence));
+  return collected.objectives.flatMap((spec) => {
+    const byFault = judgeEach(splitByFault(spec, evidence));
+    const [worst] = byFault
+      .filter(({ verdict }) => verdict === worstVerdict(byFault))
+      .toSorted((a, b) => (b.measuredValue ?? Infinity) - (a.measuredValue ?? Infinity));
+    return worst === undefined ? [] : { ...worst, spec };
+  });
+}
+
+/** An RTO that binds several faults is judged for each. */
+function splitByFault(spec: ObjectiveSpec, evidence: Evidence): readonly ObjectiveSpec[] {
+  const windows = boundWindows(spec, evidence);
+  return spec.promise.kind === "rto" && windows.length > 1 ? windows.map(({ stepName }) => ({ ...spec, step: stepName })) : [spec];
 }
 
 function gatherFindings(
@@ -155,7 +178,9 @@ function gatherFindings(
   objectives: readonly ObjectiveResult<Text>[],
 ): Omit<Closing, "finished" | "problem"> {
   const { evidence } = measured;
+  const harms = listHarms(collected, evidence).map((harm) => settleHarm(harm, collected, evidence));
   return {
+    harms,
     lost: lostSinceFault(measured),
     faults: evidence.windows,
     sites: describeSites(foldSites(collected, evidence), collected),
@@ -172,6 +197,8 @@ function gatherFindings(
       ...lossCaveats(collected, objectives),
       ...reachCaveats(collected, evidence, objectives),
       ...listCaveats(evidence, objectives),
+      ...undoCaveats(objectives, evidence),
+      ...harmCaveats(harms, collected),
     ],
   };
 }

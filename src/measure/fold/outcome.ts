@@ -2,33 +2,26 @@
 
 import { backupHeadline } from "../../core/backup/headline.ts";
 import { restoredEvidence, restoredText } from "../../core/backup/restored.ts";
-import { blockingAnswers } from "../../core/backup/verdict.ts";
 import { opFacts } from "../../core/operations/index.ts";
 import { rehearsalEvidence } from "../../core/operations/results.ts";
-import type { Outcome } from "../../core/outcome.ts";
-import type { AssertionChecked } from "../../core/records/event.ts";
+import type { Outcome, Verdict } from "../../core/outcome.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
-import { checkTitle, recordedProblem, recordedText } from "../../core/records/recorded.ts";
-import type { RunbookResult } from "../../core/records/runbook-result.ts";
-import { harmfulResidue } from "../../core/target/target.ts";
-import { reword, sentence, storedEnglish } from "../../text/layout.ts";
-import { distinctTexts, joinTexts, listNames } from "../../text/lists.ts";
-import { counted, oneOrMany, say, type Text } from "../../text/say.ts";
+import { recordedText } from "../../core/records/recorded.ts";
+import { sentence } from "../../text/layout.ts";
+import { distinctTexts } from "../../text/lists.ts";
+import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { type Checked, results, runCheckers, worstVerdict } from "../checkers/checker.ts";
+import { journalDamageReasons } from "../checkers/ending.ts";
+import { CHECKERS, DIRECT_CHECKERS, runbookReasons } from "../checkers/index.ts";
+import { listChecks } from "../checkers/method.ts";
 import { healingReasons } from "../healing.ts";
-import { ledgerDoubts, ledgerFailures } from "../ledgers.ts";
 import { podsReached } from "../pods-reached.ts";
 import type { FaultWindow } from "../recovery.ts";
-import { describeRunbook } from "../runbook/words.ts";
-import type { SiteFindings } from "../sites/words.ts";
 import { likelyCauses } from "./causes.ts";
-import type { Collected, StepFacts } from "./collect.ts";
-import { faultInWords } from "./fault-text.ts";
-import { listFindings } from "./findings.ts";
-import { undoneByTimerAt } from "./fired-timer.ts";
+import type { Collected } from "./collect.ts";
 import { lapseReasons } from "./lapsed-timer.ts";
-import { findUndoStep, injectionTime, resolveStepName } from "./steps.ts";
-import { describeRevisionRegression, quotedList } from "./words.ts";
+import { brokenReasons, firstClause } from "./left-broken.ts";
 
 export interface Ending {
   readonly outcome: Outcome;
@@ -50,17 +43,14 @@ export interface Ending {
 /** From this share of unsampled time, load on the machine may explain a slow result. */
 const BUSY_SHARE = 0.2;
 
+const OUTCOME = { met: "passed", missed: "failed", inconclusive: "inconclusive" } as const;
+
 /** Journal integrity and the findings needed to decide a run's outcome. */
-export interface Closing {
-  readonly finished: boolean;
-  /** First integrity error in a journal that should be complete, or null. */
-  readonly problem: Text | null;
+export interface Closing extends Omit<Checked, "collected" | "objectives"> {
   /** Unsampled time after the first fault, in ms and as a share. */
   readonly lost: { readonly ms: number; readonly share: number };
   /** The fault of each step. */
   readonly faults: readonly FaultWindow[];
-  readonly runbooks: readonly RunbookResult<Text>[];
-  readonly sites: SiteFindings;
   /** Results of the application probes, worst first. */
   readonly customers: readonly Text[];
   /** Shown next to the headline, such as lifelines that were unreachable. */
@@ -69,27 +59,18 @@ export interface Closing {
   readonly caveats: readonly Text[];
 }
 
-/** Applies the outcome rules in order: events that ended the run, then failed, inconclusive, passed. */
+/** An event that ended the run decides its outcome. Otherwise the worst result of all checkers does. */
 export function decide(collected: Collected, objectives: readonly ObjectiveResult<Text>[], closing: Closing): Ending {
   const { sites } = closing;
-  const broken = [...sites.broken, ...brokenReasons(collected, closing)];
-  const failures = failureReasons(collected, objectives, closing);
-  const doubts = doubtReasons(collected, objectives, closing);
-  const met = objectives.filter(({ verdict }) => verdict === "met").map(({ because }) => because);
+  const broken = [...sites.broken, ...brokenReasons(collected, closing.faults)];
+  const run = { ...closing, collected, objectives };
+  const direct = runCheckers(DIRECT_CHECKERS, run);
+  const checked = runCheckers(CHECKERS, run);
+  const texts = (wanted: Verdict): readonly Text[] => checked.filter(({ verdict }) => verdict === wanted).map(({ text }) => text);
   const ended = endedByEvent(collected);
   const lapses = lapseReasons(collected);
-  const failedRunbooks = [...sites.failures, ...runbookReasons(closing, "failed")];
   const repaired = sites.switches.length > 0 ? sites.switches : runbookReasons(closing, "repaired");
-  const judged: Outcome =
-    failedRunbooks.length > 0
-      ? "failed"
-      : lapses.length > 0
-        ? "inconclusive"
-        : failures.length > 0
-          ? "failed"
-          : doubts.length > 0
-            ? "inconclusive"
-            : "passed";
+  const judged = OUTCOME[worstVerdict([...direct, ...(lapses.length > 0 ? results("inconclusive", lapses) : checked)])];
   // Undoing the fault is part of the drill.
   const outcome = ended?.outcome ?? (judged === "passed" && broken.length > 0 ? "failed" : judged);
   const isLossReported = objectives.some(({ lostMs = 0 }) => lostMs > 0);
@@ -104,7 +85,16 @@ export function decide(collected: Collected, objectives: readonly ObjectiveResul
   const reasons =
     outcome === "refused"
       ? []
-      : [...failedRunbooks, ...lapses, ...failures, ...causes, ...doubts, ...(outcome === "passed" ? [] : remarks), ...busy, ...met];
+      : [
+          ...direct.map(({ text }) => text),
+          ...lapses,
+          ...texts("missed"),
+          ...causes,
+          ...texts("inconclusive"),
+          ...(outcome === "passed" ? [] : remarks),
+          ...busy,
+          ...texts("met"),
+        ];
   const reached = [
     ...healingReasons(collected, "met"),
     ...podsReached(collected, closing.faults),
@@ -132,14 +122,6 @@ export function decide(collected: Collected, objectives: readonly ObjectiveResul
     // Journal damage comes first, because every other reason is read from the journal.
     reasons: distinctTexts([...journalDamageReasons(closing), ...broken, ...(ended?.reasons ?? []), ...reasons]),
   };
-}
-
-function runbookReasons({ runbooks }: Closing, ...results: readonly RunbookResult["result"][]): readonly Text[] {
-  return runbooks.filter(({ result }) => results.includes(result)).map(describeRunbook);
-}
-
-function firstClause(text: Text): Text {
-  return reword(text, (words) => words.split(/; |；/)[0] ?? "");
 }
 
 /** Headline of a run without faults: its snapshot and the last check of its method. */
@@ -198,193 +180,4 @@ function endedByEvent(
   if (aborted?.by === "error")
     return { outcome: "error", byGuard: false, reasons: [sentence(say`the drill stopped because of an error: ${why}`)] };
   return null;
-}
-
-function isSettled({ settledAtMs, reopenedAtMs }: StepFacts): boolean {
-  return settledAtMs !== null && reopenedAtMs === null;
-}
-
-/** Whether a step's intent is recorded but not known to be undone or settled. An intent with an empty undo is never open. */
-export function isOpen(step: StepFacts, collected: Collected): boolean {
-  if (step.intent === null || step.intent.undo.length === 0 || isSettled(step)) return false;
-  return findUndoStep(step, collected)?.undone?.verified !== true;
-}
-
-/** Most severe first: failed undos, then open faults (latest first), then steps that only started. */
-function brokenReasons(collected: Collected, closing: Closing): readonly Text[] {
-  const failed: Text[] = [];
-  const faults: Text[] = [];
-  const begun: Text[] = [];
-  for (const step of collected.steps.toReversed()) {
-    const undone = findUndoStep(step, collected)?.undone;
-    const window = closing.faults.find(({ stepId, isFault }) => stepId === step.id && isFault);
-    const fault = window === undefined ? null : faultInWords(window);
-    if (undone?.verified === false && !isSettled(step) && step.intent !== null) {
-      // The rest, such as a program's last output, is shown with the step.
-      const why = firstClause(recordedText(undone.because, undone.message));
-      failed.push(
-        sentence(
-          fault === null
-            ? say`"${storedEnglish(resolveStepName(step, collected))}" was not undone: ${why}`
-            : say`${fault}, and the undo failed: ${why}`,
-        ),
-      );
-    } else if (isOpen(step, collected)) {
-      if (fault === null)
-        begun.push(sentence(say`"${storedEnglish(resolveStepName(step, collected))}" was started, and no undo was recorded`));
-      else faults.push(sentence(say`${fault}, and no undo was recorded`));
-    }
-  }
-  // A failed undo already reports its own residue.
-  return [...failed, ...faults, ...begun, ...(failed.length > 0 ? [] : residueReasons(collected))];
-}
-
-function residueReasons(collected: Collected): readonly Text[] {
-  const residue = harmfulResidue(collected.residue ?? []);
-  if (residue.length === 0) return [];
-  const shown = residue.slice(0, 3).map(({ what, message }) => recordedText(what, message));
-  const more = residue.length - shown.length;
-  const what = joinTexts(shown, ";");
-  return [
-    sentence(more > 0 ? say`the drill left something behind: ${what} and ${more} more` : say`the drill left something behind: ${what}`),
-  ];
-}
-
-function failureReasons(collected: Collected, objectives: readonly ObjectiveResult<Text>[], { finished }: Closing): readonly Text[] {
-  const { data } = collected;
-  const reasons = objectives.filter(({ verdict }) => verdict === "missed").map(({ because }) => because);
-  reasons.push(...healingReasons(collected, "missed"), ...ledgerFailures(collected), ...listFindings(collected, "missed"));
-  if (data?.wentBackwards === true) {
-    reasons.push(sentence(describeRevisionRegression(data)));
-  }
-  if (data !== null && data.mismatched > 0) {
-    reasons.push(sentence(say`${counted(data.mismatched, "acknowledged write")} came back with another value or a lower revision`));
-  }
-  // An unreadable hash is not a mismatch.
-  if (data !== null && !data.hashesAgree && new Set(Object.values(data.hashes)).size > 1) {
-    const hashes = Object.entries(data.hashes).map(([member, hash]) => `${member} ${hash}`);
-    reasons.push(say`Members hold different data at the same revision: ${listNames(hashes)}.`);
-  }
-  const isUndone = collected.steps.every((step) => !isOpen(step, collected));
-  if (collected.recoverStarted !== null && !collected.diedBeforeFinish && isUndone)
-    reasons.push(say`The cluster was still broken when the run ended. Another process repaired it later.`);
-  const left = finished ? missingRedundancy(collected) : null;
-  // Reduced redundancy is expected while a fault is still in place.
-  if (left !== null && isUndone) reasons.push(sentence(say`full redundancy was not back when the run ended: ${left}`));
-  for (const step of collected.steps) {
-    if (step.effect?.failed !== true) continue;
-    const { backup, because, message } = step.effect;
-    reasons.push(
-      backup !== undefined && (backup.rebuild !== undefined || blockingAnswers(backup).some(({ answer }) => answer === "no"))
-        ? backupHeadline(backup)
-        : sentence(say`"${storedEnglish(resolveStepName(step, collected))}" could not be completed: ${recordedText(because, message)}`),
-    );
-  }
-  for (const { phase, title, observed, ok, unclear } of listChecks(collected)) {
-    if (phase !== "before" && !ok && unclear !== true)
-      reasons.push(
-        sentence(
-          phase === "after"
-            ? say`check "${title}" failed after the drill: ${observed}`
-            : say`check "${title}" failed during the drill: ${observed}`,
-        ),
-      );
-  }
-  return reasons;
-}
-
-/** Redundancy still missing at the last check after all undos; null if none was, or if the run did not wait for it. */
-function missingRedundancy({ observed, aborted, recoverStarted }: Collected): Text | null {
-  if (aborted !== null || recoverStarted !== null) return null;
-  const last = observed.findLast(({ what }) => what === "redundancyLost" || what === "redundancyRestored");
-  return last === undefined || last.ok ? null : recordedText(last.detail, last.message);
-}
-
-function journalDamageReasons({ problem }: Closing): readonly Text[] {
-  return problem === null ? [] : [sentence(say`the journal is damaged or incomplete: ${problem}`)];
-}
-
-function describeDeath(collected: Collected): Text {
-  const fenced = collected.steps.findLast(({ intent }) => intent?.siteEffect?.fence !== undefined)?.intent?.site;
-  if (fenced !== undefined) return say`the firedrill process died during the switch away from "${fenced}", whose fence has no undo`;
-  if (collected.steps.some((step) => isOpen(step, collected))) return say`the firedrill process died during the drill`;
-  const { steps, notes } = collected;
-  const byTimer = steps.flatMap(({ intent }) => (intent === null ? [] : (undoneByTimerAt(notes, intent.name) ?? []))).toSorted();
-  const firedAt = byTimer.at(-1)?.slice(11, 19);
-  if (collected.undoneLater && firedAt !== undefined)
-    return say`the firedrill process died during the drill; the auto-undo timer fired at ${firedAt} UTC, and a later process verified the undo`;
-  return collected.undoneLater
-    ? say`the firedrill process died during the drill, and a later one undid the faults`
-    : say`the firedrill process died with no fault still in, and a later one closed the run`;
-}
-
-function doubtReasons(collected: Collected, objectives: readonly ObjectiveResult<Text>[], closing: Closing): readonly Text[] {
-  const reasons = [...journalDamageReasons(closing), ...healingReasons(collected, "inconclusive")];
-  if (collected.diedBeforeFinish) reasons.push(sentence(describeDeath(collected)));
-  else if (!closing.finished) reasons.push(say`The run did not finish: its journal stops in the middle.`);
-  reasons.push(...runbookReasons(closing, "untested", "unfinished"));
-  for (const { id, started } of collected.steps) {
-    if (started?.kind === "runbook" && !closing.runbooks.some(({ step }) => step === id))
-      reasons.push(say`Never ran: ${quotedList([storedEnglish(started.name)])}.`);
-  }
-  const faults = collected.steps.filter((step) => injectionTime(step) !== null);
-  for (const step of faults) {
-    if (step.endedEarly !== undefined && step.endedEarly.expected !== true) {
-      const { atMs, because, message } = step.endedEarly;
-      const lasted = formatDuration(atMs - (injectionTime(step) ?? 0));
-      reasons.push(
-        say`The fault of "${storedEnglish(resolveStepName(step, collected))}" ended early, after ${lasted}: ${recordedText(because, message)}. Pause whatever did that (an autoscaler, GitOps, a person) and run the drill again, or set healsWithin in the step to test that repair.`,
-      );
-    }
-    if (step.effect?.proved === true || step.effect?.failed === true) continue;
-    if (step.effect?.backup !== undefined) {
-      reasons.push(backupHeadline(step.effect.backup));
-      continue;
-    }
-    const name = storedEnglish(resolveStepName(step, collected));
-    reasons.push(
-      sentence(
-        step.effect === null
-          ? say`the effect of "${name}" was not checked`
-          : say`"${name}" had no confirmed effect: ${recordedText(step.effect.because, step.effect.message)}`,
-      ),
-    );
-  }
-  for (const { phase, title, observed, unclear } of listChecks(collected)) {
-    if (phase !== "before" && unclear === true) reasons.push(sentence(say`check "${title}" could not be judged: ${observed}`));
-  }
-  const planned = collected.plan?.steps ?? [];
-  for (const step of collected.steps) {
-    // An incomplete step is already reported as a failure.
-    if (step.finished?.ok === false && step.effect?.failed !== true)
-      reasons.push(
-        sentence(
-          say`step "${storedEnglish(resolveStepName(step, collected))}" failed: ${recordedProblem(step.finished) ?? say`no reason given`}`,
-        ),
-      );
-  }
-  const begun = new Set(collected.steps.filter(({ started }) => started !== null).map(({ id }) => id));
-  const never = planned.filter(({ id }) => !begun.has(id)).map(({ name }) => storedEnglish(name));
-  if (never.length > 0) reasons.push(say`Never ran: ${quotedList(never)}.`);
-  else if (faults.length === 0 && (collected.plan === null || planned.some(({ kind }) => kind === "drill")))
-    reasons.push(say`Nothing was broken, so this run shows nothing.`);
-  const open = objectives.filter(({ verdict }) => verdict === "inconclusive");
-  const lostMs = Math.max(0, ...open.map((objective) => objective.lostMs ?? 0));
-  // Advise a rerun only for a finished run: otherwise the cluster needs repair first, and a killed process loses its last samples on any machine.
-  if (lostMs > 0 && closing.finished && !collected.diedBeforeFinish)
-    reasons.push(say`This machine was too busy to measure: ${formatDuration(lostMs)} were lost. Close other programs and run it again.`);
-  reasons.push(...open.map(({ because }) => because), ...ledgerDoubts(collected), ...listFindings(collected, "inconclusive"));
-  const { data } = collected;
-  if (data !== null && data.lost > 0 && !objectives.some(({ spec }) => spec.promise.kind.startsWith("rpo"))) {
-    reasons.push(
-      sentence(say`${counted(data.lost, "acknowledged write")} ${oneOrMany(data.lost, "was", "were")} lost, and no objective sets a limit`),
-    );
-  }
-  return reasons;
-}
-
-function listChecks({
-  assertions,
-}: Collected): readonly (Omit<AssertionChecked, "title" | "observed"> & Record<"title" | "observed", Text>)[] {
-  return assertions.map((check) => ({ ...check, title: checkTitle(check), observed: recordedText(check.observed, check.message) }));
 }

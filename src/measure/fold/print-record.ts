@@ -10,7 +10,7 @@ import { ENGLISH, type Language, messageText, say, type Text, translate } from "
 
 /** The record as reports show it; in English it is run.json. */
 export function printRecord(record: RunRecord<Text>, language: Language = ENGLISH): RunRecord {
-  const { customers, runbooks, ...rest } = record;
+  const { customers, runbooks, harms, ...rest } = record;
   const { aborted, data, facts, journal, plan, run } = record;
   const print = (text: Text): string => messageText(text, language);
   const name = stepNames(record, language);
@@ -39,6 +39,7 @@ export function printRecord(record: RunRecord<Text>, language: Language = ENGLIS
     aborted: aborted && printField(aborted, "reason", language),
     notes: record.notes.map((note) => printField(note, "text", language)),
     notShown: record.notShown.map(print),
+    ...(harms && { harms: harms.map((harm) => ({ ...harm, summary: print(harm.summary) })) }),
     ...(runbooks && { runbooks: runbooks.map((each) => ({ ...each, because: each.because && print(each.because) })) }),
     ...(customers && {
       customers: customers.map((view) => ({ ...view, outages: view.outages.map((each) => ({ ...each, summary: print(each.summary) })) })),

@@ -1,6 +1,7 @@
 // Assigns time windows to faults and finds each step's recoveries.
 
 import { RECOVERY_KINDS, type RecoveryKind } from "../../core/fields.ts";
+import { isServiceRto } from "../../core/objective.ts";
 import { type Op, opFacts } from "../../core/operations/index.ts";
 import { measuresCluster } from "../../core/records/event.ts";
 import type { Recovery, StepResult } from "../../core/records/record.ts";
@@ -9,8 +10,9 @@ import { say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { discardApiFailures, findApiOutages } from "../api-detour.ts";
 import { trustedSeries } from "../elsewhere.ts";
+import { listInterventions } from "../interventions.ts";
 import { applicationTimelines, findMeasurer } from "../layers.ts";
-import { objectiveWindow } from "../objectives.ts";
+import { boundWindows } from "../objectives.ts";
 import { type Evidence, type FaultWindow, findRecovery } from "../recovery.ts";
 import { findRunbook } from "../runbook/facts.ts";
 import { anySeries, type Series } from "../series.ts";
@@ -51,9 +53,8 @@ export function measureRun(collected: Collected): MeasuredRun {
       alarms,
       intactAtEnd: finalDataCheck(collected),
       recoveredForMs: run.rules.recoveredForMs,
-      enoughRequests: run.rules.enoughRequests,
-      requestTime: run.rules.requestTime,
-      partialOutages: run.rules.partialOutages,
+      rules: run.rules,
+      isV2: run.apiVersion === "v2",
       endMs,
     },
     rows,
@@ -110,6 +111,7 @@ function faultWindows(collected: Collected): readonly FaultWindow[] {
     .toSorted((a, b) => a.atMs - b.atMs);
   // Undoing a completed procedure causes a second outage, which must not count against its recovery.
   const reopened = collected.steps.flatMap(({ reopenedAtMs }) => (reopenedAtMs === null ? [] : [reopenedAtMs]));
+  const interventions = listInterventions(collected);
   return injected.map(({ step, atMs }, index) => {
     const next = injected.slice(index + 1).find((later) => breaks(later.step, collected))?.atMs ?? Number.POSITIVE_INFINITY;
     const healedAtMs = step.endedEarly?.expected === true ? step.endedEarly.atMs : null;
@@ -118,12 +120,16 @@ function faultWindows(collected: Collected): readonly FaultWindow[] {
     // After a runbook has repaired the fault, the undo only tidies up.
     const isTidying = runbook?.healthyAtMs != null && runbook.repairFromMs !== null;
     const repairs = [healedAtMs, step.recoverStartedAtMs, runbook?.repairFromMs ?? null, isTidying ? null : undoAtMs];
+    const untilMs = Math.min(next, ...reopened.filter((reopenedAtMs) => reopenedAtMs > atMs));
     return {
       stepId: step.id,
       stepName: resolveStepName(step, collected),
       victims: stepVictims(step, collected),
       faultAtMs: atMs,
-      untilMs: Math.min(next, ...reopened.filter((reopenedAtMs) => reopenedAtMs > atMs)),
+      untilMs,
+      interventions: interventions.filter((each) => each.atMs >= atMs && each.atMs < untilMs),
+      ...(step.intent?.goal && healedAtMs === null && { goal: step.intent.goal }),
+      takesPods: step.intent?.reach !== undefined,
       isFault: breaks(step, collected),
       breaks: faultOps(step),
       leader:
@@ -168,6 +174,7 @@ export function foldSteps(collected: Collected, evidence: Evidence): readonly St
       kind: step.started?.kind ?? planned?.kind ?? "drill",
       drill: step.started?.drill ?? step.intent?.drill ?? planned?.drill ?? null,
       victims: stepVictims(step, collected),
+      ...(step.intent?.goal && { goal: step.intent.goal }),
       ...(step.intent?.reach !== undefined && { reach: step.intent.reach }),
       startedAtMs: step.started?.atMs ?? injectionTime(step) ?? step.acts[0]?.startedAtMs ?? 0,
       endedAtMs: step.finished?.atMs ?? null,
@@ -185,7 +192,7 @@ export function foldSteps(collected: Collected, evidence: Evidence): readonly St
   });
 }
 
-/** A stopped run doesn't wait for its service, so the checks at its end can hold although no probe saw the service return. */
+/** The checks at the end can hold although a probe is still down. That is not back to normal. */
 function listRecoveries(
   kinds: readonly RecoveryKind[],
   window: FaultWindow,
@@ -198,9 +205,18 @@ function listRecoveries(
   const isDown = found.some(({ recovery, status }) => recovery.kind === "serviceRestored" && status === "notRestored");
   return found.map(({ recovery }) => {
     if (recovery.kind === "serviceRestored" && subject !== undefined) return { ...recovery, subject };
-    if (collected.aborted === null || !isDown || recovery.kind !== "normalRestored" || recovery.measured === null) return recovery;
-    const why = say`the checks after the undo held, but the run was stopped before a probe saw the service return`;
-    return { ...recovery, measured: null, sinceRepairMs: null, why };
+    if (
+      (collected.aborted === null && Number.isFinite(window.untilMs)) ||
+      !isDown ||
+      recovery.kind !== "normalRestored" ||
+      recovery.measured === null
+    )
+      return recovery;
+    const why =
+      collected.aborted === null
+        ? say`the checks after the undo held, but a probe was still down`
+        : say`the checks after the undo held, but the run was stopped before a probe saw the service return`;
+    return { kind: recovery.kind, neverLost: false, measured: null, sinceRepairMs: null, why };
   });
 }
 
@@ -208,9 +224,7 @@ function listRecoveries(
 function serviceProbes(window: FaultWindow, collected: Collected, evidence: Evidence): readonly string[] {
   const application = applicationTimelines(evidence);
   if (application.length > 0) return application.map(({ series }) => series.probe);
-  const bound = collected.objectives.filter(
-    (spec) => spec.promise.kind === "rto" && spec.promise.of === "serviceRestored" && objectiveWindow(spec, evidence.windows) === window,
-  );
+  const bound = collected.objectives.filter((spec) => isServiceRto(spec) && boundWindows(spec, evidence).includes(window));
   return bound.some(({ probes }) => probes.length === 0) ? [] : [...new Set(bound.flatMap(({ probes }) => probes))];
 }
 

@@ -52,7 +52,7 @@ export function verdictSentence(
   const loss = outcome === "refused" ? null : describeLoss(objectives, lost);
   const more: Text[] = [];
   // A loss that follows another fault's sentence would read as that fault's.
-  if (loss !== null && messageText(loss) !== messageText(headline))
+  if (loss !== null && !messageText(headline).startsWith(messageText(loss)))
     more.push(
       scope === null || (headline === worst?.because && lostTheWrites(worst)) ? loss : sentence(say`${scope}, ${asClause(loss)}{@scope}`),
     );

@@ -11,7 +11,7 @@ import { siteField, slots } from "./fields.ts";
 import { lifelineKinds, lifelineShape, objectiveShapes, probeShape, sentinelShape } from "./measuring.ts";
 import { assertionParams, checkStep, drillStep, holdStep, undoStep, withinField } from "./method.ts";
 import { runbookStep } from "./runbook.ts";
-import { playbookShape } from "./schema.ts";
+import { API_VERSION, playbookShape } from "./schema.ts";
 
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
@@ -22,7 +22,8 @@ export function suiteJsonSchema(): JsonSchema {
 /** JSON Schema for editors. It matches `firedrill validate`, except that it doesn't check cross-references. */
 export function playbookJsonSchema(registry: Registry): JsonSchema {
   const drillDefinitions = registry.drills.map(
-    (drill) => [`drill.${drill.id}`, { title: drill.title, description: drill.summary, ...own(drillStep(drill)) }] as const,
+    (drill) =>
+      [`drill.${drill.id}`, { title: drill.title, description: drill.summary, ...optional("name", own(drillStep(drill))) }] as const,
   );
   const probeDefinitions = registry.probes.map(
     (kind) => [`probe.${kind.id}`, { title: kind.title, description: kind.summary, ...own(probeShape(kind)) }] as const,
@@ -37,12 +38,13 @@ export function playbookJsonSchema(registry: Registry): JsonSchema {
         { title: assertion.title, description: assertion.summary, ...own(assertionParams(assertion)) },
       ] as const,
   );
+  const { metadata } = playbookShape.shape;
   const definitions: Record<string, JsonSchema> = {
     expression: { type: "string", pattern: EXPRESSION_PATTERN, description: "${{ parameters.name }}" },
     parameter: { anyOf: TYPE_NAMES.map((type) => toJsonSchema(parameterSchema(type))) },
-    objective: { anyOf: Object.values(objectiveShapes).map((shape) => own(shape)) },
+    objective: { anyOf: Object.values(objectiveShapes).map((shape) => optional("id", own(shape))) },
     sentinel: { anyOf: [{ const: false, description: "Turns the sentinel writer off." }, own(sentinelShape)] },
-    probe: { anyOf: probeDefinitions.map(([name]) => ref(name)) },
+    probe: { anyOf: [...probeDefinitions.map(([name]) => ref(name)), { const: false, description: "Turns a supplied probe off." }] },
     lifeline: { anyOf: lifelineDefinitions.map(([name]) => ref(name)) },
     expectation: {
       anyOf: [bareAssertion(registry), ...registry.assertions.map((assertion) => assertionEntry(assertion.id, assertion.title))],
@@ -50,15 +52,41 @@ export function playbookJsonSchema(registry: Registry): JsonSchema {
     stopCondition: {
       anyOf: [own(probeStop), ...registry.assertions.filter(({ stops }) => stops !== null).map(({ id, title }) => stopEntry(id, title))],
     },
-    step: { anyOf: [...drillDefinitions.map(([name]) => ref(name)), own(undoStep), own(holdStep), own(checkStep), own(runbookStep)] },
+    step: {
+      anyOf: [
+        ...drillDefinitions.map(([name]) => ref(name)),
+        ...[undoStep, holdStep, checkStep, runbookStep].map((step) => optional("name", own(step))),
+      ],
+    },
     ...Object.fromEntries([...drillDefinitions, ...assertionDefinitions, ...probeDefinitions, ...lifelineDefinitions]),
   };
   return {
     $schema: "http://json-schema.org/draft-07/schema#",
     title: "Firedrill playbook",
-    ...own(playbookShape),
+    ...own(playbookShape.extend({ metadata: metadata.partial({ title: true }).meta({ ...metadata.meta() }) })),
+    ...REQUIRED_IN_V1,
     definitions,
   };
+}
+
+const withKeys = (properties: JsonSchema): JsonSchema => ({ type: "object", properties });
+const requiring = (key: string): JsonSchema => ({ ...withKeys({ [key]: true }), required: [key] });
+
+/** What v2 supplies, v1 has to write. */
+const REQUIRED_IN_V1: JsonSchema = {
+  if: withKeys({ apiVersion: { const: API_VERSION } }),
+  else: withKeys({
+    metadata: requiring("title"),
+    spec: withKeys({
+      objectives: { type: "array", items: requiring("id") },
+      method: { type: "array", items: requiring("name") },
+      probes: { type: "object", additionalProperties: { type: "object" } },
+    }),
+  }),
+};
+
+function optional(key: string, schema: JsonSchema): JsonSchema {
+  return { ...schema, required: [schema["required"]].flat().filter((each) => each !== key) };
 }
 
 function ref(name: string): JsonSchema {

@@ -54,14 +54,14 @@ export function lifelineKinds(kinds: readonly ProbeKind[]): readonly ProbeKind[]
 }
 
 const objectiveBase = {
-  id: id("an objective's id").meta({ description: "Names the objective in reports." }),
-  step: text().optional().meta({ description: "Name of the drill step it binds to. Without it: the first fault." }),
+  id: id("an objective's id").meta({ description: "Names the objective in reports. Optional in v2." }),
+  step: text().optional().meta({ description: "Name of the drill step it binds to. Without it: every fault, and in v1 the first." }),
   source: text().optional().meta({ description: "Where the promise comes from." }),
 };
 const objectiveCommon = {
   ...objectiveBase,
   probes: z.array(text()).default([]).meta({ description: "Ids of the probes it is judged by. Without it: those that stand for clients." }),
-  optional: z.boolean().optional().meta({ description: "Leave it out when all its probes found nothing to ask." }),
+  optional: z.boolean().optional().meta({ description: "Leave it out when all its probes found nothing to ask, or don't fit the target." }),
 };
 
 /** The alerting rule that an objective tracks. */

@@ -2,9 +2,10 @@
 
 import { z } from "zod";
 import type { Assertion } from "../../core/assertion.ts";
-import type { Drill } from "../../core/drill.ts";
+import { type Drill, FAULT_GOALS } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import type { DoseKind } from "../../core/rise.ts";
+import { DURATION_PATTERN, parseDuration } from "../../util/duration.ts";
 import { makeStrict, memoizeSchema, siteField, slots, span, text } from "./fields.ts";
 
 export const stepName = z
@@ -12,7 +13,16 @@ export const stepName = z
   .min(1)
   .max(120)
   .regex(/^[^\r\n]*$/, { error: "a step's name is one line" })
-  .meta({ description: "What the step is called; unique." });
+  .meta({ description: "What the step is called; unique. Optional in v2." });
+
+const HOLD = 'a duration needs a unit, for example "20s" or "1m30s"; a hold may also be auto or until-recovered';
+
+/** Milliseconds, or a way to find them. */
+export const holdField = z
+  .string({ error: HOLD })
+  .regex(new RegExp(`^(auto|until-recovered)$|${DURATION_PATTERN}`), { error: HOLD })
+  .meta({ title: "hold" })
+  .transform((given) => (given === "auto" || given === "until-recovered" ? given : (parseDuration(given) ?? Number.NaN)));
 
 function riseField(kind: DoseKind) {
   const dose = (description: string) => (kind === "clients" ? z.int().positive() : span()).meta({ description });
@@ -36,9 +46,18 @@ export const drillStep = memoizeSchema((drill: Drill) => {
     drill: z.literal(drill.id).meta({ description: drill.title }),
     site: siteField,
     with: own.safeParse({}).success ? given.optional() : given,
-    hold: duration()
-      .prefault("0s")
-      .meta({ description: "How long the fault stays in.", examples: ["20s"] }),
+    hold: holdField.optional().meta({
+      description:
+        "How long the fault stays in. until-recovered: until the service is steady again, or its RTO has passed. auto does that on disposable clusters only. The default is auto, and 0s in v1.",
+      examples: ["20s"],
+    }),
+    minHold: duration()
+      .optional()
+      .meta({ description: "The shortest hold with auto or until-recovered. The default is 5s.", examples: ["20s"] }),
+    goal: z.enum(FAULT_GOALS).optional().meta({
+      description:
+        "survive: the service must recover while the fault is in. come-back: only once it is undone. The default is the drill's.",
+    }),
     // Other drills refuse the key.
     ...((drill.dose === null ? {} : { rise: riseField(drill.dose.kind) }) as { rise: ReturnType<typeof riseField> }),
     healsWithin: span()

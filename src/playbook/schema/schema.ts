@@ -9,8 +9,9 @@ import { canaries } from "./canaries.ts";
 import { id, slots, span, text } from "./fields.ts";
 import { target } from "./target.ts";
 
-/** Version of the playbook format. */
-export const API_VERSION = "firedrill.dev/v1";
+export const API_V1 = "firedrill.dev/v1";
+/** The same schema as v1, with safe defaults. */
+export const API_VERSION = "firedrill.dev/v2";
 const CADENCES = ["daily", "weekly", "monthly", "quarterly", "half-yearly", "yearly"] as const;
 const cadence = z
   .string()
@@ -21,7 +22,7 @@ const cadence = z
 
 const metadata = z.strictObject({
   name: id("a playbook's name").meta({ description: "Identifies the playbook in ledger and reports." }),
-  title: text().meta({ description: "What happens, in a few words." }),
+  title: text().meta({ description: "What happens, in a few words. Optional in v2." }),
   description: text().optional().meta({ description: "Why this outage is plausible, and which assumption it challenges." }),
   owner: text().optional().meta({ description: "Who answers for it." }),
   cadence: cadence.optional().meta({ description: 'How often it is to be run; feeds "overdue" in the index.' }),
@@ -80,15 +81,35 @@ const guards = z.strictObject({
 const after = z.strictObject({
   recoveredFor: span()
     .prefault("5s")
-    .meta({ description: "Hold window: recovered means good for this long.", examples: ["5s"] }),
+    .meta({ description: "Hold window: recovered means good for this long. 3s in v2.", examples: ["5s"] }),
   recoverWithin: span()
     .prefault("2m")
-    .meta({ description: "Longest wait for recovery. It also caps the sum of the final checks' within, but not their own timeouts.", examples: ["2m"] }),
+    .meta({ description: "Longest wait for recovery; in v2, 6m after a drill on nodes or workloads. It also caps the sum of the final checks' within, but not their own timeouts.", examples: ["2m"] }),
   soak: duration()
     .prefault("5s")
-    .meta({ description: "How long to go on looking after recovery.", examples: ["5s"] }),
+    .meta({ description: "How long to go on looking after recovery. 3s in v2.", examples: ["5s"] }),
   expect: z.array(slots.expectation).optional().meta({ description: "What must hold in the end. Without it: the steady state." }),
 });
+
+const acceptance = z
+  .strictObject({
+    probe: text().optional().meta({ description: "Id of the probe whose outages and failed requests are accepted." }),
+    lostWrites: text()
+      .optional()
+      .meta({ description: "Instead of probe: the store that may lose writes. etcd, or the id of a ledger probe." }),
+    step: text().optional().meta({ description: "Only after this drill step. Goes with probe." }),
+    upTo: span()
+      .optional()
+      .meta({ description: "The longest time in all. Without it, even an outage that never ends is accepted.", examples: ["30s"] }),
+    reason: text().regex(/\S/, { error: "a reason can't be blank" }).meta({ description: "Why the team can live with it." }),
+  })
+  .refine(({ probe, lostWrites }) => (probe === undefined) !== (lostWrites === undefined), {
+    error: "accept takes either probe or lostWrites",
+  })
+  .refine(({ step, lostWrites }) => step === undefined || lostWrites === undefined, {
+    path: ["step"],
+    error: "lost writes are counted over the whole run, so remove step",
+  });
 
 const spec = z.strictObject({
   requires: requires.prefault({}).meta({ description: "What the target must be; refused early, with the reason." }),
@@ -122,11 +143,15 @@ const spec = z.strictObject({
     .default({})
     .meta({ description: "Values that --set can override; used as ${{ parameters.name }}." }),
   objectives: z.array(slots.objective).default([]).meta({ description: "Promises made beforehand, each with its source." }),
+  accept: z
+    .array(acceptance)
+    .default([])
+    .meta({ description: "Harm that needs no objective, each with a reason. The plan and the report show it." }),
   alerting: alerting.optional().meta({ description: "Where the alarms come from that objectives of the kind detection follow." }),
   probes: z
     .record(z.string(), slots.probe)
     .default({})
-    .meta({ description: "Fixed-rate samplers that run through the whole drill, by id." }),
+    .meta({ description: "Fixed-rate samplers that run through the whole drill, by id. In v2, false turns a supplied one off." }),
   lifelines: z.record(z.string(), slots.lifeline).default({}).meta({
     description:
       "What people need for a repair, by id: login, registry, runbook, status page, an emergency kubeconfig. Probed through the whole drill; it judges no objective.",
@@ -152,7 +177,9 @@ const spec = z.strictObject({
 
 /** The whole document, with unknowns in the slots. */
 export const playbookShape = z.strictObject({
-  apiVersion: z.literal(API_VERSION).meta({ description: "Version of this format." }),
+  apiVersion: z
+    .enum([API_VERSION, API_V1])
+    .meta({ description: "Version of this format. v2 supplies probes, checks, names, holds and undos." }),
   kind: z.literal("Playbook").meta({ description: "Kind of document." }),
   metadata: metadata.meta({ description: "What it is called and who answers for it." }),
   spec: spec.meta({ description: "What is drilled, how it is measured, and what stops it." }),

@@ -43,7 +43,7 @@ function testSuite(suite: JunitSuite): string {
   );
   return `  <testsuite name="${name}" ${totals([suite])} skipped="${skipped.length}" time="${seconds(suite.durationMs)}" timestamp="${timestamp(suite.startedAt)}" hostname="${escapeXml(suite.host)}">
     <properties>
-${suite.properties.map(([key, value]) => `      <property name="${key}" value="${escapeXml(value)}"/>`).join("\n")}
+${suite.properties.map(([key, value]) => `      <property name="${escapeXml(key)}" value="${escapeXml(value)}"/>`).join("\n")}
     </properties>
 ${[...suite.cases.map((one) => testCase(suite.name, one)), ...skipped].join("\n")}
   </testsuite>
@@ -61,6 +61,9 @@ export function junitSuite(record: RunRecord): JunitSuite {
     ["firedrill.playbook.sha256", record.run.playbook.sha256],
     ["firedrill.plan.sha256", record.planDigest ?? NO_VALUE],
     ["firedrill.journal.head", record.journal.head],
+    ...record.objectives.flatMap(
+      ({ spec, recoveredBy }): Pairs => (recoveredBy === undefined ? [] : [[`firedrill.recovered_by.${spec.id}`, recoveredBy]]),
+    ),
   ];
   const { run, startedAt, durationMs } = record;
   const name = oneLine(run.playbook.name, MAX_TEST_NAME_LENGTH);

@@ -11,9 +11,18 @@ import type { GuardFinding } from "../guards/finding.ts";
 import { findRunbookChanges } from "../plan/plan-changes.ts";
 
 /** Digest of everything that determines how victims are picked. */
-export function ruleDigest({ playbook, parameters, seed, target, steps }: Plan): string {
+export function ruleDigest({ playbook, parameters, seed, target, steps, supplied }: Plan): string {
   const runbooks = steps.flatMap(({ runbook }) => runbook?.sha256 ?? []);
-  return sha256(stableStringify({ playbook, parameters, seed, cluster: target.fingerprint, ...(runbooks.length > 0 && { runbooks }) }));
+  return sha256(
+    stableStringify({
+      playbook,
+      parameters,
+      seed,
+      cluster: target.fingerprint,
+      ...(runbooks.length > 0 && { runbooks }),
+      ...(supplied && { supplied }),
+    }),
+  );
 }
 
 export function computeDigests(exercise: ExercisePlan): ExerciseDigests {

@@ -136,7 +136,7 @@ export function longestNodeOutage({ steps }: Plan): { readonly nodes: readonly s
     const later = steps.slice(index + 1);
     const undone = later.findIndex(({ undoes }) => undoes === step.name);
     const during = step.recovers.length > 0 ? [] : later.slice(0, undone < 0 ? later.length : undone);
-    return [{ nodes, ms: [step, ...during].reduce((sum, { holdMs }) => sum + holdMs, 0) }];
+    return [{ nodes, ms: [step, ...during].reduce((sum, { holdMs, maxHoldMs = holdMs }) => sum + maxHoldMs, 0) }];
   });
   return outages.toSorted((a, b) => b.ms - a.ms)[0] ?? null;
 }

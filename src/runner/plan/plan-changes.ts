@@ -22,6 +22,7 @@ export function findPlanChanges(saved: Plan, now: Plan): readonly Message[] {
   return [
     ...compareLists(say`etcd members`, members(saved), members(now)),
     ...compareLists(say`Kubernetes components`, saved.target.components ?? [], now.target.components ?? []),
+    ...compareLists(say`supplied defaults`, saved.supplied ?? [], now.supplied ?? []),
     ...now.steps.flatMap((step, index) => compareSteps(saved.steps[index] ?? step, step)),
   ];
 }

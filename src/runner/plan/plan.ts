@@ -25,9 +25,11 @@ import { readSiteStep, siteContext } from "../sites/steps.ts";
 import { mayUndoEarly, type StepOps } from "../undo/early-undo.ts";
 import { UNDO_BUDGET_MS } from "../undo/undo.ts";
 import { requireHealable } from "../watch/faults.ts";
+import { maxHoldMs, planHold, resolveGoal } from "./goal.ts";
 import { describeReach, readReach } from "./reach.ts";
 import { bindRise, timeDose } from "./rise.ts";
 import { warnOfSlowChecks } from "./slow-checks.ts";
+import { listSupplied } from "./supply.ts";
 
 /** Time per step for everything but waiting, added to the holds after a fault if the step has no deadline of its own. */
 const STEP_ALLOWANCE_MS = 60_000;
@@ -123,6 +125,7 @@ function waitingMs(playbook: Playbook, step: MethodStep): number {
   }
   if (step.kind === "runbook") return step.limitMs;
   if (step.kind === "check") return step.expect.reduce((sum, { withinMs }) => sum + withinMs, 0);
+  if (step.kind === "drill") return Math.max(step.holdMs, maxHoldMs(playbook, step));
   return "holdMs" in step ? step.holdMs : 0;
 }
 
@@ -147,6 +150,8 @@ export async function makePlan(
   const ops: { readonly op: Op; readonly site: string | undefined }[] = [];
   const undos: StepOps[] = [];
   const drills: (StepPlan & { readonly name: string; readonly endsAt: number })[] = [];
+  const components = view.kube?.components.map(({ name }) => name) ?? [];
+  const supplied = listSupplied(playbook);
   let undoMs = 0;
   for (const [index, step] of playbook.method.entries()) {
     const site = "site" in step ? step.site : undefined;
@@ -171,7 +176,15 @@ export async function makePlan(
     const strictest = { ...here, environment: target.environment };
     const runbook =
       step.kind === "runbook" && (await (await import("../runbook/plan.ts")).planRunbook(step, handed, strictest, seen, signal, sites));
-    steps.push({ ...planned.step, ...runbook, ...(site !== undefined && { site }) });
+    const open = drills.filter(({ endsAt, recovers }) => recovers.length === 0 && (endsAt < 0 || endsAt > index));
+    const hold =
+      step.kind === "drill" &&
+      planHold(
+        playbook,
+        step,
+        resolveGoal(step, bindStep(registry, step).goal, open.flatMap(planVictims), { members: view.members, components }),
+      );
+    steps.push({ ...planned.step, ...runbook, ...hold, ...(site !== undefined && { site }) });
     ops.push(...planned.ops.map((op) => ({ op, site })));
     undos.push(planned.stepOps ?? { recovers: [], undo: [] });
     undoMs += planned.undoMs;
@@ -195,9 +208,11 @@ export async function makePlan(
       fingerprint: target.throwAway ? "throw-away" : target.fingerprint,
       throwAway: target.throwAway,
       members: view.members.map(({ name, id }) => ({ name, id: target.throwAway ? null : id })),
-      ...(view.kube === null ? {} : { components: view.kube.components.map(({ name }) => name) }),
+      ...(view.kube === null ? {} : { components }),
     },
     seed,
+    ...(supplied.length > 0 && { supplied }),
+    ...(playbook.accept && { accept: playbook.accept }),
     ...(watched.length > 0 && steps.some(({ nodesDown }) => nodesDown !== undefined) && { prefersWatched: true }),
     steps,
     longestMs: Math.min(playbook.guards.maxDurationMs, maxMethodMs(playbook, steps)) + undoMs,

@@ -22,6 +22,7 @@ import { checkSiteCapabilities, checkSitePermissions, checkSwitch, guardEachClus
 import { resolveSurroundings, surroundCommands, withCommands } from "../surroundings.ts";
 import { gentlePace } from "./pace.ts";
 import { makePlan } from "./plan.ts";
+import { supplyDefaults } from "./supply.ts";
 
 export type PreviewRequest = Pick<RunOptions, "playbook" | "registry" | "target" | "seed" | "shell">;
 
@@ -34,7 +35,8 @@ export interface Preview {
 
 /** Throws where a drill finds no victim. */
 export async function previewRun(request: PreviewRequest, facts: TargetFacts, signal: AbortSignal): Promise<Preview> {
-  const { playbook, registry, target, seed } = request;
+  const { registry, target, seed } = request;
+  const playbook = await supplyDefaults(request.playbook, registry, target, signal);
   const view = await readCluster(target, signal);
   const access = [
     ...(await checkSiteCapabilities(playbook, registry, target)),

@@ -15,6 +15,7 @@ import { checksPart } from "./checks.ts";
 import { contextPart, residuePart, runPart } from "./context.ts";
 import { dataPart, ledgerParts } from "./data.ts";
 import { evidencePart, notShownPart } from "./evidence.ts";
+import { harmsPart } from "./harms.ts";
 import { headSection } from "./head.ts";
 import { marginSection } from "./margin.ts";
 import { methodPart } from "./method.ts";
@@ -42,6 +43,7 @@ export function renderHtml(record: RunRecord, options: HtmlOptions): string {
     backupPart(record),
     restoredPart(record),
     methodPart(record),
+    harmsPart(record),
     recoveriesPart(record),
     dataPart(record),
     ...ledgerParts(record),

@@ -1,11 +1,12 @@
 // The four recovery times of each fault.
+
 import type { Recovery, RunRecord, StepResult } from "../../../core/records/record.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { formatRecovery, NO_VALUE, stepLabel } from "../../format.ts";
 import type { Markup } from "../../html/markup.ts";
 import { type Cell, type Part, paragraph, table, withNote } from "../../html/parts.ts";
-import { recoveryName } from "../../terms.ts";
+import { RECOVERER_TEXT, recoveryName } from "../../terms.ts";
 
 const RECOVERY_MEANING_TEXT = {
   serviceRestored: say`clients get answers again`,
@@ -41,6 +42,7 @@ function stepTable(step: StepResult): Markup {
       { title: say`Recovery` },
       { title: say`After the fault`, numeric: true },
       { title: say`After the repair began`, numeric: true },
+      { title: say`Recovered by` },
       { title: say`How it was measured` },
     ],
     rows: step.recoveries.map(recoveryRow),
@@ -52,6 +54,7 @@ function recoveryRow(recovery: Recovery): readonly Cell[] {
     withNote(recoveryName(recovery), RECOVERY_MEANING_TEXT[recovery.subject ?? recovery.kind]),
     formatRecovery(recovery),
     sinceRepair(recovery),
+    recovery.by === undefined ? NO_VALUE : RECOVERER_TEXT[recovery.by],
     recovery.why,
   ];
 }

@@ -1,0 +1,38 @@
+// Harm that a run saw, and how it was accounted for.
+
+/** The store of the sentinel's writes. Every other store goes by the id of its ledger probe. */
+export const ETCD_STORE = "etcd";
+
+/** An entry of `spec.accept`. It has either `probe` or `lostWrites`. */
+export interface Acceptance {
+  readonly probe?: string | undefined;
+  /** A store. */
+  readonly lostWrites?: string | undefined;
+  /** Name of a drill step; absent for every fault. */
+  readonly step?: string | undefined;
+  /** Absent for any duration, even an outage that never ends. */
+  readonly upToMs?: number;
+  readonly reason: string;
+}
+
+export interface Harm<Words = string> {
+  readonly kind: "outage" | "failed-requests" | "lost-data" | "changed-data" | "unfinished-check";
+  /** A probe, or a store. */
+  readonly subject: string;
+  /** Id of the fault's step. Data is checked over the whole run, and has none. */
+  readonly step?: string;
+  /** All interruptions together, or the stretch of lost writes. */
+  readonly durationMs: number;
+  /** Failed requests, or lost writes. */
+  readonly count: number;
+  /** The probe was still failing when `recoverWithin` ran out. */
+  readonly lasts?: true;
+  readonly summary: Words;
+}
+
+export interface SettledHarm<Words = string> extends Harm<Words> {
+  /** "fault": the victim's own absence. "failed": no limit can allow it. */
+  readonly status: "judged" | "accepted" | "fault" | "failed" | "not-judged";
+  /** The objective that judged it, or the reason for accepting it. */
+  readonly by?: string;
+}

@@ -1,0 +1,35 @@
+// A run is judged by the rules of the release that made it, so that a stored run keeps its outcome.
+
+/** The rules version from which each rule applies. 2 is release 0.3, and 3 is 0.4. */
+const SINCE = {
+  /** An availability objective needs enough requests to be met. */
+  enoughRequests: 2,
+  /** The lower bound of a recovery allows for the duration of the first good request. */
+  requestTime: 2,
+  /** An objective judged only by pod status needs a node fault that hit those pods. */
+  watchedPodsHit: 3,
+  /** A loss that includes the first test write is only a lower bound. */
+  lossBounds: 3,
+  /** Chance successes don't end a partial outage. */
+  partialOutages: 3,
+  /** A probe that stays down fails the run, and each store needs its own RPO. */
+  harms: 4,
+  /** Replicas are missing from the fault on, not from when Kubernetes notices. */
+  replicasFromFault: 4,
+} as const;
+
+export const RULES_VERSION = 4;
+
+type Rule = keyof typeof SINCE;
+
+/** Up to 0.4, a journal has a flag for each rule instead of `version`. */
+export interface Rules extends Readonly<Partial<Record<Rule, true>>> {
+  readonly version?: number;
+  readonly recoveredForMs: number;
+  readonly recoverWithinMs: number;
+  readonly soakMs: number;
+}
+
+export function hasRule(rules: Rules, rule: Rule): boolean {
+  return rules.version === undefined ? rules[rule] === true : rules.version >= SINCE[rule];
+}

@@ -1,0 +1,49 @@
+// Every feature judges a run through checkers with one three-valued result. The worst result wins.
+
+import { errorText } from "../../core/errors.ts";
+import type { SettledHarm } from "../../core/harm.ts";
+import type { Verdict } from "../../core/outcome.ts";
+import type { ObjectiveResult } from "../../core/records/record.ts";
+import type { RunbookResult } from "../../core/records/runbook-result.ts";
+import { sentence } from "../../text/layout.ts";
+import { say, type Text } from "../../text/say.ts";
+import type { Collected } from "../fold/collect.ts";
+import type { SiteFindings } from "../sites/words.ts";
+
+/** What a checker may read. */
+export interface Checked {
+  readonly collected: Collected;
+  readonly objectives: readonly ObjectiveResult<Text>[];
+  readonly harms: readonly SettledHarm<Text>[];
+  readonly runbooks: readonly RunbookResult<Text>[];
+  readonly sites: SiteFindings;
+  readonly finished: boolean;
+  /** First integrity error in a journal that should be complete, or null. */
+  readonly problem: Text | null;
+}
+
+export interface CheckResult {
+  readonly verdict: Verdict;
+  readonly text: Text;
+}
+
+export type Checker = (run: Checked) => readonly CheckResult[];
+
+export function results(verdict: Verdict, texts: readonly Text[]): readonly CheckResult[] {
+  return texts.map((text) => ({ verdict, text }));
+}
+
+/** A checker that throws could not look, which is neither a pass nor a failure. */
+export function runCheckers(checkers: Readonly<Record<string, Checker>>, run: Checked): readonly CheckResult[] {
+  return Object.entries(checkers).flatMap(([name, check]) => {
+    try {
+      return check(run);
+    } catch (error) {
+      return results("inconclusive", [sentence(say`check "${name}" could not be judged: ${errorText(error)}`)]);
+    }
+  });
+}
+
+export function worstVerdict(all: readonly Pick<CheckResult, "verdict">[]): Verdict {
+  return (["missed", "inconclusive"] as const).find((bad) => all.some(({ verdict }) => verdict === bad)) ?? "met";
+}

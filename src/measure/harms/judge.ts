@@ -1,0 +1,74 @@
+// What settled harm means for the verdict, and for its headline.
+
+import { ETCD_STORE, type SettledHarm } from "../../core/harm.ts";
+import { declaredProbe } from "../../core/records/customers.ts";
+import { hasRule } from "../../core/records/rules.ts";
+import { asClause, sentence, storedEnglish } from "../../text/layout.ts";
+import { counted, oneOrMany, say, type Text } from "../../text/say.ts";
+import { type Checked, type CheckResult, results } from "../checkers/checker.ts";
+import type { Collected } from "../fold/collect.ts";
+import { joinSentences } from "../fold/words.ts";
+import { ledgerSentence } from "../ledgers.ts";
+
+type Settled = SettledHarm<Text>;
+
+export function checkHarms({ harms, collected }: Checked): readonly CheckResult[] {
+  const failed = harms.filter(({ status }) => status === "failed").map(({ summary }) => summary);
+  const open = harms.filter((harm) => blocksPass(harm, collected));
+  const data = open.filter(({ step }) => step === undefined).map((harm) => describeUnjudgedData(harm, collected));
+  return [...results("missed", failed), ...results("inconclusive", [...data, ...describeUnjudgedProbes(open)])];
+}
+
+/** In v1, only data has to be judged. */
+function blocksPass({ status, kind, subject, step }: Settled, { run, objectives }: Collected): boolean {
+  if (status !== "not-judged") return false;
+  if (run.apiVersion === "v2") return true;
+  if (step !== undefined) return false;
+  if (subject !== ETCD_STORE) return true;
+  const hasAnyRpo = objectives.some(({ promise }) => promise.kind.startsWith("rpo"));
+  return kind === "lost-data" && (hasRule(run.rules, "harms") || !hasAnyRpo);
+}
+
+function describeUnjudgedData({ kind, subject, count, summary }: Settled, { ledgers, run }: Collected): Text {
+  if (kind !== "lost-data") return summary;
+  const ledger = ledgers.find(({ probe }) => probe === subject);
+  const lost = say`${counted(count, "acknowledged write")} ${oneOrMany(count, "was", "were")} lost, and no objective sets a limit`;
+  const fact = ledger === undefined ? sentence(lost) : ledgerSentence(ledger, lost);
+  const objective = ledger === undefined ? "{ rpo: LIMIT }" : `{ rpo: LIMIT, probes: [${subject}] }`;
+  return run.apiVersion === "v2" ? joinSentences(fact, describeCure(objective, `lostWrites: ${subject}`)) : fact;
+}
+
+function describeUnjudgedProbes(open: readonly Settled[]): readonly Text[] {
+  const harms = worstFirst(open.filter(({ step }) => step !== undefined));
+  const [worst] = harms;
+  if (worst === undefined) return [];
+  const probes = [...new Set(harms.map(({ subject }) => declaredProbe(subject)))];
+  const key = worst.kind === "outage" ? "rto" : "failedRequests";
+  const cure = describeCure(`{ ${key}: LIMIT, probes: [${probes.join(", ")}] }`, `probe: ${declaredProbe(worst.subject)}`);
+  return [joinSentences(describeUnjudged(worst, harms.length - 1), cure)];
+}
+
+function describeCure(objective: string, accepted: string): Text {
+  return say`Add ${objective} to spec.objectives, or ${`{ ${accepted}, reason: WHY }`} to spec.accept.`;
+}
+
+function describeUnjudged({ summary }: Settled, more: number): Text {
+  const fact = say`Not judged: ${asClause(summary)}`;
+  return more === 0 ? fact : joinSentences(fact, say`The report lists ${more} more.`);
+}
+
+function worstFirst(harms: readonly Settled[]): readonly Settled[] {
+  const isData = ({ step }: Settled): number => Number(step === undefined);
+  return harms.toSorted((a, b) => isData(b) - isData(a) || b.durationMs - a.durationMs);
+}
+
+/** For the headline: harm that didn't decide the outcome, and what wasn't watched. */
+export function harmCaveats(harms: readonly Settled[], collected: Collected): readonly Text[] {
+  const [worst, ...others] = worstFirst(harms.filter((harm) => harm.status === "not-judged" && !blocksPass(harm, collected)));
+  const accepted = worstFirst(harms.filter(({ status }) => status === "accepted")).slice(0, 1);
+  return [
+    ...(worst === undefined ? [] : [describeUnjudged(worst, others.length)]),
+    ...accepted.map(({ summary, by = "" }) => say`Accepted (${storedEnglish(by)}): ${asClause(summary)}`),
+    ...(collected.run.unwatched ?? []).map((why) => sentence(say`not watched: ${why}`)),
+  ];
+}

@@ -1,0 +1,55 @@
+// Says who met an RTO. Firedrill's own undo never counts for a fault that the service has to survive.
+
+import { isServiceRto, type ObjectiveSpec } from "../core/objective.ts";
+import type { ObjectiveResult } from "../core/records/record.ts";
+import { hasRule } from "../core/records/rules.ts";
+import { say, type Text } from "../text/say.ts";
+import { formatDuration } from "../util/duration.ts";
+import { faultText } from "./fold/fault-text.ts";
+import { joinSentences, quotedList } from "./fold/words.ts";
+import { wasFailingAt } from "./interventions.ts";
+import { objectiveWindow } from "./objectives.ts";
+import { type Evidence, type FaultWindow, findRecovery, pickTimelines } from "./recovery.ts";
+
+export function nameRecoverer(result: ObjectiveResult<Text>, evidence: Evidence): ObjectiveResult<Text> {
+  const { spec, measuredValue, verdict } = result;
+  const { promise } = spec;
+  const window = objectiveWindow(spec, evidence.windows);
+  if (promise.kind !== "rto" || measuredValue === null || window?.effectProved !== true || window.endedEarly === true) return result;
+  const { recovery, endedBy } = findRecovery(promise.of, window, spec.probes, evidence);
+  if (recovery.by === undefined || recovery.measured === null) return result;
+  const named = { ...result, recoveredBy: recovery.by };
+  const adding = (text: Text): ObjectiveResult<Text> => ({ ...named, because: joinSentences(result.because, text) });
+  // These two are checks, which nobody brings about.
+  if (promise.of === "dataVerified" || promise.of === "normalRestored") return named;
+  if (endedBy === undefined) return adding(say`The system recovered by itself.`);
+  const heldMs = endedBy.atMs - window.faultAtMs;
+  const [held, after] = [formatDuration(heldMs), formatDuration(Math.max(0, recovery.measured.valueMs - heldMs))];
+  if (endedBy.by === "runbook") return adding(say`The team's runbook began after ${held}, and recovery took ${after} more.`);
+  if (endedBy.by === "procedure") return adding(say`Firedrill's procedure began after ${held}, and recovery took ${after} more.`);
+  if (promise.of !== "serviceRestored" || window.goal !== "survive")
+    return adding(say`Firedrill undid the fault after ${held}, and recovery took ${after} more.`);
+
+  const limit = formatDuration(promise.limitMs);
+  const probes = listFailing(spec, window, endedBy.atMs, evidence);
+  const fact = say`${probes} had not recovered ${held} after ${faultText(window)} (limit ${limit}), and came back only with Firedrill's undo.`;
+  // The time is our hold, so it must not enter trends as the service's.
+  const { bounds: _bounds, ...rest } = named;
+  const undone = { ...rest, measured: say`more than ${held}`, measuredValue: null };
+  if (verdict === "missed") return { ...undone, because: fact };
+  const cure = say`To decide it, give the step "hold: until-recovered" or a hold above ${limit}, and a deadline that allows it.`;
+  return { ...undone, verdict: "inconclusive", because: joinSentences(fact, cure) };
+}
+
+function listFailing({ probes }: ObjectiveSpec, { faultAtMs }: FaultWindow, atMs: number, evidence: Evidence): Text {
+  const failing = pickTimelines(evidence, probes).timelines.filter((timeline) => wasFailingAt(timeline, faultAtMs, atMs));
+  return quotedList(failing.map(({ series }) => series.probe));
+}
+
+/** Runs up to 0.4 didn't record whether their fault was one to survive. */
+export function undoCaveats(objectives: readonly ObjectiveResult<Text>[], { rules }: Evidence): readonly Text[] {
+  const isMetByUndo = objectives.some(
+    ({ spec, verdict, recoveredBy }) => isServiceRto(spec) && verdict === "met" && recoveredBy === "undo",
+  );
+  return isMetByUndo && !hasRule(rules, "harms") ? [say`This run doesn't show that the service would recover without the undo.`] : [];
+}

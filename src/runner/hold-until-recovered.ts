@@ -1,0 +1,85 @@
+// Keeps a fault to survive in until the service is back and steady, or one of its limits has passed.
+
+import { isLedgerProbe } from "../core/data/data-ledger.ts";
+import type { ServiceRto } from "../core/objective.ts";
+import { isApplicationProbe } from "../core/records/customers.ts";
+import type { StepIntent } from "../core/records/event.ts";
+import { recordField } from "../core/records/recorded.ts";
+import { readJournal } from "../journal/journal.ts";
+import { measureRun } from "../measure/fold/steps.ts";
+import { wasFailingAt } from "../measure/interventions.ts";
+import { type Evidence, type FaultWindow, findRecovery, isClientProbe, pickTimelines } from "../measure/recovery.ts";
+import { collect } from "../measure/fold/collect.ts";
+import { type Message, say } from "../text/say.ts";
+import { sleep } from "../util/clock.ts";
+import { formatDuration } from "../util/duration.ts";
+import { listServiceLimits, UNDO_LEAD_MS } from "./plan/goal.ts";
+import type { StepContext } from "./step.ts";
+
+const POLL_MS = 100;
+/** Judging reads the whole journal, so it gets rarer as that grows. */
+const JUDGE = { everyMs: 500, shareOfHold: 0.02 };
+
+export async function holdUntilRecovered(context: StepContext, intent: StepIntent, signal: AbortSignal): Promise<void> {
+  const { playbook, plan, journal } = context;
+  const step = playbook.method.find(({ name }) => name === intent.name);
+  const planned = plan.steps.find(({ id }) => id === intent.step);
+  if (step?.kind !== "drill" || planned?.maxHoldMs === undefined || intent.goal !== "survive") return;
+  const note = (text: Message): void => void journal.append({ type: "note", data: { kind: "evidence", ...recordField("text", text) } });
+  const isUnguarded = (): boolean =>
+    context.target.environment !== "disposable" && planned.nodesDown !== undefined && !watchesCustomers(context);
+  if (isUnguarded()) return note(say`the fault is not held longer, because no probe watches your customers`);
+  const readWindow = (): { readonly evidence: Evidence; readonly window: FaultWindow | undefined } => {
+    const { evidence } = measureRun(collect(readJournal(journal.file).events));
+    return { evidence, window: evidence.windows.find(({ stepId }) => stepId === intent.step) };
+  };
+  const { window: fault } = readWindow();
+  // A later fault has ended this one's measurement.
+  if (fault === undefined || !fault.effectProved || Number.isFinite(fault.untilMs)) return;
+  const limits = listServiceLimits(playbook, step);
+  const untilMs = Math.min(fault.faultAtMs + planned.maxHoldMs, playbook.guards.maxDurationMs - UNDO_LEAD_MS);
+  note(say`holding the fault until the service has recovered, ${formatDuration(planned.maxHoldMs)} at most`);
+  const wait = async (): Promise<void> => {
+    while (journal.nowMs() < untilMs && !context.faults.isOver(intent.step) && !isUnguarded()) {
+      const heldMs = journal.nowMs() - fault.faultAtMs;
+      const waiting = limits.filter((limit) => !looksSteady(context, limit, fault.faultAtMs));
+      const mayBeDecided = waiting.length === 0 || waiting.some(({ promise }) => heldMs > promise.limitMs);
+      if (mayBeDecided) {
+        const { evidence } = readWindow();
+        if (limits.some((limit) => isMissed(limit, fault, evidence))) return;
+        if (waiting.length === 0 && limits.every((limit) => isSteady(limit, fault, evidence, journal.nowMs()))) return;
+      }
+      const pauseMs = mayBeDecided ? Math.max(JUDGE.everyMs, JUDGE.shareOfHold * heldMs) : POLL_MS;
+      await sleep(Math.min(pauseMs, untilMs - journal.nowMs()), signal);
+    }
+  };
+  await context.faults.during(context.open, wait, signal);
+}
+
+function watchesCustomers({ playbook, live }: StepContext): boolean {
+  const sampling = live.probes().map(({ probe }) => probe);
+  return playbook.probes.some(({ id, type }) => (isApplicationProbe(type) || isLedgerProbe(type)) && sampling.includes(id));
+}
+
+/** By the live view, which is cheap. A failure is known only once its deadline has passed. */
+function looksSteady({ playbook, live, journal }: StepContext, { probes }: ServiceRto, faultAtMs: number): boolean {
+  const nowMs = journal.nowMs();
+  return playbook.probes
+    .filter(({ id, type }) => (probes.length === 0 ? isClientProbe(type) : probes.includes(id)))
+    .every(
+      ({ id, deadlineMs }) =>
+        nowMs - Math.max(faultAtMs, live.goodSinceMs(id, nowMs) ?? nowMs) >= playbook.after.recoveredForMs + deadlineMs,
+    );
+}
+
+function isMissed({ probes, promise }: ServiceRto, fault: FaultWindow, evidence: Evidence): boolean {
+  const { bounds, atLeastMs } = findRecovery("serviceRestored", fault, probes, evidence);
+  // Requests that are still under way may yet succeed, and shorten an outage that hasn't ended.
+  const pendingMs = Math.max(0, ...pickTimelines(evidence, probes).timelines.map(({ series }) => series.deadlineMs));
+  return (bounds?.lowMs ?? atLeastMs) - pendingMs > promise.limitMs;
+}
+
+/** By the verdict's own rule, so that the undo isn't taken for the cause of a recovery. */
+function isSteady({ probes }: ServiceRto, { faultAtMs }: FaultWindow, evidence: Evidence, nowMs: number): boolean {
+  return !pickTimelines(evidence, probes).timelines.some((timeline) => wasFailingAt(timeline, faultAtMs, nowMs));
+}

@@ -1,0 +1,52 @@
+// Whether a fault is one to survive, and how long it may then be held.
+
+import type { FaultGoal } from "../../core/drill.ts";
+import { quorumSize } from "../../core/kube/selector.ts";
+import { isServiceRto, type ServiceRto } from "../../core/objective.ts";
+import type { Plan, PlannedStep } from "../../core/plan.ts";
+import type { DrillStep, Playbook } from "../../core/playbook.ts";
+import { isHandedOver } from "../../core/runbook/net.ts";
+
+/** An outage may begin this long after its fault, as when Kubernetes notices a silent node. */
+const MAX_ONSET_MS = 60_000;
+/** Time to see that a recovery right at the limit is steady. */
+const STEADY_MS = 15_000;
+/** The runner's undo has to begin before the timer's. */
+export const UNDO_LEAD_MS = 30_000;
+
+/** `down` names all that this fault, and those that are still in, take out of service. */
+export function resolveGoal(
+  step: DrillStep,
+  declared: FaultGoal | undefined,
+  down: readonly string[],
+  cluster: Pick<Plan["target"], "members" | "components">,
+): FaultGoal | undefined {
+  if (step.goal !== undefined || declared !== "survive") return step.goal ?? declared;
+  const countLeft = (names: readonly string[]): number => names.filter((name) => !down.includes(name)).length;
+  const members = cluster.members.map(({ name }) => name);
+  const losesQuorum = members.length > 0 && countLeft(members) < quorumSize(members.length);
+  const servers = (cluster.components ?? []).filter((name) => name.startsWith("apiserver"));
+  const losesApi = servers.length > 0 && countLeft(servers) === 0;
+  return losesQuorum || losesApi ? "come-back" : "survive";
+}
+
+export function listServiceLimits({ objectives }: Playbook, { name }: DrillStep): readonly ServiceRto[] {
+  return objectives.filter(isServiceRto).filter(({ step }) => (step ?? name) === name);
+}
+
+/** The longest that a fault to survive stays in, from its start; 0 if its hold is fixed. */
+export function maxHoldMs(playbook: Playbook, step: DrillStep): number {
+  const limitMs = Math.max(0, ...listServiceLimits(playbook, step).map(({ promise }) => promise.limitMs));
+  const isEndedOtherwise = step.rise !== undefined || isHandedOver(playbook.method, playbook.method.indexOf(step));
+  if (step.holdUntil === undefined || limitMs === 0 || isEndedOtherwise) return 0;
+  const wantedMs = limitMs + Math.min(limitMs, MAX_ONSET_MS) + playbook.after.recoveredForMs + STEADY_MS;
+  const allowedMs = Math.min(step.deadlineMs ?? Infinity, playbook.guards.maxDurationMs) - UNDO_LEAD_MS;
+  return Math.max(step.holdMs, Math.min(wantedMs, allowedMs));
+}
+
+/** A v1 step that uses neither feature gets no field, so that its plan keeps its digest. */
+export function planHold(playbook: Playbook, step: DrillStep, goal: FaultGoal | undefined): Pick<PlannedStep, "goal" | "maxHoldMs"> {
+  if (goal === undefined || (playbook.supplied ?? step.goal ?? step.holdUntil) === undefined) return {};
+  const longestMs = goal === "survive" ? maxHoldMs(playbook, step) : 0;
+  return { goal, ...(longestMs > 0 && { maxHoldMs: longestMs }) };
+}
