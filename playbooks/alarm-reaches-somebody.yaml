@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: alarm-reaches-somebody
@@ -17,12 +17,11 @@ spec:
     prometheus: { type: string, default: "http://127.0.0.1:9090", description: The Prometheus that has the rule. }
     receiver: { type: string, default: "127.0.0.1:9099", description: Where Alertmanager's webhook reaches this machine. }
     alert: { type: string, default: etcdMembersDown, description: The rule that should notice. }
-    hold: { type: duration, default: 3m, description: How long the member stays down; longer than the alarm may take. }
+    hold: { type: hold, default: auto, description: How long the member stays down; longer than the alarm may take. }
     rto: { type: duration, default: 1s, find: rto.measurable, description: Longest interruption that passes. }
   objectives:
     - id: writes-go-on
       rto: ${{ parameters.rto }}
-      of: serviceRestored
       probes: [etcd-write]
       source: "No election is needed when a follower dies; 1 s is the deadline of one request"
     - id: alarm-delivered
@@ -35,25 +34,17 @@ spec:
       of: acknowledged
       alert: ${{ parameters.alert }}
       source: "Replace with your own: the time in which somebody on call has to answer"
+    - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
   alerting:
     prometheus: ${{ parameters.prometheus }}
     receiver: ${{ parameters.receiver }}
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-  lifelines: # add your login, registry, runbook and status page
+  lifelines:
+    # add your login, registry, runbook and status page
     prometheus: { type: http, url: "${{ parameters.prometheus }}/-/healthy" }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-  guards:
-    stopWhen: [{ probe: etcd-write, downFor: 30s }]
+  guards: { stopWhen: [{ probe: etcd-write, downFor: 30s }] }
   method:
     - name: Kill a follower and keep it down
       drill: etcd-member-crash
       with: { member: follower }
       hold: ${{ parameters.hold }}
-    - name: Bring it back
-      undo: Kill a follower and keep it down
-  after:
-    recoveredFor: 3s
-    soak: 3s
+      minHold: 3m

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: api-nospace
@@ -21,48 +21,27 @@ spec:
   parameters:
     hold: { type: duration, default: 8s, description: How long it stays full. }
     rto: { type: duration, default: 2s, find: rto.measurable, description: Longest interruption that passes. }
+    writesWithin: { type: duration, default: 60s, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.writesWithin }}
       probes: [api-write]
       source: "Replace with your own; compact, defragment and disarm take well under a second for 32 MiB"
     - id: reads-never-gone
       rto: ${{ parameters.rto }}
-      of: serviceRestored
       probes: [api-read]
       source: "Reads need no space"
+    - { id: others-back, rto: 2m, probes: [watch, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 50ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 100ms, deadline: 1s }
-    watch: { type: watch-delivery, every: 500ms, deadline: 2s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
-  guards:
-    stopWhen: [{ probe: api-write, downFor: 2m }]
+    api-read: { type: api-read, every: 50ms, deadline: 1s }
+    etcd-write: false
+  guards: { stopWhen: [{ probe: api-write, downFor: 2m }] }
   method:
     - name: Fill etcd to its quota
       drill: etcd-nospace
       with: { maxFill: 128MiB }
       hold: ${{ parameters.hold }}
-    - name: Make room again
-      undo: Fill etcd to its quota
   after:
-    recoveredFor: 3s
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
-      - lease-held: {}
-        within: 60s
-      - workloads-available: {}
-        within: 60s
+      - { lease-held: {}, within: 60s }
+      - { workloads-available: {}, within: 60s }

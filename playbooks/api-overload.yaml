@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: api-overload
@@ -25,41 +25,34 @@ spec:
     from: { type: int, default: 8, description: How many begin. }
     exempt: { type: boolean, default: false, description: Exempt them from every limit of the API. }
     hold: { type: duration, default: 20s, description: How long they go on once it is felt. A lease is lost after 15 s. }
+    rto: { type: duration, default: 2m, description: The limit of api-back. }
   objectives:
     - id: clients-served
       availability: 90%
       probes: [ordinary-client]
       source: "Replace with your own: how many reads may fail while the API is overloaded"
     - id: api-back
-      rto: 2m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read, scheduling]
       source: "Replace with your own: the flood itself is part of this time"
+    - { id: others-back, rto: 2m, probes: [api-write, api-connect], optional: true }
   probes:
     # Not as an administrator, whom the API never lets wait.
     ordinary-client: { type: api-read, as: ordinary-client, every: 200ms, deadline: 5s }
-    api-read: { type: api-read, every: 200ms, deadline: 5s }
+    api-read: { type: api-read, deadline: 5s }
     scheduling: { type: pod-schedulable, every: 2s, deadline: 10s }
   steadyState:
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 1m }]
+    - { api-ready: {}, within: 30s }
+    - { lease-held: {}, within: 30s }
+  guards: { stopWhen: [{ probe: api-read, downFor: 1m }] }
   method:
     - name: Flood the API
       drill: api-overload
       with: { clients: "${{ parameters.clients }}", from: "${{ parameters.from }}", exempt: "${{ parameters.exempt }}" }
       hold: ${{ parameters.hold }}
-    - name: End the flood
-      undo: Flood the API
   after:
     recoveredFor: 4s
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
+      - { api-ready: {}, within: 60s }
       # Controllers kept their leases all the time.
-      - lease-held: { unchanged: true }
-        within: 30s
+      - { lease-held: { unchanged: true }, within: 30s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: api-quorum-loss
@@ -15,41 +15,27 @@ spec:
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=1" } }
   parameters:
     hold: { type: duration, default: 8s, description: How long the majority stays down. }
+    rto: { type: duration, default: 60s, description: The limit of writes-back and reads-back. }
   objectives:
     - id: writes-back
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-write]
       source: "Replace with your own"
     - id: reads-back
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read]
       source: "Replace with your own"
     - id: watches-back
       rto: 90s
-      of: serviceRestored
       probes: [watch]
       source: "Replace with your own: controllers live on watches"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
+    - { id: others-back, rto: 2m, probes: [cached-read, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 50ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 100ms, deadline: 1s }
     cached-read: { type: api-read, cached: true, through: servers, every: 200ms, deadline: 1s }
-    watch: { type: watch-delivery, every: 500ms, deadline: 2s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
+    etcd-write: false
   guards:
     allowQuorumLoss: true
     allowApiOutage: true
@@ -59,17 +45,8 @@ spec:
       drill: etcd-quorum-loss
       with: { how: kill }
       hold: ${{ parameters.hold }}
-    - name: Bring the majority back
-      undo: Take the majority down
   after:
-    recoveredFor: 3s
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
-      - lease-held: {}
-        within: 60s
-      - watch-fresh: {}
-        within: 20s
-      - workloads-available: {}
-        within: 60s
+      - { lease-held: {}, within: 60s }
+      - { watch-fresh: {}, within: 20s }
+      - { workloads-available: {}, within: 60s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: apiserver-all-lost
@@ -16,59 +16,33 @@ spec:
   parameters:
     hold: { type: duration, default: 10s, description: How long all of them stay down. }
     namespace: { type: string, default: demo, find: app.namespace, description: Whose pods have to run on untouched. }
+    rto: { type: duration, default: 60s, description: The limit of api-back. }
   objectives:
     - id: api-back
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read, api-write]
       source: "Replace with your own: how long nobody may be able to deploy or heal"
     - id: scheduling-back
       rto: 90s
-      of: serviceRestored
       probes: [scheduling]
       source: "Replace with your own: the scheduler may have to win its lease again after the API is back"
     - id: redundancy-back
       rto: 2m
       of: redundancyRestored
       source: "Replace with your own"
+    - { id: others-back, rto: 2m, probes: [each-server, etcd-write, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 50ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 50ms, deadline: 1s }
     each-server: { type: api-read, through: servers, every: 100ms, deadline: 1s }
-    etcd-write: { type: etcd-write, every: 50ms, deadline: 1s }
-    scheduling: { type: pod-schedulable, every: 1s, deadline: 3s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
-  guards:
-    allowApiOutage: true
-    stopWhen: [{ probe: api-read, downFor: 2m }]
+    etcd-write: { type: etcd-write, every: 50ms }
+  guards: { allowApiOutage: true, stopWhen: [{ probe: api-read, downFor: 2m }] }
   method:
     - name: Kill every API server and keep them down
       drill: apiserver-kill
       with: { server: all }
       hold: ${{ parameters.hold }}
-    - name: Start them again
-      undo: Kill every API server and keep them down
   after:
     recoveredFor: 5s
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
-      - lease-held: {}
-        within: 60s
       - pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true }
         within: 30s
-      - workloads-available: {}
-        within: 60s
-      - watch-fresh: {}
-        within: 20s
+      - { watch-fresh: {}, within: 20s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: apiserver-kill
@@ -15,7 +15,7 @@ spec:
   requires: { kubernetes: { apiServers: ">=2" } }
   parameters:
     server: { type: string, default: one, description: "one, minority, or an API server's name." }
-    hold: { type: duration, default: 10s, description: How long it stays down. }
+    hold: { type: hold, default: auto, description: How long it stays down. }
     rto: { type: duration, default: 3s, find: rto.measurable, description: Longest interruption that passes. }
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
@@ -23,12 +23,10 @@ spec:
   objectives:
     - id: reads-through-the-front
       rto: ${{ parameters.rto }}
-      of: serviceRestored
       probes: [api-read]
       source: "The load balancer's health-check window: two failed checks a second apart, each given a second"
     - id: writes-through-the-front
       rto: ${{ parameters.rto }}
-      of: serviceRestored
       probes: [api-write]
       source: "As for reads"
     - id: redundancy-back
@@ -40,52 +38,29 @@ spec:
       probes: [customers]
       optional: true
       source: "Replace with your own: the share of requests that may fail"
+    - { id: others-back, rto: 30s, probes: [each-server, watch, workloads, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 50ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 50ms, deadline: 1s }
+    api-read: { type: api-read, every: 50ms, deadline: 1s }
+    api-write: { type: api-write, every: 50ms, deadline: 1s }
     each-server: { type: api-read, through: servers, every: 100ms, deadline: 1s }
-    watch: { type: watch-delivery, every: 500ms, deadline: 2s }
     workloads: { type: workload-ready, every: 500ms, deadline: 2s }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 30s }]
+  guards: { stopWhen: [{ probe: api-read, downFor: 30s }] }
   method:
     - name: Kill an API server and keep it down
       drill: apiserver-kill
       with: { server: "${{ parameters.server }}" }
       hold: ${{ parameters.hold }}
+      minHold: 10s
     - name: The others answer
       check:
-        - api-ready: { servers: all-but-one }
-          within: 5s
-        - api-latency: { p99: 1s }
-    - name: Start it again
-      undo: Kill an API server and keep it down
+        - { api-ready: { servers: all-but-one }, within: 5s }
+        - { api-latency: { p99: 1s } }
   after:
-    recoveredFor: 3s
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
-      - api-error-rate: { atMost: 1, from: shots }
-      - watch-fresh: {}
-        within: 20s
-      - workloads-available: {}
-        within: 30s
+      - { api-error-rate: { atMost: 1, from: shots } }
+      - { watch-fresh: {}, within: 20s }

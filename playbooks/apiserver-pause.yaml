@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: apiserver-pause
@@ -13,47 +13,29 @@ metadata:
 spec:
   requires: { kubernetes: { apiServers: ">=2" } }
   parameters:
-    hold: { type: duration, default: 10s, description: How long it hangs. }
+    hold: { type: hold, default: auto, description: How long it hangs. }
+    rto: { type: duration, default: 5s, description: The limit of service-through-the-front. }
   objectives:
     - id: service-through-the-front
-      rto: 5s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read, api-write]
       source: "The load balancer's health-check window, and a second for a client to give up on its connection"
     - id: redundancy-back
       rto: 2m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
+    - { id: others-back, rto: 30s, probes: [each-server, watch, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 50ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 50ms, deadline: 1s }
+    api-read: { type: api-read, every: 50ms, deadline: 1s }
+    api-write: { type: api-write, every: 50ms, deadline: 1s }
     each-server: { type: api-read, through: servers, every: 100ms, deadline: 1s }
-    watch: { type: watch-delivery, every: 500ms, deadline: 2s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 30s }]
+  guards: { stopWhen: [{ probe: api-read, downFor: 30s }] }
   method:
     - name: Hang an API server
       drill: apiserver-pause
       with: { server: one }
       hold: ${{ parameters.hold }}
-    - name: Let it go on
-      undo: Hang an API server
+      minHold: 10s
   after:
-    recoveredFor: 3s
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
-      - watch-fresh: {}
-        within: 20s
+      - { watch-fresh: {}, within: 20s }

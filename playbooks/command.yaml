@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: command
@@ -20,25 +20,17 @@ spec:
   objectives:
     - id: writes-go-on
       rto: ${{ parameters.rto }}
-      of: serviceRestored
       probes: [etcd-write]
       source: "The flag has nothing to do with etcd, so nothing may stop"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
+    - { id: others-back, rto: 2m, probes: [api-read, api-write, api-connect], optional: true }
   steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
-  guards:
-    stopWhen: [{ probe: etcd-write, downFor: 30s }]
+    - { etcd-healthy: {}, within: 10s }
+    - { etcd-members: { healthy: all }, within: 10s }
+    - { etcd-consistent: {}, within: 10s }
+  guards: { stopWhen: [{ probe: etcd-write, downFor: 30s }] }
   method:
     - name: Put the maintenance page up
       drill: command
@@ -48,8 +40,3 @@ spec:
         effect: { argv: [test, -e, "${{ parameters.flag }}"], exitCode: 0 }
         timeout: 10s
       hold: ${{ parameters.hold }}
-    - name: Take it down
-      undo: Put the maintenance page up
-  after:
-    recoveredFor: 3s
-    soak: 3s

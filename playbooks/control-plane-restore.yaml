@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: control-plane-restore
@@ -17,10 +17,10 @@ spec:
     hold: { type: duration, default: 5s, description: How long everything stays lost before the restore begins. }
     controlPlane: { type: string, default: stop, description: "stop: the documented order; leave: API servers run on over it." }
     bumpRevision: { type: int, default: 1000000000, description: "Added to the revision; 0, together with controlPlane: leave, shows what happens without." }
+    rto: { type: duration, default: 5m, description: The limit of api-back. }
   objectives:
     - id: api-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read, api-write]
       step: Lose all data and restore it
       source: "Replace with your own: how long the control plane may be gone"
@@ -38,25 +38,10 @@ spec:
       rpo: 60s
       step: Lose all data and restore it
       source: "Replace with your own: what is written after the last snapshot is lost, so this is the interval of your backups"
+    - { id: others-back, rto: 5m, probes: [cached-read, watch, etcd-write, reconcile, scheduling, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 50ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 100ms, deadline: 1s }
     cached-read: { type: api-read, cached: true, through: servers, every: 200ms, deadline: 1s }
-    watch: { type: watch-delivery, every: 500ms, deadline: 2s }
-    etcd-write: { type: etcd-write, every: 50ms, deadline: 1s }
-    reconcile: { type: controller-reconcile, every: 1s, deadline: 3s }
-    scheduling: { type: pod-schedulable, every: 1s, deadline: 3s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
+    etcd-write: { type: etcd-write, every: 50ms }
   guards:
     allowQuorumLoss: true
     allowDataLoss: true
@@ -75,25 +60,13 @@ spec:
       hold: ${{ parameters.hold }}
     - name: Everything works on what is there
       check:
-        - etcd-healthy: {}
-          within: 30s
-        - api-ready: {}
-          within: 60s
-        - watch-fresh: {}
-          within: 30s
-        - lease-held: {}
-          within: 60s
-        - pod-schedulable: {}
-          within: 60s
+        - { etcd-healthy: {}, within: 30s }
+        - { api-ready: {}, within: 60s }
+        - { watch-fresh: {}, within: 30s }
+        - { lease-held: {}, within: 60s }
+        - { pod-schedulable: {}, within: 60s }
   after:
-    recoveredFor: 3s
-    soak: 3s
     expect:
-      - etcd-healthy: {}
-        within: 10s
-      - watch-fresh: {}
-        within: 20s
-      - nodes-ready: {}
-        within: 60s
-      - workloads-available: {}
-        within: 60s
+      - { watch-fresh: {}, within: 20s }
+      - { nodes-ready: {}, within: 60s }
+      - { workloads-available: {}, within: 60s }

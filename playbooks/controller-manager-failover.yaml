@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: controller-manager-failover
@@ -14,44 +14,21 @@ metadata:
 spec:
   requires: { kubernetes: { apiServers: ">=2" } }
   parameters:
-    hold: { type: duration, default: 5s, description: How long it stays down after the lease has moved. }
+    hold: { type: hold, default: auto, description: How long it stays down after the lease has moved. }
+    rto: { type: duration, default: 30s, description: The limit of leader-back. }
   objectives:
     - id: leader-back
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [reconcile]
       source: "Field practice: another leader works within 30 s. The lease is 15 s and a retry comes up to 4.4 s later"
     - id: redundancy-back
       rto: 2m
       of: redundancyRestored
       source: "Replace with your own"
-  probes:
-    reconcile: { type: controller-reconcile, every: 500ms, deadline: 2s }
-    api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
-  guards:
-    stopWhen: [{ probe: reconcile, downFor: 2m }]
+    - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
+  guards: { stopWhen: [{ probe: reconcile, downFor: 2m }] }
   method:
     - name: Kill the leader and keep it down
       drill: controller-manager-failover
       hold: ${{ parameters.hold }}
-    - name: Start it again
-      undo: Kill the leader and keep it down
-  after:
-    recoveredFor: 4s
-    soak: 3s
-    expect:
-      - lease-held: {}
-        within: 30s
-      - workloads-available: {}
-        within: 30s
+  after: { recoveredFor: 4s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: coredns-outage
@@ -21,44 +21,27 @@ spec:
     appService: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 60s, description: The limit of dns-back and customers-back. }
   objectives:
     - id: dns-back
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [coredns]
       source: "Field practice: a crashed pod is back within a minute"
     - id: customers-back
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 2m, probes: [api-read, api-write, api-connect], optional: true }
   probes:
     coredns: { type: workload-ready, namespace: "${{ parameters.namespace }}", name: "${{ parameters.name }}", every: 100ms, deadline: 1s }
-    api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }
     customers:
       type: service
       service: ${{ parameters.appService }}
       url: ${{ parameters.url }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
-  steadyState:
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
   method:
     - name: Take CoreDNS away
       drill: coredns-outage
       with: { namespace: "${{ parameters.namespace }}", selector: "${{ parameters.selector }}", service: "${{ parameters.service }}" }
       hold: ${{ parameters.hold }}
-    - name: Bring it back
-      undo: Take CoreDNS away
-  after:
-    recoveredFor: 3s
-    soak: 2s

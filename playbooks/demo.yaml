@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: demo
@@ -16,16 +16,16 @@ spec:
   target:
     type: local
     members: 3
+  parameters:
+    rto: { type: duration, default: 5s, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 5s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       step: Kill the leader and keep it down
       source: "etcd tuning guide: a new leader within 1 to 2 s (election timeout 1 s, randomised); 5 s allow for one split vote"
     - id: restored
       rto: 60s
-      of: serviceRestored
       probes: [etcd-write]
       step: Destroy all data and restore it
       source: "Replace with your own; a small database restores in seconds"
@@ -33,17 +33,9 @@ spec:
       rpo: 30s
       step: Destroy all data and restore it
       source: "What is written after the snapshot is lost: here, what the proof of the snapshot takes"
+    - { id: others-back, rto: 2m, probes: [api-read, api-write, api-connect], optional: true }
   probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
     etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
   guards:
     allowQuorumLoss: true
     allowApiOutage: true
@@ -54,19 +46,14 @@ spec:
     - name: Kill the leader and keep it down
       drill: etcd-member-crash
       with: { member: leader }
-      hold: 6s
     - name: Bring it back
       undo: Kill the leader and keep it down
     - name: Everybody is there again
       check:
-        - etcd-members: { healthy: all, voting: 3 }
-          within: 20s
+        - { etcd-members: { healthy: all, voting: 3 }, within: 20s }
     - name: Take a snapshot
       drill: etcd-snapshot
       with: { member: follower }
     - name: Destroy all data and restore it
       drill: etcd-snapshot-restore
       with: { from: Take a snapshot }
-  after:
-    recoveredFor: 3s
-    soak: 3s

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-compact
@@ -17,31 +17,17 @@ spec:
   objectives:
     - id: writes-go-on
       rto: ${{ parameters.rto }}
-      of: serviceRestored
       probes: [etcd-write]
       source: "Compaction does not stop writes; 1 s is the deadline of one request"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
+    - { id: others-back, rto: 2m, probes: [etcd-watch, api-read, api-write, api-connect], optional: true }
   probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
     etcd-watch: { type: etcd-watch, every: 200ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
-  guards:
-    stopWhen: [{ probe: etcd-write, downFor: 30s }]
+  guards: { stopWhen: [{ probe: etcd-write, downFor: 30s }] }
   method:
     - name: Compact the history
       drill: etcd-compact
       with: { physical: true }
       hold: 3s
-  after:
-    recoveredFor: 3s
-    soak: 3s

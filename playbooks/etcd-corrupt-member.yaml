@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-corrupt-member
@@ -13,36 +13,21 @@ metadata:
 spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
-    hold: { type: duration, default: 8s, description: How long the fault stays in. }
+    hold: { type: hold, default: auto, description: How long the fault stays in. }
+    rto: { type: duration, default: 2m, description: The limit of members-agree-again. }
   objectives:
     - id: members-agree-again
-      rto: 2m
+      rto: ${{ parameters.rto }}
       of: dataVerified
       source: "Replace with your own: how long wrong reads may be served"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
-  guards:
-    maxUnavailableMembers: 1
-    stopWhen: [{ probe: etcd-write, downFor: 30s }]
+    - { id: others-back, rto: 30s, probes: [etcd-write, api-read, api-write, api-connect], optional: true }
+  guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 30s }] }
   method:
     - name: Change a value in one member's database
       drill: etcd-corrupt-member
       with: { member: follower }
       hold: ${{ parameters.hold }}
-    - name: Take the difference out again
-      undo: Change a value in one member's database
-  after:
-    recoveredFor: 3s
-    soak: 3s
+      minHold: 8s

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-force-new-cluster
@@ -15,10 +15,10 @@ spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
     hold: { type: duration, default: 5s, description: How long the fault stays in. }
+    rto: { type: duration, default: 5m, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "Replace with your own. A lone survivor was measured writable 1.5 to 1.8 s after it started with --force-new-cluster"
     - id: redundancy-back
@@ -28,17 +28,7 @@ spec:
     - id: little-lost
       rpo: 1s
       source: "The leader knows best what was acknowledged. With survivor: follower, the last writes may be missing, as on a bad day"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
+    - { id: others-back, rto: 5m, probes: [api-read, api-write, api-connect], optional: true }
   guards:
     allowQuorumLoss: true
     allowApiOutage: true
@@ -51,8 +41,4 @@ spec:
       hold: ${{ parameters.hold }}
     - name: Three members vote again
       check:
-        - etcd-members: { healthy: all, learners: 0 }
-          within: 30s
-  after:
-    recoveredFor: 3s
-    soak: 3s
+        - { etcd-members: { healthy: all, learners: 0 }, within: 30s }

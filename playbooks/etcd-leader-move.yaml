@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-leader-move
@@ -17,25 +17,13 @@ spec:
   objectives:
     - id: writes-go-on
       rto: ${{ parameters.rto }}
-      of: serviceRestored
       probes: [etcd-write]
       source: "MoveLeader took 104 to 106 ms when measured on two cores; 1 s is the deadline of one request"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
-  guards:
-    stopWhen: [{ probe: etcd-write, downFor: 30s }]
+    - { id: others-back, rto: 2m, probes: [api-read, api-write, api-connect], optional: true }
+  guards: { stopWhen: [{ probe: etcd-write, downFor: 30s }] }
   method:
     - name: Move leadership to a follower
       drill: etcd-leader-move
@@ -43,7 +31,4 @@ spec:
       hold: 3s
     - name: The new leader stays
       check:
-        - etcd-leader-stable: { for: 2s }
-  after:
-    recoveredFor: 3s
-    soak: 3s
+        - { etcd-leader-stable: { for: 2s } }

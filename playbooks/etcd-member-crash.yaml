@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-member-crash
@@ -14,12 +14,11 @@ metadata:
 spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
-    hold: { type: duration, default: 5s, description: How long the fault stays in. }
+    hold: { type: hold, default: auto, description: How long the fault stays in. }
     rto: { type: duration, default: 1s, find: rto.measurable, description: Longest interruption that passes. }
   objectives:
     - id: writes-go-on
       rto: ${{ parameters.rto }}
-      of: serviceRestored
       probes: [etcd-write]
       source: "No election is needed when a follower dies; 1 s is the deadline of one request"
     - id: nothing-lost
@@ -29,27 +28,10 @@ spec:
       rto: 2m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
-  guards:
-    maxUnavailableMembers: 1
-    stopWhen: [{ probe: etcd-write, downFor: 30s }]
+    - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
+  guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 30s }] }
   method:
     - name: Kill a follower and keep it down
       drill: etcd-member-crash
       with: { member: follower }
       hold: ${{ parameters.hold }}
-    - name: Bring it back
-      undo: Kill a follower and keep it down
-  after:
-    recoveredFor: 3s
-    soak: 3s

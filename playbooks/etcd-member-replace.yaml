@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-member-replace
@@ -15,10 +15,10 @@ spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
     hold: { type: duration, default: 5s, description: How long the fault stays in. }
+    rto: { type: duration, default: 5s, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 5s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "etcd tuning guide: a new leader within 1 to 2 s (election timeout 1 s, randomised); 5 s allow for one split vote"
     - id: redundancy-back
@@ -28,20 +28,8 @@ spec:
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
-  guards:
-    maxUnavailableMembers: 1
-    stopWhen: [{ probe: etcd-write, downFor: 30s }]
+    - { id: others-back, rto: 2m, probes: [api-read, api-write, api-connect], optional: true }
+  guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 30s }] }
   method:
     - name: Lose a follower with its disk, and replace it
       drill: etcd-member-replace
@@ -49,8 +37,4 @@ spec:
       hold: ${{ parameters.hold }}
     - name: The new member votes
       check:
-        - etcd-members: { healthy: all, learners: 0 }
-          within: 30s
-  after:
-    recoveredFor: 3s
-    soak: 3s
+        - { etcd-members: { healthy: all, learners: 0 }, within: 30s }

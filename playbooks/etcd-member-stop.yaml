@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-member-stop
@@ -14,12 +14,11 @@ metadata:
 spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
-    hold: { type: duration, default: 5s, description: How long the fault stays in. }
+    hold: { type: hold, default: auto, description: How long the fault stays in. }
     rto: { type: duration, default: 1s, find: rto.measurable, description: Longest interruption that passes. }
   objectives:
     - id: writes-back
       rto: ${{ parameters.rto }}
-      of: serviceRestored
       probes: [etcd-write]
       source: "A leader that gets SIGTERM hands over before it goes; hand-overs measured on two cores took 38 to 175 ms"
     - id: nothing-lost
@@ -29,27 +28,10 @@ spec:
       rto: 2m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
-  guards:
-    maxUnavailableMembers: 1
-    stopWhen: [{ probe: etcd-write, downFor: 30s }]
+    - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
+  guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 30s }] }
   method:
     - name: Stop the leader
       drill: etcd-member-stop
       with: { member: leader }
       hold: ${{ parameters.hold }}
-    - name: Start it again
-      undo: Stop the leader
-  after:
-    recoveredFor: 3s
-    soak: 3s

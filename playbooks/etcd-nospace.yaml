@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-nospace
@@ -19,28 +19,17 @@ spec:
     etcd: { quota: 16MiB }
   parameters:
     hold: { type: duration, default: 5s, description: How long the fault stays in. }
+    rto: { type: duration, default: 60s, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "Replace with your own; compact, defragment and disarm took 170 ms for 16 MiB when measured on two cores"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
-  guards:
-    stopWhen: [{ probe: etcd-write, downFor: 2m }]
+    - { id: others-back, rto: 2m, probes: [api-read, api-write, api-connect], optional: true }
+  guards: { stopWhen: [{ probe: etcd-write, downFor: 2m }] }
   method:
     - name: Fill etcd to its quota
       drill: etcd-nospace
@@ -50,8 +39,4 @@ spec:
       undo: Fill etcd to its quota
     - name: Takes writes again
       check:
-        - etcd-writable: { under: 1s }
-          within: 20s
-  after:
-    recoveredFor: 3s
-    soak: 3s
+        - { etcd-writable: { under: 1s }, within: 20s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-partition
@@ -14,11 +14,11 @@ metadata:
 spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
-    hold: { type: duration, default: 8s, description: How long the fault stays in. }
+    hold: { type: hold, default: auto, description: How long the fault stays in. }
+    rto: { type: duration, default: 30s, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "Field practice: a new leader within 30 s of a partition; etcd itself needs 1 to 2 s"
     - id: nothing-lost
@@ -28,27 +28,11 @@ spec:
       rto: 2m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
-  guards:
-    maxUnavailableMembers: 1
-    stopWhen: [{ probe: etcd-write, downFor: 30s }]
+    - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
+  guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 60s }] }
   method:
     - name: Cut the leader off
       drill: etcd-partition
       with: { isolate: leader }
       hold: ${{ parameters.hold }}
-    - name: Heal the network
-      undo: Cut the leader off
-  after:
-    recoveredFor: 3s
-    soak: 3s
+      minHold: 8s

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-quorum-loss
@@ -15,10 +15,10 @@ spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
     hold: { type: duration, default: 8s, description: How long the fault stays in. }
+    rto: { type: duration, default: 30s, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "Replace with your own. After both members started again, first writes were measured 0.6 to 1.5 s later"
     - id: nothing-lost
@@ -28,17 +28,7 @@ spec:
       rto: 2m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
+    - { id: others-back, rto: 2m, probes: [api-read, api-write, api-connect], optional: true }
   guards:
     allowQuorumLoss: true
     allowApiOutage: true
@@ -48,8 +38,3 @@ spec:
       drill: etcd-quorum-loss
       with: { how: kill }
       hold: ${{ parameters.hold }}
-    - name: Bring the majority back
-      undo: Take the majority down
-  after:
-    recoveredFor: 3s
-    soak: 3s

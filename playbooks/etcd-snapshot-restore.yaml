@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-snapshot-restore
@@ -15,10 +15,10 @@ spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
     hold: { type: duration, default: 0s, description: How long the fault stays in. }
+    rto: { type: duration, default: 5m, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       step: Lose all data and restore it
       source: "Replace with your own: how long the control plane may be gone"
@@ -31,17 +31,7 @@ spec:
       rpo: 60s
       step: Lose all data and restore it
       source: "Replace with your own: what is written after the last snapshot is lost, so this is the interval of your backups"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
+    - { id: others-back, rto: 5m, probes: [api-read, api-write, api-connect], optional: true }
   guards:
     allowQuorumLoss: true
     allowApiOutage: true
@@ -55,6 +45,3 @@ spec:
       drill: etcd-snapshot-restore
       with: { from: Take a snapshot }
       hold: ${{ parameters.hold }}
-  after:
-    recoveredFor: 3s
-    soak: 3s

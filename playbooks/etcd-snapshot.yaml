@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-snapshot
@@ -18,32 +18,17 @@ spec:
   objectives:
     - id: writes-go-on
       rto: ${{ parameters.rto }}
-      of: serviceRestored
       probes: [etcd-write]
       source: "A snapshot is read from one member while it serves; 1 s is the deadline of one request"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
-  guards:
-    stopWhen: [{ probe: etcd-write, downFor: 30s }]
+    - { id: others-back, rto: 2m, probes: [api-read, api-write, api-connect], optional: true }
+  guards: { stopWhen: [{ probe: etcd-write, downFor: 30s }] }
   method:
     - name: Take a snapshot
       drill: etcd-snapshot
       with: { member: follower }
     - name: It is fresh
       check:
-        - snapshot-fresh: { from: Take a snapshot, maxAge: 2m }
-  after:
-    recoveredFor: 3s
-    soak: 3s
+        - { snapshot-fresh: { from: Take a snapshot, maxAge: 2m } }

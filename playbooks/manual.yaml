@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: manual
@@ -15,30 +15,18 @@ spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
     answerWithin: { type: duration, default: 10m, description: How long the person has. }
+    rto: { type: duration, default: 5s, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 5s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       step: Kill the leader
       source: "etcd tuning guide: a new leader within 1 to 2 s (election timeout 1 s, randomised); 5 s allow for one split vote"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
-  guards:
-    maxUnavailableMembers: 1
-    stopWhen: [{ probe: etcd-write, downFor: 30s }]
+    - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
+  guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 30s }] }
   method:
     - name: Kill the leader
       drill: etcd-member-crash
@@ -47,11 +35,7 @@ spec:
       drill: manual
       with:
         prompt: >-
-          etcd lost a member. Find the runbook for it without asking anybody, then answer with where it is.
-          Answer "no" if you cannot find it.
+          etcd lost a member. Find the runbook for it without asking anybody, then answer with where it is. Answer "no" if you cannot find it.
         timeout: ${{ parameters.answerWithin }}
     - name: Bring the member back
       undo: Kill the leader
-  after:
-    recoveredFor: 3s
-    soak: 3s

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: metrics-after-crash
@@ -14,7 +14,7 @@ metadata:
 spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
-    hold: { type: duration, default: 10s, description: How long the member stays down. }
+    hold: { type: hold, default: auto, description: How long the member stays down. }
     fsync: { type: string, default: 10ms, description: Highest p99 of writing to etcd's log. }
     commit: { type: string, default: 25ms, description: Highest p99 of writing to etcd's database. }
     stop: { type: string, default: 2s, description: The p99 of writing to etcd's log that ends the drill. }
@@ -22,14 +22,9 @@ spec:
   objectives:
     - id: writes-go-on
       rto: ${{ parameters.rto }}
-      of: serviceRestored
       probes: [etcd-write]
       source: "No election is needed when a follower dies; 1 s is the deadline of one request"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
+    - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
   guards:
     stopWhen:
       - { probe: etcd-write, downFor: 30s }
@@ -39,13 +34,8 @@ spec:
       drill: etcd-member-crash
       with: { member: follower }
       hold: ${{ parameters.hold }}
-    - name: Bring it back
-      undo: Kill a follower and keep it down
+      minHold: 10s
   after:
-    recoveredFor: 3s
-    soak: 3s
     expect:
-      - etcd-healthy: {}
-        within: 10s
-      - metric: { use: etcd-wal-fsync, below: "${{ parameters.fsync }}" }
-      - metric: { use: etcd-backend-commit, below: "${{ parameters.commit }}" }
+      - { metric: { use: etcd-wal-fsync, below: "${{ parameters.fsync }}" } }
+      - { metric: { use: etcd-backend-commit, below: "${{ parameters.commit }}" } }

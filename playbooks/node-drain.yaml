@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: node-drain
@@ -15,10 +15,11 @@ spec:
   requires: { kubernetes: { nodes: ">=2" } }
   parameters:
     node: { type: string, default: one, description: "one, or a node's name." }
-    hold: { type: duration, default: 5s, description: How long it stays drained. }
+    hold: { type: hold, default: auto, description: How long it stays drained. }
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 5m, description: The limit of customers-back. }
   objectives:
     - id: never-unavailable
       availability: 99%
@@ -29,32 +30,20 @@ spec:
       of: redundancyRestored
       source: "Field practice: workloads of a lost node are back within 5 minutes; a drained one is uncordoned after the hold"
     - id: customers-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 1m, probes: [api-write, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }
+    api-read: { type: api-read, every: 100ms, deadline: 1s }
     workloads: { type: workload-ready, every: 500ms, deadline: 2s }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
-  steadyState:
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 30s }]
+  guards: { stopWhen: [{ probe: api-read, downFor: 30s }] }
   method:
     - name: Drain it
       drill: node-drain
@@ -62,17 +51,9 @@ spec:
       hold: ${{ parameters.hold }}
     - name: The workloads are elsewhere
       check:
-        - workloads-available: {}
-          within: 60s
-        - pdb-respected: { ifAny: true }
-    - name: Let pods back on it
-      undo: Drain it
+        - { workloads-available: {}, within: 60s }
+        - { pdb-respected: { ifAny: true } }
   after:
-    recoveredFor: 3s
-    soak: 3s
     expect:
-      - nodes-ready: { unschedulable: false }
-        within: 30s
-      - workloads-available: {}
-        within: 60s
-      - pdb-respected: { ifAny: true }
+      - { nodes-ready: { unschedulable: false }, within: 30s }
+      - { pdb-respected: { ifAny: true } }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: pod-kill
@@ -18,38 +18,26 @@ spec:
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 60s, description: The limit of pod-back and customers-back. }
   objectives:
     - id: pod-back
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [workloads]
       source: "Field practice: a crashed pod is back within a minute"
     - id: customers-back
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 2m, probes: [api-read, api-write, api-connect], optional: true }
   probes:
     workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 100ms, deadline: 1s }
-    api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       namespace: ${{ parameters.namespace }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
-  steadyState:
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
   method:
     - name: Kill one pod
       drill: pod-kill
@@ -57,8 +45,4 @@ spec:
       hold: 2s
     - name: It is replaced
       check:
-        - workloads-available: { namespace: "${{ parameters.namespace }}" }
-          within: 60s
-  after:
-    recoveredFor: 3s
-    soak: 2s
+        - { workloads-available: { namespace: "${{ parameters.namespace }}" }, within: 60s }

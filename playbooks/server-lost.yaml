@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: server-lost
@@ -15,16 +15,15 @@ spec:
   target: { type: kind, config: ha }
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=3" } }
   parameters:
-    hold: { type: duration, default: 20s, description: How long the server stays down. }
+    hold: { type: hold, default: auto, description: How long the server stays down. }
+    rto: { type: duration, default: 30s, description: The limit of writes-back and api-back. }
   objectives:
     - id: writes-back
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "Field practice: another leader works within 30 s. k3s and RKE2 elect one in 5 to 10 s, kubeadm in 1 to 2 s"
     - id: api-back
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read, api-write]
       source: "Field practice: out of rotation after three failed checks some seconds apart, and a second for a client to give up on its connection"
     - id: nothing-lost
@@ -34,19 +33,14 @@ spec:
       rto: 10m
       of: redundancyRestored
       source: "Field practice: a member that is back catches up within minutes"
+    - { id: others-back, rto: 30s, probes: [api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 250ms, deadline: 1s }
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
+    etcd-write: { type: etcd-write, every: 100ms }
   steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
+    - { etcd-healthy: {}, within: 30s }
+    - { api-ready: {}, within: 30s }
+    - { lease-held: {}, within: 30s }
+    - { nodes-ready: {}, within: 60s }
   guards:
     maxUnavailableMembers: 1
     maxDuration: 20m
@@ -55,22 +49,15 @@ spec:
     - name: Kill the server
       drill: server-lost
       hold: ${{ parameters.hold }}
+      minHold: 20s
     - name: The other servers work
       check:
-        - api-ready: { servers: all-but-one }
-          within: 30s
-        - lease-held: {}
-          within: 60s
-    - name: Bring the server back
-      undo: Kill the server
+        - { api-ready: { servers: all-but-one }, within: 30s }
+        - { lease-held: {}, within: 60s }
   after:
     recoveredFor: 4s
     recoverWithin: 3m
-    soak: 3s
     expect:
-      - etcd-healthy: {}
-        within: 60s
-      - api-ready: {}
-        within: 60s
-      - nodes-ready: {}
-        within: 2m
+      - { etcd-healthy: {}, within: 60s }
+      - { api-ready: {}, within: 60s }
+      - { nodes-ready: {}, within: 2m }

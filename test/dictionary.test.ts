@@ -1,8 +1,10 @@
 // The Chinese dictionary has every sentence of the source and of shipped playbooks, and no others.
+
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { readReleasedPlaybooks } from "../src/app/playbooks/released.ts";
 import { assertions } from "../src/assertions/index.ts";
 import { STARTER } from "../src/cli/commands/init.ts";
 import { isExampleSource } from "../src/core/example-source.ts";
@@ -17,6 +19,7 @@ interface Document {
   readonly metadata?: { readonly title?: string; readonly description?: string };
   readonly spec?: {
     readonly method?: readonly { readonly name: string }[];
+    readonly accept?: readonly { readonly reason: string }[];
     readonly objectives?: readonly { readonly source?: string }[];
   };
 }
@@ -26,11 +29,12 @@ const documents = ["playbooks", "examples", "src/drills"]
   .flatMap((folder) => readdirSync(`${root}${folder}`, { recursive: true, encoding: "utf8" }).map((name) => `${root}${folder}/${name}`))
   .filter((file) => file.endsWith(".yaml"))
   .map((file) => readFileSync(file, "utf8"))
-  .concat(STARTER)
+  .concat(STARTER, [...readReleasedPlaybooks().values()])
   .map((text) => parse(text) as Document);
 
 const names = documents
   .flatMap(({ metadata, spec }) => [metadata?.title, ...(spec?.method ?? []).map(({ name }) => name)])
+  .concat(documents.flatMap(({ spec }) => (spec?.accept ?? []).map(({ reason }) => reason)))
   .concat([...drills, ...assertions].map(({ title }) => title))
   .filter((name) => name !== undefined);
 

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: apiserver-crashed
@@ -18,10 +18,10 @@ spec:
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 30s, description: The limit of through-the-front. }
   objectives:
     - id: through-the-front
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read, api-write]
       source: "Field practice: out of rotation after three failed checks some seconds apart, and a second for a client to give up on its connection"
     - id: redundancy-back
@@ -33,32 +33,17 @@ spec:
       probes: [customers]
       optional: true
       source: "Replace with your own: the share of requests that may fail"
+    - { id: others-back, rto: 2m, probes: [each-server, workloads, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 250ms, deadline: 1s }
     each-server: { type: api-read, through: servers, every: 200ms, deadline: 1s }
-    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 1s, deadline: 3s }
+    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}" }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       namespace: ${{ parameters.namespace }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+  guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Kill its container
       drill: container-kill
@@ -66,16 +51,6 @@ spec:
       hold: 5s
   after:
     recoveredFor: 4s
-    recoverWithin: 3m
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
-      - etcd-healthy: {}
-        within: 30s
-      - etcd-consistent: {}
-        within: 30s
-      - watch-fresh: {}
-        within: 30s
-      - workloads-available: {}
-        within: 60s
+      - { etcd-consistent: {}, within: 30s }
+      - { watch-fresh: {}, within: 30s }

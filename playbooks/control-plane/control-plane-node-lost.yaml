@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: control-plane-node-lost
@@ -16,16 +16,15 @@ spec:
   target: { type: kind, config: ha }
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=3" } }
   parameters:
-    hold: { type: duration, default: 10s, description: How long it stays off after it was seen to be lost. }
+    hold: { type: hold, default: auto, description: How long it stays off after it was seen to be lost. }
+    rto: { type: duration, default: 30s, description: The limit of writes-back and api-back. }
   objectives:
     - id: writes-back
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "Field practice: another leader works within 30 s. etcd elects one in 1 to 2 s by default; the rest is clients that find it"
     - id: api-back
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read, api-write]
       source: "Field practice: out of rotation after three failed checks some seconds apart, and a second for a client to give up on its connection"
     - id: nothing-lost
@@ -35,21 +34,10 @@ spec:
       rto: 10m
       of: redundancyRestored
       source: "Field practice: a member that is back catches up within minutes"
+    - { id: others-back, rto: 1m, probes: [api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 250ms, deadline: 1s }
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
+    etcd-write: { type: etcd-write, every: 100ms }
+    customers: false
   guards:
     maxUnavailableMembers: 1
     maxDuration: 20m
@@ -57,26 +45,12 @@ spec:
   method:
     - name: Switch it off
       drill: node-offline
-      with: { node: one-control-plane, how: poweroff }
+      with: { node: one-control-plane, how: unplug }
       hold: ${{ parameters.hold }}
+      minHold: 10s
     - name: The other two work
       check:
-        - etcd-members: { healthy: 2 }
-          within: 10s
-        - api-ready: { servers: all-but-one }
-          within: 10s
-        - pod-schedulable: {}
-          within: 60s
-    - name: Switch it on
-      undo: Switch it off
-  after:
-    recoveredFor: 4s
-    recoverWithin: 6m
-    soak: 3s
-    expect:
-      - nodes-ready: {}
-        within: 2m
-      - etcd-healthy: {}
-        within: 30s
-      - workloads-available: {}
-        within: 2m
+        - { etcd-members: { healthy: 2 }, within: 10s }
+        - { api-ready: { servers: all-but-one }, within: 10s }
+        - { pod-schedulable: {}, within: 60s }
+  after: { recoveredFor: 4s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-leader-crashed
@@ -14,16 +14,15 @@ spec:
   target: { type: kind, config: ha }
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=2" } }
   parameters:
-    hold: { type: duration, default: 10s, description: How long the fault stays in. }
+    hold: { type: hold, default: auto, description: How long the fault stays in. }
+    rto: { type: duration, default: 30s, description: The limit of writes-back and api-back. }
   objectives:
     - id: writes-back
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "Field practice: another leader works within 30 s. etcd elects one in 1 to 2 s by default; the rest is clients that find it"
     - id: api-back
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read, api-write]
       source: "Stacked etcd: an API server goes with its member. Field practice: out of rotation after three failed checks some seconds apart, and a second for a client to give up on its connection"
     - id: nothing-lost
@@ -33,43 +32,19 @@ spec:
       rto: 5m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
+    - { id: others-back, rto: 30s, probes: [api-connect], optional: true }
   probes:
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 250ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    maxUnavailableMembers: 1
-    stopWhen: [{ probe: etcd-write, downFor: 2m }]
+    etcd-write: { type: etcd-write, every: 100ms }
+  guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 2m }] }
   method:
     - name: Kill it and keep it away
       drill: etcd-member-crash
       with: { member: leader }
       hold: ${{ parameters.hold }}
-    - name: Bring it back
-      undo: Kill it and keep it away
+      minHold: 10s
   after:
     recoveredFor: 4s
     recoverWithin: 3m
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
-      - etcd-healthy: {}
-        within: 30s
-      - etcd-consistent: {}
-        within: 30s
-      - watch-fresh: {}
-        within: 30s
-      - workloads-available: {}
-        within: 60s
+      - { watch-fresh: {}, within: 30s }
+      - { workloads-available: {}, within: 60s }

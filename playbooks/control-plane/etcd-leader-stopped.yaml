@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-leader-stopped
@@ -15,16 +15,15 @@ spec:
   target: { type: kind, config: ha }
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=2" } }
   parameters:
-    hold: { type: duration, default: 10s, description: How long the fault stays in. }
+    hold: { type: hold, default: auto, description: How long the fault stays in. }
+    rto: { type: duration, default: 15s, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 15s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "A leader that gets SIGTERM hands over before it goes; the rest is clients that find the new one"
     - id: api-back
       rto: 30s
-      of: serviceRestored
       probes: [api-read, api-write]
       source: "Stacked etcd: an API server goes with its member. Field practice: out of rotation after three failed checks some seconds apart, and a second for a client to give up on its connection"
     - id: nothing-lost
@@ -34,43 +33,19 @@ spec:
       rto: 5m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
+    - { id: others-back, rto: 30s, probes: [api-connect], optional: true }
   probes:
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 250ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    maxUnavailableMembers: 1
-    stopWhen: [{ probe: etcd-write, downFor: 2m }]
+    etcd-write: { type: etcd-write, every: 100ms }
+  guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 2m }] }
   method:
     - name: Take its manifest away
       drill: etcd-member-stop
       with: { member: leader }
       hold: ${{ parameters.hold }}
-    - name: Put it back
-      undo: Take its manifest away
+      minHold: 10s
   after:
     recoveredFor: 4s
     recoverWithin: 3m
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
-      - etcd-healthy: {}
-        within: 30s
-      - etcd-consistent: {}
-        within: 30s
-      - watch-fresh: {}
-        within: 30s
-      - workloads-available: {}
-        within: 60s
+      - { watch-fresh: {}, within: 30s }
+      - { workloads-available: {}, within: 60s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-quorum-lost
@@ -16,15 +16,14 @@ spec:
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=1" } }
   parameters:
     hold: { type: duration, default: 10s, description: How long the fault stays in. }
+    rto: { type: duration, default: 2m, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 2m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "Replace with your own: how long the control plane may be gone. It lasts as long as the majority is away"
     - id: api-back
       rto: 3m
-      of: serviceRestored
       probes: [api-read, api-write]
       source: "Stacked etcd: an API server goes with its member. Field practice: out of rotation after three failed checks some seconds apart, and a second for a client to give up on its connection"
     - id: nothing-lost
@@ -34,21 +33,9 @@ spec:
       rto: 5m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
+    - { id: others-back, rto: 3m, probes: [api-connect], optional: true }
   probes:
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 250ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
+    etcd-write: { type: etcd-write, every: 100ms }
   guards:
     allowQuorumLoss: true
     allowApiOutage: true
@@ -58,20 +45,9 @@ spec:
       drill: etcd-quorum-loss
       with: { how: kill }
       hold: ${{ parameters.hold }}
-    - name: Bring the majority back
-      undo: Take the majority away
   after:
     recoveredFor: 4s
     recoverWithin: 3m
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
-      - etcd-healthy: {}
-        within: 30s
-      - etcd-consistent: {}
-        within: 30s
-      - watch-fresh: {}
-        within: 30s
-      - workloads-available: {}
-        within: 60s
+      - { watch-fresh: {}, within: 30s }
+      - { workloads-available: {}, within: 60s }

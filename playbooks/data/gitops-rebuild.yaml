@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: gitops-rebuild
@@ -25,10 +25,10 @@ spec:
       source: Replace with your own
     - id: customers-back
       rto: "${{ parameters.rto }}"
-      of: serviceRestored
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 10m, probes: [api-read, api-write, api-connect], optional: true }
   probes:
     workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 500ms, deadline: 2s }
     customers:
@@ -37,14 +37,10 @@ spec:
       url: ${{ parameters.url }}
       namespace: ${{ parameters.namespace }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
   sentinel: false
   steadyState:
-    - workloads-available: { namespace: "${{ parameters.namespace }}" }
-      within: 2m
+    - { workloads-available: { namespace: "${{ parameters.namespace }}" }, within: 2m }
   method:
     - name: Delete the namespace and rebuild it
       drill: gitops-rebuild
       with: { namespaces: "${{ parameters.namespace }}", within: "${{ parameters.within }}" }
-  after: { recoveredFor: 3s, recoverWithin: 5m, soak: 2s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: cloudnative-pg
@@ -17,7 +17,7 @@ spec:
     cluster: { type: string, default: db, description: "Name of the Cluster." }
     database: { type: string, default: app, description: The database that gets the ledger's table. }
     how: { type: string, default: pod, description: "What the primary loses: pod, network or node." }
-    hold: { type: duration, default: 1m, description: How long the fault lasts. }
+    hold: { type: hold, default: auto, description: How long the fault lasts. }
     rto: { type: duration, default: 1m, description: Longest time without writes. }
     rpo: { type: string, default: 0 writes, description: "What may be lost: a number of writes, or a time." }
   objectives:
@@ -29,6 +29,7 @@ spec:
       rpo: "${{ parameters.rpo }}"
       probes: [database]
       source: Replace with your own
+    - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
   probes:
     database:
       type: postgres-ledger
@@ -42,8 +43,7 @@ spec:
         namespace: "${{ parameters.namespace }}"
         selector: "cnpg.io/cluster=${{ parameters.cluster }},cnpg.io/podRole=instance"
       within: 30s
-  guards:
-    maxDuration: 20m
+  guards: { maxDuration: 20m }
   method:
     - name: Take the primary away
       drill: primary-lost
@@ -52,6 +52,7 @@ spec:
         selector: "cnpg.io/cluster=${{ parameters.cluster }},cnpg.io/podRole=instance"
         how: "${{ parameters.how }}"
       hold: "${{ parameters.hold }}"
+      minHold: 1m
     - name: Let the old primary come back
       undo: Take the primary away
     - name: The replicas catch up
@@ -63,7 +64,6 @@ spec:
   after:
     recoveredFor: 4s
     recoverWithin: 5m
-    soak: 3s
     expect:
       - single-primary:
           namespace: "${{ parameters.namespace }}"

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: patroni
@@ -18,7 +18,7 @@ spec:
     secret: { type: string, default: db-app, description: Secret with the username and password of a user who may create a table. }
     database: { type: string, default: postgres, description: The database that gets the ledger's table. }
     how: { type: string, default: pod, description: "What the primary loses: pod, network or node." }
-    hold: { type: duration, default: 1m, description: How long the fault lasts. }
+    hold: { type: hold, default: auto, description: How long the fault lasts. }
     rto: { type: duration, default: 1m, description: Longest time without writes. }
     rpo: { type: string, default: 0 writes, description: "What may be lost: a number of writes, or a time." }
   objectives:
@@ -30,6 +30,7 @@ spec:
       rpo: "${{ parameters.rpo }}"
       probes: [database]
       source: Replace with your own
+    - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
   probes:
     database:
       type: postgres-ledger
@@ -43,8 +44,7 @@ spec:
         namespace: "${{ parameters.namespace }}"
         selector: "cluster-name=${{ parameters.cluster }},!connection-pooler,application notin (spilo-logical-backup)"
       within: 30s
-  guards:
-    maxDuration: 20m
+  guards: { maxDuration: 20m }
   method:
     - name: Take the primary away
       drill: primary-lost
@@ -53,6 +53,7 @@ spec:
         selector: "cluster-name=${{ parameters.cluster }},!connection-pooler,application notin (spilo-logical-backup)"
         how: "${{ parameters.how }}"
       hold: "${{ parameters.hold }}"
+      minHold: 1m
     - name: Let the old primary come back
       undo: Take the primary away
     - name: The replicas catch up
@@ -64,7 +65,6 @@ spec:
   after:
     recoveredFor: 4s
     recoverWithin: 5m
-    soak: 3s
     expect:
       - single-primary:
           namespace: "${{ parameters.namespace }}"

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: percona
@@ -16,7 +16,7 @@ spec:
     namespace: { type: string, default: default, description: The database's namespace. }
     cluster: { type: string, default: cluster1, description: "Name of the PerconaPGCluster." }
     how: { type: string, default: pod, description: "What the primary loses: pod, network or node." }
-    hold: { type: duration, default: 1m, description: How long the fault lasts. }
+    hold: { type: hold, default: auto, description: How long the fault lasts. }
     rto: { type: duration, default: 1m, description: Longest time without writes. }
     rpo: { type: string, default: 0 writes, description: "What may be lost: a number of writes, or a time." }
   objectives:
@@ -28,6 +28,7 @@ spec:
       rpo: "${{ parameters.rpo }}"
       probes: [database]
       source: Replace with your own
+    - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
   probes:
     database:
       type: postgres-ledger
@@ -42,8 +43,7 @@ spec:
         selector: "postgres-operator.crunchydata.com/cluster=${{ parameters.cluster }},postgres-operator.crunchydata.com/data=postgres"
         container: database
       within: 30s
-  guards:
-    maxDuration: 20m
+  guards: { maxDuration: 20m }
   method:
     - name: Take the primary away
       drill: primary-lost
@@ -53,6 +53,7 @@ spec:
         container: database
         how: "${{ parameters.how }}"
       hold: "${{ parameters.hold }}"
+      minHold: 1m
     - name: Let the old primary come back
       undo: Take the primary away
     - name: The replicas catch up
@@ -65,7 +66,6 @@ spec:
   after:
     recoveredFor: 4s
     recoverWithin: 5m
-    soak: 3s
     expect:
       - single-primary:
           namespace: "${{ parameters.namespace }}"

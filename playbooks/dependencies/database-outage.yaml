@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: database-outage
@@ -22,31 +22,28 @@ spec:
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 3m, description: The limit of workloads-back and customers-back. }
   objectives:
     - id: workloads-back
-      rto: 3m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [workloads]
       source: "Replace with your own: the hold, plus the time that clients may take to reconnect"
     - id: customers-back
-      rto: 3m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 3m, probes: [api-read, api-write, api-connect], optional: true }
   probes:
-    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 1s, deadline: 3s }
+    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}" }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       namespace: ${{ parameters.namespace }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
   steadyState:
-    - workloads-available: { namespace: "${{ parameters.namespace }}" }
-      within: 60s
+    - { workloads-available: { namespace: "${{ parameters.namespace }}" }, within: 60s }
   method:
     - name: Cut off the database
       drill: dependency-outage
@@ -57,12 +54,8 @@ spec:
         selector: "${{ parameters.selector }}"
         how: "${{ parameters.how }}"
       hold: "${{ parameters.hold }}"
-    - name: Restore access to the database
-      undo: Cut off the database
   after:
     recoveredFor: 4s
-    recoverWithin: 5m
-    soak: 3s
     expect:
       # A restart means that a crash or a liveness probe made the outage worse.
-      - pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true }
+      - { pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true } }

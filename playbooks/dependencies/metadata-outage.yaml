@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: metadata-outage
@@ -22,9 +22,10 @@ spec:
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    availability: { type: string, default: 99%, description: The limit of workloads-stay-ready. }
   objectives:
     - id: workloads-stay-ready
-      availability: 99%
+      availability: ${{ parameters.availability }}
       probes: [workloads]
       source: "Replace with your own: workloads should ride out a short outage of the metadata service"
     - id: customers-served
@@ -32,19 +33,17 @@ spec:
       probes: [customers]
       optional: true
       source: "Replace with your own: the share of requests that may fail"
+    - { id: others-back, rto: 2m, probes: [api-read, api-write, api-connect], optional: true }
   probes:
-    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 1s, deadline: 3s }
+    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}" }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       namespace: ${{ parameters.namespace }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
   steadyState:
-    - workloads-available: { namespace: "${{ parameters.namespace }}" }
-      within: 60s
+    - { workloads-available: { namespace: "${{ parameters.namespace }}" }, within: 60s }
   method:
     - name: Cut off the metadata service
       drill: dependency-outage
@@ -55,12 +54,8 @@ spec:
         selector: "${{ parameters.selector }}"
         how: "${{ parameters.how }}"
       hold: "${{ parameters.hold }}"
-    - name: Restore access to the metadata service
-      undo: Cut off the metadata service
   after:
     recoveredFor: 4s
-    recoverWithin: 5m
-    soak: 3s
     expect:
       # A restart means that a crash or a liveness probe made the outage worse.
-      - pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true }
+      - { pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true } }

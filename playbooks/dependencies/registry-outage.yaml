@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: registry-outage
@@ -21,36 +21,32 @@ spec:
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 5m, description: The limit of workloads-back and customers-back. }
+    hold: { type: hold, default: auto, description: How long the fault stays in. }
   objectives:
     - id: workloads-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       step: Drain a node
       probes: [workloads]
       source: "Replace with your own: how long replacing a node may take"
     - id: customers-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       step: Drain a node
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 5m, probes: [customers, api-read, api-write, api-connect], optional: true }
   probes:
-    workloads: { type: workload-ready, every: 1s, deadline: 3s }
+    workloads: { type: workload-ready }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
   steadyState:
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    maxDuration: 25m
+    - { nodes-ready: {}, within: 60s }
+    - { workloads-available: {}, within: 60s }
+  guards: { maxDuration: 25m }
   method:
     - name: Cut off the registry
       drill: dependency-outage
@@ -58,16 +54,12 @@ spec:
     - name: Drain a node
       drill: node-drain
       with: { node: "${{ parameters.node }}", timeout: 3m }
+      hold: ${{ parameters.hold }}
     - name: Evicted pods start without the registry
       check:
-        - workloads-available: {}
-          within: "${{ parameters.startWithin }}"
+        - { workloads-available: {}, within: "${{ parameters.startWithin }}" }
     - name: Uncordon the node
       undo: Drain a node
     - name: Restore access to the registry
       undo: Cut off the registry
-  after:
-    recoveredFor: 4s
-    # The kubelet waits up to five minutes between two pulls.
-    recoverWithin: 6m
-    soak: 3s
+  after: { recoveredFor: 4s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: disk-margin
@@ -16,25 +16,22 @@ spec:
     from: { type: duration, default: 25ms, description: The first time of a sync. It must be well above what your disks take. }
     to: { type: duration, default: 400ms, description: The longest time of a sync. }
     atLeast: { type: duration, default: 25ms, description: The time of a sync that the API has to bear. }
+    within: { type: duration, default: 1s, description: The limit of api-in-time. }
   objectives:
     - id: api-in-time
-      latency: 1s
+      latency: ${{ parameters.within }}
       percentile: 99
       probes: [api-write]
       source: "Kubernetes' own objective for calls that change an object"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
+  accept:
+    - { probe: api-read, reason: the dose rises until the API suffers }
+    - { probe: api-connect, reason: the dose rises until the API suffers }
   probes:
-    api-write: { type: api-write, through: front, every: 250ms, deadline: 5s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-  guards:
-    maxDuration: 45m
-    stopWhen: [{ probe: api-write, downFor: 20s }]
+    etcd-write: false
+  guards: { maxDuration: 45m, stopWhen: [{ probe: api-write, downFor: 20s }] }
   method:
     - name: Slow the disks step by step
       drill: disk-slow
@@ -44,9 +41,5 @@ spec:
   after:
     recoveredFor: 4s
     recoverWithin: 4m
-    soak: 3s
     expect:
-      - etcd-healthy: {}
-        within: 30s
-      - etcd-consistent: {}
-        within: 30s
+      - { etcd-consistent: {}, within: 30s }

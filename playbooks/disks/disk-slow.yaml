@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: disk-slow
@@ -25,29 +25,18 @@ spec:
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
+    - { id: others-back, rto: 2m, probes: [etcd-write, api-read, api-connect], optional: true }
   probes:
     etcd-write: { type: etcd-write, every: 100ms, deadline: 5s }
-    api-write: { type: api-write, through: front, every: 250ms, deadline: 10s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-  guards:
-    stopWhen: [{ probe: etcd-write, downFor: 1m }]
+    api-write: { type: api-write, deadline: 10s }
+  guards: { stopWhen: [{ probe: etcd-write, downFor: 1m }] }
   method:
     - name: Slow the disk
       drill: disk-slow
       with: { member: "${{ parameters.member }}", latency: "${{ parameters.latency }}" }
       hold: ${{ parameters.hold }}
-    - name: Lift the disk's limit
-      undo: Slow the disk
   after:
     recoveredFor: 4s
     recoverWithin: 4m
-    soak: 3s
     expect:
-      - etcd-healthy: {}
-        within: 30s
-      - etcd-consistent: {}
-        within: 30s
+      - { etcd-consistent: {}, within: 30s }

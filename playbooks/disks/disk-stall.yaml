@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: disk-stall
@@ -14,10 +14,11 @@ spec:
   target: { type: kind, config: ha-disks }
   requires: { etcd: { members: ">=3" } }
   parameters:
-    hold: { type: duration, default: 25s, description: How long the writes hang. }
+    hold: { type: hold, default: auto, description: How long the writes hang. }
+    rto: { type: duration, default: 15s, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 15s
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "Replace with your own: an election takes up to twice the election timeout"
     - id: api-back
@@ -27,30 +28,14 @@ spec:
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
+    - { id: others-back, rto: 30s, probes: [api-read, api-connect], optional: true }
   probes:
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 250ms, deadline: 5s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-  guards:
-    maxUnavailableMembers: 1
-    stopWhen: [{ probe: etcd-write, downFor: 1m }]
+    etcd-write: { type: etcd-write, every: 100ms }
+  guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 1m }] }
   method:
     - name: Stall the disk
       drill: disk-stall
       with: { member: leader }
       hold: ${{ parameters.hold }}
-    - name: Lift the disk's limit
-      undo: Stall the disk
-  after:
-    recoveredFor: 4s
-    recoverWithin: 4m
-    soak: 3s
-    expect:
-      - etcd-healthy: {}
-        within: 30s
-      - etcd-consistent: {}
-        within: 30s
+      minHold: 25s
+  after: { recoveredFor: 4s, recoverWithin: 4m }

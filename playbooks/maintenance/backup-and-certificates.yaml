@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: backup-and-certificates
@@ -16,41 +16,31 @@ spec:
   requires: { etcd: { members: ">=1" } }
   parameters:
     atLeast: { type: duration, default: 30d, description: How long every certificate must still be valid. }
+    rto: { type: duration, default: 5s, description: The limit of writes-go-on. }
   objectives:
     - id: api-unmoved
       availability: 95%
       probes: [api-read]
       source: "A backup is no outage; 5 % for nodes that share one machine"
     - id: writes-go-on
-      rto: 5s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "A snapshot is read from one member; etcd goes on meanwhile"
+    - { id: others-back, rto: 2m, probes: [api-write, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
+    etcd-write: { type: etcd-write, every: 100ms }
   steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+    - { etcd-healthy: {}, within: 30s }
+    - { api-ready: {}, within: 30s }
+    - { lease-held: {}, within: 30s }
+    - { nodes-ready: {}, within: 60s }
+    - { workloads-available: {}, within: 60s }
+  guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Take a snapshot
       drill: etcd-snapshot
       with: { member: one }
     - name: No certificate runs out soon
       check:
-        - certificates-valid: { atLeast: "${{ parameters.atLeast }}" }
-          within: 30s
-  after:
-    recoveredFor: 4s
-    recoverWithin: 3m
-    soak: 3s
+        - { certificates-valid: { atLeast: "${{ parameters.atLeast }}" }, within: 30s }
+  after: { recoveredFor: 4s, recoverWithin: 3m }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: certificate-renewal
@@ -17,36 +17,23 @@ spec:
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=2" } }
   parameters:
     hold: { type: duration, default: 5s, description: How long the new ones stay. }
+    rto: { type: duration, default: 60s, description: The limit of api-back and writes-back. }
   objectives:
     - id: api-back
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read, api-write]
       source: "Field practice: one server restarts at a time, and clients reconnect"
     - id: writes-back
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "Field practice: another leader works within 30 s. etcd elects one in 1 to 2 s by default; the rest is clients that find it"
     - id: redundancy-back
       rto: 5m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
+    - { id: others-back, rto: 2m, probes: [api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 250ms, deadline: 1s }
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
+    etcd-write: { type: etcd-write, every: 100ms }
   guards:
     maxUnavailableMembers: 1
     maxDuration: 20m
@@ -57,22 +44,9 @@ spec:
       hold: ${{ parameters.hold }}
     - name: They are good for long
       check:
-        - certificates-valid: { atLeast: 30d }
-          within: 30s
-    - name: Put the old ones back
-      undo: Renew them
+        - { certificates-valid: { atLeast: 30d }, within: 30s }
   after:
     recoveredFor: 4s
     recoverWithin: 3m
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
-      - etcd-healthy: {}
-        within: 30s
-      - etcd-consistent: {}
-        within: 30s
-      - watch-fresh: {}
-        within: 30s
-      - workloads-available: {}
-        within: 60s
+      - { watch-fresh: {}, within: 30s }

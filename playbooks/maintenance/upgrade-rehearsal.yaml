@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: upgrade-rehearsal
@@ -21,36 +21,25 @@ spec:
     afterwards: { type: string, default: keep, description: "keep the new version, or rollBack to rehearse the way back." }
     window: { type: duration, default: 30m, description: The change window that the whole upgrade has to fit in. }
     namespace: { type: string, default: demo, find: workloads.namespace, description: Whose workloads are watched. }
+    rto: { type: duration, default: 5m, description: The limit of workloads-back. }
   objectives:
     - id: api-availability
       availability: 99%
       probes: [api-read]
       source: "Replace with your own: what your API may cost while it is upgraded, one of three at a time"
     - id: workloads-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [workloads]
       source: "Field practice: what a drain moves is back within 5 minutes"
     - id: redundancy-back
       rto: ${{ parameters.window }}
       of: redundancyRestored
       source: "Your change window. A control plane takes kubeadm 3 to 4 minutes, a worker 15 s; three and two of them 11 min 39 s on two cores"
+    - { id: others-back, rto: 5m, probes: [api-write, etcd-write, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 250ms, deadline: 1s }
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 1s, deadline: 3s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
+    api-read: { type: api-read, deadline: 1s }
+    etcd-write: { type: etcd-write, every: 100ms }
+    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}" }
   guards:
     allowDataLoss: true
     maxDuration: 90m
@@ -63,14 +52,4 @@ spec:
         nodes: ${{ parameters.nodes }}
         afterwards: ${{ parameters.afterwards }}
       deadline: 80m
-  after:
-    recoveredFor: 4s
-    recoverWithin: 6m
-    soak: 3s
-    expect:
-      - nodes-ready: {}
-        within: 2m
-      - etcd-healthy: {}
-        within: 30s
-      - workloads-available: {}
-        within: 2m
+  after: { recoveredFor: 4s, recoverWithin: 6m }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: volume-node-lost
@@ -16,32 +16,25 @@ spec:
   parameters:
     image: { type: string, default: "busybox:1.35", description: "Image of the drill's own pod, with a shell." }
     hold: { type: duration, default: 1m, description: How long the node stays cut off once it is not ready. }
+    rto: { type: duration, default: 5m, description: The limit of volume-back. }
   objectives:
     - id: volume-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [volume]
       source: "Replace with your own: the outage, plus the time that the pod may take to answer again"
+    - { id: others-back, rto: 5m, probes: [api-read, api-write, api-connect], optional: true }
   probes:
     volume: { type: volume-ledger, image: "${{ parameters.image }}", every: 1s, deadline: 3s }
-    api-read: { type: api-read, through: front, every: 500ms, deadline: 2s }
+    customers: false
   steadyState:
-    - nodes-ready: {}
-      within: 60s
-  guards:
-    maxDuration: 20m
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+    - { nodes-ready: {}, within: 60s }
+  guards: { maxDuration: 20m, stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Cut off the volume's node
       drill: node-offline
       with: { node: ledger, how: cut }
       hold: "${{ parameters.hold }}"
-    - name: Reconnect the volume's node
-      undo: Cut off the volume's node
   after:
     recoveredFor: 4s
-    recoverWithin: 5m
-    soak: 3s
     expect:
-      - volume-intact: {}
-        within: 2m
+      - { volume-intact: {}, within: 2m }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: zone-cut-off
@@ -20,51 +20,40 @@ spec:
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 7m, description: The limit of rescheduled and customers-back. }
+    hold: { type: hold, default: auto, description: How long the fault stays in. }
   objectives:
     - id: rescheduled
-      rto: 7m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [workloads]
       source: "Replace with your own: with default tolerations, pods move after about 6 minutes"
     - id: customers-back
-      rto: 7m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 1m, probes: [api-read, api-write, api-connect], optional: true }
   probes:
     # DaemonSets and StatefulSets wait for their node.
-    workloads: { type: workload-ready, namespace: "${{ parameters.watch }}", kind: deployments, every: 1s, deadline: 3s }
-    api-read: { type: api-read, through: front, every: 500ms, deadline: 2s }
+    workloads: { type: workload-ready, namespace: "${{ parameters.watch }}", kind: deployments }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       namespace: ${{ parameters.watch }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
   steadyState:
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: { namespace: "${{ parameters.watch }}" }
-      within: 60s
-  guards:
-    maxDuration: 20m
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+    - { nodes-ready: {}, within: 60s }
+    - { workloads-available: { namespace: "${{ parameters.watch }}" }, within: 60s }
+  guards: { maxDuration: 20m, stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Cut off the zone
       drill: node-offline
       with: { selector: "topology.kubernetes.io/zone=${{ parameters.zone }},!node-role.kubernetes.io/control-plane", how: cut }
-      hold: 5s
+      hold: ${{ parameters.hold }}
       deadline: "${{ parameters.undoAfter }}"
     - name: Deployments recover on other nodes
       check:
         - workloads-available: { namespace: "${{ parameters.watch }}", kinds: [deployments] }
           within: "${{ parameters.moveWithin }}"
-    - name: Reconnect the zone
-      undo: Cut off the zone
-  after:
-    recoveredFor: 4s
-    recoverWithin: 5m
-    soak: 3s
+  after: { recoveredFor: 4s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: control-planes-apart
@@ -15,11 +15,11 @@ spec:
   target: { type: kind, config: ha }
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=3" } }
   parameters:
-    hold: { type: duration, default: 30s, description: How long the two are apart. }
+    hold: { type: hold, default: auto, description: How long the two are apart. }
+    rto: { type: duration, default: 30s, description: The limit of api-back. }
   objectives:
     - id: api-back
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read, api-write]
       source: "Field practice: out of rotation after three failed checks some seconds apart, and a second for a client to give up on its connection"
     - id: nothing-lost
@@ -29,49 +29,24 @@ spec:
       rto: 5m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
+    - { id: others-back, rto: 30s, probes: [etcd-write, api-connect], optional: true }
   probes:
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 250ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    maxUnavailableMembers: 1
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+    etcd-write: { type: etcd-write, every: 100ms }
+    customers: false
+  guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Part two control planes
       drill: network-partition
       with: { isolate: etcd-leader, from: one-control-plane }
       hold: ${{ parameters.hold }}
+      minHold: 30s
     - name: The others work
       check:
-        - api-ready: { servers: all-but-one }
-          within: 30s
-        - lease-held: {}
-          within: 60s
-    - name: Join the two again
-      undo: Part two control planes
+        - { api-ready: { servers: all-but-one }, within: 30s }
+        - { lease-held: {}, within: 60s }
   after:
     recoveredFor: 4s
     recoverWithin: 3m
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
-      - etcd-healthy: {}
-        within: 30s
-      - etcd-consistent: {}
-        within: 30s
-      - watch-fresh: {}
-        within: 30s
-      - workloads-available: {}
-        within: 60s
+      - { etcd-consistent: {}, within: 30s }
+      - { watch-fresh: {}, within: 30s }

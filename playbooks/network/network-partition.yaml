@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: network-partition
@@ -15,16 +15,15 @@ spec:
   target: { type: kind, config: ha }
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=3" } }
   parameters:
-    hold: { type: duration, default: 15s, description: How long they are parted. }
+    hold: { type: hold, default: auto, description: How long they are parted. }
+    rto: { type: duration, default: 30s, description: The limit of new-leader and api-back. }
   objectives:
     - id: new-leader
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "Field practice: another leader works within 30 s. etcd elects one in 1 to 2 s by default; the rest is clients that find it"
     - id: api-back
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read, api-write]
       source: "Field practice: out of rotation after three failed checks some seconds apart, and a second for a client to give up on its connection"
     - id: nothing-lost
@@ -34,49 +33,24 @@ spec:
       rto: 5m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
+    - { id: others-back, rto: 30s, probes: [api-connect], optional: true }
   probes:
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 250ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    maxUnavailableMembers: 1
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+    etcd-write: { type: etcd-write, every: 100ms }
+    customers: false
+  guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Cut the leader off
       drill: network-partition
       with: { isolate: etcd-leader, from: control-planes }
       hold: ${{ parameters.hold }}
+      minHold: 15s
     - name: The other side works
       check:
-        - api-ready: { servers: all-but-one }
-          within: 30s
-        - lease-held: {}
-          within: 60s
-    - name: Join it again
-      undo: Cut the leader off
+        - { api-ready: { servers: all-but-one }, within: 30s }
+        - { lease-held: {}, within: 60s }
   after:
     recoveredFor: 4s
     recoverWithin: 3m
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
-      - etcd-healthy: {}
-        within: 30s
-      - etcd-consistent: {}
-        within: 30s
-      - watch-fresh: {}
-        within: 30s
-      - workloads-available: {}
-        within: 60s
+      - { etcd-consistent: {}, within: 30s }
+      - { watch-fresh: {}, within: 30s }

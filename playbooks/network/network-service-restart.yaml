@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: network-service-restart
@@ -21,17 +21,14 @@ spec:
       availability: 95%
       probes: [api-read]
       source: "A worker is no part of the control plane; 5 % for nodes that share one machine"
+    - { id: others-back, rto: 2m, probes: [api-write, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
+    customers: false
   steadyState:
-    - api-ready: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+    - { api-ready: {}, within: 30s }
+    - { nodes-ready: {}, within: 60s }
+    - { workloads-available: {}, within: 60s }
+  guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Restart the network service
       drill: network-service-restart
@@ -39,9 +36,6 @@ spec:
   after:
     recoveredFor: 4s
     recoverWithin: 5m
-    soak: 3s
     expect:
-      - nodes-ready: {}
-        within: 2m
-      - workloads-available: {}
-        within: 2m
+      - { nodes-ready: {}, within: 2m }
+      - { workloads-available: {}, within: 2m }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: workers-cut-off
@@ -21,14 +21,14 @@ spec:
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 5m, description: The limit of workloads-back and customers-back. }
   objectives:
     - id: api-unmoved
       availability: 95%
       probes: [api-read]
       source: "The control plane nodes still reach each other; 5 % for nodes that share one machine"
     - id: workloads-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [workloads]
       source: "Field practice: node loss heals within 5 minutes. Grace period and tolerations are printed with the result"
     - id: redundancy-back
@@ -36,33 +36,20 @@ spec:
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
     - id: customers-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 5m, probes: [api-write, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 1s, deadline: 3s }
+    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}" }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       namespace: ${{ parameters.namespace }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
-  steadyState:
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+  guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Cut the workers off
       drill: network-partition
@@ -72,14 +59,5 @@ spec:
       undo: Cut the workers off
     - name: Pods find a node again
       check:
-        - pod-schedulable: {}
-          within: 2m
-  after:
-    recoveredFor: 4s
-    recoverWithin: 6m
-    soak: 3s
-    expect:
-      - nodes-ready: {}
-        within: 2m
-      - workloads-available: {}
-        within: 2m
+        - { pod-schedulable: {}, within: 2m }
+  after: { recoveredFor: 4s, recoverWithin: 6m }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: cold-start
@@ -16,10 +16,10 @@ spec:
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=2", nodes: ">=3" } }
   parameters:
     within: { type: duration, default: 10m, description: How long everything may take to come back. }
+    rto: { type: duration, default: 5m, description: The limit of api-back. }
   objectives:
     - id: api-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read]
       source: "Replace with your own: how long your services live without a control plane, machines switched on included"
     - id: redundancy-back
@@ -29,36 +29,18 @@ spec:
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
+    - { id: others-back, rto: 5m, probes: [etcd-write, api-write, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    etcd-write: { type: etcd-write, every: 200ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    allowQuorumLoss: true
-    allowApiOutage: true
-    maxDuration: 40m
+    etcd-write: { type: etcd-write, every: 200ms }
+  guards: { allowQuorumLoss: true, allowApiOutage: true, maxDuration: 40m }
   method:
     - name: Switch everything off, then on
       drill: cold-start
-      with: { within: "${{ parameters.within }}" }
+      with: { within: "${{ parameters.within }}", how: unplug }
   after:
     recoveredFor: 5s
     recoverWithin: 10m
     soak: 5s
     expect:
-      - etcd-healthy: {}
-        within: 60s
-      - nodes-ready: {}
-        within: 2m
-      - workloads-available: {}
-        within: 3m
+      - { etcd-healthy: {}, within: 60s }
+      - { workloads-available: {}, within: 3m }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: container-kill
@@ -19,10 +19,10 @@ spec:
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 60s, description: The limit of container-back and customers-back. }
   objectives:
     - id: container-back
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [workloads]
       source: "Field practice: a crashed pod is back within a minute"
     - id: api-unmoved
@@ -30,39 +30,23 @@ spec:
       probes: [api-read]
       source: "A container of yours is no part of the control plane; 5 % for nodes that share one machine"
     - id: customers-back
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 2m, probes: [api-write, api-connect], optional: true }
   probes:
-    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 1s, deadline: 3s }
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
+    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}" }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       namespace: ${{ parameters.namespace }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
-  steadyState:
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+  guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Kill one
       drill: container-kill
       with: { namespace: "${{ parameters.namespace }}", selector: "${{ parameters.selector }}" }
       hold: 5s
-  after:
-    recoveredFor: 4s
-    recoverWithin: 3m
-    soak: 3s
+  after: { recoveredFor: 4s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: node-command
@@ -19,10 +19,10 @@ spec:
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 2m, description: The limit of customers-back. }
   objectives:
     - id: customers-back
-      rto: 2m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
@@ -30,24 +30,18 @@ spec:
       availability: 95%
       probes: [api-read]
       source: "A worker is no part of the control plane; 5 % for nodes that share one machine"
+    - { id: others-back, rto: 2m, probes: [api-write, api-connect, workloads], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
   steadyState:
-    - api-ready: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+    - { api-ready: {}, within: 30s }
+    - { nodes-ready: {}, within: 60s }
+    - { workloads-available: {}, within: 60s }
+  guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Stop the node's service
       drill: node-command
@@ -57,14 +51,9 @@ spec:
         undo: [systemctl, start, "${{ parameters.unit }}"]
         effect: { argv: [systemctl, is-active, "${{ parameters.unit }}"], exitCode: 3 }
       hold: ${{ parameters.hold }}
-    - name: Start the node's service
-      undo: Stop the node's service
   after:
     recoveredFor: 4s
-    recoverWithin: 5m
     soak: 10s
     expect:
-      - nodes-ready: {}
-        within: 2m
-      - workloads-available: {}
-        within: 2m
+      - { nodes-ready: {}, within: 2m }
+      - { workloads-available: {}, within: 2m }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
 # Account: https://github.com/rancher/rke2/issues/3913
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: node-lost-with-volumes
@@ -21,40 +21,32 @@ spec:
     node: { type: string, default: ledger, description: "ledger (the one that the drill's own pod writes on), or a name." }
     image: { type: string, default: "busybox:1.35", description: "Image of the drill's own pod, with a shell." }
     within: { type: duration, default: 5m, description: How long the volume may be out of reach. }
+    hold: { type: hold, default: auto, description: How long the fault stays in. }
   objectives:
     - id: volume-back
       rto: "${{ parameters.within }}"
-      of: serviceRestored
       probes: [volume]
       source: "Field practice: node loss heals within 5 minutes"
+    - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
   probes:
     volume: { type: volume-ledger, storageClass: "${{ parameters.storageClass }}", image: "${{ parameters.image }}", every: 500ms, deadline: 2s }
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
   steadyState:
-    - api-ready: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-  guards:
-    maxDuration: 25m
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+    - { api-ready: {}, within: 30s }
+    - { nodes-ready: {}, within: 60s }
+  guards: { maxDuration: 25m, stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Switch the node off
       drill: node-lost-with-volumes
-      with: { node: "${{ parameters.node }}", fence: "${{ parameters.fence }}" }
+      with: { node: "${{ parameters.node }}", fence: "${{ parameters.fence }}", how: unplug }
+      hold: ${{ parameters.hold }}
     - name: The volume is in use elsewhere
       check:
-        - volume-intact: {}
-          within: "${{ parameters.within }}"
-    - name: Switch the node on
-      undo: Switch the node off
+        - { volume-intact: {}, within: "${{ parameters.within }}" }
   after:
     recoveredFor: 4s
     recoverWithin: 6m
     # The old pod would write again now, if anybody let it.
     soak: 15s
     expect:
-      - nodes-ready: {}
-        within: 2m
-      - volume-intact: {}
-        within: 2m
+      - { nodes-ready: {}, within: 2m }
+      - { volume-intact: {}, within: 2m }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: node-reboot
@@ -20,10 +20,10 @@ spec:
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 5m, description: The limit of workloads-back and customers-back. }
   objectives:
     - id: workloads-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [workloads]
       source: "Field practice: node loss heals within 5 minutes. Grace period and tolerations are printed with the result"
     - id: api-unmoved
@@ -35,44 +35,22 @@ spec:
       of: redundancyRestored
       source: "Field practice: node loss heals within 5 minutes"
     - id: customers-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 5m, probes: [api-write, api-connect], optional: true }
   probes:
-    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 1s, deadline: 3s }
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
+    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}" }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       namespace: ${{ parameters.namespace }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
-  steadyState:
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    maxDuration: 20m
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+  guards: { maxDuration: 20m, stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Reboot it
       drill: node-reboot
       with: { node: "${{ parameters.node }}" }
-  after:
-    recoveredFor: 4s
-    recoverWithin: 6m
-    soak: 3s
-    expect:
-      - nodes-ready: {}
-        within: 2m
-      - workloads-available: {}
-        within: 2m
+  after: { recoveredFor: 4s }

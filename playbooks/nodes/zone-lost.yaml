@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: zone-lost
@@ -20,15 +20,15 @@ spec:
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 5m, description: The limit of rescheduled and customers-back. }
+    hold: { type: hold, default: auto, description: How long the fault stays in. }
   objectives:
     - id: writes-back
       rto: 30s
-      of: serviceRestored
       probes: [etcd-write]
       source: "Field practice: another leader works within 30 s. etcd elects one in 1 to 2 s by default; the rest is clients that find it"
     - id: rescheduled
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [workloads]
       source: "Field practice: node loss heals within 5 minutes. Grace period and tolerations are printed with the result"
     - id: nothing-lost
@@ -39,34 +39,20 @@ spec:
       of: redundancyRestored
       source: "Field practice: a member that is back catches up within minutes"
     - id: customers-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 1m, probes: [api-read, api-write, api-connect], optional: true }
   probes:
-    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 1s, deadline: 3s }
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
+    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}" }
+    etcd-write: { type: etcd-write, every: 100ms }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       namespace: ${{ parameters.namespace }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
   guards:
     maxUnavailableMembers: 1
     maxDuration: 20m
@@ -74,22 +60,10 @@ spec:
   method:
     - name: Switch the zone off
       drill: node-offline
-      with: { selector: "${{ parameters.zone }}", how: poweroff }
-      hold: 5s
+      with: { selector: "${{ parameters.zone }}", how: unplug }
+      hold: ${{ parameters.hold }}
     - name: Its pods run in other zones
       check:
         - workloads-available: { namespace: "${{ parameters.namespace }}" }
           within: 7m # by default, pods stay on a lost node for 5 minutes
-    - name: Switch the zone on
-      undo: Switch the zone off
-  after:
-    recoveredFor: 4s
-    recoverWithin: 6m
-    soak: 3s
-    expect:
-      - nodes-ready: {}
-        within: 2m
-      - etcd-healthy: {}
-        within: 30s
-      - workloads-available: {}
-        within: 2m
+  after: { recoveredFor: 4s }

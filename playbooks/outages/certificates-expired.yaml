@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
 # Account: https://github.com/kubernetes/kops/blob/master/docs/advisories/etcd-manager-certificate-expiration.md
 # What differs: One API server presents it to its clients; there it was between etcd and all API servers.
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: certificates-expired
@@ -18,56 +18,28 @@ spec:
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=2" } }
   parameters:
     hold: { type: duration, default: 10s, description: How long clients are refused before the renewal begins. }
+    rto: { type: duration, default: 5m, description: The limit of every-server-back. }
   objectives:
     - id: every-server-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [each-server]
       source: "Replace with your own: from the first refused client until the renewed certificate is served"
     - id: redundancy-back
       rto: 10m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
+    - { id: others-back, rto: 5m, probes: [api-read, etcd-write, api-write, api-connect], optional: true }
   probes:
     each-server: { type: api-read, through: servers, every: 200ms, deadline: 1s }
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    maxUnavailableMembers: 1
-    maxDuration: 25m
+    etcd-write: { type: etcd-write, every: 100ms }
+  guards: { maxUnavailableMembers: 1, maxDuration: 25m }
   method:
     - name: Let it expire, then renew it
       drill: certificate-expiry
       hold: ${{ parameters.hold }}
     - name: The renewed ones are served
       check:
-        - certificates-valid: { atLeast: 30d }
-          within: 60s
+        - { certificates-valid: { atLeast: 30d }, within: 60s }
     - name: Put the certificates from before back
       undo: Let it expire, then renew it
-  after:
-    recoveredFor: 4s
-    recoverWithin: 6m
-    soak: 3s
-    expect:
-      - api-ready: {}
-        within: 60s
-      - etcd-healthy: {}
-        within: 30s
-      - lease-held: {}
-        within: 60s
-      - nodes-ready: {}
-        within: 2m
-      - workloads-available: {}
-        within: 60s
+  after: { recoveredFor: 4s, recoverWithin: 6m }

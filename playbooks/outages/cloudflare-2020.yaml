@@ -2,7 +2,7 @@
 # Account: https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/
 # What differs: There the switch kept failing and recovering, and etcd stayed read-only. An etcd with pre-vote (the default since 3.5) should keep its leader.
 # Without pre-vote the leader falls when the link is back, and writes stop. To see that: firedrill up --name old --etcd-arg=--pre-vote=false
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: cloudflare-2020
@@ -17,11 +17,11 @@ metadata:
 spec:
   requires: { etcd: { members: ">=3" } }
   parameters:
-    hold: { type: duration, default: 15s, description: How long the two are apart. }
+    hold: { type: hold, default: auto, description: How long the two are apart. }
+    rto: { type: duration, default: 5s, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 5s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "The leader still has a quorum, so writes need no election, only clients that try another member"
     - id: nothing-lost
@@ -31,37 +31,23 @@ spec:
       rto: 2m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-    etcd-read: { type: etcd-read, every: 50ms, deadline: 1s }
-    etcd-status: { type: etcd-status, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - etcd-members: { healthy: all }
-      within: 10s
-    - etcd-consistent: {}
-      within: 10s
-  guards:
-    maxUnavailableMembers: 1
-    stopWhen: [{ probe: etcd-write, downFor: 30s }]
+    - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
+  guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 30s }] }
   method:
     - name: Part the leader from one follower
       drill: etcd-partition
       with: { isolate: leader, from: follower }
       hold: ${{ parameters.hold }}
+      minHold: 15s
     - name: The leader stays
       check:
-        - etcd-leader-stable: { for: 5s }
-          within: 20s
+        - { etcd-leader-stable: { for: 5s }, within: 20s }
     - name: Join the two again
       undo: Part the leader from one follower
     - name: Keep one follower from hearing the leader
       drill: etcd-partition
       with: { isolate: follower, from: leader, direction: outgoing }
       hold: ${{ parameters.hold }}
+      minHold: 15s
     - name: Let it hear again
       undo: Keep one follower from hearing the leader
-  after:
-    recoveredFor: 3s
-    soak: 3s

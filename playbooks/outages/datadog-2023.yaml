@@ -2,7 +2,7 @@
 # Account: https://www.datadoghq.com/blog/engineering/2023-03-08-deep-dive-into-platform-level-impact/
 # And: https://www.heroku.com/blog/summary-of-june-10-outage/
 # What differs: There all nodes were hit and rules went. Here one node is, and with how=routes its routes go. On your own nodes: --set how=restart
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: datadog-2023
@@ -25,17 +25,14 @@ spec:
       availability: 95%
       probes: [api-read]
       source: "A worker is no part of the control plane; 5 % for nodes that share one machine"
+    - { id: others-back, rto: 2m, probes: [api-write, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
+    customers: false
   steadyState:
-    - api-ready: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+    - { api-ready: {}, within: 30s }
+    - { nodes-ready: {}, within: 60s }
+    - { workloads-available: {}, within: 60s }
+  guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Take the routes as an update does
       drill: network-service-restart
@@ -43,9 +40,6 @@ spec:
   after:
     recoveredFor: 4s
     recoverWithin: 5m
-    soak: 3s
     expect:
-      - nodes-ready: {}
-        within: 2m
-      - workloads-available: {}
-        within: 2m
+      - { nodes-ready: {}, within: 2m }
+      - { workloads-available: {}, within: 2m }

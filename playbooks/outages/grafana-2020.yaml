@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
 # Account: https://grafana.com/blog/2020/04/07/how-a-production-outage-in-grafana-clouds-hosted-prometheus-service-was-caused-by-a-bad-etcd-client-setup/
 # What differs: The machine is frozen instead of deleted, and clients are those of Kubernetes instead of Cortex.
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: grafana-2020
@@ -17,49 +17,36 @@ spec:
   target: { type: kind, config: ha }
   requires: { etcd: { members: ">=3" }, kubernetes: { apiServers: ">=3" } }
   parameters:
-    hold: { type: duration, default: 30s, description: How long the machine stays frozen after the cluster has noticed. }
+    hold: { type: hold, default: auto, description: How long the machine stays frozen after the cluster has noticed. }
+    rto: { type: duration, default: 30s, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 30s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [etcd-write]
       source: "Field practice: another leader works within 30 s. etcd elects one in 1 to 2 s by default; the rest is clients that find it"
     - id: clients-back
       rto: 2m
-      of: serviceRestored
       probes: [api-read, watch]
       source: "Replace with your own: how long a client may wait on a connection that is dead. Grafana's waited for 12 minutes"
+    - { id: others-back, rto: 1m, probes: [api-write, api-connect], optional: true }
   probes:
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-    api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }
-    watch: { type: watch-delivery, every: 1s, deadline: 3s }
+    etcd-write: { type: etcd-write, every: 100ms }
+    customers: false
   steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-  guards:
-    maxUnavailableMembers: 1
-    stopWhen: [{ probe: etcd-write, downFor: 2m }]
+    - { etcd-healthy: {}, within: 10s }
+    - { api-ready: {}, within: 10s }
+    - { lease-held: {}, within: 10s }
+    - { nodes-ready: {}, within: 10s }
+  guards: { maxUnavailableMembers: 1, stopWhen: [{ probe: etcd-write, downFor: 2m }] }
   method:
     - name: Freeze the machine of the etcd leader
       drill: node-offline
       with: { node: etcd-leader, how: freeze }
       hold: ${{ parameters.hold }}
-    - name: Let the machine go on
-      undo: Freeze the machine of the etcd leader
+      minHold: 30s
   after:
     recoveredFor: 4s
-    recoverWithin: 5m
-    soak: 3s
     expect:
-      - etcd-healthy: {}
-        within: 60s
-      - nodes-ready: {}
-        within: 2m
-      - workloads-available: {}
-        within: 2m
+      - { etcd-healthy: {}, within: 60s }
+      - { nodes-ready: {}, within: 2m }
+      - { workloads-available: {}, within: 2m }

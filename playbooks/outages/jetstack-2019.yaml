@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
 # Account: https://blog.jetstack.io/blog/gke-webhook-outage/
 # What differs: No upgrade is under way, and only new pods are refused, not every change.
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: jetstack-2019
@@ -18,38 +18,20 @@ spec:
   parameters:
     hold: { type: duration, default: 10s, description: How long no pod can be created. }
     engine: { type: string, default: "", description: "Your policy engine's Deployment, as NAMESPACE/NAME. Required unless the cluster is disposable." }
+    rto: { type: duration, default: 2m, description: The limit of pods-back. }
   objectives:
     - id: pods-back
-      rto: 2m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [scheduling]
       source: "Replace with your own: how long you can do without new pods, when nodes fail and load rises meanwhile"
-  probes:
-    scheduling: { type: pod-schedulable, every: 1s, deadline: 3s }
-    api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }
-  steadyState:
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
-  guards:
-    stopWhen: [{ probe: scheduling, downFor: 5m }]
+    - { id: others-back, rto: 2m, probes: [api-read, api-write, api-connect], optional: true }
+  guards: { stopWhen: [{ probe: scheduling, downFor: 5m }] }
   method:
     - name: Leave a webhook without an answer
       drill: webhook-outage
       with: { engine: "${{ parameters.engine }}" }
       hold: ${{ parameters.hold }}
-    - name: Get past the webhook
-      undo: Leave a webhook without an answer
   after:
     recoveredFor: 4s
-    soak: 3s
     expect:
-      - pod-schedulable: {}
-        within: 30s
-      - workloads-available: {}
-        within: 60s
+      - { pod-schedulable: {}, within: 30s }

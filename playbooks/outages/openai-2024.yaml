@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
 # Account: https://status.openai.com/incidents/ctrsv3lwd797
 # What differs: Here the servers are frozen and not flooded (api-overload does that), for seconds, and DNS keeps its cache.
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: openai-2024
@@ -19,56 +19,28 @@ spec:
   parameters:
     hold: { type: duration, default: 30s, description: How long they stay frozen. After some 80 s a kubelet restarts its API server. }
     namespace: { type: string, default: demo, find: app.namespace, description: Whose pods have to run on untouched. }
+    rto: { type: duration, default: 2m, description: The limit of api-back. }
   objectives:
     - id: api-back
-      rto: 2m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [api-read, api-write]
       source: "Replace with your own: how long your services live without a control plane. OpenAI's had 20 minutes, until cached DNS records expired"
     - id: scheduling-back
       rto: 3m
-      of: serviceRestored
       probes: [scheduling]
       source: "Replace with your own: the scheduler may have to win its lease again after the API is back"
+    - { id: others-back, rto: 3m, probes: [each-server, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 50ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 50ms, deadline: 1s }
     each-server: { type: api-read, through: servers, every: 100ms, deadline: 1s }
-    scheduling: { type: pod-schedulable, every: 1s, deadline: 3s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
-  guards:
-    allowApiOutage: true
-    stopWhen: [{ probe: api-read, downFor: 3m }]
+  guards: { allowApiOutage: true, stopWhen: [{ probe: api-read, downFor: 3m }] }
   method:
     - name: Freeze every API server
       drill: apiserver-pause
       with: { server: all }
       hold: ${{ parameters.hold }}
-    - name: Resume the API servers
-      undo: Freeze every API server
   after:
     recoveredFor: 5s
-    soak: 3s
     expect:
-      - api-ready: {}
-        within: 60s
-      - lease-held: {}
-        within: 60s
-      - nodes-ready: {}
-        within: 60s
       - pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true }
         within: 30s
-      - workloads-available: {}
-        within: 60s
-      - watch-fresh: {}
-        within: 20s
+      - { watch-fresh: {}, within: 20s }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
 # Account: https://postgresqlblog.com/posts/2026-01-05_Case-Study--How-a-7-Second-Disk-Latency-Caused-a-Database-Outage--Patroni---etcd--a1169f328616.html
 # What differs: The disks hang once instead of for two minutes on and off, and a lease stands in for Patroni's lock.
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: patroni-2026
@@ -26,11 +26,9 @@ spec:
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"
+    - { id: others-back, rto: 2m, probes: [api-read, api-write, api-connect], optional: true }
   probes:
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
+    etcd-write: { type: etcd-write, every: 100ms }
   guards:
     allowQuorumLoss: true
     allowApiOutage: true
@@ -40,14 +38,4 @@ spec:
       drill: disk-stall
       with: { member: majority }
       hold: ${{ parameters.hold }}
-    - name: Lift the disk's limit
-      undo: Stall the disk
-  after:
-    recoveredFor: 4s
-    recoverWithin: 4m
-    soak: 3s
-    expect:
-      - etcd-healthy: {}
-        within: 30s
-      - etcd-consistent: {}
-        within: 30s
+  after: { recoveredFor: 4s, recoverWithin: 4m }

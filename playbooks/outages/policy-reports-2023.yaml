@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
 # Account: https://github.com/kyverno/kyverno/issues/8974
 # What differs: Firedrill's own keys fill etcd within seconds, up to a quota of 32 MiB instead of 8 GiB.
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: policy-reports-2023
@@ -23,44 +23,27 @@ spec:
   parameters:
     hold: { type: duration, default: 10s, description: How long etcd stays full. Give your alerts time to fire. }
     rto: { type: duration, default: 2s, find: rto.measurable, description: Longest interruption that passes. }
+    writesWithin: { type: duration, default: 10m, description: The limit of writes-back. }
   objectives:
     - id: writes-back
-      rto: 10m
-      of: serviceRestored
+      rto: ${{ parameters.writesWithin }}
       probes: [api-write]
       source: "Replace with your own: how long nothing can be created, and no lease renewed"
     - id: reads-never-gone
       rto: ${{ parameters.rto }}
-      of: serviceRestored
       probes: [api-read]
       source: "Reads need no space"
+    - { id: others-back, rto: 10m, probes: [scheduling, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }
-    api-write: { type: api-write, through: front, every: 100ms, deadline: 1s }
-    scheduling: { type: pod-schedulable, every: 1s, deadline: 3s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-  guards:
-    stopWhen: [{ probe: api-write, downFor: 5m }]
+    api-read: { type: api-read, every: 100ms, deadline: 1s }
+    etcd-write: false
+  guards: { stopWhen: [{ probe: api-write, downFor: 5m }] }
   method:
     - name: Fill etcd to its quota
       drill: etcd-nospace
       with: { maxFill: 128MiB }
       hold: ${{ parameters.hold }}
-    - name: Make room again
-      undo: Fill etcd to its quota
   after:
-    recoveredFor: 3s
-    soak: 3s
     expect:
-      - lease-held: {}
-        within: 60s
-      - nodes-ready: {}
-        within: 60s
+      - { lease-held: {}, within: 60s }
+      - { nodes-ready: {}, within: 60s }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
 # Account: https://www.reddit.com/r/RedditEng/comments/11xx5o0/you_broke_reddit_the_piday_outage/
 # What differs: The label goes without an upgrade, and comes back after the hold.
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: reddit-2023
@@ -19,43 +19,25 @@ spec:
   parameters:
     label: { type: string, default: node-role.kubernetes.io/control-plane, description: Which label goes. }
     namespace: { type: string, default: kube-system, description: Whose pods have to run on untouched. }
-    hold: { type: duration, default: 60s, description: How long it is gone. Give your alerts time to fire. }
+    hold: { type: hold, default: auto, description: How long it is gone. Give your alerts time to fire. }
+    rto: { type: duration, default: 5s, description: The limit of pods-reached. }
   objectives:
     - id: pods-reached
-      rto: 5s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [pod-network]
       source: "Replace with your own: a label should interrupt nobody. Reddit was down for 314 minutes"
+    - { id: others-back, rto: 30s, probes: [api-read, api-write, api-connect], optional: true }
   probes:
     pod-network: { type: pod-network, every: 500ms, deadline: 2s }
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-  steadyState:
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+  guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Remove the label from every node
       drill: node-label-remove
       with: { label: "${{ parameters.label }}" }
       hold: ${{ parameters.hold }}
+      minHold: 60s
     - name: No pod of the system is gone
       check:
         - pods-ready: { namespace: "${{ parameters.namespace }}", unchanged: true }
           within: 10s
-    - name: Put the label back
-      undo: Remove the label from every node
-  after:
-    recoveredFor: 4s
-    soak: 3s
-    expect:
-      - nodes-ready: {}
-        within: 10s
-      - workloads-available: {}
-        within: 2m
+  after: { recoveredFor: 4s }

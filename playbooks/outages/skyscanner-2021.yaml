@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
 # Account: https://medium.com/@SkyscannerEng/how-a-couple-of-characters-brought-down-our-site-356ccaf1fbc3
 # What differs: One namespace goes instead of every one, and it comes back from a snapshot of etcd instead of from templates.
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: skyscanner-2021
@@ -20,45 +20,37 @@ spec:
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 10m, description: The limit of workloads-back and customers-back. }
   objectives:
     - id: workloads-back
-      rto: 10m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [workloads]
       source: "Replace with your own: how long this service may be down. Skyscanner's was for four and a half hours"
     - id: others-served
       rto: 10s
-      of: serviceRestored
       probes: [api-read]
       source: "Replace with your own: restoring one namespace should interrupt nobody else"
     - id: customers-back
-      rto: 10m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 10m, probes: [api-write, api-connect], optional: true }
   probes:
-    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 500ms, deadline: 3s }
-    api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }
+    workloads: { type: workload-ready, namespace: "${{ parameters.namespace }}", every: 500ms }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       namespace: ${{ parameters.namespace }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
+    etcd-write: false
   steadyState:
-    - etcd-healthy: {}
-      within: 10s
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+    - { etcd-healthy: {}, within: 10s }
+    - { api-ready: {}, within: 10s }
+    - { lease-held: {}, within: 10s }
+    - { workloads-available: {}, within: 30s }
+  guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Take a snapshot
       drill: etcd-snapshot
@@ -67,10 +59,6 @@ spec:
       with: { namespace: "${{ parameters.namespace }}", from: Take a snapshot }
   after:
     recoveredFor: 4s
-    recoverWithin: 5m
-    soak: 3s
     expect:
-      - workloads-available: {}
-        within: 2m
-      - nodes-ready: {}
-        within: 10s
+      - { workloads-available: {}, within: 2m }
+      - { nodes-ready: {}, within: 10s }

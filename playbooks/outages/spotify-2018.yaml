@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
 # Account: https://kccnceu19.sched.com/event/MQbb
 # What differs: Your cluster lives on. A sealed copy of it is built on three new nodes.
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: spotify-2018

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
 # Account: https://fable.sh/blog/kubernetes-and-the-menace-elb-the-tale-of-an-outage/
 # What differs: Here packets are dropped in place of an address that changes: a new connection does not help the kubelet either.
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: turnitin-2018
@@ -18,14 +18,14 @@ spec:
   requires: { kubernetes: { apiServers: ">=1", nodes: ">=3" } }
   parameters:
     namespace: { type: string, default: demo, find: workloads.namespace, description: Whose workloads are watched. }
-    hold: { type: duration, default: 60s, description: How long the worker has no API before its pods are looked for. Longer than the node monitor's grace period. }
+    hold: { type: hold, default: auto, description: How long the worker has no API before its pods are looked for. Longer than the node monitor's grace period. }
     service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 5m, description: The limit of pods-replaced and customers-back. }
   objectives:
     - id: pods-replaced
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [workloads]
       source: "Field practice: node loss heals within 5 minutes. Grace period and tolerations are printed with the result"
     - id: api-unmoved
@@ -33,59 +33,32 @@ spec:
       probes: [api-read]
       source: "The control plane nodes still reach each other; 5 % for nodes that share one machine"
     - id: customers-back
-      rto: 5m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 30s, probes: [api-write, api-connect], optional: true }
   probes:
-    workloads: { type: workload-ready, kind: deployments, namespace: "${{ parameters.namespace }}", every: 1s, deadline: 3s }
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
+    workloads: { type: workload-ready, kind: deployments, namespace: "${{ parameters.namespace }}" }
     customers:
       type: service
       service: ${{ parameters.service }}
       url: ${{ parameters.url }}
       namespace: ${{ parameters.namespace }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - lease-held: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
-    - workloads-available: {}
-      within: 60s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+  guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Cut one worker off from the API
       drill: network-partition
       # The kubelet's own port shows that the cut works in both directions.
       with: { isolate: one-worker, from: control-planes, ports: [apiserver, kubelet] }
       hold: ${{ parameters.hold }}
+      minHold: 60s
     - name: The worker counts as lost
       check:
-        - events: { reason: NodeNotReady, involvedKind: Node, atLeast: 1 }
-          within: 60s
+        - { events: { reason: NodeNotReady, involvedKind: Node, atLeast: 1 }, within: 60s }
     - name: Its pods are replaced on other nodes
       check:
         - workloads-available: { namespace: "${{ parameters.namespace }}", kinds: [deployments] }
           within: 6m
-    - name: Reconnect the worker
-      undo: Cut one worker off from the API
-  after:
-    recoveredFor: 4s
-    recoverWithin: 6m
-    soak: 3s
-    expect:
-      - nodes-ready: {}
-        within: 2m
-      - etcd-healthy: {}
-        within: 30s
-      - workloads-available: {}
-        within: 2m
+  after: { recoveredFor: 4s, recoverWithin: 6m }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
 # Account: https://github.com/zalando-incubator/kubernetes-on-aws/blob/dev/docs/postmortems/jan-2019-dns-outage.md
 # What differs: Here DNS is scaled to nothing and does not run out of memory, so no load meets the pods when they return.
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: zalando-2019
@@ -24,47 +24,33 @@ spec:
     appService: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
     url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 60s, description: The limit of pods-replaced. }
   objectives:
     - id: pods-replaced
-      rto: 60s
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       probes: [dns-pods]
       step: Kill every DNS pod at once
       source: "Field practice: a crashed pod is back within a minute"
     - id: dns-repaired
       rto: 10m
-      of: serviceRestored
       probes: [dns-pods]
       step: Keep DNS down
       source: "Replace with your own: how long your services live without DNS. Zalando's shop returned errors for over an hour"
     - id: customers-back
       rto: 10m
-      of: serviceRestored
       step: Keep DNS down
       probes: [customers]
       optional: true
       source: "Replace with your own: how long requests to your application may fail"
+    - { id: others-back, rto: 10m, probes: [api-read, customers, api-write, api-connect], optional: true }
   probes:
     dns-pods: { type: workload-ready, namespace: "${{ parameters.namespace }}", name: "${{ parameters.name }}", every: 100ms, deadline: 1s }
-    api-read: { type: api-read, through: front, every: 100ms, deadline: 1s }
     customers:
       type: service
       service: ${{ parameters.appService }}
       url: ${{ parameters.url }}
       image: ${{ parameters.probeImage }}
-      every: 200ms
-      deadline: 2s
-  steadyState:
-    - api-ready: {}
-      within: 10s
-    - lease-held: {}
-      within: 10s
-    - nodes-ready: {}
-      within: 10s
-    - workloads-available: {}
-      within: 30s
-  guards:
-    stopWhen: [{ probe: api-read, downFor: 60s }]
+  guards: { stopWhen: [{ probe: api-read, downFor: 60s }] }
   method:
     - name: Kill every DNS pod at once
       drill: pod-kill
@@ -80,6 +66,3 @@ spec:
       hold: ${{ parameters.hold }}
     - name: Repair DNS
       undo: Keep DNS down
-  after:
-    recoveredFor: 3s
-    soak: 2s

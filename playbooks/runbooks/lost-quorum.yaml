@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: lost-quorum
@@ -16,29 +16,22 @@ spec:
   parameters:
     by: { type: string, default: people, description: "Who follows the runbook: people, or firedrill on a disposable cluster." }
     limit: { type: duration, default: 30m, description: When Firedrill gives up on the runbook and undoes the fault. }
+    rto: { type: duration, default: 30m, description: The limit of api-back. }
   objectives:
     - id: api-back
-      rto: 30m
-      of: serviceRestored
+      rto: ${{ parameters.rto }}
       source: "Replace with your own: how long the control plane may be gone"
     - id: writes-lost
       rpo: 2m
       source: "Replace with your own"
   probes:
-    api-read: { type: api-read, through: front, every: 500ms, deadline: 2s }
+    api-read: { type: api-read, every: 500ms }
     etcd-write: { type: etcd-write, every: 250ms, deadline: 2s }
   steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 60s
-    - lease-held: {}
-      within: 60s
-  guards:
-    allowQuorumLoss: true
-    allowDataLoss: true
-    allowApiOutage: true
-    maxDuration: 2h
+    - { etcd-healthy: {}, within: 30s }
+    - { api-ready: {}, within: 60s }
+    - { lease-held: {}, within: 60s }
+  guards: { allowQuorumLoss: true, allowDataLoss: true, allowApiOutage: true, maxDuration: 2h }
   method:
     - name: Damage the data of most members
       drill: etcd-cluster-damage
@@ -58,7 +51,5 @@ spec:
   after:
     recoveredFor: 5s
     recoverWithin: 5m
-    soak: 3s
     expect:
-      - keyspace-intact: { maxLostPercent: 2 }
-        within: 60s
+      - { keyspace-intact: { maxLostPercent: 2 }, within: 60s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: replace-member
@@ -16,24 +16,21 @@ spec:
   parameters:
     by: { type: string, default: people, description: "Who follows the runbook: people, or firedrill on a disposable cluster." }
     limit: { type: duration, default: 30m, description: When Firedrill gives up on the runbook and undoes the fault. }
+    rto: { type: duration, default: 30m, description: The limit of redundancy-back. }
   objectives:
     - id: redundancy-back
-      rto: 30m
+      rto: ${{ parameters.rto }}
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
+    - { id: others-back, rto: 30m, probes: [api-read, etcd-write, api-write, api-connect], optional: true }
   probes:
-    api-read: { type: api-read, through: front, every: 500ms, deadline: 2s }
+    api-read: { type: api-read, every: 500ms }
     etcd-write: { type: etcd-write, every: 250ms, deadline: 2s }
   steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 60s
-    - lease-held: {}
-      within: 60s
-  guards:
-    maxUnavailableMembers: 1
-    maxDuration: 2h
+    - { etcd-healthy: {}, within: 30s }
+    - { api-ready: {}, within: 60s }
+    - { lease-held: {}, within: 60s }
+  guards: { maxUnavailableMembers: 1, maxDuration: 2h }
   method:
     - name: Damage a follower's data
       drill: etcd-member-damage
@@ -49,7 +46,5 @@ spec:
   after:
     recoveredFor: 5s
     recoverWithin: 5m
-    soak: 3s
     expect:
-      - keyspace-intact: { maxLostPercent: 2 }
-        within: 60s
+      - { keyspace-intact: { maxLostPercent: 2 }, within: 60s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: cnpg-switchover
@@ -16,6 +16,7 @@ spec:
     to: { type: string, default: standby, description: The site that takes over. }
     by: { type: string, default: people, description: "Who follows the runbook: people, or firedrill on disposable clusters." }
     limit: { type: duration, default: 30m, description: How long a runbook may take. }
+    rto: { type: duration, default: 15m, description: The limit of customers-back. }
     namespace: { type: string, default: shop, description: The database's namespace at both sites. }
     cluster: { type: string, default: db, description: The name of the Cluster at both sites. }
     moveTraffic: { type: string, default: ./move-traffic, description: Your program that sends customers to the site in its argument. }
@@ -37,13 +38,17 @@ spec:
       deadline: 2s
   objectives:
     - id: customers-back
-      rto: 15m
+      rto: ${{ parameters.rto }}
       probes: [customers, rows]
       source: "Replace with your own: how long the service may be gone"
     - id: rows-lost
       rpo: 0 writes
       source: "A planned switch waits for the standby"
       probes: [rows]
+  accept:
+    - { probe: kept-connections, reason: a client that never reconnects stays at the old site }
+    - { probe: name-server, upTo: "${{ parameters.rto }}", reason: customers-back judges what DNS does to customers }
+    - { probe: resolver, upTo: "${{ parameters.rto }}", reason: customers-back judges what DNS does to customers }
   steadyState:
     - api-ready: {}
       site: primary

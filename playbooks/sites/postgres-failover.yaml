@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/playbook.schema.json
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: postgres-failover
@@ -16,6 +16,7 @@ spec:
     to: { type: string, default: standby, description: The site that takes over. }
     by: { type: string, default: people, description: "Who follows the runbook: people, or firedrill on disposable clusters." }
     limit: { type: duration, default: 30m, description: How long a runbook may take. }
+    rto: { type: duration, default: 15m, description: The limit of customers-back. }
     namespace: { type: string, default: shop, description: The database's namespace at both sites. }
     pod: { type: string, default: db-0, description: The database's pod at both sites. }
     peer: { type: string, default: "postgresql://replicator@db-peer", description: "How each site reaches the other's database, without a password." }
@@ -38,7 +39,7 @@ spec:
       deadline: 2s
   objectives:
     - id: customers-back
-      rto: 15m
+      rto: ${{ parameters.rto }}
       probes: [customers, rows]
       source: "Replace with your own: how long the service may be gone"
     - id: rows-lost
@@ -46,6 +47,10 @@ spec:
       source: "Replace with your own: how much a failover may lose"
       probes: [rows]
   # The runbooks' needs, checked before anything stops. Bitnami's image would delete the fence when it starts.
+  accept:
+    - { probe: kept-connections, reason: a client that never reconnects stays at the old site }
+    - { probe: name-server, upTo: "${{ parameters.rto }}", reason: customers-back judges what DNS does to customers }
+    - { probe: resolver, upTo: "${{ parameters.rto }}", reason: customers-back judges what DNS does to customers }
   steadyState:
     - site: primary
       command:

@@ -138,6 +138,11 @@ export interface Offered {
   readonly expect: readonly Expectation[];
 }
 
+/** `api-write` needs a namespace, which the policies of a real cluster may refuse. Its reads go through etcd's quorum too. */
+export function offeredProbes(offered: Offered | undefined, isDisposable: boolean): readonly ProbeSpec[] {
+  return (offered?.probes ?? []).filter(({ type }) => isDisposable || type !== "api-write");
+}
+
 export interface Supplied {
   /** One line for each part that the author didn't write. */
   readonly parts: readonly string[];

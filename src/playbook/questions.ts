@@ -2,15 +2,15 @@
 export const QUESTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "Workloads and nodes": {
     "pod-kill": "Is a killed pod replaced in time?",
-    "node-drain": "Can I drain a node without downtime?",
+    "node-drain": "How long does a drain interrupt my service?",
     "node-down": "How soon do a dead node's pods run elsewhere?",
-    "zone-down": "Do we survive the loss of a zone?",
-    "coredns-outage": "What breaks without cluster DNS?",
+    "zone-down": "How soon do we recover without a zone?",
+    "coredns-outage": "How soon do we recover from a DNS outage?",
     "dependency-lost": "Do we recover from a provider's outage?",
   },
   "Control plane": {
-    "apiserver-lost": "Do clients notice a lost API server?",
-    "apiserver-all-lost": "Do workloads keep running without the API?",
+    "apiserver-lost": "How soon do clients find another API server?",
+    "apiserver-all-lost": "Do pods come through an API outage intact?",
     "scheduler-failover": "Does a standby scheduler take over?",
     "etcd-leader-lost": "How long do writes stop without the leader?",
     "quorum-lost": "Does etcd recover from a lost quorum?",
@@ -24,7 +24,7 @@ export const QUESTIONS: Readonly<Record<string, Readonly<Record<string, string>>
   },
   Operations: {
     "alarm-reaches-somebody": "Does an alert reach the person on call?",
-    "maintenance/certificate-renewal": "Can we renew certificates without downtime?",
+    "maintenance/certificate-renewal": "Is the API back soon after new certificates?",
     "maintenance/upgrade-rehearsal": "Will the next upgrade work?",
     "nodes/cold-start": "Does everything start after a power cut?",
   },

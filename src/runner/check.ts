@@ -10,7 +10,7 @@ import type { Json } from "../util/json.ts";
 import { slowestPassMs } from "../util/size.ts";
 import { RECHECK_AFTER_MS } from "./recheck.ts";
 
-const POLL_EVERY_MS = 200;
+export const POLL_EVERY_MS = 200;
 /** Time allowed for one poll, on top of what the assertion's parameters allow. */
 const POLL_TIMEOUT_MS = 15_000;
 

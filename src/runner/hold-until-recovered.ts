@@ -6,17 +6,19 @@ import { isApplicationProbe } from "../core/records/customers.ts";
 import type { StepIntent } from "../core/records/event.ts";
 import { recordField } from "../core/records/recorded.ts";
 import { readJournal } from "../journal/journal.ts";
+import { collect } from "../measure/fold/collect.ts";
 import { measureRun } from "../measure/fold/steps.ts";
 import { wasFailingAt } from "../measure/interventions.ts";
 import { type Evidence, type FaultWindow, findRecovery, isClientProbe, pickTimelines } from "../measure/recovery.ts";
-import { collect } from "../measure/fold/collect.ts";
 import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
 import { listServiceLimits, UNDO_LEAD_MS } from "./plan/goal.ts";
+import { neededProbes } from "./settle.ts";
 import type { StepContext } from "./step.ts";
 
 const POLL_MS = 100;
+const CATCH_UP_MS = 5000;
 /** Judging reads the whole journal, so it gets rarer as that grows. */
 const JUDGE = { everyMs: 500, shareOfHold: 0.02 };
 
@@ -54,6 +56,15 @@ export async function holdUntilRecovered(context: StepContext, intent: StepInten
     }
   };
   await context.faults.during(context.open, wait, signal);
+}
+
+/** A check sees a recovery before the probes' next samples do. An undo in between would be taken for its cause. */
+export async function letProbesCatchUp({ open, playbook, live, journal, watch }: StepContext, signal: AbortSignal): Promise<void> {
+  if (!open.some(({ goal }) => goal === "survive")) return;
+  const timerAtMs = (watch.injectedMs() ?? 0) + Math.min(...open.map(({ deadlineMs }) => deadlineMs));
+  const untilMs = Math.min(journal.nowMs() + CATCH_UP_MS, timerAtMs - UNDO_LEAD_MS);
+  const isDown = (probe: string): boolean => live.goodSinceMs(probe, journal.nowMs()) === null;
+  while (journal.nowMs() < untilMs && [...neededProbes(playbook)].some(isDown)) await sleep(POLL_MS, signal);
 }
 
 function watchesCustomers({ playbook, live }: StepContext): boolean {

@@ -6,8 +6,8 @@ import { siteTarget } from "../core/sites/sites.ts";
 import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { seededRandom } from "../util/random.ts";
-import { checkExpectation } from "./check.ts";
-import { holdUntilRecovered } from "./hold-until-recovered.ts";
+import { checkExpectation, POLL_EVERY_MS } from "./check.ts";
+import { holdUntilRecovered, letProbesCatchUp } from "./hold-until-recovered.ts";
 import { stepIds } from "./plan/plan.ts";
 import { recheckCuts } from "./recheck-cuts.ts";
 import { type ProveBuild, runDrillStep, type StepContext } from "./step.ts";
@@ -120,10 +120,13 @@ async function runPlainStep(
     }
   } else {
     const checkAll = async (): Promise<void> => {
+      let hasWaited = false;
       for (const expectation of step.expect) {
         const checked = await checkExpectation(context.registry, expectation, context.checkContext(expectation), "during", id, signal);
         journal.append({ type: "assertion.checked", data: checked });
+        hasWaited ||= (checked.tookMs ?? 0) >= POLL_EVERY_MS;
       }
+      if (hasWaited) await letProbesCatchUp(context, signal);
     };
     await context.faults.during(context.open, checkAll, signal);
   }

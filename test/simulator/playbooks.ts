@@ -29,13 +29,14 @@ const VALUES: Readonly<Record<string, Values>> = {
   "managed/zone-cut-off": { zone: "a" },
 };
 
-export async function loadShipped(name: string, set: Values = {}): Promise<LoadedPlaybook> {
+/** `text` replaces the file's. */
+export async function loadShipped(name: string, set: Values = {}, text?: string): Promise<LoadedPlaybook> {
   const file = join(SHIPPED_PLAYBOOKS, `${name}.yaml`);
   const values = { ...(VALUES[name] ?? VALUES[name.replace(/\/.*/, "")]), ...set };
-  const parsed = parsePlaybook(readFileSync(file, "utf8"), file, registry, { set: values });
+  const parsed = parsePlaybook(text ?? readFileSync(file, "utf8"), file, registry, { set: values });
   const loaded = await withFiles(parsed, SHIPPED_PLAYBOOKS, new AbortController().signal);
   if ("problems" in loaded) throw new Error(`${name}: ${loaded.problems.map(({ message }) => message).join("; ")}`);
-  return { ...loaded.playbook, withValues: (found) => loadShipped(name, { ...set, ...found }) };
+  return { ...loaded.playbook, withValues: (found) => loadShipped(name, { ...set, ...found }, text) };
 }
 
 export interface Case {

@@ -28,6 +28,10 @@ const START_UP_MS = 60_000;
 
 export interface Scenario {
   readonly set?: Values;
+  /** Replaces the shipped file. */
+  readonly text?: string;
+  /** Gives the cluster Kubernetes, even if the playbook needs none. */
+  readonly withKubernetes?: true;
   /** Changes what has no parameter. */
   readonly edit?: (playbook: Playbook) => Playbook;
   readonly seed?: number;
@@ -55,9 +59,15 @@ export interface SimulatedRun extends Stage, RunResult, Disposable {}
 
 export async function simulate(name: string, scenario: Scenario = {}): Promise<SimulatedRun> {
   const { seed = SEED, environment = "disposable", edit = (same) => same } = scenario;
-  const loaded = await loadShipped(name, scenario.set);
+  const loaded = await loadShipped(name, scenario.set, scenario.text);
   const traits = { ...HEALTHY };
-  const world = createWorld({ playbook: edit(loaded), seed, traits, environment, hasKubernetes: needsKubernetes(loaded) });
+  const world = createWorld({
+    playbook: edit(loaded),
+    seed,
+    traits,
+    environment,
+    hasKubernetes: scenario.withKubernetes ?? needsKubernetes(loaded),
+  });
   await world.clock.run(() => sleep(START_UP_MS, NEVER));
   Object.assign(traits, scenario.traits);
   const target = await openTarget(world);

@@ -37,23 +37,34 @@ export function widenPlaybooks(copy: string): void {
 }
 
 /** A playbook with wide limits, probe intervals and deadlines. Its faults and layout stay. */
-export function widenLimits(text: string): string {
+export function widenLimits(written: string): string {
+  const text = slowEtcdProbe(written);
   const document = parseDocument(text);
   const edits = new Map<Scalar, string>();
   visit(document, (_position, node) => {
     if (!isPair(node)) return undefined;
     const field = String(node.key);
     if (field === "with" || field === "rise") return visit.SKIP;
-    const written = followParameter(document, node.value);
-    if (!isScalar(written)) return undefined;
-    const wide = widenValue(field, edits.get(written) ?? String(written.value));
-    if (wide !== undefined) edits.set(written, wide);
+    const given = followParameter(document, node.value);
+    if (!isScalar(given)) return undefined;
+    const wide = widenValue(field, edits.get(given) ?? String(given.value));
+    if (wide !== undefined) edits.set(given, wide);
     return undefined;
   });
   return [...edits]
     .map(([{ range }, wide]) => ({ from: range?.[0] ?? 0, to: range?.[1] ?? 0, wide }))
     .toSorted((a, b) => b.from - a.from)
     .reduce((rest, { from, to, wide }) => rest.slice(0, from) + wide + rest.slice(to), text);
+}
+
+/** Of the probes that v2 supplies, only etcd's has a narrow interval and deadline. */
+function slowEtcdProbe(text: string): string {
+  if (!text.includes("firedrill.dev/v2") || !/probes: \[[^\]]*etcd-write/.test(text)) return text;
+  const line = `    etcd-write: { type: etcd-write, ${WIDE_PROBE} }\n`;
+  const others = text.replace(/^ {4}etcd-write: .*\n/m, "");
+  return /^ {2}probes:\n/m.test(others)
+    ? others.replace(/^ {2}probes:\n/m, `$&${line}`)
+    : others.replace(/^ {2}method:/m, `  probes:\n${line}$&`);
 }
 
 /** A limit that is a parameter is widened at its default, so that `--set` still works. */
@@ -64,6 +75,8 @@ function followParameter(document: Document, value: unknown): unknown {
 }
 
 function widenValue(field: string, value: string): string | undefined {
+  // A fixed hold would be a limit too.
+  if (field === "hold" && value === "auto") return "until-recovered";
   const min = MIN_DURATIONS[field];
   if (min === undefined) return SHARES[field];
   const ms = parseDuration(value);

@@ -48,7 +48,7 @@ const SCHEMA_HEADER = `# yaml-language-server: $schema=./playbook.schema.json
 `;
 
 /** The contents of playbooks/first-drill.yaml as `init` writes it. */
-export const STARTER = `${SCHEMA_HEADER}apiVersion: firedrill.dev/v1
+export const STARTER = `${SCHEMA_HEADER}apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: first-drill
@@ -58,46 +58,24 @@ metadata:
   owner: your-team
   cadence: monthly
 spec:
-  # Refused early when the cluster is something else.
-  requires:
-    etcd: { members: ">=3" }
-
   # firedrill run playbooks/first-drill.yaml --set hold=20s
   parameters:
-    hold: { type: duration, default: 8s, description: How long the leader stays down. }
+    hold: { type: hold, default: auto, description: How long the leader stays down. }
 
-  # Promises, made beforehand, and where each comes from.
+  # Your limits, and where each was agreed.
   objectives:
     - id: writes-back
       rto: 5s
-      probes: [writes]
       source: Replace this with where the promise was made.
     - id: nothing-lost
       rpo: 0 writes
 
-  # What is sampled, from before the fault until after recovery.
-  probes:
-    writes: { type: etcd-write, every: 20ms, deadline: 1s }
-
-  # Holds before anything is broken, and again at the end.
-  steadyState:
-    - etcd-healthy
-
-  # Stops the drill and puts everything back.
-  guards:
-    stopWhen:
-      - { probe: writes, downFor: 30s }
-
+  # Firedrill supplies probes, checks and the undo. See them with: firedrill plan
   method:
     - name: Kill the leader
       drill: etcd-member-crash
       with: { member: leader }
       hold: \${{ parameters.hold }}
-    - name: Start it again
-      undo: Kill the leader
-
-  after:
-    soak: 3s
 `;
 
 export async function run(args: readonly string[], io: Io): Promise<number> {

@@ -12,7 +12,7 @@ import {
 } from "../../core/kube/permission.ts";
 import { canaryCleanup } from "../../core/operations/builders.ts";
 import { opPermissions } from "../../core/operations/index.ts";
-import { type Expectation, type Playbook, type Registry, stepExpectations } from "../../core/playbook.ts";
+import { type Expectation, offeredProbes, type Playbook, type Registry, stepExpectations } from "../../core/playbook.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
@@ -34,7 +34,7 @@ export const EVERY_RUN = "every run";
  */
 export function requiredPermissions(playbook: Playbook, registry: Registry, etcd: boolean): readonly AskedPermission[] {
   const { method, steadyState, after, canaries, offered } = playbook;
-  const probes = [...playbook.probes, ...(offered?.probes ?? [])];
+  const probes = [...playbook.probes, ...offeredProbes(offered, false)];
   const drills = drillPermissions(playbook, registry);
   const expected: readonly Expectation[] = [
     ...steadyState,

@@ -1,7 +1,8 @@
 // Fits a playbook's defaults to its target. A supplied watcher never needs new rights: it is left out, and named.
+
 import { FiredrillError } from "../../core/errors.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
-import type { Expectation, Playbook, Registry } from "../../core/playbook.ts";
+import { type Expectation, type MethodStep, offeredProbes, type Playbook, type Registry } from "../../core/playbook.ts";
 import { describeProbe, type ProbeSpec } from "../../core/probe.ts";
 import { REPLICAS_PROBE } from "../../core/records/customers.ts";
 import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
@@ -9,6 +10,7 @@ import type { Capability, Target } from "../../core/target/target.ts";
 import { isClientProbe } from "../../measure/recovery.ts";
 import { type Message, messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { stableStringify } from "../../util/json.ts";
 import { checkMeasurable } from "../guards/measurable.ts";
 import { missingPermissions } from "../guards/permissions.ts";
 
@@ -27,13 +29,16 @@ async function addWatchers({ offered, ...playbook }: Playbook, registry: Registr
   const fits = async (name: Message, parts: Partial<Playbook>, needs: readonly Capability[] = []): Promise<boolean> => {
     if (!needs.every((need) => target.capabilities.has(need))) return false;
     const why = await findObstacle(
-      { ...playbook, ...NOTHING, after: { ...playbook.after, expect: [] }, ...parts }, registry, asked, signal,
+      { ...playbook, ...NOTHING, after: { ...playbook.after, expect: [] }, ...parts },
+      registry,
+      asked,
+      signal,
     );
     if (why !== null) unwatched.push(say`${name} (${why}){@lack}`);
     return why === null;
   };
   const probes: ProbeSpec[] = [];
-  for (const probe of offered.probes) {
+  for (const probe of offeredProbes(offered, target.environment === "disposable")) {
     const { needs } = registry.probes.find(({ id }) => id === probe.type) ?? {};
     // An optional probe reports its own obstacles.
     if (await fits(say`probe "${probe.id}"`, { probes: isOptionalProbe(probe, registry) ? [] : [probe] }, needs)) probes.push(probe);

@@ -1,7 +1,8 @@
 // Operations on a cluster. Those that only need the Kubernetes API are the product's own code.
+
 import { createError } from "../../../src/core/errors.ts";
 import { isNodeReady, type Node } from "../../../src/core/kube/objects.ts";
-import type { Op, OpOf } from "../../../src/core/operations/index.ts";
+import { type Op, type OpOf, opFacts } from "../../../src/core/operations/index.ts";
 import { type KubeOp, performKubeOp } from "../../../src/operations/kube/ops.ts";
 import { say } from "../../../src/text/say.ts";
 import { sleep } from "../../../src/util/clock.ts";
@@ -17,6 +18,7 @@ import { damageData, markData, salvageData } from "./damage.ts";
 import { awaitElection, isElecting, noteElection, USUAL_SYNC_MS } from "./etcd.ts";
 
 const OPERATION_MS = 50;
+const PERSON_MS = 10_000;
 const KUBEADM_MS = 150_000;
 const WAIT = { everyMs: 200, limitMs: 120_000 };
 
@@ -92,7 +94,7 @@ const TIMED: { readonly [Name in Op["op"]]?: (op: OpOf<Name>, performing: Perfor
 
 export async function performOn(op: Op, performing: Performing): Promise<Json> {
   const { cluster, signal } = performing;
-  await sleep(OPERATION_MS, signal);
+  await sleep(opFacts(op).role === "prompt" ? PERSON_MS : OPERATION_MS, signal);
   if (op.op.startsWith("etcd.")) await awaitElection(cluster, signal);
   if (REAL_OPERATIONS.has(op.op)) return await performKubeOp(op as KubeOp, { kube: openApi(cluster) }, signal);
   const timed = TIMED[op.op] as ((op: Op, performing: Performing) => Promise<Json>) | undefined;

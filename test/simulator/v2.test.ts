@@ -1,0 +1,129 @@
+// What v2 supplies, how long it holds a fault, and who gets the credit for a recovery.
+
+import { describe, expect, test } from "vitest";
+import { foldRun } from "../../src/measure/fold/fold.ts";
+import { printRecord } from "../../src/measure/fold/print-record.ts";
+import { renderJunit } from "../../src/report/run/junit.ts";
+import { planDigest } from "../../src/runner/plan/plan.ts";
+import { at, drill, listEvents } from "./drill.ts";
+import type { Scenario } from "./simulate.ts";
+
+const CRASH = { drill: "etcd-member-crash", with: { member: "leader" } };
+const NO_FAILOVER = { withKubernetes: true, traits: { balancerCheckMs: 3_600_000 } } as const;
+
+async function run(spec: object, scenario: Scenario = {}) {
+  const whole = { objectives: [{ rto: "5s" }, { rpo: "0 writes" }], method: [CRASH], ...spec };
+  const text = JSON.stringify({ apiVersion: "firedrill.dev/v2", kind: "Playbook", metadata: { name: "short" }, spec: whole });
+  const done = await drill("short", { text, ...scenario });
+  const record = printRecord(foldRun(done.events, { head: "", problem: null }));
+  const [first] = record.steps;
+  return { ...done, record, heldMs: (first?.repairStartedAtMs ?? 0) - (first?.faultAtMs ?? 0) };
+}
+
+test("ten lines get a probe, checks, a hold and an undo", async () => {
+  const { record, heldMs } = await run({});
+  expect(record.verdict).toMatch(/^Passed: writes recovered .* The system recovered by itself/);
+  expect(record.objectives.map(({ spec, recoveredBy }) => [spec.id, recoveredBy])).toEqual([
+    ["rto", "system"],
+    ["rpo", undefined],
+  ]);
+  expect(record.plan?.supplied?.map((line) => line.split(/[:"]/)[0])).toEqual([
+    "undo of ",
+    "probe etcd-write",
+    "steady state",
+    "final checks",
+  ]);
+  expect(heldMs).toBeLessThan(7000);
+  expect(renderJunit(record)).toContain('name="firedrill.recovered_by.rto" value="system"');
+});
+
+test("an API is probed on new connections too, and the plan's digest covers that", async () => {
+  const { record } = await run({ probes: { "api-write": false } }, { withKubernetes: true });
+  expect(record.outcome).toBe("passed");
+  expect(record.probes.map(({ probe }) => probe).filter((id) => id.startsWith("api"))).toEqual(["api-read", "api-connect"]);
+  expect(record.plan && planDigest({ ...record.plan, supplied: [] })).not.toBe(record.planDigest);
+});
+
+describe("an API that can't fail over", () => {
+  const objectives = [{ rto: "30s" }];
+
+  test("is held past the limit, and fails", async () => {
+    const { outcome, summary, heldMs, record } = await run({ objectives }, NO_FAILOVER);
+    expect(outcome).toBe("failed");
+    expect(summary).toContain("came back only with Firedrill's undo");
+    expect(heldMs).toBeGreaterThan(30_000);
+    expect(heldMs).toBeLessThan(record.plan?.steps[0]?.maxHoldMs ?? 0);
+  });
+
+  test.each([
+    ["a given hold", { hold: "12s" }, "disposable", 12],
+    ["a deadline", { deadline: "42s" }, "disposable", 12],
+    ["a real cluster", { minHold: "12s" }, "staging", 12],
+    ["a real cluster's default hold", {}, "staging", 5],
+  ] as const)("stays undecided with %s", async (_what, step, environment, seconds) => {
+    const { outcome, summary, heldMs } = await run({ objectives, method: [{ ...CRASH, ...step }] }, { ...NO_FAILOVER, environment });
+    expect([outcome, Math.round(heldMs / 1000)]).toEqual(["inconclusive", seconds]);
+    expect(summary).toContain("hold: until-recovered");
+  });
+
+  test("fails on a real cluster whose team asks for the hold, under a guard", async () => {
+    const method = [{ ...CRASH, hold: "until-recovered" }];
+    const { outcome, record } = await run({ objectives, method }, { ...NO_FAILOVER, environment: "staging" });
+    expect(outcome).toBe("failed");
+    expect(record.plan?.supplied).toContain("guard: stops when api-read has been down for 2 min");
+  });
+
+  test("passes if the step only has to come back", async () => {
+    const { record } = await run({ objectives, method: [{ ...CRASH, goal: "come-back" }] }, NO_FAILOVER);
+    expect(record.verdict).toMatch(/^Passed.* Firedrill undid the fault after 5.* s, and recovery took .* more/);
+  });
+});
+
+test("harm that no objective judges gets the line to add, and passes once accepted", async () => {
+  const spec = { objectives: [{ rpo: "0 writes" }] };
+  const open = await run(spec);
+  expect(open.record.verdict).toMatch(/^Inconclusive: not judged: .* Add \{ rto: LIMIT, probes: \[etcd-write\] \}/);
+  const accepting = (upTo: string) => run({ ...spec, accept: [{ probe: "etcd-write", upTo, reason: "elections take time" }] });
+  expect((await accepting("3s")).record.verdict).toMatch(/^Passed.* Accepted \(elections take time\)/);
+  expect((await accepting("500ms")).outcome).toBe("inconclusive");
+});
+
+test("a limit binds the second fault too, which waits for the first one's undo", async () => {
+  const onEvent = at("step.undone", ({ world }) => Object.assign(world.traits, { electionTimeoutMs: 6000 }));
+  const { outcome, record } = await run({ method: [CRASH, CRASH] }, { onEvent });
+  expect([outcome, ...record.steps.map(({ kind }) => kind)]).toEqual(["failed", "drill", "undo", "drill", "undo"]);
+});
+
+test("lost quorum is a fault to come back from, whatever the drill", async () => {
+  const method = [{ ...CRASH, with: { member: "majority" } }];
+  const done = await run({ method, objectives: [{ rto: "30s" }], guards: { allowQuorumLoss: true } });
+  expect([done.outcome, listEvents(done, "step.intent")[0]?.goal]).toEqual(["passed", "come-back"]);
+});
+
+test("a supplied watcher without its rights is left out, and named", async () => {
+  const before: Scenario["before"] = ({ target }) => ({
+    target: {
+      ...target,
+      permissions: { own: [], refused: async (asked) => asked.filter((each) => JSON.stringify(each).includes("readyz")) },
+    },
+  });
+  const { record } = await run({ objectives: [{ rto: "30s" }] }, { withKubernetes: true, before });
+  expect(record.verdict).toMatch(/^Passed.* Not watched: check "api-ready"/);
+});
+
+test("a real node is not held longer while no probe watches customers", async () => {
+  const set = { hold: "until-recovered", service: "none" };
+  const { outcome } = await drill("nodes/worker-poweroff", { set, environment: "staging" });
+  expect(outcome).toBe("inconclusive");
+});
+
+test("replicas are missing from the fault on, not from when Kubernetes notices", async () => {
+  expect((await drill("managed/worker-lost")).summary).toMatch(/Replicas recovered 7\d/);
+});
+
+test.each([
+  ["etcd-snapshot-restore", "Firedrill's procedure began after"],
+  ["runbooks/lost-quorum", "The team's runbook began after"],
+])("%s says: %s", async (name, words) => {
+  expect((await drill(name)).summary).toContain(words);
+});
