@@ -21,6 +21,7 @@ import { openBucket } from "../clients/bucket/bucket.ts";
 import { createError } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
 import { historyName } from "../core/records/bucket-records.ts";
+import { isRawMeasurement } from "../core/records/event.ts";
 import { renderProblems } from "../playbook/render-problem.ts";
 import { type Progress, progressLine } from "../report/progress/progress.ts";
 import { targetText } from "../targets/index.ts";
@@ -159,8 +160,7 @@ function severalPlaybooks(name: string): Error {
 function forwardEvents(io: Io, emit: (event: Api.RunEvent) => void): Progress {
   return {
     event: (event) => {
-      if (event.type !== "samples" && event.type !== "sentinel")
-        emit({ type: event.type, atMs: event.atMs, text: progressLine(event, ENGLISH, false)?.text ?? null });
+      if (!isRawMeasurement(event)) emit({ type: event.type, atMs: event.atMs, text: progressLine(event, ENGLISH, false)?.text ?? null });
     },
     line: ({ kind, text }) => {
       if (kind === "bad" || kind === "warn") io.stderr.write(`firedrill: ${toEnglish(text)}\n`);

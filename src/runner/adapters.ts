@@ -5,11 +5,13 @@ import type { placeProbe } from "../probes/service/place.ts";
 import type { OpenSitePool } from "../probes/sites/databases.ts";
 import type { findCommit } from "../runbook/commit.ts";
 import type { endBlocks, runBlock } from "../runbook/run-block.ts";
+import type { OperatingSystem } from "../util/os/types.ts";
 
 export interface Adapters {
   readonly startProbes?: typeof startProbes;
   readonly placeProbe?: typeof placeProbe;
   readonly openSitePool?: OpenSitePool;
+  readonly readCpuWaitMs?: OperatingSystem["readCpuWaitMs"];
   readonly findCommit?: typeof findCommit;
   readonly runBlock?: typeof runBlock;
   readonly endBlocks?: typeof endBlocks;

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { isRawMeasurement } from "../../src/core/records/event.ts";
 import type { Capability } from "../../src/core/target/target.ts";
 import { drills } from "../../src/drills/index.ts";
 import { needs } from "../support/needs.ts";
@@ -91,7 +92,7 @@ describe("recover after kill -9 during a fault", needs(missing), () => {
 
 /** The last journal lines, without samples, for failure messages. */
 function journalTail(dir: string): string {
-  const events = readRunEvents(dir).filter(({ type }) => type !== "samples" && type !== "sentinel");
+  const events = readRunEvents(dir).filter((event) => !isRawMeasurement(event));
   return events
     .slice(-12)
     .map((event) => JSON.stringify(event).slice(0, 300))

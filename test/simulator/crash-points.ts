@@ -15,7 +15,13 @@ import { createWorld, openTarget, type SavedWorld, saveWorld, type World } from 
 import { modelAdapters, type Scenario, type SimulatedRun, type Stage, simulate } from "./simulate.ts";
 
 /** Events that neither follow nor announce a change, and that `recover` doesn't act on. */
-const ONLY_OBSERVE: ReadonlySet<RunEvent["type"]> = new Set(["samples", "sentinel", "site.answered", "guard.checked"] as const);
+const ONLY_OBSERVE: ReadonlySet<RunEvent["type"]> = new Set([
+  "samples",
+  "sentinel",
+  "cpu.pressure",
+  "site.answered",
+  "guard.checked",
+] as const);
 
 /** Each `recover` reads all samples again, and none of them decides an undo. */
 const MIN_SAMPLE_MS = 250;

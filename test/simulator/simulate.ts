@@ -111,6 +111,7 @@ export function modelAdapters(world: World): Adapters {
     startProbes: (...args) => startModelProbes(world, ...args),
     placeProbe: placeModelProbe,
     openSitePool: async (_engine, _database, { kube }) => openDatabase(world, kube?.front as SiteName),
+    readCpuWaitMs: () => null,
     findCommit: async () => null,
     endBlocks: async () => undefined,
   };

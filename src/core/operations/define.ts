@@ -87,6 +87,8 @@ export interface Facts<O> {
   readonly batch?: (op: O) => string | null;
   /** The etcd member that it takes down, which can't lead from then on. */
   readonly downs?: (op: O) => string | null;
+  /** As a fault it makes answers slow, so slow answers say nothing about the machine. */
+  readonly slows?: (op: O) => boolean;
   /** The snapshot state that its success proves. */
   readonly snapshot?: "taken" | "verified" | "restored";
   /** It rewinds etcd to an older revision, which Kubernetes cannot follow. */

@@ -34,6 +34,7 @@ export const dependencyOperations = [
     permissions: null,
     part: null,
     batch: () => "",
+    slows: ({ how }) => how === "slow",
     fault: ({ names, how, delayMs }) =>
       ({
         silent: say`${joinNames(names)} stopped answering`,

@@ -26,6 +26,7 @@ export const diskOperations = [
     ...onDisk,
     data: { ...writer, latencyMs: z.number().positive(), timeoutMs },
     part: ({ path }) => (path === null ? "etcd-storage" : null),
+    slows: () => true,
     fault: ({ name, path }) => ({ harm: "slowDisk", names: [name], ...(path === null && { etcd: true }) }),
   }),
   operation("disk.stall", {

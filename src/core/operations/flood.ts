@@ -16,6 +16,7 @@ export const floodOperations = [
    */
   operation("kube.flood", {
     role: "fault",
+    slows: () => true,
     data: {
       tag,
       /** Bypass the API's own limits with a FlowSchema. */

@@ -22,6 +22,7 @@ export const networkOperations = [
     data: { links: z.array(linkState) },
     permissions: null,
     part: "etcd-network",
+    slows: ({ links }) => links.some(({ delayMs, rateBytes }) => delayMs > 0 || rateBytes > 0),
     fault: ({ links }) => {
       const cuts = links.filter(({ cut }) => cut).map(({ from, to }) => [from, to] as const);
       return cuts.length === 0 ? null : { harm: "cutOff", names: [], etcd: true, cuts };

@@ -17,6 +17,7 @@ import type { AlarmSeen } from "./alarm.ts";
 import type { UsedApproval } from "./approval.ts";
 import type { ProbeClock, ProbePlaced, ProbeSkipped } from "./customers.ts";
 import type { PartOfExercise } from "./exercise.ts";
+import type { PressureReading } from "./pressure.ts";
 import type { Reach } from "./reach.ts";
 import type { Acceptance } from "../harm.ts";
 import type { FromMessage } from "./recorded.ts";
@@ -106,6 +107,7 @@ export type EventBody =
   | { readonly type: "sentinel"; readonly data: { readonly writes: readonly SentinelWrite[] } }
   /** Firedrill itself stalled and sampled nothing in this interval. Times are ms since run start. */
   | { readonly type: "stalled"; readonly data: { readonly fromMs: number; readonly toMs: number } }
+  | { readonly type: "cpu.pressure"; readonly data: PressureReading }
   | { readonly type: "probes.stopped"; readonly data: { readonly atMs: number } }
   | {
       readonly type: "step.started";
@@ -362,3 +364,8 @@ export type RunEvent = {
   /** 16 random hex digits, which prevent guessing a line's contents from its digest. */
   readonly salt?: string;
 } & EventBody;
+
+/** Raw measurements, which are too many for a stream of progress. */
+export function isRawMeasurement({ type }: Pick<RunEvent, "type">): boolean {
+  return type === "samples" || type === "sentinel" || type === "cpu.pressure";
+}

@@ -14,6 +14,7 @@ import type { AlarmSeen } from "./alarm.ts";
 import type { UsedApproval } from "./approval.ts";
 import type { ProbePlaced } from "./customers.ts";
 import type { Act, AssertionChecked, CheckedEffect, GuardChecked, RunStarted, SentinelCheck } from "./event.ts";
+import type { PressureSummary } from "./pressure.ts";
 import type { Reach } from "./reach.ts";
 import type { Remark } from "./runbook.ts";
 import type { RunbookResult } from "./runbook-result.ts";
@@ -245,6 +246,8 @@ export interface RunRecord<Words = string> {
   /** Absent without ledger probes. */
   readonly ledgers?: readonly LedgerCheck[];
   readonly stalls: readonly { readonly fromMs: number; readonly toMs: number }[];
+  /** Set where the cluster shares the runner's machine; null if its system doesn't report it. */
+  readonly cpuPressure?: PressureSummary | null;
   readonly residue: readonly Residue[] | null;
   readonly aborted: { readonly by: string; readonly reason: string; readonly voidsResult?: true } | null;
   /** Recovery by another process after the runner died. */

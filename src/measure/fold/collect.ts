@@ -64,6 +64,7 @@ export interface Collected {
   /** The writer whose writes are verified afterwards, or null. */
   readonly sentinel: { readonly prefix: string; readonly everyMs: number } | null;
   readonly stalls: readonly Span[];
+  readonly pressure: readonly Data<"cpu.pressure">[];
   readonly steps: readonly StepFacts[];
   readonly observed: readonly Observed[];
   readonly data: SentinelCheck | null;
@@ -101,6 +102,7 @@ export function collect(events: Iterable<RunEvent>): Collected {
   const guards: Data<"guard.checked">[] = [];
   const assertions: Data<"assertion.checked">[] = [];
   const stalls: Span[] = [];
+  const pressure: Data<"cpu.pressure">[] = [];
   const observed: Observed[] = [];
   const notes: Data<"note">[] = [];
   const sightings: Sighting[] = [];
@@ -199,6 +201,9 @@ export function collect(events: Iterable<RunEvent>): Collected {
       case "stalled":
         stalls.push(event.data);
         break;
+      case "cpu.pressure":
+        pressure.push(event.data);
+        break;
       case "observed":
         observed.push(event.data);
         break;
@@ -270,6 +275,7 @@ export function collect(events: Iterable<RunEvent>): Collected {
     alarms,
     ledgers,
     stalls,
+    pressure,
     // Run-wide work (deleting the sentinel's keys) is journaled under a step that never started.
     steps: [...steps.values()].filter(({ started, intent }) => started !== null || intent !== null),
     observed,

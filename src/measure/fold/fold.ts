@@ -20,6 +20,7 @@ import { ledgersByProbe, lostRows } from "../ledgers.ts";
 import { lifelineReasons } from "../lifelines.ts";
 import { judgeMargin, requireMetInHold } from "../margin.ts";
 import { boundWindows, judgeObjective } from "../objectives.ts";
+import { summarizePressure } from "../pressure.ts";
 import { reachCaveats, reachRemarks, requireWatchedPods } from "../reach.ts";
 import { nameRecoverer, undoCaveats } from "../recoverer.ts";
 import { type Evidence, pickTimelines } from "../recovery.ts";
@@ -28,6 +29,7 @@ import { lossCaveats } from "../rpo.ts";
 import { foldRunbooks, voidIfRescued } from "../runbook/fold.ts";
 import { foldSites } from "../sites/fold.ts";
 import { describeSites } from "../sites/words.ts";
+import { voidIfStarved } from "../starvation.ts";
 import { lostTime } from "../timeline.ts";
 import { listCaveats, unconfirmedRecoveries } from "./caveats.ts";
 import { type Collected, collect } from "./collect.ts";
@@ -115,6 +117,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     data: collected.data,
     ...(collected.ledgers.length === 0 ? {} : { ledgers: collected.ledgers }),
     stalls: collected.stalls,
+    ...(collected.pressure.length > 0 && { cpuPressure: summarizePressure(collected.pressure) }),
     residue: collected.residue,
     aborted: collected.aborted,
     recoveredLater: collected.recoverStarted !== null,
@@ -156,7 +159,8 @@ function judgeAll(collected: Collected, { evidence }: MeasuredRun): readonly Obj
           requireMetInHold(judgeObjective(spec, evidence, sentinel, ledgers), collected, evidence),
       )
       .map((result) => voidIfLapsed(requireWatchedPods(result, collected, evidence), collected))
-      .map((result) => nameRecoverer(voidIfRescued(result, collected, evidence), evidence));
+      .map((result) => nameRecoverer(voidIfRescued(result, collected, evidence), evidence))
+      .map((result) => voidIfStarved(result, collected, evidence));
   return collected.objectives.flatMap((spec) => {
     const byFault = judgeEach(splitByFault(spec, evidence));
     const [worst] = byFault

@@ -1,5 +1,5 @@
 // What the live page keeps of a running drill: all its events, but only the recent samples.
-import type { RunEvent, RunStarted } from "../../core/records/event.ts";
+import { isRawMeasurement, type RunEvent, type RunStarted } from "../../core/records/event.ts";
 import type { Language } from "../../text/say.ts";
 import { liveStrips, type Strips } from "../run/strips.ts";
 
@@ -23,7 +23,7 @@ export function liveRun(first: EventOf<"run.started">, language: Language): Live
   const add = (event: RunEvent): void => {
     strips.event(event);
     if (event.type === "samples") samples.push(event);
-    else if (event.type !== "sentinel") events.push(event);
+    else if (!isRawMeasurement(event)) events.push(event);
     while ((samples[0]?.atMs ?? Infinity) < event.atMs - WINDOW_MS) samples.shift();
   };
   return { started: first.data, events, samples, probes: strips.states, add };

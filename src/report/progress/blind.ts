@@ -1,5 +1,5 @@
 // Holds back a blind run's events until its runbook ends or something goes wrong. Event types that aren't named here stay hidden.
-import type { RunEvent } from "../../core/records/event.ts";
+import { isRawMeasurement, type RunEvent } from "../../core/records/event.ts";
 import { say } from "../../text/say.ts";
 import type { Progress } from "./progress.ts";
 import { describeHealth } from "./runbook.ts";
@@ -18,7 +18,7 @@ export function blindProgress(progress: Progress): Progress {
     line: progress.line,
     event: (event) => {
       const { type, data } = event;
-      if (type === "samples" || type === "sentinel") return;
+      if (isRawMeasurement(event)) return;
       if (type === "run.started" || (type === "step.started" && data.drill !== null)) [isHidden, hasDecided] = [true, false];
       if (type === "runbook.started") isByPeople = data.by === "people";
       if (type === "runbook.answered" && data.stage === "decide") hasDecided = true;

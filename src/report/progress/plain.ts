@@ -1,3 +1,4 @@
+import { isRawMeasurement } from "../../core/records/event.ts";
 import { ENGLISH, type Language, messageText } from "../../text/say.ts";
 import { cutColumns } from "../columns.ts";
 import type { ProgressLine } from "./line.ts";
@@ -40,7 +41,7 @@ export function plainProgress(sink: Sink, { quiet = false, verbose = false }: Pl
 export function jsonProgress(sink: Sink): Progress {
   return {
     event: (event) => {
-      if (event.type !== "samples" && event.type !== "sentinel") sink.write(`${JSON.stringify(event)}\n`);
+      if (!isRawMeasurement(event)) sink.write(`${JSON.stringify(event)}\n`);
     },
     line: () => undefined,
     end: async () => undefined,

@@ -188,6 +188,7 @@ function describeEvent(event: RunEvent, shorten: Shorten): ProgressLine<Text> | 
       return runbookLine(event);
     case "plan.resolved":
     case "approval.used":
+    case "cpu.pressure":
     case "probe.clock":
     case "samples":
     case "leader.seen":

@@ -26,6 +26,7 @@ import { readCluster } from "../recheck.ts";
 import { siteProbes } from "../sites/probes.ts";
 import type { Referee } from "../sites/referee.ts";
 import { type CheckContexts, openCheckContexts } from "./check-contexts.ts";
+import { recordPressure } from "./pressure.ts";
 import { requireWorkingProbes } from "./working-probes.ts";
 
 const BATCH_EVERY_MS = 250;
@@ -156,6 +157,7 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
       sentinel: sentinel === null || playbook.sentinel === null ? null : { ...sentinel, deadlineMs: playbook.sentinel.deadlineMs },
     },
   });
+  const pressure = recordPressure(target, journal, options.adapters?.readCpuWaitMs);
   const startedMs = journal.nowMs();
   const resting = run.rows.filter(({ oneIn = 1 }) => oneIn > 1);
   let stopping: Promise<void> | null = null;
@@ -172,6 +174,7 @@ export async function startMeasuring(options: MeasuringOptions, signal: AbortSig
           },
         }),
       );
+      pressure?.[Symbol.dispose]();
       appendIfPossible(journal, { type: "probes.stopped", data: { atMs } });
     })();
     return stopping;

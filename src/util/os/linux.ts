@@ -15,6 +15,7 @@ export const linux: OperatingSystem = {
     const beforeMs = uptimeMs() - monoMs();
     return () => uptimeMs() - monoMs() - beforeMs;
   },
+  readCpuWaitMs,
   keepAwake: () => null,
 };
 
@@ -40,6 +41,13 @@ function openLocked(file: string, mode: LockMode): LockAttempt {
   // BusyBox exits with 1 for errors too, and prints those.
   if (status === 1 && !stderr.includes("flock:")) return { status: "busy" };
   return { status: "unsupported", detail: error?.message ?? signal ?? stderr.trim() };
+}
+
+/** Pressure stall information, which a kernel may have switched off. */
+function readCpuWaitMs(): number | null {
+  const text = tryRead(() => readFileSync("/proc/pressure/cpu", "utf8")) ?? "";
+  const microseconds = /^some .*total=(\d+)/.exec(text)?.[1];
+  return microseconds === undefined ? null : Number(microseconds) / 1000;
 }
 
 function tryRead(read: () => string): string | null {

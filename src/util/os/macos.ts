@@ -30,6 +30,7 @@ export const macos: OperatingSystem = {
   pidNamespace: () => (bootId() === null ? null : "macos"),
   openLocked,
   trackSleep,
+  readCpuWaitMs: () => null,
   keepAwake,
 };
 

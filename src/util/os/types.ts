@@ -27,6 +27,8 @@ export interface OperatingSystem {
   readonly openLocked: (file: string, mode: LockMode) => LockAttempt;
   /** Returns a function to poll several times a second. It gives the time slept since this call, in milliseconds. */
   readonly trackSleep: () => () => number;
+  /** Total time since boot in which some process waited for a CPU; null if unknown. */
+  readonly readCpuWaitMs: () => number | null;
   /** Prevents idle sleep until disposed; null where Firedrill doesn't. Never throws. */
   readonly keepAwake: () => Disposable | null;
 }

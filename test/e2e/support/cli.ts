@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { EventBody, RunEvent } from "../../../src/core/records/event.ts";
+import { type EventBody, isRawMeasurement, type RunEvent } from "../../../src/core/records/event.ts";
 import type { RunRecord } from "../../../src/core/records/record.ts";
 
 export const root: string = fileURLToPath(new URL("../../../", import.meta.url));
@@ -161,7 +161,7 @@ export function tempCli(): Cli {
       throw new Error(
         `no such event within ${timeoutMs} ms; the journal ends with ${JSON.stringify(
           readRunEvents(newestRun())
-            .filter(({ type }) => type !== "samples" && type !== "sentinel")
+            .filter((event) => !isRawMeasurement(event))
             .slice(-3),
         )}`,
       );

@@ -21,8 +21,17 @@ export function probesPart(record: RunRecord): Part | null {
     id: "probes",
     title: say`Probes`,
     finding: say`${counted(samples, "request")} from ${counted(new Set(probes.map(({ probe }) => probe)).size, "probe")}`,
-    body: [probeTable(record), stalls.length > 0 && paragraph(stallNote(record))],
+    body: [probeTable(record), stalls.length > 0 && paragraph(stallNote(record)), pressureNote(record)],
   };
+}
+
+function pressureNote({ cpuPressure, outcome }: RunRecord): Markup | false {
+  if (cpuPressure === undefined || cpuPressure?.highMs === 0 || outcome === "passed") return false;
+  return paragraph(
+    cpuPressure === null
+      ? say`The cluster ran on this machine, whose CPU pressure was not recorded. That needs Linux with PSI.`
+      : say`The cluster ran on this machine, whose CPU pressure was high for ${formatDuration(cpuPressure.highMs)}.`,
+  );
 }
 
 function probeTable(record: RunRecord): Markup {
