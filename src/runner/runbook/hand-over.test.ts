@@ -64,7 +64,12 @@ async function handOver(scene: Scene) {
     const answer = typeof event.data.stage === "number" ? answers[event.data.stage - 1] : "done";
     if (answer != null) openInbox(home, "run").answer({ ...event.data, answer, by: "ann", note: "a note" });
   };
-  const steady = { id: "steady", title: "", bind: () => async () => ({ ok: check(monoMs()), certain: true, observed: "unsteady" }) };
+  const steady = {
+    id: "steady",
+    title: "",
+    takesMs: () => 0,
+    bind: () => async () => ({ ok: check(monoMs()), certain: true, observed: "unsteady" }),
+  };
   const context = {
     home,
     runId: "run",
