@@ -1,7 +1,7 @@
 /** The files that hold the safety rules, by area. */
 export const SCOPE: Readonly<Record<string, readonly string[]>> = {
   verdicts: [
-    "src/measure/fold/{fold,outcome,not-shown,lapsed-timer,findings,left-broken}.ts",
+    "src/measure/fold/{fold,outcome,not-shown,lapsed-timer,findings,left-broken,interventions}.ts",
     "src/measure/{checkers,harms}/*.ts",
     "src/measure/{objectives,requests,rpo,loss,restored-age,ledgers,healing,interventions,recoverer}.ts",
     "src/core/outcome.ts",

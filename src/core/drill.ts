@@ -3,6 +3,7 @@ import type { Text } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { BackupVerdict, EarlierRehearsal } from "./backup/verdict.ts";
 import type { Pair } from "./etcd/partition.ts";
+import type { FaultGoal } from "./fault-goal.ts";
 import type { Permission } from "./kube/permission.ts";
 import type { Op } from "./operations/index.ts";
 import type { ProbeSpec } from "./probe.ts";
@@ -18,10 +19,6 @@ export type Scenario = "component" | "machine" | "site" | "power" | "network" | 
 
 /** The share of the cluster that is down during the fault. Guards decide on this. */
 export type BlastRadius = "none" | "member" | "minority" | "majority" | "cluster";
-
-/** Whether the service has to recover while the fault is in, or only once it has ended. */
-export const FAULT_GOALS = ["survive", "come-back"] as const;
-export type FaultGoal = (typeof FAULT_GOALS)[number];
 
 export interface ReadContext {
   readonly target: Target;

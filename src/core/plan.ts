@@ -1,8 +1,8 @@
 // A run's plan, resolved against the live target. It is printed, approved and recorded before anything happens.
 
 import type { Json } from "../util/json.ts";
-import type { FaultGoal } from "./drill.ts";
 import type { Pair } from "./etcd/partition.ts";
+import type { FaultGoal } from "./fault-goal.ts";
 import type { Acceptance } from "./harm.ts";
 import type { Rise } from "./rise.ts";
 import type { AtRisk } from "./target/at-risk.ts";

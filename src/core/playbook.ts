@@ -3,7 +3,8 @@
 import type { Message } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { Assertion } from "./assertion.ts";
-import type { Drill, FaultGoal } from "./drill.ts";
+import type { Drill } from "./drill.ts";
+import type { FaultGoal } from "./fault-goal.ts";
 import type { Lookup } from "./findable.ts";
 import type { Acceptance } from "./harm.ts";
 import type { CanarySpec } from "./kube/canary-spec.ts";

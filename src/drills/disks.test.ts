@@ -107,7 +107,7 @@ test.each([
   [parse({}, "hold: 30s", "hold: 1s"), "at least 10s"],
   [parse({}, "member: majority", "latency: 1s"), "is set by rise"],
   [parse({}, "drill: disk-slow", "drill: disk-stall"), "unknown key"],
-  [parse({}, "latency: 1s\n      percentile: 99", "rto: 1s"), "no objective would end"],
+  [parse({}, "latency: ${{ parameters.within }}\n      percentile: 99", "rto: 1s"), "no objective would end"],
 ])("a bad rise is reported (%#)", (parsed, message) => {
   expect(parsed).toMatchObject({
     problems: expect.arrayContaining([expect.objectContaining({ message: expect.stringContaining(message) })]),

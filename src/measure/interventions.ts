@@ -1,11 +1,7 @@
 // What Firedrill or the team did to end a fault, and whether the service was waiting for it.
 
-import { type Op, opFacts } from "../core/operations/index.ts";
 import { SAMPLE } from "../core/probe.ts";
-import type { ActPhase } from "../core/records/event.ts";
 import type { Recoverer } from "../core/records/record.ts";
-import type { Collected } from "./fold/collect.ts";
-import { findRunbook } from "./runbook/facts.ts";
 import { codesBetween } from "./series.ts";
 import { outageThresholdMs } from "./threshold.ts";
 import type { Timeline } from "./timeline.ts";
@@ -19,32 +15,6 @@ export interface Intervention {
 const MAX_FLICKER_SAMPLES = 30;
 /** With fewer stretches of successes between failures, the outage was not a partial one. */
 const MIN_FLICKERS = 2;
-
-/** All of a run, in time order. */
-export function listInterventions({ steps, runbooks }: Collected): readonly Intervention[] {
-  const at = (by: Intervention["by"], atMs: number | null | undefined): Intervention[] => (atMs == null ? [] : [{ by, atMs }]);
-  const byStep = steps.flatMap(({ id, intent, acts, undone, injectedAtMs, recoverStartedAtMs }) => {
-    const firstActMs = (phase: ActPhase): number | undefined =>
-      acts.find((act) => act.phase === phase && changesTarget(act.op))?.startedAtMs;
-    const runbook = findRunbook(runbooks, id);
-    // After a runbook has repaired the fault, the undo only tidies up.
-    const isTidying = runbook?.healthyAtMs != null && runbook.repairFromMs !== null;
-    const hasUndo = !isTidying && intent?.undo.some(changesTarget) === true;
-    const hasProcedure = intent?.recovers.some(changesTarget) === true;
-    return [
-      ...at("undo", hasUndo ? (firstActMs("undo") ?? undone?.startedAtMs) : null),
-      ...at("procedure", hasProcedure ? (firstActMs("recover") ?? recoverStartedAtMs) : null),
-      ...at("runbook", intent?.siteEffect?.becomes === undefined ? null : injectedAtMs),
-    ];
-  });
-  const byRunbook = runbooks.flatMap(({ repairFromMs }) => at("runbook", repairFromMs));
-  return [...byStep, ...byRunbook].toSorted((a, b) => a.atMs - b.atMs);
-}
-
-function changesTarget(op: Op): boolean {
-  const { role } = opFacts(op);
-  return role !== "wait" && role !== "offline";
-}
 
 /** Whether a probe was still down or partly failing at `atMs`. An outage that begins at that moment doesn't count. */
 export function wasFailingAt(timeline: Timeline, faultAtMs: number, atMs: number): boolean {

@@ -32,7 +32,7 @@ export function nameRecoverer(result: ObjectiveResult<Text>, evidence: Evidence)
 
   const limit = formatDuration(promise.limitMs);
   const probes = listFailing(spec, window, endedBy.atMs, evidence);
-  const fact = say`${probes} had not recovered ${held} after ${faultText(window)} (limit ${limit}), and came back only with Firedrill's undo.`;
+  const fact = say`${probes} had not recovered ${held} after ${faultText(window)} (limit ${limit}), and came back only after Firedrill's undo.`;
   // The time is our hold, so it must not enter trends as the service's.
   const { bounds: _bounds, ...rest } = named;
   const undone = { ...rest, measured: say`more than ${held}`, measuredValue: null };

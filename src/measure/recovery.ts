@@ -1,6 +1,6 @@
 // The four recoveries of one fault. An unobserved recovery is null with a reason, never zero.
 
-import type { FaultGoal } from "../core/drill.ts";
+import type { FaultGoal } from "../core/fault-goal.ts";
 import type { RecoveryKind } from "../core/fields.ts";
 import { isLifeline } from "../core/probe.ts";
 import type { AlarmSeen } from "../core/records/alarm.ts";

@@ -32,6 +32,7 @@ interface Cluster {
 
 interface Options {
   readonly bound?: readonly string[];
+  readonly accept?: readonly object[];
   readonly aborted?: boolean;
   /** Steps before the next fault; only their recovery is waited for. */
   readonly earlier?: readonly string[];
@@ -55,6 +56,8 @@ async function settle(cluster: Cluster, options: Options = {}) {
   };
   const playbook = {
     probes: Object.keys(probes).map(probe),
+    method: [],
+    accept: options.accept,
     objectives:
       options.bound === undefined
         ? []
@@ -101,11 +104,13 @@ test("redundancy and verified data are waited for, but not data that is lost for
   expect(await settle({ dataFromMs: 40_000, hopeless: "3 writes differ" })).toEqual(soakedFrom(11_000));
 });
 
-test("only probes bound by objectives are waited for, plus nodes and workloads", async () => {
+test("every client is waited for unless its outage is accepted, plus nodes and workloads", async () => {
   const reads = (): null => null;
-  expect(await settle({ goodSinceMs: { reads } }, { bound: ["writes"] })).toEqual(soakedFrom(11_000));
+  const accepting = { bound: ["writes"], accept: [{ probe: "reads" }] };
+  expect(await settle({ goodSinceMs: { reads } }, { bound: ["writes"] })).toMatchObject({ endedMs: 60_000 });
+  expect(await settle({ goodSinceMs: { reads } }, accepting)).toEqual(soakedFrom(11_000));
   const cluster = { goodSinceMs: { reads, "kube-redundancy": (nowMs: number) => (nowMs < 20_000 ? null : 20_000) } };
-  expect(await settle(cluster, { bound: ["writes"] })).toEqual(soakedFrom(31_000));
+  expect(await settle(cluster, accepting)).toEqual(soakedFrom(31_000));
 });
 
 test("settling gives up after recoverWithin, reports what is missing and skips the soak", async () => {

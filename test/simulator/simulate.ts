@@ -1,4 +1,5 @@
 // Runs a shipped playbook with the real runner, journal and verdict against the model.
+
 import { accessSync, constants, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,6 +12,8 @@ import type { Target } from "../../src/core/target/target.ts";
 import { RunAborted } from "../../src/runner/abort.ts";
 import type { Adapters } from "../../src/runner/adapters.ts";
 import { type RunResult, runPlaybook } from "../../src/runner/execute.ts";
+import { planDigest } from "../../src/runner/plan/plan.ts";
+import { previewRun } from "../../src/runner/plan/preview.ts";
 import type { RunOptions } from "../../src/runner/run-options.ts";
 import { sleep } from "../../src/util/clock.ts";
 import { openDatabase, type SiteName } from "./model/sites.ts";
@@ -38,6 +41,8 @@ export interface Scenario {
   /** Weaknesses. They begin once the cluster is up. */
   readonly traits?: Partial<Traits>;
   readonly environment?: Environment;
+  /** Plans the run first, as a real cluster demands. */
+  readonly isApproved?: true;
   readonly script?: Script;
   /** Called right before the run. It may return options for the runner, such as another target. */
   readonly before?: (stage: Stage) => Partial<RunOptions> | void;
@@ -99,11 +104,20 @@ export async function simulate(name: string, scenario: Scenario = {}): Promise<S
   };
   const removeHome = () => rmSync(home, { recursive: true, force: true });
   try {
-    return { ...stage, ...(await world.clock.run(() => runPlaybook(options, terminal.signal))), [Symbol.dispose]: removeHome };
+    return {
+      ...stage,
+      ...(await world.clock.run(async () => runPlaybook(scenario.isApproved ? await approve(options) : options, terminal.signal))),
+      [Symbol.dispose]: removeHome,
+    };
   } catch (cause) {
     removeHome();
     throw new Error(`${name} threw; replay it with FIREDRILL_SEED=${seed}`, { cause });
   }
+}
+
+async function approve(options: RunOptions): Promise<RunOptions> {
+  const { plan } = await previewRun(options, await options.target.facts(NEVER), NEVER);
+  return { ...options, approvedPlan: plan && planDigest(plan) };
 }
 
 export function modelAdapters(world: World): Adapters {

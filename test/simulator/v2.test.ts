@@ -14,7 +14,7 @@ const NO_FAILOVER = { withKubernetes: true, traits: { balancerCheckMs: 3_600_000
 async function run(spec: object, scenario: Scenario = {}) {
   const whole = { objectives: [{ rto: "5s" }, { rpo: "0 writes" }], method: [CRASH], ...spec };
   const text = JSON.stringify({ apiVersion: "firedrill.dev/v2", kind: "Playbook", metadata: { name: "short" }, spec: whole });
-  const done = await drill("short", { text, ...scenario });
+  const done = await drill("short", { text, isApproved: true, ...scenario });
   const record = printRecord(foldRun(done.events, { head: "", problem: null }));
   const [first] = record.steps;
   return { ...done, record, heldMs: (first?.repairStartedAtMs ?? 0) - (first?.faultAtMs ?? 0) };
@@ -50,7 +50,7 @@ describe("an API that can't fail over", () => {
   test("is held past the limit, and fails", async () => {
     const { outcome, summary, heldMs, record } = await run({ objectives }, NO_FAILOVER);
     expect(outcome).toBe("failed");
-    expect(summary).toContain("came back only with Firedrill's undo");
+    expect(summary).toContain("came back only after Firedrill's undo");
     expect(heldMs).toBeGreaterThan(30_000);
     expect(heldMs).toBeLessThan(record.plan?.steps[0]?.maxHoldMs ?? 0);
   });
@@ -104,16 +104,16 @@ test("a supplied watcher without its rights is left out, and named", async () =>
   const before: Scenario["before"] = ({ target }) => ({
     target: {
       ...target,
-      permissions: { own: [], refused: async (asked) => asked.filter((each) => JSON.stringify(each).includes("readyz")) },
+      permissions: { own: [], refused: async (asked) => asked.filter((each) => JSON.stringify(each).includes('"default"')) },
     },
   });
   const { record } = await run({ objectives: [{ rto: "30s" }] }, { withKubernetes: true, before });
-  expect(record.verdict).toMatch(/^Passed.* Not watched: check "api-ready"/);
+  expect(record.verdict).toMatch(/^Passed.* Not watched: probe "api-read"/);
 });
 
 test("a real node is not held longer while no probe watches customers", async () => {
   const set = { hold: "until-recovered", service: "none" };
-  const { outcome } = await drill("nodes/worker-poweroff", { set, environment: "staging" });
+  const { outcome } = await drill("nodes/worker-poweroff", { set, isApproved: true, environment: "staging" });
   expect(outcome).toBe("inconclusive");
 });
 

@@ -5,8 +5,8 @@ import { applyFake } from "./model/operations.ts";
 import type { Scenario } from "./simulate.ts";
 
 const WEAKNESSES: readonly (readonly [playbook: string, weakness: string, Scenario, reason: RegExp])[] = [
-  ["leader-crash", "a slow election", { traits: { electionTimeoutMs: 5500 } }, /^Writes .*limit 5 s/],
-  ["apiserver-kill", "a balancer without checks", { traits: { balancerCheckMs: Infinity } }, /API .*limit/],
+  ["leader-crash", "a slow election", { traits: { electionTimeoutMs: 5500 } }, /^"etcd-write" had not recovered .*limit 5 s/],
+  ["apiserver-kill", "a balancer without checks", { traits: { balancerCheckMs: Infinity } }, /"api-read" had not recovered .*limit 3 s/],
   ["scheduler-failover", "a long lease", { traits: { leaseMs: 35_000 } }, /limit 30 s/],
   ["pod-kill", "a pod that starts slowly", { traits: { podStartMs: 65_000 } }, /limit 60 s/],
   ["databases/patroni", "a lagging replica", { set: { hold: "1s" }, traits: { replicationLagMs: 1000 } }, /lost.*limit 0/],

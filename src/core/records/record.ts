@@ -1,7 +1,7 @@
 // run.json, computed from a journal. Every report is derived from it and adds no facts.
 
 import type { LedgerCheck } from "../data/data-ledger.ts";
-import type { FaultGoal } from "../drill.ts";
+import type { FaultGoal } from "../fault-goal.ts";
 import type { RecoveryKind } from "../fields.ts";
 import type { SettledHarm } from "../harm.ts";
 import type { ObjectiveSpec } from "../objective.ts";

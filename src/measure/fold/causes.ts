@@ -23,14 +23,18 @@ export function likelyCauses(
   objectives: readonly ObjectiveResult<Text>[],
   windows: readonly FaultWindow[],
 ): readonly Text[] {
-  return objectives.flatMap(({ spec, verdict, measuredValue: tookMs }) => {
+  return objectives.flatMap(({ spec, verdict, measuredValue, recoveredBy }) => {
     const { promise } = spec;
     const window = objectiveWindow(spec, windows);
-    if (verdict !== "missed" || promise.kind !== "rto" || promise.of !== "serviceRestored" || tookMs === null || window === undefined)
-      return [];
+    if (verdict !== "missed" || promise.kind !== "rto" || promise.of !== "serviceRestored" || window === undefined) return [];
+    // A fault that was undone at its limit shows only that the recovery takes longer.
+    const isCutShort = measuredValue === null && recoveredBy === "undo";
+    const tookMs = isCutShort ? (window.repairsAtMs[0] ?? Infinity) - window.faultAtMs : measuredValue;
+    if (tookMs === null) return [];
     // A recovery after the repair began may have been waiting for the repair.
-    if (window.repairsAtMs.some((atMs) => atMs < window.faultAtMs + tookMs)) return [];
-    const fits = ({ minMs, maxMs }: Wait): boolean => promise.limitMs < maxMs && tookMs >= minMs * FIT.below && tookMs <= maxMs * FIT.above;
+    if (!isCutShort && window.repairsAtMs.some((atMs) => atMs < window.faultAtMs + tookMs)) return [];
+    const fits = ({ minMs, maxMs }: Wait): boolean =>
+      promise.limitMs < maxMs && (isCutShort || tookMs >= minMs * FIT.below) && tookMs <= maxMs * FIT.above;
     return [...electionWaits(collected, window), ...leaseWaits(collected, window), ...evictionWaits(collected, window)]
       .filter(fits)
       .map(({ cause }) => cause);

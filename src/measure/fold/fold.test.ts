@@ -26,7 +26,7 @@ function fold(options: CrashOptions = {}): RunRecord {
 test("a leader crash with held requests passes, with the number in the verdict", () => {
   const record = fold();
   expect(record).toMatchObject({ outcome: "passed", leftBroken: false, exitCode: 0, complete: true, recoveredLater: false });
-  expect(record.verdict).toEqual(reports("Passed", "recovered", "1.24 s", "m2", "killed", "5 s"));
+  expect(record.verdict).toEqual(reports("Passed", "recovered", "1.24 s", "m2", "killed", "5 s", "by itself"));
   expect(record.objectives[0]).toMatchObject({ verdict: "met", promise: "RTO ≤ 5 s", measured: "1.24 s", measuredValue: 1242 });
   expect(record.steps).toHaveLength(1);
   expect(record.steps[0]).toMatchObject({

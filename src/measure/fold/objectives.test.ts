@@ -46,13 +46,13 @@ test.each<{ name: string; options: CrashOptions; verdict: string; says: unknown 
     name: "within the bound",
     options: withObjectives(rto(1300)),
     verdict: "met",
-    says: reports("recovered", "1.24 s", "m2", "killed", "1.3 s"),
+    says: reports("recovered", "1.24 s", "m2", "killed", "1.3 s", "by itself"),
   },
   {
     name: "on both sides of the bound",
     options: withObjectives(rto(1250)),
     verdict: "inconclusive",
-    says: reports("1.24 s ± 20 ms", "m2", "1.25 s", "1.22 s", "1.26 s"),
+    says: reports("1.24 s ± 20 ms", "m2", "1.25 s", "1.22 s", "1.26 s", "by itself"),
   },
   {
     name: "value beyond, lower bound within",
@@ -95,13 +95,13 @@ test.each<{ name: string; options: CrashOptions; verdict: string; says: unknown 
     name: "interrupted twice: the longest counts",
     options: { ...withObjectives(rto(5000)), behave: all(down(10_000, 11_000), down(26_000, 26_400)) },
     verdict: "met",
-    says: reports("recovered", "1 s", "m2", "5 s", "shorter"),
+    says: reports("recovered", "1 s", "m2", "5 s", "shorter", "by itself"),
   },
   {
     name: "interrupted only some time after the fault",
     options: { ...withObjectives(rto(5000)), behave: down(26_000, 34_000) },
     verdict: "missed",
-    says: reports("failed", "8.02 s", "16 s", "m2", "5 s"),
+    says: reports("failed", "8.02 s", "16 s", "m2", "5 s", "by itself"),
   },
   {
     name: "still down when sampling ended, before the limit",
@@ -316,7 +316,7 @@ test("redundancy is restored only when the runner and the probes both see it", (
   expect(steps[0]?.recoveries.find(({ kind }) => kind === "redundancyRestored")).toMatchObject({ measured: { valueMs: 20_002 } });
   expect(objectives[0]).toMatchObject({
     verdict: "missed",
-    because: reports("redundancy", "back", "20 s", "m2", "18 s"),
+    because: reports("redundancy", "back", "20 s", "m2", "18 s", "undid", "15 s", "5 s"),
   });
 });
 
@@ -330,7 +330,7 @@ test("an objective source left at the template's text is reported as an example"
 test("a verdict names the objective nearest to its limit, or furthest beyond it", () => {
   expect(fold(withObjectives(rto(9000, { id: "a" }), rto(2000, { id: "b" }))).verdict).toContain("(limit 2 s)");
   expect(fold({ ...withObjectives(rto(1000, { id: "a" }), rto(200, { id: "b" }), rto(5000, { id: "c" })) }).verdict).toEqual(
-    reports("Failed", "writes", "1.24 s", "m2", "200 ms"),
+    reports("Failed", "writes", "1.24 s", "m2", "200 ms", "by itself"),
   );
 });
 

@@ -18,18 +18,18 @@ import {
   SENTINEL_OK,
   type Timed,
 } from "../../../test/support/synthetic-run.ts";
-import { type BackupInspection } from "../../core/backup/inspection.ts";
+import type { BackupInspection } from "../../core/backup/inspection.ts";
 import { judgeBackup } from "../../core/backup/verdict.ts";
-import { type Op } from "../../core/operations/index.ts";
-import { type Plan, type PlannedStep } from "../../core/plan.ts";
-import { type CheckedEffect } from "../../core/records/event.ts";
+import type { Op } from "../../core/operations/index.ts";
+import type { Plan, PlannedStep } from "../../core/plan.ts";
+import type { CheckedEffect } from "../../core/records/event.ts";
 import { judge } from "./fold.ts";
 
 type Row = [name: string, options: CrashOptions, outcome: string, reasons: string[]];
 
-/** Without an objective, the rule under test gives the only reasons. */
+/** Without an objective or an outage, the rule under test gives the only reasons. */
 function expectOutcome(_name: string, options: CrashOptions, outcome: string, reasons: string[]): void {
-  const record = foldCrash({ ...options, started: { objectives: [], ...options.started } });
+  const record = foldCrash({ behave: () => 2, ...options, started: { objectives: [], ...options.started } });
   expect([record.outcome, ...record.reasons]).toEqual([outcome, ...saying(...reasons)]);
 }
 

@@ -10,7 +10,6 @@ import { say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { discardApiFailures, findApiOutages } from "../api-detour.ts";
 import { trustedSeries } from "../elsewhere.ts";
-import { listInterventions } from "../interventions.ts";
 import { applicationTimelines, findMeasurer } from "../layers.ts";
 import { boundWindows } from "../objectives.ts";
 import { type Evidence, type FaultWindow, findRecovery } from "../recovery.ts";
@@ -18,6 +17,7 @@ import { findRunbook } from "../runbook/facts.ts";
 import { anySeries, type Series } from "../series.ts";
 import { makeTimeline, type Timeline } from "../timeline.ts";
 import type { Collected, StepFacts } from "./collect.ts";
+import { listInterventions } from "./interventions.ts";
 
 export interface MeasuredRun {
   readonly evidence: Evidence;

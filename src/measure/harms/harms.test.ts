@@ -104,7 +104,7 @@ test("adding harm to a journal never improves its outcome", () => {
   const ranks = new Set<number>();
   for (let round = 0; round < 300; round++) {
     const started = {
-      ...pick({}, V2),
+      ...pick<object>({}, V2),
       objectives: pick([], [RTO_5S], [RTO_30S, RPO_0], [{ ...RTO_5S, probes: [] }], [{ ...RTO_30S, probes: [] }]),
     };
     const [writes, page, added]: [Behaviour[], Behaviour[], unknown[]] = [[], [], []];

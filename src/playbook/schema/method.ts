@@ -2,7 +2,8 @@
 
 import { z } from "zod";
 import type { Assertion } from "../../core/assertion.ts";
-import { type Drill, FAULT_GOALS } from "../../core/drill.ts";
+import type { Drill } from "../../core/drill.ts";
+import { FAULT_GOALS } from "../../core/fault-goal.ts";
 import { duration } from "../../core/fields.ts";
 import type { DoseKind } from "../../core/rise.ts";
 import { DURATION_PATTERN, parseDuration } from "../../util/duration.ts";

@@ -1,6 +1,6 @@
 // Whether a fault is one to survive, and how long it may then be held.
 
-import type { FaultGoal } from "../../core/drill.ts";
+import type { FaultGoal } from "../../core/fault-goal.ts";
 import { quorumSize } from "../../core/kube/selector.ts";
 import { isServiceRto, type ServiceRto } from "../../core/objective.ts";
 import type { Plan, PlannedStep } from "../../core/plan.ts";

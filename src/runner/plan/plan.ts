@@ -26,10 +26,10 @@ import { mayUndoEarly, type StepOps } from "../undo/early-undo.ts";
 import { UNDO_BUDGET_MS } from "../undo/undo.ts";
 import { requireHealable } from "../watch/faults.ts";
 import { maxHoldMs, planHold, resolveGoal } from "./goal.ts";
+import { listSupplied } from "./list-supplied.ts";
 import { describeReach, readReach } from "./reach.ts";
 import { bindRise, timeDose } from "./rise.ts";
 import { warnOfSlowChecks } from "./slow-checks.ts";
-import { listSupplied } from "./supply.ts";
 
 /** Time per step for everything but waiting, added to the holds after a fault if the step has no deadline of its own. */
 const STEP_ALLOWANCE_MS = 60_000;

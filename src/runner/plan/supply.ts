@@ -8,8 +8,7 @@ import { REPLICAS_PROBE } from "../../core/records/customers.ts";
 import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
 import type { Capability, Target } from "../../core/target/target.ts";
 import { isClientProbe } from "../../measure/recovery.ts";
-import { type Message, messageText, say, type Text } from "../../text/say.ts";
-import { formatDuration } from "../../util/duration.ts";
+import { type Message, say, type Text } from "../../text/say.ts";
 import { stableStringify } from "../../util/json.ts";
 import { checkMeasurable } from "../guards/measurable.ts";
 import { missingPermissions } from "../guards/permissions.ts";
@@ -114,16 +113,4 @@ function guardHolds(playbook: Playbook): Playbook {
     .filter(({ id, type }) => isClientProbe(type) && type !== REPLICAS_PROBE && !guards.stopWhen.some(({ probe }) => probe === id))
     .map(({ id }) => ({ probe: id, downForMs: GUARD_DOWN_MS }));
   return { ...playbook, method, guards: { ...guards, stopWhen: [...guards.stopWhen, ...unguarded] } };
-}
-
-/** The plan's lines for all that the author didn't write. They are part of its digest. */
-export function listSupplied({ supplied, method, guards }: Playbook): readonly string[] {
-  const isStretched = method.some((step) => step.kind === "drill" && step.holdUntil === "until-recovered");
-  return [
-    ...(supplied?.parts ?? []),
-    ...(isStretched ? guards.stopWhen : []).map(
-      ({ probe, downForMs }) => `guard: stops when ${probe} has been down for ${formatDuration(downForMs)}`,
-    ),
-    ...(supplied?.unwatched ?? []).map((why) => `NOT WATCHED: ${messageText(why)}`),
-  ];
 }

@@ -1,0 +1,33 @@
+// Lists what Firedrill or the team did to end the faults of a run.
+
+import { type Op, opFacts } from "../../core/operations/index.ts";
+import type { ActPhase } from "../../core/records/event.ts";
+import type { Intervention } from "../interventions.ts";
+import { findRunbook } from "../runbook/facts.ts";
+import type { Collected } from "./collect.ts";
+
+/** All of a run, in time order. */
+export function listInterventions({ steps, runbooks }: Collected): readonly Intervention[] {
+  const at = (by: Intervention["by"], atMs: number | null | undefined): Intervention[] => (atMs == null ? [] : [{ by, atMs }]);
+  const byStep = steps.flatMap(({ id, intent, acts, undone, injectedAtMs, recoverStartedAtMs }) => {
+    const firstActMs = (phase: ActPhase): number | undefined =>
+      acts.find((act) => act.phase === phase && changesTarget(act.op))?.startedAtMs;
+    const runbook = findRunbook(runbooks, id);
+    // After a runbook has repaired the fault, the undo only tidies up.
+    const isTidying = runbook?.healthyAtMs != null && runbook.repairFromMs !== null;
+    const hasUndo = !isTidying && intent?.undo.some(changesTarget) === true;
+    const hasProcedure = intent?.recovers.some(changesTarget) === true;
+    return [
+      ...at("undo", hasUndo ? (firstActMs("undo") ?? undone?.startedAtMs) : null),
+      ...at("procedure", hasProcedure ? (firstActMs("recover") ?? recoverStartedAtMs) : null),
+      ...at("runbook", intent?.siteEffect?.becomes === undefined ? null : injectedAtMs),
+    ];
+  });
+  const byRunbook = runbooks.flatMap(({ repairFromMs }) => at("runbook", repairFromMs));
+  return [...byStep, ...byRunbook].toSorted((a, b) => a.atMs - b.atMs);
+}
+
+function changesTarget(op: Op): boolean {
+  const { role } = opFacts(op);
+  return role !== "wait" && role !== "offline";
+}
