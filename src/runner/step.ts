@@ -27,6 +27,7 @@ import { resolveGoal } from "./plan/goal.ts";
 import { adaptPlan, bindStep, EFFECT_WITHIN_MS, readContext, requireDrill, stepDeadline, stepIds } from "./plan/plan.ts";
 import { readReach } from "./plan/reach.ts";
 import { bindDose } from "./plan/rise.ts";
+import { slowChecksMs } from "./plan/slow-checks.ts";
 import { proveEffect } from "./prove-effect.ts";
 import { retryUntilPicked } from "./recheck.ts";
 import { raiseFault } from "./rise.ts";
@@ -108,7 +109,7 @@ export async function runDrillStep(
   const before = await retryUntilPicked(target, (patient) => bound.fingerprint(contextFor(patient), state), signal);
 
   // 2. Record the intent and its undo, which must be on disk before any action.
-  const deadlineMs = stepDeadline(context.playbook, index, drill, planned);
+  const deadlineMs = stepDeadline(context.playbook, index, drill, planned) + slowChecksMs(context.playbook, context.registry, index);
   const goal = resolveGoal(step, bound.goal, [...victims, ...context.open.flatMap((other) => other.victims)], context.plan.target);
   const intent: StepIntent = {
     step: id,

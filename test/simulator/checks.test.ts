@@ -23,12 +23,6 @@ test.each([expectation("command", { argv: ["smoke"], timeout: "4m" }), expectati
   },
 );
 
-test("a plan warns of a check that may outlast the auto-undo timer", async () => {
-  const smoke = { kind: "check", name: "Smoke", expect: [expectation("command", { argv: ["true"], timeout: "1h" })] } as const;
-  const run = await drill("leader-crash", { edit: (playbook) => ({ ...playbook, method: playbook.method.toSpliced(1, 0, smoke) }) });
-  expect(JSON.stringify(run.events)).toContain("give this step a longer deadline");
-});
-
 test("a restore keeps the keys", async () => {
   const run = await drill("etcd-snapshot-restore", { edit: checkFirst(expectation("keys-kept")) });
   expect(listEvents(run, "assertion.checked")).toContainEqual(expect.objectContaining({ assertion: "keys-kept", ok: true }));

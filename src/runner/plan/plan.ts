@@ -29,7 +29,7 @@ import { maxHoldMs, planHold, resolveGoal } from "./goal.ts";
 import { listSupplied } from "./list-supplied.ts";
 import { describeReach, readReach } from "./reach.ts";
 import { bindRise, timeDose } from "./rise.ts";
-import { warnOfSlowChecks } from "./slow-checks.ts";
+import { slowChecksMs, warnOfSlowChecks } from "./slow-checks.ts";
 
 /** Time per step for everything but waiting, added to the holds after a fault if the step has no deadline of its own. */
 const STEP_ALLOWANCE_MS = 60_000;
@@ -287,7 +287,7 @@ async function planStep(
   if (step.heals === true) requireHealable(step, planned);
   outputs.set(step.name, planned.output ?? null);
   const notes = [...describeReach(await readReach(target, playbook.probes, planned, signal)), ...(planned.notes ?? [])];
-  const deadlineMs = stepDeadline(playbook, index, requireDrill(registry, step.drill), planned);
+  const deadlineMs = stepDeadline(playbook, index, requireDrill(registry, step.drill), planned) + slowChecksMs(playbook, registry, index);
   if (planned.undo.length > 0 && planned.recovers.length === 0) notes.push(...warnOfSlowChecks(playbook, registry, index, deadlineMs));
   const resolved: PlannedStep = {
     ...base,

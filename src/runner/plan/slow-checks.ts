@@ -1,4 +1,4 @@
-// A fault's default deadline leaves out the timeouts of later checks, because approved plans have that deadline in their digest.
+// In v1, a fault's default deadline leaves out the timeouts of later checks, because approved plans have that deadline in their digest.
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { checkTimeMs } from "../check.ts";
@@ -10,9 +10,19 @@ function timeUnderFault({ method }: Playbook, registry: Registry, index: number)
     if (step.kind === "undo" && step.of === method[index]?.name) break;
     if ("holdMs" in step) holdsMs += step.holdMs;
     if (step.kind !== "check") continue;
-    for (const each of step.expect) checksMs += each.withinMs + checkTimeMs(registry, each);
+    for (const each of step.expect) {
+      holdsMs += each.withinMs;
+      checksMs += checkTimeMs(registry, each);
+    }
   }
   return { holdsMs, checksMs };
+}
+
+/** What v2 adds to a fault's default deadline. A check that fails is polled twice. */
+export function slowChecksMs(playbook: Playbook, registry: Registry, index: number): number {
+  const step = playbook.method[index];
+  if (playbook.supplied === undefined || step?.kind !== "drill" || step.deadlineMs !== null) return 0;
+  return 2 * timeUnderFault(playbook, registry, index).checksMs;
 }
 
 /** A plan's note if the auto-undo timer may fire during a check. */
