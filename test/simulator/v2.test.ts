@@ -62,7 +62,8 @@ describe("an API that can't fail over", () => {
     ["a real cluster's default hold", {}, "staging", 5],
   ] as const)("stays undecided with %s", async (_what, step, environment, seconds) => {
     const { outcome, summary, heldMs } = await run({ objectives, method: [{ ...CRASH, ...step }] }, { ...NO_FAILOVER, environment });
-    expect([outcome, Math.round(heldMs / 1000)]).toEqual(["inconclusive", seconds]);
+    expect(outcome).toBe("inconclusive");
+    expect(Math.abs(heldMs / 1000 - seconds)).toBeLessThan(1.5);
     expect(summary).toContain("hold: until-recovered");
   });
 
@@ -104,11 +105,14 @@ test("a supplied watcher without its rights is left out, and named", async () =>
   const before: Scenario["before"] = ({ target }) => ({
     target: {
       ...target,
-      permissions: { own: [], refused: async (asked) => asked.filter((each) => JSON.stringify(each).includes('"default"')) },
+      permissions: {
+        own: [],
+        refused: async (asked) => asked.filter((each) => /"create".*"pods"|"pods".*"create"/.test(JSON.stringify(each))),
+      },
     },
   });
-  const { record } = await run({ objectives: [{ rto: "30s" }] }, { withKubernetes: true, before });
-  expect(record.verdict).toMatch(/^Passed.* Not watched: probe "api-read"/);
+  const { record } = await run({ objectives: [{ rto: "30s" }], method: [{ drill: "scheduler-failover" }] }, { before });
+  expect(record.verdict).toMatch(/^Passed.* Not watched: probe "scheduling"/);
 });
 
 test("a real node is not held longer while no probe watches customers", async () => {

@@ -44,12 +44,6 @@ const FAULTS: readonly (readonly [RegExp, Fault])[] = [
   [/kubelet|notready/i, { name: "Stop a kubelet", drill: "kubelet-stop", probe: "api-read", steady: "nodes-ready" }],
 ];
 
-const KEEPS_DATA = `  # A runbook can also make etcd healthy by deleting your data.
-  after:
-    expect:
-      - keyspace-intact: { maxLostPercent: 2 }
-`;
-
 export function draftRunbookPlaybook(
   cwd: string,
   file: string,
@@ -70,7 +64,7 @@ export function draftRunbookPlaybook(
   const path = join(folder, "playbooks", `${name}.yaml`);
   const fault = chooseFault(runbook);
   const isOfEtcd = fault.probe === undefined;
-  const text = `apiVersion: firedrill.dev/v1
+  const text = `apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: ${quote(name)}
@@ -91,7 +85,10 @@ spec:
     - id: recovered
       rto: 30m
       of: redundancyRestored
-      source: Replace this with where the promise was made.${isOfEtcd ? `\n    - id: writes-lost\n      rpo: ${fault.losesQuorum ? "2m" : "0s"}\n      step: ${fault.name}\n      source: Replace this too.` : ""}
+      source: Replace this with where the promise was made.
+    - id: clients-back
+      rto: 30m
+      source: Replace this too.${isOfEtcd ? `\n    - id: writes-lost\n      rpo: ${fault.losesQuorum ? "2m" : "0s"}\n      step: ${fault.name}\n      source: Replace this too.` : ""}
 
   # These judge the runbook, not the exit codes of its commands.
   probes:
@@ -99,7 +96,7 @@ spec:
   steadyState:
     - ${fault.steady ?? "etcd-healthy"}: {}
       within: 60s
-${isOfEtcd ? KEEPS_DATA : ""}
+
   guards:
     maxDuration: 2h${fault.losesQuorum ? "\n    allowQuorumLoss: true\n    allowDataLoss: true\n    allowApiOutage: true" : ""}
 

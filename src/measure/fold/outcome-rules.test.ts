@@ -29,7 +29,11 @@ type Row = [name: string, options: CrashOptions, outcome: string, reasons: strin
 
 /** Without an objective or an outage, the rule under test gives the only reasons. */
 function expectOutcome(_name: string, options: CrashOptions, outcome: string, reasons: string[]): void {
-  const record = foldCrash({ behave: () => 2, ...options, started: { objectives: [], ...options.started } });
+  const record = foldCrash({
+    ...(!options.started?.objectives?.length && { behave: () => 2 }),
+    ...options,
+    started: { objectives: [], ...options.started },
+  });
   expect([record.outcome, ...record.reasons]).toEqual([outcome, ...saying(...reasons)]);
 }
 
