@@ -69,7 +69,7 @@ describe("databases", needs(whyNoDatabases), () => {
   ] as const)("with %s replication, a primary that loses its %s: exit code %i", async (replication, how, exitCode, said) => {
     await replicate(replication);
     const was = primary();
-    const playbook = shippedArgs(`how=${how}`, "hold=30s");
+    const playbook = shippedArgs(`how=${how}`);
     await using lab = await startPodLab(playbook);
     const { code, stdout, stderr } = await lab.cli.run(["run", "--target", lab.target, ...playbook]);
     const { objectives, assertions } = lab.cli.record();
@@ -77,6 +77,7 @@ describe("databases", needs(whyNoDatabases), () => {
       exitCode,
       "met",
       exitCode === 0 ? "met" : "missed",
+      "met",
     ]);
     expect(objectives[1]?.because).toContain(said);
     expect(assertions.filter(({ ok }) => !ok)).toEqual([]);

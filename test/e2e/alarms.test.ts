@@ -51,7 +51,7 @@ spec:
     registry: { type: http, url: "${url}/v2/", every: 1s }
   baseline: 1s
   method:
-    - { name: Kill the leader, drill: etcd-member-crash, hold: 10s }
+    - { name: Kill the leader, drill: etcd-member-crash, hold: until-recovered, minHold: 10s }
   after: { recoveredFor: 2s, soak: 1s, expect: [{ etcd-healthy: {}, within: 2m }] }
 `,
   );

@@ -32,7 +32,7 @@ test("evidence from a normal and a recovered run is signed, verified, reviewed, 
   for (const name of ["run", "review"]) await ok(["keys", "init", "--out", at(`${name}.key`), "--public", at(`${name}.pub`)]);
   await ok(["up", "--name", "lab"]);
 
-  await ok(["run", "--target", "local:lab", "--key", at("run.key"), cli.file("signed.yaml", book("2s"))]);
+  await ok(["run", "--target", "local:lab", "--key", at("run.key"), cli.file("signed.yaml", book("until-recovered"))]);
   const first = cli.newestRun();
   expect(await ok(["report", "verify", "--key", at("run.pub"), first])).not.toContain("not signed");
   // The other key did not sign it.

@@ -15,7 +15,7 @@ spec:
   objectives: [{ id: writes-back, rto: 5m }]
   probes: { writes: { type: etcd-write, ${WIDE_PROBE} } }
   baseline: 1s
-  method: [{ name: Kill the leader, drill: etcd-member-crash, deadline: 5m, hold: "\${{ parameters.hold }}" }]
+  method: [{ name: Kill the leader, drill: etcd-member-crash, deadline: 5m, hold: until-recovered, minHold: "\${{ parameters.hold }}" }]
   after: { recoveredFor: 1s, soak: 1s }
 `;
 

@@ -153,8 +153,8 @@ describe("the guides", needs(missing), () => {
     await desk.shell(`${TWO_PEOPLE}; firedrill target add staging --no-ssh --environment staging --allowed-signers allowed_signers`);
     await desk.runBlock("docs/start/exercise.md", "firedrill init");
     // The page skips a third drill, and adopts a finding, which takes a missed limit.
-    await desk.shell("firedrill init --from coredns-outage; sed -i 's/rto: 5m/rto: 3s/' playbooks/coredns-outage.yaml");
-    const first = "    - { playbook: ../playbooks/coredns-outage.yaml, set: { hold: 10s } }\n";
+    await desk.shell("firedrill init --from coredns-outage");
+    const first = "    - { playbook: ../playbooks/coredns-outage.yaml, set: { hold: 10s, rto: 3s } }\n";
     desk.cli.file("exercises/staging.yaml", desk.read("exercises/staging.yaml").replace("\n  playbooks:\n", `$&${first}`));
     await desk.runBlock("docs/start/exercise.md", "firedrill plan");
     await desk.runBlock("docs/start/exercise.md", "approve --show", desk.asAda);

@@ -11,7 +11,7 @@ test("leader-crash with the crash replaced by a no-op is inconclusive, exit 3", 
   await using cli = tempCli();
   const text = leaderCrash()
     .replace(/drill: etcd-member-crash\n(\s+)with:.*\n/, 'drill: command\n$1with: { argv: ["true"], undo: ["true"] }\n')
-    .replace(/default: 6s/, "default: 2s");
+    .replace("minHold: 6s", "minHold: 2s");
   expect(text).toContain("drill: command");
   const ended = await cli.run(["run", cli.file("noop.yaml", text)]);
   expect(ended.code, ended.stdout + ended.stderr).toBe(3);

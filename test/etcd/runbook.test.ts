@@ -53,11 +53,11 @@ test("init's playbook passes etcd's usual procedure, and fails one that also del
   await cli.run(["init", "--runbook", "book.md"], { cwd: cli.dir });
   const drafted = readFileSync(join(cli.dir, "playbooks/book.yaml"), "utf8")
     .replace("limit: 30m", "limit: 2m\n      on: runner")
-    .replace("  after:", "  baseline: 1s\n  after:\n    recoveredFor: 1s\n    soak: 0s");
+    .replace("  guards:", "  baseline: 1s\n  after: { recoveredFor: 1s, soak: 0s }\n$&");
   const playbook = cli.file("playbooks/book.yaml", drafted);
   await run(0, "--set", "by=firedrill", playbook);
   write([`etcdctl del --prefix /shop/\n${compact}`, "etcdctl alarm disarm"]);
-  expect(await run(1, "--set", "by=firedrill", playbook)).toContain("0 keys in etcd, 1 when the run began");
+  expect(await run(1, "--set", "by=firedrill", playbook)).toContain('1 missing: "/shop/order"');
 });
 
 test("a new reason for bad health is journaled, and status shows it", async () => {

@@ -64,7 +64,7 @@ describe("a node that is lost with its volumes", needs(missing), () => {
   test("after the runner is killed, recover starts the node and removes the taint", async () => {
     const text = readFileSync(BOOK, "utf8")
       .replace("default: standard", `default: ${volumes.storageClass}`)
-      .replace(/( +)(with: \{ node: .*\n)/, "$1$2$1hold: 2m\n");
+      .replace("default: until-recovered", "default: 2m");
     await killAt(lab.cli, isHolding, text, { target: lab.target, timeoutMs: 300_000 });
     expect(taints()).toContain("out-of-service");
     const recovered = await lab.cli.run(["recover"]);

@@ -118,9 +118,8 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
       .replace(/argv: .*/, `argv: [sh, -c, "touch /run/fault; iptables -I ${rule}"]`)
       .replace(/undo: \[.*/, "undo: [rm, /run/fault]")
       .replace(/effect: .*/, "effect: { argv: [test, -e, /run/fault] }")
-      .replace("rto: 5m", "rto: 20s")
-      .replace("recoverWithin: 5m", "recoverWithin: 30s");
-    await reader.shell(`${run} ${cli.file("copy.yaml", copy)}`, { code: 1 });
-    expect(cli.record().objectives.map(({ verdict }) => verdict)).toEqual(["missed", "met"]);
+      .replace("  after:\n", "$&    recoverWithin: 30s\n");
+    await reader.shell(`${run} --set rto=20s ${cli.file("copy.yaml", copy)}`, { code: 1 });
+    expect(cli.record().objectives.map(({ verdict }) => verdict)).toEqual(["missed", "met", "met"]);
   });
 });

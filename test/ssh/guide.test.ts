@@ -18,7 +18,7 @@ test("the guide's commands add a cluster and crash its etcd leader", doesNotAppl
     expect(await reader.runBlock("docs/guides/real-clusters.md", "target inspect")).toContain(planes[0]);
     await reader.runBlock("docs/guides/real-clusters.md", "firedrill plan");
     await reader.runLine("docs/guides/real-clusters.md", "firedrill run");
-    const objectives = [{ verdict: "met" }, { verdict: "met" }, { verdict: "met" }];
+    const objectives = ["writes-back", "nothing-lost", "redundancy-back", "others-back"].map((id) => ({ spec: { id }, verdict: "met" }));
     expect(cli.record()).toMatchObject({ objectives, residue: [] });
     expect(cli.record().steps[0]).toMatchObject({ drill: "etcd-member-crash", effect: { proved: true } });
 

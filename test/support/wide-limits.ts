@@ -2,7 +2,8 @@
 // The simulator tests the shipped limits, and prove:truth the accuracy.
 import { readFileSync, writeFileSync } from "node:fs";
 import { globSync } from "tinyglobby";
-import { type Document, isPair, isScalar, parseDocument, type Scalar, visit } from "yaml";
+import { type Document, isPair, isScalar, parse, parseDocument, type Scalar, stringify, visit } from "yaml";
+import { type Raw, STANDARD_PROBES } from "../../src/playbook/v2/standard.ts";
 import { parseDuration } from "../../src/util/duration.ts";
 
 /** For a probe in a test's own playbook. */
@@ -29,6 +30,11 @@ const SHARES: Readonly<Record<string, string>> = {
   percentile: "50",
 };
 
+interface Spec {
+  readonly objectives?: readonly { readonly probes?: readonly string[]; readonly optional?: boolean }[];
+  readonly probes?: Readonly<Record<string, Raw>>;
+}
+
 /** Rewrites the playbooks in a copy of the package. */
 export function widenPlaybooks(copy: string): void {
   for (const file of globSync("playbooks/**/*.yaml", { cwd: copy, absolute: true })) {
@@ -38,7 +44,7 @@ export function widenPlaybooks(copy: string): void {
 
 /** A playbook with wide limits, probe intervals and deadlines. Its faults and layout stay. */
 export function widenLimits(written: string): string {
-  const text = slowEtcdProbe(written);
+  const text = written.includes("firedrill.dev/v2\nkind: Playbook") ? writePaces(writeNeededProbes(written)) : written;
   const document = parseDocument(text);
   const edits = new Map<Scalar, string>();
   visit(document, (_position, node) => {
@@ -57,14 +63,32 @@ export function widenLimits(written: string): string {
     .reduce((rest, { from, to, wide }) => rest.slice(0, from) + wide + rest.slice(to), text);
 }
 
-/** Of the probes that v2 supplies, only etcd's has a narrow interval and deadline. */
-function slowEtcdProbe(text: string): string {
-  if (!text.includes("firedrill.dev/v2") || !/probes: \[[^\]]*etcd-write/.test(text)) return text;
-  const line = `    etcd-write: { type: etcd-write, ${WIDE_PROBE} }\n`;
-  const others = text.replace(/^ {4}etcd-write: .*\n/m, "");
-  return /^ {2}probes:\n/m.test(others)
-    ? others.replace(/^ {2}probes:\n/m, `$&${line}`)
-    : others.replace(/^ {2}method:/m, `  probes:\n${line}$&`);
+/** Writes out the standard probes that a v2 playbook needs. The others depend on the target. */
+function writeNeededProbes(text: string): string {
+  const { objectives = [], probes = {} } = (parse(text) as { spec: Spec }).spec;
+  // etcd's probe is too fast to leave as it is, even where it is optional.
+  const isNeeded = (id: string): boolean => objectives.some((each) => each.probes?.includes(id) && (!each.optional || id === "etcd-write"));
+  const lines = Object.entries(STANDARD_PROBES)
+    .filter(([id]) => isNeeded(id) && !(id in probes))
+    .map(([id, probe]) => `    ${id}: ${stringify(probe, { collectionStyle: "flow", lineWidth: 0 })}`)
+    .join("");
+  if (lines === "") return text;
+  return /^ {2}probes:\n/m.test(text)
+    ? text.replace(/^ {2}probes:\n/m, `$&${lines}`)
+    : text.replace(/^ {2}method:/m, `  probes:\n${lines}$&`);
+}
+
+/** Writes out the interval and deadline that v2 gives a probe with a standard id. */
+function writePaces(text: string): string {
+  const { probes = {} } = (parse(text) as { spec: Spec }).spec;
+  return text.replace(/^ {4}([\w-]+):( \{ |\n {6})type: ([\w-]+)/gm, (head, id: string, opening: string, type: string) => {
+    const standard = STANDARD_PROBES[id];
+    if (standard?.["type"] !== type) return head;
+    const fields = ["every", "deadline"]
+      .filter((field) => probes[id]?.[field] === undefined)
+      .map((field) => `${field}: ${String(standard[field])}`);
+    return [head, ...fields].join(opening.includes("{") ? ", " : opening);
+  });
 }
 
 /** A limit that is a parameter is widened at its default, so that `--set` still works. */

@@ -30,9 +30,9 @@ const all = ["", "outages"]
   .filter((name) => name.endsWith(".yaml") && !ELSEWHERE.has(name) && !needsNodes(name));
 const needsKubernetes = (name: string): boolean => /^ {2}requires:.*kubernetes:/m.test(readPlaybook(name));
 
-/** Holds the fault for 3 s where that is a parameter. A lost node takes longer to be noticed. */
+/** Shortens a fixed hold to 3 s. A fault to survive stays in until the service has recovered. */
 export function runShipped(cli: Cli, name: string, ...options: readonly string[]): Promise<Ended> {
-  const holds = name !== "node-offline.yaml" && /^ {4}hold: \{ type: duration/m.test(readPlaybook(name));
+  const holds = /^ {4}hold: \{ type: duration/m.test(readPlaybook(name));
   return cli.run(["run", ...options, ...(holds ? ["--set", "hold=3s"] : []), join("playbooks", name)]);
 }
 

@@ -94,6 +94,7 @@ export function openShop(folder: string) {
           { id: "back", rto: "5m", probes: ["customers", "rows"] },
           { id: "kept", rpo: "0 writes", probes: ["rows"] },
         ],
+        accept: [{ probe: "stubborn", reason: "it never looks the name up again" }],
         baseline: "2s",
         method,
         after: { recoveredFor: "2s", recoverWithin: "20s", soak: "1s" },
