@@ -46,7 +46,7 @@ spec:
     allowQuorumLoss: true
     allowDataLoss: true
     allowApiOutage: true
-    stopWhen: [{ probe: api-read, downFor: 5m }]
+    stopWhen: [{ probe: api-read, downFor: 6m }]
   method:
     - name: Take a snapshot
       drill: etcd-snapshot

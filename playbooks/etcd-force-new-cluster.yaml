@@ -33,7 +33,7 @@ spec:
     allowQuorumLoss: true
     allowApiOutage: true
     allowDataLoss: true
-    stopWhen: [{ probe: etcd-write, downFor: 5m }]
+    stopWhen: [{ probe: etcd-write, downFor: 6m }]
   method:
     - name: Lose all but one, and grow again
       drill: etcd-force-new-cluster

@@ -36,7 +36,7 @@ spec:
     allowQuorumLoss: true
     allowApiOutage: true
     allowDataLoss: true
-    stopWhen: [{ probe: etcd-write, downFor: 5m }]
+    stopWhen: [{ probe: etcd-write, downFor: 6m }]
   method:
     - name: Take a snapshot
       drill: etcd-snapshot

@@ -18,6 +18,7 @@ export type Differs = (withinMs: number, serviceOnly?: boolean) => Promise<reado
 export interface Judge {
   readonly dir: string;
   readonly etcdctl: (...args: readonly string[]) => Promise<string>;
+  readonly saveSnapshot: (file: string) => Promise<string>;
   readonly differs: Differs;
 }
 
@@ -70,7 +71,7 @@ export async function startJudged(cli: Cli, withKubernetes = false): Promise<Jud
     if (found.length > 0) return found;
     return differences(before, { service: await service(), tidiness: serviceOnly ? before.tidiness : await tidiness() });
   });
-  return { dir, etcdctl, differs };
+  return { dir, etcdctl, saveSnapshot: (file) => etcdctlVia(urls[0] ?? "", "snapshot", "save", file), differs };
 }
 
 /** Compares Kubernetes objects and everything that `readState` reads from the machines. */

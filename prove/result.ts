@@ -10,6 +10,8 @@ export interface Result {
   readonly figures: readonly string[];
   /** Empty when the promise holds. */
   readonly failures: readonly string[];
+  /** Cells in Markdown. The first row is the header. */
+  readonly table?: readonly (readonly string[])[];
 }
 
 export interface SavedProofResult extends Result {

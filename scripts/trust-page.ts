@@ -13,6 +13,16 @@ interface Claim {
 
 const CLAIMS: readonly Claim[] = [
   {
+    results: { Simulated: "detects" },
+    title: "Every listed playbook meets its weakness, in a simulator",
+    how:
+      "Each playbook of `firedrill list`, and each variant, runs at its shipped limits on a healthy model and on a twin with one weakness. " +
+      "The twin must fail, with the expected objective and sentence. Any other ending is a miss. CI repeats this for every commit.",
+    notCovered:
+      "Each playbook meets one weakness, chosen with the playbook in view, so this is no detection rate. The three database operators share one model. " +
+      "A canned result stands in for the inside of a backup, and only shows whether a bad result reaches the verdict.",
+  },
+  {
     results: {
       "Local etcd": "crash",
       "Local Kubernetes": "crash-kubernetes",
@@ -101,9 +111,15 @@ const fileText = (path: string): string => readFileSync(new URL(`../${path}`, im
 function resultText([cluster, name]: readonly [string, string]): string {
   const path = `prove/results/${name}.json`;
   const label = cluster === "" ? "" : `**${cluster}.** `;
-  const { command, day, version, machine, figures, failures } = JSON.parse(fileText(path)) as SavedProofResult;
+  const { command, day, version, machine, figures, failures, table } = JSON.parse(fileText(path)) as SavedProofResult;
   const lines = [...figures.map((figure) => `- ${figure}`), ...failures.map((failure) => `- **Failed:** ${failure}`)].join("\n");
-  return `${label}\`${command}\`: Firedrill ${version}, ${day}, ${machine}.\n\n${lines}\n\n`;
+  return `${label}\`${command}\`: Firedrill ${version}, ${day}, ${machine}.\n\n${lines}\n\n${table === undefined ? "" : tableText(table)}`;
+}
+
+function tableText([header = [], ...rows]: readonly (readonly string[])[]): string {
+  const escapeCell = (cell: string) => cell.replaceAll("|", "\\|").replaceAll("\n", " ");
+  const lines = [header, header.map(() => "---"), ...rows].map((cells) => `| ${cells.map(escapeCell).join(" | ")} |`);
+  return `${lines.join("\n")}\n\n`;
 }
 
 function speedRows(): string {

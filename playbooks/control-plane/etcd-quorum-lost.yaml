@@ -39,7 +39,7 @@ spec:
   guards:
     allowQuorumLoss: true
     allowApiOutage: true
-    stopWhen: [{ probe: etcd-write, downFor: 2m }]
+    stopWhen: [{ probe: etcd-write, downFor: 3m }]
   method:
     - name: Take the majority away
       drill: etcd-quorum-loss

@@ -131,9 +131,10 @@ function writeSentinel({ cluster, setup, events, nowMs, repeat }: Session, { eve
 /** The product has chosen the Service. The requests come from a control plane node. */
 export async function placeModelProbe({ probe, destinations }: Placing): Promise<Placement> {
   const node = "cp-3";
+  const nameProbe = (subject: string) => (destinations.length > 1 ? `${probe.id}@${subject}` : probe.id);
   const working = destinations.map(({ subject, settings }) => ({
-    spec: { ...probe, params: { ...settings, node } },
-    placed: { probe: probe.id, subject, request: settings.url, connection: "new" as const, node },
+    spec: { ...probe, id: nameProbe(subject), params: { ...settings, node } },
+    placed: { probe: nameProbe(subject), subject, request: settings.url, connection: "new" as const, node },
   }));
   return { working, failing: [] };
 }

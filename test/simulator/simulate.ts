@@ -40,6 +40,8 @@ export interface Scenario {
   readonly seed?: number;
   /** Weaknesses. They begin once the cluster is up. */
   readonly traits?: Partial<Traits>;
+  /** Changes the cluster once it is up, and gives it time to settle. */
+  readonly prepare?: (world: World) => void;
   readonly environment?: Environment;
   /** Plans the run first, as a real cluster demands. */
   readonly isApproved?: true;
@@ -74,6 +76,10 @@ export async function simulate(name: string, scenario: Scenario = {}): Promise<S
     hasKubernetes: scenario.withKubernetes ?? needsKubernetes(loaded),
   });
   await world.clock.run(() => sleep(START_UP_MS, NEVER));
+  if (scenario.prepare !== undefined) {
+    scenario.prepare(world);
+    await world.clock.run(() => sleep(START_UP_MS, NEVER));
+  }
   Object.assign(traits, scenario.traits);
   const target = await openTarget(world);
   const playbook = edit(await fitToTarget(loaded, target, () => undefined, NEVER));

@@ -23,6 +23,9 @@ function initialState() {
     rotation: [] as string[],
     /** Containers that have finished starting. */
     started: new Set<string>(),
+    failsLiveness: false,
+    /** API servers that have lost their etcd, and have not yet reconnected. */
+    disconnected: new Set<string>(),
     /** By member. A stalled disk takes for ever. */
     disks: new Map<string, { tag: string; syncMs: number }>(),
     /** By member, what `data.mark` saw and `data.damage` copied. */

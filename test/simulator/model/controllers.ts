@@ -20,6 +20,7 @@ import { isAlive } from "../../support/fake-components.ts";
 import { isDropped, podAddress } from "../../support/fake-machines.ts";
 import type { Cluster } from "./cluster.ts";
 import { hasAlarm } from "./etcd.ts";
+import { isApplication, isMissing, probeLiveness } from "./needs.ts";
 
 export const LEADER_ROLES = ["controller-manager", "scheduler"] as const;
 type LeaderRole = (typeof LEADER_ROLES)[number];
@@ -30,6 +31,7 @@ const OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 export function runControllers(cluster: Cluster): void {
   const { kube } = cluster;
   checkApiServers(cluster);
+  probeLiveness(cluster);
   if (kube.down.size === kube.servers.length || hasAlarm(cluster)) return;
   for (const role of LEADER_ROLES) electLeader(cluster, role);
   const heard = new Set([...cluster.machines.all.keys()].filter((node) => isKubeletHeard(cluster, node)));
@@ -56,8 +58,11 @@ function checkApiServers({ kube, plane, etcd, state, traits, hasLasted }: Cluste
   kube.down.clear();
   for (const name of kube.servers) {
     const server = plane.components.get(name);
-    const hasStarted = hasLasted(`${name} runs as ${server?.pid}`, traits.apiStartMs);
-    if (!hasStarted || !isAlive(server) || !served.has(name)) kube.down.add(name);
+    const process = `${name} runs as ${server?.pid}`;
+    if (!state.started.has(process) && hasLasted(process, traits.apiStartMs)) state.started.add(process);
+    if (!served.has(name)) state.disconnected.add(name);
+    else if (state.disconnected.has(name) && hasLasted(`${name} reconnects`, traits.apiReconnectMs)) state.disconnected.delete(name);
+    if (!state.started.has(process) || !isAlive(server) || state.disconnected.has(name)) kube.down.add(name);
   }
   state.rotation = kube.servers.filter((name) => !kube.down.has(name) || !hasLasted(`${name} fails`, traits.balancerCheckMs));
 }
@@ -76,7 +81,7 @@ export function hasLeader(cluster: Cluster, role: LeaderRole): boolean {
 function electLeader(cluster: Cluster, role: LeaderRole): void {
   if (hasLeader(cluster, role) || !cluster.hasLasted(`no ${role}`, cluster.traits.leaseMs)) return;
   const { leases } = cluster.plane;
-  const [next] = listCandidates(cluster, role);
+  const next = listCandidates(cluster, role).find(({ holder }) => cluster.traits.standbyMayLead || holder === leases.get(role)?.holder);
   if (next !== undefined) leases.set(role, { ...next, transitions: (leases.get(role)?.transitions ?? 0) + 1 });
 }
 
@@ -113,8 +118,10 @@ function runKubelet(cluster: Cluster, node: Node): void {
   for (const pod of listPodsOn(cluster, node)) {
     const { namespace, name, uid = "", deletionTimestamp } = pod.metadata;
     const container = `${uid} starts for time ${machines.containers.get(uid) ?? 0}`;
-    if (!state.started.has(container) && hasLasted(container, traits.podStartMs)) state.started.add(container);
-    if (deletionTimestamp === undefined) setPodReady(cluster, pod, state.started.has(container));
+    const isStarting = !state.started.has(container) && !isMissing(cluster, traits.startNeeds);
+    if (isStarting && hasLasted(container, traits.podStartMs)) state.started.add(container);
+    const failsReadiness = isApplication(pod) && isMissing(cluster, traits.readinessNeeds);
+    if (deletionTimestamp === undefined) setPodReady(cluster, pod, state.started.has(container) && !failsReadiness);
     else kube.drop("pods", namespace, name);
   }
 }
@@ -147,7 +154,8 @@ function schedulePods(cluster: Cluster): void {
   const load = (node: Node) => listPodsOn(cluster, node).length;
   for (const pod of cluster.kube.all<Pod>("pods").filter(({ spec }) => spec?.nodeName === undefined)) {
     const [emptiest] = listSchedulableNodes(cluster).toSorted((a, b) => load(a) - load(b));
-    if (emptiest !== undefined) update(cluster, "pods", pod, { spec: { ...pod.spec, nodeName: emptiest.metadata.name } });
+    if (emptiest === undefined || load(emptiest) >= cluster.traits.podsPerNode) return;
+    update(cluster, "pods", pod, { spec: { ...pod.spec, nodeName: emptiest.metadata.name } });
   }
 }
 

@@ -13,7 +13,7 @@ const HANDOVER_MS = 100;
 /** The fake picks a leader at once. Clients see it only when the election has ended. */
 export function noteElection({ etcd: { term }, state, clock, seed, traits }: Cluster, isHandover = false): void {
   if (term === state.election.term) return;
-  const tookMs = isHandover ? HANDOVER_MS : traits.electionTimeoutMs * (1 + seededRandom(seed + term)());
+  const tookMs = isHandover && traits.handsOver ? HANDOVER_MS : traits.electionTimeoutMs * (1 + seededRandom(seed + term)());
   state.election = { term, endsAtMs: clock.monoMs() + Math.round(tookMs) };
 }
 
@@ -54,6 +54,14 @@ export function commitMs({ etcd, state }: Cluster): number {
     return (state.disks.get(name)?.syncMs ?? USUAL_SYNC_MS) + 2 * (link?.delayMs ?? 0);
   });
   return times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)] ?? 0;
+}
+
+/** The member's disk forgets the newest writes that it had acknowledged. */
+export function dropUnsynced({ etcd, traits }: Cluster, name: string): void {
+  const data = etcd.members.get(name)?.data;
+  if (data == null) return;
+  data.revision -= traits.unsyncedWrites;
+  for (const [key, revision] of data.modRevisions) if (revision > data.revision) data.kv.delete(key);
 }
 
 /** Stores a key on every member that follows the leader, and returns its revision. */

@@ -1,5 +1,5 @@
 // What a new cluster runs: a web application, DNS and a replicated database.
-import type { KubeObject, KubeResource, Node, Pod } from "../../../src/core/kube/objects.ts";
+import type { KubeObject, KubeResource, Node, Pod, PodDisruptionBudget } from "../../../src/core/kube/objects.ts";
 import type { Cluster } from "./cluster.ts";
 
 type Labels = Readonly<Record<string, string>>;
@@ -49,4 +49,16 @@ export function addObjects({ kube, network }: Cluster): void {
   put("deployments", workload("kube-system", "coredns", dns, 2));
   put("services", { metadata: { namespace: "kube-system", name: "kube-dns" }, spec: { selector: dns, ports: [{ port: 53 }] } });
   put("statefulsets", workload("default", "db", DATABASE_LABELS, 2));
+}
+
+/** A second Service, with a single pod. The scheduler puts it on w-1. */
+export function addCart({ kube }: Cluster, kind: "deployments" | "statefulsets"): void {
+  const selector = { app: "cart" };
+  kube.put(kind, workload("demo", "cart", selector, 1));
+  kube.put("services", { metadata: { namespace: "demo", name: "cart" }, spec: { selector, ports: [{ port: 80 }] } } as KubeObject);
+}
+
+export function forbidDisruptions({ kube }: Cluster): void {
+  for (const budget of kube.all<PodDisruptionBudget>("poddisruptionbudgets"))
+    kube.put("poddisruptionbudgets", { ...budget, spec: { ...budget.spec, maxUnavailable: 0 } } as PodDisruptionBudget);
 }

@@ -4,6 +4,7 @@ import { createError } from "../../../src/core/errors.ts";
 import { isNodeReady, type Node } from "../../../src/core/kube/objects.ts";
 import { type Op, type OpOf, opFacts } from "../../../src/core/operations/index.ts";
 import { type KubeOp, performKubeOp } from "../../../src/operations/kube/ops.ts";
+import { requireDrained } from "../../../src/targets/cluster/operations/upgrade/gate.ts";
 import { say } from "../../../src/text/say.ts";
 import { sleep } from "../../../src/util/clock.ts";
 import type { Json } from "../../../src/util/json.ts";
@@ -15,7 +16,7 @@ import { openApi } from "./api.ts";
 import type { Cluster } from "./cluster.ts";
 import { isKubeletHeard } from "./controllers.ts";
 import { damageData, markData, salvageData } from "./damage.ts";
-import { awaitElection, isElecting, noteElection, USUAL_SYNC_MS } from "./etcd.ts";
+import { awaitElection, dropUnsynced, isElecting, noteElection, USUAL_SYNC_MS } from "./etcd.ts";
 
 const OPERATION_MS = 50;
 const PERSON_MS = 10_000;
@@ -72,8 +73,24 @@ const TIMED: { readonly [Name in Op["op"]]?: (op: OpOf<Name>, performing: Perfor
     return { file: op.file, takenAtMonoMs: cluster.clock.monoMs() };
   },
   "upgrade.node": async (op, { cluster, signal }) => {
+    await requireDrained(op.node, { kube: openApi(cluster) }, signal);
     // kubeadm takes minutes, and the shipped limit for availability counts on that.
     if (cluster.etcd.members.has(op.node)) await sleep(KUBEADM_MS, signal);
+    return applyFake(cluster, op);
+  },
+  "member.start": (op, { cluster }) => {
+    const hadQuorum = cluster.etcd.leader !== null;
+    const evidence = applyFake(cluster, op);
+    if (!hadQuorum) cluster.state.election.endsAtMs += cluster.traits.replayMs;
+    return evidence;
+  },
+  "node.power": (op, { cluster }) => {
+    const evidence = applyFake(cluster, op);
+    if (cluster.machines.all.get(op.node)?.power === "stopped") dropUnsynced(cluster, op.node);
+    return evidence;
+  },
+  "data.restore": async (op, { cluster, signal }) => {
+    await sleep(cluster.traits.restoreMs, signal);
     return applyFake(cluster, op);
   },
   "data.mark": markData,

@@ -1,6 +1,6 @@
 // The answer that each type of probe would get from the model at this moment.
 import { LEDGER_POD } from "../../../src/core/data/volume-ledger.ts";
-import { isNodeReady, isPodHealthy, type Node, type Workload } from "../../../src/core/kube/objects.ts";
+import { isNodeReady, isPodHealthy, type Node, type Service, type Workload } from "../../../src/core/kube/objects.ts";
 import { isFiredrillObject } from "../../../src/core/kube/run-namespace.ts";
 import { readWorkloadStatus, type WorkloadQuery } from "../../../src/core/kube/workload-status.ts";
 import { SAMPLE, type SampleCode } from "../../../src/core/probe.ts";
@@ -12,6 +12,7 @@ import { findRunningPod } from "./api.ts";
 import type { Cluster } from "./cluster.ts";
 import { hasLeader, LEADER_ROLES, listSchedulableNodes, selectPods } from "./controllers.ts";
 import { askMember } from "./etcd.ts";
+import { isMissing } from "./needs.ts";
 import { isCutOff, type SiteName } from "./sites.ts";
 import type { World } from "./world.ts";
 
@@ -79,9 +80,16 @@ export function isKubeRedundant(cluster: Cluster): boolean {
   );
 }
 
+/** A client that keeps its connection settles on a server that works, even if the balancer still offers a broken one. */
+function listBalanced({ kube, plane, state, traits }: Cluster, isNewConnection: boolean): readonly string[] {
+  if (!isNewConnection || traits.balancerChecks === "readyz") return state.rotation;
+  return kube.servers.filter((name) => state.rotation.includes(name) || plane.components.get(name)?.running === true);
+}
+
 function askApi({ cluster, endpoint, params, n }: Asking, request: "read" | "write"): SampleCode {
-  const { kube, plane, state } = cluster;
-  const name = kube.servers.includes(endpoint) ? endpoint : (state.rotation[n % state.rotation.length] ?? "");
+  const { kube, plane } = cluster;
+  const balanced = listBalanced(cluster, params["connection"] === "new");
+  const name = kube.servers.includes(endpoint) ? endpoint : (balanced[n % balanced.length] ?? "");
   const server = plane.components.get(name);
   if (!isAlive(server)) return server?.paused === true ? SAMPLE.deadline : SAMPLE.refused;
   if (kube.expired.has(name)) return SAMPLE.tls;
@@ -111,7 +119,9 @@ function askService({ cluster, params, n }: Asking): SampleCode {
   const listReady = (namespace: string, matchLabels: Record<string, string>) =>
     selectPods(cluster, namespace, { matchLabels }).filter(isPodHealthy);
   if (listReady("kube-system", { "k8s-app": "kube-dns" }).length === 0) return SAMPLE.dns;
-  const pods = listReady("demo", { app: "web" });
+  if (isMissing(cluster, cluster.traits.requestsNeed)) return SAMPLE.status503;
+  const asked = cluster.kube.all<Service>("services").find(({ metadata }) => String(params["url"]).includes(`//${metadata.name}.demo`));
+  const pods = listReady("demo", asked?.spec?.selector ?? { app: "web" });
   const machine = cluster.machines.all.get(pods[n % pods.length]?.spec?.nodeName ?? "");
   if (machine === undefined) return SAMPLE.refused;
   const isCut = isDropped(cluster.machines, String(params["node"]), machine.name, 80);

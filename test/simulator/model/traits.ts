@@ -1,17 +1,40 @@
 // How the model behaves. A test plants a weakness by changing one of these.
 
+/** A provider is whatever `dependency.cut` cuts off: a database, a registry, a login service. */
+export type Need = "nothing" | "api" | "provider";
+
 /** The defaults of etcd and Kubernetes, where they have one. */
 export const HEALTHY = {
   /** An election takes one to two of these. */
   electionTimeoutMs: 1000,
+  /** Whether SIGTERM reaches a leader, which then hands over. */
+  handsOver: true,
+  /** Until the members that bring a quorum back have loaded their data. */
+  replayMs: 0,
+  /** How long one member takes to restore a snapshot. */
+  restoreMs: 0,
+  /** Acknowledged writes that a member's disk loses with its power. */
+  unsyncedWrites: 0,
   apiStartMs: 3000,
+  /** Until an API server notices that its etcd is back. */
+  apiReconnectMs: 0,
   /** Until the balancer takes a failing API server out. */
   balancerCheckMs: 2000,
+  /** A TCP check passes as long as the process exists. */
+  balancerChecks: "readyz" as "readyz" | "tcp",
   leaseMs: 15_000,
+  standbyMayLead: true,
+  podsPerNode: 110,
   nodeGraceMs: 40_000,
   /** Until pods leave a lost node. The shipped limits assume less than Kubernetes' 5 min. */
   tolerationMs: 30_000,
   podStartMs: 2000,
+  /** What any new container needs. */
+  startNeeds: "nothing" as Need,
+  /** What the application needs to pass its probes, and to answer customers. */
+  livenessNeeds: "nothing" as Need,
+  readinessNeeds: "nothing" as Need,
+  requestsNeed: "nothing" as Need,
   /** Until a database's operator promotes a replica. */
   promotionMs: 10_000,
   /** Rows younger than this are lost with their primary. */

@@ -1,0 +1,43 @@
+// Dumps of a real PostgreSQL, by backup jobs that report success.
+import { join } from "node:path";
+import { tempCli } from "../../test/e2e/support/cli.ts";
+import type { Postgres } from "../../test/e2e/support/postgres.ts";
+import type { Run } from "./pair.ts";
+import { type RealPair, runCli } from "./real-pair.ts";
+
+/** Pipes a command into gzip, which hides its exit code, and rehearses the file. */
+async function rehearse(live: Postgres, dump: string): Promise<Run> {
+  live.run("sh", "-c", `${dump} | gzip > shop.sql.gz`);
+  await using cli = tempCli();
+  return await runCli(cli, ["rehearse-backup", `dump://${join(live.dir, "shop.sql.gz")}`]);
+}
+
+export const POSTGRES_PAIRS: readonly RealPair<Postgres>[] = [
+  {
+    playbook: "rehearse-backup",
+    weakness: "`pg_dumpall` lacks the rights, and gzip hides its exit code",
+    source: "distillium/remnawave-backup-restore/pull/39",
+    says: /cut short/,
+    run: (live, { isWeak }) => rehearse(live, `pg_dumpall -U ${isWeak ? "app" : "postgres"}`),
+  },
+  {
+    playbook: "rehearse-backup",
+    weakness: "The dump was cut off amid its rows, and then compressed",
+    source: "k0lter/autopostgresqlbackup/issues/2",
+    says: /cut short/,
+    run: (live, { isWeak }) => rehearse(live, isWeak ? "pg_dump shop | sed '/^20$/q'" : "pg_dump shop"),
+  },
+  {
+    playbook: "rehearse-backup",
+    weakness: "A constraint's function calls another without its schema, so a complete dump doesn't load",
+    source: "instantdb/instant/pull/593",
+    says: /function .* does not exist/,
+    run: (live, { isWeak }) => {
+      live.sql(`
+        CREATE OR REPLACE FUNCTION lowest() RETURNS int LANGUAGE sql AS 'SELECT 1';
+        CREATE OR REPLACE FUNCTION is_valid(int) RETURNS bool LANGUAGE sql AS 'SELECT $1 >= ${isWeak ? "" : "public."}lowest()';
+        ALTER TABLE orders ADD CHECK (is_valid(id))`);
+      return rehearse(live, "pg_dump shop");
+    },
+  },
+];

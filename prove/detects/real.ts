@@ -1,0 +1,45 @@
+// Runs the pairs on real etcd, PostgreSQL and kind. `--only` matches "GROUP PLAYBOOK".
+import { startPostgres } from "../../test/e2e/support/postgres.ts";
+import type { Result, Trial } from "../result.ts";
+import { ETCD_PAIRS } from "./etcd-pairs.ts";
+import { KIND_PAIRS } from "./kind-pairs.ts";
+import { type Judged, printPair, type Run, summarize } from "./pair.ts";
+import { POSTGRES_PAIRS } from "./postgres-pairs.ts";
+import { type RealPair, runCli, type Turn } from "./real-pair.ts";
+import { startShop } from "./shop.ts";
+
+export async function detectReal({ seed, only, hasTime }: Trial): Promise<Result> {
+  const all: Judged[] = [];
+  async function runGroup<Lab extends Disposable | AsyncDisposable | null>(
+    group: string,
+    pairs: readonly RealPair<Lab>[],
+    start: () => Promise<Lab>,
+  ) {
+    const picked = pairs.filter(({ playbook }) => new RegExp(only).test(`${group} ${playbook}`));
+    if (picked.length === 0) return;
+    await using lab = await start();
+    for (const pair of picked) {
+      if (!hasTime()) return;
+      const healthy = await runTurn(pair, lab, false, seed);
+      const weak = await runTurn(pair, lab, true, seed);
+      printPair({ pair, healthy, weak });
+      all.push({ pair: { ...pair, weakness: describeWeakness(pair) }, healthy, weak });
+    }
+  }
+  await runGroup("postgres", POSTGRES_PAIRS, startPostgres);
+  await runGroup("local", ETCD_PAIRS, async () => null);
+  await runGroup("kind", KIND_PAIRS, startShop);
+  return summarize(all, []);
+}
+
+async function runTurn<Lab>({ playbook, set = [], run }: RealPair<Lab>, lab: Lab, isWeak: boolean, seed: number): Promise<Run> {
+  const drill: Turn["drill"] = (cli, target, ...more) =>
+    runCli(cli, ["run", playbook, "--target", target, "--seed", String(seed), ...[...set, ...more].flatMap((value) => ["--set", value])]);
+  // One pair that can't be set up must not cost the results of the others.
+  return await run(lab, { isWeak, drill }).catch((error) => ({ outcome: "not run", reasons: [String(error)], objectives: [] }));
+}
+
+function describeWeakness({ weakness, source, set }: Omit<RealPair<never>, "run">): string {
+  const link = `[${source.split("/")[1]}](https://github.com/${source})`;
+  return `${weakness} (${link})${set === undefined ? "" : `. Both runs set \`${set.join(" ")}\``}`;
+}

@@ -1,0 +1,133 @@
+// Each playbook of the short list and each variant, at its shipped limits, with a weakness in the model.
+import { createError } from "../../src/core/errors.ts";
+import type { Op } from "../../src/core/operations/index.ts";
+import { say } from "../../src/text/say.ts";
+import type { Json } from "../../src/util/json.ts";
+import { addCart, forbidDisruptions } from "../../test/simulator/model/objects.ts";
+import type { Traits } from "../../test/simulator/model/traits.ts";
+import type { Values } from "../../test/simulator/playbooks.ts";
+import type { Scenario } from "../../test/simulator/simulate.ts";
+import { allBack } from "../../test/support/fake-operations/restores.ts";
+import { goodInspection } from "../../test/support/inspections.ts";
+import type { Pair } from "./pair.ts";
+
+interface Weakness {
+  readonly weakness: string;
+  readonly weak: Scenario;
+  /** Only if the healthy cluster differs from the model's usual one. */
+  readonly healthy?: Scenario;
+}
+
+interface SimulatedPair extends Pair, Weakness {
+  /** A known miss: the outcome that the twin gets in place of "failed". */
+  readonly miss?: string;
+}
+
+const trait = (weakness: string, traits: Partial<Traits>): Weakness => ({ weakness, weak: { traits } });
+
+/** The model has no inside of a backup. Such a pair only shows that a bad result reaches the verdict. */
+function canned(weakness: string, name: Op["op"], result: () => Json): Weakness {
+  const before: Scenario["before"] = ({ world }) => {
+    world.intercept = ({ op }) => (op === name ? result() : undefined);
+  };
+  return { weakness: `${weakness} (**canned result**)`, weak: { before } };
+}
+
+function onlyPod(set: Values): Weakness {
+  return {
+    weakness: "A StatefulSet's only pod is on the lost node",
+    healthy: { set, prepare: (world) => addCart(world.cluster(), "deployments") },
+    weak: { set, prepare: (world) => addCart(world.cluster(), "statefulsets") },
+  };
+}
+
+const SLOW_PODS = trait("A pod takes 90 s to start", { podStartMs: 90_000 });
+const NO_ROOM = trait("The other nodes have no room", { podsPerNode: 4 });
+const LONG_TOLERATION = trait("Pods tolerate a lost node for 5 min", { tolerationMs: 300_000 });
+const STRICT_BUDGET: Weakness = {
+  weakness: "A disruption budget allows no eviction",
+  weak: { prepare: (world) => forbidDisruptions(world.cluster()) },
+};
+const LIVENESS_ON_DATABASE = trait("The liveness probe asks the database", { livenessNeeds: "provider" });
+const LIVENESS_ON_API = trait("The liveness probe asks the API", { livenessNeeds: "api" });
+const ALWAYS_PULLS = trait("Every start pulls its image", { startNeeds: "provider" });
+const NO_CACHE = trait("Every request asks the provider", { requestsNeed: "provider" });
+const READINESS = trait("The readiness probe asks the provider", { readinessNeeds: "provider" });
+const NO_CHECKS = trait("The balancer has no health check", { balancerCheckMs: Infinity });
+const TCP_CHECKS = trait("The balancer checks only TCP, so only new connections suffer", { balancerChecks: "tcp" });
+const SLOW_API = trait("The balancer has no health check, and a server takes 70 s to start", {
+  balancerCheckMs: Infinity,
+  apiStartMs: 70_000,
+});
+const NO_STANDBY = trait("No standby may take the lease", { standbyMayLead: false });
+const SLOW_ELECTION = trait("The election timeout is 8 s", { electionTimeoutMs: 8000 });
+const NO_HANDOVER = trait("The leader doesn't hand over, and the election timeout is 2 s", { handsOver: false, electionTimeoutMs: 2000 });
+const slowReplay = (seconds: number) => trait(`Members take ${seconds} s to load their data`, { replayMs: 1000 * seconds });
+const SLOW_RECONNECT = trait("API servers take 80 s to reconnect to etcd", { apiReconnectMs: 80_000 });
+const SLOW_RESTORE = trait("Each member takes 310 s to restore", { restoreMs: 310_000 });
+const LAGGING = trait("The replica lags by 2 s", { replicationLagMs: 2000 });
+const NO_SYNC = trait("Disks acknowledge writes that they haven't stored", { unsyncedWrites: 20 });
+const BAD_SNAPSHOT = canned("The snapshot doesn't restore", "snapshot.verify", () => {
+  throw createError("SNAPSHOT_INVALID", say`the snapshot does not restore`);
+});
+const EMPTY_VOLUME = canned("A volume comes back empty", "kube.restoreVelero", () => ({
+  ...allBack("backup"),
+  inspection: goodInspection({
+    kind: "velero",
+    amounts: [
+      { part: "Volume demo/logs", name: "demo/logs", unit: "files", count: 20, live: 20 },
+      { part: "Volume demo/data", name: "demo/data", unit: "files", count: 0, live: 500 },
+    ],
+  }),
+}));
+
+const BY_UNDO = /had not recovered .* Firedrill's undo/;
+const NEW_CONNECTIONS = /^"api-connect" had not recovered/;
+
+function pair(playbook: string, weakness: Weakness, says: RegExp, objective?: string): SimulatedPair {
+  return { playbook, ...weakness, says, ...(objective !== undefined && { objective }) };
+}
+
+export const SIMULATED_PAIRS: readonly SimulatedPair[] = [
+  pair("pod-kill", SLOW_PODS, /Replicas recovered/, "pod-back"),
+  pair("node-drain", STRICT_BUDGET, /allows no disruption/),
+  pair("node-offline", LONG_TOLERATION, /Replicas recovered/, "workloads-back"),
+  pair("managed/worker-lost", onlyPod({ node: "w-1" }), BY_UNDO, "customers-back"),
+  pair("nodes/node-lost", NO_ROOM, BY_UNDO, "rescheduled"),
+  pair("nodes/worker-poweroff", NO_ROOM, BY_UNDO, "workloads-back"),
+  pair("nodes/zone-lost", NO_ROOM, BY_UNDO, "rescheduled"),
+  pair("managed/zone-cut-off", onlyPod({ zone: "a" }), BY_UNDO, "customers-back"),
+  pair("coredns-outage", SLOW_PODS, /recovered/, "dns-back"),
+  pair("dependencies/database-outage", LIVENESS_ON_DATABASE, /restarts 1/),
+  pair("dependencies/registry-outage", ALWAYS_PULLS, /workloads are not available/),
+  pair("dependencies/login-outage", NO_CACHE, /requests of "customers" failed/, "customers-served"),
+  pair("dependencies/metadata-outage", READINESS, /were ready [\d.]+ % of the time/, "workloads-stay-ready"),
+  pair("dependencies/upstream-dns-outage", NO_CACHE, /requests of "customers" failed/, "customers-served"),
+  pair("apiserver-kill", NO_CHECKS, BY_UNDO, "reads-through-the-front"),
+  pair("apiserver-pause", TCP_CHECKS, NEW_CONNECTIONS, "others-back"),
+  pair("control-plane/apiserver-crashed", SLOW_API, /recovered/, "through-the-front"),
+  pair("control-plane/apiserver-frozen", TCP_CHECKS, NEW_CONNECTIONS, "others-back"),
+  pair("control-plane/apiserver-stopped", NO_CHECKS, BY_UNDO, "through-the-front"),
+  pair("apiserver-all-lost", LIVENESS_ON_API, /restarts 1/),
+  { ...pair("scheduler-failover", NO_STANDBY, BY_UNDO, "leader-back"), miss: "inconclusive" },
+  pair("leader-crash", SLOW_ELECTION, /not recovered .* after etcd leader/, "writes-back"),
+  pair("etcd-member-pause", SLOW_ELECTION, /not recovered .* after etcd leader/, "writes-back"),
+  pair("etcd-member-stop", NO_HANDOVER, /Writes recovered/, "writes-back"),
+  pair("control-plane/etcd-leader-crashed", TCP_CHECKS, NEW_CONNECTIONS, "others-back"),
+  pair("control-plane/etcd-leader-frozen", NO_CHECKS, BY_UNDO, "api-back"),
+  pair("control-plane/etcd-leader-stopped", TCP_CHECKS, NEW_CONNECTIONS, "others-back"),
+  pair("etcd-quorum-loss", slowReplay(40), /Writes recovered/, "writes-back"),
+  pair("quorum-lost-and-back", slowReplay(40), /Writes recovered/, "writes-back"),
+  pair("api-quorum-loss", SLOW_RECONNECT, /recovered/, "writes-back"),
+  pair("control-plane/etcd-quorum-lost", slowReplay(130), /Writes recovered/, "writes-back"),
+  pair("network/network-partition", TCP_CHECKS, NEW_CONNECTIONS, "others-back"),
+  { ...pair("etcd-snapshot", BAD_SNAPSHOT, /restore/), miss: "error" },
+  pair("control-plane-restore", SLOW_RESTORE, /limit 5 min/, "api-back"),
+  pair("data/velero-restore", EMPTY_VOLUME, /demo\/data/),
+  pair("databases/cloudnative-pg", LAGGING, /\d+ of \d+ acknowledged writes were lost/, "rows-kept"),
+  pair("databases/patroni", LAGGING, /\d+ of \d+ acknowledged writes were lost/, "rows-kept"),
+  pair("databases/percona", LAGGING, /\d+ of \d+ acknowledged writes were lost/, "rows-kept"),
+  pair("maintenance/certificate-renewal", SLOW_API, /recovered/, "api-back"),
+  pair("maintenance/upgrade-rehearsal", STRICT_BUDGET, /is not drained/),
+  pair("nodes/cold-start", NO_SYNC, /revision went back|writes were lost/, "nothing-lost"),
+];
