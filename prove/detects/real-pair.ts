@@ -20,5 +20,6 @@ export async function runCli(cli: Cli, args: readonly string[]): Promise<Run> {
   const earlier = cli.newestRun();
   const { stdout, stderr } = await cli.run(args);
   if (cli.newestRun() === earlier) return { outcome: "refused", reasons: [stderr || stdout], objectives: [] };
-  return cli.record();
+  const record = cli.record();
+  return { ...record, reasons: record.reasons.map((reason) => reason.replaceAll(`${cli.dir}/`, "")) };
 }
