@@ -3,7 +3,7 @@
 //
 //   npm run bench                      all groups; takes half an hour, most of it filling a cluster of 1,000 nodes
 //   npm run bench -- --only process    one group, or all with this prefix: process, experiment, growth, report, history, fleet, snapshot, database,
-//                                      rebuild, observer, exercise, live-page, machines-off, drain-5, drain-1000
+//                                      rebuild, defaults, observer, exercise, live-page, machines-off, drain-5, drain-1000
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { arch, availableParallelism, platform } from "node:os";
 import { fileURLToPath } from "node:url";
@@ -11,6 +11,7 @@ import { parseArgs } from "node:util";
 import { wallNow } from "../src/util/clock.ts";
 import { type Group, percentile, type Result, range } from "./compare.ts";
 import { databaseGroup } from "./database.ts";
+import { defaultsGroup } from "./defaults.ts";
 import { drainFewGroup } from "./drain-few.ts";
 import { drainManyGroup } from "./drain-many.ts";
 import { exerciseGroup } from "./exercise.ts";
@@ -29,6 +30,7 @@ import { snapshotGroup } from "./snapshot.ts";
 const GROUPS: readonly Group[] = [
   processGroup,
   experimentGroup,
+  defaultsGroup,
   exerciseGroup,
   livePageGroup,
   growthGroup,

@@ -104,7 +104,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   "member crash beside bash": "Firedrill also sets up TLS and probes, verifies the undo, counts lost writes and writes a report.",
   "member crash beside Chaos Toolkit": "The same extra work. Chaos Toolkit adds little to the shell steps.",
 };
-const SPEED_GROUPS = new Set(["process", "experiment", "growth", "observer", "machines-off"]);
+const SPEED_GROUPS = new Set(["process", "experiment", "defaults", "growth", "observer", "machines-off"]);
 
 const fileText = (path: string): string => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
 
