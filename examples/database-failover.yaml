@@ -2,7 +2,7 @@
 # A database on virtual machines, with no cluster. Put in your own commands, then:
 #   firedrill target add orders --standalone --environment staging
 #   firedrill plan --target standalone:orders --out plan.json database-failover.yaml
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: database-failover
@@ -23,4 +23,6 @@ spec:
         argv: [ssh, "${{ parameters.primary }}", sudo systemctl stop patroni]
         undo: [ssh, "${{ parameters.primary }}", sudo systemctl start patroni]
         effect: { argv: [ssh, "${{ parameters.primary }}", "! systemctl is-active patroni"] }
-      hold: 1m
+      # A replica has to take over: starting the primary again doesn't count.
+      goal: survive
+      hold: until-recovered

@@ -2,7 +2,7 @@
 # k6 sends the requests, and Firedrill counts them. Put in your own commands, then:
 #   firedrill target add shop --standalone --environment staging
 #   firedrill plan --target standalone:shop --out plan.json k6-load.yaml
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: k6-load

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: api-overload-example
@@ -7,14 +7,7 @@ spec:
   target:
     type: local
     kubernetes: { nodes: 1000 }
-  probes:
-    api-read: { type: api-read, every: 100ms, deadline: 1s }
-  steadyState:
-    - api-ready: {}
-      within: 30s
+  objectives: [{ rto: 2m }]
   method:
     - name: Break it
       drill: api-overload
-      hold: 5s
-    - name: Put it back
-      undo: Break it

@@ -1,20 +1,12 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: certificate-expiry-example
   title: Serve an expired certificate
 spec:
   target: { type: kind, config: ha }
-  probes:
-    api-read: { type: api-read, through: servers, every: 200ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
+  objectives: [{ rto: 5m }]
   method:
     - name: Break it
       drill: certificate-expiry
       hold: 5s
-    - name: Put it back
-      undo: Break it

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: cold-start-example
@@ -6,14 +6,10 @@ metadata:
 spec:
   target:
     type: kind
-  probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-  steadyState:
-    - api-ready: {}
-      within: 30s
   guards:
     allowQuorumLoss: true
     allowApiOutage: true
+  objectives: [{ rto: 5m }, { rpo: 0 writes }]
   method:
     - name: Switch everything off and on
       drill: cold-start

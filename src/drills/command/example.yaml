@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: command-example
@@ -7,11 +7,7 @@ spec:
   target:
     type: local
     members: 3
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
+  objectives: [{ rto: 5s }]
   method:
     - name: Break it
       drill: command
@@ -19,6 +15,3 @@ spec:
         argv: [touch, /tmp/firedrill-example.flag]
         undo: [rm, -f, /tmp/firedrill-example.flag]
         effect: { argv: [test, -e, /tmp/firedrill-example.flag] }
-      hold: 5s
-    - name: Put it back
-      undo: Break it

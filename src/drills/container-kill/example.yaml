@@ -1,15 +1,11 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: container-kill-example
   title: Kill a container
 spec:
   target: { type: kind, config: ci-small }
-  probes:
-    workload-ready: { type: workload-ready, namespace: demo, every: 200ms, deadline: 1s }
-  steadyState:
-    - workloads-available: {}
-      within: 30s
+  objectives: [{ rto: 1m }]
   method:
     - name: Kill one
       drill: container-kill

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: controller-manager-failover-example
@@ -7,14 +7,7 @@ spec:
   target:
     type: local
     kubernetes: {}
-  probes:
-    controller-reconcile: { type: controller-reconcile, every: 1s, deadline: 1s }
-  steadyState:
-    - lease-held: {}
-      within: 30s
+  objectives: [{ rto: 30s }]
   method:
     - name: Break it
       drill: controller-manager-failover
-      hold: 5s
-    - name: Put it back
-      undo: Break it

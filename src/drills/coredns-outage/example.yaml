@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: coredns-outage-example
@@ -7,14 +7,7 @@ spec:
   target:
     type: local
     kubernetes: {}
-  probes:
-    workload-ready: { type: workload-ready, every: 200ms, deadline: 1s }
-  steadyState:
-    - workloads-available: {}
-      within: 30s
+  objectives: [{ rto: 1m }]
   method:
     - name: Break it
       drill: coredns-outage
-      hold: 5s
-    - name: Put it back
-      undo: Break it

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: disk-slow-example
@@ -7,14 +7,8 @@ spec:
   target:
     type: kind
     config: ha-disks
-  probes:
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 5s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
+  objectives: [{ rto: 1m }, { rpo: 0 writes }]
   method:
     - name: Break it
       drill: disk-slow
       hold: 20s
-    - name: Put it back
-      undo: Break it

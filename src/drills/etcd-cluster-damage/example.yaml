@@ -1,16 +1,12 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-cluster-damage-example
   title: Damage etcd's data and put it back
 spec:
   target: { type: kind, config: ha }
-  probes:
-    etcd-write: { type: etcd-write, every: 100ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
   guards: { allowQuorumLoss: true, allowDataLoss: true, allowApiOutage: true }
+  objectives: [{ rto: 5m }, { rpo: 0 writes }]
   method:
     - name: Break it
       drill: etcd-cluster-damage

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-member-stop-example
@@ -7,14 +7,7 @@ spec:
   target:
     type: local
     members: 3
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
+  objectives: [{ rto: 5s }, { rpo: 0 writes }]
   method:
     - name: Break it
       drill: etcd-member-stop
-      hold: 5s
-    - name: Put it back
-      undo: Break it

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-nospace-example
@@ -8,14 +8,7 @@ spec:
     type: local
     members: 3
     etcd: { quota: 16MiB }
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
+  objectives: [{ rto: 1m }, { rpo: 0 writes }]
   method:
     - name: Break it
       drill: etcd-nospace
-      hold: 5s
-    - name: Put it back
-      undo: Break it

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-quorum-loss-example
@@ -7,15 +7,8 @@ spec:
   target:
     type: local
     members: 3
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
   guards: { allowQuorumLoss: true }
+  objectives: [{ rto: 30s }, { rpo: 0 writes }]
   method:
     - name: Break it
       drill: etcd-quorum-loss
-      hold: 5s
-    - name: Put it back
-      undo: Break it

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: etcd-snapshot-restore-example
@@ -7,12 +7,8 @@ spec:
   target:
     type: local
     members: 3
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
   guards: { allowQuorumLoss: true, allowDataLoss: true }
+  objectives: [{ rto: 5m }, { rpo: 1m }]
   method:
     - name: Take a snapshot
       drill: etcd-snapshot

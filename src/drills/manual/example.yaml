@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: manual-example
@@ -7,11 +7,6 @@ spec:
   target:
     type: local
     members: 3
-  probes:
-    etcd-write: { type: etcd-write, every: 20ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 10s
   method:
     - name: Break it
       drill: manual

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: namespace-delete-example
@@ -8,10 +8,8 @@ spec:
     type: local
     kubernetes: {}
   probes:
-    workload-ready: { type: workload-ready, namespace: demo, every: 1s, deadline: 5s }
-  steadyState:
-    - api-ready: {}
-      within: 30s
+    workloads: { type: workload-ready, namespace: demo }
+  objectives: [{ rto: 5m }]
   method:
     - name: Take a snapshot
       drill: etcd-snapshot

@@ -1,15 +1,11 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: network-service-restart-example
   title: Restart a node's network service
 spec:
   target: { type: kind, config: ha }
-  probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-  steadyState:
-    - nodes-ready: {}
-      within: 60s
+  objectives: [{ rto: 2m }]
   method:
     - name: Break it
       drill: network-service-restart

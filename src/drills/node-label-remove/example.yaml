@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: node-label-remove-example
@@ -7,15 +7,8 @@ spec:
   target:
     type: local
     kubernetes: {}
-  probes:
-    api-read: { type: api-read, through: front, every: 200ms, deadline: 1s }
-  steadyState:
-    - api-ready: {}
-      within: 30s
+  objectives: [{ rto: 5s }]
   method:
     - name: Break it
       drill: node-label-remove
       with: { label: kubernetes.io/hostname }
-      hold: 5s
-    - name: Put it back
-      undo: Break it

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: node-lost-with-volumes-example
@@ -7,13 +7,8 @@ spec:
   target: { type: kind, config: ha }
   probes:
     ledger: { type: volume-ledger, every: 500ms, deadline: 2s }
-  steadyState:
-    - nodes-ready: {}
-      within: 30s
+  objectives: [{ rto: 5m }]
   method:
     - name: Break it
       drill: node-lost-with-volumes
       with: { fence: taint }
-      hold: 2m
-    - name: Put it back
-      undo: Break it

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: node-offline-example
@@ -7,17 +7,8 @@ spec:
   target:
     type: local
     kubernetes: {}
-  probes:
-    workload-ready: { type: workload-ready, every: 200ms, deadline: 1s }
-  steadyState:
-    - nodes-ready: {}
-      within: 30s
-    - workloads-available: {}
-      within: 30s
+  objectives: [{ rto: 5m }]
   method:
     - name: Break it
       drill: node-offline
       with: { node: one }
-      hold: 30s
-    - name: Put it back
-      undo: Break it

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: pod-kill-example
@@ -7,11 +7,7 @@ spec:
   target:
     type: local
     kubernetes: {}
-  probes:
-    workload-ready: { type: workload-ready, every: 200ms, deadline: 1s }
-  steadyState:
-    - workloads-available: {}
-      within: 30s
+  objectives: [{ rto: 1m }]
   method:
     - name: Kill two
       drill: pod-kill

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: scheduler-failover-example
@@ -7,14 +7,7 @@ spec:
   target:
     type: local
     kubernetes: {}
-  probes:
-    pod-schedulable: { type: pod-schedulable, every: 1s, deadline: 1s }
-  steadyState:
-    - lease-held: {}
-      within: 30s
+  objectives: [{ rto: 30s }]
   method:
     - name: Break it
       drill: scheduler-failover
-      hold: 5s
-    - name: Put it back
-      undo: Break it

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: server-lost-example
@@ -7,14 +7,7 @@ spec:
   target:
     type: kind
     config: ha
-  probes:
-    api-write: { type: api-write, every: 100ms, deadline: 2s }
-  steadyState:
-    - api-ready: {}
-      within: 30s
+  objectives: [{ rto: 30s }, { rpo: 0 writes }]
   method:
     - name: Kill the server
       drill: server-lost
-      hold: 20s
-    - name: Bring the server back
-      undo: Kill the server

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: site-outage-example
@@ -10,6 +10,7 @@ spec:
   steadyState:
     - api-ready: {}
       site: standby
+  objectives: [{ rto: 30s }, { rpo: 0 writes }]
   method:
     - name: Break it
       drill: site-outage

@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: site-switch-example
@@ -10,6 +10,7 @@ spec:
   steadyState:
     - api-ready: {}
       site: standby
+  objectives: [{ rto: 5m }, { rpo: 0 writes }]
   method:
     - name: Fence the writer
       drill: site-fence

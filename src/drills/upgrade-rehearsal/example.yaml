@@ -1,21 +1,12 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: upgrade-rehearsal-example
   title: Rehearse an upgrade
 spec:
   target: { type: kind, config: ha-upgrade }
-  probes:
-    api-read: { type: api-read, every: 200ms, deadline: 1s }
-    etcd-write: { type: etcd-write, every: 200ms, deadline: 1s }
-  steadyState:
-    - etcd-healthy: {}
-      within: 30s
-    - api-ready: {}
-      within: 30s
-    - nodes-ready: {}
-      within: 60s
   guards: { allowDataLoss: true }
+  objectives: [{ rto: 5m }]
   method:
     - name: Upgrade
       drill: upgrade-rehearsal

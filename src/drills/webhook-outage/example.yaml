@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v1
+apiVersion: firedrill.dev/v2
 kind: Playbook
 metadata:
   name: webhook-outage-example
@@ -7,14 +7,7 @@ spec:
   target:
     type: local
     kubernetes: {}
-  probes:
-    pod-schedulable: { type: pod-schedulable, every: 1s, deadline: 5s }
-  steadyState:
-    - api-ready: {}
-      within: 30s
+  objectives: [{ rto: 1m }]
   method:
     - name: Break it
       drill: webhook-outage
-      hold: 5s
-    - name: Put it back
-      undo: Break it
