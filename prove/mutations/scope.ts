@@ -1,9 +1,9 @@
 /** The files that hold the safety rules, by area. */
 export const SCOPE: Readonly<Record<string, readonly string[]>> = {
   verdicts: [
-    "src/measure/fold/{fold,outcome,not-shown,lapsed-timer,findings,left-broken,interventions}.ts",
-    "src/measure/{checkers,harms}/*.ts",
-    "src/measure/{objectives,requests,rpo,loss,restored-age,ledgers,healing,interventions,recoverer}.ts",
+    "src/measure/fold/{fold,outcome,not-shown,lapsed-timer,findings,left-broken}.ts",
+    "src/measure/{checkers,credit,harms}/*.ts",
+    "src/measure/{objectives,requests,rpo,loss,restored-age,ledgers,healing}.ts",
     "src/core/outcome.ts",
     "src/core/backup/{verdict,age,contents}.ts",
   ],

@@ -14,7 +14,7 @@ import { formatDuration } from "../util/duration.ts";
 import type { Fault } from "./fold/fault-text.ts";
 import { quotedList } from "./fold/words.ts";
 import { type HoldQuery, type HoldResult, judgeHold } from "./hold.ts";
-import { type Intervention, wasFailingAt } from "./interventions.ts";
+import { type Intervention, wasFailingAt } from "./credit/interventions.ts";
 import { chanceMs } from "./partial-outage.ts";
 import { roundMs, type Timeline } from "./timeline.ts";
 

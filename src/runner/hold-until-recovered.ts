@@ -1,5 +1,7 @@
 // Keeps a fault to survive in until the service is back and steady, or one of its limits has passed.
 
+import { KUBE_REDUNDANCY } from "../measure/recovery.ts";
+import { MAX_ONSET_MS } from "./plan/goal.ts";
 import { isLedgerProbe } from "../core/data/data-ledger.ts";
 import type { ServiceRto } from "../core/objective.ts";
 import { isApplicationProbe } from "../core/records/customers.ts";
@@ -8,7 +10,7 @@ import { recordField } from "../core/records/recorded.ts";
 import { readJournal } from "../journal/journal.ts";
 import { collect } from "../measure/fold/collect.ts";
 import { measureRun } from "../measure/fold/steps.ts";
-import { wasFailingAt } from "../measure/interventions.ts";
+import { wasFailingAt } from "../measure/credit/interventions.ts";
 import { type Evidence, type FaultWindow, findRecovery, isClientProbe, pickTimelines } from "../measure/recovery.ts";
 import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
@@ -41,10 +43,15 @@ export async function holdUntilRecovered(context: StepContext, intent: StepInten
   const limits = listServiceLimits(playbook, step);
   const untilMs = Math.min(fault.faultAtMs + planned.maxHoldMs, playbook.guards.maxDurationMs - UNDO_LEAD_MS);
   note(say`holding the fault until the service has recovered, ${formatDuration(planned.maxHoldMs)} at most`);
+  // A cut is proved at once, but the pods behind it suffer only when Kubernetes gives their node up.
+  let isNoticed = planned.nodesDown === undefined;
+  let steadyFromMs = fault.faultAtMs;
   const wait = async (): Promise<void> => {
     while (journal.nowMs() < untilMs && !context.faults.isOver(intent.step) && !isUnguarded()) {
       const heldMs = journal.nowMs() - fault.faultAtMs;
-      const waiting = limits.filter((limit) => !looksSteady(context, limit, fault.faultAtMs));
+      if (!isNoticed) steadyFromMs = journal.nowMs();
+      isNoticed ||= heldMs > MAX_ONSET_MS || (context.live.goodSinceMs(KUBE_REDUNDANCY, journal.nowMs()) ?? Infinity) > fault.faultAtMs;
+      const waiting = limits.filter((limit) => !looksSteady(context, limit, steadyFromMs));
       const mayBeDecided = waiting.length === 0 || waiting.some(({ promise }) => heldMs > promise.limitMs);
       if (mayBeDecided) {
         const { evidence } = readWindow();
@@ -73,13 +80,13 @@ function watchesCustomers({ playbook, live }: StepContext): boolean {
 }
 
 /** By the live view, which is cheap. A failure is known only once its deadline has passed. */
-function looksSteady({ playbook, live, journal }: StepContext, { probes }: ServiceRto, faultAtMs: number): boolean {
+function looksSteady({ playbook, live, journal }: StepContext, { probes }: ServiceRto, fromMs: number): boolean {
   const nowMs = journal.nowMs();
   return playbook.probes
     .filter(({ id, type }) => (probes.length === 0 ? isClientProbe(type) : probes.includes(id)))
     .every(
       ({ id, deadlineMs }) =>
-        nowMs - Math.max(faultAtMs, live.goodSinceMs(id, nowMs) ?? nowMs) >= playbook.after.recoveredForMs + deadlineMs,
+        nowMs - Math.max(fromMs, live.goodSinceMs(id, nowMs) ?? nowMs) >= playbook.after.recoveredForMs + deadlineMs,
     );
 }
 

@@ -131,3 +131,15 @@ test.each([
 ])("%s says: %s", async (name, words) => {
   expect((await drill(name)).summary).toContain(words);
 });
+
+test("a worker stays cut off until Kubernetes has noticed, and its pods have moved", async () => {
+  const method = [{ drill: "network-partition", with: { isolate: "one-worker", ports: ["apiserver", "kubelet"] } }];
+  const spec = { method, objectives: [{ rto: "2m", probes: ["workloads"] }] };
+  expect((await run(spec)).summary).toMatch(/^Replicas recovered .* by itself/);
+  expect((await run(spec, { traits: { tolerationMs: 300_000 } })).outcome).toBe("failed");
+});
+
+test("a restore compares the keys", async () => {
+  const checks = listEvents(await drill("etcd-snapshot-restore"), "assertion.checked");
+  expect(checks.at(-1)).toMatchObject({ assertion: "keys-kept", phase: "after", ok: true });
+});

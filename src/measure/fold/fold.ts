@@ -22,7 +22,7 @@ import { judgeMargin, requireMetInHold } from "../margin.ts";
 import { boundWindows, judgeObjective } from "../objectives.ts";
 import { summarizePressure } from "../pressure.ts";
 import { reachCaveats, reachRemarks, requireWatchedPods } from "../reach.ts";
-import { nameRecoverer, undoCaveats } from "../recoverer.ts";
+import { nameRecoverer, undoCaveats } from "../credit/recoverer.ts";
 import { type Evidence, pickTimelines } from "../recovery.ts";
 import { restoredAge } from "../restored-age.ts";
 import { lossCaveats } from "../rpo.ts";

@@ -17,7 +17,7 @@ import { findRunbook } from "../runbook/facts.ts";
 import { anySeries, type Series } from "../series.ts";
 import { makeTimeline, type Timeline } from "../timeline.ts";
 import type { Collected, StepFacts } from "./collect.ts";
-import { listInterventions } from "./interventions.ts";
+import { listInterventions } from "../credit/list-interventions.ts";
 
 export interface MeasuredRun {
   readonly evidence: Evidence;

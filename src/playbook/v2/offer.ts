@@ -1,4 +1,5 @@
 // Completes a parsed v2 playbook: its undo steps, and the watchers that depend on the target.
+import { snapshotSources } from "../../core/fields.ts";
 import type { MethodStep, Playbook, Registry } from "../../core/playbook.ts";
 import { describeProbe, type ProbeSpec } from "../../core/probe.ts";
 import { findEndingStep, isHandedOver } from "../../core/runbook/net.ts";
@@ -15,7 +16,7 @@ export function offerDefaults<P extends Parts>(playbook: P, { root, probes: adde
   const hasRunbook = playbook.method.some(({ kind }) => kind === "runbook");
   const steadyState = watches && ownField(spec, "steadyState") === undefined ? standardChecks(drills, hasRunbook) : [];
   const written = ownField(ownField(spec, "after"), "expect");
-  const restores = drills.some(({ blastRadius }) => blastRadius === "cluster") || hasRunbook;
+  const restores = (drills.some(({ blastRadius }) => blastRadius === "cluster") || hasRunbook) && !restoresOlderBackup(playbook, registry);
   const isOff = Array.isArray(written) && written.length === 0;
   const final = isOff ? [] : [...steadyState, ...(watches && restores ? [KEYS_KEPT] : [])];
   const isOffered = ({ id }: ProbeSpec): boolean => added.includes(id) && !required.includes(id);
@@ -36,6 +37,16 @@ export function offerDefaults<P extends Parts>(playbook: P, { root, probes: adde
       unwatched: [],
     },
   };
+}
+
+/** A backup from before the run rightly lacks newer keys, and the RPO judges its age. */
+function restoresOlderBackup({ method }: Parts, { drills }: Registry): boolean {
+  return method.some((step) => {
+    if (step.kind !== "drill") return false;
+    const fields = Object.entries(drills.find(({ id }) => id === step.drill)?.params.shape ?? {});
+    const sources = fields.flatMap(([name, schema]) => (snapshotSources.has(schema) ? (step.with[name] ?? []) : []));
+    return sources.some((source) => !method.some(({ name }) => name === source));
+  });
 }
 
 /** A fault that nothing ends is undone before the next drill. Faults overlap only if the author undoes them later. */

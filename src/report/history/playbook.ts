@@ -1,5 +1,6 @@
 // One playbook's section of the index: its due date, each objective over time, and every result.
 
+import { RECOVERER_TEXT } from "../terms.ts";
 import { storedEnglish } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
@@ -138,7 +139,10 @@ export function headlineCell(row: IndexRow): Markup {
 function objectiveCell(objective: ObjectiveSummary | undefined): Cell {
   if (objective === undefined) return NO_VALUE;
   const value = markup`<span class="keep ${objective.verdict}"><span aria-hidden="true">${VERDICT_SIGN[objective.verdict]}</span> ${nonBreaking(measuredMessage(objective))}</span>`;
-  return markup`<span class="value">${withNote(value, say`${VERDICT_TEXT[objective.verdict]}: ${nonBreaking(promiseMessage(objective))}`)}</span>`;
+  const { verdict, recoveredBy } = objective;
+  const limit = say`${VERDICT_TEXT[verdict]}: ${nonBreaking(promiseMessage(objective))}`;
+  const note = recoveredBy === undefined ? limit : say`${limit}; recovered by ${RECOVERER_TEXT[recoveredBy]}`;
+  return markup`<span class="value">${withNote(value, note)}</span>`;
 }
 
 /** Always a relative link below the index, never absolute or another scheme. */

@@ -1,5 +1,7 @@
 // A compact run summary for history. Ten thousand of these fit in memory; ten thousand records do not.
 
+import { RECOVERER_TEXT } from "../terms.ts";
+import { type Recoverer } from "../../core/records/record.ts";
 import { type BackupFigures, backupFigures } from "../../core/backup/figures.ts";
 import { lostWrites } from "../../core/data/data-ledger.ts";
 import type { RecoveryKind } from "../../core/fields.ts";
@@ -51,6 +53,7 @@ export interface ObjectiveSummary {
   readonly percentile?: number;
   /** Measured from pod status, not from requests. */
   readonly isReplicas?: true;
+  readonly recoveredBy?: Recoverer;
   /** Digest of what is measured: kind, probes and step, without the limit and its source. */
   readonly definition: string;
   /** Unit of these four: ms for rto, rpo-time and detection, writes for rpo-writes, a share from 0 to 1 for availability. */
@@ -165,6 +168,7 @@ function objectiveSummary(objective: ObjectiveResult, record: SummarySource, los
     of: promiseStage(spec.promise),
     ...percentileField(spec.promise),
     ...(objective.subject === "replicas" && { isReplicas: true }),
+    ...(objective.recoveredBy !== undefined && objective.recoveredBy in RECOVERER_TEXT && { recoveredBy: objective.recoveredBy }),
     definition: definitionDigest(spec),
     limit,
     value: typeof measuredValue === "number" && Number.isFinite(measuredValue) ? measuredValue : null,

@@ -8,7 +8,7 @@ import type { DrillStep, Playbook } from "../../core/playbook.ts";
 import { isHandedOver } from "../../core/runbook/net.ts";
 
 /** An outage may begin this long after its fault, as when Kubernetes notices a silent node. */
-const MAX_ONSET_MS = 60_000;
+export const MAX_ONSET_MS = 60_000;
 /** Time to see that a recovery right at the limit is steady. */
 const STEADY_MS = 15_000;
 /** The runner's undo has to begin before the timer's. */

@@ -1,15 +1,15 @@
 // Says who met an RTO. Firedrill's own undo never counts for a fault that the service has to survive.
 
-import { isServiceRto, type ObjectiveSpec } from "../core/objective.ts";
-import type { ObjectiveResult } from "../core/records/record.ts";
-import { hasRule } from "../core/records/rules.ts";
-import { say, type Text } from "../text/say.ts";
-import { formatDuration } from "../util/duration.ts";
-import { faultText } from "./fold/fault-text.ts";
-import { joinSentences, quotedList } from "./fold/words.ts";
+import { isServiceRto, type ObjectiveSpec } from "../../core/objective.ts";
+import type { ObjectiveResult } from "../../core/records/record.ts";
+import { hasRule } from "../../core/records/rules.ts";
+import { say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { faultText } from "../fold/fault-text.ts";
+import { joinSentences, quotedList } from "../fold/words.ts";
 import { wasFailingAt } from "./interventions.ts";
-import { objectiveWindow } from "./objectives.ts";
-import { type Evidence, type FaultWindow, findRecovery, pickTimelines } from "./recovery.ts";
+import { objectiveWindow } from "../objectives.ts";
+import { type Evidence, type FaultWindow, findRecovery, pickTimelines } from "../recovery.ts";
 
 export function nameRecoverer(result: ObjectiveResult<Text>, evidence: Evidence): ObjectiveResult<Text> {
   const { spec, measuredValue, verdict } = result;

@@ -1,10 +1,10 @@
 // What Firedrill or the team did to end a fault, and whether the service was waiting for it.
 
-import { SAMPLE } from "../core/probe.ts";
-import type { Recoverer } from "../core/records/record.ts";
-import { codesBetween } from "./series.ts";
-import { outageThresholdMs } from "./threshold.ts";
-import type { Timeline } from "./timeline.ts";
+import { SAMPLE } from "../../core/probe.ts";
+import type { Recoverer } from "../../core/records/record.ts";
+import { codesBetween } from "../series.ts";
+import { outageThresholdMs } from "../threshold.ts";
+import type { Timeline } from "../timeline.ts";
 
 export interface Intervention {
   readonly by: Exclude<Recoverer, "system">;
