@@ -27,6 +27,8 @@ export interface Harm<Words = string> {
   readonly count: number;
   /** The probe was still failing when `recoverWithin` ran out. */
   readonly lasts?: true;
+  /** Only the undo of a fault to survive ended it, so its real extent is unknown. */
+  readonly untilUndo?: true;
   readonly summary: Words;
 }
 

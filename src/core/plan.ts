@@ -47,7 +47,7 @@ export interface PlannedStep {
   readonly holdMs: number;
   /** Only in v2, or if the step gives it. */
   readonly goal?: FaultGoal;
-  /** The fault stays until the service has recovered, and at worst this long. */
+  /** The undo waits for the service to recover, until this long after the fault began. */
   readonly maxHoldMs?: number;
   /** The hold ends when something else ends the fault, and the run fails if nothing does. */
   readonly heals?: true;

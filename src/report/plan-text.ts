@@ -86,10 +86,15 @@ export function renderDefaults({ supplied = [], accept = [] }: Plan): readonly s
   return [...block("Supplied:", supplied), ...block("Accepted harm:", accepted)];
 }
 
-function renderGoal({ goal, maxHoldMs }: PlannedStep): readonly string[] {
+/** Proving the effect, and the steps before the undo, can outlast the wait. */
+export function describeLongestHold(maxHoldMs: number, deadlineMs: number): string {
+  return `Firedrill waits up to ${formatDuration(maxHoldMs)} for recovery; AT WORST the fault lasts ${formatDuration(deadlineMs)}`;
+}
+
+function renderGoal({ goal, maxHoldMs, deadlineMs }: PlannedStep): readonly string[] {
   if (goal === undefined) return [];
   if (goal === "come-back") return ["   the service has to come back after the undo"];
-  const hold = maxHoldMs === undefined ? "" : `; it stays in until then, AT WORST ${formatDuration(maxHoldMs)}`;
+  const hold = maxHoldMs === undefined ? "" : `; ${describeLongestHold(maxHoldMs, deadlineMs)}`;
   return [`   the service has to recover while the fault is in${hold}`];
 }
 

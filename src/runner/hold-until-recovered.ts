@@ -1,21 +1,19 @@
 // Keeps a fault to survive in until the service is back and steady, or one of its limits has passed.
 
-import { KUBE_REDUNDANCY } from "../measure/recovery.ts";
-import { MAX_ONSET_MS } from "./plan/goal.ts";
 import { isLedgerProbe } from "../core/data/data-ledger.ts";
 import type { ServiceRto } from "../core/objective.ts";
-import { isApplicationProbe } from "../core/records/customers.ts";
+import { declaredProbe, isApplicationProbe } from "../core/records/customers.ts";
 import type { StepIntent } from "../core/records/event.ts";
 import { recordField } from "../core/records/recorded.ts";
 import { readJournal } from "../journal/journal.ts";
+import { QUIET_SAMPLES, wasFailingAt } from "../measure/credit/interventions.ts";
 import { collect } from "../measure/fold/collect.ts";
 import { measureRun } from "../measure/fold/steps.ts";
-import { wasFailingAt } from "../measure/credit/interventions.ts";
-import { type Evidence, type FaultWindow, findRecovery, isClientProbe, pickTimelines } from "../measure/recovery.ts";
+import { type Evidence, type FaultWindow, findRecovery, isClientProbe, KUBE_REDUNDANCY, pickTimelines } from "../measure/recovery.ts";
 import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
-import { listServiceLimits, UNDO_LEAD_MS } from "./plan/goal.ts";
+import { listServiceLimits, MAX_ONSET_MS, UNDO_LEAD_MS } from "./plan/goal.ts";
 import { neededProbes } from "./settle.ts";
 import type { StepContext } from "./step.ts";
 
@@ -30,24 +28,29 @@ export async function holdUntilRecovered(context: StepContext, intent: StepInten
   const planned = plan.steps.find(({ id }) => id === intent.step);
   if (step?.kind !== "drill" || planned?.maxHoldMs === undefined || intent.goal !== "survive") return;
   const note = (text: Message): void => void journal.append({ type: "note", data: { kind: "evidence", ...recordField("text", text) } });
-  const isUnguarded = (): boolean =>
-    context.target.environment !== "disposable" && planned.nodesDown !== undefined && !watchesCustomers(context);
+  const isReal = context.target.environment !== "disposable";
+  const hitsWorker = planned.nodesDown?.some((node) => !planned.victims.includes(`apiserver-${node}`)) === true;
+  const isUnguarded = (): boolean => isReal && hitsWorker && !watchesCustomers(context);
   if (isUnguarded()) return note(say`the fault is not held longer, because no probe watches your customers`);
   const readWindow = (): { readonly evidence: Evidence; readonly window: FaultWindow | undefined } => {
     const { evidence } = measureRun(collect(readJournal(journal.file).events));
     return { evidence, window: evidence.windows.find(({ stepId }) => stepId === intent.step) };
   };
-  const { window: fault } = readWindow();
+  const { window: fault, evidence: atStart } = readWindow();
   // A later fault has ended this one's measurement.
   if (fault === undefined || !fault.effectProved || Number.isFinite(fault.untilMs)) return;
   const limits = listServiceLimits(playbook, step);
-  const untilMs = Math.min(fault.faultAtMs + planned.maxHoldMs, playbook.guards.maxDurationMs - UNDO_LEAD_MS);
+  const untilMs = Math.min(fault.faultAtMs + planned.maxHoldMs, firstDeadlineMs(context, atStart) - UNDO_LEAD_MS);
+  const findSuffering = watchGuards(context, fault.faultAtMs);
   note(say`holding the fault until the service has recovered, ${formatDuration(planned.maxHoldMs)} at most`);
   // A cut is proved at once, but the pods behind it suffer only when Kubernetes gives their node up.
   let isNoticed = planned.nodesDown === undefined;
   let steadyFromMs = fault.faultAtMs;
   const wait = async (): Promise<void> => {
     while (journal.nowMs() < untilMs && !context.faults.isOver(intent.step) && !isUnguarded()) {
+      const suffering = isReal ? findSuffering() : undefined;
+      if (suffering !== undefined)
+        return note(say`the hold ends, because probe "${suffering}" has been failing for as long as its guard allows`);
       const heldMs = journal.nowMs() - fault.faultAtMs;
       if (!isNoticed) steadyFromMs = journal.nowMs();
       isNoticed ||= heldMs > MAX_ONSET_MS || (context.live.goodSinceMs(KUBE_REDUNDANCY, journal.nowMs()) ?? Infinity) > fault.faultAtMs;
@@ -74,6 +77,24 @@ export async function letProbesCatchUp({ open, playbook, live, journal, watch }:
   while (journal.nowMs() < untilMs && [...neededProbes(playbook)].some(isDown)) await sleep(POLL_MS, signal);
 }
 
+/** The end of the run, or the first timer of any fault that is in. */
+function firstDeadlineMs({ open, playbook }: StepContext, { windows }: Evidence): number {
+  const timers = open.map(({ step, deadlineMs }) => (windows.find(({ stepId }) => stepId === step)?.faultAtMs ?? 0) + deadlineMs);
+  return Math.min(playbook.guards.maxDurationMs, ...timers);
+}
+
+/** A stop condition counts only time without any answer. This finds a probe that has failed in part for as long. */
+function watchGuards({ playbook, live, journal }: StepContext, faultAtMs: number): () => string | undefined {
+  const wellAtMs = new Map<string, number>();
+  return () =>
+    playbook.probes.find(({ id, everyMs, deadlineMs }) => {
+      const nowMs = journal.nowMs();
+      if (nowMs - (live.goodSinceMs(id, nowMs) ?? nowMs) > QUIET_SAMPLES * everyMs + deadlineMs) wellAtMs.set(id, nowMs);
+      const failingMs = (live.goodSinceMs(id, nowMs) ?? nowMs) - (wellAtMs.get(id) ?? faultAtMs);
+      return playbook.guards.stopWhen.some(({ probe, downForMs }) => probe === declaredProbe(id) && failingMs > downForMs);
+    })?.id;
+}
+
 function watchesCustomers({ playbook, live }: StepContext): boolean {
   const sampling = live.probes().map(({ probe }) => probe);
   return playbook.probes.some(({ id, type }) => (isApplicationProbe(type) || isLedgerProbe(type)) && sampling.includes(id));
@@ -85,8 +106,7 @@ function looksSteady({ playbook, live, journal }: StepContext, { probes }: Servi
   return playbook.probes
     .filter(({ id, type }) => (probes.length === 0 ? isClientProbe(type) : probes.includes(id)))
     .every(
-      ({ id, deadlineMs }) =>
-        nowMs - Math.max(fromMs, live.goodSinceMs(id, nowMs) ?? nowMs) >= playbook.after.recoveredForMs + deadlineMs,
+      ({ id, deadlineMs }) => nowMs - Math.max(fromMs, live.goodSinceMs(id, nowMs) ?? nowMs) >= playbook.after.recoveredForMs + deadlineMs,
     );
 }
 

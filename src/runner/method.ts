@@ -103,7 +103,8 @@ async function runPlainStep(
     journal.append({ type: "hold", data: { step: id, plannedMs: step.holdMs } });
     await context.faults.during(context.open, () => sleep(step.holdMs, signal), signal);
   } else if (step.kind === "undo") {
-    for (const intent of context.open) await holdUntilRecovered(context, intent, signal);
+    const fault = context.open.find(({ name }) => name === step.of);
+    if (fault !== undefined) await holdUntilRecovered(context, fault, signal);
     const kept = whyKept(context, step.of);
     const undone = kept === null ? await undoByName(context, step.of, signal) : null;
     if (undone === null) {

@@ -10,7 +10,7 @@ import { siteContext } from "./sites/steps.ts";
 import type { StepContext } from "./step.ts";
 
 /** Short, because the undo waits for it. */
-const RECHECK_MS = 10_000;
+const RECHECK_MS = 20_000;
 
 /** Journals `fault.ended` for each of these faults that is a cut and has reopened. */
 export async function recheckCuts(context: StepContext, intents: readonly StepIntent[], signal: AbortSignal): Promise<void> {
@@ -35,7 +35,11 @@ async function recheckCut(context: StepContext, intent: StepIntent, signal: Abor
     .catch((error: unknown) => {
       signal.throwIfAborted();
       const text = say`the cut of "${step.name}" could not be tried again before its undo: ${errorText(error)}`;
-      journal.append({ type: "note", data: { kind: "deviation", ...recordField("text", text) } });
+      const atMs = journal.nowMs();
+      journal.append({
+        type: "step.held",
+        data: { step: intent.step, proved: false, ...recordField("because", text), fromMs: atMs, toMs: atMs },
+      });
       return null;
     });
   if (leak === null) return;

@@ -3,7 +3,7 @@
 
 import type { CheckContext } from "../core/assertion.ts";
 import { type Proof, planVictims, type ReadContext } from "../core/drill.ts";
-import { errorAndCure, errorText, type FiredrillError } from "../core/errors.ts";
+import { errorAndCure, errorText, FiredrillError, recodeError } from "../core/errors.ts";
 import type { Plan } from "../core/plan.ts";
 import type { Expectation, MethodStep, Playbook, Registry } from "../core/playbook.ts";
 import type { StepIntent } from "../core/records/event.ts";
@@ -90,6 +90,7 @@ export async function runDrillStep(
   const { journal, target } = context;
   const { id, tag } = stepIds(context.runId, index);
   const drill = requireDrill(context.registry, step.drill);
+  const isV2 = context.playbook.supplied !== undefined;
   const bound = bindStep(context.registry, step);
   journal.append({ type: "step.started", data: { step: id, name: step.name, kind: "drill", drill: step.drill } });
 
@@ -153,7 +154,12 @@ export async function runDrillStep(
   context.referee?.flush();
   const faultAtMs = journal.nowMs();
   const { breaks } = step.rise === undefined ? planned : bindDose(drill, step, Math.min(...step.rise.doses)).plan(state);
-  const broke = await performOps(context, id, "break", breaks, budget.signal);
+  const broke = await performOps(context, id, "break", breaks, budget.signal).catch(async (error: unknown) => {
+    // A fresh snapshot that doesn't restore is what that drill exists to find.
+    if (!isV2 || !drill.takesSnapshot || !(error instanceof FiredrillError) || error.code !== "SNAPSHOT_INVALID") throw error;
+    await noteFinding(context, id, error, before, () => Promise.resolve(null));
+    throw recodeError("NOT_ACCOMPLISHED", error);
+  });
   journal.append({ type: "step.injected", data: { step: id, faultAtMs } });
   context.referee?.onInjected(intent);
   // A copy takes no redundancy away, so there is no recovery to wait for.
@@ -171,7 +177,11 @@ export async function runDrillStep(
       { fingerprint, prove: (after) => bound.prove(before, after, state, evidence, history), withinMs },
       signal,
     );
-    journal.append({ type: "effect.checked", data: { step: id, ...seen.proof, before, after: seen.after } });
+    const { awaitsCluster, ...proof } = seen.proof;
+    journal.append({
+      type: "effect.checked",
+      data: { step: id, ...proof, ...(isV2 && awaitsCluster && { failed: true }), before, after: seen.after },
+    });
     context.referee?.onProof(intent, seen.proof);
     if (seen.proof.proved) context.proved?.add(id);
     return seen.proof;

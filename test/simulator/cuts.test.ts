@@ -42,3 +42,9 @@ test("pods that have gone since the proof raise no alarm", async () => {
   const gone = afterProof(() => ({ reachesPods: async () => [] }));
   expect((await drill("managed/worker-lost", gone)).outcome).toBe("passed");
 });
+
+test("a cut that can't be tried again is not shown to have held", async () => {
+  const blind = afterProof(() => ({ reaches: () => Promise.reject(new Error("no shell")) }));
+  const { outcome, summary } = await drill("network/network-partition", blind);
+  expect([outcome, summary]).toEqual(["inconclusive", expect.stringContaining("could not be tried again")]);
+});

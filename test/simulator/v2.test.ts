@@ -3,6 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { foldRun } from "../../src/measure/fold/fold.ts";
 import { printRecord } from "../../src/measure/fold/print-record.ts";
+import { API_PROBES } from "../../src/playbook/v2/standard.ts";
 import { renderJunit } from "../../src/report/run/junit.ts";
 import { planDigest } from "../../src/runner/plan/plan.ts";
 import { at, drill, listEvents } from "./drill.ts";
@@ -142,4 +143,40 @@ test("a worker stays cut off until Kubernetes has noticed, and its pods have mov
 test("a restore compares the keys", async () => {
   const checks = listEvents(await drill("etcd-snapshot-restore"), "assertion.checked");
   expect(checks.at(-1)).toMatchObject({ assertion: "keys-kept", phase: "after", ok: true });
+});
+
+test.each(["apiserver-kill", "apiserver-pause"])("a real cluster's few samples never pass %s without failover", async (name) => {
+  for (let seed = 1; seed <= 6; seed++) {
+    const { outcome } = await run(
+      { objectives: [{ rto: "30s" }], method: [{ drill: name }] },
+      { ...NO_FAILOVER, seed, environment: "staging" },
+    );
+    expect(outcome, `seed ${seed}`).toBe("inconclusive");
+  }
+});
+
+test.each([
+  ["a share of requests", { objectives: [{ failedRequests: "50%" }] }],
+  ["a limited acceptance", { objectives: [], accept: API_PROBES.map((probe) => ({ probe, upTo: "1m", reason: "r" })) }],
+  ["an RTO, by coming at once", { objectives: [{ rto: "30s" }], method: [{ drill: "apiserver-pause", hold: "0s" }] }],
+])("the undo doesn't meet %s", async (_what, spec) => {
+  expect((await run({ method: [{ drill: "apiserver-kill" }], ...spec }, NO_FAILOVER)).outcome).toBe("inconclusive");
+});
+
+test("on a real cluster, the guard ends a hold in which only some requests fail", async () => {
+  const spec = { objectives: [{ rto: "10m" }], method: [{ drill: "apiserver-kill", hold: "until-recovered" }] };
+  const { outcome, heldMs } = await run(spec, { ...NO_FAILOVER, environment: "staging" });
+  expect([outcome, Math.round(heldMs / 60_000)]).toEqual(["inconclusive", 2]);
+});
+
+test("one fault's hold isn't stretched by the next one's", async () => {
+  const first = { name: "a", drill: "scheduler-failover", hold: "2s" };
+  const method = [first, { name: "b", drill: "apiserver-kill" }, { undo: "a" }, { undo: "b" }];
+  expect((await run({ method, objectives: [{ rto: "90s" }] }, NO_FAILOVER)).heldMs).toBeLessThan(30_000);
+});
+
+test("an optional objective does without a probe that has nothing to ask, but a run needs an objective", async () => {
+  expect((await drill("dependencies/registry-outage", { set: { service: "none" } })).outcome).toBe("passed");
+  const method = [{ ...CRASH, with: { member: "follower" } }];
+  expect((await run({ method, objectives: [{ rto: "5s", probes: ["api-read"], optional: true }] })).outcome).toBe("inconclusive");
 });

@@ -95,12 +95,11 @@ export function etcdReader(clients: EtcdClients): EtcdReader {
     historyGone: (revision, signal) => anyMember(signal, (client) => refusesWatch(client, revision, signal)),
     canary: async (signal, minDeadlineMs = 0) => {
       const key = `/firedrill/canary/${randomHex(8)}`;
-      let startedMs = monoMs();
+      const startedMs = monoMs();
       // Short tries come first, so that one hung member can't use up the time allowed.
       const write = (call: (client: MemberClient, deadlineMs: number) => Promise<unknown>) =>
         anyMember(signal, (client) => call(client, READ_DEADLINE_MS)).catch((error: unknown) => {
           if (minDeadlineMs <= READ_DEADLINE_MS) throw error;
-          startedMs = monoMs();
           return anyMember(signal, (client) => call(client, minDeadlineMs));
         });
       await write((client, ms) => client.put(key, "canary", ms));

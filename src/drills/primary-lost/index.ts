@@ -51,7 +51,7 @@ export function primaryLost(faultDrills: Readonly<Record<Params["how"], Drill>>)
       "Finds the primary of a replicated database, and takes its pod, its network or its node away. With a ledger probe it shows how soon writes are back and which acknowledged rows are lost.",
     needs: ["kube"],
     blastRadius: "minority",
-goal: "survive",
+    goal: "survive",
     params,
     effect: "As for pod-kill, dependency-outage, or node-offline with how: cut.",
     undoes: "Removes the cut. A deleted pod is its controller's to replace, and a new primary stays primary.",
@@ -79,6 +79,7 @@ goal: "survive",
       return { ...plan, notes: [note, ...(plan.notes ?? [])], output: { primary } };
     },
     fingerprint: (context, { victim, inner }, given) => bindFault(victim, given).fingerprint(context, inner),
+    findLeak: (context, { victim, inner }, given) => bindFault(victim, given).findLeak(context, inner),
     prove: (before, after, { primary, victim, inner }, evidence, given) => {
       const proof = bindFault(victim, given).prove(before, after, inner, evidence);
       return { ...proof, ...recordField("because", say`${primary} was the primary; ${proof.message ?? proof.because}`) };

@@ -42,8 +42,8 @@ export function failover(of: {
     needs: ["kube", "kubeProcess"],
     scenario: "component",
     blastRadius: "member",
-goal: "survive",
-watchers: [role === "scheduler" ? "scheduling" : "reconcile"],
+    goal: "survive",
+    watchers: [role === "scheduler" ? "scheduling" : "reconcile"],
     params: z.strictObject({
       how: z.enum(["kill", "term"]).default("kill").describe(`kill: SIGKILL, as a crash; term: SIGTERM, as an upgrade. ${onTerm}`),
     }),
@@ -76,8 +76,8 @@ watchers: [role === "scheduler" ? "scheduling" : "reconcile"],
       const is = asFingerprint<Fingerprint>(after);
       const gone = proveGone(was.components, is.components, [victim]);
       if (!gone.proved) return gone;
-      if (is.holder === "") return unproved(say`${victim} is gone, and the lease has no holder yet`);
-      if (is.holder === was.holder) return unproved(say`${victim} is gone, and the lease is still in its name`);
+      if (is.holder === "") return { ...unproved(say`${victim} is gone, and the lease has no holder yet`), awaitsCluster: true };
+      if (is.holder === was.holder) return { ...unproved(say`${victim} is gone, and the lease is still in its name`), awaitsCluster: true };
       if (is.transitions <= was.transitions) return unproved(say`the lease has another holder, and still ${is.transitions} transitions`);
       return {
         proved: true,

@@ -1,6 +1,7 @@
 // What Firedrill or the team did to end a fault, and whether the service was waiting for it.
 
 import { SAMPLE } from "../../core/probe.ts";
+import { isApplicationProbe } from "../../core/records/customers.ts";
 import type { Recoverer } from "../../core/records/record.ts";
 import { codesBetween } from "../series.ts";
 import { outageThresholdMs } from "../threshold.ts";
@@ -15,6 +16,8 @@ export interface Intervention {
 const MAX_FLICKER_SAMPLES = 30;
 /** With fewer stretches of successes between failures, the outage was not a partial one. */
 const MIN_FLICKERS = 2;
+/** While a third of the requests fail, this many successes in a row have a chance of 4 %. */
+export const QUIET_SAMPLES = 8;
 
 /** Whether a probe was still down or partly failing at `atMs`. An outage that begins at that moment doesn't count. */
 export function wasFailingAt(timeline: Timeline, faultAtMs: number, atMs: number): boolean {
@@ -26,16 +29,23 @@ export function wasFailingAt(timeline: Timeline, faultAtMs: number, atMs: number
 }
 
 /** From when successes show that a partial outage is over; before that, they may be chance. */
-function findFlickerEnd({ series, failedDueMs }: Timeline, fromMs: number, toMs: number): number {
+function findFlickerEnd({ series, failedDueMs, outages }: Timeline, fromMs: number, toMs: number): number {
   const { everyMs, deadlineMs } = series;
   const failed = [...failedDueMs].filter((ms) => ms >= fromMs && ms < toMs);
   const pausesMs = failed.slice(1).map((ms, index) => ms - (failed[index] ?? ms));
   const recentMs = pausesMs.slice(pausesMs.findLastIndex((ms) => ms > MAX_FLICKER_SAMPLES * everyMs) + 1);
   const flickersMs = recentMs.filter((ms) => ms > 1.5 * everyMs);
   const lastMs = failed.at(-1);
-  if (lastMs === undefined || flickersMs.length < MIN_FLICKERS) return -Infinity;
+  if (lastMs === undefined) return -Infinity;
+  // Behind a balancer, a short hold has room for only one or two failures of a dead backend.
+  const isBalanced = isApplicationProbe(series.type) || series.type.startsWith("api-");
+  const isBrief = !outages.some(
+    (gap) => gap.fromMs <= lastMs && lastMs < (gap.toMs ?? Infinity) && gap.durationMs > outageThresholdMs(everyMs),
+  );
+  const mayBePartial = isBalanced && isBrief && lastMs - fromMs <= MAX_FLICKER_SAMPLES * everyMs;
+  if (flickersMs.length < MIN_FLICKERS && !mayBePartial) return -Infinity;
   // Requests that hang when the fault ends are answered after all, and so don't fail.
   const hangs = codesBetween(series, lastMs - everyMs / 2, lastMs + everyMs / 2).includes(SAMPLE.deadline);
-  const longestMs = flickersMs.reduce((max, ms) => Math.max(max, ms));
-  return lastMs + 2 * longestMs + (hangs ? deadlineMs : 0);
+  const longestMs = flickersMs.reduce((max, ms) => Math.max(max, ms), 0);
+  return lastMs + Math.max(2 * longestMs, QUIET_SAMPLES * everyMs) + (hangs ? deadlineMs : 0);
 }

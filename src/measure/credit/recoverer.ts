@@ -7,20 +7,21 @@ import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { faultText } from "../fold/fault-text.ts";
 import { joinSentences, quotedList } from "../fold/words.ts";
-import { wasFailingAt } from "./interventions.ts";
 import { objectiveWindow } from "../objectives.ts";
 import { type Evidence, type FaultWindow, findRecovery, pickTimelines } from "../recovery.ts";
+import { wasFailingAt } from "./interventions.ts";
 
 export function nameRecoverer(result: ObjectiveResult<Text>, evidence: Evidence): ObjectiveResult<Text> {
   const { spec, measuredValue, verdict } = result;
   const { promise } = spec;
   const window = objectiveWindow(spec, evidence.windows);
   if (promise.kind !== "rto" || measuredValue === null || window?.effectProved !== true || window.endedEarly === true) return result;
+  if (result.unseen === true) return requireLongEnough(result, window, evidence);
   const { recovery, endedBy } = findRecovery(promise.of, window, spec.probes, evidence);
   if (recovery.by === undefined || recovery.measured === null) return result;
   const named = { ...result, recoveredBy: recovery.by };
   const adding = (text: Text): ObjectiveResult<Text> => ({ ...named, because: joinSentences(result.because, text) });
-  // These two are checks, which nobody brings about.
+  // These two are checks rather than repairs.
   if (promise.of === "dataVerified" || promise.of === "normalRestored") return named;
   if (endedBy === undefined) return adding(say`The system recovered by itself.`);
   const heldMs = endedBy.atMs - window.faultAtMs;
@@ -37,8 +38,21 @@ export function nameRecoverer(result: ObjectiveResult<Text>, evidence: Evidence)
   const { bounds: _bounds, ...rest } = named;
   const undone = { ...rest, measured: say`more than ${held}`, measuredValue: null };
   if (verdict === "missed") return { ...undone, because: fact };
-  const cure = say`To decide it, give the step "hold: until-recovered" or a hold above ${limit}, and a deadline that allows it.`;
+  const cure = say`To decide it, give the step "hold: until-recovered" or a hold above ${limit}, and see that no deadline or guard ends it sooner.`;
   return { ...undone, verdict: "inconclusive", because: joinSentences(fact, cure) };
+}
+
+/** A fault that is undone at once may be over before any request has met it. */
+function requireLongEnough(result: ObjectiveResult<Text>, window: FaultWindow, { isV2, rules }: Evidence): ObjectiveResult<Text> {
+  const heldMs = (findSurvivalUndo(window) ?? Infinity) - window.faultAtMs;
+  if (!isV2 || !isServiceRto(result.spec) || heldMs >= rules.recoveredForMs) return result;
+  const because = say`The fault was undone after ${formatDuration(heldMs)}, too soon to show anything. Hold it for at least ${formatDuration(rules.recoveredForMs)}.`;
+  return { ...result, verdict: "inconclusive", because };
+}
+
+/** When a fault to survive was undone; undefined for any other. */
+export function findSurvivalUndo({ goal, interventions }: FaultWindow): number | undefined {
+  return goal === "survive" ? interventions.find(({ by }) => by === "undo")?.atMs : undefined;
 }
 
 function listFailing({ probes }: ObjectiveSpec, { faultAtMs }: FaultWindow, atMs: number, evidence: Evidence): Text {

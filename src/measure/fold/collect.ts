@@ -5,7 +5,7 @@ import type { LedgerCheck } from "../../core/data/data-ledger.ts";
 import { createError } from "../../core/errors.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
 import type { AlarmSeen } from "../../core/records/alarm.ts";
-import { declaredProbe, type ProbeClock, type ProbePlaced, type ProbeSkipped } from "../../core/records/customers.ts";
+import type { ProbeClock, ProbePlaced, ProbeSkipped } from "../../core/records/customers.ts";
 import type { Act, EventBody, ProbeRow, RunEvent, RunStarted, SentinelCheck, StepIntent } from "../../core/records/event.ts";
 import type { SiteEvent } from "../../core/sites/records.ts";
 import type { Residue, TargetFacts } from "../../core/target/target.ts";
@@ -15,6 +15,7 @@ import type { Observed } from "../recovery.ts";
 import { collectRunbooks, isRunbookEvent, type RunbookFacts, type TimedRunbookEvent } from "../runbook/facts.ts";
 import { collectSeries, type Series, type SeriesCollector } from "../series.ts";
 import type { Span } from "../spans.ts";
+import { withoutSkipped } from "./optional.ts";
 import { rewordedEffect, rewordedGuard } from "./reworded.ts";
 
 type Data<T extends EventBody["type"]> = Extract<EventBody, { type: T }>["data"];
@@ -266,7 +267,7 @@ export function collect(events: Iterable<RunEvent>): Collected {
     events: events_,
     guards,
     assertions,
-    objectives: run.objectives.filter((spec) => !isLeftOut(spec, skipped, single.rows)),
+    objectives: withoutSkipped(run, skipped, single.rows),
     placed,
     clocks,
     skipped,
@@ -288,12 +289,6 @@ export function collect(events: Iterable<RunEvent>): Collected {
 
 function isSiteEvent(event: RunEvent): event is RunEvent & SiteEvent {
   return event.type.startsWith("site.");
-}
-
-function isLeftOut({ optional, probes }: ObjectiveSpec, skipped: readonly ProbeSkipped[], rows: readonly ProbeRow[]): boolean {
-  const wasSkipped = (id: string): boolean =>
-    skipped.some(({ probe }) => probe === id) && !rows.some(({ probe }) => declaredProbe(probe) === id);
-  return optional === true && probes.length > 0 && probes.every(wasSkipped);
 }
 
 type StepEvent = RunEvent & Extract<EventBody, { type: `step.${string}` | `deadman.${string}` | "effect.checked" | "fault.ended" | "act" }>;

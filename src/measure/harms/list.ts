@@ -10,6 +10,8 @@ import { listNames } from "../../text/lists.ts";
 import { counted, oneOrMany, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { tallyRequests } from "../availability.ts";
+import { wasFailingAt } from "../credit/interventions.ts";
+import { findSurvivalUndo } from "../credit/recoverer.ts";
 import { type Episode, traceCourse } from "../episodes.ts";
 import type { Collected } from "../fold/collect.ts";
 import { faultText } from "../fold/fault-text.ts";
@@ -50,6 +52,11 @@ function findInterruptions(timeline: Timeline, window: FaultWindow, seen: Seen, 
   if (isLastFault && isFailingAtEnd(timeline, last, evidence) && hasWaited(seen, timeline, evidence)) {
     const summary = say`Probe "${probe}" was still failing ${formatDuration(endMs - window.faultAtMs)} after ${fault}.`;
     return [{ ...harm, kind: "outage", lasts: true, summary }];
+  }
+  const undoAtMs = findSurvivalUndo(window);
+  if (undoAtMs !== undefined && wasFailingAt(timeline, window.faultAtMs, undoAtMs)) {
+    const summary = say`Probe "${probe}" was failing until Firedrill's undo, ${formatDuration(undoAtMs - window.faultAtMs)} after ${fault}.`;
+    return [{ ...harm, kind: "outage", untilUndo: true, summary }];
   }
   const isLong = ({ fromMs, durationMs: ms }: Gap): boolean =>
     ms > outageThresholdMs(everyMs) && fromMs < endMs && fromMs + ms > window.faultAtMs;

@@ -34,11 +34,16 @@ function judgesStore(spec: ObjectiveSpec, store: string, collected: Collected): 
   return ledgers.has(store) || (store === ETCD_STORE && (spec.probes.length === 0 || ledgers.size === 0));
 }
 
-function judgesProbe(spec: ObjectiveSpec, { subject, durationMs }: Harm<Text>, window: FaultWindow, evidence: Evidence): boolean {
+function judgesProbe(
+  spec: ObjectiveSpec,
+  { subject, durationMs, untilUndo }: Harm<Text>,
+  window: FaultWindow,
+  evidence: Evidence,
+): boolean {
   const { promise } = spec;
   const isSubject = ({ series }: Timeline): boolean => series.probe === subject;
   if (!boundWindows(spec, evidence).includes(window)) return false;
-  if (countsRequests(promise)) return countedTimelines({ spec, promise, window, evidence }).some(isSubject);
+  if (countsRequests(promise)) return untilUndo !== true && countedTimelines({ spec, promise, window, evidence }).some(isSubject);
   if (!isServiceRto(spec) || !pickTimelines(evidence, spec.probes).timelines.some(isSubject)) return false;
   // An RTO limits the longest interruption. It doesn't allow short ones that add up to more.
   const { limitMs } = spec.promise;
@@ -47,7 +52,7 @@ function judgesProbe(spec: ObjectiveSpec, { subject, durationMs }: Harm<Text>, w
 }
 
 function accepts({ probe, lostWrites, step, upToMs }: Acceptance, harm: Harm<Text>, window: FaultWindow | undefined): boolean {
-  if (upToMs !== undefined && (harm.durationMs > upToMs || harm.lasts === true)) return false;
+  if (upToMs !== undefined && (harm.durationMs > upToMs || (harm.lasts ?? harm.untilUndo) === true)) return false;
   if (window === undefined) return harm.kind === "lost-data" && lostWrites === harm.subject;
   return probe === declaredProbe(harm.subject) && (step ?? window.stepName) === window.stepName;
 }

@@ -24,7 +24,9 @@ export function fillDefaults(root: Raw, registry: Registry): Filled {
   const optional = listMaps(spec["objectives"]).filter((each) => each["optional"] === true);
   const limits = [...listMaps(spec["objectives"]), ...listMaps(ownField(spec["guards"], "stopWhen"))];
   const wanted = [...listWatchers(spec, drills), ...listNamedProbes([...limits, ...listMaps(spec["accept"])])];
-  const added = Object.entries(STANDARD_PROBES).filter(([id]) => wanted.includes(id) && ownField(written, id) === undefined);
+  const added = Object.entries({ ...STANDARD_PROBES, ...watchDeleted(spec, registry) }).filter(
+    ([id]) => wanted.includes(id) && ownField(written, id) === undefined,
+  );
   const recoverWithin = drills.some(({ watchers }) => watchers.includes("workloads")) ? "6m" : "2m";
   const filled = {
     ...spec,
@@ -46,6 +48,18 @@ export function fillDefaults(root: Raw, registry: Registry): Filled {
 /** With two sites, each probe needs a site. A copy of a backup has no cluster to watch. */
 export function watchesCluster(hasSites: boolean, drills: readonly Drill[]): boolean {
   return !hasSites && drills.some(({ rehearsesBackup }) => !rehearsesBackup);
+}
+
+/** A cluster-wide probe wouldn't miss the workloads of a deleted namespace. */
+function watchDeleted(spec: Raw, registry: Registry): Raw {
+  const params = listMaps(spec["method"]).find((step) => deletesWorkloads(findDrill(step, registry)))?.["with"];
+  const named = ownField(params, "namespace") ?? ownField(params, "namespaces");
+  if (typeof named !== "string" || named === "") return {};
+  return { workloads: { ...STANDARD_PROBES["workloads"], kind: "all", namespace: named.split(",")[0]?.trim() } };
+}
+
+function deletesWorkloads(drill: Drill | undefined): boolean {
+  return (drill?.scenario === "data" || drill?.scenario === "backup") && drill.watchers.includes("workloads");
 }
 
 function listWatchers(spec: Raw, drills: readonly Drill[]): readonly string[] {

@@ -9,7 +9,7 @@ import { formatDuration } from "../../util/duration.ts";
 import { isObject } from "../../util/json.ts";
 import { formatInstant, formatJson } from "../format.ts";
 import { oneLine, plainText } from "../html/escape.ts";
-import { renderDefaults, renderPrograms, renderRunbook, renderStep } from "../plan-text.ts";
+import { describeLongestHold, renderDefaults, renderPrograms, renderRunbook, renderStep } from "../plan-text.ts";
 import { briefFacts } from "./summary.ts";
 
 const DANGER_TEXT: Readonly<Record<Danger, string>> = { data: "DISCARDS WRITES", quorum: "LOSES QUORUM", api: "STOPS EVERY API SERVER" };
@@ -56,7 +56,9 @@ function drillLines(
     ...(parameters === "" ? [] : [`parameters: ${parameters}`]),
     ...(limits === undefined ? [] : [`limits: ${limits.join("; ")}`]),
     ...steps,
-    ...plan.steps.flatMap(({ name, maxHoldMs }) => (maxHoldMs === undefined ? [] : `"${name}" stays in until the service has recovered, AT WORST ${formatDuration(maxHoldMs)}`)),
+    ...plan.steps.flatMap(({ name, maxHoldMs, deadlineMs }) =>
+      maxHoldMs === undefined ? [] : `"${name}": ${describeLongestHold(maxHoldMs, deadlineMs)}`,
+    ),
     ...renderDefaults(plan).filter((line) => line !== ""),
     ...renderPrograms(plan),
   ];

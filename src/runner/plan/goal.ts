@@ -36,9 +36,10 @@ export function listServiceLimits({ objectives }: Playbook, { name }: DrillStep)
 
 /** The longest that a fault to survive stays in, from its start; 0 if its hold is fixed. */
 export function maxHoldMs(playbook: Playbook, step: DrillStep): number {
+  if (step.holdUntil === undefined) return 0;
   const limitMs = Math.max(0, ...listServiceLimits(playbook, step).map(({ promise }) => promise.limitMs));
   const isEndedOtherwise = step.rise !== undefined || isHandedOver(playbook.method, playbook.method.indexOf(step));
-  if (step.holdUntil === undefined || limitMs === 0 || isEndedOtherwise) return 0;
+  if (limitMs === 0 || isEndedOtherwise) return 0;
   const wantedMs = limitMs + Math.min(limitMs, MAX_ONSET_MS) + playbook.after.recoveredForMs + STEADY_MS;
   const allowedMs = Math.min(step.deadlineMs ?? Infinity, playbook.guards.maxDurationMs) - UNDO_LEAD_MS;
   return Math.max(step.holdMs, Math.min(wantedMs, allowedMs));

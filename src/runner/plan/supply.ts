@@ -50,11 +50,13 @@ async function addWatchers({ offered, ...playbook }: Playbook, registry: Registr
   const steadyState = offered.steadyState.filter((check) => checks.has(check));
   const expect = offered.expect.filter((check) => checks.has(check));
   const absent = offered.probes.filter((probe) => !probes.includes(probe)).map(({ id }) => id);
+  const objectives = playbook.objectives.flatMap((objective) => withoutProbes(objective, absent));
   const parts = [...probes.map(describeProbe), ...describeChecks("steady state", steadyState), ...describeChecks("final checks", expect)];
   return {
     ...playbook,
     probes: [...playbook.probes, ...probes],
-    objectives: playbook.objectives.flatMap((objective) => withoutProbes(objective, absent)),
+    // A run whose every objective lost its probes has to end inconclusive.
+    objectives: objectives.length > 0 ? objectives : playbook.objectives,
     steadyState: [...playbook.steadyState, ...steadyState],
     after: { ...playbook.after, expect: [...expect, ...playbook.after.expect] },
     supplied: { parts: [...(playbook.supplied?.parts ?? []), ...parts], unwatched },

@@ -1,0 +1,21 @@
+// Optional objectives whose probes found nothing to ask.
+
+import type { ObjectiveSpec } from "../../core/objective.ts";
+import { declaredProbe, type ProbeSkipped } from "../../core/records/customers.ts";
+import type { ProbeRow, RunStarted } from "../../core/records/event.ts";
+
+/** One that has no probe left is dropped. In v2, any other is judged by its remaining probes. */
+export function withoutSkipped(
+  { objectives, apiVersion }: RunStarted,
+  skipped: readonly ProbeSkipped[],
+  rows: readonly ProbeRow[],
+): readonly ObjectiveSpec[] {
+  const wasSkipped = (id: string): boolean =>
+    skipped.some(({ probe }) => probe === id) && !rows.some(({ probe }) => declaredProbe(probe) === id);
+  return objectives.flatMap((spec) => {
+    if (spec.optional !== true || spec.probes.length === 0) return spec;
+    const probes = spec.probes.filter((id) => !wasSkipped(id));
+    if (probes.length === 0) return [];
+    return apiVersion === "v2" ? { ...spec, probes } : spec;
+  });
+}
