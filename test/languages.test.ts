@@ -82,13 +82,14 @@ test.each([
   const recorded = JSON.stringify(events);
   const [english, chinese] = [ENGLISH, CHINESE].map((text) => printedRun(events, { head: "", problem: null, language: text }));
   if (english === undefined || chinese === undefined) throw new Error("unreachable");
-  expect({ ...chinese, reasons: [], verdict: "", objectives: [], notShown: [], steps: [] }).toEqual({
+  expect({ ...chinese, reasons: [], verdict: "", objectives: [], notShown: [], steps: [], harms: [] }).toEqual({
     ...english,
     reasons: [],
     verdict: "",
     objectives: [],
     notShown: [],
     steps: [],
+    harms: [],
   });
   expect(chinese.objectives.map(({ verdict }) => verdict)).toEqual(english.objectives.map(({ verdict }) => verdict));
   expect(findUntranslated(JSON.stringify(chinese), recorded)).toEqual([]);

@@ -6,13 +6,14 @@ import { drilledPart, type Op, opFacts, opSchema } from "../src/core/operations/
 
 const names = opSchema.options.map(({ shape }) => shape.op.value);
 
-/** Removes the fields that 0.4 added to two operations that are never part of an undo. A field that became required still shows in `required`. */
+/** Removes the optional fields that were added since, none of which an undo uses. A field that became required still shows in `required`. */
 function withoutAdditions(schema: unknown): unknown {
   const copy = structuredClone(schema) as {
     properties: { op: { const: string }; fetch?: unknown; kit?: unknown; packing?: { enum: string[] } };
   };
   const { properties } = copy;
   if (properties.op.const === "backup.rehearse") for (const field of ["fetch", "kit"] as const) Reflect.deleteProperty(properties, field);
+  if (properties.op.const === "node.power") Reflect.deleteProperty(properties, "abrupt");
   if (properties.op.const === "snapshot.unpack" && properties.packing)
     properties.packing.enum = properties.packing.enum.filter((name) => name !== "xz");
   return copy;

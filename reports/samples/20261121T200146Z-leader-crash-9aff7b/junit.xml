@@ -11,6 +11,8 @@
       <property name="firedrill.playbook.sha256" value="b5ea50093830618aa7be45b6a0aa5bbcc2a26442804c8fd6bfc3661dd6284ca9"/>
       <property name="firedrill.plan.sha256" value="c4b7ce7d44e9004bcb913a455a9ec750e2acc63224bf88906a7e87a4c8a960bd"/>
       <property name="firedrill.journal.head" value="28a2564be5c513ac84001733962add3d73c8c5f862920870a0cbbc989bed2c16"/>
+      <property name="firedrill.recovered_by.writes-back" value="system"/>
+      <property name="firedrill.recovered_by.redundancy-back" value="undo"/>
     </properties>
     <testcase classname="leader-crash.objective" name="RTO ≤ 5 s (writes-back)" time="1.266"/>
     <testcase classname="leader-crash.objective" name="RPO ≤ 0 writes (nothing-lost)" time="0.000"/>

@@ -11,9 +11,10 @@
       <property name="firedrill.playbook.sha256" value="e88dca9b161efdcee80338cda4e234d2d9c4457f4dd20499e3112b65e127ca4a"/>
       <property name="firedrill.plan.sha256" value="a1a1024a4cf2f98f3b59951c7cb74a41c4eefd5cabcdd2cda7aa5e95b4488c15"/>
       <property name="firedrill.journal.head" value="af4aa98373af2ac56020908ddd9df7e0844b28b97f7f822f05dbbfdf9185fca9"/>
+      <property name="firedrill.recovered_by.writes-back" value="system"/>
     </properties>
     <testcase classname="promise-missed.objective" name="RTO ≤ 50 ms (writes-back)" time="1.555">
-      <failure type="objective.rto" message="measured 1.56 s, promised RTO ≤ 50 ms: Writes recovered 1.56 s after etcd leader m2 was killed (limit 50 ms).">measured 1.56 s, promised RTO ≤ 50 ms: Writes recovered 1.56 s after etcd leader m2 was killed (limit 50 ms).&#10;source of the objective: a sample: no election is that fast</failure>
+      <failure type="objective.rto" message="measured 1.56 s, promised RTO ≤ 50 ms: Writes recovered 1.56 s after etcd leader m2 was killed (limit 50 ms). The system recovered by itself.">measured 1.56 s, promised RTO ≤ 50 ms: Writes recovered 1.56 s after etcd leader m2 was killed (limit 50 ms). The system recovered by itself.&#10;source of the objective: a sample: no election is that fast</failure>
     </testcase>
     <testcase classname="promise-missed.run" name="the run itself" time="11.746"/>
   </testsuite>

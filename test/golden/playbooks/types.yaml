@@ -1,4 +1,4 @@
-apiVersion: firedrill.dev/v2
+apiVersion: firedrill.dev/v3
 kind: Playbook
 metadata:
   name: Not An Id

@@ -11,6 +11,8 @@
       <property name="firedrill.playbook.sha256" value="b77e8c4780300a11eb58882e2e767eaf26b163fb194cf9ce5a72aa18541e0946"/>
       <property name="firedrill.plan.sha256" value="997775bae34bc246dd861e74076677a2610bb175949b36d65df21dfb468d7881"/>
       <property name="firedrill.journal.head" value="c4f953551ec0b9ae04cefc3dfdab75bbf43a533a7ac7fce6342a8ab63757966c"/>
+      <property name="firedrill.recovered_by.api-back" value="undo"/>
+      <property name="firedrill.recovered_by.redundancy-back" value="undo"/>
     </properties>
     <testcase classname="1-etcd-leader-crashed.objective" name="RTO ≤ 30 s (writes-back)" time="4.081"/>
     <testcase classname="1-etcd-leader-crashed.objective" name="RTO ≤ 30 s (api-back)" time="3.975"/>
@@ -39,6 +41,8 @@
       <property name="firedrill.playbook.sha256" value="d2b1d99d1e570f172fd21a05c4fac76f30400e06ef4f9e7ce6b9c64adb778e85"/>
       <property name="firedrill.plan.sha256" value="3a5598308c5124259ac3cdc2e012aee2b8a17ad5c48f1479d980189aa0112f51"/>
       <property name="firedrill.journal.head" value="3b712be6786a1991bf02209ee2f6a331265d1d55b56727bb5298166c06c3a094"/>
+      <property name="firedrill.recovered_by.leader-back" value="system"/>
+      <property name="firedrill.recovered_by.redundancy-back" value="undo"/>
     </properties>
     <testcase classname="2-scheduler-failover.objective" name="RTO ≤ 30 s (leader-back)" time="16.263"/>
     <testcase classname="2-scheduler-failover.objective" name="RTO ≤ 2 min (redundancy-back)" time="23.793"/>
@@ -62,6 +66,7 @@
       <property name="firedrill.playbook.sha256" value="594d2e4fb21ec2357129a5ba1d094378006fcf4192b61a4a7d1de703cff38714"/>
       <property name="firedrill.plan.sha256" value="ea1e61fe623689fc907267e70c96f2b1a40be04be1eb93f70b25e5e71650166a"/>
       <property name="firedrill.journal.head" value="beda02d5041299b0bff2d932c09ba452a41ed1b663f117ec96858ec75a9562bf"/>
+      <property name="firedrill.recovered_by.container-back" value="system"/>
     </properties>
     <testcase classname="4-container-kill.objective" name="RTO ≤ 60 s (container-back)" time="1.540"/>
     <testcase classname="4-container-kill.objective" name="availability ≥ 95 % (api-unmoved)" time="0.000"/>

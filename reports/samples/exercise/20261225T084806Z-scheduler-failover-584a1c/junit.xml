@@ -11,6 +11,8 @@
       <property name="firedrill.playbook.sha256" value="d2b1d99d1e570f172fd21a05c4fac76f30400e06ef4f9e7ce6b9c64adb778e85"/>
       <property name="firedrill.plan.sha256" value="3a5598308c5124259ac3cdc2e012aee2b8a17ad5c48f1479d980189aa0112f51"/>
       <property name="firedrill.journal.head" value="3b712be6786a1991bf02209ee2f6a331265d1d55b56727bb5298166c06c3a094"/>
+      <property name="firedrill.recovered_by.leader-back" value="system"/>
+      <property name="firedrill.recovered_by.redundancy-back" value="undo"/>
     </properties>
     <testcase classname="scheduler-failover.objective" name="RTO ≤ 30 s (leader-back)" time="16.263"/>
     <testcase classname="scheduler-failover.objective" name="RTO ≤ 2 min (redundancy-back)" time="23.793"/>

@@ -11,6 +11,7 @@
       <property name="firedrill.playbook.sha256" value="594d2e4fb21ec2357129a5ba1d094378006fcf4192b61a4a7d1de703cff38714"/>
       <property name="firedrill.plan.sha256" value="ea1e61fe623689fc907267e70c96f2b1a40be04be1eb93f70b25e5e71650166a"/>
       <property name="firedrill.journal.head" value="beda02d5041299b0bff2d932c09ba452a41ed1b663f117ec96858ec75a9562bf"/>
+      <property name="firedrill.recovered_by.container-back" value="system"/>
     </properties>
     <testcase classname="container-kill.objective" name="RTO ≤ 60 s (container-back)" time="1.540"/>
     <testcase classname="container-kill.objective" name="availability ≥ 95 % (api-unmoved)" time="0.000"/>

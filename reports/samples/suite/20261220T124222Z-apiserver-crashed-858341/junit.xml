@@ -11,6 +11,7 @@
       <property name="firedrill.playbook.sha256" value="e07541e6b904be5f001ee6534a4778a8b9148745f827fd1c55f63c299382d5a9"/>
       <property name="firedrill.plan.sha256" value="8a90d3f2c205ada605d3f8fbc4ebfeba59f71f5fd3d0e4fcf142b5c21a612c3c"/>
       <property name="firedrill.journal.head" value="ca041ce4aff579b4bdc638768e42f7c084feb36ac4c6283da561adbb18f04e06"/>
+      <property name="firedrill.recovered_by.redundancy-back" value="system"/>
     </properties>
     <testcase classname="apiserver-crashed.objective" name="RTO ≤ 30 s (through-the-front)" time="2.183"/>
     <testcase classname="apiserver-crashed.objective" name="RTO ≤ 2 min (redundancy-back)" time="14.685"/>

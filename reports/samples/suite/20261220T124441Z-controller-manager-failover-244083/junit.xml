@@ -11,6 +11,8 @@
       <property name="firedrill.playbook.sha256" value="9cbf810a2953dcd12afc7fd23ad8c86ef8bd343f634cc2bad25d2456176965da"/>
       <property name="firedrill.plan.sha256" value="84f6b7149774880d75e7996d2f92e39cd023a51ad4dae61ac26940e5f4d791b0"/>
       <property name="firedrill.journal.head" value="c000b716af8837a01bf13da18b8a4cce9ec99c65abc8265e61c88e19234f38b5"/>
+      <property name="firedrill.recovered_by.leader-back" value="system"/>
+      <property name="firedrill.recovered_by.redundancy-back" value="undo"/>
     </properties>
     <testcase classname="controller-manager-failover.objective" name="RTO ≤ 30 s (leader-back)" time="19.460"/>
     <testcase classname="controller-manager-failover.objective" name="RTO ≤ 2 min (redundancy-back)" time="26.888"/>
