@@ -80,17 +80,18 @@ async function plan(id: string, params: Record<string, unknown>) {
   return drill.plan(await drill.prepare({ ...contextFor(real), tag: `fd-ab12-${++steps}` }));
 }
 
+async function breakAndUndoTwice(id: string, params: Record<string, unknown>) {
+  await write(id);
+  const { breaks, undo } = await plan(id, params);
+  await performOnBoth([...breaks, ...undo, ...undo]);
+}
+
 test.each([
   ["etcd-member-crash", { member: "leader" }],
   ["etcd-member-pause", { member: "leader" }],
   ["etcd-quorum-loss", { how: "kill" }],
   ["etcd-partition", { isolate: "leader" }],
-  ["etcd-nospace", { maxFill: "64MiB" }],
-])("%s, its undo, and that undo again", async (id, params) => {
-  await write(id);
-  const { breaks, undo } = await plan(id, params);
-  await performOnBoth([...breaks, ...undo, ...undo]);
-});
+])("%s, its undo, and that undo again", breakAndUndoTwice);
 
 test.each(["etcd-member-replace", "etcd-force-new-cluster"])("%s keeps the data", async (id) => {
   await write(id);
@@ -113,3 +114,6 @@ test("a restore loses what was written after its snapshot, and its undo brings t
 test("both refuse to move the data of a running member", async () => {
   await performOnBoth([{ op: "data.setAside", member: "m1", tag: "fd-ab12-99" }], "rejected");
 });
+
+// Last, because a member that joins later replays the filler from the log, and may raise NOSPACE again.
+test("etcd-nospace, its undo, and that undo again", () => breakAndUndoTwice("etcd-nospace", { maxFill: "64MiB" }));
