@@ -78,8 +78,8 @@ export type MethodStep =
       readonly site?: string;
       readonly with: Readonly<Record<string, unknown>>;
       readonly holdMs: number;
-      /** `holdMs` is then the least. "auto" holds until recovered only on a disposable cluster. */
-      readonly holdUntil?: "auto" | "until-recovered";
+      /** `holdMs` is then the least. "auto" holds until recovered only on a disposable cluster, and becomes "confirmed" elsewhere. */
+      readonly holdUntil?: "auto" | "until-recovered" | "confirmed";
       /** Overrides the drill's. */
       readonly goal?: FaultGoal;
       /** Something else has to end the fault within `holdMs`. */

@@ -11,10 +11,10 @@ import { recordedText } from "../core/records/recorded.ts";
 import { hasRule, type Rules } from "../core/records/rules.ts";
 import { counted, say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
+import { type Intervention, wasFailingAt } from "./credit/interventions.ts";
 import type { Fault } from "./fold/fault-text.ts";
 import { quotedList } from "./fold/words.ts";
 import { type HoldQuery, type HoldResult, judgeHold } from "./hold.ts";
-import { type Intervention, wasFailingAt } from "./credit/interventions.ts";
 import { chanceMs } from "./partial-outage.ts";
 import { roundMs, type Timeline } from "./timeline.ts";
 

@@ -27,7 +27,8 @@ export function readRise(
   if (from >= to) report('"to" is not above "from"', "raise it", "rise", "to");
   else if (atLeast < from || atLeast > to) report('"atLeast" is not between "from" and "to"', "widen the range", "rise", "atLeast");
   if (all.size > MAX_DOSES) report(`a rise has at most ${MAX_DOSES} doses`, "raise factor, or narrow the range", "rise");
-  if (typeof step.hold !== "number" || step.hold < MIN_HOLD_MS) report("a rise needs a hold of at least 10s for each dose", "add hold: 30s to the step", "rise");
+  if (typeof step.hold !== "number" || step.hold < MIN_HOLD_MS)
+    report("a rise needs a hold of at least 10s for each dose", "add hold: 30s to the step", "rise");
   if (step.deadline !== undefined) report("a rise works out its own deadline", "remove deadline", "deadline");
   for (const key of Object.keys(dose.params(from)).filter((each) => Object.hasOwn(given, each)))
     report(`"${key}" is set by rise`, "remove it", "with", key);

@@ -2,18 +2,19 @@
 
 import { isLedgerProbe } from "../core/data/data-ledger.ts";
 import type { ServiceRto } from "../core/objective.ts";
+import type { ProbeSpec } from "../core/probe.ts";
 import { declaredProbe, isApplicationProbe } from "../core/records/customers.ts";
 import type { StepIntent } from "../core/records/event.ts";
 import { recordField } from "../core/records/recorded.ts";
 import { readJournal } from "../journal/journal.ts";
-import { QUIET_SAMPLES, wasFailingAt } from "../measure/credit/interventions.ts";
+import { quietMs, wasFailingAt } from "../measure/credit/interventions.ts";
 import { collect } from "../measure/fold/collect.ts";
 import { measureRun } from "../measure/fold/steps.ts";
 import { type Evidence, type FaultWindow, findRecovery, isClientProbe, KUBE_REDUNDANCY, pickTimelines } from "../measure/recovery.ts";
 import { type Message, say } from "../text/say.ts";
 import { sleep } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
-import { listServiceLimits, MAX_ONSET_MS, UNDO_LEAD_MS } from "./plan/goal.ts";
+import { CONFIRM_MS, listServiceLimits, MAX_ONSET_MS, UNDO_LEAD_MS } from "./plan/goal.ts";
 import { neededProbes } from "./settle.ts";
 import type { StepContext } from "./step.ts";
 
@@ -26,17 +27,17 @@ export async function holdUntilRecovered(context: StepContext, intent: StepInten
   const { playbook, plan, journal } = context;
   const step = playbook.method.find(({ name }) => name === intent.name);
   const planned = plan.steps.find(({ id }) => id === intent.step);
-  if (step?.kind !== "drill" || planned?.maxHoldMs === undefined || intent.goal !== "survive") return;
+  if (step?.kind !== "drill" || intent.goal !== "survive") return;
+  if (step.holdUntil === "confirmed" || (step.holdUntil !== undefined && planned?.maxHoldMs === undefined))
+    return await confirmRecovery(context, intent, signal);
+  if (planned?.maxHoldMs === undefined) return;
   const note = (text: Message): void => void journal.append({ type: "note", data: { kind: "evidence", ...recordField("text", text) } });
   const isReal = context.target.environment !== "disposable";
   const hitsWorker = planned.nodesDown?.some((node) => !planned.victims.includes(`apiserver-${node}`)) === true;
   const isUnguarded = (): boolean => isReal && hitsWorker && !watchesCustomers(context);
   if (isUnguarded()) return note(say`the fault is not held longer, because no probe watches your customers`);
-  const readWindow = (): { readonly evidence: Evidence; readonly window: FaultWindow | undefined } => {
-    const { evidence } = measureRun(collect(readJournal(journal.file).events));
-    return { evidence, window: evidence.windows.find(({ stepId }) => stepId === intent.step) };
-  };
-  const { window: fault, evidence: atStart } = readWindow();
+  const atStart = readEvidence(context);
+  const fault = atStart.windows.find(({ stepId }) => stepId === intent.step);
   // A later fault has ended this one's measurement.
   if (fault === undefined || !fault.effectProved || Number.isFinite(fault.untilMs)) return;
   const limits = listServiceLimits(playbook, step);
@@ -57,15 +58,36 @@ export async function holdUntilRecovered(context: StepContext, intent: StepInten
       const waiting = limits.filter((limit) => !looksSteady(context, limit, steadyFromMs));
       const mayBeDecided = waiting.length === 0 || waiting.some(({ promise }) => heldMs > promise.limitMs);
       if (mayBeDecided) {
-        const { evidence } = readWindow();
+        const evidence = readEvidence(context);
         if (limits.some((limit) => isMissed(limit, fault, evidence))) return;
-        if (waiting.length === 0 && limits.every((limit) => isSteady(limit, fault, evidence, journal.nowMs()))) return;
+        if (waiting.length === 0 && limits.every((limit) => isSteady(limit.probes, fault, evidence, journal.nowMs()))) return;
       }
       const pauseMs = mayBeDecided ? Math.max(JUDGE.everyMs, JUDGE.shareOfHold * heldMs) : POLL_MS;
       await sleep(Math.min(pauseMs, untilMs - journal.nowMs()), signal);
     }
   };
   await context.faults.during(context.open, wait, signal);
+}
+
+function readEvidence({ journal }: StepContext): Evidence {
+  return measureRun(collect(readJournal(journal.file).events)).evidence;
+}
+
+/** A few good samples may be chance. Waiting for more lengthens no outage, because the next failure ends the wait. */
+async function confirmRecovery(context: StepContext, { step }: StepIntent, signal: AbortSignal): Promise<void> {
+  const { playbook, live, journal } = context;
+  const fromMs = journal.nowMs();
+  const evidence = readEvidence(context);
+  const fault = evidence.windows.find(({ stepId }) => stepId === step);
+  if (fault === undefined || Number.isFinite(fault.untilMs)) return;
+  const untilMs = Math.min(fromMs + CONFIRM_MS, firstDeadlineMs(context, evidence) - UNDO_LEAD_MS);
+  const clients = playbook.probes.filter(({ type }) => isClientProbe(type));
+  const hasFailed = ({ id }: ProbeSpec): boolean => (live.goodSinceMs(id, journal.nowMs()) ?? Infinity) > fromMs;
+  const isOpen = (): boolean => !clients.some(hasFailed) && !isSteady([], fault, readEvidence(context), journal.nowMs());
+  const wait = async (): Promise<void> => {
+    while (journal.nowMs() < untilMs && isOpen()) await sleep(JUDGE.everyMs, signal);
+  };
+  if (isOpen()) await context.faults.during(context.open, wait, signal);
 }
 
 /** A check sees a recovery before the probes' next samples do. An undo in between would be taken for its cause. */
@@ -89,15 +111,15 @@ function watchGuards({ playbook, live, journal }: StepContext, faultAtMs: number
   return () =>
     playbook.probes.find(({ id, everyMs, deadlineMs }) => {
       const nowMs = journal.nowMs();
-      if (nowMs - (live.goodSinceMs(id, nowMs) ?? nowMs) > QUIET_SAMPLES * everyMs + deadlineMs) wellAtMs.set(id, nowMs);
+      if (nowMs - (live.goodSinceMs(id, nowMs) ?? nowMs) > quietMs(everyMs) + deadlineMs) wellAtMs.set(id, nowMs);
       const failingMs = (live.goodSinceMs(id, nowMs) ?? nowMs) - (wellAtMs.get(id) ?? faultAtMs);
       return playbook.guards.stopWhen.some(({ probe, downForMs }) => probe === declaredProbe(id) && failingMs > downForMs);
     })?.id;
 }
 
 function watchesCustomers({ playbook, live }: StepContext): boolean {
-  const sampling = live.probes().map(({ probe }) => probe);
-  return playbook.probes.some(({ id, type }) => (isApplicationProbe(type) || isLedgerProbe(type)) && sampling.includes(id));
+  const sampling = new Set(live.probes().map(({ probe }) => probe));
+  return playbook.probes.some(({ id, type }) => (isApplicationProbe(type) || isLedgerProbe(type)) && sampling.has(id));
 }
 
 /** By the live view, which is cheap. A failure is known only once its deadline has passed. */
@@ -118,6 +140,6 @@ function isMissed({ probes, promise }: ServiceRto, fault: FaultWindow, evidence:
 }
 
 /** By the verdict's own rule, so that the undo isn't taken for the cause of a recovery. */
-function isSteady({ probes }: ServiceRto, { faultAtMs }: FaultWindow, evidence: Evidence, nowMs: number): boolean {
+function isSteady(probes: readonly string[], { faultAtMs }: FaultWindow, evidence: Evidence, nowMs: number): boolean {
   return !pickTimelines(evidence, probes).timelines.some((timeline) => wasFailingAt(timeline, faultAtMs, nowMs));
 }

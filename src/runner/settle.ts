@@ -178,8 +178,8 @@ export function neededProbes(playbook: Playbook): ReadonlySet<string> {
 
 /** Also every other client, since one that stays down fails the run, unless the playbook accepts that. */
 function awaitedProbes(playbook: Playbook): ReadonlySet<string> {
-  const excused = (playbook.accept ?? []).filter(({ step, upToMs }) => (step ?? upToMs) === undefined).map(({ probe }) => probe);
-  const clients = playbook.probes.filter(({ id, type }) => isClientProbe(type) && !excused.includes(declaredProbe(id)));
+  const excused = new Set((playbook.accept ?? []).filter(({ step, upToMs }) => (step ?? upToMs) === undefined).map(({ probe }) => probe));
+  const clients = playbook.probes.filter(({ id, type }) => isClientProbe(type) && !excused.has(declaredProbe(id)));
   return new Set([...neededProbes(playbook), ...clients.map(({ id }) => id)]);
 }
 

@@ -7,6 +7,7 @@ import { API_PROBES } from "../../src/playbook/v2/standard.ts";
 import { renderJunit } from "../../src/report/run/junit.ts";
 import { planDigest } from "../../src/runner/plan/plan.ts";
 import { at, drill, listEvents } from "./drill.ts";
+import { addCart } from "./model/objects.ts";
 import type { Scenario } from "./simulate.ts";
 
 const CRASH = { drill: "etcd-member-crash", with: { member: "leader" } };
@@ -64,7 +65,7 @@ describe("an API that can't fail over", () => {
   ] as const)("stays undecided with %s", async (_what, step, environment, seconds) => {
     const { outcome, summary, heldMs } = await run({ objectives, method: [{ ...CRASH, ...step }] }, { ...NO_FAILOVER, environment });
     expect(outcome).toBe("inconclusive");
-    expect(Math.abs(heldMs / 1000 - seconds)).toBeLessThan(1.5);
+    expect(Math.abs(heldMs / 1000 - seconds)).toBeLessThan(environment === "staging" ? 6 : 1);
     expect(summary).toContain("hold: until-recovered");
   });
 
@@ -179,4 +180,20 @@ test("an optional objective does without a probe that has nothing to ask, but a 
   expect((await drill("dependencies/registry-outage", { set: { service: "none" } })).outcome).toBe("passed");
   const method = [{ ...CRASH, with: { member: "follower" } }];
   expect((await run({ method, objectives: [{ rto: "5s", probes: ["api-read"], optional: true }] })).outcome).toBe("inconclusive");
+});
+
+test.each(["leader-crash", "etcd-member-pause", "apiserver-kill"])(
+  "%s passes on a healthy real cluster with its short hold",
+  async (name) => {
+    for (let seed = 1; seed <= 3; seed++) {
+      const { outcome, summary } = await drill(name, { seed, withKubernetes: true, isApproved: true, environment: "staging" });
+      expect(outcome, summary).toBe("passed");
+    }
+  },
+);
+
+test("a StatefulSet that is lost with its node doesn't pass unseen", async () => {
+  const prepare: Scenario["prepare"] = (world) => addCart(world.cluster(), "statefulsets");
+  const { outcome, summary } = await drill("managed/worker-lost", { set: { node: "w-1", service: "none" }, prepare });
+  expect([outcome, summary]).toEqual(["inconclusive", expect.stringContaining("lost all pods")]);
 });

@@ -8,7 +8,7 @@ const kvs = [{ key: "/a", value: "1" }];
 
 /** A member that needs 10 s for a page. */
 function slowMember(isUp: boolean) {
-  const late = Object.assign(Object.create(EtcdCallError.prototype), { grpcCode: GRPC.deadlineExceeded });
+  const late: Error = Object.assign(Object.create(EtcdCallError.prototype), { grpcCode: GRPC.deadlineExceeded });
   const deadlines: number[] = [];
   const member = {
     get: () => (isUp ? Promise.resolve(null) : Promise.reject(late)),

@@ -19,7 +19,7 @@ export function memberDown(own: {
     needs: ["etcd", "etcdProcess"],
     scenario: "component",
     blastRadius: "member",
-goal: "survive",
+    goal: "survive",
     params: z.strictObject({
       member: memberSelector()
         .default("leader")

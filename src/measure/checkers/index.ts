@@ -30,6 +30,7 @@ export const CHECKERS: Readonly<Record<string, Checker>> = {
   objectives: checkObjectives,
   drills: ({ collected }) => BAD.flatMap((verdict) => results(verdict, listFindings(collected, verdict))),
   harms: checkHarms,
+  workloads: checkStranded,
   redundancy: checkRedundancy,
   procedures: checkProcedures,
   assertions: checkAssertions,

@@ -92,3 +92,12 @@ export function listChecks({
 }: Collected): readonly (Omit<AssertionChecked, "title" | "observed"> & Record<"title" | "observed", Text>)[] {
   return assertions.map((check) => ({ ...check, title: checkTitle(check), observed: recordedText(check.observed, check.message) }));
 }
+
+/** Kubernetes doesn't move a StatefulSet off a lost node. Without requests, nothing would show that it stayed down. */
+export function checkStranded({ collected: { run, steps, rows } }: Checked): readonly CheckResult[] {
+  const isAsked = rows.some(({ type }) => isApplicationProbe(type) || isLedgerProbe(type));
+  const names = steps.flatMap(({ intent }) => (intent?.goal === "survive" ? (intent.reach?.stranded ?? []) : []));
+  if (run.apiVersion !== "v2" || isAsked || names.length === 0) return [];
+  const text = say`${quotedList(names)} lost all pods, and no probe shows a recovery without the node. Let a probe send requests, or watch StatefulSets too.`;
+  return results("inconclusive", [text]);
+}

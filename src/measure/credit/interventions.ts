@@ -17,7 +17,15 @@ const MAX_FLICKER_SAMPLES = 30;
 /** With fewer stretches of successes between failures, the outage was not a partial one. */
 const MIN_FLICKERS = 2;
 /** While a third of the requests fail, this many successes in a row have a chance of 4 %. */
-export const QUIET_SAMPLES = 8;
+const QUIET_SAMPLES = 8;
+/** Slow probes do with half as many, which still meets each of three backends that take turns. */
+const SLOW_QUIET_MS = 6000;
+
+/** How long a probe has to succeed before that is more than chance. */
+export function quietMs(everyMs: number): number {
+  const fullMs = QUIET_SAMPLES * everyMs;
+  return Math.max(fullMs / 2, Math.min(fullMs, SLOW_QUIET_MS));
+}
 
 /** Whether a probe was still down or partly failing at `atMs`. An outage that begins at that moment doesn't count. */
 export function wasFailingAt(timeline: Timeline, faultAtMs: number, atMs: number): boolean {
@@ -47,5 +55,5 @@ function findFlickerEnd({ series, failedDueMs, outages }: Timeline, fromMs: numb
   // Requests that hang when the fault ends are answered after all, and so don't fail.
   const hangs = codesBetween(series, lastMs - everyMs / 2, lastMs + everyMs / 2).includes(SAMPLE.deadline);
   const longestMs = flickersMs.reduce((max, ms) => Math.max(max, ms), 0);
-  return lastMs + Math.max(2 * longestMs, QUIET_SAMPLES * everyMs) + (hangs ? deadlineMs : 0);
+  return lastMs + Math.max(2 * longestMs, quietMs(everyMs)) + (hangs ? deadlineMs : 0);
 }

@@ -2,9 +2,9 @@
 
 import { type Op, opFacts } from "../../core/operations/index.ts";
 import type { ActPhase } from "../../core/records/event.ts";
-import type { Intervention } from "./interventions.ts";
-import { findRunbook } from "../runbook/facts.ts";
 import type { Collected } from "../fold/collect.ts";
+import { findRunbook } from "../runbook/facts.ts";
+import type { Intervention } from "./interventions.ts";
 
 /** All of a run, in time order. */
 export function listInterventions({ steps, runbooks }: Collected): readonly Intervention[] {

@@ -38,8 +38,10 @@ export function nameRecoverer(result: ObjectiveResult<Text>, evidence: Evidence)
   const { bounds: _bounds, ...rest } = named;
   const undone = { ...rest, measured: say`more than ${held}`, measuredValue: null };
   if (verdict === "missed") return { ...undone, because: fact };
+  const calmMs = heldMs - recovery.measured.valueMs;
+  const unsure = say`${probes} had worked for only ${formatDuration(calmMs)} when Firedrill undid the fault, too short to show a recovery.`;
   const cure = say`To decide it, give the step "hold: until-recovered" or a hold above ${limit}, and see that no deadline or guard ends it sooner.`;
-  return { ...undone, verdict: "inconclusive", because: joinSentences(fact, cure) };
+  return { ...undone, verdict: "inconclusive", because: joinSentences(calmMs > 0 ? unsure : fact, cure) };
 }
 
 /** A fault that is undone at once may be over before any request has met it. */

@@ -9,6 +9,7 @@ import { recordedProblem, recordedText } from "../../core/records/recorded.ts";
 import { say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { discardApiFailures, findApiOutages } from "../api-detour.ts";
+import { listInterventions } from "../credit/list-interventions.ts";
 import { trustedSeries } from "../elsewhere.ts";
 import { applicationTimelines, findMeasurer } from "../layers.ts";
 import { boundWindows } from "../objectives.ts";
@@ -17,7 +18,6 @@ import { findRunbook } from "../runbook/facts.ts";
 import { anySeries, type Series } from "../series.ts";
 import { makeTimeline, type Timeline } from "../timeline.ts";
 import type { Collected, StepFacts } from "./collect.ts";
-import { listInterventions } from "../credit/list-interventions.ts";
 
 export interface MeasuredRun {
   readonly evidence: Evidence;

@@ -84,7 +84,11 @@ const after = z.strictObject({
     .meta({ description: "Hold window: recovered means good for this long. 3s in v2.", examples: ["5s"] }),
   recoverWithin: span()
     .prefault("2m")
-    .meta({ description: "Longest wait for recovery; in v2, 6m after a drill on nodes or workloads. It also caps the sum of the final checks' within, but not their own timeouts.", examples: ["2m"] }),
+    .meta({
+      description:
+        "Longest wait for recovery; in v2, 6m after a drill on nodes or workloads. It also caps the sum of the final checks' within, but not their own timeouts.",
+      examples: ["2m"],
+    }),
   soak: duration()
     .prefault("5s")
     .meta({ description: "How long to go on looking after recovery. 3s in v2.", examples: ["5s"] }),

@@ -21,11 +21,11 @@ export function fillDefaults(root: Raw, registry: Registry): Filled {
   if (!isObject(spec)) return { root, probes: [], required: [] };
   const drills = listMaps(spec["method"]).flatMap((step) => findDrill(step, registry) ?? []);
   const written = spec["probes"] ?? {};
-  const optional = listMaps(spec["objectives"]).filter((each) => each["optional"] === true);
+  const optional = new Set(listMaps(spec["objectives"]).filter((each) => each["optional"] === true));
   const limits = [...listMaps(spec["objectives"]), ...listMaps(ownField(spec["guards"], "stopWhen"))];
-  const wanted = [...listWatchers(spec, drills), ...listNamedProbes([...limits, ...listMaps(spec["accept"])])];
+  const wanted = new Set([...listWatchers(spec, drills), ...listNamedProbes([...limits, ...listMaps(spec["accept"])])]);
   const added = Object.entries({ ...STANDARD_PROBES, ...watchDeleted(spec, registry) }).filter(
-    ([id]) => wanted.includes(id) && ownField(written, id) === undefined,
+    ([id]) => wanted.has(id) && ownField(written, id) === undefined,
   );
   const recoverWithin = drills.some(({ watchers }) => watchers.includes("workloads")) ? "6m" : "2m";
   const filled = {
@@ -41,7 +41,7 @@ export function fillDefaults(root: Raw, registry: Registry): Filled {
   return {
     root: { ...root, ...(metadata !== undefined && { metadata: withDefaults(metadata, { title }) }), spec: filled },
     probes: added.map(([id]) => id),
-    required: listNamedProbes(limits.filter((each) => !optional.includes(each))),
+    required: listNamedProbes(limits.filter((each) => !optional.has(each))),
   };
 }
 

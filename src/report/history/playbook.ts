@@ -1,6 +1,5 @@
 // One playbook's section of the index: its due date, each objective over time, and every result.
 
-import { RECOVERER_TEXT } from "../terms.ts";
 import { storedEnglish } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
@@ -9,7 +8,7 @@ import { type Markup, markup, sayMarkup } from "../html/markup.ts";
 import { type Cell, facts, outcomeBadge, paragraph, section, table, withNote } from "../html/parts.ts";
 import { measuredMessage, promiseMessage } from "../run/measured-in.ts";
 import { historyPlot } from "../svg/history.ts";
-import { OUTCOME_TEXT, VERDICT_TEXT } from "../terms.ts";
+import { OUTCOME_TEXT, RECOVERER_TEXT, VERDICT_TEXT } from "../terms.ts";
 import type { IndexRow } from "./attempts.ts";
 import { type ObjectiveHistory, objectiveHistories, type PlaybookHistory, resultRows } from "./history.ts";
 import { subjectDetail } from "./subjects.ts";

@@ -1,7 +1,5 @@
 // A compact run summary for history. Ten thousand of these fit in memory; ten thousand records do not.
 
-import { RECOVERER_TEXT } from "../terms.ts";
-import { type Recoverer } from "../../core/records/record.ts";
 import { type BackupFigures, backupFigures } from "../../core/backup/figures.ts";
 import { lostWrites } from "../../core/data/data-ledger.ts";
 import type { RecoveryKind } from "../../core/fields.ts";
@@ -9,7 +7,7 @@ import type { ObjectiveSpec } from "../../core/objective.ts";
 import { drilledPart } from "../../core/operations/index.ts";
 import type { Outcome, Verdict } from "../../core/outcome.ts";
 import type { AlarmStage } from "../../core/records/alarm.ts";
-import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
+import type { ObjectiveResult, Recoverer, RunRecord } from "../../core/records/record.ts";
 import type { RunbookTimes } from "../../core/records/runbook-result.ts";
 import { isRehearsal, runSubject, runTarget } from "../../core/records/subject.ts";
 import { runbookTimes } from "../../measure/runbook/compare.ts";
@@ -19,6 +17,7 @@ import { stableStringify } from "../../util/json.ts";
 import { type RunTrait, runTraits } from "../controls/traits.ts";
 import { bareVerdict, OUTCOME_SIGN, promiseLimit, VERDICT_SIGN } from "../format.ts";
 import { objectiveBounds } from "../run/objective-bounds.ts";
+import { RECOVERER_TEXT } from "../terms.ts";
 import type { SubjectKey } from "./subjects.ts";
 
 /** The parts of a record that a summary is made of. */

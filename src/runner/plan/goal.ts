@@ -11,6 +11,8 @@ import { isHandedOver } from "../../core/runbook/net.ts";
 export const MAX_ONSET_MS = 60_000;
 /** Time to see that a recovery right at the limit is steady. */
 const STEADY_MS = 15_000;
+/** How much longer a real cluster's fault may stay in while no request fails. A step's allowance covers it. */
+export const CONFIRM_MS = 15_000;
 /** The runner's undo has to begin before the timer's. */
 export const UNDO_LEAD_MS = 30_000;
 
@@ -36,7 +38,7 @@ export function listServiceLimits({ objectives }: Playbook, { name }: DrillStep)
 
 /** The longest that a fault to survive stays in, from its start; 0 if its hold is fixed. */
 export function maxHoldMs(playbook: Playbook, step: DrillStep): number {
-  if (step.holdUntil === undefined) return 0;
+  if (step.holdUntil === undefined || step.holdUntil === "confirmed") return 0;
   const limitMs = Math.max(0, ...listServiceLimits(playbook, step).map(({ promise }) => promise.limitMs));
   const isEndedOtherwise = step.rise !== undefined || isHandedOver(playbook.method, playbook.method.indexOf(step));
   if (limitMs === 0 || isEndedOtherwise) return 0;

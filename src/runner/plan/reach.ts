@@ -60,7 +60,13 @@ function findReach(all: readonly Pod[], probes: readonly ProbeSpec[], fault: Fau
   const missed = watching.filter((probe) => !exposed.some((pod) => isOnNodes(pod) && isWatchedBy(probe, pod)));
   const elsewhere = exposed.filter((pod) => missed.some((probe) => isWatchedBy(probe, pod))).flatMap(({ spec }) => spec?.nodeName ?? []);
   const hitsControlPlane = fault.membersDown.length > 0 || (fault.componentsDown ?? []).some((name) => name.startsWith("apiserver"));
+  const isOverlooked = (pod: Pod): boolean =>
+    ownerKind(pod) === "StatefulSet" &&
+    !watching.some((probe) => isWatchedBy(probe, pod)) &&
+    watching.some((probe) => isWatchedBy({ ...probe, params: { ...probe.params, kind: "all" } }, pod));
+  const stranded = named === null ? findLost(pods.filter(isOverlooked), isTaken).map(({ name }) => name) : [];
   return {
+    ...(stranded.length > 0 && { stranded: stranded.slice(0, MAX_PLAN_NAMES) }),
     lost: lost.slice(0, MAX_LOST),
     ...(lost.length > MAX_LOST && { moreLost: lost.length - MAX_LOST }),
     ...(named === null && all.filter(isPodHealthy).every(isOnNodes) && { isEverywhere: true }),

@@ -105,12 +105,10 @@ function describeChecks(title: string, checks: readonly Expectation[]): readonly
 /** On a real cluster, a longer hold is a longer outage. The team has to ask for it, and a guard watches its clients. */
 function guardHolds(playbook: Playbook): Playbook {
   const { guards, probes } = playbook;
-  const method = playbook.method.map((step): MethodStep => {
-    if (step.kind !== "drill" || step.holdUntil !== "auto") return step;
-    const { holdUntil: _holdUntil, ...fixed } = step;
-    return fixed;
-  });
-  if (!method.some((step) => step.kind === "drill" && step.holdUntil !== undefined)) return { ...playbook, method };
+  const method = playbook.method.map(
+    (step): MethodStep => (step.kind === "drill" && step.holdUntil === "auto" ? { ...step, holdUntil: "confirmed" } : step),
+  );
+  if (!method.some((step) => step.kind === "drill" && step.holdUntil === "until-recovered")) return { ...playbook, method };
   const unguarded = probes
     .filter(({ id, type }) => isClientProbe(type) && type !== REPLICAS_PROBE && !guards.stopWhen.some(({ probe }) => probe === id))
     .map(({ id }) => ({ probe: id, downForMs: GUARD_DOWN_MS }));
