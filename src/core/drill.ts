@@ -90,7 +90,7 @@ export interface Proof extends FromMessage {
   readonly because: string;
   /** The procedure ran but did not complete. This is a finding about the cluster and fails the run; it casts no doubt on the drill. */
   readonly failed?: boolean;
-  /** The fault is in, and only the cluster's reaction is missing. In v2, the run fails if that never comes. */
+  /** The fault is in, and only the cluster's reaction is missing. In v2, the run fails if that outlasts the RTO. */
   readonly awaitsCluster?: true;
   /** For a rehearsal, the verdict that determines `proved` and `failed`. */
   readonly backup?: BackupVerdict;

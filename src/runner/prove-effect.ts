@@ -14,10 +14,24 @@ export interface Effect {
   readonly prove: (after: Json) => Proof;
   /** Longest it may take to show. */
   readonly withinMs: number;
+  /** For a proof that awaits the cluster: the time that the objectives allow, and the longest that the fault may be held. */
+  readonly reaction?: { readonly limitMs: number; readonly maxWaitMs: number } | undefined;
 }
 
+type Seen = { readonly proof: Proof; readonly after: Json };
+
 /** Returns the final proof and the fingerprint it is based on, which is null if none could be taken. */
-export async function proveEffect(effect: Effect, signal: AbortSignal): Promise<{ readonly proof: Proof; readonly after: Json }> {
+export async function proveEffect(effect: Effect, signal: AbortSignal): Promise<Seen> {
+  const { limitMs = Infinity, maxWaitMs = 0 } = effect.reaction ?? {};
+  const moreMs = Math.max(0, Math.min(limitMs, maxWaitMs) - effect.withinMs);
+  let seen = await pollEffect(effect, signal);
+  if (seen.proof.awaitsCluster === true && moreMs > 0) seen = await pollEffect({ ...effect, withinMs: moreMs }, signal);
+  const { awaitsCluster, ...proof } = seen.proof;
+  const isOverdue = awaitsCluster === true && limitMs > 0 && effect.withinMs + moreMs >= limitMs;
+  return { after: seen.after, proof: isOverdue ? { ...proof, failed: true } : proof };
+}
+
+async function pollEffect(effect: Effect, signal: AbortSignal): Promise<Seen> {
   using budget = deadline(say`proving the effect`, effect.withinMs, signal);
   let after: Json = null;
   let proof: Proof | null = null;

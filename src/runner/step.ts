@@ -23,7 +23,7 @@ import { holdFault } from "./hold.ts";
 import type { Live } from "./live.ts";
 import { type OffsiteCopy, secureUndo } from "./offsite.ts";
 import { backupHistory } from "./plan/backup-history.ts";
-import { resolveGoal } from "./plan/goal.ts";
+import { listServiceLimits, resolveGoal } from "./plan/goal.ts";
 import { adaptPlan, bindStep, EFFECT_WITHIN_MS, readContext, requireDrill, stepDeadline, stepIds } from "./plan/plan.ts";
 import { readReach } from "./plan/reach.ts";
 import { bindDose } from "./plan/rise.ts";
@@ -170,17 +170,18 @@ export async function runDrillStep(
 
   // 5. Prove the effect.
   const fingerprint = (within: AbortSignal): Promise<Json> => bound.fingerprint({ ...reading, signal: within }, state);
+  const limitsMs = listServiceLimits(context.playbook, step).map(({ promise }) => promise.limitMs);
+  const reaction = isV2 ? { limitMs: Math.max(0, ...limitsMs), maxWaitMs: context.plan.steps[index]?.maxHoldMs ?? 0 } : undefined;
   const prove = async (evidence: readonly Json[]): Promise<Proof> => {
     const withinMs = drill.effectWithinMs ?? EFFECT_WITHIN_MS;
     const history = bound.backupSubject === null ? undefined : await backupHistory(context, bound.backupSubject, evidence, signal);
     const seen = await proveEffect(
-      { fingerprint, prove: (after) => bound.prove(before, after, state, evidence, history), withinMs },
+      { fingerprint, prove: (after) => bound.prove(before, after, state, evidence, history), withinMs, reaction },
       signal,
     );
-    const { awaitsCluster, ...proof } = seen.proof;
     journal.append({
       type: "effect.checked",
-      data: { step: id, ...proof, ...(isV2 && awaitsCluster && { failed: true }), before, after: seen.after },
+      data: { step: id, ...seen.proof, before, after: seen.after },
     });
     context.referee?.onProof(intent, seen.proof);
     if (seen.proof.proved) context.proved?.add(id);

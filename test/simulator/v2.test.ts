@@ -197,3 +197,12 @@ test("a StatefulSet that is lost with its node doesn't pass unseen", async () =>
   const { outcome, summary } = await drill("managed/worker-lost", { set: { node: "w-1", service: "none" }, prepare });
   expect([outcome, summary]).toEqual(["inconclusive", expect.stringContaining("lost all pods")]);
 });
+
+test.each([
+  ["3m", "disposable", "passed"],
+  ["65s", "disposable", "failed"],
+  ["3m", "staging", "inconclusive"],
+] as const)("a standby that needs 70 s, with a limit of %s on a %s cluster: %s", async (rto, environment, outcome) => {
+  const spec = { objectives: [{ rto }], method: [{ drill: "scheduler-failover" }] };
+  expect((await run(spec, { environment, traits: { leaseMs: 70_000 } })).outcome).toBe(outcome);
+});

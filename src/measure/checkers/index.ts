@@ -11,7 +11,7 @@ import { healingReasons } from "../healing.ts";
 import { describeRunbook } from "../runbook/words.ts";
 import { type Checked, type Checker, type CheckResult, results } from "./checker.ts";
 import { checkJournal, checkRedundancy } from "./ending.ts";
-import { checkAssertions, checkEffects, checkProcedures, checkProgress } from "./method.ts";
+import { checkAssertions, checkEffects, checkProcedures, checkProgress, checkStranded } from "./method.ts";
 
 const BAD = ["missed", "inconclusive"] as const;
 

@@ -2,6 +2,8 @@
 
 import { backupHeadline } from "../../core/backup/headline.ts";
 import { blockingAnswers } from "../../core/backup/verdict.ts";
+import { isLedgerProbe } from "../../core/data/data-ledger.ts";
+import { isApplicationProbe } from "../../core/records/customers.ts";
 import type { AssertionChecked } from "../../core/records/event.ts";
 import { checkTitle, recordedProblem, recordedText } from "../../core/records/recorded.ts";
 import { sentence, storedEnglish } from "../../text/layout.ts";
