@@ -8,6 +8,7 @@ import {
   FAILED,
   heldRequests,
   RPO_0,
+  row,
   SENTINEL_OK,
   type Timed,
 } from "../../test/support/synthetic-run.ts";
@@ -92,4 +93,13 @@ test.each<[string, CrashOptions]>([
   ["another probe failed by itself", { rows: probeRows({ "etcd-write": STARVED, "etcd-read": losesThird(2) }) }],
 ])("slow answers and timeouts still fail if %s", (_name, options) => {
   expect(fold(AVAILABLE, STARVED, options).outcome).toBe("failed");
+});
+
+test.each([
+  [0.97, { reach: { lost: [] }, victims: ["worker"] }, "inconclusive"],
+  [0.7, { reach: { lost: [] }, victims: ["worker"] }, "failed"],
+  [0.97, { victims: ["m2"] }, "failed"],
+])("an API that stalls abruptly at a pressure of %d, after the fault %j, is %s", (share, fault, outcome) => {
+  const rows = [{ row: row({ probe: "api", type: "api-read", everyMs: 100 }), behave: down(15_000, 19_000) }];
+  expect(fold(AVAILABLE, STARVED, { rows, more: [pressure(share), firstIntent(fault)] }).outcome).toBe(outcome);
 });

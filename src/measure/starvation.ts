@@ -25,6 +25,8 @@ const MIN_SLOW_MS = 250;
 const MIN_SLOWDOWN = 5;
 const MIN_SLOW_SHARE = 0.25;
 const MIN_SLOW_ANSWERS = 5;
+/** From here on, a server may stall without slowing down first. */
+const FULL_PRESSURE = 0.9;
 /** A starved server still answers now and then. */
 const MAX_SILENCE_MS = 10_000;
 /** A shorter silence may meet the undo, or the run's end, by chance. */
@@ -79,7 +81,8 @@ function isRealOutage({ fromMs, toMs, durationMs }: Gap, { promise }: ObjectiveS
 }
 
 /** Stretches of timeouts under high pressure, with slow answers and no other failure. */
-function findStarvedSpans(timeline: Timeline, { pressure }: Collected): readonly Span[] {
+function findStarvedSpans(timeline: Timeline, collected: Collected): readonly Span[] {
+  const { pressure } = collected;
   const { series, untilMs } = timeline;
   // Such a sample keeps only the worst of its requests.
   if (series.requests !== undefined) return [];
@@ -94,13 +97,25 @@ function findStarvedSpans(timeline: Timeline, { pressure }: Collected): readonly
     return slow.length >= Math.max(MIN_SLOW_ANSWERS, MIN_SLOW_SHARE * nearby.length);
   };
   return mergeSpans(around).filter((span) => {
+    const share = meanPressure(pressure, findTimeouts(series, span));
+    const hasNoOtherCause = series.type.startsWith("api-") && sparesControlPlane(collected) && share >= FULL_PRESSURE;
     // Starvation may begin or end abruptly, so one side of it may be fast.
     return (
-      (wasSlow(span.fromMs + NEARBY_MS, span.toMs) || wasSlow(span.fromMs, span.toMs - NEARBY_MS)) &&
+      (hasNoOtherCause || wasSlow(span.fromMs + NEARBY_MS, span.toMs) || wasSlow(span.fromMs, span.toMs - NEARBY_MS)) &&
       listRequests(series, span).every(({ code }) => NO_FAILURE_BUT_TIMEOUT.has(code)) &&
-      meanPressure(pressure, findTimeouts(series, span)) >= HIGH_PRESSURE
+      share >= HIGH_PRESSURE
     );
   });
+}
+
+/** Whether every fault hit only workers, which can't make the API time out. */
+function sparesControlPlane({ steps, plan }: Collected): boolean {
+  const servers = (plan?.target.components ?? []).filter((name) => name.startsWith("apiserver"));
+  const isOfPlane = (victim: string): boolean =>
+    servers.some((name) => name.endsWith(victim)) || plan?.target.members.some(({ name }) => name === victim) === true;
+  return steps.every(
+    ({ intent }) => intent === null || (intent.reach !== undefined && intent.victims.length > 0 && !intent.victims.some(isOfPlane)),
+  );
 }
 
 interface Request {

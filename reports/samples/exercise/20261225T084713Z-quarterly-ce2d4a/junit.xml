@@ -11,7 +11,7 @@
       <property name="firedrill.playbook.sha256" value="b77e8c4780300a11eb58882e2e767eaf26b163fb194cf9ce5a72aa18541e0946"/>
       <property name="firedrill.plan.sha256" value="997775bae34bc246dd861e74076677a2610bb175949b36d65df21dfb468d7881"/>
       <property name="firedrill.journal.head" value="c4f953551ec0b9ae04cefc3dfdab75bbf43a533a7ac7fce6342a8ab63757966c"/>
-      <property name="firedrill.recovered_by.api-back" value="undo"/>
+      <property name="firedrill.recovered_by.api-back" value="system"/>
       <property name="firedrill.recovered_by.redundancy-back" value="undo"/>
     </properties>
     <testcase classname="1-etcd-leader-crashed.objective" name="RTO ≤ 30 s (writes-back)" time="4.081"/>

@@ -11,7 +11,7 @@
       <property name="firedrill.playbook.sha256" value="bc4cd7e7992445e9ecaa955ea65cf48df030c65dfebbf4fb4486befca1c77cb0"/>
       <property name="firedrill.plan.sha256" value="74f066ada48b2b35d5437c3e0fbb8142624ba9c01d4cbb1d5ad73984aba73dcc"/>
       <property name="firedrill.journal.head" value="fa19739a4440887f7e331b9cc61d903480649f27915d3b5b1138324bd79ba0f3"/>
-      <property name="firedrill.recovered_by.api-back" value="undo"/>
+      <property name="firedrill.recovered_by.api-back" value="system"/>
       <property name="firedrill.recovered_by.redundancy-back" value="undo"/>
     </properties>
     <testcase classname="etcd-leader-crashed.objective" name="RTO ≤ 30 s (writes-back)" time="4.649"/>
