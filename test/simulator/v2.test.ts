@@ -88,7 +88,12 @@ test("harm that no objective judges gets the line to add, and passes once accept
   expect(open.record.verdict).toMatch(/^Inconclusive: not judged: .* Add \{ rto: LIMIT, probes: \[etcd-write\] \}/);
   const accepting = (upTo: string) => run({ ...spec, accept: [{ probe: "etcd-write", upTo, reason: "elections take time" }] });
   expect((await accepting("3s")).record.verdict).toMatch(/^Passed.* Accepted \(elections take time\)/);
-  expect((await accepting("500ms")).outcome).toBe("inconclusive");
+  expect((await accepting("500ms")).record.verdict).toMatch(/^Inconclusive.* beyond what spec.accept allows/);
+  await expect(run({ accept: [{ probe: "etcd-write", reason: "WHY" }] })).rejects.toThrow("your own reason");
+});
+
+test("an RTO without any probe is refused before the fault", async () => {
+  expect((await run({ probes: { "etcd-write": false } })).outcome).toBe("refused");
 });
 
 test("a limit binds the second fault too, which waits for the first one's undo", async () => {

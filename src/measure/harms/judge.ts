@@ -16,7 +16,7 @@ export function checkHarms({ harms, collected }: Checked): readonly CheckResult[
   const failed = harms.filter(({ status }) => status === "failed").map(({ summary }) => summary);
   const open = harms.filter((harm) => blocksPass(harm, collected));
   const data = open.filter(({ step }) => step === undefined).map((harm) => describeUnjudgedData(harm, collected));
-  return [...results("missed", failed), ...results("inconclusive", [...data, ...describeUnjudgedProbes(open)])];
+  return [...results("missed", failed), ...results("inconclusive", [...data, ...describeUnjudgedProbes(open, collected)])];
 }
 
 /** In v1, only data has to be judged. */
@@ -38,14 +38,19 @@ function describeUnjudgedData({ kind, subject, count, summary }: Settled, { ledg
   return run.apiVersion === "v2" ? joinSentences(fact, describeCure(objective, `lostWrites: ${subject}`)) : fact;
 }
 
-function describeUnjudgedProbes(open: readonly Settled[]): readonly Text[] {
+function describeUnjudgedProbes(open: readonly Settled[], { run }: Collected): readonly Text[] {
   const harms = worstFirst(open.filter(({ step }) => step !== undefined));
   const [worst] = harms;
   if (worst === undefined) return [];
+  const isBeyond = run.accept?.some(({ probe }) => probe === declaredProbe(worst.subject)) === true;
   const probes = [...new Set(harms.map(({ subject }) => declaredProbe(subject)))];
   const key = worst.kind === "outage" ? "rto" : "failedRequests";
   const cure = describeCure(`{ ${key}: LIMIT, probes: [${probes.join(", ")}] }`, `probe: ${declaredProbe(worst.subject)}`);
-  return [joinSentences(describeUnjudged(worst, harms.length - 1), cure)];
+  return [
+    [describeUnjudged(worst, harms.length - 1), ...(isBeyond ? [say`That is beyond what spec.accept allows.`] : []), cure].reduce(
+      joinSentences,
+    ),
+  ];
 }
 
 function describeCure(objective: string, accepted: string): Text {

@@ -105,7 +105,9 @@ const acceptance = z
     upTo: span()
       .optional()
       .meta({ description: "The longest time in all. Without it, even an outage that never ends is accepted.", examples: ["30s"] }),
-    reason: text().regex(/\S/, { error: "a reason can't be blank" }).meta({ description: "Why the team can live with it." }),
+    reason: text()
+      .regex(/^(?!WHY$)\s*\S/, { error: "give your own reason for accepting it" })
+      .meta({ description: "Why the team can live with it." }),
   })
   .refine(({ probe, lostWrites }) => (probe === undefined) !== (lostWrites === undefined), {
     error: "accept takes either probe or lostWrites",

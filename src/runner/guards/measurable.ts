@@ -2,6 +2,7 @@
 
 import { FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
+import { countsRequests, isServiceRto } from "../../core/objective.ts";
 import type { Expectation, Playbook, Registry } from "../../core/playbook.ts";
 import type { ProbeSpec } from "../../core/probe.ts";
 import { recordField } from "../../core/records/recorded.ts";
@@ -22,9 +23,17 @@ export async function checkMeasurable(
 ): Promise<readonly GuardFinding[]> {
   const obstacles = target.kube === null ? [] : await findObstacles(playbook, registry, target.kube, signal);
   return [
-    ...obstacles.map((why) => ({ guard: "measurable", ok: false, ...recordField("detail", why) })),
+    ...[...obstacles, ...findUnprobed(playbook)].map((why) => ({ guard: "measurable", ok: false, ...recordField("detail", why) })),
     ...checkResolution(playbook, target),
   ];
+}
+
+/** In v2, only the target shows whether any probe is left. */
+function findUnprobed({ supplied, sites, objectives, probes }: Playbook): readonly Message[] {
+  if (supplied === undefined || sites !== undefined || probes.some(({ type }) => isClientProbe(type))) return [];
+  return objectives
+    .filter((spec) => spec.probes.length === 0 && (isServiceRto(spec) || countsRequests(spec.promise)))
+    .map(({ id }) => say`no probe measures objective "${id}" on this target; add one under spec.probes`);
 }
 
 async function findObstacles(playbook: Playbook, registry: Registry, kube: KubeClient, signal: AbortSignal): Promise<readonly Message[]> {
