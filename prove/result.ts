@@ -38,7 +38,7 @@ const HELP = `  --count N      how many cases to run
   --seed N       repeat the run that printed this seed
   --only TEXT    only cases or files whose name contains this
   --on CLUSTER   the kind of cluster, for proofs that use one
-  --minutes N    end early, for proofs that crash the runner
+  --minutes N    end early, for crashes and real pairs
   --keep         write the result to prove/results, for the manual`;
 
 /** Exits with 1 when the promise doesn't hold. */

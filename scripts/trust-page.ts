@@ -13,6 +13,17 @@ interface Claim {
 
 const CLAIMS: readonly Claim[] = [
   {
+    results: { kind: "detects-real-kind", etcd: "detects-real-etcd", PostgreSQL: "detects-real-postgres" },
+    title: "A drill fails when the weakness is there",
+    how:
+      "A shipped playbook, or `rehearse-backup`, runs twice on real programs: healthy, and with a weakness from the linked public report. " +
+      "The first run must pass, and the second must fail for that weakness. Any other ending is a miss. " +
+      "To save time, kind's nodes count as lost after 20 s, its pods leave them 5 s later, and some limits are shortened as shown.",
+    notCovered:
+      "A row is one run of each twin, and rebuilds the weakness, not the reporter's system. " +
+      "Balancers, several control planes, zones, a full restore, database failovers and Velero have only simulated pairs.",
+  },
+  {
     results: { Simulated: "detects" },
     title: "Every listed playbook meets its weakness, in a simulator",
     how:

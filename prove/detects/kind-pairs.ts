@@ -22,21 +22,6 @@ export const KIND_PAIRS: readonly RealPair<Shop>[] = [
     },
   },
   {
-    playbook: "managed/worker-lost",
-    weakness: "A Deployment tolerates every taint, so its pod never leaves",
-    source: "deckhouse/deckhouse/issues/6941",
-    set: SHORT_LOSS,
-    objective: "rescheduled",
-    says: BY_UNDO,
-    run: ({ cli, target, victim, deploy }, { isWeak, drill }) => {
-      // Such a pod ignores the cordon that steers the others.
-      const preference = { matchFields: [{ key: "metadata.name", operator: "In", values: [victim] }] };
-      const affinity = { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }] } };
-      deploy(...webService("web", 1, { affinity, ...(isWeak && { tolerations: [{ operator: "Exists" }] }) }));
-      return drill(cli, target, `node=${victim}`, "watch=shop");
-    },
-  },
-  {
     playbook: "node-drain",
     weakness: "A pod is bound to the drained node: here by a selector, in the source by its volume",
     source: "redpanda-data/redpanda/issues/10409",
@@ -70,6 +55,21 @@ export const KIND_PAIRS: readonly RealPair<Shop>[] = [
       const livenessProbe = { exec: { command: ["sh", "-c", `nc -w 2 ${asked} </dev/null`] }, periodSeconds: 2, timeoutSeconds: 5 };
       deploy(...webService("web", 1, {}, { livenessProbe }));
       return drill(cli, target, "namespace=shop");
+    },
+  },
+  {
+    playbook: "managed/worker-lost",
+    weakness: "A Deployment tolerates every taint, so its pod never leaves",
+    source: "deckhouse/deckhouse/issues/6941",
+    set: SHORT_LOSS,
+    objective: "rescheduled",
+    says: BY_UNDO,
+    run: ({ cli, target, victim, deploy }, { isWeak, drill }) => {
+      // Such a pod ignores the cordon that steers the others.
+      const preference = { matchFields: [{ key: "metadata.name", operator: "In", values: [victim] }] };
+      const affinity = { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }] } };
+      deploy(...webService("web", 1, { affinity, ...(isWeak && { tolerations: [{ operator: "Exists" }] }) }));
+      return drill(cli, target, `node=${victim}`, "watch=shop");
     },
   },
   // This one comes last, because it leaves the cluster without DNS.

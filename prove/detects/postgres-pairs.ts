@@ -29,6 +29,32 @@ export const POSTGRES_PAIRS: readonly RealPair<Postgres>[] = [
   },
   {
     playbook: "rehearse-backup",
+    weakness: "`pg_dump` can't connect, and leaves an empty file beside an earlier good one",
+    source: "Skyfay/DBackup/issues/154",
+    says: /empty/,
+    run: async (live, { isWeak }) => {
+      live.run("sh", "-c", "mkdir -p nightly && pg_dump -Fc shop > nightly/shop-1.dump && sleep 2");
+      live.run("sh", "-c", `pg_dump -Fc -U ${isWeak ? "retired" : "postgres"} shop > nightly/shop-2.dump || true`);
+      await using cli = tempCli();
+      return await runCli(cli, ["rehearse-backup", join(live.dir, "nightly")]);
+    },
+  },
+  {
+    playbook: "rehearse-backup",
+    weakness: "A damaged unique index has let a duplicate in",
+    source: "matrix-org/synapse/issues/16445",
+    says: /could not create unique index/,
+    run: (live, { isWeak }) => {
+      const setReady = (isReady: boolean) => live.sql(`UPDATE pg_index SET indisready = ${isReady} WHERE indrelid = 'users'::regclass`);
+      live.sql("CREATE TABLE users (name text UNIQUE); INSERT INTO users VALUES ('ada')");
+      setReady(!isWeak);
+      live.sql("INSERT INTO users VALUES ('ada') ON CONFLICT DO NOTHING");
+      setReady(true);
+      return rehearse(live, "pg_dump shop").finally(() => live.sql("DROP TABLE users"));
+    },
+  },
+  {
+    playbook: "rehearse-backup",
     weakness: "A constraint's function calls another without its schema, so a complete dump doesn't load",
     source: "instantdb/instant/pull/593",
     says: /function .* does not exist/,

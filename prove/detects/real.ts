@@ -10,6 +10,7 @@ import { startShop } from "./shop.ts";
 
 export async function detectReal({ seed, only, hasTime }: Trial): Promise<Result> {
   const all: Judged[] = [];
+  const notes: string[] = [];
   async function runGroup<Lab extends Disposable | AsyncDisposable | null>(
     group: string,
     pairs: readonly RealPair<Lab>[],
@@ -19,7 +20,10 @@ export async function detectReal({ seed, only, hasTime }: Trial): Promise<Result
     if (picked.length === 0) return;
     await using lab = await start();
     for (const pair of picked) {
-      if (!hasTime()) return;
+      if (!hasTime()) {
+        notes.push(`not run, because the time was up: \`${pair.playbook}\`. ${pair.weakness}`);
+        continue;
+      }
       const healthy = await runTurn(pair, lab, false, seed);
       const weak = await runTurn(pair, lab, true, seed);
       printPair({ pair, healthy, weak });
@@ -27,16 +31,18 @@ export async function detectReal({ seed, only, hasTime }: Trial): Promise<Result
     }
   }
   await runGroup("postgres", POSTGRES_PAIRS, startPostgres);
-  await runGroup("local", ETCD_PAIRS, async () => null);
+  await runGroup("etcd", ETCD_PAIRS, async () => null);
   await runGroup("kind", KIND_PAIRS, startShop);
-  return summarize(all, []);
+  return summarize(all, notes);
 }
 
 async function runTurn<Lab>({ playbook, set = [], run }: RealPair<Lab>, lab: Lab, isWeak: boolean, seed: number): Promise<Run> {
   const drill: Turn["drill"] = (cli, target, ...more) =>
     runCli(cli, ["run", playbook, "--target", target, "--seed", String(seed), ...[...set, ...more].flatMap((value) => ["--set", value])]);
   // One pair that can't be set up must not cost the results of the others.
-  return await run(lab, { isWeak, drill }).catch((error) => ({ outcome: "not run", reasons: [String(error)], objectives: [] }));
+  const ended = await run(lab, { isWeak, drill }).catch((error) => ({ outcome: "not run", reasons: [String(error)], objectives: [] }));
+  if (!isWeak) console.log(`${playbook}, healthy: ${ended.outcome}: ${ended.reasons[0]}`);
+  return ended;
 }
 
 function describeWeakness({ weakness, source, set }: Omit<RealPair<never>, "run">): string {

@@ -1,6 +1,9 @@
 // A kind cluster of three nodes, into which each run deploys its own version of a shop.
 import { execFileSync } from "node:child_process";
+import { resourceStack } from "../../src/util/opened.ts";
 import { image, type KindLab, startKindLab } from "../../test/kind/support/lab.ts";
+
+const PROBE_IMAGE = "node:24-bookworm-slim";
 
 /** A second worker. A silent node counts as lost after 20 s instead of 50. */
 const CONFIG = `  - role: worker
@@ -21,7 +24,8 @@ export interface Shop extends KindLab {
 }
 
 export async function startShop(): Promise<Shop> {
-  const lab = await startKindLab("ci-small", image ?? "", CONFIG);
+  await using starting = resourceStack();
+  const lab = starting.use(await startKindLab("ci-small", image ?? "", CONFIG));
   const kubeconfig = lab.cli.file("kubeconfig", execFileSync("kind", ["get", "kubeconfig", "--name", lab.name]));
   const kubectl: Shop["kubectl"] = (args, input) =>
     execFileSync("kubectl", ["--kubeconfig", kubeconfig, "-n", "shop", ...args.split(" ")], {
@@ -29,6 +33,7 @@ export async function startShop(): Promise<Shop> {
       input: input && JSON.stringify(input),
     });
   const [, spared = "", victim = ""] = lab.nodes();
+  execFileSync("kind", ["load", "docker-image", "--name", lab.name, PROBE_IMAGE]);
   const deploy: Shop["deploy"] = (...items) => {
     // Only the shop may suffer from the victim's loss.
     const besideApi = { spec: { template: { spec: { nodeSelector: { "node-role.kubernetes.io/control-plane": "" } } } } };
@@ -42,5 +47,5 @@ export async function startShop(): Promise<Shop> {
     kubectl(`uncordon ${spared}`);
     kubectl("-n kube-system rollout status deployment coredns --timeout=2m");
   };
-  return { ...lab, victim, kubectl, deploy };
+  return { ...lab, victim, kubectl, deploy, [Symbol.asyncDispose]: starting.keep() };
 }
