@@ -24,7 +24,7 @@ spec:
     - id: api-back
       rto: 20s
       probes: [api-write]
-      source: "Replace with your own: keep it below the hold, or the undo would meet it"
+      source: "Replace with your own"
     - id: nothing-lost
       rpo: 0 writes
       source: "etcd acknowledges a write when a quorum has it on disk"

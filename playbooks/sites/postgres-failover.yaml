@@ -46,11 +46,11 @@ spec:
       rpo: 1m
       source: "Replace with your own: how much a failover may lose"
       probes: [rows]
-  # The runbooks' needs, checked before anything stops. Bitnami's image would delete the fence when it starts.
   accept:
     - { probe: kept-connections, reason: a client that never reconnects stays at the old site }
     - { probe: name-server, upTo: "${{ parameters.rto }}", reason: customers-back judges what DNS does to customers }
     - { probe: resolver, upTo: "${{ parameters.rto }}", reason: customers-back judges what DNS does to customers }
+  # The runbooks' needs, checked before anything stops. Bitnami's image would delete the fence when it starts.
   steadyState:
     - site: primary
       command:

@@ -2,6 +2,8 @@
 import type { Cli } from "../../test/e2e/support/cli.ts";
 import type { Pair, Run } from "./pair.ts";
 
+const TEMPORARY_FOLDER = /[^"\s]*\/fd-(e2e|pg)-\w+\//g;
+
 export interface Turn {
   readonly isWeak: boolean;
   /** Runs the pair's playbook on a target, with the pair's values and `more`. */
@@ -21,5 +23,5 @@ export async function runCli(cli: Cli, args: readonly string[]): Promise<Run> {
   const { stdout, stderr } = await cli.run(args);
   if (cli.newestRun() === earlier) return { outcome: "refused", reasons: [stderr || stdout], objectives: [] };
   const record = cli.record();
-  return { ...record, reasons: record.reasons.map((reason) => reason.replaceAll(`${cli.dir}/`, "")) };
+  return { ...record, reasons: record.reasons.map((reason) => reason.replaceAll(TEMPORARY_FOLDER, "")) };
 }

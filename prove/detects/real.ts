@@ -18,7 +18,8 @@ export async function detectReal({ seed, only, hasTime }: Trial): Promise<Result
   ) {
     const picked = pairs.filter(({ playbook }) => new RegExp(only).test(`${group} ${playbook}`));
     if (picked.length === 0) return;
-    await using lab = await start();
+    await using stack = new AsyncDisposableStack();
+    const lab = stack.use(await start());
     for (const pair of picked) {
       if (!hasTime()) {
         notes.push(`not run, because the time was up: \`${pair.playbook}\`. ${pair.weakness}`);

@@ -18,10 +18,7 @@ interface Weakness {
   readonly healthy?: Scenario;
 }
 
-interface SimulatedPair extends Pair, Weakness {
-  /** A known miss: the outcome that the twin gets in place of "failed". */
-  readonly miss?: string;
-}
+type SimulatedPair = Pair & Weakness;
 
 const trait = (weakness: string, traits: Partial<Traits>): Weakness => ({ weakness, weak: { traits } });
 

@@ -15,8 +15,7 @@ test.each(SIMULATED_PAIRS.map((pair) => [pair.playbook, pair.weakness, pair] as 
     // healthy.test.ts runs every playbook on the usual cluster.
     if (pair.healthy !== undefined) expect(await runSimulated(playbook, pair.healthy)).toMatchObject({ outcome: "passed" });
     const weak = await runSimulated(playbook, pair.weak);
-    if (pair.miss === undefined) expect(findMiss(pair, weak)).toBeNull();
-    else expect(weak.outcome).toBe(pair.miss);
+    expect(findMiss(pair, weak)).toBeNull();
   },
 );
 
