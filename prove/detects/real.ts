@@ -1,4 +1,5 @@
 // Runs the pairs on real etcd, PostgreSQL and kind. `--only` matches "GROUP PLAYBOOK".
+import { resourceStack } from "../../src/util/opened.ts";
 import { startPostgres } from "../../test/e2e/support/postgres.ts";
 import type { Result, Trial } from "../result.ts";
 import { ETCD_PAIRS } from "./etcd-pairs.ts";
@@ -18,8 +19,9 @@ export async function detectReal({ seed, only, hasTime }: Trial): Promise<Result
   ) {
     const picked = pairs.filter(({ playbook }) => new RegExp(only).test(`${group} ${playbook}`));
     if (picked.length === 0) return;
-    await using stack = new AsyncDisposableStack();
-    const lab = stack.use(await start());
+    await using stack = resourceStack();
+    const lab = await start();
+    if (lab !== null) stack.use(lab);
     for (const pair of picked) {
       if (!hasTime()) {
         notes.push(`not run, because the time was up: \`${pair.playbook}\`. ${pair.weakness}`);
