@@ -1,5 +1,6 @@
 // Generates the schemas and docs/reference/ from the code. With --check, writes nothing and exits 1
 // if a file is stale.
+
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -24,6 +25,7 @@ import { controlsDoc } from "../src/report/controls/page.ts";
 import { configJsonSchema } from "../src/targets/profile/json-schema.ts";
 import { chartValuesSchema } from "./chart-values.ts";
 import { trustPage } from "./trust-page.ts";
+import { versionsPage } from "./versions-page.ts";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const GENERATED_DIR = "docs/reference";
@@ -38,6 +40,7 @@ export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
     ["schema/config.schema.json", `${JSON.stringify(configJsonSchema(), null, 2)}\n`],
     ["charts/firedrill/values.schema.json", chartValuesSchema()],
     ["docs/explanation/trust.md", trustPage()],
+    [`${GENERATED_DIR}/versions.md`, versionsPage(readText(`${GENERATED_DIR}/versions.md`) ?? "")],
     [`${GENERATED_DIR}/drills.md`, drillsPage(registry)],
     ...registry.drills.map(
       (drill) =>

@@ -11,7 +11,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest"
 import { commands } from "../src/cli/commands/index.ts";
 import { renderError } from "../src/cli/render-error.ts";
 import { createJournal, readJournal } from "../src/journal/journal.ts";
-import { fetchRelease } from "../src/system/assets/etcd-download.ts";
+import { fetchRelease } from "../src/system/assets/download.ts";
 import { webRequest } from "../src/system/web-request.ts";
 import { requireRoute } from "../src/targets/kind/route.ts";
 import { requireOwnFolder } from "../src/targets/local/folders.ts";
@@ -68,7 +68,14 @@ test("a download goes through HTTPS_PROXY, and trusts a private authority only w
   const address = await listen(proxy);
   vi.stubEnv("HTTPS_PROXY", `http://ada:secret@${address}`);
   const options = {
-    release: { version: "9", name: "etcd", sha256: "" },
+    release: {
+      what: "etcd",
+      version: "9",
+      path: "etcd",
+      algorithm: "sha256",
+      digest: "",
+      folderName: "etcd",
+    } as const,
     base: "https://mirror.test",
     cacheDir: cwd,
     onProgress: () => undefined,

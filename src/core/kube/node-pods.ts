@@ -1,10 +1,12 @@
 // The privileged pods that Firedrill uses to reach nodes without SSH.
 
+import { IMAGES } from "../versions.ts";
+
 export const NODE_POD_PREFIX = "firedrill-node-";
 
 export const NODE_POD_DEFAULTS = {
   namespace: "firedrill-nodes",
-  image: "docker.io/library/busybox:1.37",
+  image: IMAGES.busybox,
   maxPods: 20,
 } as const;
 

@@ -5,15 +5,18 @@ import { access, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { createError, errorLine, FiredrillError } from "../../core/errors.ts";
 import { type Limits, toLimits } from "../../core/limits.ts";
+import { minorVersion } from "../../core/versions.ts";
 import { say, type Text } from "../../text/say.ts";
 import { runTool, type ToolResult } from "../exec.ts";
 import { etcdToolEnv } from "../tool-env.ts";
 
+/** The reason a place lacks the programs, phrased as the end of a sentence. */
+export interface NotFound {
+  readonly why: string;
+}
+
 /** A Go program starts in tens of milliseconds. This allows for a loaded machine. */
 const PROBE_TIMEOUT_MS = 20_000;
-
-/** A working set of programs, or the reason there is none, phrased as the end of a sentence. */
-export type Probed = { readonly tools: EtcdTools } | { readonly why: string };
 
 /**
  * Probes the programs in one location. `searchDirs` are searched in order, and etcdctl may come
@@ -23,7 +26,7 @@ export async function probeTools(
   searchDirs: readonly string[],
   sourceLabel: string,
   signal: AbortSignal,
-): Promise<Probed> {
+): Promise<EtcdTools | NotFound> {
   const etcd = await findProgram(searchDirs, "etcd");
   if (etcd === null) return { why: "has no program etcd" };
   // Prefer the tools next to this etcd over others of the same name.
@@ -48,26 +51,19 @@ export async function probeTools(
     if (utl.limit !== null) limits.push(utl.limit);
     const bumpRevision = await canBump(utl.file ?? etcdctl, signal);
     return {
-      tools: {
-        version,
-        etcd,
-        etcdctl,
-        etcdutl: utl.file,
-        source: `${sourceLabel}: ${etcd}`,
-        ...toLimits(...limits, ...versionLimits(version, bumpRevision, utl.file !== null)),
-        can: { bumpRevision },
-      },
+      version,
+      etcd,
+      etcdctl,
+      etcdutl: utl.file,
+      source: `${sourceLabel}: ${etcd}`,
+      ...toLimits(...limits, ...versionLimits(version, bumpRevision, utl.file !== null)),
+      can: { bumpRevision },
     };
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof FiredrillError)) throw error;
     return { why: `has an etcd that does not run: ${errorLine(error)}` };
   }
-}
-
-/** "3.6" for "3.6.16". Returns the text unchanged if it is not a version number. */
-export function minorVersion(version: string): string {
-  return /^v?(\d+\.\d+)/.exec(version)?.[1] ?? version;
 }
 
 /** The first executable file of that name in the folders, or null. */

@@ -18,8 +18,10 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { FiredrillError } from "../../core/errors.ts";
 import { withoutRestoreAdvice } from "../../core/limits.ts";
 import { messageText, type Text } from "../../text/say.ts";
-import { type FindOptions, findEtcd, snapshotTool } from "./etcd.ts";
-import { fetchRelease, releaseFor } from "./etcd-download.ts";
+import { fetchRelease } from "./download.ts";
+import { findEtcd, snapshotTool } from "./etcd.ts";
+import type { FindOptions } from "./find-options.ts";
+import { type Release, releaseFor } from "./release.ts";
 
 const never = new AbortController().signal;
 let dir = "";
@@ -64,6 +66,12 @@ function options(env: FindOptions["env"], more: Partial<FindOptions> = {}): Find
   };
 }
 
+function madeRelease(digest: string): Release {
+  const folderName = "etcd-v9.9.9-linux-amd64";
+  const path = `v9.9.9/${folderName}.tar.gz`;
+  return { what: "etcd", version: "9.9.9", path, algorithm: "sha256", digest, folderName };
+}
+
 async function serve(
   answer: (path: string) => { status: number; body?: Buffer; location?: string },
 ): Promise<string> {
@@ -76,13 +84,9 @@ async function serve(
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-test("etcd on PATH comes first, wherever on PATH it is", async () => {
+test("etcd is found wherever on PATH it is", async () => {
   fakeTools(join(dir, "a"), "3.6.1", { utl: "3.6.1", bump: true });
-  fakeTools(join(dir, "assets"), "3.5.9", { utl: "3.5.9" });
-  const found = await findEtcd(
-    options({ PATH: `/nowhere:${dir}/a`, FIREDRILL_ASSETS: `${dir}/assets` }),
-    never,
-  );
+  const found = await findEtcd(options({ PATH: `/nowhere:${dir}/a` }), never);
   expect(found).toEqual({
     version: "3.6.1",
     etcd: `${dir}/a/etcd`,
@@ -92,6 +96,39 @@ test("etcd on PATH comes first, wherever on PATH it is", async () => {
     limits: [],
     can: { bumpRevision: true },
   });
+});
+
+test("FIREDRILL_ASSETS comes before PATH", async () => {
+  fakeTools(join(dir, "a"), "3.4.23");
+  fakeTools(join(dir, "assets"), "3.7.4", { utl: "3.7.4" });
+  const env = { PATH: `${dir}/a`, FIREDRILL_ASSETS: `${dir}/assets` };
+  expect((await findEtcd(options(env), never)).source).toBe(`FIREDRILL_ASSETS: ${dir}/assets/etcd`);
+});
+
+test.each(["PATH", "FIREDRILL_ASSETS"])(
+  "a minor release is found behind another in %s",
+  async (list) => {
+    fakeTools(join(dir, "a"), "3.6.1", { utl: "3.6.1" });
+    fakeTools(join(dir, "b"), "3.7.4", { utl: "3.7.4" });
+    const found = await findEtcd(options({ [list]: `${dir}/a:${dir}/b` }), never, "3.7");
+    expect(found).toMatchObject({ etcd: `${dir}/b/etcd`, etcdutl: `${dir}/b/etcdutl` });
+    expect(lines).toEqual([]);
+  },
+);
+
+test("a minor release that the machine lacks is downloaded, or named in the error", async () => {
+  fakeTools(join(dir, "a"), "3.6.1", { utl: "3.6.1" });
+  const asked: string[] = [];
+  const base = await serve((path) => {
+    asked.push(path);
+    return { status: 404 };
+  });
+  const env = { PATH: `${dir}/a`, FIREDRILL_ETCD_MIRROR: base };
+  await expect(findEtcd(options(env), never, "3.7")).rejects.toMatchObject({
+    message: "etcd 3.7 is not on this machine and could not be fetched",
+    hint: expect.stringContaining("- PATH has etcd 3.6.1, not 3.7") as string,
+  });
+  expect(asked).toEqual([expect.stringMatching(/^\/v3\.7\.\d+\/etcd-v3\.7\./)]);
 });
 
 test("FIREDRILL_ASSETS may name the folder or the one above bin", async () => {
@@ -117,7 +154,7 @@ test("bump support is detected from the restore tool, not from its version", asy
 test("programs of different releases are not mixed", async () => {
   fakeTools(join(dir, "a"), "3.6.1", { ctl: "3.4.2" });
   fakeTools(join(dir, "b"), "3.6.2", { utl: "3.5.1" });
-  const found = await findEtcd(options({ PATH: `${dir}/a`, FIREDRILL_ASSETS: `${dir}/b` }), never);
+  const found = await findEtcd(options({ FIREDRILL_ASSETS: `${dir}/a`, PATH: `${dir}/b` }), never);
   expect(found).toMatchObject({ version: "3.6.2", etcdutl: null });
   expect(found.limits).toEqual([
     `ignoring ${dir}/b/etcdutl: version 3.5.1 doesn't match etcd 3.6.2`,
@@ -128,10 +165,14 @@ test("programs of different releases are not mixed", async () => {
 
 test("warns when a location that the user named has no etcd", async () => {
   mkdirSync(join(dir, "cache"));
-  fakeTools(join(dir, "cache", releaseFor("linux", process.arch)?.name ?? "none"), "3.6.11", {
-    utl: "3.6.11",
-    bump: true,
-  });
+  fakeTools(
+    join(dir, "cache", releaseFor("etcd", "linux", process.arch)?.folderName ?? "none"),
+    "3.6.11",
+    {
+      utl: "3.6.11",
+      bump: true,
+    },
+  );
   const found = await findEtcd(options({ FIREDRILL_ASSETS: join(dir, "empty") }), never);
   expect(found.source).toMatch(/^cache: /);
   expect(lines).toEqual([`FIREDRILL_ASSETS "${dir}/empty" has no program etcd; looking elsewhere`]);
@@ -149,7 +190,7 @@ test("a broken etcd is skipped, and the error gives the reason for every locatio
   });
   const hint = (error as FiredrillError).hint ?? "";
   expect(hint).toContain("PATH has an etcd that does not run");
-  expect(hint.split("\n")[0]).toMatch(/apt-get install etcd-server etcd-client$/);
+  expect(hint.split("\n")[1]).toMatch(/apt-get install etcd-server etcd-client$/);
   expect(hint).toContain("wrong processor");
   expect(hint).toContain("the upstream release was not asked for: FIREDRILL_OFFLINE is 1");
   expect(hint).toContain("the distribution's packages were not asked for: FIREDRILL_OFFLINE is 1");
@@ -178,14 +219,14 @@ test("a digest mismatch ends the search and leaves nothing behind", async () => 
     options({ FIREDRILL_ETCD_MIRROR: base }, { isRoot: true }),
     never,
   ).catch((error: FiredrillError) => error);
-  const release = releaseFor("linux", process.arch);
+  const release = releaseFor("etcd", "linux", process.arch);
   const actual = createHash("sha256").update("not etcd").digest("hex");
   expect(error).toMatchObject({ code: "DOWNLOAD_FAILED" });
   expect((error as FiredrillError).message).toContain("the SHA-256 checksum of");
   expect((error as FiredrillError).message).toContain(
-    `is "${actual}", but the pinned checksum is "${release?.sha256}"`,
+    `is "${actual}", but the pinned checksum is "${release?.digest}"`,
   );
-  expect(asked).toEqual([`/v${release?.version}/${release?.name}.tar.gz`]);
+  expect(asked).toEqual([`/v${release?.version}/${release?.folderName}.tar.gz`]);
   expect(readdirSync(join(dir, "cache"))).toEqual([]);
 });
 
@@ -197,11 +238,7 @@ test("a release is fetched through redirects, unpacked into the cache, and found
   const base = await serve((path) =>
     path.startsWith("/v9") ? { status: 302, location: "/blob" } : { status: 200, body: archive },
   );
-  const release = {
-    version: "9.9.9",
-    name,
-    sha256: createHash("sha256").update(archive).digest("hex"),
-  };
+  const release = madeRelease(createHash("sha256").update(archive).digest("hex"));
   const fetchOptions = {
     release,
     base: `${base}/`,
@@ -220,7 +257,7 @@ test("a release is fetched through redirects, unpacked into the cache, and found
 });
 
 test("HTTP errors and endless redirects are reported", async () => {
-  const release = { version: "9.9.9", name: "etcd-v9.9.9-linux-amd64", sha256: "" };
+  const release = madeRelease("");
   const base = await serve((path) =>
     path.startsWith("/loop") ? { status: 302, location: path } : { status: 404 },
   );
@@ -236,8 +273,8 @@ test("HTTP errors and endless redirects are reported", async () => {
 });
 
 test("downloads exist only for platforms with a pinned digest", () => {
-  expect(releaseFor("linux", "x64")?.name).toMatch(/^etcd-v3\.6\.\d+-linux-amd64$/);
-  expect(releaseFor("linux", "arm64")?.sha256).toMatch(/^[0-9a-f]{64}$/);
-  expect(releaseFor("linux", "riscv64")).toBeNull();
-  expect(releaseFor("darwin", "arm64")).toBeNull();
+  expect(releaseFor("etcd", "linux", "x64")?.folderName).toMatch(/^etcd-v3\.6\.\d+-linux-amd64$/);
+  expect(releaseFor("etcd", "linux", "arm64")?.digest).toMatch(/^[0-9a-f]{64}$/);
+  expect(releaseFor("etcd", "linux", "riscv64")).toBeNull();
+  expect(releaseFor("etcd", "darwin", "arm64")).toBeNull();
 });

@@ -41,12 +41,6 @@ export interface PinnedFile {
 /** Unpacks the verified file into a folder below `work`, and returns its path. */
 export type Unpack = (file: string, work: string, signal: AbortSignal) => Promise<string>;
 
-/** Maps Node's architecture name to Go's, which release names use. Empty if it has no release. */
-export function goArch(arch: string): string {
-  return GO_ARCH[arch] ?? "";
-}
-
-const GO_ARCH: Readonly<Record<string, string>> = { x64: "amd64", arm64: "arm64" };
 const CONNECT_MS = 5000;
 const MAX_HOPS = 5;
 const STALL_CHECK_MS = 1000;

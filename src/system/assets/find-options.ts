@@ -1,7 +1,15 @@
 import type { TargetHost } from "../../core/target/target-type.ts";
 import type { Text } from "../../text/say.ts";
 import { cacheFolder } from "../../util/files/user-folders.ts";
-import type { FindOptions } from "./etcd.ts";
+
+export interface FindOptions {
+  readonly env: Readonly<Record<string, string | undefined>>;
+  /** Cache for downloaded programs. */
+  readonly cacheDir: string;
+  readonly isRoot: boolean;
+  /** Called with a message before each slow step. */
+  readonly onProgress: (what: Text) => void;
+}
 
 /** This process's options for finding or downloading programs. */
 export function findOptions(

@@ -3,9 +3,10 @@
 import { dirname } from "node:path";
 import { errorLine, errorText, FiredrillError } from "../../core/errors.ts";
 import { type Limits, toLimits } from "../../core/limits.ts";
+import { isOlderMinor, minorVersion, SUPPORTED } from "../../core/versions.ts";
 import { say, type Text } from "../../text/say.ts";
 import { runTool } from "../exec.ts";
-import { findProgram, minorVersion, readToolVersion } from "./etcd-probe.ts";
+import { findProgram, type NotFound, readToolVersion } from "./etcd-probe.ts";
 
 /** The three programs, all of one minor version and verified to run. */
 export interface ControlPlanePrograms extends Limits {
@@ -21,16 +22,9 @@ export interface Companion {
   readonly version: string;
 }
 
-/** The reason a location lacks the program, phrased as the end of a sentence. */
-export interface NotFound {
-  readonly why: string;
-}
-
 const PROBE_TIMEOUT_MS = 20_000;
 /** First version that serves policy/v1, which drains need for budgets and evictions. */
 const OLDEST_MINOR = 21;
-/** Older versions may work, but no drill was written for them. */
-const OLDEST_KNOWN_MINOR = 29;
 /**
  * kubectl may be one minor release away from the API server (the project's version skew policy).
  */
@@ -73,9 +67,9 @@ export async function probeControlPlane(
         why: `has ${apiServer} ${version}, and 1.${OLDEST_MINOR} is the first that serves policy/v1`,
       };
     }
-    if (minor < OLDEST_KNOWN_MINOR)
+    if (isOlderMinor(version, SUPPORTED.Kubernetes.oldest))
       limits.push(
-        say`Kubernetes ${version} is older than ${`1.${OLDEST_KNOWN_MINOR}`}, the oldest version the drills were written for`,
+        say`Kubernetes ${version} is older than ${SUPPORTED.Kubernetes.oldest}, the oldest version the drills were written for`,
       );
     return { version, apiServer, controllerManager, scheduler, ...toLimits(...limits) };
   } catch (error) {

@@ -16,15 +16,11 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { FiredrillError } from "../../core/errors.ts";
 import { messageText } from "../../text/say.ts";
-import type { FindOptions } from "./etcd.ts";
+import { fetchRelease } from "./download.ts";
 import { fetchPinned } from "./fetch.ts";
+import type { FindOptions } from "./find-options.ts";
 import { findKubernetes } from "./kube.ts";
-import {
-  fetchKubeRelease,
-  type KubeRelease,
-  kubernetesReleaseFor,
-  kwokReleaseFor,
-} from "./kube-download.ts";
+import { type Release, releaseFor } from "./release.ts";
 
 const never = new AbortController().signal;
 let dir = "";
@@ -130,6 +126,26 @@ test("programs come from the first PATH folder with a kube-apiserver, and kwok m
   });
 });
 
+test("a folder that the user named is used first, and no warning says what else it lacks", async () => {
+  fakeKube(join(dir, "a"), "1.34.4");
+  fakeKwok(join(dir, "a"), "0.7.0");
+  fakeKube(join(dir, "b"), "1.29.4");
+  const found = await find({ PATH: `${dir}/a`, FIREDRILL_ASSETS: `${dir}/b` }, true);
+  expect(found).toMatchObject({ version: "1.29.4", kwok: `${dir}/a/kwok` });
+  expect(lines).toEqual([]);
+});
+
+test("a minor release is taken from the machine, or else downloaded", async () => {
+  fakeKube(join(dir, "a"), "1.34.4");
+  fakeKube(join(dir, "b"), "1.31.2");
+  const here = options({ PATH: `${dir}/a:${dir}/b` });
+  const found = await findKubernetes(here, { kwok: false, minor: "1.31" }, never);
+  expect(found.scheduler).toBe(`${dir}/b/kube-scheduler`);
+  const error = await failure(findKubernetes(here, { kwok: false, minor: "1.36" }, never));
+  expect(error.message).toBe("Kubernetes 1.36 is not on this machine and could not be fetched");
+  expect(error.hint).toMatch(/:9\/v1\.36\.\d+\/kubernetes-server-/);
+});
+
 test("companions beside the kube-apiserver come before an earlier folder's", async () => {
   fakeKube(join(dir, "b"), "1.34.4", { kubectl: "1.34.4" });
   fakeKwok(join(dir, "b"), "0.7.0");
@@ -216,8 +232,8 @@ test("a kwok without single-node support is rejected, with advice on what to ins
 
 test("earlier downloads are found in the cache, even offline", async () => {
   const [kube, kwok] = [
-    kubernetesReleaseFor("linux", process.arch),
-    kwokReleaseFor("linux", process.arch),
+    releaseFor("Kubernetes", "linux", process.arch),
+    releaseFor("kwok", "linux", process.arch),
   ];
   fakeKube(join(dir, "cache", kube?.folderName ?? "none"), "1.34.7");
   fakeKwok(join(dir, "cache", kwok?.folderName ?? "none"), "0.7.0");
@@ -231,7 +247,7 @@ test("a digest mismatch from a mirror ends the search and leaves nothing behind"
     asked.push(path);
     response.end("not kubernetes");
   });
-  const release = kubernetesReleaseFor("linux", process.arch);
+  const release = releaseFor("Kubernetes", "linux", process.arch);
   const error = await failure(find({ FIREDRILL_KUBERNETES_MIRROR: `${base}/` }));
   expect(error.code).toBe("DOWNLOAD_FAILED");
   expect(error.message).toContain("the SHA-512 checksum of");
@@ -241,7 +257,10 @@ test("a digest mismatch from a mirror ends the search and leaves nothing behind"
   fakeKube(join(dir, "a"), "1.34.4");
   const kwok = await failure(find({ PATH: `${dir}/a`, FIREDRILL_KWOK_MIRROR: base }, true));
   expect(kwok.message).toContain(`"${computeDigest("sha256", "not kubernetes")}"`);
-  expect(asked).toEqual([`/${release?.path}`, `/${kwokReleaseFor("linux", process.arch)?.path}`]);
+  expect(asked).toEqual([
+    `/${release?.path}`,
+    `/${releaseFor("kwok", "linux", process.arch)?.path}`,
+  ]);
   expect(readdirSync(join(dir, "cache"))).toEqual([]);
 });
 
@@ -300,8 +319,8 @@ test("only four programs are extracted from the server archive, and kwok is plac
   const base = await serve((response, path) =>
     response.end(path.endsWith(".tar.gz") ? archive : "#!/bin/sh\n"),
   );
-  const fetchOne = (release: KubeRelease) =>
-    fetchKubeRelease(
+  const fetchOne = (release: Release) =>
+    fetchRelease(
       {
         release,
         base,
@@ -338,11 +357,11 @@ test("only four programs are extracted from the server archive, and kwok is plac
 });
 
 test("downloads exist only for platforms with a pinned digest", () => {
-  expect(kubernetesReleaseFor("linux", "x64")?.path).toMatch(
+  expect(releaseFor("Kubernetes", "linux", "x64")?.path).toMatch(
     /^v1\.34\.\d+\/kubernetes-server-linux-amd64\.tar\.gz$/,
   );
-  expect(kubernetesReleaseFor("linux", "arm64")?.digest).toMatch(/^[0-9a-f]{128}$/);
-  expect(kwokReleaseFor("linux", "x64")?.digest).toMatch(/^[0-9a-f]{64}$/);
-  expect(kwokReleaseFor("linux", "riscv64")).toBeNull();
-  expect(kubernetesReleaseFor("darwin", "arm64")).toBeNull();
+  expect(releaseFor("Kubernetes", "linux", "arm64")?.digest).toMatch(/^[0-9a-f]{128}$/);
+  expect(releaseFor("kwok", "linux", "x64")?.digest).toMatch(/^[0-9a-f]{64}$/);
+  expect(releaseFor("kwok", "linux", "riscv64")).toBeNull();
+  expect(releaseFor("Kubernetes", "darwin", "arm64")).toBeNull();
 });

@@ -13,6 +13,7 @@ import {
 } from "../../../core/backup/inspection.ts";
 import { volumeAccess } from "../../../core/data/volume-access.ts";
 import type { Op, OpOf } from "../../../core/operations/index.ts";
+import { minorVersion } from "../../../core/versions.ts";
 import { NAME_ANOTHER, readBackup } from "../../../operations/etcd/backup.ts";
 import type { ScratchMember } from "../../../operations/etcd/scratch/member.ts";
 import { readSnapshotTime } from "../../../operations/etcd/snapshot/time.ts";
@@ -20,7 +21,7 @@ import { type SnapshotReport, verifySnapshot } from "../../../operations/etcd/sn
 import { snapshotFormatVersion } from "../../../operations/etcd/snapshot/written-by.ts";
 import { judgeNamedFiles } from "../../../rebuild/judge-kit.ts";
 import { emptyOriginal, recordSetup } from "../../../rebuild/original.ts";
-import { type EtcdTools, minorVersion } from "../../../system/assets/etcd-probe.ts";
+import { type EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import type { KubeTools } from "../../../system/assets/kube.ts";
 import { weakestIsolation } from "../../../system/sandbox/isolation.ts";
 import { counted, messageText, say } from "../../../text/say.ts";

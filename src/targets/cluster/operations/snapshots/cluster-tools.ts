@@ -5,10 +5,11 @@ import { chmod, mkdir } from "node:fs/promises";
 import { platform } from "node:os";
 import { join } from "node:path";
 import { createError, FiredrillError } from "../../../../core/errors.ts";
+import { minorVersion } from "../../../../core/versions.ts";
 import { runScript } from "../../../../nodes/access/run-script.ts";
 import type { EtcdProgram } from "../../../../nodes/layouts/keeper.ts";
 import { IMAGE_FILES } from "../../../../nodes/layouts/own-paths.ts";
-import { type EtcdTools, minorVersion, probeTools } from "../../../../system/assets/etcd-probe.ts";
+import { type EtcdTools, probeTools } from "../../../../system/assets/etcd-probe.ts";
 import { say } from "../../../../text/say.ts";
 import type { ClusterContext, ClusterMember } from "../../context.ts";
 import { ownTools } from "../data/restore-tool.ts";
@@ -42,10 +43,10 @@ export async function clusterTools(
   const folder = join(context.dir, `etcd-${version ?? "of-unknown-version"}`);
   const kept = await probeTools([folder], source, signal);
   const probed =
-    "tools" in kept || program.copy === null
+    !("why" in kept) || program.copy === null
       ? kept
       : await fetchPrograms(member, program.copy, { folder, source }, signal);
-  if ("tools" in probed) return probed.tools;
+  if (!("why" in probed)) return probed;
   const why = say`etcd ${version ?? "?"} is not installed on this machine, and the binary from "${member.machine.name}" ${probed.why}`;
   throw createError("TOOL_MISSING", why, cure);
 }

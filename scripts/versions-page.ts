@@ -1,0 +1,81 @@
+// Generates the tables at the top of docs/reference/versions.md. The rest of that page is prose.
+import {
+  DOWNLOADS,
+  IMAGES,
+  KIND_NODES,
+  KIND_VERSION,
+  minorVersion,
+  NODE_JS,
+  SUPPORTED,
+} from "../src/core/versions.ts";
+
+const START = '<!-- The tables from here to "etcd" are generated from src/core/versions.ts. -->\n';
+const END = "\n## etcd\n";
+
+const USED_BY: Readonly<Record<keyof typeof IMAGES, string>> = {
+  pause: "sample workloads and canaries, if no node names its own",
+  busybox: "pods that reach a node, read a `pvc://` backup, or stand in for restored ones",
+  volumeLedger: "the probe `volume-ledger`",
+  serviceProbe: "the probe `service`",
+};
+
+function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  const line = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
+  return [line(head), `|${"---|".repeat(head.length)}`, ...rows.map(line)].join("\n");
+}
+
+/** Replaces the generated part of the page. */
+export function versionsPage(page: string): string {
+  const [start, end] = [page.indexOf(START), page.indexOf(END)];
+  if (start < 0 || end < start) throw new Error(`versions.md needs ${START} and then ${END}`);
+  const programs = Object.entries(SUPPORTED).map(([program, { oldest, newest }]) => [
+    program,
+    oldest === newest ? oldest : `${oldest} to ${newest}`,
+  ]);
+  const downloads = DOWNLOADS.map(({ program, version, digests }) => [
+    program,
+    minorVersion(version) === SUPPORTED[program].usual ? `**${version}**` : version,
+    Object.keys(digests).join(", "),
+  ]);
+  const nodes = Object.entries(KIND_NODES).map(([minor, node]) => [
+    minor,
+    `\`${node.image}\``,
+    `${node.oldestKind} or newer`,
+    node.needsCgroupV2 ? "v2" : "v1 or v2",
+  ]);
+  const images = Object.entries(IMAGES).map(([use, image]) => [
+    `\`${image}\``,
+    USED_BY[use as keyof typeof IMAGES],
+  ]);
+  return `${page.slice(0, start)}${START}
+${table(
+  ["program", "made for"],
+  [
+    ...programs,
+    ["kind", `[depends on the node image](#node-images); the CI files install ${KIND_VERSION}`],
+    ["Node", NODE_JS.oldest.map((version) => `${version} and newer`).join(", ")],
+  ],
+)}
+
+Not all of these were run: see [what was run on what](#what-was-run-on-what).
+
+## Downloads
+
+Firedrill [downloads a program](../start/install.md#programs-that-firedrill-starts) that the machine
+lacks, and checks it against a pinned checksum. It takes the bold version unless it needs another.
+
+${table(["program", "version", "for"], downloads)}
+
+## Node images
+
+\`--rebuild\` takes these when the snapshot's own patch release has no image.
+
+${table(["Kubernetes", "image", "kind", "cgroups"], nodes)}
+
+## Images that run in your cluster
+
+Mirror these if your nodes can't reach their registries.
+
+${table(["image", "used by"], images)}
+${page.slice(end)}`;
+}
