@@ -4,10 +4,10 @@ import { randomInt } from "node:crypto";
 import { freemem, networkInterfaces } from "node:os";
 import { NEW_NODES, NODE_FOLDER } from "../../core/backup/rebuild.ts";
 import { createError } from "../../core/errors.ts";
+import { KIND_NODES, minorVersion } from "../../core/versions.ts";
 import { docker, dockerFailed, dockerOrThrow } from "../../nodes/access/docker/command.ts";
 import { dockerNode } from "../../nodes/access/docker/node.ts";
 import { lastLine, runScript } from "../../nodes/access/run-script.ts";
-import { minorVersion } from "../../system/assets/etcd-probe.ts";
 import { readScript } from "../../system/read-script.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
@@ -19,13 +19,8 @@ import { type NewNode, onEach } from "./new-nodes.ts";
 
 const LABEL = "firedrill.dev/rebuild";
 const BOOT = readScript(import.meta.url, "boot.sh");
-/** The first images of these releases lack nft, or don't read mirrors. */
-const PUBLISHED_PATCH: Readonly<Record<string, number>> = {
-  "1.29": 14,
-  "1.30": 13,
-  "1.31": 9,
-  "1.32": 5,
-};
+/** For a release that KIND_NODES doesn't list: kind skipped 1.36.0, and may skip others. */
+const FIRST_PATCHES = [0, 1, 2, 3];
 const START_MS = 180_000;
 const PULL_MS = 600_000;
 const PROXY_VARIABLES = [
@@ -72,11 +67,13 @@ export async function findNodeImage(
     );
     if (stdout.trim() !== "") return stdout.trim().split("\n")[0] ?? "";
   }
+  const known = KIND_NODES[release]?.image;
+  const published =
+    known === undefined
+      ? FIRST_PATCHES.map((patch) => `${repository}:v${release}.${patch}`)
+      : [known];
   let stderr = "";
-  for (const image of new Set([
-    wanted,
-    given ?? `${repository}:v${release}.${PUBLISHED_PATCH[release] ?? 0}`,
-  ])) {
+  for (const image of new Set([wanted, ...(given === undefined ? published : [])])) {
     reportProgress(say`pulling ${image}`);
     const pulled = await docker(["pull", "--quiet", image], { timeoutMs: PULL_MS }, signal);
     if (pulled.exitCode === 0) return image;
