@@ -14,7 +14,7 @@ metadata:
 spec:
   requires: { kubernetes: { nodes: ">=2" } }
   parameters:
-    image: { type: string, default: "busybox:1.35", description: "Image of the drill's own pod, with a shell." }
+    image: { type: string, default: "docker.io/library/busybox:1.35", description: "Image of the drill's own pod, with a shell." }
     hold: { type: duration, default: 1m, description: How long the node stays cut off once it is not ready. }
     rto: { type: duration, default: 5m, description: The limit of volume-back. }
   objectives:

@@ -19,7 +19,7 @@ spec:
     storageClass: { type: string, default: standard, description: "Whose volumes are tried: one that several nodes can attach." }
     fence: { type: string, default: taint, description: "taint: Kubernetes is told that the node is off; none: nobody tells it." }
     node: { type: string, default: ledger, description: "ledger (the one that the drill's own pod writes on), or a name." }
-    image: { type: string, default: "busybox:1.35", description: "Image of the drill's own pod, with a shell." }
+    image: { type: string, default: "docker.io/library/busybox:1.35", description: "Image of the drill's own pod, with a shell." }
     within: { type: duration, default: 5m, description: How long the volume may be out of reach. }
     hold: { type: hold, default: auto, description: How long the fault stays in. }
   objectives:

@@ -1,5 +1,6 @@
 // Inspects the volume claim that holds a backup: whether it can be mounted, on which node and with
 // which image.
+
 import { isAbsolute, resolve } from "node:path";
 import { readKubeconfig } from "../clients/kube/config.ts";
 import { mergeKubeconfigs, readKubeconfigFiles } from "../clients/kube/kubeconfig-files.ts";
@@ -7,6 +8,7 @@ import type { VolumeAccess, VolumePlace } from "../core/data/volume-access.ts";
 import { createError, FiredrillError } from "../core/errors.ts";
 import type { KubeClient } from "../core/kube/client.ts";
 import type { KubeObject, Node, Pod } from "../core/kube/objects.ts";
+import { IMAGES } from "../core/versions.ts";
 import { type Message, say } from "../text/say.ts";
 import type { Env } from "../util/files/user-folders.ts";
 
@@ -32,18 +34,11 @@ interface Claim extends KubeObject {
   readonly status?: { readonly phase?: string };
 }
 
-/** Fallback if no node has a suitable image. */
-const IMAGE = "docker.io/library/busybox:1.37";
 /**
- * Images with a shell and busybox or coreutils, smallest first. k3s, RKE2 and kind have one for
- * their own volumes.
+ * Images with a shell and busybox or coreutils, smallest first. k3s and RKE2 have one for their own
+ * volumes; kind's has only `rm` and `mkdir`.
  */
-const KNOWN = [
-  /(^|[/-])busybox:/,
-  /(^|\/)alpine:/,
-  /\/local-path-helper:/,
-  /(^|\/)(debian|ubuntu):/,
-];
+const KNOWN = [/(^|[/-])busybox:/, /(^|\/)alpine:/, /(^|\/)(debian|ubuntu):/];
 
 /**
  * Resolves a context's cluster from the kubeconfig that kubectl would use. Throws
@@ -92,7 +87,7 @@ export async function inspectClaim(
     );
   }
   const node = user?.spec?.nodeName ?? null;
-  return { node, image: image ?? (await findNodeImage(kube, node, signal)) ?? IMAGE };
+  return { node, image: image ?? (await findNodeImage(kube, node, signal)) ?? IMAGES.busybox };
 }
 
 function isUsing({ spec, status }: Pod, claim: string): boolean {

@@ -6,6 +6,7 @@ import { openKube } from "../clients/kube/client.ts";
 import { createError, FiredrillError } from "../core/errors.ts";
 import { canaryMeta, restrictedPod } from "../core/kube/canaries.ts";
 import type { KubeClient } from "../core/kube/client.ts";
+import { isImageFailure } from "../core/kube/image-failure.ts";
 import type { KubeEvent, KubeObject, Pod } from "../core/kube/objects.ts";
 import { kubeErrorStatus } from "../core/kube/status.ts";
 import { type Message, say, type Text } from "../text/say.ts";
@@ -153,7 +154,7 @@ async function waitUntilRunning(
     const pod = await kube.get<Pod>("pods", name, { namespace }, limit.signal);
     if (pod?.status?.phase === "Running") return true;
     const { reason = "", message = "" } = stoppedState(pod);
-    if (/ImagePull|InvalidImage|ErrImage/.test(reason))
+    if (isImageFailure(reason))
       throw failed(
         `${reason}: ${message}`,
         say`specify an image that the nodes can pull: --image IMAGE`,

@@ -2,10 +2,10 @@ import { z } from "zod";
 import { PROBES_NAMESPACE } from "../../core/kube/permission.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { SERVICE_PROBE } from "../../core/records/customers.ts";
+import { IMAGES, NODE_JS } from "../../core/versions.ts";
 import { say } from "../../text/say.ts";
 import { requestFields, secretPermissions } from "../request/fields.ts";
 
-const DEFAULT_IMAGE = "node:24-bookworm-slim";
 /** The value of `service` that turns the probe off. */
 export const NO_SERVICE = "none";
 export const SERVICE_NAME =
@@ -76,7 +76,9 @@ export const serviceParams = z.strictObject({
     .string()
     .regex(/^[^\s"']*$/, { error: "an image is written registry/name:tag, without spaces" })
     .default("")
-    .describe(`Image of the probing pod, with Node 20.19 or newer. Empty: ${DEFAULT_IMAGE}.`),
+    .describe(
+      `Image of the probing pod, with Node ${NODE_JS.oldest[0]} or newer. Empty: ${IMAGES.serviceProbe}.`,
+    ),
   pullSecret: z
     .string()
     .min(1)
@@ -86,7 +88,7 @@ export const serviceParams = z.strictObject({
 export type ServiceParams = z.output<typeof serviceParams>;
 
 export function probeImage({ image }: ServiceParams): string {
-  return image === "" ? DEFAULT_IMAGE : image;
+  return image === "" ? IMAGES.serviceProbe : image;
 }
 
 const here = { namespace: PROBES_NAMESPACE } as const;

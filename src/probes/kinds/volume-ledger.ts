@@ -3,6 +3,7 @@ import { READ_DATA_LEDGER } from "../../core/data/volume-ledger.ts";
 import { CANARY_NAMESPACE } from "../../core/kube/permission.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { noNodeForCanaries } from "../../core/target/obstacles.ts";
+import { IMAGES } from "../../core/versions.ts";
 import { say } from "../../text/say.ts";
 
 const here = { namespace: CANARY_NAMESPACE } as const;
@@ -62,7 +63,7 @@ export const volumeLedger: ProbeKind = defineProbe({
     image: z
       .string()
       .regex(/^[^\s"']+$/, { error: "an image is written registry/name:tag, without spaces" })
-      .default("busybox:1.35")
+      .default(IMAGES.volumeLedger)
       .meta({ examples: ["registry.example.org/mirror/busybox:1.37"] })
       .describe("Image of its pod, with `sh` and the tools of busybox."),
   }),

@@ -1,8 +1,10 @@
 // Placement, manifest and start-up diagnosis of the probing pod.
+
 import { readFileSync } from "node:fs";
 import { createError, errorSummary } from "../../core/errors.ts";
 import { canaryMeta, canarySettings, restrictedPod } from "../../core/kube/canaries.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
+import { isImageFailure } from "../../core/kube/image-failure.ts";
 import {
   findCondition,
   isNodeReady,
@@ -37,8 +39,7 @@ const RESOURCES = {
   requests: { cpu: "20m", memory: "64Mi" },
   limits: { cpu: "500m", memory: "192Mi" },
 };
-const NEVER_STARTS =
-  /^(ErrImage|ImagePullBackOff|InvalidImageName|CreateContainer|RunContainerError)/;
+const NEVER_STARTS = /^(CreateContainer|RunContainerError)/;
 
 export interface Place {
   /** Null means any zone. */
@@ -260,7 +261,8 @@ function checkContainer(
 ): { waitingReason: string | undefined; isRunning: boolean } {
   const { waiting, terminated, running } =
     pod.status?.containerStatuses?.find((each) => each.name === "client")?.state ?? {};
-  const stuck = NEVER_STARTS.test(waiting?.reason ?? "") ? waiting : terminated;
+  const reason = waiting?.reason ?? "";
+  const stuck = isImageFailure(reason) || NEVER_STARTS.test(reason) ? waiting : terminated;
   if (stuck !== undefined)
     throw createError(
       "CANARY_REFUSED",

@@ -3,6 +3,7 @@
 
 import { NEW_NODES, reading } from "../../core/backup/rebuild.ts";
 import { type AnyObject, getObjects, getPath, getString } from "../../core/kube/api-signs.ts";
+import { FAILED_PULL, UNUSABLE_IMAGE } from "../../core/kube/image-failure.ts";
 import { findCondition } from "../../core/kube/objects.ts";
 import { joinNames } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
@@ -96,7 +97,7 @@ function explainUnreadyPod(pod: AnyObject, workload: Workload, situation: Situat
   const statuses = containerStatuses(pod);
   const waiting = (reason: RegExp): AnyObject | undefined =>
     statuses.find((each) => reason.test(getString(each, "state", "waiting", "reason")));
-  const unpulled = waiting(/Image/);
+  const unpulled = waiting(UNUSABLE_IMAGE) ?? waiting(FAILED_PULL);
   if (unpulled !== undefined) {
     const note = say`the workload's image ${getString(unpulled, "image")} is not available`;
     const cure = situation.hasMirror

@@ -2,6 +2,7 @@
 
 import { createError, type FiredrillError } from "../../../core/errors.ts";
 import { getString } from "../../../core/kube/api-signs.ts";
+import { isImageFailure } from "../../../core/kube/image-failure.ts";
 import type { Node, Pod } from "../../../core/kube/objects.ts";
 import { kubeErrorStatus } from "../../../core/kube/status.ts";
 import { type Message, say } from "../../../text/say.ts";
@@ -74,7 +75,7 @@ export function startProblem(
   const state = pod.status?.containerStatuses?.[0]?.state;
   const { reason = "", message = "" } = state?.waiting ?? state?.terminated ?? {};
   const why = (pod.status?.message ?? message).trim().split("\n").slice(-2).join("; ") || reason;
-  if (/ImagePull|InvalidImage|ErrImage/.test(reason)) {
+  if (isImageFailure(reason)) {
     return createError(
       "TARGET_LACKS_CAPABILITY",
       say`node "${node}" cannot pull the image "${image}": ${why}`,

@@ -1,6 +1,8 @@
 // A guardian in a pod of the cluster. It holds API-only undos when no control plane node can.
+
 import { createError, type FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
+import { isImageFailure } from "../../../core/kube/image-failure.ts";
 import { NODE_POD_PREFIX } from "../../../core/kube/node-pods.ts";
 import type { KubeObject, Pod } from "../../../core/kube/objects.ts";
 import type { Permission } from "../../../core/kube/permission.ts";
@@ -83,7 +85,8 @@ export function undoPods(kube: KubeClient, settings: UndoPodSettings): UndoPods 
         if (
           pod === null ||
           pod.status?.phase === "Failed" ||
-          /^(ErrImage|ImagePull|InvalidImage|CreateContainer)/.test(why)
+          isImageFailure(why) ||
+          why.startsWith("CreateContainer")
         )
           throw unusableError(namespace, why);
       }

@@ -4,6 +4,7 @@ import { retryingCall } from "../../../../clients/kube/retry.ts";
 import { type BackupFinding, finding } from "../../../../core/backup/inspection.ts";
 import type { CnpgCluster } from "../../../../core/data/cloudnative-pg.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
+import { FAILED_PULL, UNUSABLE_IMAGE } from "../../../../core/kube/image-failure.ts";
 import { findCondition, isPodHealthy, type Pod } from "../../../../core/kube/objects.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
@@ -17,9 +18,7 @@ const MAX_FAILURES = 3;
 /** Long enough for an autoscaler to add a node or a registry to recover. */
 const MAX_BLOCKED_MS = 300_000;
 const MAX_REASON_CHARS = 200;
-const NEVER_STARTS = /^(ErrImageNeverPull|InvalidImageName)$/;
-const BLOCKED =
-  /^(ErrImagePull|ImagePullBackOff|CreateContainerConfigError|CreateContainerError|CrashLoopBackOff)$/;
+const BLOCKED = /^(CreateContainerConfigError|CreateContainerError|CrashLoopBackOff)$/;
 /** Phases in which the operator creates no pod. */
 const HALTED =
   /^(Cluster cannot|Cluster has incomplete|Cluster is unrecoverable|Unable to create|Invalid cluster)/;
@@ -78,7 +77,7 @@ export async function waitForCopy(
     const isLate = monoMs() - startedMs > timeoutMs;
     if (
       blocked !== undefined &&
-      (isLate || NEVER_STARTS.test(blocked.reason ?? "") || monoMs() - freeAtMs > MAX_BLOCKED_MS)
+      (isLate || UNUSABLE_IMAGE.test(blocked.reason ?? "") || monoMs() - freeAtMs > MAX_BLOCKED_MS)
     )
       return notChecked(
         [blocked.reason, blocked.message].filter(Boolean).join(": ").slice(0, MAX_REASON_CHARS),
@@ -158,7 +157,7 @@ function blockedReason(pod: Pod): Reason | undefined {
   return [...initContainerStatuses, ...containerStatuses]
     .map(({ state }) => state?.waiting)
     .find((waiting) =>
-      [NEVER_STARTS, BLOCKED].some((pattern) => pattern.test(waiting?.reason ?? "")),
+      [UNUSABLE_IMAGE, FAILED_PULL, BLOCKED].some((pattern) => pattern.test(waiting?.reason ?? "")),
     );
 }
 

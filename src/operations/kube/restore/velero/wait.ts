@@ -4,6 +4,7 @@ import { retryingCall } from "../../../../clients/kube/retry.ts";
 import { hasEnded, jobFailure, type VeleroJob } from "../../../../core/backup/velero.ts";
 import { createError } from "../../../../core/errors.ts";
 import type { KubeClient } from "../../../../core/kube/client.ts";
+import { FAILED_PULL, UNUSABLE_IMAGE } from "../../../../core/kube/image-failure.ts";
 import {
   findCondition,
   isPodHealthy,
@@ -214,9 +215,8 @@ export function findObstacle(
     };
   if (isWaiting(/^CreateContainerConfigError$/))
     return { by: "pod", why, patienceMs: CONFIG_PATIENCE_MS };
-  if (isWaiting(/^(InvalidImageName|ErrImageNeverPull)$/))
-    return { by: "cluster", why, patienceMs: 0 };
-  if (isWaiting(/^(ErrImagePull|ImagePullBackOff|CreateContainerError)$/))
+  if (isWaiting(UNUSABLE_IMAGE)) return { by: "cluster", why, patienceMs: 0 };
+  if (isWaiting(FAILED_PULL) || isWaiting(/^CreateContainerError$/))
     return { by: "cluster", why, patienceMs: CLUSTER_PATIENCE_MS };
   if (states.some(({ ready, restartCount }) => !ready && restartCount >= MAX_RESTARTS))
     return { by: "pod", why, patienceMs: 0 };
