@@ -16,8 +16,8 @@ inputs:
     description: "For kind: the node image, and with it the version of Kubernetes."
     default: kindest/node:v1.34.0
   kind-version:
-    description: The release of kind to install, where none is on PATH.
-    default: v0.30.0
+    description: The release of kind to install. It replaces the runner's own for the rest of the job.
+    default: v0.33.0
   set:
     description: Parameters, one NAME=VALUE a line.
     default: ""
@@ -82,7 +82,14 @@ runs:
           node scripts/prepare.js
         fi
 
-    - if: inputs.target == 'kind'
+    # Ubuntu's AppArmor forbids the user namespaces that isolate a backup. Only a hosted runner is ours to change.
+    - name: Allow sandboxes
+      if: runner.environment == 'github-hosted' && runner.os == 'Linux'
+      shell: bash
+      run: sudo -n sysctl --ignore kernel.apparmor_restrict_unprivileged_userns=0 || true
+
+    - name: Install kind and the node image
+      if: inputs.target == 'kind'
       shell: bash
       env:
         KIND_VERSION: ${{ inputs.kind-version }}
@@ -90,7 +97,7 @@ runs:
       run: |
         mkdir -p "$RUNNER_TEMP/firedrill-kind"
         cd "$RUNNER_TEMP/firedrill-kind"
-        if ! command -v kind >/dev/null && [ ! -x kind ]; then
+        if [ ! -x kind ] && [ "$(kind version -q 2>/dev/null)" != "${KIND_VERSION#v}" ]; then
           file=kind-linux-$(dpkg --print-architecture)
           curl -fsSLO "https://github.com/kubernetes-sigs/kind/releases/download/$KIND_VERSION/$file"
           curl -fsSL "https://github.com/kubernetes-sigs/kind/releases/download/$KIND_VERSION/$file.sha256sum" | sha256sum --check

@@ -8,7 +8,7 @@ spec:
     playbooks: { description: "Playbooks, suites or folders, separated by spaces." }
     config: { default: ha, description: "single, ha, ha-upgrade, ci-small, or a kind configuration file." }
     node-image: { default: "kindest/node:v1.34.0" }
-    kind-version: { default: v0.30.0 }
+    kind-version: { default: v0.33.0 }
 ---
 "$[[ inputs.name ]]":
   stage: $[[ inputs.stage ]]
