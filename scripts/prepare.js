@@ -99,8 +99,27 @@ const inlineScripts = {
   },
 };
 
+/**
+ * npm leaves out rolldown's binary without a word if npm's own Node is too old for it, even though
+ * the pinned Node runs this script. rolldown then advises deleting the lock file.
+ */
+async function loadBundler() {
+  try {
+    return await import("rolldown");
+  } catch (error) {
+    const agent = process.env.npm_config_user_agent ?? "";
+    const node = /\bnode\/v?([\d.]+)/.exec(agent)?.[1] ?? process.versions.node;
+    const [major, minor] = node.split(".").map(Number);
+    if (major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19)) throw error;
+    process.stderr.write(
+      `firedrill: Node 20.19, 22.12 or newer is needed, and this is v${node}\n  next: install a newer Node from https://nodejs.org, as Ubuntu's own may be too old, and run \`npm ci\` again\n`,
+    );
+    return process.exit(1);
+  }
+}
+
 async function build() {
-  const { rolldown } = await import("rolldown");
+  const { rolldown } = await loadBundler();
   rmSync(fromRoot("dist"), { recursive: true, force: true });
   const modules = new Set();
   for (const { name, source = name, sharedWith = [], whole } of PROGRAMS) {
