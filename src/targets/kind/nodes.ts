@@ -3,6 +3,7 @@
 import { docker } from "../../nodes/access/docker/command.ts";
 import { dockerNode } from "../../nodes/access/docker/node.ts";
 import type { NodeMachine } from "../../nodes/access/node-access.ts";
+import { requireBalancer } from "./balancer.ts";
 import type { KindContainer } from "./cluster.ts";
 import { planAddressRepair, refuseMoved, restoreAddresses } from "./put-back.ts";
 import { type KnownAddress, readAddresses, writeAddresses } from "./record.ts";
@@ -34,10 +35,15 @@ export async function kindMachines(
   const addresses = new Map([...known.values()].map((entry) => [entry.name, entry.address]));
   const plan = planAddressRepair(request.containers, addresses);
   if (plan.moved.length > 0) {
-    if (repair === null) refuseMoved(name, plan, addresses);
+    if (repair === null) {
+      // Don't advise a repair that can't bring the API back.
+      await requireBalancer(name, request.containers, signal);
+      refuseMoved(name, plan, addresses);
+    }
     await restoreAddresses(plan, addresses, signal);
     for (const moved of plan.moved)
       repair(`node ${moved.name} has its address ${addresses.get(moved.name) ?? ""} again`);
+    await requireBalancer(name, request.containers, signal);
   }
   const places: NodeAddress[] = [];
   for (const container of containers) {

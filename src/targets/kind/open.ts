@@ -9,6 +9,7 @@ import { cacheFolder } from "../../util/files/user-folders.ts";
 import { resourceStack } from "../../util/opened.ts";
 import { openCluster } from "../cluster/open.ts";
 import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
+import { requireBalancer } from "./balancer.ts";
 import { type KindContainer, kindContainers, kindFrontUrl, unknownCluster } from "./cluster.ts";
 import { noteDaemon } from "./existence.ts";
 import { isMarked } from "./marker.ts";
@@ -50,6 +51,7 @@ export async function openKind(options: OpenKindOptions, signal: AbortSignal): P
   // Undo goes through docker, and needs no route.
   if (options.inAnyState !== true && (await remoteDaemon(signal)) !== null)
     await requireRoute(kindFrontUrl(containers), signal);
+  if (options.inAnyState !== true) await requireBalancer(name, containers, signal);
   const machines = await kindMachines({ home, name, containers, repair }, signal);
   await using opening = resourceStack();
   for (const { access } of machines) opening.use(access);
