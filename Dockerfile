@@ -3,8 +3,8 @@
 ARG NODE_IMAGE=node:24-bookworm-slim
 ARG BASE_IMAGE=debian:bookworm-slim
 ARG ETCD_IMAGE=quay.io/coreos/etcd:v3.6.16
-# One more release of etcd, such as quay.io/coreos/etcd:v3.7.4.
-ARG EXTRA_ETCD_IMAGE=${ETCD_IMAGE}
+# The newest release of etcd, which reads every snapshot.
+ARG EXTRA_ETCD_IMAGE=quay.io/coreos/etcd:v3.7.4
 
 # The result is JavaScript, so it is built once for all platforms.
 FROM --platform=$BUILDPLATFORM ${NODE_IMAGE} AS build
@@ -36,7 +36,7 @@ COPY --from=build /firedrill /opt/firedrill
 RUN --mount=source=scripts/image/sbom.js,target=/tmp/sbom.mjs \
     ln -s /opt/firedrill/bin/firedrill.js /usr/local/bin/firedrill && node /tmp/sbom.mjs >/opt/firedrill/sbom.cdx.json
 LABEL org.opencontainers.image.title=firedrill org.opencontainers.image.licenses=Apache-2.0
-ENV HOME=/home/firedrill TMPDIR=/tmp FIREDRILL_ASSETS=/opt/etcd/default FIREDRILL_OFFLINE=1
+ENV HOME=/home/firedrill TMPDIR=/tmp FIREDRILL_ASSETS=/opt/etcd/default:/opt/etcd/3.7 FIREDRILL_OFFLINE=1
 USER 1000
 WORKDIR /home/firedrill
 VOLUME /home/firedrill /tmp

@@ -59,6 +59,12 @@ test.each<[string, readonly string[], RegExp, readonly (string | undefined)[]]>(
   ["node images", SHIPPED, /(kindest\/node:v\d+\.\d+\.\d+)/g, nodeImages],
   ["kwok", ["test/bed/fetch"], /kwok\/releases\/download\/v(\d+\.\d+)/g, [SUPPORTED.kwok.usual]],
   ["the image's etcd", ["Dockerfile"], /^ARG ETCD_IMAGE=.*:v(\d+\.\d+)/gm, [SUPPORTED.etcd.usual]],
+  [
+    "the image's newest etcd",
+    ["Dockerfile"],
+    /(?:^ARG EXTRA_ETCD_IMAGE=.*:v|default:\/opt\/etcd\/)(\d+\.\d+)/gm,
+    [SUPPORTED.etcd.newest],
+  ],
   ["the usual Node", SHIPPED, /(?:\bnode:|node-version: )(\d+)/g, [NODE_JS.usual]],
   ["the pinned Node", ["package.json"], /"node": "(\d+)\./g, [NODE_JS.usual]],
   [

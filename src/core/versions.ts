@@ -29,6 +29,8 @@ export interface KindNode {
   readonly image: string;
   /** The first release of kind that can start this release of Kubernetes. */
   readonly oldestKind: string;
+  /** The first release of kind that starts it when no image is named. */
+  readonly defaultFromKind: string;
   /** Its kubelet refuses to start on cgroup v1, unless it is configured otherwise. */
   readonly needsCgroupV2: boolean;
 }
@@ -37,16 +39,17 @@ export interface KindNode {
  * By minor release of Kubernetes. Images since kind 0.20 need its private cgroup namespaces, and
  * kubeadm 1.37 needs the configuration format v1beta4, which kind writes from 0.32 on.
  */
+// biome-ignore format: one row a line
 export const KIND_NODES: Readonly<Record<string, KindNode>> = {
-  "1.29": { image: "kindest/node:v1.29.14", oldestKind: "0.20", needsCgroupV2: false },
-  "1.30": { image: "kindest/node:v1.30.13", oldestKind: "0.20", needsCgroupV2: false },
-  "1.31": { image: "kindest/node:v1.31.9", oldestKind: "0.20", needsCgroupV2: false },
-  "1.32": { image: "kindest/node:v1.32.5", oldestKind: "0.20", needsCgroupV2: false },
-  "1.33": { image: "kindest/node:v1.33.4", oldestKind: "0.20", needsCgroupV2: false },
-  "1.34": { image: "kindest/node:v1.34.0", oldestKind: "0.20", needsCgroupV2: false },
-  "1.35": { image: "kindest/node:v1.35.0", oldestKind: "0.20", needsCgroupV2: true },
-  "1.36": { image: "kindest/node:v1.36.1", oldestKind: "0.20", needsCgroupV2: true },
-  "1.37": { image: "kindest/node:v1.37.0", oldestKind: "0.32", needsCgroupV2: true },
+  "1.29": { image: "kindest/node:v1.29.14", oldestKind: "0.20", defaultFromKind: "0.21", needsCgroupV2: false },
+  "1.30": { image: "kindest/node:v1.30.13", oldestKind: "0.20", defaultFromKind: "0.23", needsCgroupV2: false },
+  "1.31": { image: "kindest/node:v1.31.9", oldestKind: "0.20", defaultFromKind: "0.24", needsCgroupV2: false },
+  "1.32": { image: "kindest/node:v1.32.5", oldestKind: "0.20", defaultFromKind: "0.26", needsCgroupV2: false },
+  "1.33": { image: "kindest/node:v1.33.4", oldestKind: "0.20", defaultFromKind: "0.28", needsCgroupV2: false },
+  "1.34": { image: "kindest/node:v1.34.0", oldestKind: "0.20", defaultFromKind: "0.30", needsCgroupV2: false },
+  "1.35": { image: "kindest/node:v1.35.0", oldestKind: "0.20", defaultFromKind: "0.31", needsCgroupV2: true },
+  "1.36": { image: "kindest/node:v1.36.1", oldestKind: "0.20", defaultFromKind: "0.32", needsCgroupV2: true },
+  "1.37": { image: "kindest/node:v1.37.0", oldestKind: "0.32", defaultFromKind: "0.33", needsCgroupV2: true },
 };
 
 /** An operating system and a processor, as Go names them. */

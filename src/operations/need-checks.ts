@@ -3,6 +3,7 @@
 
 import { errorSummary, FiredrillError } from "../core/errors.ts";
 import { createNeed, type Need, type NeedTexts } from "../core/target/need.ts";
+import { reword } from "../text/layout.ts";
 import { messageText, say, type Text } from "../text/say.ts";
 import { formatSize } from "../util/size.ts";
 
@@ -12,6 +13,11 @@ export type NeedCheck = ToolCheck | SpaceCheck;
 export type Found = Pick<Need, "ok"> & Pick<NeedTexts, "found" | "cure">;
 
 interface ToolCheck extends Pick<Need, "on">, Pick<NeedTexts, "what" | "purpose"> {
+  /**
+   * The operation reports its absence itself, so it is listed only beside another unmet need, to
+   * spare the user a second refusal.
+   */
+  readonly isSecondary?: true;
   /** Read-only. */
   readonly find: (signal: AbortSignal) => Promise<Found>;
 }
@@ -39,15 +45,21 @@ export async function findNeeds(
     if ("measure" in check) spaces.push(check);
     else if (!tools.has(checkKey(check))) tools.set(checkKey(check), check);
   }
-  const [found, measured] = await Promise.all([
+  const runAll = (isWanted: (check: ToolCheck) => boolean): Promise<Need[]> =>
     Promise.all(
-      [...tools.values()].map(async ({ find, ...what }) =>
-        createNeed({ ...what, ...(await runCheck(() => find(signal), signal)) }),
-      ),
-    ),
+      [...tools.values()]
+        .filter(isWanted)
+        .map(async ({ on, what, purpose, find }) =>
+          createNeed({ on, what, purpose, ...(await runCheck(() => find(signal), signal)) }),
+        ),
+    );
+  const [found, measured] = await Promise.all([
+    runAll(({ isSecondary }) => isSecondary !== true),
     Promise.all(spaces.map((check) => measure(check, signal))),
   ]);
-  return [...found, ...sumSpaceNeeds(measured.flat())];
+  const needs = [...found, ...sumSpaceNeeds(measured.flat())];
+  if (needs.every(({ ok }) => ok)) return needs;
+  return [...needs, ...(await runAll(({ isSecondary }) => isSecondary === true))];
 }
 
 function checkKey({ on, what }: Pick<ToolCheck, "on" | "what">): string {
@@ -66,9 +78,16 @@ async function runCheck(find: () => Promise<Found>, signal: AbortSignal): Promis
     if (!(error instanceof FiredrillError)) throw error;
     if (error.code === "TARGET_UNREACHABLE")
       return { ok: true, found: "not checked: the node does not answer" };
-    const cure = error.cure;
+    // Further lines list the places that were searched, which would bury the other needs.
+    const cure = error.cure && firstLine(error.cure);
     return { ok: false, found: errorSummary(error), ...(cure === undefined ? {} : { cure }) };
   }
+}
+
+function firstLine(text: Text): Text {
+  return messageText(text).includes("\n")
+    ? reword(text, (words) => words.split("\n")[0] ?? "")
+    : text;
 }
 
 type Measured = Space & Pick<SpaceCheck, "on" | "purpose">;

@@ -1,7 +1,7 @@
 // Goes from a backup that was read to sealed nodes that hold it. Whatever reading can tell stops
 // the rebuild before a node is made.
 
-import { readFile, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { cpus, loadavg } from "node:os";
 import { KIT_TOKEN, openKit } from "../backups/kit-folder.ts";
 import { findOverload, type Overload } from "../core/backup/overload.ts";
@@ -9,11 +9,11 @@ import { NEW_NODES, type Reading, reading } from "../core/backup/rebuild.ts";
 import { createError } from "../core/errors.ts";
 import { getString } from "../core/kube/api-signs.ts";
 import type { OpOf } from "../core/operations/index.ts";
+import { INOTIFY_CURE, lowInotifyLimit } from "../nodes/access/docker/inotify.ts";
 import { nodeAddresses } from "../nodes/layouts/blueprint.ts";
 import type { EtcdTools } from "../system/assets/etcd-probe.ts";
 import { abbreviateList, joinTexts } from "../text/lists.ts";
 import { counted, say } from "../text/say.ts";
-import { orUnknown } from "../util/attempt.ts";
 import { reportProgress } from "../util/op-progress.ts";
 import { formatSize } from "../util/size.ts";
 import { type KitMatch, matchKit } from "./kit-files.ts";
@@ -34,7 +34,6 @@ const MAX_PODS = 5000;
 export const NODE_BYTES: number = 1024 ** 3;
 const BYTES_PER_STORED_BYTE = 4;
 /** All containers share this limit. Source: kind's known issues. */
-const MIN_WATCHERS = 512;
 
 export interface Inputs extends KitMatch {
   readonly original: Original;
@@ -213,11 +212,8 @@ async function openNodes(
   }
   const memoryBytes = await readFreeMemory(signal);
   requireMemory(memoryBytes, neededBytes);
-  const watchers = await orUnknown(readFile("/proc/sys/fs/inotify/max_user_instances", "utf8"));
-  if (watchers !== null && Number(watchers) < MIN_WATCHERS)
-    reportProgress(
-      say`pods may fail with "too many open files"; run: ${`sysctl fs.inotify.max_user_instances=${MIN_WATCHERS}`}`,
-    );
+  if (lowInotifyLimit() !== null)
+    reportProgress(say`pods may fail with "too many open files"; run: ${INOTIFY_CURE}`);
   const image = await findNodeImage(op.nodeImage, distribution, signal);
   const taken = [
     ...nodeAddresses(original.nodes),

@@ -112,7 +112,7 @@ export type Wrap = (text: Text, indent: string, bullet?: string) => readonly str
 export function wrapper(width: number, language: Language): Wrap {
   return (text, indent, bullet = "") =>
     wrapColumns(
-      clip(oneLine(messageText(text, language)), 1000),
+      clip(oneLine(messageText(text, language)), 2000),
       Math.max(MIN_WIDTH, width) - indent.length - bullet.length,
     ).map((line, index) => `${indent}${index === 0 ? bullet : " ".repeat(bullet.length)}${line}`);
 }

@@ -217,6 +217,6 @@ describe("a fleet", needs(whyNoFleet), () => {
     );
     expect(
       components.filter(({ name }) => name === "etcd").map(({ version }) => version.slice(0, 3)),
-    ).toEqual(["3.4", "3.5", "3.6"]);
+    ).toEqual(["3.4", "3.5", "3.6", ...(process.env["FIREDRILL_BED_SUPPLIER"] ? [] : ["3.7"])]);
   });
 });

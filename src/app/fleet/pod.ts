@@ -104,12 +104,10 @@ export function readAssignment({ credentials }: PodPaths): Assignment {
 /** Selects the etcd tools release that the chart's values set for this cluster. */
 export function podFor<Pod extends FleetPod>(pod: Pod, cluster: string): Pod {
   const { etcdTools } = resolveSettings(pod.fleet, cluster);
-  return etcdTools === undefined
-    ? pod
-    : {
-        ...pod,
-        io: { ...pod.io, env: { ...pod.io.env, FIREDRILL_ASSETS: `/opt/etcd/${etcdTools}` } },
-      };
+  if (etcdTools === undefined) return pod;
+  // The image's own folders stay behind it, for a snapshot that is newer.
+  const folders = [`/opt/etcd/${etcdTools}`, pod.io.env["FIREDRILL_ASSETS"] ?? []].flat();
+  return { ...pod, io: { ...pod.io, env: { ...pod.io.env, FIREDRILL_ASSETS: folders.join(":") } } };
 }
 
 export interface ClusterPlaybooks {

@@ -1,5 +1,6 @@
 // pgbackrest://STANZA: one backup of one repository, and the WAL after it. Source: pgBackRest's
 // src/command/info/info.c.
+
 import { join } from "node:path";
 import { z } from "zod";
 import { type BackupFinding, finding } from "../../core/backup/inspection.ts";
@@ -9,10 +10,12 @@ import {
 } from "../../core/backup/pgbackrest-address.ts";
 import { createError } from "../../core/errors.ts";
 import type { ToolResult } from "../../system/exec.ts";
+import { requireAll } from "../../system/requirements.ts";
 import { say } from "../../text/say.ts";
 import { parseJson } from "../../util/json.ts";
 import { recoverDataFolder } from "./data-folder.ts";
 import { killedFinding, type Load, lastLines, restoreFailure, wasKilled } from "./load.ts";
+import { postgresFolder } from "./scratch-postgres.ts";
 
 /** A database's `id` counts a stanza's upgrades, separately for each repository. */
 const database = z.object({ id: z.number(), "repo-key": z.number().default(1) });
@@ -86,11 +89,11 @@ export const loadPgBackRest: Load = async (place, context) => {
   const pgbackrest: PgBackRest = (...args) =>
     server.fetch("pgbackrest", [...common, ...args], { allowFailure: true });
 
-  const listed = await pgbackrest(
-    ...(address.repo === null ? [] : [`--repo=${address.repo}`]),
-    "--output=json",
-    "info",
-  );
+  const onlyRepo = address.repo === null ? [] : [`--repo=${address.repo}`];
+  const [listed] = await requireAll([
+    pgbackrest(...onlyRepo, "--output=json", "info"),
+    postgresFolder(null, context.signal),
+  ]);
   const stanza = z.array(stanzaShape).safeParse(parseJson(listed.stdout)).data?.[0];
   if (stanza === undefined) {
     record(

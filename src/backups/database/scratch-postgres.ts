@@ -26,6 +26,7 @@ import {
   type ToolResult,
 } from "../../system/exec.ts";
 import { boundSockets, isRoot, isWithin, type Mount } from "../../system/sandbox/layout.ts";
+import { refuseUnconfined } from "../../system/sandbox/refusal.ts";
 import {
   type Confinement,
   chownTree,
@@ -34,7 +35,7 @@ import {
   requireSetUp,
   type Sandbox,
 } from "../../system/sandbox/sandbox.ts";
-import { NOBODY, refuseUnconfined } from "../../system/sandbox/spare-user.ts";
+import { NOBODY } from "../../system/sandbox/spare-user.ts";
 import { hasEnded, startTied, stopTied } from "../../system/tied-process.ts";
 import { say } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";

@@ -1,4 +1,5 @@
-import { messageText, type Text } from "../../text/say.ts";
+import { type Message, messageText, say, type Text } from "../../text/say.ts";
+import { joinClauses } from "../records/recorded.ts";
 
 /**
  * A prerequisite of operations besides the target (a program, a version, a file, free space), with
@@ -43,3 +44,11 @@ export function createNeed({ on, ok, ...texts }: Pick<Need, "on" | "ok"> & NeedT
 
 /** Value of `on` for the runner's machine. */
 export const THIS_MACHINE = "this machine";
+
+/** An unmet need and its cure, as one sentence. */
+export function describeLack({ on, texts, ...words }: Need): Message {
+  const { what, purpose, found, cure } = texts ?? words;
+  const where: Text = on === THIS_MACHINE ? say`this machine` : on;
+  const lack: Message = say`${where} needs ${what} to ${purpose}: ${found}`;
+  return cure === undefined ? lack : joinClauses(lack, say`${cure}{@cure}`);
+}

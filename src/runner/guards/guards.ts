@@ -10,7 +10,7 @@ import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { Danger } from "../../core/records/exercise.ts";
 import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { STEP_KINDS } from "../../core/step-kinds.ts";
-import { type Need, THIS_MACHINE } from "../../core/target/need.ts";
+import { describeLack } from "../../core/target/need.ts";
 import { onlyRestoresCopies, requiredCapabilities } from "../../core/target/playbook-needs.ts";
 import { CAPABILITIES, type Target } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
@@ -351,16 +351,9 @@ export function checkNeeds({ needs = [] }: Plan): GuardFinding {
       "detail",
       missing.length === 0
         ? say`all prerequisites for the drill and its undo are met`
-        : joinTexts(missing.map(lackText), "."),
+        : joinTexts(missing.map(describeLack), "."),
     ),
   };
-}
-
-function lackText({ on, texts, ...words }: Need): Message {
-  const { what, purpose, found, cure } = texts ?? words;
-  const where: Text = on === THIS_MACHINE ? say`this machine` : on;
-  const lack: Message = say`${where} needs ${what} to ${purpose}: ${found}`;
-  return cure === undefined ? lack : joinClauses(lack, say`${cure}{@cure}`);
 }
 
 /** Throws a refusal for the first failed guard. */

@@ -1,11 +1,14 @@
 // Finds the Kubernetes control plane programs the same way as etcd: local binaries first, then a
 // release with a pinned digest. Every report records the source and its limits.
+
 import { dirname } from "node:path";
 import { createError, type FiredrillError } from "../../core/errors.ts";
 import { joinLimits } from "../../core/limits.ts";
 import { SUPPORTED } from "../../core/versions.ts";
 import { joinWith } from "../../text/layout.ts";
 import { type Message, say } from "../../text/say.ts";
+import { orUnknown } from "../../util/attempt.ts";
+import { requireAll } from "../requirements.ts";
 import type { FindOptions } from "./find-options.ts";
 import {
   type Companion,
@@ -47,11 +50,18 @@ export async function findKubernetes(
   needs: KubeNeeds,
   signal: AbortSignal,
 ): Promise<KubeTools> {
-  const kubernetes = await findControlPlane(needs.minor, options, signal);
-  const home = dirname(kubernetes.found.apiServer);
-  const nearby = [home, ...assetDirs(options), ...pathDirs(options)];
-  const [kubectl, kwok] = await Promise.all([
-    probeKubectl(nearby, kubernetes.found.version, signal),
+  const finding = findControlPlane(needs.minor, options, signal);
+  const apiServer = (await orUnknown(finding))?.found.apiServer;
+  const home = apiServer === undefined ? null : dirname(apiServer);
+  const [kubernetes, kubectl, kwok] = await requireAll([
+    finding,
+    finding.then(
+      ({ found }) => {
+        const nearby = [dirname(found.apiServer), ...assetDirs(options), ...pathDirs(options)];
+        return probeKubectl(nearby, found.version, signal);
+      },
+      () => ({ file: null, limits: [] }),
+    ),
     needs.kwok ? findKwok(home, options, signal) : null,
   ]);
   const kwokElsewhere = kwok !== null && dirname(kwok.found.file) !== home;
@@ -89,7 +99,7 @@ async function findControlPlane(
 }
 
 async function findKwok(
-  home: string,
+  home: string | null,
   options: FindOptions,
   signal: AbortSignal,
 ): Promise<{ readonly found: Companion; readonly from: string }> {
@@ -98,7 +108,7 @@ async function findKwok(
     probe: (dirs, _from, within) => probeKwok(dirs, within),
   };
   const places = [
-    { name: `"${home}"`, from: "beside it", dirs: async () => [home] },
+    ...(home === null ? [] : [{ name: `"${home}"`, from: "beside it", dirs: async () => [home] }]),
     ...localPlaces(wanted, options),
     upstreamPlace(wanted, options),
   ];

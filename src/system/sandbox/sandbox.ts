@@ -22,7 +22,8 @@ import {
 } from "../exec.ts";
 import { bubblewrapArgv } from "./bubblewrap.ts";
 import { becomeUser, isRoot, isWithin, type Layout, layoutFor, type View } from "./layout.ts";
-import { findSpareUser, NOBODY, refuseUnconfined, type SpareUser } from "./spare-user.ts";
+import { refuseUnconfined } from "./refusal.ts";
+import { findSpareUser, NOBODY, type SpareUser } from "./spare-user.ts";
 import { unshareArgv } from "./unshare.ts";
 
 export interface Confinement extends View, Pick<ToolOptions, "env" | "owner"> {
@@ -155,6 +156,15 @@ export async function openSandbox(folder: string, opening: AbortSignal): Promise
     spareUser: () => spare,
     isolation: () => describeIsolation(method, spare),
   };
+}
+
+/**
+ * How untrusted programs would be confined to `dir`, which exists. Throws GUARD_REFUSED if they
+ * can't be.
+ */
+export async function requireConfinement(dir: string, signal: AbortSignal): Promise<string> {
+  const method = await findMethod(resolve(dir), signal);
+  return method ?? `user ${(await findSpareUser([resolve(dir), ...ownFolders()], signal)).name}`;
 }
 
 /** Recursively changes a folder's owner, without following links. */

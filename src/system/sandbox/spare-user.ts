@@ -2,10 +2,10 @@
 import { realpathSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
-import { createError, type FiredrillError } from "../../core/errors.ts";
-import { type Message, say } from "../../text/say.ts";
+import { say } from "../../text/say.ts";
 import { type Owner, runTool } from "../exec.ts";
 import { isRoot } from "./layout.ts";
+import { refuseUnconfined } from "./refusal.ts";
 
 export interface SpareUser {
   readonly name: string;
@@ -15,14 +15,6 @@ export interface SpareUser {
 
 export const NOBODY: Owner = { uid: 65_534, gid: 65_534 };
 const SEARCH_MS = 300_000;
-
-export function refuseUnconfined(why: Message): FiredrillError {
-  return createError(
-    "GUARD_REFUSED",
-    say`no sandbox works on this machine, and ${why}`,
-    say`install bubblewrap and allow user namespaces, or run the rehearsal in an otherwise empty container with the backup mounted read-only`,
-  );
-}
 
 /**
  * Root switches to the user "nobody"; other users stay as they are. Throws GUARD_REFUSED if that

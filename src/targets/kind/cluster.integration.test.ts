@@ -35,6 +35,7 @@ interface Box {
   readonly state?: string;
   readonly address?: string;
   readonly port?: string;
+  readonly image?: string;
 }
 
 const inspected = (boxes: readonly Box[]): string =>
@@ -47,11 +48,12 @@ const inspected = (boxes: readonly Box[]): string =>
         state = "running",
         address = "",
         port,
+        image = "kindest/node:v1.34.0",
       }) => ({
         Id: id,
         Name: `/${name}`,
         State: { Status: state },
-        Config: { Image: "kindest/node:v1.34.0", Labels: { "io.x-k8s.kind.role": role } },
+        Config: { Image: image, Labels: { "io.x-k8s.kind.role": role } },
         HostConfig: {
           PortBindings:
             port === undefined ? {} : { "6443/tcp": [{ HostIp: "127.0.0.1", HostPort: port }] },
@@ -197,6 +199,31 @@ test("containers on a control plane's address stop first and start last, a worke
   ]);
 });
 
+test("a load balancer that lost its servers at a restart is named, on opening and after a repair", async () => {
+  const withEnvoy = (boxes: readonly Box[], servers: string): void =>
+    withContainers(
+      boxes.map((box) =>
+        box.name.endsWith("balancer") ? { ...box, image: "envoyproxy/envoy:v1.36.2" } : box,
+      ),
+      `"exec lab-external-load-balancer cat /home/envoy/cds.yaml") echo '${servers}';;`,
+    );
+  const read = async (repair: (() => void) | null) =>
+    kindMachines(
+      { home, name: "lab", containers: await kindContainers("lab", never), repair },
+      never,
+    );
+  const lost = /has lost its API servers, .* kind 0\.32/;
+  await machines(HA);
+  withEnvoy(HA, "resources: []");
+  await expect(openKind({ home, name: "lab" }, never)).rejects.toThrow(lost);
+  const swapped = at({ "lab-control-plane": "172.18.0.4", "lab-control-plane2": "172.18.0.3" });
+  withEnvoy(swapped, "resources: []");
+  await expect(read(null)).rejects.toThrow(lost);
+  await expect(read(() => undefined)).rejects.toThrow(lost);
+  withEnvoy(swapped, "resources: [kube_apiservers]");
+  await expect(read(null)).rejects.toThrow("Docker changed the node addresses");
+});
+
 test("a stopped control plane is restored only if a worker took its address", async () => {
   await machines(HA);
   const robbed = at({ "lab-control-plane": "", "lab-worker": "172.18.0.3" });
@@ -263,7 +290,7 @@ test("a cluster that does not come up leaves nothing behind", async () => {
       .calls()
       .filter((call) => call.startsWith("kind"))
       .map((call) => call.split(" ")[1]),
-  ).toEqual(["create", "delete"]);
+  ).toEqual(["version", "create", "delete"]);
   expect(fake.calls().find((call) => call.startsWith("kind create"))).toContain(
     `--kubeconfig ${home}/kind/lab/kubeconfig`,
   );
@@ -285,7 +312,7 @@ test("a name that is taken is refused before kind runs", async () => {
     code: "TARGET_EXISTS",
     message: expect.stringContaining('"lab-control-plane" is taken by a container'),
   });
-  expect(fake.calls().filter((call) => call.startsWith("kind"))).toEqual([]);
+  expect(fake.calls().filter((call) => call.startsWith("kind create"))).toEqual([]);
 });
 
 test("down refuses a cluster that Firedrill did not create unless forced", async () => {

@@ -10,6 +10,7 @@ import { docker } from "../../nodes/access/docker/command.ts";
 import { LAYOUTS } from "../../nodes/layouts/index.ts";
 import { createObject, untilAvailable, untilNodesReady } from "../../operations/kube/fill.ts";
 import { demoWorkloads } from "../../operations/kube/sample-workloads.ts";
+import type { NeededProgram } from "../../system/requirements.ts";
 import { say, type Text } from "../../text/say.ts";
 import { deadline, monoMs, sleep, wallNow } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -22,7 +23,7 @@ import { addEtcdDisks, ETCD_DISK_LABEL } from "./etcd-disk.ts";
 import { explainCreateFailure, kind } from "./kind-command.ts";
 import { markDisposable, markerObject } from "./marker.ts";
 import { kindMachines } from "./nodes.ts";
-import { checkMachine, countNodes, requireDocker, thisMachine } from "./preflight.ts";
+import { requireKindMachine } from "./preflight.ts";
 import {
   isOwnCluster,
   type KindRecord,
@@ -42,6 +43,8 @@ export interface CreateKindOptions {
   /** Null uses kind's default. */
   readonly image: string | null;
   readonly throwAway: boolean;
+  /** Checked together with docker and kind. */
+  readonly programs?: readonly NeededProgram[];
   readonly onProgress: (what: Text) => void;
 }
 
@@ -70,16 +73,13 @@ export async function createKind(options: CreateKindOptions, signal: AbortSignal
       say`as soon as kind has created the cluster, run this in another terminal: ${installCommand(options)}`,
     );
   }
-  await requireDocker(signal);
+  await requireKindMachine({ ...options, config }, signal);
   await requireFree(home, name, signal);
   const remote = await remoteDaemon(signal);
   if (remote !== null)
     onProgress(
       say`note: Docker runs on another host, "${remote}", so drills need a network route from this machine to the containers there`,
     );
-  else
-    for (const note of checkMachine(countNodes(config), thisMachine()))
-      onProgress(say`note: ${note}`);
   const record: KindRecord = {
     format: 1,
     name,

@@ -1,9 +1,6 @@
 import { expect, test } from "vitest";
-import { fakePrograms } from "../../../test/support/fake-programs.ts";
-import { explainCreateFailure, kind } from "./kind-command.ts";
-import { checkMachine, countNodes, requireDocker } from "./preflight.ts";
-
-const never = new AbortController().signal;
+import { explainCreateFailure } from "./kind-command.ts";
+import { countNodes } from "./preflight.ts";
 
 // Shortened output of kind 0.30 and docker.
 test.each([
@@ -54,42 +51,6 @@ test.each([
   expect(error.message).toContain(message);
   expect(error.message).not.toContain("\n");
   expect(error.hint).toBeDefined();
-});
-
-test("a missing kind, a missing docker and a stopped daemon give different errors", async () => {
-  {
-    using _none = fakePrograms({ alone: true });
-    await expect(kind(["version"], { timeoutMs: 5000 }, never)).rejects.toMatchObject({
-      code: "TOOL_MISSING",
-      message: "kind was not found on this machine",
-    });
-    await expect(requireDocker(never)).rejects.toMatchObject({
-      code: "TOOL_MISSING",
-      message: "docker was not found on this machine",
-    });
-  }
-  using fake = fakePrograms();
-  fake.add(
-    "docker",
-    'echo "Cannot connect to the Docker daemon at unix:///x. Is the docker daemon running?" >&2; exit 1',
-  );
-  await expect(requireDocker(never)).rejects.toMatchObject({
-    message: "the docker daemon does not answer",
-  });
-});
-
-test("inotify and memory limits are checked before kind starts", () => {
-  const plenty = { inotifyInstances: 512, freeBytes: 8 * 1024 ** 3 };
-  expect(checkMachine(5, plenty)).toEqual([]);
-  expect(() => checkMachine(5, { ...plenty, inotifyInstances: 128 })).toThrow(
-    "fs.inotify.max_user_instances is 128, which is too low for 5 kind nodes",
-  );
-  expect(checkMachine(3, { ...plenty, inotifyInstances: 128 })).toHaveLength(1);
-  expect(checkMachine(2, { ...plenty, inotifyInstances: 128 })).toEqual([]);
-  expect(checkMachine(5, { ...plenty, freeBytes: 1024 ** 3 })).toEqual([
-    "1 GiB of memory are free; 5 nodes take about 2 GiB",
-  ]);
-  expect(checkMachine(5, { ...plenty, inotifyInstances: null })).toEqual([]);
 });
 
 test("counts the nodes in a configuration", () => {

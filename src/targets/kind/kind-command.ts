@@ -1,8 +1,13 @@
 // Runs kind and explains its failures.
 
 import { createError, FiredrillError } from "../../core/errors.ts";
+import { KIND_VERSION } from "../../core/versions.ts";
+import { INOTIFY_CURE } from "../../nodes/access/docker/inotify.ts";
 import { runTool, type ToolResult } from "../../system/exec.ts";
-import { say } from "../../text/say.ts";
+import { type Message, say } from "../../text/say.ts";
+
+/** Distributions package no kind, or one that is too old for today's node images. */
+export const INSTALL_KIND: Message = say`install kind ${KIND_VERSION} from https://kind.sigs.k8s.io, and put it first on PATH`;
 
 /**
  * Runs kind and returns the result even on failure. Throws TOOL_MISSING if kind isn't installed.
@@ -26,7 +31,7 @@ export async function kind(
     throw createError(
       "TOOL_MISSING",
       say`kind was not found on this machine`,
-      say`install kind (https://kind.sigs.k8s.io) and put it on PATH, or use --target local`,
+      say`${INSTALL_KIND}, or use --target local`,
       error,
     );
   }
@@ -53,7 +58,7 @@ const KNOWN_FAILURES: readonly KnownFailure[] = [
       /too many open files|inotify_add_watch|no space left on device.*inotify|Failed to allocate (?:directory|inotify) watch/i,
     code: "TARGET_FAILED_TO_START",
     message: () => "this machine is out of inotify handles, which every node needs",
-    hint: "sysctl fs.inotify.max_user_instances=512 fs.inotify.max_user_watches=524288, or take other clusters down: firedrill down --all",
+    hint: `${INOTIFY_CURE}, or take other clusters down: firedrill down --all`,
   },
   {
     pattern: /cannot allocate memory|out of memory|OOMKilled|oom-kill|signal: killed/i,

@@ -110,7 +110,8 @@ async function ensureKind(
     import("./record.ts"),
   ]);
   const record = readRecord(host.home, spec.name);
-  const containers = await kindContainers(spec.name, signal);
+  // Without a record, Docker's problems are reported together with all others.
+  const containers = record === null ? [] : await kindContainers(spec.name, signal);
   if (record?.complete === true && containers.length > 0 && isOwnCluster(record, containers)) {
     host.onProgress(
       say`using kind cluster ${spec.name}, created at ${record.createdAt} from ${record.config}`,

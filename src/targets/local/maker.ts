@@ -168,11 +168,12 @@ async function programsFor(
 ): Promise<{ readonly tools: EtcdTools; readonly kubernetes: KubeTools | null }> {
   const { findEtcd } = await import("../../system/assets/etcd.ts");
   const options = findOptions(host, host.onProgress);
-  const tools = await findEtcd(options, signal);
-  if (spec.kubernetes === null) return { tools, kubernetes: null };
+  if (spec.kubernetes === null) return { tools: await findEtcd(options, signal), kubernetes: null };
   const { findKubernetes } = await import("../../system/assets/kube.ts");
-  return {
-    tools,
-    kubernetes: await findKubernetes(options, { kwok: spec.kubernetes.nodes > 0 }, signal),
-  };
+  const { requireAll } = await import("../../system/requirements.ts");
+  const [tools, kubernetes] = await requireAll([
+    findEtcd(options, signal),
+    findKubernetes(options, { kwok: spec.kubernetes.nodes > 0 }, signal),
+  ]);
+  return { tools, kubernetes };
 }

@@ -1,9 +1,8 @@
 // The "local" target type: etcd members and Kubernetes processes on this machine.
 import type { ListedTarget, TargetType } from "../../core/target/target-type.ts";
-import { findOptions } from "../../system/assets/find-options.ts";
-import type { KubeTools } from "../../system/assets/kube.ts";
 import { formatSize } from "../../util/size.ts";
 import { localMaker } from "./maker.ts";
+import { rehearsalPrograms } from "./rehearsal/programs.ts";
 
 export const localType: TargetType = {
   type: "local",
@@ -24,11 +23,7 @@ export const localType: TargetType = {
   permissions: null,
   open: async (host, { name, onPrompt }, signal) => {
     const { openLocal } = await import("./open.ts");
-    const kubeTools = async (inner: AbortSignal): Promise<KubeTools> => {
-      const { findKubernetes } = await import("../../system/assets/kube.ts");
-      return findKubernetes(findOptions(host, host.onProgress), { kwok: false }, inner);
-    };
-    const rehearsal = { env: host.env, kubeTools };
+    const rehearsal = rehearsalPrograms(host);
     return openLocal(
       { home: host.home, name, rehearsal, ...(onPrompt === undefined ? {} : { onPrompt }) },
       signal,

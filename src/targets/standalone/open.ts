@@ -1,8 +1,10 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { createError } from "../../core/errors.ts";
 import { backupOperations } from "../../core/operations/backups.ts";
 import { type Op, opFacts } from "../../core/operations/index.ts";
 import { rebuildOperations } from "../../core/operations/rebuild.ts";
+import { describeLack } from "../../core/target/need.ts";
 import { CAPABILITIES, type Capability, type Target } from "../../core/target/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
 import { customOps } from "../../operations/custom-ops.ts";
@@ -12,7 +14,8 @@ import { familyEntries, type OpEntry, type OpTable } from "../../operations/op-t
 import { findEtcd } from "../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { findOptions } from "../../system/assets/find-options.ts";
-import { say } from "../../text/say.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { messageText, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import {
   armGuardian,
@@ -21,6 +24,7 @@ import {
   tieGuardian,
 } from "../cluster/undo-timers/guardian.ts";
 import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
+import { rehearsalPrograms } from "../local/rehearsal/programs.ts";
 import { backupEntry } from "../local/rehearsal/rehearse.ts";
 import { freezeWindows } from "../profile/freeze.ts";
 import { type StandaloneProfile, standaloneProfile } from "../profile/standalone.ts";
@@ -81,10 +85,15 @@ export function openStandalone(host: TargetHost, request: OpenRequest): Target {
     describe: (op) => entry(op).describe(op),
     needs: async (ops, signal) => {
       const checks = ops.flatMap((op, index) => entry(op).needs(op, ops.slice(0, index)));
+      const needs = await findNeeds(checks, signal);
+      const unmet = needs.filter(({ ok }) => !ok);
       // A machine without etcd exits with 3, as on every target, instead of being a refusal.
-      if (checks.some((check) => "what" in check && check.what === RESTORE_TOOL))
-        await lookUp.tools(signal);
-      return findNeeds(checks, signal);
+      if (unmet.some(({ what }) => what === messageText(RESTORE_TOOL)))
+        await lookUp.tools(signal).catch((error: unknown) => {
+          if (unmet.length === 1 || signal.aborted) throw error;
+          throw createError("TOOL_MISSING", say`${joinTexts(unmet.map(describeLack), ".")}`);
+        });
+      return needs;
     },
     autoUndo: async (ops) => ({ nodes: [], guardian: [...new Set(ops.map(({ op }) => op))] }),
     armUndoTimer: async (undoTimer, signal) => {
@@ -113,14 +122,6 @@ function programs(host: TargetHost): Pick<RebuildOptions, "tools" | "rehearsal">
       etcd ??= findEtcd(options, signal);
       return etcd;
     },
-    rehearsal: {
-      env: host.env,
-      kubeTools: async (signal) =>
-        (await import("../../system/assets/kube.ts")).findKubernetes(
-          options,
-          { kwok: false },
-          signal,
-        ),
-    },
+    rehearsal: rehearsalPrograms(host),
   };
 }

@@ -1,5 +1,6 @@
 // Rebuild operations. What one step's operations share, such as keys, stays in this process's
 // memory.
+
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { blameOverload, OVERLOAD_CURE } from "../../core/backup/overload.ts";
@@ -39,6 +40,7 @@ import {
   readOverload,
   requireMemory,
 } from "../../rebuild/prepare.ts";
+import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { printArgv } from "../../system/exec.ts";
 import { say } from "../../text/say.ts";
 import { ifMissing } from "../../util/attempt.ts";
@@ -47,18 +49,14 @@ import { formatDuration } from "../../util/duration.ts";
 import type { Json } from "../../util/json.ts";
 import { reportProgress } from "../../util/op-progress.ts";
 import { formatSize } from "../../util/size.ts";
-import {
-  type Rehearsal,
-  type RehearsalContext,
-  type RehearseOp,
-  rehearseBackup,
-} from "../local/rehearsal/backup.ts";
+import { type Rehearsal, type RehearseOp, rehearseBackup } from "../local/rehearsal/backup.ts";
+import type { RehearsalPrograms } from "../local/rehearsal/programs.ts";
 import { type BackupOptions, backupEntry } from "../local/rehearsal/rehearse.ts";
 
 type RebuildOp = Extract<Op, { op: `rebuild.${string}` }>;
 type PrepareOp = OpOf<"rebuild.prepare">;
 export type RebuildOptions = BackupOptions & {
-  readonly rehearsal: Pick<RehearsalContext, "kubeTools" | "env">;
+  readonly rehearsal: RehearsalPrograms;
 };
 
 const LEASE_MINUTES = { running: 10, kept: 24 * 60 };
@@ -183,7 +181,7 @@ async function prepare(
   prepared: Map<string, Prepared>,
   signal: AbortSignal,
 ): Promise<Json> {
-  const tools = await options.tools(signal);
+  const usualTools = await options.tools(signal);
   const startedMs = monoMs();
   const original = emptyOriginal();
   const upToSeal = (sealed: Reading, differences: readonly Reading[] = []): Rebuild => ({
@@ -206,6 +204,7 @@ async function prepare(
   const useSnapshot = async (
     snapshot: string,
     read: Rehearsal,
+    tools: EtcdTools,
   ): Promise<Rehearsal & { readonly rebuild?: Rebuild }> => {
     if (!isUsable(read)) return read;
     try {
@@ -245,7 +244,7 @@ async function prepare(
   };
   const context = {
     ...options.rehearsal,
-    tools,
+    tools: usualTools,
     scratchDir: join(options.scratchDir, op.tag),
     useSnapshot,
     onFull: (sizeBytes: number): void => {

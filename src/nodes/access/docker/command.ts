@@ -64,14 +64,14 @@ export function dockerFailed(stderr: string, command: string): FiredrillError {
     return createError(
       "TARGET_UNREACHABLE",
       say`this user has no permission to access the Docker daemon`,
-      say`add the user to the "docker" group and log in again, or run as root`,
+      say`join the group "docker" with "sudo usermod -aG docker $USER", then log in again or run "newgrp docker"`,
     );
   }
   if (NO_DAEMON.test(stderr)) {
     return createError(
       "TARGET_UNREACHABLE",
       say`the docker daemon does not answer`,
-      say`start Docker (systemctl start docker), then try again; see \`docker info\` for details`,
+      say`start Docker (on Linux: sudo systemctl start docker), then try again; see \`docker info\` for details`,
     );
   }
   const lastLine = stderr.trim().split("\n").at(-1) ?? "";
@@ -110,7 +110,7 @@ function dockerMissing(cause: FiredrillError): FiredrillError {
   return createError(
     "TOOL_MISSING",
     say`docker was not found on this machine`,
-    say`install Docker and put it on PATH, or use --target local`,
+    say`install Docker (on Ubuntu: sudo apt-get install docker.io) and put it on PATH, or use --target local`,
     cause,
   );
 }

@@ -33,7 +33,7 @@ import { etcdArgs } from "../etcd-args.ts";
 import { describeComponentOp } from "../kube/components.ts";
 import { localMetrics } from "../metrics.ts";
 import { pkiPaths } from "../pki.ts";
-import type { RehearsalContext } from "../rehearsal/backup.ts";
+import type { RehearsalPrograms } from "../rehearsal/programs.ts";
 import { backupEntry } from "../rehearsal/rehearse.ts";
 import type { ComponentOp, MemberOp, Supervision } from "../supervision/control-protocol.ts";
 import type { TargetFile, TargetPaths } from "../target-file.ts";
@@ -54,7 +54,7 @@ export interface LocalContext {
   /** Prompts a person and returns the answer; null if prompting is unavailable. */
   readonly prompt: ((text: string, signal: AbortSignal) => Promise<string>) | null;
   /** Dependencies of backup rehearsals; null for callers that only undo. */
-  readonly rehearsal: Pick<RehearsalContext, "kubeTools" | "env"> | null;
+  readonly rehearsal: RehearsalPrograms | null;
 }
 
 /** Context that the handlers need besides the target. */

@@ -13,7 +13,7 @@ import {
 } from "../../../core/backup/inspection.ts";
 import { volumeAccess } from "../../../core/data/volume-access.ts";
 import type { Op, OpOf } from "../../../core/operations/index.ts";
-import { minorVersion } from "../../../core/versions.ts";
+import { isOlderMinor } from "../../../core/versions.ts";
 import { NAME_ANOTHER, readBackup } from "../../../operations/etcd/backup.ts";
 import type { ScratchMember } from "../../../operations/etcd/scratch/member.ts";
 import { readSnapshotTime } from "../../../operations/etcd/snapshot/time.ts";
@@ -27,6 +27,7 @@ import { weakestIsolation } from "../../../system/sandbox/isolation.ts";
 import { counted, messageText, say } from "../../../text/say.ts";
 import { monoMs, wallNow } from "../../../util/clock.ts";
 import type { Env } from "../../../util/files/user-folders.ts";
+import { chooseEtcd, type EtcdChoice } from "./choose-etcd.ts";
 import { type ReadContents, readContents } from "./contents.ts";
 import { countAmounts, judgeServed } from "./findings.ts";
 import { judgeKit, judgeLockedSecrets } from "./kit.ts";
@@ -37,8 +38,7 @@ import { readStoredSetup } from "./stored-setup.ts";
 export type BackupOp = Extract<Op, { op: `backup.${string}` }>;
 export type RehearseOp = OpOf<"backup.rehearse">;
 
-export interface RehearsalContext {
-  readonly tools: EtcdTools;
+export interface RehearsalContext extends EtcdChoice {
   /** Finds or installs the Kubernetes programs. */
   readonly kubeTools: (signal: AbortSignal) => Promise<KubeTools>;
   readonly scratchDir: string;
@@ -47,8 +47,12 @@ export interface RehearsalContext {
   readonly onObject?: OnObject;
   /** Called if the snapshot carries etcd's NOSPACE alarm, which survives a restore. */
   readonly onFull?: (sizeBytes: number) => void;
-  /** Gets the unpacked snapshot before it is deleted. */
-  readonly useSnapshot?: (file: string, rehearsal: Rehearsal) => Promise<Rehearsal>;
+  /** Gets the unpacked snapshot before it is deleted, and the etcd that read it. */
+  readonly useSnapshot?: (
+    file: string,
+    rehearsal: Rehearsal,
+    tools: EtcdTools,
+  ) => Promise<Rehearsal>;
 }
 
 export type Rehearsal = BackupEvidence & { readonly inspection: BackupInspection };
@@ -93,18 +97,21 @@ export async function rehearseBackup(
       return withFindings(unread, [await explainUnopened(error, obtained.found)]);
     }
     const encryptionConfig = op.encryptionConfig ?? (await copyEncryptionConfig(op, folder));
+    const choosingMs = monoMs();
+    const tools = await chooseEtcd(file, context, signal);
     const rehearsal = await restoreSnapshot(
       file,
       unread,
       {
         op: { ...op, encryptionConfig },
-        context,
-        startedMs,
+        context: { ...context, tools },
+        // Downloading etcd is not part of the restore.
+        startedMs: startedMs + (monoMs() - choosingMs),
         hasOwnConfig: op.encryptionConfig !== null,
       },
       signal,
     );
-    return (await context.useSnapshot?.(file, rehearsal)) ?? rehearsal;
+    return (await context.useSnapshot?.(file, rehearsal, tools)) ?? rehearsal;
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
@@ -286,10 +293,7 @@ async function judgeVerification(
       say`the backup's checksum matches, and etcd served ${counted(keys ?? 0, "key")} at revision ${revision ?? 0}`,
     );
   const wrote = await snapshotFormatVersion(snapshot);
-  if (
-    wrote !== null &&
-    wrote.localeCompare(minorVersion(tools.version), "en", { numeric: true }) > 0
-  ) {
+  if (wrote !== null && isOlderMinor(tools.version, wrote)) {
     return finding(
       "whole",
       "unknown",

@@ -4,12 +4,16 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { restoreDatabase } from "../../../backups/database/restore.ts";
-import { removeScratchPostgres } from "../../../backups/database/scratch-postgres.ts";
+import {
+  postgresFolder,
+  removeScratchPostgres,
+} from "../../../backups/database/scratch-postgres.ts";
 import { findBackup } from "../../../backups/find.ts";
 import { findClaim } from "../../../backups/volume.ts";
 import { removeReader } from "../../../backups/volume-pod.ts";
 import { volumeAccess, volumePlace } from "../../../core/data/volume-access.ts";
 import { createError, FiredrillError } from "../../../core/errors.ts";
+import type { OpOf } from "../../../core/operations/index.ts";
 import { THIS_MACHINE } from "../../../core/target/need.ts";
 import { readPacking } from "../../../operations/etcd/backup.ts";
 import { RESTORE_TOOL, SCRATCH_LOG_BYTES } from "../../../operations/etcd/snapshot/needs.ts";
@@ -19,8 +23,11 @@ import { findFile, needsSpace } from "../../../operations/runner-needs.ts";
 import { snapshotTool } from "../../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../../system/assets/etcd-probe.ts";
 import { printArgv } from "../../../system/exec.ts";
+import { requireConfinement } from "../../../system/sandbox/sandbox.ts";
+import { openScratchFolder } from "../../../system/scratch-folder.ts";
 import { unpackedBytes } from "../../../system/unpacked-bytes.ts";
 import { say } from "../../../text/say.ts";
+import { orUnknown } from "../../../util/attempt.ts";
 import { bucketPlace } from "../../../util/files/bucket-address.ts";
 import type { Env } from "../../../util/files/user-folders.ts";
 import type { Json } from "../../../util/json.ts";
@@ -31,12 +38,14 @@ import {
   readerNote,
   rehearseBackup,
 } from "./backup.ts";
+import { chooseEtcd } from "./choose-etcd.ts";
+import type { RehearsalPrograms } from "./programs.ts";
 
 export interface BackupOptions extends Pick<RehearsalContext, "scratchDir"> {
   /** Called only when a snapshot is rehearsed. */
   readonly tools: (signal: AbortSignal) => Promise<EtcdTools>;
   /** Null for callers that only undo. */
-  readonly rehearsal: Pick<RehearsalContext, "kubeTools" | "env"> | null;
+  readonly rehearsal: RehearsalPrograms | null;
 }
 
 type Context = Omit<RehearsalContext, "tools"> & Pick<BackupOptions, "tools">;
@@ -73,7 +82,10 @@ export function backupEntry({ rehearsal, ...options }: BackupOptions): OpEntry<B
         return `restore ${printArgv([op.from])} into a temporary PostgreSQL that listens on no port, and query it`;
       return printArgv(["rm", "-rf", scratchFolder(op)]);
     },
-    needs: (op) => (op.op === "backup.rehearse" ? rehearsalNeeds(op, context) : []),
+    needs: (op) => {
+      if (op.op === "backup.restoreDatabase") return databaseNeeds(op, context);
+      return op.op === "backup.rehearse" ? rehearsalNeeds(op, context) : [];
+    },
   };
 }
 
@@ -118,19 +130,63 @@ async function noPrograms(): Promise<never> {
   );
 }
 
-function rehearsalNeeds(
-  op: RehearseOp,
-  { scratchDir, tools, kubeTools, env }: Context,
+/** For programs that the backup or the user supplies. */
+function needsSandbox(scratchDir: string): NeedCheck {
+  return {
+    on: THIS_MACHINE,
+    what: say`a sandbox`,
+    purpose: say`keep the restore away from live data`,
+    find: async (signal) => {
+      await using scratch = await openScratchFolder(scratchDir);
+      return { ok: true, found: await requireConfinement(scratch.path, signal) };
+    },
+  };
+}
+
+function databaseNeeds(
+  { from }: OpOf<"backup.restoreDatabase">,
+  { scratchDir }: Context,
 ): readonly NeedCheck[] {
+  // Firedrill checks pgBackRest's files itself where no sandbox works.
+  if (from.startsWith("pgbackrest://")) return [];
+  return [
+    needsSandbox(scratchDir),
+    {
+      on: THIS_MACHINE,
+      what: "PostgreSQL",
+      purpose: say`restore the backup`,
+      isSecondary: true,
+      find: async (signal) => ({ ok: true, found: await postgresFolder(null, signal) }),
+    },
+  ];
+}
+
+/** Chooses by the snapshot if it can be read in place, so that a download precedes the run. */
+async function findRestoreTool(
+  { from, fetch }: RehearseOp,
+  context: Context,
+  signal: AbortSignal,
+): Promise<Found> {
+  const isLocal = fetch === undefined && volumePlace(from) === null && bucketPlace(from) === null;
+  const backup = isLocal ? await orUnknown(findBackup(from, context.env, signal)) : null;
+  const tools = await context.tools(signal);
+  const etcd =
+    backup === null ? tools : await chooseEtcd(backup.file, { ...context, tools }, signal);
+  return findFile(snapshotTool(etcd), etcd.version);
+}
+
+function rehearsalNeeds(op: RehearseOp, context: Context): readonly NeedCheck[] {
+  const { scratchDir, kubeTools, env } = context;
   const { apiServer } = op;
   const purpose = say`restore the backup`;
   return [
     ...claimNeeds(op, env),
+    ...(op.fetch === undefined ? [] : [needsSandbox(scratchDir)]),
     {
       on: THIS_MACHINE,
       what: RESTORE_TOOL,
       purpose,
-      find: (signal) => tools(signal).then((etcd) => findFile(snapshotTool(etcd), etcd.version)),
+      find: (signal) => findRestoreTool(op, context, signal),
     },
     ...(apiServer
       ? [
