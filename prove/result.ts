@@ -33,6 +33,8 @@ export interface Trial {
   readonly on: string;
   /** False once `--minutes` have elapsed. */
   readonly hasTime: () => boolean;
+  /** The result will be written to prove/results. */
+  readonly isKept: boolean;
 }
 
 const HELP = `  --count N      how many cases to run
@@ -78,11 +80,12 @@ export async function prove(
   ];
   const command = `npm run prove:${name} -- ${flags.join(" ")}`;
   console.log(command);
-  const result = await run({ seed, random: seededRandom(seed), count, only, on, hasTime });
+  const isKept = values.keep === true;
+  const result = await run({ seed, random: seededRandom(seed), count, only, on, hasTime, isKept });
   for (const line of [...result.failures.map((failure) => `FAILED: ${failure}`), ...result.figures])
     console.log(line);
   process.exitCode = result.failures.length === 0 ? 0 : 1;
-  if (values.keep !== true) return;
+  if (!isKept) return;
   const machine = `${availableParallelism()} cores, ${platform()} ${arch()}, Node ${process.version}`;
   const kept: SavedProofResult = {
     command,

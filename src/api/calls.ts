@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { isBucket, RUN_ADDRESS } from "../app/bucket/address.ts";
 import { readFromBucket } from "../app/bucket/as-folder.ts";
 import { writeToBucket } from "../app/bucket/writing.ts";
+import { gateRuns, type SavedComparison } from "../app/gate/gate-runs.ts";
 import type { Io } from "../app/io.ts";
 import { planPlaybook } from "../app/plan/plan.ts";
 import { readPlanFile, type SavedPlan } from "../app/plan/plan-file.ts";
@@ -13,7 +14,7 @@ import { recover as recoverRuns } from "../app/recover/recover.ts";
 import { loadRegistry } from "../app/registry.ts";
 import { loadApproval } from "../app/run/approval.ts";
 import { resolveReportsDir } from "../app/run/reports-folder.ts";
-import { NO_OVERRIDES, runMany } from "../app/run/run-many.ts";
+import { NO_OVERRIDES, type RunDone, runMany, runsExit, worstExit } from "../app/run/run-many.ts";
 import { loadSigner } from "../app/signing.ts";
 import { namedTarget, parseTarget, resolveTarget } from "../app/target/use-target.ts";
 import { loadVerifyKeys } from "../app/verify/keys.ts";
@@ -27,6 +28,7 @@ import { targetText } from "../targets/index.ts";
 import { ENGLISH, messageText, say, type Text } from "../text/say.ts";
 import { freshSeed } from "../util/random.ts";
 import { redact, redactDeep } from "../util/redact.ts";
+import { gateOption, toComparison } from "./gate.ts";
 import { OPTIONS, readOptions } from "./options.ts";
 import type * as Api from "./types.ts";
 
@@ -88,8 +90,10 @@ async function run(io: Io, given: object): Promise<Api.RunResult> {
     seed,
     operator,
     retry,
+    repeat,
     ...options
   } = readOptions(OPTIONS.run, given);
+  const gate = gateOption(io, options);
   const saved = planFile === undefined ? undefined : readPlanFile(io, planFile);
   if (saved !== undefined && "exercise" in saved) throw severalPlaybooks(planFile ?? "");
   const target = resolveTarget(options);
@@ -106,6 +110,7 @@ async function run(io: Io, given: object): Promise<Api.RunResult> {
     seed,
     operator,
     retry,
+    repeat,
     language: ENGLISH,
   };
   using bucket = isBucket(reports) ? openBucket(reports, io.env) : null;
@@ -115,29 +120,48 @@ async function run(io: Io, given: object): Promise<Api.RunResult> {
   const onUnsent = ({ message }: { readonly message: string }): void => {
     unsent = message;
   };
-  const done = await (bucket === null
-    ? runMany(io, { ...asked, reportsDir: resolveReportsDir(io, reports) })
+  const runIn = async (inner: Io, reportsDir: string) => {
+    const ran = await runMany(inner, { ...asked, reportsDir });
+    const output = { reportsDir, language: ENGLISH };
+    return { done: ran, gated: gate && (await gateRuns(inner, ran, gate, output)) };
+  };
+  const { done, gated } = await (bucket === null
+    ? runIn(io, resolveReportsDir(io, reports))
     : writeToBucket(io, bucket, { cluster, onUnsent }, (inner, { reportsDir }) =>
-        runMany(inner, { ...asked, reportsDir }),
+        runIn(inner, reportsDir),
       ));
-  const last = done.at(-1);
-  if (last === undefined) throw new Error("a playbook ran without a result");
-  const { runId: id, outcome, reasons, exitCode, record, dir } = last;
+  return toRunResult(done, gated, { bucketUrl: unsent === null ? bucket?.url : undefined, unsent });
+}
+
+/** `bucketUrl` is where the reports were uploaded, if anywhere. */
+function toRunResult(
+  done: readonly RunDone[],
+  gated: SavedComparison | null,
+  { bucketUrl, unsent }: { readonly bucketUrl: string | undefined; readonly unsent: string | null },
+): Api.RunResult {
+  const worst = done.findLast((each) => each.exitCode === runsExit(done));
+  if (worst === undefined) throw new Error("a playbook ran without a result");
+  const { runId: id, outcome, reasons, record, dir } = worst;
+  const exitCode = worstExit([worst.exitCode, gated?.exitCode ?? EXIT.passed]);
+  const comparison = gated && toComparison(gated, bucketUrl);
+  const summary = record?.verdict ?? reasons.join("; ");
   return {
     ok: exitCode === EXIT.passed,
     id,
     outcome,
     leftBroken: exitCode === EXIT.leftBroken,
     exitCode,
-    summary: redact(record?.verdict ?? reasons.join("; ")),
+    summary:
+      comparison !== null && exitCode !== worst.exitCode ? comparison.summary : redact(summary),
     objectives:
       record?.objectives.map(({ spec, verdict, measured }) => ({
         id: spec.id,
         verdict,
         measured,
       })) ?? [],
-    report: bucket === null || dir === null || unsent !== null ? dir : `${bucket.url}/${id}`,
+    report: bucketUrl === undefined || dir === null ? dir : `${bucketUrl}/${id}`,
     unsent,
+    ...(comparison !== null && { comparison }),
   };
 }
 

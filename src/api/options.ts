@@ -1,6 +1,7 @@
 // The options of API calls. Unknown ones are errors: with a misspelt `target`, a drill would pass
 // on a disposable cluster instead.
 import { z } from "zod";
+import { BASELINE_RUNS } from "../app/gate/compare.ts";
 import { createError } from "../core/errors.ts";
 import { say } from "../text/say.ts";
 
@@ -26,6 +27,11 @@ export const OPTIONS = {
     reports: optional,
     operator: optional,
     retry: z.boolean().default(false),
+    repeat: z.int().min(1).max(1000).default(1),
+    compare: optional,
+    minChange: z.union([text.transform((amount) => [amount]), z.array(text)]).optional(),
+    baselineBranch: optional,
+    baselineRuns: z.int().min(BASELINE_RUNS.min).max(BASELINE_RUNS.max).optional(),
   }),
   recover: z.strictObject({ run: optional, target: optional, reports: optional }),
   verify: z.strictObject({

@@ -68,6 +68,14 @@ export interface RunOptions extends Omit<PlanOptions, "out"> {
   readonly operator?: string;
   /** Runs an inconclusive playbook once more. */
   readonly retry?: boolean;
+  /** Runs the playbook this many times. The result describes the last run that ended worst. */
+  readonly repeat?: number;
+  /** The folder or bucket with the main branch's runs. If the new ones are worse, `ok` is false. */
+  readonly compare?: string;
+  /** The smallest change that matters, such as "30%" or ["30%", "500ms"]. */
+  readonly minChange?: string | readonly string[];
+  readonly baselineBranch?: string;
+  readonly baselineRuns?: number;
   /** If this throws, the run stops and is undone, and the call rejects with that error. */
   readonly onEvent?: (event: RunEvent) => void;
 }
@@ -83,7 +91,7 @@ export interface RunEvent {
 }
 
 export interface RunResult {
-  /** The run passed, and nothing is left broken. */
+  /** Every run passed, nothing is left broken, and nothing got worse than the baseline. */
   readonly ok: boolean;
   readonly id: string;
   readonly outcome: "passed" | "failed" | "inconclusive" | "refused" | "aborted" | "error";
@@ -103,6 +111,33 @@ export interface RunResult {
    * machine, and `ok` is still the drill's.
    */
   readonly unsent: string | null;
+  /** Only with `compare`, and not after an abort. */
+  readonly comparison?: Comparison;
+}
+
+export type ComparisonVerdict = "worse" | "better" | "no-change" | "too-few-runs" | "not-compared";
+
+/** Milliseconds, a count, or a share from 0 to 1. "never": it did not recover. */
+export type ComparedValue = number | "never" | "unmeasured";
+
+export interface Comparison {
+  /** "too-few-runs" and "not-compared" leave `ok` true, though nothing was shown. */
+  readonly verdict: ComparisonVerdict;
+  readonly summary: string;
+  /** What kept objectives from being compared, with the cure. */
+  readonly warnings: readonly string[];
+  readonly objectives: readonly {
+    readonly drill: string;
+    readonly id: string;
+    readonly verdict: ComparisonVerdict;
+    /** One value a run, oldest first. */
+    readonly baseline: readonly ComparedValue[];
+    readonly runs: readonly ComparedValue[];
+    /** With too few runs: how many it takes at least. */
+    readonly needs: { readonly runs: number; readonly baseline: number } | null;
+  }[];
+  /** The page with both sets of points: a file, or its address in the bucket. */
+  readonly page: string | null;
 }
 
 export interface RecoverOptions extends CallOptions {

@@ -34,13 +34,35 @@ export function reportToGithub(
   json: boolean,
   summary: Summary = { records, language: ENGLISH },
 ): void {
+  if (records.length === 0) return;
+  writeToGithub(io, json, () => ({
+    annotations: annotations(records, (path) => fromWorkspace(io, path)),
+    outputs: stepOutputs(records),
+    summary: renderStepSummary(summary.records, summary.language),
+  }));
+}
+
+interface StepReport {
+  readonly annotations: readonly string[];
+  /** Lines for $GITHUB_OUTPUT. */
+  readonly outputs: string;
+  /** Markdown, at most SUMMARY_BYTES. */
+  readonly summary: string;
+}
+
+/** Calls `render` only in GitHub Actions. */
+export function writeToGithub(
+  io: Pick<Io, "env" | "stdout" | "stderr">,
+  json: boolean,
+  render: () => StepReport,
+): void {
   const file = io.env["GITHUB_STEP_SUMMARY"];
-  if (file === undefined || file === "" || records.length === 0) return;
-  for (const line of annotations(records, (path) => fromWorkspace(io, path)))
-    (json ? io.stderr : io.stdout).write(`${line}\n`);
+  if (file === undefined || file === "") return;
   try {
+    const report = render();
+    for (const line of report.annotations) (json ? io.stderr : io.stdout).write(`${line}\n`);
     const outputs = io.env["GITHUB_OUTPUT"];
-    if (outputs !== undefined) appendFileSync(outputs, stepOutputs(records));
+    if (outputs !== undefined) appendFileSync(outputs, report.outputs);
     const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
     if (size + SUMMARY_BYTES > GITHUB_LIMIT_BYTES) {
       io.stderr.write(
@@ -48,7 +70,7 @@ export function reportToGithub(
       );
       return;
     }
-    appendFileSync(file, `${renderStepSummary(summary.records, summary.language)}\n`);
+    appendFileSync(file, `${report.summary}\n`);
   } catch (error) {
     io.stderr.write(`the job's summary could not be written: ${errorLine(error)}\n`);
   }

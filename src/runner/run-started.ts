@@ -1,8 +1,9 @@
 // The first line of a run's journal: playbook, target, operator and host.
 
-import { cpus, hostname, platform, release } from "node:os";
+import { arch, cpus, hostname, platform, release } from "node:os";
 import type { RunStarted } from "../core/records/event.ts";
 import { RULES_VERSION } from "../core/records/rules.ts";
+import { sourceField } from "../core/records/source.ts";
 import { subjectField } from "../core/records/subject.ts";
 import { onlyRestoresCopies } from "../core/target/playbook-needs.ts";
 import type { Journal } from "../journal/journal.ts";
@@ -49,12 +50,14 @@ export function runStarted(
     host: {
       name: hostname(),
       os: `${platform()} ${release()}`,
+      arch: arch(),
       cpus: cpus().length,
       pid: process.pid,
       startTime,
       bootId: bootId(),
     },
     operator: options.operator,
+    ...sourceField(options.shell?.env ?? {}),
     ...(options.approvedPlan === null ? {} : { approvedPlan: options.approvedPlan }),
     ...(options.exercise === undefined ? {} : { exercise: options.exercise.part }),
     ...(options.isBlind === true && { blind: true }),

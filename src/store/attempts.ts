@@ -117,6 +117,7 @@ function journalSubject(dir: string, run: Started) {
   const [planned] = readEventsByType(dir, "plan.resolved");
   return {
     ...subjectFields({ run, plan: planned?.data.plan ?? null }),
+    ...(run.source && { source: run.source }),
     cadence: run.playbook.cadence ?? null,
   };
 }

@@ -3,10 +3,15 @@
 import { expect, test } from "vitest";
 import type { RunRecord } from "../../src/core/records/record.ts";
 import { controlsHtml } from "../../src/report/controls/page.ts";
+import { compareDrills, DEFAULT_RULES, type DrillRuns } from "../../src/report/gate/comparison.ts";
+import type { GateRun, Reading } from "../../src/report/gate/gate-run.ts";
+import { renderComparisonHtml } from "../../src/report/gate/html.ts";
 import type { IndexEntry } from "../../src/report/history/attempts.ts";
 import { renderIndex } from "../../src/report/history/page.ts";
 import { renderHtml } from "../../src/report/run/html/page.ts";
+import { ENGLISH } from "../../src/text/say.ts";
 import { failedRecord, hostileRecord, passedRecord, RECORDS } from "../fixtures/record.ts";
+import { gateRun } from "../support/gate-rates.ts";
 import { audit, entry, model, restoredAfter } from "../support/index-entries.ts";
 import { printedRun } from "../support/printed-run.ts";
 import { DEVIATED, NET_FIRED, runbookRecord } from "../support/runbook-run.ts";
@@ -24,7 +29,24 @@ const PAGES: Readonly<Record<string, () => string>> = {
   "samples that never rest": () => renderHtml(noisyRecord(), {}),
   "index of eight runs of one playbook": () => renderIndex(model({ runs: eightRuns() })),
   "controls of a pack": () => controlsHtml(audit([passedRecord(), failedRecord()]), "2026Q4"),
+  "comparison with a baseline": comparisonPage,
 };
+
+function comparisonPage(): string {
+  const run = (value: Reading["value"]): GateRun =>
+    gateRun({
+      run: `20260101T000000Z-leader-crash-${value}`,
+      readings: [{ objective: "writes-back", kind: "rto", definition: "", value, resolution: 20 }],
+    });
+  const drill: DrillRuns = {
+    runs: [run("never"), ...([2100, 2600, "unmeasured", 3000, 2200] as const).map(run)],
+    baseline: [1000, 1400, 1100, 1100, 1300].map(run),
+    branch: "main",
+    missing: null,
+  };
+  const about = { baseline: "s3://drills/shop", problems: [] };
+  return renderComparisonHtml(compareDrills([drill], DEFAULT_RULES, about), ENGLISH);
+}
 
 function eightRuns(): readonly IndexEntry[] {
   return [820, 1242, 990, 6100, 1400, 1010, 870, 1300].map((ms, at) =>

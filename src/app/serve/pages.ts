@@ -28,7 +28,7 @@ export type PageReader = (path: string, signal: AbortSignal) => Promise<Buffer |
  * commands and data.
  */
 const RUN_FILE =
-  /^([^./\\\0][^/\\\0]*)\/(report(\.reviewed)?(\.zh-CN)?\.(html|md)|(run|exercise|ctrf)\.json|junit\.xml)$/;
+  /^([^./\\\0][^/\\\0]*)\/(report(\.reviewed)?(\.zh-CN)?\.(html|md)|comparison(\.zh-CN)?\.html|(run|exercise|ctrf|comparison)\.json|junit\.xml)$/;
 const RUN_ID = /^\d{8}T\d{6}Z-[\w-]+\//;
 const CLUSTER_PAGE = /^cluster-([a-z0-9-]+)\.html$/;
 const NOT_A_FILE = new Set(["ENOENT", "ENOTDIR", "ELOOP", "ENAMETOOLONG"]);

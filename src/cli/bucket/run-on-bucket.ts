@@ -21,8 +21,9 @@ export async function runOnBucket(
   if (use === null) return command.run(args, io);
   using bucket = openBucket(url, io.env);
   const run = (inner: Io, dir: string): Promise<number> => {
-    const there = args.map((arg) => {
-      if (arg === url) return dir;
+    const there = args.map((arg, index) => {
+      // The baseline is read from the bucket itself, since an outbox holds only the new runs.
+      if (arg === url && args[index - 1] !== "--compare") return dir;
       return arg === `--reports=${url}` ? `--reports=${dir}` : arg;
     });
     return command.run(withoutCluster(there), inner);

@@ -1,3 +1,4 @@
+import { gateRuns } from "../../app/gate/gate-runs.ts";
 import type { Io } from "../../app/io.ts";
 import type { SavedExercise } from "../../app/plan/plan-file.ts";
 import { loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
@@ -5,7 +6,7 @@ import { loadRegistry } from "../../app/registry.ts";
 import { loadApproval } from "../../app/run/approval.ts";
 import type { LivePage } from "../../app/run/live-page.ts";
 import { resolveReportsDir } from "../../app/run/reports-folder.ts";
-import { runMany, runsExit } from "../../app/run/run-many.ts";
+import { runMany, runsExit, worstExit } from "../../app/run/run-many.ts";
 import { loadSigner } from "../../app/signing.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
@@ -20,8 +21,10 @@ import {
   type ParsedOptions,
   parseOptions,
 } from "../command.ts";
+import { COMPARE_OPTION, compareFlag, GATE_FLAGS, GATE_OPTIONS } from "../gate-flags.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { numberFlag, setFlags, timeFlag } from "../parse-flags.ts";
+import { printComparison } from "../print/comparison.ts";
 import { printGithubSummary, printRuns } from "../print/runs.ts";
 import { APPROVAL_OPTIONS, approvalFiles, displayFlags, KEY_OPTION } from "../run-flags.ts";
 import {
@@ -52,6 +55,7 @@ export const help: CommandHelp = {
   groups: {
     "Disposable cluster": ["members", "with", "config", "image", "keep"],
     "Plan and approval": ["plan", "approval", "operator-key"],
+    "Regression gate": ["compare", ...GATE_FLAGS],
     Exercises: ["step", "until", "restart", "blind"],
     Output: ["web"],
   },
@@ -80,6 +84,8 @@ export const help: CommandHelp = {
       description: "run each playbook N times on the same target; prints min, median and max",
       default: "1",
     },
+    COMPARE_OPTION,
+    ...GATE_OPTIONS,
     {
       flag: "retry",
       description:
@@ -139,13 +145,17 @@ export const help: CommandHelp = {
       what: "a folder of playbooks on one kind cluster",
     },
     { line: "firedrill run --repeat 5 --seed 7 leader-crash", what: "five measured runs" },
+    {
+      line: "firedrill run --repeat 5 --compare s3://drills/shop leader-crash",
+      what: "fail if they are worse than those of the main branch",
+    },
     { line: "firedrill run --plan exercise.json --step", what: "an exercise, drill by drill" },
   ],
   exitCodes: [
     [0, "passed"],
-    [1, "failed: an objective was missed or the steady state did not come back"],
+    [1, "failed: an objective was missed or got worse, or the steady state did not come back"],
     [2, "a bad playbook or command line"],
-    [3, "inconclusive: an effect was not proved, or could not be measured"],
+    [3, "inconclusive: an effect was not proved or not measured, or the baseline is unreadable"],
     [4, "something is left broken; takes precedence over all other codes"],
     [5, "refused or stopped by a guard"],
     [70, "a bug in firedrill"],
@@ -201,6 +211,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const playbooks = await loadPlaybooks(io, read, registry, setFlags(options), json);
   if (playbooks === null) return EXIT.usage;
   const repeat = numberFlag(options, "repeat", 1, 1000) ?? 1;
+  const gate = await compareFlag(io, options);
+  const reportsDir = resolveReportsDir(io, options.text("reports"));
   const display = displayFlags(options, await languageFor(io, help, options));
   await using page = await openPage(io, options, display.language);
   const done = await runMany(page?.io ?? io, {
@@ -212,7 +224,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     seed: approved === null ? numberFlag(options, "seed", 0, 4_294_967_295) : undefined,
     repeat,
     retry: options.on("retry"),
-    reportsDir: resolveReportsDir(io, options.text("reports")),
+    reportsDir,
     operator: options.text("operator"),
     saved: approved ?? undefined,
     approval: await loadApproval(io, approvalFiles(options)),
@@ -220,9 +232,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     keep: options.on("keep"),
   });
   page?.show(done);
-  await printRuns(io, done, { ...display, repeat });
+  await printRuns(io, done, { ...display, repeat, hasGate: gate !== null });
+  const gated = gate && (await gateRuns(io, done, gate, { ...display, reportsDir }));
+  if (gated !== null) await printComparison(io, gated, display);
   await printGithubSummary(io, done, display);
-  return runsExit(done);
+  return worstExit([runsExit(done), gated?.exitCode ?? EXIT.passed]);
 }
 
 async function openPage(
@@ -240,7 +254,7 @@ async function openPage(
 }
 
 /** Flags whose values an exercise takes from its plan. */
-const PLANNED_FLAGS = ["set", "seed", "repeat", "retry"];
+const PLANNED_FLAGS = ["set", "seed", "repeat", "retry", "compare", ...GATE_FLAGS];
 /** Flags that the command to continue an exercise must repeat. */
 const KEPT_FLAGS = [
   "plan",

@@ -12,18 +12,10 @@ import { groupBy } from "../../util/group-by.ts";
 export async function printRuns(
   io: Io,
   done: readonly RunDone[],
-  options: Display & { readonly repeat?: number },
+  options: Display & { readonly repeat?: number; readonly hasGate?: boolean },
 ): Promise<void> {
   const { language, repeat = 1 } = options;
-  if (options.json) {
-    for (const { playbook, exitCode, dir, record, seed, error } of done) {
-      const outcome = record?.outcome ?? (error === undefined ? "refused" : "error");
-      const verdict = record?.verdict ?? null;
-      const result = { playbook: playbook.name, outcome, exitCode, dir, seed, verdict };
-      io.stdout.write(`${JSON.stringify({ type: "result", ...result })}\n`);
-    }
-    return;
-  }
+  if (options.json) return printResultLines(io, done);
   const { renderSummary } = await import("../../report/run/terminal-summary.ts");
   const { reportPage } = await import("../../evidence/reports.ts");
   const { withPreviousRun } = await import("../../evidence/previous-run.ts");
@@ -35,7 +27,7 @@ export async function printRuns(
     io.stdout.write(
       `\n${renderSummary(shown, { color: io.color, width: io.stdout.columns, language })}`,
     );
-    const runs = repeat === 1 ? withPreviousRun(dir) : null;
+    const runs = repeat === 1 && options.hasGate !== true ? withPreviousRun(dir) : null;
     if (runs !== null)
       io.stdout.write(`\n${renderSinceLastRun(runs, io.stdout.columns, language)}`);
     io.stdout.write(
@@ -66,6 +58,15 @@ export async function printRuns(
         language,
       ),
     );
+  }
+}
+
+function printResultLines(io: Io, done: readonly RunDone[]): void {
+  for (const { playbook, exitCode, dir, record, seed, error } of done) {
+    const outcome = record?.outcome ?? (error === undefined ? "refused" : "error");
+    const verdict = record?.verdict ?? null;
+    const result = { playbook: playbook.name, outcome, exitCode, dir, seed, verdict };
+    io.stdout.write(`${JSON.stringify({ type: "result", ...result })}\n`);
   }
 }
 

@@ -4,6 +4,7 @@ import { z } from "zod";
 import { figuresShape } from "../backup/figures.ts";
 import { ENVIRONMENTS } from "../target/environment.ts";
 import type { RunRecord } from "./record.ts";
+import { sourceShape } from "./source.ts";
 import { isRehearsal, lastingTarget, runSubject, runTarget } from "./subject.ts";
 
 export const RECORDS_FORMAT = 1;
@@ -23,6 +24,8 @@ export const attemptShape = z.looseObject({
   subject: z.string().optional(),
   /** "TYPE:NAME" of a target that outlasts the run. */
   target: z.string().optional(),
+  /** Its branch and commit. Absent outside CI. */
+  source: sourceShape.optional(),
   cadence: z.string().nullable(),
   /** Start time, by the bucket's clock. */
   at: z.iso.datetime(),

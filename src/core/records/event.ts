@@ -24,6 +24,7 @@ import type { Reach } from "./reach.ts";
 import type { FromMessage } from "./recorded.ts";
 import type { Rules } from "./rules.ts";
 import type { RunbookEvent } from "./runbook.ts";
+import type { Source } from "./source.ts";
 
 export interface ProbeRow {
   /** Index in samples; dense from 0. */
@@ -354,12 +355,16 @@ export interface RunStarted {
   readonly host: {
     readonly name: string;
     readonly os: string;
+    /** Absent up to 0.4. */
+    readonly arch?: string;
     readonly cpus: number;
     readonly pid: number;
     readonly startTime: string;
     readonly bootId: string;
   };
   readonly operator: string;
+  /** Absent outside CI, and up to 0.4. */
+  readonly source?: Source;
   /** Digest of the reviewed plan; absent if the run was started without one. */
   readonly approvedPlan?: string;
   /** In an exercise, `approvedPlan` is the digest of the exercise's plan. */

@@ -10,6 +10,7 @@ import { type Language, say } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import { reportsOption } from "../../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../../command.ts";
+import { GATE_FLAGS, GATE_OPTIONS, refuseGateFlags } from "../../gate-flags.ts";
 import { LANG_OPTION, languageFor } from "../../lang.ts";
 import { checkNestedReports } from "../../nested-reports.ts";
 
@@ -24,16 +25,22 @@ export const help: CommandHelp = {
     "difference exceeds the resolution of both measurements. Runs are not compared if their " +
     "playbooks, environment classes or objective definitions differ.\n\n" +
     "With --quarter, A and B are quarters such as 2026Q3. Their ranges are compared, because " +
-    "a quarter has too few runs for averages.",
+    "a quarter has too few runs for averages.\n\n" +
+    "With --fail-on regression, A is the folder or bucket with the runs of the main branch, " +
+    "and B the one with the new runs, or one of those runs. All repetitions are compared by a " +
+    "rank test. See docs/reference/regression-gate.md.",
+  groups: { "Regression gate": [...GATE_FLAGS, "out"] },
   options: [
     reportsOption("where to read reports"),
     { flag: "quarter", description: "A and B are quarters (UTC) instead of runs" },
     {
       flag: "fail-on",
-      value: "slower",
+      value: "RULE",
       description:
-        "exit 1 if any objective got measurably worse: slower, more data lost, or less available",
+        "slower: exit 1 if any objective is measurably worse in B, which two identical runs often are. regression: exit 1 only if repeated runs show it; use this in CI",
     },
+    ...GATE_OPTIONS,
+    { flag: "out", value: "FILE", description: "write a page with both sets of points" },
     { flag: "json", description: "print JSON instead" },
     LANG_OPTION,
   ],
@@ -46,20 +53,29 @@ export const help: CommandHelp = {
       line: "firedrill report diff --quarter 2026Q3 2026Q4 --fail-on slower",
       what: "quarter on quarter, for a scheduled job",
     },
+    {
+      line: "firedrill report diff --fail-on regression s3://drills/shop reports",
+      what: "the runs in a folder against those of the main branch",
+    },
   ],
   exitCodes: [
-    [0, "compared"],
+    [0, "compared; with --fail-on regression, also without a baseline or with too few runs"],
     [1, "with --fail-on: an objective got measurably worse"],
     [2, "no such run, or no such quarter"],
+    [3, "with --fail-on regression: the baseline, or a new run, could not be read"],
   ],
 };
 
-export const bucket: BucketUser = (options) => ({
-  reads: options.on("quarter") ? { summariesOnly: true } : { runs: options.positionals },
-});
+export const bucket: BucketUser = (options) =>
+  options.text("fail-on") === "regression"
+    ? null
+    : { reads: options.on("quarter") ? { summariesOnly: true } : { runs: options.positionals } };
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
+  const failOn = options.text("fail-on");
+  if (failOn === "regression") return (await import("./regression.ts")).run(help, options, io);
+  refuseGateFlags(options, [...GATE_FLAGS, "out"], "--fail-on regression");
   const [a, b, ...more] = options.positionals;
   if (a === undefined || b === undefined || more.length > 0) {
     throw createError(
@@ -68,12 +84,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       say`for example: firedrill report diff --quarter 2026Q3 2026Q4`,
     );
   }
-  const failOn = options.text("fail-on");
   if (failOn !== undefined && failOn !== "slower") {
     throw createError(
       "USAGE",
       say`--fail-on "${failOn}" is not supported`,
-      say`use --fail-on slower`,
+      say`use --fail-on regression, or --fail-on slower`,
     );
   }
   const reportsDir = resolveReportsDir(io, options.text("reports"));

@@ -1,11 +1,11 @@
 import { resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
+import { forbiddenFolders, reportsFolders } from "../../../app/run/reports-folders.ts";
 import { expectFolder } from "../../../app/run/run-folder.ts";
 import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { type CommandHelp, optionsToArgs, parseOptions } from "../../command.ts";
 import { LANG_OPTION } from "../../lang.ts";
-import { forbiddenFolders, reportsFolders } from "../../nested-reports.ts";
 import { expectPositionals } from "../../parse-flags.ts";
 import { run as writeIndex } from "./index.ts";
 

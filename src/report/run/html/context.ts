@@ -1,7 +1,9 @@
 // Context for the measurements: settings and versions, who ran the drill, deviations from the plan,
 // and leftovers.
+
 import { measuresCluster } from "../../../core/records/event.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
+import { sourceName } from "../../../core/records/source.ts";
 import { harmfulResidue, type Residue } from "../../../core/target/target.ts";
 import { lookUpWord } from "../../../text/layout.ts";
 import { listNames } from "../../../text/lists.ts";
@@ -110,6 +112,7 @@ export function runPart(record: RunRecord): Part {
           say`Runner`,
           say`${run.host.name}, ${run.host.os}, ${say`${counted(run.host.cpus, "CPU")}`}`,
         ],
+        ...(run.source ? [[say`Branch and commit`, sourceName(run.source)] as const] : []),
         [say`Random seed`, String(run.seed)],
       ]),
     ],

@@ -1,0 +1,30 @@
+import { relative } from "node:path";
+import type { SavedComparison } from "../../app/gate/gate-runs.ts";
+import type { Io } from "../../app/io.ts";
+import type { Display } from "../../app/progress.ts";
+import { printLines } from "../../text/layout.ts";
+import { messageJson, say } from "../../text/say.ts";
+
+/** Prints the regression gate's result, and adds it to a GitHub Actions job. */
+export async function printComparison(
+  io: Io,
+  { comparison, page }: Pick<SavedComparison, "comparison" | "page">,
+  { json = false, language }: Display,
+): Promise<void> {
+  const [{ renderComparisonText }, github, { writeToGithub }] = await Promise.all([
+    import("../../report/gate/text.ts"),
+    import("../../report/gate/github.ts"),
+    import("../github-summary.ts"),
+  ]);
+  if (json) io.stdout.write(`${messageJson({ type: "comparison", ...comparison, page })}\n`);
+  else {
+    io.stdout.write(`\n${renderComparisonText(comparison, io.stdout.columns, language)}`);
+    if (page !== null)
+      io.stdout.write(printLines(["", say`Comparison: ${relative(io.cwd, page)}`], language));
+  }
+  writeToGithub(io, json, () => ({
+    annotations: github.comparisonAnnotations(comparison),
+    outputs: `comparison=${comparison.verdict}\n`,
+    summary: github.renderComparisonMarkdown(comparison, language),
+  }));
+}
