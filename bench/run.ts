@@ -4,7 +4,8 @@
 //
 //   npm run bench                      all groups; takes half an hour, most of it filling a cluster of 1,000 nodes
 //   npm run bench -- --only process    one group, or all with this prefix: process, experiment, growth, report, history, fleet, snapshot, database,
-//                                      rebuild, defaults, observer, exercise, live-page, machines-off, drain-5, drain-1000
+//                                      rebuild, defaults, observer, exercise, live-page, machines-off, relay, drain-5, drain-1000
+
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { arch, availableParallelism, platform } from "node:os";
 import { fileURLToPath } from "node:url";
@@ -25,6 +26,7 @@ import { machinesOffGroup } from "./machines-off.ts";
 import { observerGroup } from "./observer.ts";
 import { processGroup } from "./process.ts";
 import { rebuildGroup } from "./rebuild.ts";
+import { relayGroup } from "./relay.ts";
 import { reportGroup } from "./report.ts";
 import { snapshotGroup } from "./snapshot.ts";
 
@@ -43,6 +45,7 @@ const GROUPS: readonly Group[] = [
   rebuildGroup,
   observerGroup,
   machinesOffGroup,
+  relayGroup,
   drainFewGroup,
   drainManyGroup,
 ];

@@ -35,6 +35,7 @@ const PROGRAMS = [
   { name: "probes/worker", whole: true },
   { name: "probes/service/agent", whole: true },
   { name: "targets/guardian", whole: true },
+  { name: "targets/kind/relay", source: "targets/kind/relay/worker", whole: true },
   { name: "targets/kube/flood", source: "operations/kube/flood/main", whole: true },
   { name: "targets/local/supervisor", whole: true },
   { name: "web/worker", whole: true },

@@ -13,11 +13,9 @@ import { renderError } from "../src/cli/render-error.ts";
 import { createJournal, readJournal } from "../src/journal/journal.ts";
 import { fetchRelease } from "../src/system/assets/download.ts";
 import { webRequest } from "../src/system/web-request.ts";
-import { requireRoute } from "../src/targets/kind/route.ts";
 import { requireOwnFolder } from "../src/targets/local/folders.ts";
 import { createPki } from "../src/targets/local/pki.ts";
 import { socketPath } from "../src/targets/local/supervision/socket-path.ts";
-import { fakePrograms } from "./support/fake-programs.ts";
 import { captureIo, invokeCli } from "./support/run-cli.ts";
 import { runStarted } from "./support/synthetic-run.ts";
 
@@ -99,18 +97,6 @@ test("a proxy that never answers does not outlast the signal", async () => {
 test("a user without a name has folders and sockets", () => {
   requireOwnFolder(cwd);
   expect(socketPath(join(cwd, "long".repeat(40)))).toContain(`firedrill-${process.geteuid?.()}`);
-});
-
-test("Docker on another host is named when its containers are out of reach, and only then", async () => {
-  using fake = fakePrograms();
-  fake.add("docker", "echo ssh://ada@builder");
-  const server = createServer();
-  const front = `https://${await listen(server)}`;
-  await requireRoute(front, signal);
-  server.close();
-  await expect(requireRoute(front, signal, 50)).rejects.toThrow(
-    'Docker runs on another host, "builder"',
-  );
 });
 
 test("a reports folder that cannot be written ends the demo before a cluster starts", async () => {

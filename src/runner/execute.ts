@@ -27,6 +27,7 @@ import { checkAfter, cleanUp, lastDataCheck } from "./finish.ts";
 import { awaitEnoughRequests } from "./guards/enough-requests.ts";
 import { keepProbingPods } from "./measuring/late-samples.ts";
 import { type Measuring, startMeasuring } from "./measuring/measuring.ts";
+import { followRelays } from "./measuring/relay-trouble.ts";
 import { followRunAlarms } from "./measuring/run-alarms.ts";
 import { placeServiceProbes } from "./measuring/service-probes.ts";
 import { runMethod } from "./method.ts";
@@ -246,6 +247,7 @@ async function runJournaled(
   let context: StepContext | null = null;
   let measuring: Measuring | null = null;
   let lost: LostTarget | null = null;
+  using relays = followRelays(options.target, journal, () => measuring?.live ?? null);
   const attention = new EventTarget();
   const changed = (): void => void attention.dispatchEvent(new Event("changed"));
   // The run holds its claim on the cluster until everything else has ended.
@@ -376,6 +378,7 @@ async function runJournaled(
   if (sites !== undefined) await checkWriters(sites, journal);
   // Nothing may void the result once it is judged.
   stop[Symbol.dispose]();
+  relays[Symbol.dispose]();
   await listening.finish(userSignal);
   return await seal(journal, announce);
 }

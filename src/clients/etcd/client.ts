@@ -8,6 +8,7 @@ import { createError, errorText } from "../../core/errors.ts";
 import type { Connection } from "../../core/target/target.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
+import { relayedUrl } from "../../util/net/relayed.ts";
 import type { EtcdChannel, EtcdStream } from "./channel.ts";
 import { ClosedClientError, EtcdCallError, GRPC } from "./errors.ts";
 import { type MemberClient, memberClient } from "./member.ts";
@@ -91,7 +92,7 @@ export function connectEtcd(connection: Connection): EtcdClients {
       }
       return connect(name, member.clientUrl);
     },
-    at: (url) => open.get(url)?.client ?? connect(url, url),
+    at: (url) => open.get(url)?.client ?? connect(url, relayedUrl(url, connection.relayed)),
     [Symbol.dispose]: () => {
       closed = true;
       for (const { etcd } of open.values()) etcd.close();

@@ -124,7 +124,10 @@ export async function readKubeconfig(
 }
 
 /** A kubeconfig that Firedrill wrote, with one inline certificate and no proxy. */
-function ownKubeconfig({ name, server, ca, cert, key }: KubeconfigParts, file: string): Kubeconfig {
+function ownKubeconfig(
+  { name, server, serverName, ca, cert, key }: KubeconfigParts,
+  file: string,
+): Kubeconfig {
   const pem = (part: string): Buffer => Buffer.from(part, "base64");
   const security = {
     ca: pem(ca),
@@ -137,7 +140,7 @@ function ownKubeconfig({ name, server, ca, cert, key }: KubeconfigParts, file: s
     file,
     user: name,
     server,
-    tlsServerName: null,
+    tlsServerName: serverName ?? null,
     insecure: false,
     proxy: "none",
     headers: {},

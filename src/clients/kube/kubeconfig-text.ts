@@ -3,6 +3,8 @@ export interface KubeconfigParts {
   /** Name of its cluster, its user and its context. */
   readonly name: string;
   readonly server: string;
+  /** The name to expect in the server's certificate, if not that of `server`. */
+  readonly serverName?: string;
   /** Base64-encoded PEM. */
   readonly ca: string;
   readonly cert: string;
@@ -10,13 +12,21 @@ export interface KubeconfigParts {
 }
 
 /** A kubeconfig for one client certificate. The text is a secret. */
-export function kubeconfigText({ name, server, ca, cert, key }: KubeconfigParts): string {
+export function kubeconfigText({
+  name,
+  server,
+  serverName,
+  ca,
+  cert,
+  key,
+}: KubeconfigParts): string {
+  const alias = serverName === undefined ? "" : `\n    tls-server-name: ${serverName}`;
   return `apiVersion: v1
 kind: Config
 clusters:
 - name: ${name}
   cluster:
-    server: ${server}
+    server: ${server}${alias}
     certificate-authority-data: ${ca}
 users:
 - name: ${name}
@@ -41,6 +51,7 @@ export function parseOwnKubeconfig(text: string): KubeconfigParts | null {
   const parts = {
     name: /^current-context: (.+)$/m.exec(text)?.[1] ?? "",
     server: value("server"),
+    ...(value("tls-server-name") !== "" && { serverName: value("tls-server-name") }),
     ca: value("certificate-authority-data"),
     cert: value("client-certificate-data"),
     key: value("client-key-data"),

@@ -157,9 +157,15 @@ export type EventBody =
     }
   | { readonly type: "sentinel"; readonly data: { readonly writes: readonly SentinelWrite[] } }
   /**
-   * Firedrill itself stalled and sampled nothing in this interval. Times are ms since run start.
+   * Firedrill itself or its relay stalled, and sampled nothing in this interval. Times are ms since
+   * run start.
    */
-  | { readonly type: "stalled"; readonly data: { readonly fromMs: number; readonly toMs: number } }
+  | {
+      readonly type: "stalled";
+      readonly data: { readonly fromMs: number; readonly toMs: number; readonly by?: "relay" };
+    }
+  /** The relay to the target dropped its connections. */
+  | { readonly type: "relay.failed"; readonly data: FromMessage & { readonly reason: string } }
   | { readonly type: "cpu.pressure"; readonly data: PressureReading }
   | { readonly type: "probes.stopped"; readonly data: { readonly atMs: number } }
   | {

@@ -302,7 +302,11 @@ export interface RunRecord<Words = string> {
   readonly data: SentinelCheck | null;
   /** Absent without data ledger probes. */
   readonly ledgers?: readonly DataLedgerCheck[];
-  readonly stalls: readonly { readonly fromMs: number; readonly toMs: number }[];
+  readonly stalls: readonly {
+    readonly fromMs: number;
+    readonly toMs: number;
+    readonly by?: "relay";
+  }[];
   /** Set where the cluster shares the runner's machine; null if its system doesn't report it. */
   readonly cpuPressure?: PressureSummary | null;
   readonly residue: readonly Residue[] | null;

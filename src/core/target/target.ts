@@ -1,5 +1,6 @@
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
+import type { RelayedPorts } from "../../util/net/relayed.ts";
 import type { Overload } from "../backup/overload.ts";
 import type { KubeClient, KubeConnection } from "../kube/client.ts";
 import type { KubeAccess, Permission } from "../kube/permission.ts";
@@ -20,6 +21,7 @@ import type { RunnerWatch } from "./heartbeat.ts";
 import type { ReadMetrics } from "./metrics.ts";
 import type { Need } from "./need.ts";
 import type { Precautions } from "./precautions.ts";
+import type { TargetRelay } from "./relay.ts";
 import type { ClusterView } from "./view.ts";
 
 /** Capabilities that a target may have. They are determined before anything is changed. */
@@ -222,6 +224,8 @@ export interface Connection {
     readonly keyFile?: string | undefined;
   } | null;
   readonly kube: KubeConnection | null;
+  /** For URLs that come from the cluster itself. Those above are already relayed. */
+  readonly relayed?: RelayedPorts;
 }
 
 export interface TargetFacts extends Limits {
@@ -369,6 +373,8 @@ export interface Target extends AsyncDisposable {
   /** Metrics of etcd and the Kubernetes processes, however each is reached. */
   readonly metrics: ReadMetrics;
   readonly connection: () => Connection;
+  /** Absent if requests go to the cluster directly. */
+  readonly relay?: TargetRelay;
   /** Reads an entire backup. Throws SNAPSHOT_INVALID with the reason if it cannot be restored. */
   readonly readBackup: (file: string, signal: AbortSignal) => Promise<Backup>;
   /**

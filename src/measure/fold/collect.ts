@@ -30,7 +30,6 @@ import {
   type TimedRunbookEvent,
 } from "../runbook/facts.ts";
 import { collectSeries, type Series, type SeriesCollector } from "../series.ts";
-import type { Span } from "../spans.ts";
 import { withoutSkipped } from "./optional.ts";
 import { rewordedEffect, rewordedGuard } from "./reworded.ts";
 
@@ -85,7 +84,8 @@ export interface Collected {
   readonly alarms: readonly AlarmSeen[];
   /** The writer whose writes are verified afterwards, or null. */
   readonly sentinel: { readonly prefix: string; readonly everyMs: number } | null;
-  readonly stalls: readonly Span[];
+  readonly stalls: readonly EventData<"stalled">[];
+  readonly relayFailures: readonly EventData<"relay.failed">[];
   readonly pressure: readonly EventData<"cpu.pressure">[];
   readonly steps: readonly StepFacts[];
   readonly observed: readonly Observed[];
@@ -193,6 +193,7 @@ function startDraft({ data, ts, atMs }: EventOf<"run.started">): DraftRun {
     alarms: [],
     ledgers: [],
     stalls: [],
+    relayFailures: [],
     pressure: [],
     observed: [],
     notes: [],
@@ -227,6 +228,7 @@ const COLLECTORS: { readonly [T in EventType]?: (draft: DraftRun, event: EventOf
     draft.sentinel = data.sentinel;
   },
   stalled: (draft, { data }) => draft.stalls.push(data),
+  "relay.failed": (draft, { data }) => draft.relayFailures.push(data),
   "cpu.pressure": (draft, { data }) => draft.pressure.push(data),
   observed: (draft, { data }) => draft.observed.push(data),
   "leader.seen": (draft, { data }) => draft.sightings.push(data),

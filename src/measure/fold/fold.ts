@@ -39,6 +39,7 @@ import { listFindings } from "./findings.ts";
 import { voidIfLapsed } from "./lapsed-timer.ts";
 import { listLimitations } from "./not-shown.ts";
 import { type Closing, decide } from "./outcome.ts";
+import { voidIfRelayFailed } from "./relay.ts";
 import { foldSteps, type MeasuredRun, measureRun } from "./steps.ts";
 import { verdictSentence } from "./verdict.ts";
 
@@ -201,6 +202,7 @@ function judgeAll(
           ),
       )
       .map((result) => voidIfLapsed(requireWatchedPods(result, collected, evidence), collected))
+      .map((result) => voidIfRelayFailed(result, collected))
       .map((result) => voidIfRescued(result, collected, evidence))
       .map((result) => nameRecoverer(result, collected, evidence))
       .map((result) => voidIfFenceDelayed(result, collected, evidence))

@@ -14,6 +14,7 @@ import { overlapMs } from "../spans.ts";
 import { outageThresholdMs } from "../threshold.ts";
 import type { Timeline } from "../timeline.ts";
 import type { Collected } from "./collect.ts";
+import { relayGaps } from "./relay.ts";
 import { injectionTime, resolveStepName } from "./steps.ts";
 import { quotedList, shareText } from "./words.ts";
 
@@ -32,7 +33,7 @@ export function listLimitations(
           ...runbookLimits(collected),
           ...requestLimits(collected),
           ...probeLimits(probes, objectives),
-          ...samplingLimits(runnerTimelines(rows)),
+          ...samplingLimits(runnerTimelines(rows), relayGaps(collected).length > 0),
           ...dataLimits(collected),
           ...environmentLimits(collected),
         ]),
@@ -135,7 +136,7 @@ function probeLimits(
   return limits;
 }
 
-function samplingLimits(rows: readonly Timeline[]): readonly Text[] {
+function samplingLimits(rows: readonly Timeline[], hasRelayGaps: boolean): readonly Text[] {
   let worst = 0;
   let probe: Text = "";
   for (const { series, unsampled, untilMs } of rows) {
@@ -151,7 +152,9 @@ function samplingLimits(rows: readonly Timeline[]): readonly Text[] {
   }
   if (worst === 0) return [];
   return [
-    say`The firedrill process stalled, so up to ${shareText(worst)} of the time was not sampled (probe "${probe}").`,
+    hasRelayGaps
+      ? say`Firedrill or its relay stalled, so up to ${shareText(worst)} of the time was not sampled (probe "${probe}").`
+      : say`The firedrill process stalled, so up to ${shareText(worst)} of the time was not sampled (probe "${probe}").`,
   ];
 }
 

@@ -22,6 +22,7 @@ import { likelyCauses } from "./causes.ts";
 import type { Collected } from "./collect.ts";
 import { lapseReasons } from "./lapsed-timer.ts";
 import { brokenReasons, firstClause } from "./left-broken.ts";
+import { relayReasons } from "./relay.ts";
 
 export interface Ending {
   readonly outcome: Outcome;
@@ -70,8 +71,11 @@ export function decide(
   const { sites } = closing;
   const broken = [...sites.broken, ...brokenReasons(collected, closing.faults)];
   const run = { ...closing, collected, objectives };
-  const direct = runCheckers(DIRECT_CHECKERS, run);
-  const checked = runCheckers(CHECKERS, run);
+  // After a relay has failed, even a runbook's failure may be the relay's.
+  const relayed = relayReasons(collected);
+  const direct =
+    relayed.length > 0 ? results("inconclusive", relayed) : runCheckers(DIRECT_CHECKERS, run);
+  const checked = relayed.length > 0 ? [] : runCheckers(CHECKERS, run);
   const texts = (wanted: Verdict): readonly Text[] =>
     checked.filter(({ verdict }) => verdict === wanted).map(({ text }) => text);
   const ended = endedByEvent(collected);
@@ -104,6 +108,7 @@ export function decide(
       ...journalDamageReasons(closing),
       ...broken,
       ...(ended?.reasons ?? []),
+      ...relayed,
       ...(outcome === "refused" ? [] : explained.reasons),
       ...harmlessResidue(collected),
     ]),
@@ -133,7 +138,10 @@ function explainPass(run: Closing & Checked, { findings, remarks, met }: Reasons
 function explainNonPass(run: Closing & Checked, { findings, remarks, met }: Reasons): Explanation {
   return {
     found: null,
-    runbooks: [...run.sites.failures, ...runbookReasons(run, "failed", "untested", "unfinished")],
+    runbooks:
+      run.collected.relayFailures.length > 0
+        ? []
+        : [...run.sites.failures, ...runbookReasons(run, "failed", "untested", "unfinished")],
     caveats: [],
     reasons: [...findings, ...remarks, ...busyReasons(run), ...met],
   };
@@ -142,6 +150,7 @@ function explainNonPass(run: Closing & Checked, { findings, remarks, met }: Reas
 function busyReasons({ collected, objectives, lost }: Closing & Checked): readonly Text[] {
   const isLossReported = objectives.some(({ lostMs = 0 }) => lostMs > 0);
   if (isLossReported || collected.diedBeforeFinish || lost.share < BUSY_SHARE) return [];
+  if (collected.relayFailures.length > 0) return [];
   const time = formatDuration(lost.ms);
   return [
     say`This machine was busy: ${time} were not sampled, and the load may explain why a time limit was exceeded. Close other programs and run it again.`,

@@ -19,6 +19,7 @@ import { anySeries, type Series } from "../series.ts";
 import { makeTimeline, type Timeline } from "../timeline.ts";
 import type { Collected, StepFacts } from "./collect.ts";
 import { undoneByTimerAt } from "./fired-timer.ts";
+import { discardRelayed } from "./relay.ts";
 
 export interface MeasuredRun {
   readonly evidence: Evidence;
@@ -31,7 +32,9 @@ export function measureRun(collected: Collected): MeasuredRun {
   const timelines = new Map<string, Timeline>();
   const rows: Timeline[] = [];
   const windows = faultWindows(collected);
-  const trusted = collected.series.map((series) => trustedSeries(series, collected, windows));
+  const trusted = collected.series.map((series) =>
+    trustedSeries(discardRelayed(series, collected), collected, windows),
+  );
   const byProbe = new Map(
     [...groupBy(trusted, ({ probe }) => probe)].map(([probe, own]) => [
       probe,

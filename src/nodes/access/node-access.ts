@@ -2,6 +2,7 @@
 // (docker, SSH, pod) is an implementation detail.
 
 import type { Text } from "../../text/say.ts";
+import type { RelayedPorts } from "../../util/net/relayed.ts";
 
 export interface NodeResult {
   readonly exitCode: number;
@@ -119,6 +120,8 @@ export interface NodeMachine {
    * requests do.
    */
   readonly wasSilent?: true;
+  /** Set if the runner has no route to `address`, and reaches only these ports. */
+  readonly relayed?: RelayedPorts;
 }
 
 export interface ControlPlaneSettings {

@@ -215,12 +215,16 @@ const EVENT_LINES: { readonly [T in EventType]: Describe<T> | null } = {
   }),
   stalled: ({ data }) => {
     // Short ones happen on any busy machine; the report counts them all.
-    if (data.toMs - data.fromMs < MIN_REPORTED_STALL_MS) return null;
+    if (data.toMs - data.fromMs < MIN_REPORTED_STALL_MS || data.by === "relay") return null;
     return {
       kind: "warn",
       text: say`this machine stalled for ${formatDuration(data.toMs - data.fromMs)}, so that time was not sampled`,
     };
   },
+  "relay.failed": ({ data }) => ({
+    kind: "warn",
+    text: say`the relay to the nodes failed (${recordedText(data.reason, data.message)}); nothing is sampled until it has restarted`,
+  }),
   note: ({ data }) => ({
     kind: data.kind === "evidence" ? "detail" : "warn",
     text: recordedText(data.text, data.message),

@@ -18,6 +18,7 @@ import { enteredMachines, type NodeMachine, type Workers } from "../../nodes/acc
 import type { Layout } from "../../nodes/layouts/layout.ts";
 import { backupFor } from "../../operations/etcd/backup-unpack.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
+import type { RelayedPorts } from "../../util/net/relayed.ts";
 import { resourceStack } from "../../util/opened.ts";
 import { detectCapabilities } from "./capabilities.ts";
 import { connectCluster, type KubeEndpoint } from "./connection/connection.ts";
@@ -56,6 +57,8 @@ export interface OpenClusterOptions {
   readonly kube: KubeEndpoint | null;
   /** etcd's endpoints from here. If absent, they are discovered on the machines. */
   readonly etcd?: EtcdEndpoints;
+  /** Set if this machine reaches the servers through a relay. */
+  readonly relayed?: RelayedPorts | undefined;
   readonly environment: Environment;
   /** Result of comparing it with the cluster that was added; absent if nothing was recorded. */
   readonly identity?: ClusterIdentity;

@@ -18,7 +18,7 @@ import type {
 // Defaults, unless a machine reports other ports.
 export const ETCD_CLIENT_PORT = 2379;
 export const ETCD_PEER_PORT = 2380;
-const API_PORT = 6443;
+export const API_PORT = 6443;
 
 /** The machine of a node by name. Throws USAGE when there is none. */
 export function machineLookup(

@@ -21,6 +21,8 @@ export interface KindContainer {
   /** Docker's state: running, paused, exited … */
   readonly state: string;
   readonly image: string;
+  readonly imageId?: string;
+  readonly network?: { readonly name: string; readonly id: string };
   /** Empty while it is stopped. */
   readonly address: string;
   /**
@@ -34,6 +36,7 @@ const inspectSchema = z.array(
   z.object({
     Id: z.string(),
     Name: z.string(),
+    Image: z.string().optional(),
     State: z.object({ Status: z.string() }),
     Config: z.object({ Image: z.string(), Labels: z.record(z.string(), z.string()) }),
     HostConfig: z.object({
@@ -45,7 +48,10 @@ const inspectSchema = z.array(
         .nullish(),
     }),
     NetworkSettings: z.object({
-      Networks: z.record(z.string(), z.object({ IPAddress: z.string() })),
+      Networks: z.record(
+        z.string(),
+        z.object({ IPAddress: z.string(), NetworkID: z.string().optional() }),
+      ),
     }),
   }),
 );
@@ -86,13 +92,18 @@ export function parseContainers(stdout: string): readonly KindContainer[] {
   const containers = inspectSchema.parse(parseJson(stdout)).map((found): KindContainer => {
     const label = found.Config.Labels[ROLE_LABEL] ?? "";
     const binding = found.HostConfig.PortBindings?.["6443/tcp"]?.[0];
+    const [network, attached] = Object.entries(found.NetworkSettings.Networks)[0] ?? [""];
     return {
       name: found.Name.replace(/^\//, ""),
       id: found.Id,
       role: label === "control-plane" || label === "worker" ? label : "load-balancer",
       state: found.State.Status,
       image: found.Config.Image,
-      address: Object.values(found.NetworkSettings.Networks)[0]?.IPAddress ?? "",
+      ...(found.Image !== undefined && { imageId: found.Image }),
+      ...(attached?.NetworkID !== undefined && {
+        network: { name: network, id: attached.NetworkID },
+      }),
+      address: attached?.IPAddress ?? "",
       published:
         binding === undefined || binding.HostPort === ""
           ? null

@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { openKube } from "../../clients/kube/client.ts";
 import { createError } from "../../core/errors.ts";
 import { PAUSE_IMAGE } from "../../core/kube/canaries.ts";
-import type { KubeConnection } from "../../core/kube/client.ts";
 import { docker } from "../../nodes/access/docker/command.ts";
 import { LAYOUTS } from "../../nodes/layouts/index.ts";
 import { createObject, untilAvailable, untilNodesReady } from "../../operations/kube/fill.ts";
@@ -17,13 +16,14 @@ import { formatDuration } from "../../util/duration.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { decodeText } from "../../util/files/decode-text.ts";
 import { readPauseImage } from "../cluster/inspect/facts.ts";
-import { kindContainers, kindFrontUrl } from "./cluster.ts";
+import { kindContainers } from "./cluster.ts";
 import { networkToInstall } from "./config-check.ts";
 import { addEtcdDisks, ETCD_DISK_LABEL } from "./etcd-disk.ts";
 import { explainCreateFailure, kind } from "./kind-command.ts";
 import { markDisposable, markerObject } from "./marker.ts";
 import { kindMachines } from "./nodes.ts";
 import { requireKindMachine } from "./preflight.ts";
+import { type RelayMode, reachKindApi } from "./reach.ts";
 import {
   isOwnCluster,
   type KindRecord,
@@ -32,7 +32,6 @@ import {
   readRecord,
   writeRecord,
 } from "./record.ts";
-import { remoteDaemon, requireRoute } from "./route.ts";
 
 export interface CreateKindOptions {
   readonly home: string;
@@ -45,6 +44,7 @@ export interface CreateKindOptions {
   readonly throwAway: boolean;
   /** Checked together with docker and kind. */
   readonly programs?: readonly NeededProgram[];
+  readonly relay?: RelayMode;
   readonly onProgress: (what: Text) => void;
 }
 
@@ -75,11 +75,6 @@ export async function createKind(options: CreateKindOptions, signal: AbortSignal
   }
   await requireKindMachine({ ...options, config }, signal);
   await requireFree(home, name, signal);
-  const remote = await remoteDaemon(signal);
-  if (remote !== null)
-    onProgress(
-      say`note: Docker runs on another host, "${remote}", so drills need a network route from this machine to the containers there`,
-    );
   const record: KindRecord = {
     format: 1,
     name,
@@ -192,21 +187,21 @@ function stripEmoji(text: string): string {
  * cluster is recognized as Firedrill's.
  */
 async function provision(
-  { home, name, configFile, onProgress }: CreateKindOptions,
+  { home, name, configFile, relay = "auto", onProgress }: CreateKindOptions,
   record: KindRecord,
   network: string | null,
   signal: AbortSignal,
 ): Promise<void> {
   const containers = await kindContainers(name, signal);
-  await requireRoute(kindFrontUrl(containers), signal);
-  const connection: KubeConnection = {
-    kubeconfig: kindKubeconfig(home, name),
+  const machines = await kindMachines({ home, name, containers, repair: null }, signal);
+  await using api = await reachKindApi(home, { name, containers }, relay, signal);
+  if (api.isRelayed) onProgress(say`reaching the nodes through a relay`);
+  using kube = openKube({
+    kubeconfig: api.kubeconfig,
+    front: api.front,
     context: null,
     servers: [],
-    front: kindFrontUrl(containers),
-  };
-  using kube = openKube(connection);
-  const machines = await kindMachines({ home, name, containers, repair: null }, signal);
+  });
   let image = PAUSE_IMAGE;
   try {
     await markDisposable(machines, signal);

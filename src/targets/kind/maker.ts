@@ -66,14 +66,23 @@ async function start(
     image: request.image ?? null,
   };
   const made = await ensureKind(host, spec, signal);
-  const [{ openKind }, { kindKubeconfig }] = await Promise.all([
-    import("./open.ts"),
-    import("./record.ts"),
-  ]);
+  const [{ openKind }, { kindKubeconfig }, { kindContainers, kindFrontUrl }, { kubeconfigAdvice }] =
+    await Promise.all([
+      import("./open.ts"),
+      import("./record.ts"),
+      import("./cluster.ts"),
+      import("./reach.ts"),
+    ]);
   await using target = await openKind({ home: host.home, name, env: host.env }, signal);
   const own = kindKubeconfig(host.home, name);
-  const { members, kube } = target.connection();
-  const nodes = ((await target.readState(signal)).machines ?? []).map((machine) => machine.name);
+  // Not from the target's connection, because a relay's ports end with this command.
+  const view = await target.readState(signal);
+  const members = view.members.map(({ name, clientUrl }) => ({ name, clientUrl }));
+  const containers = await kindContainers(name, signal);
+  const front = kindFrontUrl(containers);
+  const relayed = target.relay !== undefined;
+  const advice = relayed ? await kubeconfigAdvice(host.home, name, containers, signal) : [];
+  const nodes = (view.machines ?? []).map((machine) => machine.name);
   const { versions } = await target.facts(signal);
   const version = versions["kubernetes"] === undefined ? "" : ` ${versions["kubernetes"]}`;
   return {
@@ -86,12 +95,14 @@ async function start(
       nodes,
       members,
       kubeconfig: own,
-      front: kube?.front ?? null,
+      front,
+      relayed,
     },
     lines: (kubeconfig) => [
-      `kind:${name} is up${made ? "" : " already"}: Kubernetes${version} through ${kube?.front ?? "?"}, nodes ${nodes.join(", ")}`,
+      `kind:${name} is up${made ? "" : " already"}: Kubernetes${version} through ${front}, nodes ${nodes.join(", ")}`,
       `  export KUBECONFIG=${kubeconfig ?? own}`,
       "  kubectl get nodes,pods --all-namespaces",
+      ...advice,
       "",
       `Drill it:  firedrill run --target kind:${name} apiserver-kill`,
       `End it:    firedrill down kind:${name}`,
@@ -128,15 +139,26 @@ async function makeKind(
   throwAway: boolean,
   signal: AbortSignal,
 ): Promise<void> {
-  const [{ configFile }, { createKind }] = await Promise.all([
+  const [{ configFile }, { createKind }, { relayMode }] = await Promise.all([
     import("./config.ts"),
     import("./create.ts"),
+    import("./reach.ts"),
   ]);
   const { name, config } = spec;
   const requested = spec.image ?? env["FIREDRILL_KIND_IMAGE"] ?? "";
   const image = requested === "" ? null : requested;
+  const relay = relayMode(env);
   await createKind(
-    { home, name, config, configFile: configFile(config, cwd), image, throwAway, onProgress },
+    {
+      home,
+      name,
+      config,
+      configFile: configFile(config, cwd),
+      image,
+      throwAway,
+      relay,
+      onProgress,
+    },
     signal,
   );
 }

@@ -1,10 +1,12 @@
 // Opens a kind cluster as a target. Only the docker and kind specifics are here; the rest is shared
 // with every kubeadm cluster.
 
+import { toLimits } from "../../core/limits.ts";
 import type { Target } from "../../core/target/target.ts";
 import { LAYOUTS } from "../../nodes/layouts/index.ts";
 import { findEtcd } from "../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
+import { say } from "../../text/say.ts";
 import { cacheFolder } from "../../util/files/user-folders.ts";
 import { resourceStack } from "../../util/opened.ts";
 import { openCluster } from "../cluster/open.ts";
@@ -14,8 +16,11 @@ import { type KindContainer, kindContainers, kindFrontUrl, unknownCluster } from
 import { noteDaemon } from "./existence.ts";
 import { isMarked } from "./marker.ts";
 import { kindMachines } from "./nodes.ts";
+import { reachKind, relayMode } from "./reach.ts";
 import { isOwnCluster, kindDir, readRecord } from "./record.ts";
-import { remoteDaemon, requireRoute } from "./route.ts";
+import type { Relay } from "./relay/relay.ts";
+
+const RELAY_LIMIT = say`Firedrill reached etcd and the API servers through a relay beside the nodes. Measured times include its delay, and time in which it was slow or down counts as not sampled.`;
 
 export interface OpenKindOptions {
   readonly home: string;
@@ -27,7 +32,7 @@ export interface OpenKindOptions {
    * `env`, and in the cache.
    */
   readonly tools?: (signal: AbortSignal) => Promise<EtcdTools>;
-  /** Environment used to find programs (PATH, FIREDRILL_OFFLINE and the like). */
+  /** Environment, for finding programs (PATH, FIREDRILL_OFFLINE) and for FIREDRILL_KIND_RELAY. */
   readonly env?: Readonly<Record<string, string | undefined>>;
   /**
    * If set, nodes that docker gave new addresses get their old ones back and are reported here.
@@ -45,12 +50,10 @@ export interface OpenKindOptions {
 export async function openKind(options: OpenKindOptions, signal: AbortSignal): Promise<Target> {
   const { home, name, onPrompt, repair = null } = options;
   const dir = kindDir(home, name);
+  const mode = relayMode(options.env ?? {});
   const containers = await kindContainers(name, signal);
   if (!containers.some(({ role }) => role === "control-plane"))
     throw await unknownCluster(name, signal);
-  // Undo goes through docker, and needs no route.
-  if (options.inAnyState !== true && (await remoteDaemon(signal)) !== null)
-    await requireRoute(kindFrontUrl(containers), signal);
   if (options.inAnyState !== true) await requireBalancer(name, containers, signal);
   const machines = await kindMachines({ home, name, containers, repair }, signal);
   await using opening = resourceStack();
@@ -59,32 +62,51 @@ export async function openKind(options: OpenKindOptions, signal: AbortSignal): P
   // If no control plane is reachable, this home's record is just as reliable, since it identifies a
   // cluster by its container ids.
   const disposable = (await isMarked(machines, signal)) ?? isOwnCluster(record, containers);
-  // openCluster is responsible for disposing of them from here on.
+  const { front, relay } = await reachKind({ name, containers, machines }, mode, signal).catch(
+    (error: unknown) => {
+      // Most undos go through docker, and must not depend on a relay.
+      if (options.inAnyState === true) return { front: kindFrontUrl(containers), relay: null };
+      throw error;
+    },
+  );
+  await using owned = resourceStack();
+  if (relay !== null) owned.use(relay);
+  // openCluster is responsible for disposing of the machines from here on.
   opening.keep();
   const target = await openCluster(
     {
       type: "kind",
       name,
       layout: LAYOUTS.kubeadm,
-      machines,
-      kube: { front: kindFrontUrl(containers), kubeconfig: null, context: null },
+      machines:
+        relay === null ? machines : machines.map((each) => ({ ...each, relayed: relay.ports })),
+      relayed: relay?.ports,
+      kube: { front, kubeconfig: null, context: null },
       environment: disposable ? "disposable" : "staging",
       throwAway: isOwnCluster(record, containers) && record?.throwAway === true,
       dir,
       guardian: guardianLaunch(home, { type: "kind", name }),
       tools: options.tools ?? ((toolsSignal) => ownTools(options.env ?? {}, toolsSignal)),
-      facts: { sources: { "node image": nodeImages(containers) } },
+      facts: {
+        sources: { "node image": nodeImages(containers) },
+        ...(relay !== null && toLimits(RELAY_LIMIT)),
+      },
       ...(onPrompt === undefined ? {} : { onPrompt }),
     },
     signal,
   );
-  try {
-    await noteDaemon(home, name, { fingerprint: target.fingerprint, containers }, signal);
-    return target;
-  } catch (error) {
-    await target[Symbol.asyncDispose]();
-    throw error;
-  }
+  owned.use(target);
+  await noteDaemon(home, name, { fingerprint: target.fingerprint, containers }, signal);
+  return { ...withRelay(target, relay), [Symbol.asyncDispose]: owned.keep() };
+}
+
+function withRelay(target: Target, relay: Relay | null): Target {
+  if (relay === null) return target;
+  return {
+    ...target,
+    relay,
+    readState: async (signal) => relay.reliably(async () => target.readState(signal), signal),
+  };
 }
 
 async function ownTools(

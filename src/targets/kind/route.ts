@@ -1,15 +1,17 @@
-// Probes connect to the containers' own addresses, which are often unreachable if Docker is remote,
-// in a VM or rootless.
+// Finds out whether this machine reaches a kind cluster's containers. It often doesn't if Docker is
+// remote, in a VM or rootless.
 import { once } from "node:events";
-import { connect } from "node:net";
+import { readFile } from "node:fs/promises";
+import { connect } from "node:tls";
 import { certificateHost } from "../../clients/kube/agents.ts";
-import { createError } from "../../core/errors.ts";
 import { docker } from "../../nodes/access/docker/command.ts";
 import { say } from "../../text/say.ts";
+import { orUnknown } from "../../util/attempt.ts";
 import { deadline } from "../../util/clock.ts";
-import { poll } from "../../util/poll.ts";
 
-const CONNECT_MS = 30_000;
+/** Without a route, packets are often dropped, so every command waits this long. */
+const CONNECT_MS = 500;
+const HANDSHAKE_MS = 5000;
 
 /**
  * The host of a daemon that DOCKER_HOST or docker's context reaches over the network; null for a
@@ -25,39 +27,37 @@ export async function remoteDaemon(signal: AbortSignal): Promise<string | null> 
   return /^(?:|localhost|127\.[\d.]+|\[::1\])$/.test(host) ? null : host;
 }
 
-/**
- * Throws TARGET_UNREACHABLE unless `front` accepts a connection. This is tested because some remote
- * daemons do have a route.
- */
-export async function requireRoute(
-  front: string,
-  signal: AbortSignal,
-  withinMs = CONNECT_MS,
-): Promise<void> {
-  const url = new URL(front);
-  using budget = deadline(say`connecting to ${url.host}`, withinMs, signal);
-  try {
-    await poll((within) => tryConnect(url, within), { everyMs: 500, signal: budget.signal });
-  } catch (error) {
-    if (!budget.expired()) throw error;
-    const host = await remoteDaemon(signal);
-    throw createError(
-      "TARGET_UNREACHABLE",
-      host === null
-        ? say`this machine cannot reach the kind cluster at ${url.host}; Docker may be rootless, in a VM, or outside this container`
-        : say`this machine cannot reach the kind cluster at ${url.host}: Docker runs on another host, "${host}"`,
-      say`run Firedrill on Docker's own host or in a container with --network host, or use --target local`,
-    );
-  }
+/** The device that docker creates for a network. Its name is unique to that network. */
+export function bridgeName(networkId: string): string {
+  return `br-${networkId.slice(0, 12)}`;
 }
 
-async function tryConnect(url: URL, signal: AbortSignal): Promise<true | undefined> {
-  const socket = connect(Number(url.port), certificateHost(url));
+/** Whether this process shares the daemon's network. Unlike a dial, this needs no running node. */
+export async function hasBridge(bridge: string): Promise<boolean> {
+  const devices = (await orUnknown(readFile("/proc/self/net/dev", "utf8"))) ?? "";
+  return devices.split("\n").some((line) => line.trimStart().startsWith(`${bridge}:`));
+}
+
+/**
+ * Whether an API server with a certificate from `ca` answers at `url`. That the port is open proves
+ * nothing, because a VPN or another bridge may have the same addresses. Nothing is sent.
+ */
+export async function answersAt(url: string, ca: Buffer, signal: AbortSignal): Promise<boolean> {
+  const at = new URL(url);
+  // kind puts this name into every API server's certificate.
+  const options = { host: certificateHost(at), port: Number(at.port), ca, servername: "localhost" };
+  const socket = connect(options).on("error", () => undefined);
+  using handshake = deadline(say`connecting to ${at.host}`, HANDSHAKE_MS, signal);
+  using connecting = deadline(say`connecting to ${at.host}`, CONNECT_MS, handshake.signal);
   try {
-    await once(socket, "connect", { signal });
+    await Promise.all([
+      once(socket, "connect", { signal: connecting.signal }),
+      once(socket, "secureConnect", { signal: handshake.signal }),
+    ]);
     return true;
   } catch {
-    return undefined;
+    signal.throwIfAborted();
+    return false;
   } finally {
     socket.destroy();
   }

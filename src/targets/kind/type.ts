@@ -29,7 +29,7 @@ export const kindType: TargetType = {
         within,
       );
     };
-    return openKind({ home: host.home, tools, ...request }, signal);
+    return openKind({ home: host.home, env: host.env, tools, ...request }, signal);
   },
   destroy: async ({ home }, request, signal) => {
     const { destroyKind } = await import("./destroy.ts");

@@ -27,13 +27,19 @@ export type Program =
   | "api/child"
   | "probes/worker"
   | "targets/guardian"
+  | "targets/kind/relay"
   | "targets/kube/flood"
   | "targets/local/supervisor"
   | "web/worker";
 
+const SOURCES: Readonly<Partial<Record<Program, string>>> = {
+  "targets/kind/relay": "targets/kind/relay/worker",
+  "targets/kube/flood": "operations/kube/flood/main",
+};
+
 /** The entry file of one of Firedrill's programs. */
 export function programFile(program: Program): string {
-  const source = program === "targets/kube/flood" ? "operations/kube/flood/main" : program;
+  const source = SOURCES[program] ?? program;
   return packageFile(
     FROM_SOURCE ? `src/${source}.ts` : `dist/${program}.${program === "api/child" ? "cjs" : "js"}`,
   );

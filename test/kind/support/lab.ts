@@ -91,22 +91,16 @@ export async function startKindLab(
   layout: string,
   nodeImage: string = image ?? "",
   more = "",
+  prefix: readonly string[] = [],
 ): Promise<KindLab> {
   const cli = tempCli();
   const name = LAB_NAME;
   const file = layout.endsWith(".yaml") ? layout : join(root, "kind-configs", `${layout}.yaml`);
   const config = more === "" ? layout : cli.file("kind.yaml", readFileSync(file, "utf8") + more);
-  const up = await cli.run([
-    "up",
-    "--target",
-    "kind",
-    "--name",
-    name,
-    "--config",
-    config,
-    "--image",
-    nodeImage,
-  ]);
+  const up = await cli.run(
+    ["up", "--target", "kind", "--name", name, "--config", config, "--image", nodeImage],
+    { prefix },
+  );
   if (up.code !== 0) {
     await cli[Symbol.asyncDispose]();
     throw new Error(`up failed: ${up.stdout}${up.stderr}`);

@@ -2,6 +2,7 @@
 // rejects a fixed address on networks whose subnet it chose, such as kind's, so placeholders occupy
 // the lower free addresses while the node starts.
 
+import { randomInt } from "node:crypto";
 import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { bestEffort } from "../../../util/attempt.ts";
@@ -15,6 +16,7 @@ const HOLD_SECONDS = 120;
 const START_MS = 90_000;
 const MAX_TRIES = 3;
 const MAX_HELD = 64;
+const MAX_SPARE = 250;
 
 /** A container's network and address; the address is empty while it is stopped. */
 export interface Attachment {
@@ -181,6 +183,17 @@ export function lowestFree({ first, last, owners }: NetworkState): number | null
   for (let address = first + 1; address < last; address += 1)
     if (!taken.has(address)) return address;
   return null;
+}
+
+/** A free address at the network's upper end, which no stopped container has had. */
+export async function spareAddress(network: string, signal: AbortSignal): Promise<string> {
+  const { first, last, owners } = await networkState(network, signal);
+  const count = Math.min(MAX_SPARE, Math.floor((last - first) / 2));
+  const free = Array.from({ length: count }, (_, index) => toText(last - 1 - index)).filter(
+    (address) => !owners.has(address),
+  );
+  // Random, because several processes may choose at once.
+  return free[randomInt(Math.max(1, free.length))] ?? toText(last - 1);
 }
 
 function toNumber(address: string): number {

@@ -3,6 +3,7 @@
 import type { ProbeSummary, RunRecord } from "../../../core/records/record.ts";
 import { probeReasons } from "../../../measure/failure-reasons.ts";
 import { measuredText } from "../../../measure/fold/words.ts";
+import { mergeSpans, overlapMs } from "../../../measure/spans.ts";
 import { formatCount } from "../../../text/count.ts";
 import { listNames } from "../../../text/lists.ts";
 import { counted, oneOrMany, say, type Text } from "../../../text/say.ts";
@@ -100,5 +101,7 @@ function gapCell(probe: ProbeSummary): Cell {
 
 function stallNote(record: RunRecord): Text {
   const total = record.stalls.reduce((sum, stall) => sum + (stall.toMs - stall.fromMs), 0);
+  if (record.stalls.some(({ by }) => by === "relay"))
+    return say`Firedrill or its relay to the nodes stalled for ${formatDuration(overlapMs(mergeSpans(record.stalls), 0, Number.POSITIVE_INFINITY))}. That time counts as not sampled.`;
   return say`This machine was too busy to measure for ${formatDuration(total)} (${counted(record.stalls.length, "pause")}). That time counts as not sampled.`;
 }

@@ -16,6 +16,7 @@ import { say, type Text } from "../../../text/say.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { writeFileAtomic } from "../../../util/files/atomic-file.ts";
 import { savedBytes } from "../../../util/files/decode-text.ts";
+import { type RelayedPorts, relayedUrl } from "../../../util/net/relayed.ts";
 import type { ClusterMember, LocatedMember } from "../context.ts";
 import { apiUrl } from "../places.ts";
 import { withSettings } from "./control-planes.ts";
@@ -55,6 +56,7 @@ export interface ClusterAccessOptions {
   readonly kube: KubeEndpoint | null;
   /** If absent, etcd is discovered on the machines. */
   readonly etcd?: EtcdEndpoints;
+  readonly relayed?: RelayedPorts | undefined;
   /** Private parent of the keys folder. */
   readonly dir: string;
 }
@@ -89,7 +91,7 @@ export async function connectCluster(
       options.kube === null
         ? null
         : await kubeConnection(options, options.kube, controlPlanes, files, scratch.path, signal);
-    const { dir, layout, etcd: etcdEndpoints } = options;
+    const { dir, layout, relayed, etcd: etcdEndpoints } = options;
     // With a given kubeconfig, external etcd can be repaired even while every control plane node is
     // off.
     const useFallbackFingerprint =
@@ -105,9 +107,13 @@ export async function connectCluster(
     );
     return {
       connection: {
-        members: etcd.allMembers.map(({ name, clientUrl }) => ({ name, clientUrl })),
+        members: etcd.allMembers.map(({ name, clientUrl }) => ({
+          name,
+          clientUrl: relayedUrl(clientUrl, relayed),
+        })),
         tls: etcd.tls,
         kube,
+        ...(relayed !== undefined && { relayed }),
       },
       machines,
       members: etcd.members,
@@ -144,19 +150,20 @@ async function discoverEtcd(
 
 async function kubeConnection(
   options: ClusterAccessOptions,
-  { front: clusterApiUrl, kubeconfig, context }: KubeEndpoint,
+  { front, kubeconfig, context }: KubeEndpoint,
   controlPlanes: readonly NodeMachine[],
   files: NodeFiles | null,
   folder: string,
   signal: AbortSignal,
 ): Promise<KubeConnection> {
+  const clusterApiUrl = relayedUrl(front, options.relayed);
   // Without access to a control plane node, the cluster's API URL is the only known server.
   const servers =
     controlPlanes.length === 0
       ? [{ name: "apiserver", url: clusterApiUrl }]
       : controlPlanes.map((machine) => ({
           name: componentName("apiserver", machine.name),
-          url: apiUrl(machine),
+          url: relayedUrl(apiUrl(machine), options.relayed),
         }));
   if (kubeconfig !== null) return { kubeconfig, context, servers, front: clusterApiUrl };
   if (files !== null)
@@ -237,7 +244,7 @@ async function caFingerprint(
 }
 
 async function adminKubeconfig(
-  { name, layout: { paths } }: ClusterAccessOptions,
+  { name, relayed, layout: { paths } }: ClusterAccessOptions,
   clusterApiUrl: string,
   files: NodeFiles,
   folder: string,
@@ -254,7 +261,9 @@ async function adminKubeconfig(
   ];
   if (ca !== undefined && cert !== undefined && key !== undefined) {
     const file = join(folder, "admin.kubeconfig");
-    writeFileAtomic(file, kubeconfigText({ name, server: clusterApiUrl, ca, cert, key }));
+    // Only kind is relayed, whose certificates name localhost but not always 127.0.0.1.
+    const alias = relayed === undefined ? {} : { serverName: "localhost" };
+    writeFileAtomic(file, kubeconfigText({ name, server: clusterApiUrl, ca, cert, key, ...alias }));
     return file;
   }
   throw createError(

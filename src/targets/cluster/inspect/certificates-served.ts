@@ -20,7 +20,7 @@ export async function fetchServedCertificate(
   port: number,
   signal: AbortSignal,
 ): Promise<ServedCertificate | null> {
-  const direct = await handshake(machine.address, port, signal);
+  const direct = await fetchFromHere(machine, port, signal);
   if (direct !== "unreachable") return direct;
   const argv = ["openssl", "s_client", "-connect", `${machine.address}:${port}`];
   const asked = await orUnknown(
@@ -31,6 +31,17 @@ export async function fetchServedCertificate(
     asked?.stdout ?? "",
   )?.[0];
   return pem === undefined ? null : summarize(new X509Certificate(pem));
+}
+
+async function fetchFromHere(
+  { address, relayed }: NodeMachine,
+  port: number,
+  signal: AbortSignal,
+): ReturnType<typeof handshake> {
+  if (relayed === undefined) return handshake(address, port, signal);
+  // Here, the node's address may be another machine's.
+  const local = relayed[`${address}:${port}`];
+  return local === undefined ? "unreachable" : handshake("127.0.0.1", local, signal);
 }
 
 /**

@@ -7,6 +7,7 @@ import type { EtcdClients } from "../../../../clients/etcd/client.ts";
 import { readPage } from "../../../../clients/etcd/metrics.ts";
 import type { ExpectedMember } from "../../../../clients/etcd/view.ts";
 import { monoMs, sleep } from "../../../../util/clock.ts";
+import { relayedUrl } from "../../../../util/net/relayed.ts";
 import { serialQueue } from "../../../../util/serial.ts";
 
 /**
@@ -47,7 +48,7 @@ export async function servesPeers(
   member: Member,
   { connection }: Pick<EtcdClients, "connection">,
 ): Promise<boolean> {
-  const http = { url: member.peerUrl, tls: connection.tls };
+  const http = { url: relayedUrl(member.peerUrl, connection.relayed), tls: connection.tls };
   return readPage(member.name, "/version", http, ASK_MS).then(
     () => true,
     () => false,

@@ -1,0 +1,13 @@
+import type { Text } from "../../text/say.ts";
+
+export interface RelayListener {
+  /** The relay was slow or down. Times are from the monotonic clock. */
+  readonly onGap: (fromMs: number, toMs: number) => void;
+  /** It has dropped its connections. */
+  readonly onFailure: (why: Text) => void;
+}
+
+/** Carries all requests to a target. Its trouble says nothing about the cluster. */
+export interface TargetRelay {
+  readonly watch: (listener: RelayListener) => Disposable;
+}
