@@ -1,4 +1,5 @@
 // Holds the files that can't import src/core/versions.ts to its values.
+
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -15,6 +16,7 @@ import {
   NODE_JS,
   SUPPORTED,
 } from "../src/core/versions.ts";
+import { listReleases } from "../src/runbook/tool-table.ts";
 
 const root = join(import.meta.dirname, "..");
 const readText = (file: string): string => readFileSync(join(root, file), "utf8");
@@ -99,6 +101,16 @@ test("every supported Kubernetes has a node image and a download", () => {
   expect(Object.keys(KIND_NODES)).toEqual(minors);
   expect(nodeImages.map((image) => minorVersion(image.split(":")[1] ?? ""))).toEqual(minors);
   expect(downloads.map(({ version }) => minorVersion(version))).toEqual(minors);
+});
+
+test.each([
+  ["etcd", SUPPORTED.etcd],
+  ["etcdctl", SUPPORTED.etcd],
+  ["etcdutl", { ...SUPPORTED.etcd, oldest: "3.5" }],
+  ["kubeadm", SUPPORTED.Kubernetes],
+  ["kubectl", SUPPORTED.Kubernetes],
+])("the runbook checks know every supported %s", (tool, range) => {
+  expect(listReleases(tool).map(({ version }) => minorVersion(version))).toEqual(listMinors(range));
 });
 
 test("no digest is cut short or used twice", () => {

@@ -1,4 +1,5 @@
 // Checks one call of an etcd or Kubernetes tool against the commands and flags of its version.
+import { SUPPORTED } from "../core/versions.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import type { Call, Word } from "./calls.ts";
 import {
@@ -36,6 +37,10 @@ const CURES: readonly (readonly [RegExp, string])[] = [
   [/^etcdutl snapshot save$/, 'use "etcdctl snapshot save"'],
   [/^etcdctl cluster-health$/, 'use "etcdctl endpoint health --cluster"'],
   [/^etcdutl .*--(?:endpoints|cacert|cert|key)$/, "remove it: etcdutl only works on files"],
+  [
+    /^etcd --experimental-.*$/,
+    'from etcd 3.7 on, leave out "experimental-", or use --feature-gates; see: etcd --help',
+  ],
   [/^kubectl drain --delete-local-data$/, 'use "--delete-emptydir-data"'],
   [/^kubeadm alpha(?: certs)?$/, 'leave out "alpha"'],
 ];
@@ -66,7 +71,7 @@ export function chooseRelease(
 export function checkCall(call: Call, versions: Versions): readonly Mistake[] {
   const release = chooseRelease(call.program, versions);
   if (release === undefined) return [];
-  const { version, wanted = version } = release;
+  const { version } = release;
   const isVersion2 =
     minorOf(version) < "3.6" && call.assignments.some(({ value }) => value === "ETCDCTL_API=2");
   return (isVersion2 ? [] : findUnknown(call, release.commands)).map(
@@ -76,23 +81,14 @@ export function checkCall(call: Call, versions: Versions): readonly Mistake[] {
       const [pattern, cure = ""] =
         CURES.find(([one]) => one.test(`${call.program} ${whole}`)) ?? [];
       const near = didYouMean(value, known);
-      const worksIn = new Set(
-        (RELEASES.get(call.program) ?? [])
-          .filter(
-            ({ commands }) =>
-              !findUnknown(call, commands).some(
-                ({ word }) => word.offset === offset || !word.value.startsWith("-"),
-              ),
-          )
-          .map((one) => compareVersions(one.version, version)),
-      );
-      const isNewer = compareVersions(wanted, version) > 0;
-      // A patch release may gain a flag of the next minor one, but what was removed doesn't come
-      // back.
-      const mayDiffer =
-        minorOf(wanted) === minorOf(version)
-          ? isNewer && worksIn.has(1)
-          : !(isNewer && worksIn.has(-1));
+      const worksIn = (RELEASES.get(call.program) ?? [])
+        .filter(
+          ({ commands }) =>
+            !findUnknown(call, commands).some(
+              ({ word }) => word.offset === offset || !word.value.startsWith("-"),
+            ),
+        )
+        .map((one) => one.version);
       const mayBePlugin =
         call.program === "kubectl" &&
         command === "" &&
@@ -111,10 +107,29 @@ export function checkCall(call: Call, versions: Versions): readonly Mistake[] {
         length: value.length,
         message: `${call.program} ${minorOf(version)} has no ${what}${mayBePlugin ? ", unless it is a plugin" : ""}`,
         hint: pattern ? `${call.program} ${whole}`.replace(pattern, cure) : advice,
-        isDoubtful: mayDiffer || mayBePlugin,
+        isDoubtful: mayDiffer(call.program, release, worksIn) || mayBePlugin,
       };
     },
   );
+}
+
+/** Whether the user's own version may have what `version` lacks, and the releases `worksIn` have. */
+function mayDiffer(
+  tool: string,
+  { version, wanted }: { readonly version: string; readonly wanted: string | undefined },
+  worksIn: readonly string[],
+): boolean {
+  if (wanted === undefined) {
+    // Few clusters run the newest release, so a recent removal may not concern this one.
+    const { usual } = SUPPORTED[tool.startsWith("etcd") ? "etcd" : "Kubernetes"];
+    return worksIn.some((one) => compareVersions(one, usual) >= 0);
+  }
+  const sides = new Set(worksIn.map((one) => compareVersions(one, version)));
+  const isNewer = compareVersions(wanted, version) > 0;
+  // A patch release may gain a flag of the next minor one, but what was removed doesn't come back.
+  return minorOf(wanted) === minorOf(version)
+    ? isNewer && sides.has(1)
+    : !(isNewer && sides.has(-1));
 }
 
 function findUnknown({ program, args }: Call, commands: Commands): readonly Unknown[] {

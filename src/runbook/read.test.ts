@@ -124,10 +124,39 @@ test.each([
   expect(lint(code).join()).toContain(expected);
 });
 
+test.each([
+  [
+    "etcd --experimental-initial-corrupt-check",
+    "etcd",
+    "3.6.5",
+    "3.7.0",
+    /unknown-flag: .*--feature-gates/,
+  ],
+  [
+    "kubeadm join phase control-plane-join etcd",
+    "kubernetes",
+    "v1.34.1",
+    "v1.36.1",
+    /unknown-command/,
+  ],
+  ["kubectl drain a --delete-local-data", "kubernetes", "v1.29.4", "v1.31.0", /unknown-flag/],
+])("%j works in %s %s, and is gone in %s", (code, program, before, after, problem) => {
+  expect(lint(code, { [program]: before })).toEqual([]);
+  expect(lint(code, { [program]: after }).join()).toMatch(problem);
+});
+
+test("without a version, what only the newest release lacks is a hint", () => {
+  const runbook = read(fence("etcd --experimental-initial-corrupt-check"));
+  const { problems, notes } = reviewRunbook(runbook, { values: [], versions: {} });
+  expect(problems).toEqual([]);
+  expect(notes.join()).toContain("etcd 3.7 has no flag");
+});
+
 test("accepts plugins, aliases, hidden flags and what another version may have", () => {
   const code = `kubectl cnpg status --x; kubectl top nodes; kubectl apply --record -f -; kubectl get po -Aowide -v=6; kubectl logs -f p --tail -1
 kubectl exec -it p -- ls --all; etcdctl compact 5 -w json; kubeadm certs renew admin.conf; kubeadm upgrade apply v1.34.0 -y; kubeadm join a:1 --token b`;
   expect(lint(code)).toEqual([]);
+  expect(lint("kubeadm init phase control-plane all --apiserver-extra-args a=b")).toEqual([]);
   expect(lint("etcdctl snapshot restore f --bump-revision 1", { etcd: "3.4.30" })).toEqual([]);
   expect(
     reviewRunbook(read(fence("kubectl get --new")), {
