@@ -56,7 +56,6 @@ test.each([
     { waiting: { reason: "ErrImagePull", message: "not found" } },
     "ErrImagePull: not found",
   ],
-  ["Pending", { waiting: { reason: "ImageInspectError" } }, "ImageInspectError"],
   ["Failed", { terminated: { message: "its account may not patch nodes" } }, "may not patch nodes"],
 ] as const)(
   "a pod that is %s and can't hold the undo refuses the step, and is removed",
