@@ -26,7 +26,7 @@ install_missing() {
 
 install_programs() {
 	install_missing bwrap:bubblewrap cc:build-essential chromium curl jq openssl pgbackrest \
-		pg_createcluster:postgresql ps:procps python3 shellcheck ssh-keygen:openssh-client \
+		pg_createcluster:postgresql lsof ps:procps python3 shellcheck ssh-keygen:openssh-client \
 		xmllint:libxml2-utils xz:xz-utils zstd
 	test/bed/up binaries
 }

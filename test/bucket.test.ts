@@ -51,7 +51,7 @@ async function write(work: (reportsDir: string) => unknown, to = bucket, sendWit
   return ran(code);
 }
 
-function refusal(reportsDir: string): Promise<void> {
+function refusal(reportsDir: string): Promise<unknown> {
   return noteRefused(
     captureIo(dir).io,
     [{ name: "pod-kill" }],

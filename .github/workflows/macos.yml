@@ -1,4 +1,5 @@
 # Checks on a real Mac what test/support/macos simulates on Linux. Everything else runs in .ci/run.
+# kind is left out: these runners can't start a virtual machine for Docker.
 name: macOS
 on:
   push:
@@ -9,7 +10,7 @@ permissions:
 jobs:
   macos:
     runs-on: macos-latest
-    timeout-minutes: 20
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -18,10 +19,7 @@ jobs:
           cache: npm
       - run: brew install etcd
       - run: npm ci
-      - name: Locks, processes, journals, approvals and evidence
-        run: npx vitest run --project unit --project integration test/macos.test.ts src/journal test/approvals.test.ts test/evidence.test.ts
-      - name: The built command
-        run: |
-          node bin/firedrill.js validate pod-kill
-          node bin/firedrill.js status
-          node bin/firedrill.js demo 2>&1 | grep 'does not work on macOS'
+      - name: Locks, processes, sockets, journals, approvals and evidence
+        run: npx vitest run --project unit --project integration test/macos.test.ts src/util/os src/journal test/approvals.test.ts test/evidence.test.ts
+      - name: The demo, local etcd drills, and what is refused
+        run: npx vitest run --project e2e test/e2e/local-macos.test.ts

@@ -1,5 +1,4 @@
 // Pids are reused, so a process is identified by its pid and start time, within one boot.
-import { readFileSync } from "node:fs";
 import { operatingSystem } from "./os/index.ts";
 
 export const UNKNOWN_BOOT = "unknown";
@@ -54,24 +53,7 @@ export function signalExactly(pid: number, startTime: string, signal: NodeJS.Sig
   }
 }
 
-/**
- * Linux only. Resident memory in bytes (VmRSS of /proc/PID/status); null when there is no such
- * process.
- */
-export function residentBytes(pid: number): number | null {
-  try {
-    const kib = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1];
-    return kib === undefined ? null : Number(kib) * 1024;
-  } catch {
-    return null;
-  }
-}
-
-/** Linux only. A process's arguments; empty if it doesn't exist or can't be read. */
+/** A process's arguments; empty if it doesn't exist or can't be read. */
 export function processArguments(pid: number): readonly string[] {
-  try {
-    return readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0").slice(0, -1);
-  } catch {
-    return [];
-  }
+  return operatingSystem.readArguments(pid);
 }

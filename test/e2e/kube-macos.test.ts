@@ -76,11 +76,6 @@ describe("macOS as the runner", needs(missing), () => {
     await using _cli = cli;
   });
 
-  test("other types of target are refused", async () => {
-    for (const args of [["demo"], ["up"], ["plan", "--target", "kind:a", "leader-crash"]])
-      expect(await exits(3, start(...args))).toContain("does not work on macOS");
-  });
-
   test("check, plan, approve, run and report", async () => {
     // Pods scheduled while only one node was ready all run on that node, which is a finding.
     for (const verb of ["restart", "status"])

@@ -1,5 +1,6 @@
 // A runner in a network namespace of its own, which has only docker's socket: to it, the daemon is
 // remote. All tests share three control planes.
+
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -8,6 +9,7 @@ import { RELAY_LABEL } from "../../src/targets/kind/relay/container.ts";
 import { type Ended, eventsOfType } from "../e2e/support/cli.ts";
 import { isHolding, KILLED_HOLD } from "../e2e/support/killing.ts";
 import { playbookYaml } from "../support/drill-cases.ts";
+import { simulateMac, whyNoSimulation } from "../support/macos/simulate.ts";
 import { needs } from "../support/needs.ts";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
 import { daemonSocket } from "./support/docker-proxy.ts";
@@ -86,6 +88,14 @@ describe("kind without a route to the nodes", needs(missing), () => {
     const node = victim.replace(/^apiserver-/, "");
     expect(failedAt(probe)).toContain(probe === "api" ? `apiserver-${node}` : node);
     await untilNoRelay();
+  });
+
+  test("a simulated Mac drills it too", needs(whyNoSimulation()), async () => {
+    const prefix = [...CUT_OFF, ...simulateMac(lab.cli.dir).prefix];
+    const file = book("drill: etcd-member-crash, with: { member: leader }, hold: 8s");
+    const ended = await lab.cli.run(["run", "--target", lab.target, file], { prefix });
+    expect(ended.code, ended.stdout + ended.stderr).toBe(0);
+    expect(eventsOfType(lab.cli.newestRun(), "run.started")[0]?.data.host.os).toMatch(/^darwin/);
   });
 
   test("commands reach the API and etcd", async () => {

@@ -14,7 +14,7 @@ interface Attempted {
   readonly operator?: string | undefined;
 }
 
-/** Records attempts that ended before a target was available in the ledger. */
+/** Records attempts that ended before a target was available in the ledger, and returns their ids. */
 export async function noteRefused(
   io: Io,
   playbooks: readonly Pick<Playbook, "name">[],
@@ -24,13 +24,13 @@ export async function noteRefused(
     outcome: "refused",
     exitCode: EXIT.refused,
   },
-): Promise<void> {
+): Promise<readonly string[]> {
   const [{ newRunId }, { appendLedger, drillsField }] = await Promise.all([
     import("../../runner/execute.ts"),
     import("../../journal/ledger.ts"),
   ]);
   const where = targetText({ type: target.type ?? "", name: target.name ?? "" });
-  for (const playbook of playbooks) {
+  return playbooks.map((playbook) => {
     const { name } = playbook;
     const attempt = {
       run: newRunId(name),
@@ -54,5 +54,6 @@ export async function noteRefused(
       ...ending,
       detail: why instanceof FiredrillError ? errorLine(why) : messageText(why),
     });
-  }
+    return attempt.run;
+  });
 }

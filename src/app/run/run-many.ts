@@ -1,5 +1,5 @@
 // Runs playbooks in sequence, each on its target, and returns their outcomes.
-import { createError, errorText, FiredrillError } from "../../core/errors.ts";
+import { createError, errorAndCure, errorText, FiredrillError } from "../../core/errors.ts";
 import { EXIT, type Outcome } from "../../core/outcome.ts";
 import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
 import type { Target } from "../../core/target/target.ts";
@@ -11,7 +11,7 @@ import { needsApproval } from "../../runner/guards/approval-guards.ts";
 import type { Health } from "../../runner/health.ts";
 import { requireType, targetText } from "../../targets/index.ts";
 import { storedEnglish } from "../../text/layout.ts";
-import { say, type Text } from "../../text/say.ts";
+import { messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { freshSeed } from "../../util/random.ts";
@@ -83,11 +83,41 @@ export async function runMany(io: Io, options: RunManyOptions): Promise<readonly
   if (options.blind === true) requireBlindable(options.playbooks);
   requireReportsFolder(options.reportsDir);
   const done: RunDone[] = [];
-  for (const group of groupByTarget(options)) {
-    done.push(...(await runOnTarget(io, group, options)));
+  const groups = groupByTarget(options);
+  for (const group of groups) {
+    try {
+      done.push(...(await runOnTarget(io, group, options)));
+    } catch (error) {
+      // Only these playbooks need another system.
+      const isOwn = error instanceof FiredrillError && error.code === "PLATFORM_UNSUPPORTED";
+      if (!isOwn || groups.length === 1) throw error;
+      done.push(...(await refuseGroup(io, group, options, error)));
+    }
     if (done.some(isFatal)) break;
   }
   return done;
+}
+
+async function refuseGroup(
+  io: Io,
+  { playbooks }: Group,
+  options: RunManyOptions,
+  error: FiredrillError,
+): Promise<readonly RunDone[]> {
+  const runIds = await noteRefused(io, playbooks, options, error);
+  const why = errorAndCure(error);
+  return playbooks.map((playbook, index) => ({
+    playbook,
+    runId: runIds[index] ?? "",
+    outcome: "refused",
+    reasons: [messageText(why)],
+    exitCode: EXIT.refused,
+    dir: null,
+    record: null,
+    shown: null,
+    seed: options.seed ?? 0,
+    error: why,
+  }));
 }
 
 interface Group {

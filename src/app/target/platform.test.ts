@@ -13,7 +13,7 @@ test.each(targetTypes.map(({ type }) => type))(
       }) as Error;
     expect(on("linux")).not.toThrow();
     expect(on("win32")).toThrow(refusal("WSL"));
-    if (type === "cluster" || type === "sites") expect(on("darwin")).not.toThrow();
+    if (type !== "standalone") expect(on("darwin")).not.toThrow();
     else expect(on("darwin")).toThrow(refusal("image"));
   },
 );

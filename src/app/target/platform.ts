@@ -20,6 +20,6 @@ export function requireSupportedType(
     say`a ${found.type} target does not work on ${NAMES[platform] ?? platform}`,
     platform === "win32"
       ? say`run Firedrill in WSL 2, or in its container image (see docs/start/macos.md)`
-      : say`run this on Linux, or in Firedrill's container image (see docs/start/macos.md); --target cluster:NAME also works on macOS`,
+      : say`run this on Linux, or in Firedrill's container image (see docs/start/macos.md)`,
   );
 }

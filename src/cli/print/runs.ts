@@ -3,7 +3,7 @@ import type { Io } from "../../app/io.ts";
 import type { Display } from "../../app/progress.ts";
 import type { RunDone } from "../../app/run/run-many.ts";
 import { OUTCOME_TEXT } from "../../report/terms.ts";
-import { printLines } from "../../text/layout.ts";
+import { printLines, sentence } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
@@ -20,9 +20,14 @@ export async function printRuns(
   const { reportPage } = await import("../../evidence/reports.ts");
   const { withPreviousRun } = await import("../../evidence/previous-run.ts");
   const { renderSinceLastRun } = await import("../../report/history/since-last-run.ts");
-  for (const { shown, dir, error } of done) {
-    if (error !== undefined)
-      io.stdout.write(printLines(["", say`The drill ended with an error: ${error}`], language));
+  for (const { shown, dir, error, outcome } of done) {
+    if (error !== undefined) {
+      const text =
+        outcome === "refused"
+          ? sentence(say`the drill did not start: ${error}`)
+          : say`The drill ended with an error: ${error}`;
+      io.stdout.write(printLines(["", text], language));
+    }
     if (shown === null || dir === null) continue;
     io.stdout.write(
       `\n${renderSummary(shown, { color: io.color, width: io.stdout.columns, language })}`,

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { createError } from "../../core/errors.ts";
 import { SUPPORTED } from "../../core/versions.ts";
 import { joinWith } from "../../text/layout.ts";
-import { say } from "../../text/say.ts";
+import { type Message, say } from "../../text/say.ts";
 import { fetchFromApt } from "./etcd-apt.ts";
 import { type EtcdTools, findProgram, probeTools } from "./etcd-probe.ts";
 import type { FindOptions } from "./find-options.ts";
@@ -19,6 +19,8 @@ import {
   search,
   upstreamPlace,
 } from "./search.ts";
+
+const IS_MAC = process.platform === "darwin";
 
 /**
  * Looks for etcd in this order: FIREDRILL_ASSETS, PATH, the cache, the upstream release, the
@@ -40,7 +42,7 @@ export async function findEtcd(
     cachePlace(join(debian, "usr", "bin"), "distribution package in the cache"),
     upstreamPlace(wanted, options),
     // A distribution has only one release, and rarely the one that is asked for.
-    ...(minor === undefined ? [distributionPlace(debian, options)] : []),
+    ...(minor === undefined && !IS_MAC ? [distributionPlace(debian, options)] : []),
   ];
   const result = await search(wanted, places, options, signal);
   if ("found" in result) return result.found;
@@ -49,19 +51,18 @@ export async function findEtcd(
     minor === undefined
       ? say`etcd is not on this machine and could not be fetched`
       : say`${`etcd ${minor}`} is not on this machine and could not be fetched`,
-    joinWith(
-      [
-        say`unpack a release of etcd ${minor ?? SUPPORTED.etcd.usual} (https://github.com/etcd-io/etcd/releases) and set FIREDRILL_ASSETS to its folder; if you are behind a proxy, set HTTPS_PROXY`,
-        ...(minor === undefined
-          ? [
-              say`the older etcd of Debian and Ubuntu also runs the drills: sudo apt-get install etcd-server etcd-client`,
-            ]
-          : []),
-        ...result.tried.map((place) => `- ${place}`),
-      ],
-      "\n  ",
-    ),
+    joinWith([...installAdvice(minor), ...result.tried.map((place) => `- ${place}`)], "\n  "),
   );
+}
+
+function installAdvice(minor: string | undefined): readonly Message[] {
+  const unpack = say`unpack a release of etcd ${minor ?? SUPPORTED.etcd.usual} (https://github.com/etcd-io/etcd/releases) and set FIREDRILL_ASSETS to its folder; if you are behind a proxy, set HTTPS_PROXY`;
+  if (minor !== undefined) return [unpack];
+  if (IS_MAC) return [say`install it with: ${"brew install etcd"}`];
+  return [
+    unpack,
+    say`the older etcd of Debian and Ubuntu also runs the drills: sudo apt-get install etcd-server etcd-client`,
+  ];
 }
 
 /**

@@ -7,7 +7,10 @@ import { runTool, type ToolResult } from "../../system/exec.ts";
 import { type Message, say } from "../../text/say.ts";
 
 /** Distributions package no kind, or one that is too old for today's node images. */
-export const INSTALL_KIND: Message = say`install kind ${KIND_VERSION} from https://kind.sigs.k8s.io, and put it first on PATH`;
+export const INSTALL_KIND: Message =
+  process.platform === "darwin"
+    ? say`install it with: ${"brew install kind"}`
+    : say`install kind ${KIND_VERSION} from https://kind.sigs.k8s.io, and put it first on PATH`;
 
 /**
  * Runs kind and returns the result even on failure. Throws TOOL_MISSING if kind isn't installed.

@@ -16,7 +16,7 @@ export const kindType: TargetType = {
         "one started with `firedrill up --target kind --name NAME`, or any other kind cluster by its name",
     },
   ],
-  platforms: ["linux"],
+  platforms: ["linux", "darwin"],
   maker: kindMaker,
   nameByContext: null,
   permissions: null,

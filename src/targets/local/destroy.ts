@@ -1,16 +1,11 @@
-import { existsSync, readdirSync, rmSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
 import { deadline } from "../../util/clock.ts";
+import { operatingSystem } from "../../util/os/index.ts";
 import { poll } from "../../util/poll.ts";
-import {
-  bootId,
-  isAlive,
-  processArguments,
-  processStartTime,
-  signalExactly,
-} from "../../util/process-identity.ts";
+import { bootId, isAlive, processStartTime, signalExactly } from "../../util/process-identity.ts";
 import { releaseDisks } from "./operations/disks.ts";
 import { readState } from "./state-file.ts";
 import { connectControl } from "./supervision/control-client.ts";
@@ -147,7 +142,7 @@ function firstFolder(args: readonly string[], start: string): string | undefined
 /** Finds supervisors by command line, since one that is just starting has recorded nothing yet. */
 function findSupervisors(dir: string): readonly FoundProcess[] {
   return findProcesses((args) =>
-    args.at(-1) === dir && /[/]supervisor[.][jt]s$/.test(args.at(-2) ?? "")
+    ["js", "ts"].some((type) => args.join(" ").endsWith(`/local/supervisor.${type} ${dir}`))
       ? "the supervisor"
       : undefined,
   );
@@ -156,10 +151,8 @@ function findSupervisors(dir: string): readonly FoundProcess[] {
 function findProcesses(
   nameOf: (args: readonly string[]) => string | undefined,
 ): readonly FoundProcess[] {
-  return readdirSync("/proc").flatMap((entry) => {
-    if (!/^\d+$/.test(entry)) return [];
-    const pid = Number(entry);
-    const name = nameOf(processArguments(pid));
+  return operatingSystem.listCommands().flatMap(({ pid, args }) => {
+    const name = nameOf(args);
     const startTime = name === undefined ? null : processStartTime(pid);
     return name === undefined || startTime === null ? [] : [{ name, pid, startTime }];
   });

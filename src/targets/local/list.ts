@@ -1,5 +1,6 @@
 import { isAliveAnywhere } from "../../util/files/kernel-lock.ts";
-import { bootId, isAlive, residentBytes } from "../../util/process-identity.ts";
+import { operatingSystem } from "../../util/os/index.ts";
+import { bootId, isAlive } from "../../util/process-identity.ts";
 import { readState } from "./state-file.ts";
 import { readTargetFile, targetDir, targetNames, targetPaths } from "./target-file.ts";
 import { componentSpecs } from "./target-kubernetes.ts";
@@ -56,7 +57,10 @@ export async function listLocal(home: string): Promise<readonly LocalTargetInfo[
           memoryBytes:
             alive.length === 0
               ? null
-              : alive.reduce((sum, { pid }) => sum + (residentBytes(pid) ?? 0), 0),
+              : alive.reduce(
+                  (sum, { pid }) => sum + (operatingSystem.readMemoryBytes(pid) ?? 0),
+                  0,
+                ),
         },
       ];
     } catch {

@@ -1,5 +1,6 @@
 // Creates local targets as requested by a playbook, the options of `run`, or `firedrill up`.
 
+import { createError } from "../../core/errors.ts";
 import { joinLimits, withoutRestoreAdvice } from "../../core/limits.ts";
 import type { LocalKubernetesSpec, LocalTargetSpec, TargetSpec } from "../../core/playbook.ts";
 import type {
@@ -166,6 +167,12 @@ async function programsFor(
   spec: LocalTargetSpec,
   signal: AbortSignal,
 ): Promise<{ readonly tools: EtcdTools; readonly kubernetes: KubeTools | null }> {
+  if (spec.kubernetes !== null && process.platform === "darwin")
+    throw createError(
+      "PLATFORM_UNSUPPORTED",
+      say`a local Kubernetes control plane needs Linux, because Kubernetes publishes none for macOS`,
+      say`use --target kind, which needs Docker Desktop or Colima, and: brew install kind`,
+    );
   const { findEtcd } = await import("../../system/assets/etcd.ts");
   const options = findOptions(host, host.onProgress);
   if (spec.kubernetes === null) return { tools: await findEtcd(options, signal), kubernetes: null };

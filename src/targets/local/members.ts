@@ -29,7 +29,7 @@ const ETCD: ProcessKind = {
 };
 
 /** All members of a target. */
-export interface Members extends Pick<Fleet, "states" | "end"> {
+export interface Members extends Pick<Fleet, "states" | "refresh" | "end"> {
   readonly act: (op: MemberOp, initialCluster: string | null) => Promise<Json>;
 }
 
@@ -80,6 +80,7 @@ export function createMembers(options: SupervisionOptions): Members {
     });
   return {
     states: fleet.states,
+    refresh: fleet.refresh,
     end: fleet.end,
     act: async (op, initialCluster) => {
       switch (op.op) {

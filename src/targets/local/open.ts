@@ -9,7 +9,7 @@ import { createError } from "../../core/errors.ts";
 import type { Capability, Target } from "../../core/target/target.ts";
 import { diskReader } from "../../operations/disk/reader.ts";
 import { backupFor } from "../../operations/etcd/backup-unpack.ts";
-import { say } from "../../text/say.ts";
+import { say, type Text } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { armUndoTimer, supervisorWatch } from "./arm-undo-timer.ts";
 import { localFacts } from "./facts.ts";
@@ -21,7 +21,13 @@ import { findResidue } from "./operations/residue-scan.ts";
 import { type Control, connectControl } from "./supervision/control-client.ts";
 import { readTarget, type TargetFile, targetDir, targetPaths } from "./target-file.ts";
 
-const CAN_LIMIT_DISKS = process.getuid?.() === 0 && existsSync("/sys/fs/cgroup");
+const IS_LINUX = process.platform === "linux";
+const CAN_LIMIT_DISKS = IS_LINUX && process.getuid?.() === 0 && existsSync("/sys/fs/cgroup");
+
+const LACKS: ReadonlyMap<Capability, Text> = new Map([
+  ...(CAN_LIMIT_DISKS ? [] : [["disk", say`this requires root on Linux`] as const]),
+  ...(IS_LINUX ? [] : [["backup", say`restoring a copy in a sandbox requires Linux`] as const]),
+]);
 
 function localCapabilities({ kubernetes }: TargetFile, canAsk: boolean): ReadonlySet<Capability> {
   return new Set<Capability>([
@@ -33,7 +39,7 @@ function localCapabilities({ kubernetes }: TargetFile, canAsk: boolean): Readonl
     "peerDelay",
     ...(CAN_LIMIT_DISKS ? (["disk"] as const) : []),
     "command",
-    "backup",
+    ...(IS_LINUX ? (["backup"] as const) : []),
     ...(kubernetes === null ? [] : (["kube", "kubeProcess"] as const)),
     ...(kubernetes === null || kubernetes.nodes === 0 ? [] : (["kubelet"] as const)),
     ...(canAsk ? (["operator"] as const) : []),
@@ -84,7 +90,7 @@ export async function openLocal(
     throwAway: target.throwAway,
     fingerprint: sha256(new X509Certificate(readFileSync(connection.tls?.caFile ?? "")).raw),
     capabilities: localCapabilities(target, options.onPrompt !== undefined),
-    ...(!CAN_LIMIT_DISKS && { lacks: new Map([["disk", say`this requires root on Linux`]]) }),
+    lacks: LACKS,
     facts: async (signal) => localFacts(target, await control.status(signal)),
     readState: performer.readState,
     etcd: etcdReader(clients),

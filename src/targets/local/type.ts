@@ -17,7 +17,7 @@ export const localType: TargetType = {
         "one started with `firedrill up --name NAME`; `firedrill status` shows those that are up",
     },
   ],
-  platforms: ["linux"],
+  platforms: ["linux", "darwin"],
   maker: localMaker,
   nameByContext: null,
   permissions: null,

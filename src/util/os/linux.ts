@@ -1,11 +1,24 @@
 import { spawnSync } from "node:child_process";
-import { closeSync, existsSync, openSync, readFileSync, readlinkSync } from "node:fs";
+import { closeSync, existsSync, openSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { monoMs, uptimeMs } from "../clock.ts";
+import { linuxSockets } from "./linux-sockets.ts";
 import type { LockAttempt, LockMode, OperatingSystem, ProcessInfo } from "./types.ts";
 import { isUnusedPid } from "./unused-pid.ts";
 
 export const linux: OperatingSystem = {
   readProcess,
+  readState: async (pid) => readProcess(pid)?.state ?? null,
+  readArguments,
+  listCommands: () =>
+    readdirSync("/proc")
+      .filter((entry) => /^\d+$/.test(entry))
+      .map((entry) => ({ pid: Number(entry), args: readArguments(Number(entry)) })),
+  readMemoryBytes: (pid) => {
+    const text = tryRead(() => readFileSync(`/proc/${pid}/status`, "utf8")) ?? "";
+    const kib = /^VmRSS:\s+(\d+) kB$/m.exec(text)?.[1];
+    return kib === undefined ? null : Number(kib) * 1024;
+  },
+  sockets: linuxSockets,
   isGone: (pid) => (existsSync("/proc/self") ? !existsSync(`/proc/${pid}`) : isUnusedPid(pid)),
   bootId: () => tryRead(() => readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim()),
   pidNamespace: () => tryRead(() => readlinkSync("/proc/self/ns/pid")),
@@ -29,6 +42,12 @@ function readProcess(pid: number): ProcessInfo | null {
   const fromThird = text.slice(text.lastIndexOf(")") + 2).split(" ");
   const [state, startTime] = [fromThird[0], fromThird[22 - 3]];
   return state === undefined || startTime === undefined ? null : { state, startTime };
+}
+
+function readArguments(pid: number): readonly string[] {
+  return (tryRead(() => readFileSync(`/proc/${pid}/cmdline`, "utf8")) ?? "")
+    .split("\0")
+    .slice(0, -1);
 }
 
 /**

@@ -1,9 +1,14 @@
 // macOS has neither /proc nor flock(1). This follows ps(1), caffeinate(8), and the sources of xnu
 // and libuv.
-import { spawn, spawnSync } from "node:child_process";
+
+import { spawn } from "node:child_process";
 import { constants, openSync } from "node:fs";
 import { monoMs } from "../clock.ts";
 import { systemCode } from "../files/write-error.ts";
+import { parseCommands } from "./macos-commands.ts";
+import { readListing, readOutput } from "./macos-programs.ts";
+import { macosSockets } from "./macos-sockets.ts";
+import { shareReads } from "./shared-read.ts";
 import type { LockAttempt, LockMode, OperatingSystem, ProcessInfo } from "./types.ts";
 import { isUnusedPid } from "./unused-pid.ts";
 
@@ -12,12 +17,15 @@ const O_SHLOCK = 0x10;
 const O_EXLOCK = 0x20;
 /** libuv has no name for the last two, which Node then reports by number: ENOLCK and EOPNOTSUPP. */
 const NO_LOCKS = /^(?:ENOTSUP|Unknown system error -(?:77|102))\b/;
-const PROGRAM_MS = 5000;
 /** A longer gap between two polls is either a sleep or a stall. */
 const MAX_GAP_MS = 1000;
 
 let bootSession: string | null = null;
 let self: ProcessInfo | null = null;
+
+const statesOf = shareReads((pids: readonly number[]) =>
+  readListing("/bin/ps", ["-o", "pid=", "-o", "state=", "-p", pids.join(",")]),
+);
 
 export const macos: OperatingSystem = {
   readProcess: (pid) => {
@@ -25,6 +33,19 @@ export const macos: OperatingSystem = {
     self ??= readProcess(pid);
     return self;
   },
+  readState: async (pid) =>
+    new RegExp(`^ *${pid} +(\\S)`, "m").exec(await statesOf(pid))?.[1] ?? null,
+  readArguments: (pid) => parseCommands(readCommands("-p", String(pid)) ?? "")[0]?.args ?? [],
+  listCommands: () => {
+    const listing = readCommands("-A");
+    if (listing === null) throw new Error("/bin/ps did not list this machine's processes");
+    return parseCommands(listing);
+  },
+  readMemoryBytes: (pid) => {
+    const kib = readOutput("/bin/ps", ["-o", "rss=", "-p", String(pid)]);
+    return kib === null ? null : Number(kib) * 1024;
+  },
+  sockets: macosSockets,
   isGone: isUnusedPid,
   bootId,
   // All processes of one boot share their pids. The host name would not do, because it changes with
@@ -56,6 +77,10 @@ function readProcess(pid: number): ProcessInfo | null {
   return state === undefined || Number.isNaN(startedMs)
     ? null
     : { state, startTime: String(startedMs / 1000) };
+}
+
+function readCommands(...which: readonly string[]): string | null {
+  return readOutput("/bin/ps", ["-ww", "-o", "pid=", "-o", "args=", ...which]);
 }
 
 function openLocked(file: string, mode: LockMode): LockAttempt {
@@ -110,20 +135,4 @@ function keepAwake(): Disposable | null {
 
 function readSysctl(...names: readonly string[]): string | null {
   return readOutput("/usr/sbin/sysctl", ["-n", ...names]);
-}
-
-/**
- * Dates follow the locale and the time zone, which differ between shells and change when a laptop
- * travels.
- */
-function readOutput(program: string, args: readonly string[]): string | null {
-  const env = { LC_ALL: "C", TZ: "UTC0" };
-  // Not runTool, because the callers are synchronous.
-  const { status, stdout } = spawnSync(program, args, {
-    env,
-    encoding: "utf8",
-    timeout: PROGRAM_MS,
-    killSignal: "SIGKILL",
-  });
-  return status === 0 && stdout.trim() !== "" ? stdout.trim() : null;
 }

@@ -1,4 +1,4 @@
-// Everything about processes, locks and sleep that differs between Linux and macOS.
+// Everything about processes, sockets, locks and sleep that differs between Linux and macOS.
 
 export interface ProcessInfo {
   /** Digits that never change for one process. They are stored, and are part of file names. */
@@ -15,9 +15,46 @@ export type LockAttempt =
   | { readonly status: "busy" }
   | { readonly status: "unsupported"; readonly detail: string };
 
+export interface RunningCommand {
+  readonly pid: number;
+  /** On macOS, only words that begin with "--" start a new one. */
+  readonly args: readonly string[];
+}
+
+export type Dialler =
+  | { readonly kind: "pid"; readonly pid: number }
+  | { readonly kind: "other" }
+  | { readonly kind: "gone" };
+
+/** TCP sockets on this machine. */
+export interface Sockets {
+  /**
+   * Whether `pid` has come to listen on its port. Doesn't connect, which would leave a TLS error in
+   * its log.
+   */
+  readonly isListening: (port: number, pid: number) => Promise<boolean>;
+  /** Name and pid of the process that listens on a port; null if it can't be determined. */
+  readonly listenerOn: (port: number) => Promise<string | null>;
+  /** Finds the process among `pids` that dialled from `sourcePort` to our `destinationPort`. */
+  readonly findDialler: (
+    sourcePort: number,
+    destinationPort: number,
+    pids: readonly number[],
+  ) => Promise<Dialler>;
+}
+
 export interface OperatingSystem {
   /** Null if the process is gone or can't be read. */
   readonly readProcess: (pid: number) => ProcessInfo | null;
+  /** The state alone, for frequent polling: it doesn't block where it takes a program. */
+  readonly readState: (pid: number) => Promise<string | null>;
+  /** Empty if the process is gone or can't be read. */
+  readonly readArguments: (pid: number) => RunningCommand["args"];
+  /** Throws if the processes can't be listed. */
+  readonly listCommands: () => readonly RunningCommand[];
+  /** Resident memory; null if the process is gone or can't be read. */
+  readonly readMemoryBytes: (pid: number) => number | null;
+  readonly sockets: Sockets;
   /** Whether a process that can't be read is certainly gone. */
   readonly isGone: (pid: number) => boolean;
   readonly bootId: () => string | null;

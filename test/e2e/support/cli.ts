@@ -1,4 +1,5 @@
 // Runs the real CLI with its own home and reports folder, and cleans up afterwards.
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,6 +11,7 @@ import {
   type RunEvent,
 } from "../../../src/core/records/event.ts";
 import type { RunRecord } from "../../../src/core/records/record.ts";
+import { operatingSystem } from "../../../src/util/os/index.ts";
 
 export const root: string = fileURLToPath(new URL("../../../", import.meta.url));
 const packed = process.env["FIREDRILL_TEST_PACKAGE"];
@@ -99,16 +101,10 @@ export function pause(ms: number): Promise<void> {
 
 /** Pids of processes whose command line contains `text`. */
 export function processesNaming(text: string): readonly number[] {
-  return readdirSync("/proc")
-    .filter((name) => /^\d+$/.test(name) && Number(name) !== process.pid)
-    .filter((pid) => {
-      try {
-        return readFileSync(`/proc/${pid}/cmdline`, "utf8").includes(text);
-      } catch {
-        return false;
-      }
-    })
-    .map(Number);
+  return operatingSystem
+    .listCommands()
+    .filter(({ pid, args }) => pid !== process.pid && args.join(" ").includes(text))
+    .map(({ pid }) => pid);
 }
 
 export function tempCli(): Cli {

@@ -1,7 +1,7 @@
 // Runs real processes on Linux as they would run on macOS: without /proc and flock(1), with Apple's
 // ps, sysctl and open(2).
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { missingPrograms } from "../needs.ts";
 
@@ -12,7 +12,7 @@ export interface SimulatedMac {
   readonly prefix: readonly string[];
   /** Only hides /proc and flock, so Node still reports Linux. */
   readonly bareLinux: readonly string[];
-  /** Makes ps and sysctl fail. */
+  /** Makes ps, lsof and sysctl fail. */
   readonly breakPrograms: () => void;
   /** Makes the kernel report a new sleep. */
   readonly recordSleep: () => void;
@@ -28,6 +28,7 @@ export function whyNoSimulation(): string | null {
     "/bin/ps",
     "/usr/sbin/sysctl",
     "/usr/bin/flock",
+    "/usr/bin/lsof",
   );
   if (missing !== null) return missing;
   const { status } = spawnSync("unshare", [
@@ -48,7 +49,11 @@ export function simulateMac(parent: string): SimulatedMac {
   const write = (name: string, text: string): void =>
     writeFileSync(join(dir, name), text, { mode: 0o755 });
   mkdirSync(join(dir, "proc"), { recursive: true });
-  for (const name of ["ps", "sysctl"])
+  mkdirSync(join(dir, "real"), { recursive: true });
+  copyFileSync("/bin/ps", join(dir, "real", "ps"));
+  copyFileSync("/usr/bin/lsof", join(dir, "real", "lsof"));
+  write("lsof", `#!/bin/sh\nexec '${dir}/with-proc' '${dir}/real/lsof' "$@"\n`);
+  for (const name of ["ps", "sysctl", "with-proc"])
     write(name, readFileSync(source(`${name}.sh`), "utf8").replaceAll("@FOLDER@", dir));
   write("caffeinate", `#!/bin/sh\necho "$*" >>'${dir}/awake'\n`);
   write("darwin.cjs", 'Object.defineProperty(process, "platform", { value: "darwin" });');

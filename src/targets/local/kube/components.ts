@@ -40,7 +40,7 @@ const KINDS: Readonly<Record<KubeRole, ProcessKind>> = {
 };
 
 /** All Kubernetes processes; empty for an etcd-only target. */
-export interface Components extends Pick<Fleet, "states" | "end"> {
+export interface Components extends Pick<Fleet, "states" | "refresh" | "end"> {
   readonly act: (op: ComponentOp) => Promise<Json>;
 }
 
@@ -86,6 +86,7 @@ export function createComponents(options: SupervisionOptions): Components {
   const fleet = createFleet("component", processes, log);
   return {
     states: fleet.states,
+    refresh: fleet.refresh,
     end: fleet.end,
     act: async (op) => {
       switch (op.op) {

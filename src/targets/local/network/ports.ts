@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
-import { listenerOn } from "./proc-net.ts";
+import { operatingSystem } from "../../../util/os/index.ts";
 
 /** Lower ports are left to other services. */
 const MIN_PORT = 10_240;
@@ -60,7 +60,7 @@ export async function fixedPorts(basePort: number, count: number): Promise<reado
       );
     }
     if (await isFree(port)) continue;
-    const listener = await listenerOn(port);
+    const listener = await operatingSystem.sockets.listenerOn(port);
     throw createError(
       "PORT_TAKEN",
       say`port ${port} on 127.0.0.1 is in use${listener === null ? "" : say` by ${listener}`}`,

@@ -2,9 +2,9 @@
 import { connect, createServer, type Server, type Socket } from "node:net";
 import { createError } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
+import type { Dialler } from "../../../util/os/types.ts";
 import type { Link, Links } from "./links.ts";
 import { openPipe } from "./pipe.ts";
-import type { Dialler } from "./proc-net.ts";
 
 const LOOPBACK = "127.0.0.1";
 
@@ -78,7 +78,7 @@ async function accept(
   options: RelayOptions,
   keep: (socket: Socket) => void,
 ): Promise<void> {
-  // Peers dial a dead member many times a second, and identifying the dialler reads much of /proc.
+  // Peers dial a dead member many times a second, and identifying the dialler is expensive.
   // So unless a link is cut, dial the member first, which keeps refusals from slowing the healthy
   // links.
   const early = options.links.anyCutTo(options.member) ? null : await dial(options, keep);

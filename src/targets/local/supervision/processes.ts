@@ -12,6 +12,8 @@ import type { ProcessState, SupervisedProcess } from "./supervised-process.ts";
  */
 export interface Fleet {
   readonly states: () => readonly ProcessState[];
+  /** Brings `paused` in the states up to date. */
+  readonly refresh: () => Promise<unknown>;
   /** `args` is called when this operation's turn comes. */
   readonly start: (name: string, args: () => readonly string[]) => Promise<Json>;
   readonly stop: (name: string, how: "term" | "kill") => Promise<Json>;
@@ -42,6 +44,7 @@ export function createFleet(
   };
   return {
     states,
+    refresh: () => Promise.all([...processes.values()].map((process) => process.refresh())),
     start: async (name, args) => {
       const process = getProcess(name);
       const beganMs = monoMs();

@@ -6,8 +6,8 @@ import { say } from "../../../text/say.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { ownUid } from "../../../util/user.ts";
 
-/** A socket path must fit in sun_path's 108 bytes, including the final zero (unix(7)). */
-const MAX_PATH_BYTES = 107;
+/** A socket path must fit in sun_path's 104 bytes on macOS and 108 on Linux, with its final zero. */
+const MAX_PATH_BYTES = 103;
 
 /**
  * A short path for a target's control socket in a per-user folder, however long the target's own

@@ -8,13 +8,13 @@ import { say } from "../../../text/say.ts";
 import { every, monoMs } from "../../../util/clock.ts";
 import { deferred } from "../../../util/deferred.ts";
 import type { Json } from "../../../util/json.ts";
+import { operatingSystem } from "../../../util/os/index.ts";
 import { bootId, isAlive } from "../../../util/process-identity.ts";
 import { freshSeed } from "../../../util/random.ts";
 import { createComponents } from "../kube/components.ts";
 import { openFront } from "../kube/front.ts";
 import { createMembers } from "../members.ts";
 import { createLinks } from "../network/links.ts";
-import { findDialler } from "../network/proc-net.ts";
 import { openRelay, type RelayOptions } from "../network/relay.ts";
 import { pkiPaths } from "../pki.ts";
 import { type OwnedProcess, writeState } from "../state-file.ts";
@@ -85,7 +85,7 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
       .states()
       .flatMap(({ name, pid }) => (pid === null ? [] : [{ name, pid }]));
     const pids = running.map(({ pid }) => pid);
-    const found = await findDialler(sourcePort, relayPort, pids);
+    const found = await operatingSystem.sockets.findDialler(sourcePort, relayPort, pids);
     if (found.kind !== "pid") return found;
     const dialler = running.find(({ pid }) => pid === found.pid);
     return dialler === undefined ? { kind: "other" } : { member: dialler.name };
@@ -132,14 +132,17 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
     }
     return { links: op.links.length };
   };
-  const status = (): SupervisorStatus => ({
-    ...identity,
-    members: members.states(),
-    components: components.states(),
-    links: links.views(),
-    deadMen: undoTimers.list(),
-  });
-  const supervision: Supervision = { status: async () => status(), act };
+  const status = async (): Promise<SupervisorStatus> => {
+    await Promise.all([members.refresh(), components.refresh()]);
+    return {
+      ...identity,
+      members: members.states(),
+      components: components.states(),
+      links: links.views(),
+      deadMen: undoTimers.list(),
+    };
+  };
+  const supervision: Supervision = { status, act };
   const undoTimers = openUndoTimers({
     file: paths.undoTimersFile,
     perform: (op, signal) => options.perform(op, target, supervision, signal),
@@ -171,7 +174,7 @@ export async function supervise(options: SuperviseOptions, stop: AbortSignal): P
   const handle = async (request: Request): Promise<Json> => {
     switch (request.method) {
       case "status":
-        return status() as unknown as Json;
+        return (await status()) as unknown as Json;
       case "act":
         if (!isProcessOp(request.op))
           throw createError(

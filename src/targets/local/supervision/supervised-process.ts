@@ -9,10 +9,10 @@ import { dirname } from "node:path";
 import { createError, errorLine } from "../../../core/errors.ts";
 import { say } from "../../../text/say.ts";
 import { deadline, monoMs, sleep, wallNow } from "../../../util/clock.ts";
+import { operatingSystem } from "../../../util/os/index.ts";
 import { poll } from "../../../util/poll.ts";
-import { processStartTime, processState } from "../../../util/process-identity.ts";
+import { processStartTime } from "../../../util/process-identity.ts";
 import { serialQueue } from "../../../util/serial.ts";
-import { isListening } from "../network/proc-net.ts";
 import { type ProcessExit, startupError, within } from "../operations/process-waits.ts";
 import { logSize, logTail } from "./log-tail.ts";
 import { endsBefore, restartDelayMs } from "./restart-policy.ts";
@@ -47,7 +47,10 @@ export interface StartResult {
 }
 
 export interface SupervisedProcess {
+  /** Its `paused` is as of the last request or `refresh`. */
   readonly state: () => ProcessState;
+  /** Notices a pause or a resumption from outside. */
+  readonly refresh: () => Promise<void>;
   /** Resolves when the process is up, as defined by its `ProcessKind`. */
   readonly start: (args: () => readonly string[], signal: AbortSignal) => Promise<StartResult>;
   /** Resolves when the process is gone; false if none was running. */
@@ -112,7 +115,14 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
   let ends = 0;
   let restarts = 0;
   let waiting: AbortController | null = null;
-  const isPaused = (): boolean => current !== null && processState(current.pid) === "T";
+  let paused: Running | null = null;
+  const isPaused = async (): Promise<boolean> => {
+    const running = current;
+    if (running === null) return false;
+    const state = await operatingSystem.readState(running.pid);
+    if (state !== null) paused = state === "T" ? running : null;
+    return paused === running;
+  };
 
   const run = async (): Promise<Running> => {
     const running = await launch(options, args);
@@ -176,7 +186,9 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     const ended = (): boolean => current !== running;
     if (port !== null) {
       const isUp = async (): Promise<true | undefined> =>
-        ended() || (await isListening(port)) ? true : undefined;
+        ended() || (await operatingSystem.sockets.isListening(port, running.pid))
+          ? true
+          : undefined;
       await poll(isUp, { everyMs: kind.pollEveryMs, signal: budget.signal });
     }
     await Promise.race([sleep(kind.settleMs, signal), running.exited]);
@@ -198,7 +210,7 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     options.onChange();
     const running = current;
     if (running === null) return false;
-    if (how === "term" && isPaused()) {
+    if (how === "term" && (await isPaused())) {
       throw createError(
         "TIMED_OUT",
         say`${name} is paused and cannot act on SIGTERM`,
@@ -240,23 +252,27 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     running.child.kill(what);
     using budget = deadline(say`sending ${what} to ${name}{@signal}`, SIGNAL_BUDGET_MS, signal);
     const wanted = what === "SIGSTOP";
-    await poll(async () => (current !== running || isPaused() === wanted ? true : undefined), {
-      everyMs: SIGNAL_POLL_MS,
-      signal: budget.signal,
-    });
+    await poll(
+      async () => (current !== running || (await isPaused()) === wanted ? true : undefined),
+      {
+        everyMs: SIGNAL_POLL_MS,
+        signal: budget.signal,
+      },
+    );
   };
   return {
     state: () => ({
       name,
       desired,
       running: current !== null,
-      paused: isPaused(),
+      paused: current !== null && paused === current,
       pid: current?.pid ?? null,
       startTime: current?.startTime ?? null,
       exit,
       restarts,
       logFrom: current?.logFrom ?? 0,
     }),
+    refresh: async () => void (await isPaused()),
     start: (argsNow, signal) =>
       inTurn(async () => {
         signal.throwIfAborted();
@@ -266,21 +282,23 @@ export function superviseProcess(options: ProcessOptions): SupervisedProcess {
     stop: (how, signal) => inTurn(() => stop(how, signal)),
     pause: (signal) =>
       inTurn(async () => {
-        if (current === null) {
+        const running = current;
+        if (running === null) {
           throw createError(
             "TARGET_UNREACHABLE",
             say`${name} is not running and cannot be paused`,
             say`start ${name} first`,
           );
         }
-        if (isPaused()) return false;
-        await sendSignal("SIGSTOP", current, signal);
+        if (await isPaused()) return false;
+        await sendSignal("SIGSTOP", running, signal);
         return true;
       }),
     resume: (signal) =>
       inTurn(async () => {
-        if (current === null || !isPaused()) return false;
-        await sendSignal("SIGCONT", current, signal);
+        const running = current;
+        if (running === null || !(await isPaused())) return false;
+        await sendSignal("SIGCONT", running, signal);
         return true;
       }),
   };

@@ -1,13 +1,17 @@
 // Identifies the process at the other end of a local connection, from the kernel's socket table and
-// processes' open files. Linux only.
+// processes' open files.
 import { readdirSync, readlinkSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
-import { orUnknown } from "../../../util/attempt.ts";
+import { orUnknown } from "../attempt.ts";
+import { shareReads } from "./shared-read.ts";
+import type { Dialler, Sockets } from "./types.ts";
+
+export const linuxSockets: Sockets = { isListening, listenerOn, findDialler };
 
 /** State 0A in /proc/net/tcp (include/net/tcp_states.h of Linux). */
 const LISTEN = "0A";
 
-export interface SocketRow {
+interface SocketRow {
   readonly localPort: number;
   readonly remotePort: number;
   readonly listening: boolean;
@@ -16,44 +20,17 @@ export interface SocketRow {
 }
 
 /**
- * /proc/net/tcp and /proc/net/tcp6. Listeners may be in either; connections to 127.0.0.1 are in the
- * first.
+ * Listeners may be in either table; connections to 127.0.0.1 are in the first. Reads are shared,
+ * because thousands of TIME_WAIT connections make a table megabytes long, and members dial more
+ * often when dials are slow. An unreadable table leaves the owner of a socket unknown.
  */
-const TABLES = ["tcp", "tcp6"] as const;
-
-interface Reading {
-  /**
-   * The next read, which starts when the current one ends and is shared by all callers until then.
-   */
-  coming: Promise<string> | null;
-  inProgress: Promise<unknown>;
-}
-const readings = { tcp: idleReading(), tcp6: idleReading() };
-
-function idleReading(): Reading {
-  return { coming: null, inProgress: Promise.resolve() };
-}
-
-/**
- * Reads a kernel table, starting no earlier than this call. Only one read runs at a time, because
- * thousands of TIME_WAIT connections make a table megabytes long, and members dial more often when
- * dials are slow.
- */
-function readTable(name: (typeof TABLES)[number]): Promise<string> {
-  const reading = readings[name];
-  reading.coming ??= reading.inProgress.then(() => {
-    reading.coming = null;
-    // An unreadable table leaves the owner of a socket unknown, and must not block later reads.
-    const text = readFile(`/proc/net/${name}`, "latin1").catch(() => "");
-    reading.inProgress = text;
-    return text;
-  });
-  return reading.coming;
-}
+const TABLES = ["tcp", "tcp6"].map((name) =>
+  shareReads(async () => (await orUnknown(readFile(`/proc/net/${name}`, "latin1"))) ?? ""),
+);
 
 /** The sockets with this local port. Only their rows are parsed. */
 async function socketsOnPort(localPort: number): Promise<readonly SocketRow[]> {
-  return (await Promise.all(TABLES.map(readTable))).flatMap((table) =>
+  return (await Promise.all(TABLES.map((read) => read()))).flatMap((table) =>
     parsePortRows(table, localPort),
   );
 }
@@ -91,7 +68,7 @@ function parseHexPort(address: string): number {
  * The one of `pids` that holds the socket, or null. Synchronous, because a hundred links take 2 ms
  * this way and 4 ms of CPU through the thread pool.
  */
-export function findSocketHolder(inode: number, pids: readonly number[]): number | null {
+function findSocketHolder(inode: number, pids: readonly number[]): number | null {
   const wanted = `socket:[${inode}]`;
   return pids.find((pid) => openFiles(pid).includes(wanted)) ?? null;
 }
@@ -116,13 +93,7 @@ function readLink(path: string): string {
   }
 }
 
-export type Dialler =
-  | { readonly kind: "pid"; readonly pid: number }
-  | { readonly kind: "other" }
-  | { readonly kind: "gone" };
-
-/** Finds the process among `pids` that holds the socket from `sourcePort` to `destinationPort`. */
-export async function findDialler(
+async function findDialler(
   sourcePort: number,
   destinationPort: number,
   pids: readonly number[],
@@ -141,8 +112,8 @@ async function findConnection(
   sourcePort: number,
   destinationPort: number,
 ): Promise<SocketRow | undefined> {
-  for (const name of TABLES) {
-    const found = parsePortRows(await readTable(name), sourcePort).find(
+  for (const read of TABLES) {
+    const found = parsePortRows(await read(), sourcePort).find(
       (each) => each.remotePort === destinationPort,
     );
     if (found !== undefined) return found;
@@ -150,16 +121,11 @@ async function findConnection(
   return undefined;
 }
 
-/**
- * Whether a process listens on this TCP port. Doesn't connect, which would leave a TLS error in the
- * listener's log.
- */
-export async function isListening(port: number): Promise<boolean> {
+async function isListening(port: number): Promise<boolean> {
   return (await socketsOnPort(port)).some((row) => row.listening);
 }
 
-/** Name and pid of the process that listens on a port; null if it can't be determined. */
-export async function listenerOn(port: number): Promise<string | null> {
+async function listenerOn(port: number): Promise<string | null> {
   const row = (await socketsOnPort(port)).find((each) => each.listening);
   if (row === undefined) return null;
   const entries = await orUnknown(readdir("/proc"));
