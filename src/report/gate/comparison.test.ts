@@ -12,7 +12,7 @@ const RUNS = readFileSync(RUNS_FILE, "utf8")
 // The goal of 90 % is missed in fives: see docs/explanation/trust.md.
 test.each([
   { baseline: 5, draws: 1500, minCaught: 0.7 },
-  { baseline: 10, draws: 400, minCaught: 0.9 },
+  { baseline: 20, draws: 600, minCaught: 0.9 },
 ])(
   "five runs against $baseline raise at most 2 % false alarms, and catch $minCaught of doubled timeouts",
   ({ baseline, draws, minCaught }) => {

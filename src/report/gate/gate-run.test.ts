@@ -5,6 +5,8 @@ import {
   crashRun,
   down,
   heldRequests,
+  RTO_5S,
+  row,
   runStarted,
 } from "../../../test/support/synthetic-run.ts";
 import { toGateRun } from "./gate-run.ts";
@@ -39,6 +41,24 @@ test("a service that only the undo brought back never recovered, even if the hol
   const undone = { verdict: "inconclusive", measuredValue: null, recoveredBy: "undo" } as const;
   const objectives = record.objectives.map((each) => ({ ...each, ...undone }));
   expect(toGateRun({ ...record, objectives }).readings[0]?.value).toBe("never");
+});
+
+test("each service's share of failed requests is read, unless an objective counts them", () => {
+  const rows = [
+    { row: row(), behave: heldRequests(10_000, 11_000) },
+    {
+      row: row({ row: 1, probe: "customers@shop/web", type: "service" }),
+      behave: down(10_000, 14_000),
+    },
+  ];
+  expect(read({ rows }).readings[1]).toMatchObject({
+    objective: "failed-share:customers@shop/web",
+    value: 0.1,
+  });
+  expect(read({ rows, proved: false }).readings[1]?.value).toBe("unmeasured");
+  const promise = { kind: "failed-requests", limit: 0 } as const;
+  const objectives = [{ ...RTO_5S, promise, probes: ["customers"] }];
+  expect(read({ rows, started: { objectives } }).readings).toHaveLength(1);
 });
 
 test("names of disposable clusters, their nodes and pods, and digests make no difference", () => {

@@ -1,4 +1,6 @@
 // What the regression gate needs of a run: what it drilled, where, and one reading an objective.
+import { countsRequests } from "../../core/objective.ts";
+import { declaredProbe, isApplicationProbe } from "../../core/records/customers.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import type { Source } from "../../core/records/source.ts";
 import { runTarget } from "../../core/records/subject.ts";
@@ -61,6 +63,9 @@ export function toGateRun(record: RunRecord): GateRun {
     });
     return [{ objective: id, kind, definition, value, resolution: (high ?? 0) - (low ?? 0) }];
   });
+  // Whatever voided an objective, such as a starved machine, made requests fail too.
+  const isValid =
+    summary.hasResult && isProved && readings.every(({ value }) => value !== "unmeasured");
   return {
     run: run.run,
     startedAt: summary.startedAt,
@@ -81,8 +86,36 @@ export function toGateRun(record: RunRecord): GateRun {
     },
     machine: `${[host.os.split(" ")[0], host.arch].join(" ").trim()}, ${host.cpus} CPUs`,
     hasPassed: summary.outcome === "passed",
-    readings,
+    readings: [...readings, ...readShares(record, generalize, isValid)],
   };
+}
+
+/**
+ * The share of failed requests of each application probe whose requests no objective counts. An RTO
+ * alone would miss that twice as many fail within the same time.
+ */
+function readShares(
+  { probes, objectives }: RunRecord,
+  generalize: (text: string) => string,
+  isValid: boolean,
+): readonly Reading[] {
+  const isCounted = (probe: string): boolean =>
+    objectives.some(
+      ({ spec: { promise, probes: named } }) =>
+        countsRequests(promise) &&
+        promise.kind !== "latency" &&
+        (named.length === 0 || named.includes(probe) || named.includes(declaredProbe(probe))),
+    );
+  return probes
+    .filter(({ type, probe }) => isApplicationProbe(type) && !isCounted(probe))
+    .map(({ probe, ok, failed, notSampled }) => ({
+      objective: `failed-share:${generalize(probe)}`,
+      kind: "failed-share",
+      definition: "",
+      value: isValid && ok + failed > 0 ? failed / (ok + failed) : "unmeasured",
+      // One request at each end of an outage, and those that were not sampled.
+      resolution: (2 + notSampled) / Math.max(1, ok + failed + notSampled),
+    }));
 }
 
 /**
