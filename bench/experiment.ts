@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { tempCli } from "../test/e2e/support/cli.ts";
 import { compare, type Group, measure, type Point, type Result } from "./compare.ts";
 
-const ROUNDS = { warmUp: 1, kept: 5 };
+const ROUNDS = { warmUp: 1, kept: 15 };
 const script = fileURLToPath(new URL("member-crash.sh", import.meta.url));
 const bin = fileURLToPath(new URL("../bin/firedrill.js", import.meta.url));
 
@@ -67,7 +67,7 @@ export const experimentGroup: Group = {
       "run",
       cli.file("experiment.json", chaosExperiment(cli.dir)),
     ];
-    const against = (peer: string, goal: number, run: () => Point): Promise<Result> =>
+    const against = (peer: string, goal: number | null, run: () => Point): Promise<Result> =>
       compare(
         {
           group: "experiment",
@@ -88,6 +88,11 @@ export const experimentGroup: Group = {
         time(steps("up", "healthy", "crash", "restart", "healthy", "down")),
       ),
       await against("Chaos Toolkit", 1.1, time(steps("up"), chaos, steps("down"))),
+      await against(
+        "bash, retrying its write after 300 ms",
+        null,
+        time(steps("impatient", "up", "healthy", "crash", "restart", "healthy", "down")),
+      ),
     ];
   },
 };

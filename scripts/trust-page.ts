@@ -83,6 +83,17 @@ const CLAIMS: readonly Claim[] = [
       "Where half of the requests fail, two clients meet their first and last failure by chance, so those edges are shown and not judged. Clients that reuse source ports: both take theirs in turn. Meshes, network policies and kept connections.",
   },
   {
+    results: { "": "gate" },
+    title: "The regression gate is quiet, and catches a slower election",
+    how:
+      "`leader-crash` runs on a new local etcd, in turn with the usual election timeout and with twice that. No run is left out. " +
+      "Each rate comes from 10,000 random draws, which [the gate](../reference/regression-gate.md) judges with its defaults and all three objectives. " +
+      "A false alarm is `worse` between usual runs; caught is `worse` for doubled against usual ones. `npm test` repeats the draws on the stored values.",
+    notCovered:
+      "The machine also ran kind clusters and tests. Four usual runs took as long as doubled ones, and one such run among five hides a regression from a rank test; a baseline of 20 absorbs it. " +
+      "Random draws mix busy and calm minutes. The last column doesn't: it compares runs with those just before them, in overlapping windows, and shows what a change of load does. Other drills, and CI runners.",
+  },
+  {
     results: { "": "mutations" },
     title: "The tests notice when a safety rule is gone",
     how:
@@ -124,9 +135,10 @@ const LIMITS: Readonly<Record<string, string>> = {
   "open a silent cluster":
     "The API gets 15 s, then ssh 10 s for every four machines, and a first look follows.",
   "member crash beside bash":
-    "Firedrill also sets up TLS and probes, verifies the undo, counts lost writes and writes a report.",
-  "member crash beside Chaos Toolkit":
-    "The same extra work. Chaos Toolkit adds little to the shell steps.",
+    "The script's first write waits out etcdctl's 5 s, so the script holds its fault for 5 s and Firedrill for 3 s.",
+  "member crash beside bash, retrying its write after 300 ms":
+    "Both hold the fault for 3 s. Firedrill also sets up TLS and probes, verifies the undo, counts lost writes and writes a report.",
+  "member crash beside Chaos Toolkit": "It runs the same script, with the same 5 s.",
 };
 const SPEED_GROUPS = new Set([
   "process",
