@@ -34,6 +34,8 @@ export interface ProbeRun {
   readonly sentinelPrefix: string | null;
   /** Samples at the full rate for a few seconds, around the injection or undo of a fault. */
   readonly sampleAtFullRate: () => void;
+  /** The same during the baseline, whose failures are still explained. */
+  readonly expectFault?: () => void;
   /**
    * Stops sampling and waits for samples in flight. Idempotent. If the signal aborts, the worker is
    * terminated immediately.
@@ -131,6 +133,7 @@ export async function startProbes(
       rows,
       sentinelPrefix: hasSentinel ? sentinelPrefix(options.runId) : null,
       sampleAtFullRate,
+      expectFault: () => worker.postMessage({ type: "faultAhead" } satisfies ToWorker, []),
       stop,
     };
   } catch (error) {

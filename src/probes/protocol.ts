@@ -58,8 +58,11 @@ export type FromWorker =
 
 export type ToWorker =
   | { readonly type: "start"; readonly setup: ProbeSetup }
-  /** "sampleAtFullRate" is sent around the injection or undo of a fault. */
-  | { readonly type: "stop" | "sampleAtFullRate" };
+  /**
+   * "sampleAtFullRate" is sent around the injection or undo of a fault, and "faultAhead" just
+   * before the baseline ends.
+   */
+  | { readonly type: "stop" | "sampleAtFullRate" | "faultAhead" };
 
 /** Key prefix of a run's sentinel writer. */
 export function sentinelPrefix(runId: string): string {

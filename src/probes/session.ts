@@ -126,6 +126,7 @@ export async function runSession(
 
   const turns = takeTurns(rows, changed);
   const sampler = openLoop(schedules, nowMs(), turns.isIdle);
+  faultEvents.addEventListener("faultAhead", () => turns.sampleAtFullRate(nowMs()));
   faultEvents.addEventListener("sampleAtFullRate", () => {
     isBaseline = false;
     turns.sampleAtFullRate(nowMs());

@@ -3,7 +3,7 @@
 import type { PlannedRow } from "./rows.ts";
 
 /** Duration of full-rate sampling after an event, ms. An election takes one to two seconds. */
-const FULL_RATE_MS = 3000;
+export const FULL_RATE_MS = 3000;
 /**
  * Half the shortest pause that counts as an interruption, ms. A slower sample may be the start of
  * one.

@@ -28,7 +28,7 @@ listenToParent((received) => {
   const message = received as ToWorker;
   if (message.type === "start") setup.resolve(message.setup);
   else if (message.type === "stop") stopping.abort();
-  else faultEvents.dispatchEvent(new Event("sampleAtFullRate"));
+  else faultEvents.dispatchEvent(new Event(message.type));
 });
 // An uncaught error must not stop the measuring or the run.
 process.on("uncaughtException", (error) => send(sessionError(error)));

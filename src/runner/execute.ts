@@ -334,7 +334,7 @@ async function runJournaled(
       onAct,
       askEveryEndpoint: async (within) => {
         onAct();
-        await sleep(measure.roundMs, within);
+        await sleep(measure.roundLeftMs(), within);
       },
       faults: watchRunFaults(journal, target, watch),
       heartbeats: new Map(),

@@ -29,6 +29,7 @@ import { siteProbes } from "../sites/probes.ts";
 import type { Referee } from "../sites/referee.ts";
 import { type CheckContexts, openCheckContexts } from "./check-contexts.ts";
 import { recordPressure } from "./pressure.ts";
+import { createRound } from "./round.ts";
 import { requireWorkingProbes } from "./working-probes.ts";
 
 const BATCH_EVERY_MS = 250;
@@ -38,8 +39,6 @@ const BATCH_EVERY_MS = 250;
  */
 const LANDING_MS = 8000;
 const REDUNDANCY_EVERY_MS = 200;
-/** Allows for the hop to the probe thread and a healthy endpoint's response. */
-const ANSWER_MS = 25;
 
 export interface MeasuringOptions {
   readonly adapters?: Adapters | undefined;
@@ -69,8 +68,8 @@ export interface Measuring extends AsyncDisposable {
   ) => Omit<CheckContext, "signal">;
   /** Samples at full rate for a few seconds, when a fault is injected or undone. */
   readonly sampleAtFullRate: () => void;
-  /** Time that every idle endpoint needs, after `sampleAtFullRate`, to be probed and respond. */
-  readonly roundMs: number;
+  /** Time that every idle endpoint still needs, after `sampleAtFullRate`, to respond. */
+  readonly roundLeftMs: () => number;
   /** Sentinel writes whose outcome is known, since the last `turnBack`. */
   readonly writes: () => readonly SentinelWrite[];
   /** Result for the writes before the last `turnBack`; null if there was none. */
@@ -204,7 +203,7 @@ export async function startMeasuring(
   });
   const pressure = recordPressure(target, journal, options.adapters?.readCpuWaitMs);
   const startedMs = journal.nowMs();
-  const resting = run.rows.filter(({ oneIn = 1 }) => oneIn > 1);
+  const round = createRound(run, journal.nowMs);
   let stopping: Promise<void> | null = null;
   const stop = (): Promise<void> => {
     stopping ??= (async () => {
@@ -236,8 +235,7 @@ export async function startMeasuring(
       return own.get(expectation, outputs);
     },
     sampleAtFullRate: run.sampleAtFullRate,
-    roundMs:
-      resting.length === 0 ? 0 : Math.max(...resting.map(({ everyMs }) => everyMs)) + ANSWER_MS,
+    roundLeftMs: round.leftMs,
     writes: () => {
       const sinceMs = turned?.atMs;
       return sinceMs === undefined ? writes : writes.filter((write) => write[3] >= sinceMs);
@@ -247,7 +245,7 @@ export async function startMeasuring(
       turned = { found, atMs: journal.nowMs() };
     },
     baseline: async (baselineSignal) => {
-      await sleep(startedMs + playbook.baselineMs - journal.nowMs(), baselineSignal);
+      await round.awaitBaseline(startedMs + playbook.baselineMs, baselineSignal);
       await requireWorkingProbes({ playbook, journal, live, failures, lost }, baselineSignal);
       options.onLive(live);
     },

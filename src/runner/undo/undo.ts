@@ -38,6 +38,8 @@ const DISARM_MS = 15_000;
 const VERIFY_BUDGET_MS = 45_000;
 /** Shorter wait after an operation has failed for good, when one read shows what is missing. */
 const VERIFY_FAILED_MS = 5_000;
+/** A restarted process is often just milliseconds from being ready. */
+const FIRST_VERIFY_PAUSES_MS = [25, 50, 75, 100];
 /** A process or a machine has one state, so a later operation on it overrides an earlier one. */
 const LAST_COUNTS: ReadonlySet<CheckedPlace> = new Set(["member", "component", "power"]);
 
@@ -281,12 +283,12 @@ async function verifyUndone(
   using budget = deadline(say`verifying the undo`, budgetMs, signal);
   // After a failed operation, waiting won't help.
   const isPatient = budgetMs === VERIFY_BUDGET_MS;
-  for (;;) {
+  for (let attempt = 0; ; attempt++) {
     const problems = await readUndoProblems(context, ops, budgetMs, signal);
     const isPending = isPatient && problems.every((problem) => "pending" in problem);
     if (problems.length === 0 || (isPending ? signal : budget.signal).aborted)
       return problems.map(problemMessage);
-    await bestEffort(sleep(250, signal));
+    await bestEffort(sleep(FIRST_VERIFY_PAUSES_MS[attempt] ?? 250, signal));
   }
 }
 

@@ -34,20 +34,19 @@ export async function probeTools(
   const etcdctl = await findProgram(nearFirst, "etcdctl");
   if (etcdctl === null) return { why: `has ${etcd} but no etcdctl` };
   try {
-    const version = await readToolVersion(etcd, ["--version"], /^etcd Version: (\S+)/m, signal);
-    const ctlVersion = await readToolVersion(
-      etcdctl,
-      ["version"],
-      /^etcdctl version: (\S+)/m,
-      signal,
-    );
+    const utlFile = await findProgram(nearFirst, "etcdutl");
+    const [version, ctlVersion, utlVersion] = await Promise.all([
+      readToolVersion(etcd, ["--version"], /^etcd Version: (\S+)/m, signal),
+      readToolVersion(etcdctl, ["version"], /^etcdctl version: (\S+)/m, signal),
+      utlFile && readToolVersion(utlFile, ["version"], /^etcdutl version: (\S+)/m, signal),
+    ]);
     if (minorVersion(version) !== minorVersion(ctlVersion))
       return { why: `has etcd ${version} but etcdctl ${ctlVersion}` };
     const limits: Text[] =
       version === ctlVersion
         ? []
         : [say`${"etcdctl"} ${ctlVersion} and ${"etcd"} ${version} are from different releases`];
-    const utl = await findUtility(nearFirst, version, signal);
+    const utl = checkUtility(utlFile, utlVersion, version);
     if (utl.limit !== null) limits.push(utl.limit);
     const bumpRevision = await canBump(utl.file ?? etcdctl, signal);
     return {
@@ -80,14 +79,12 @@ export async function findProgram(dirs: readonly string[], name: string): Promis
   return null;
 }
 
-async function findUtility(
-  dirs: readonly string[],
+function checkUtility(
+  file: string | null,
+  utlVersion: string | null,
   version: string,
-  signal: AbortSignal,
-): Promise<{ file: string | null; limit: Text | null }> {
-  const file = await findProgram(dirs, "etcdutl");
-  if (file === null) return { file, limit: null };
-  const utlVersion = await readToolVersion(file, ["version"], /^etcdutl version: (\S+)/m, signal);
+): { file: string | null; limit: Text | null } {
+  if (file === null || utlVersion === null) return { file: null, limit: null };
   if (minorVersion(utlVersion) === minorVersion(version)) return { file, limit: null };
   // A snapshot restored by another minor release may get a storage version that this etcd refuses.
   return {

@@ -16,8 +16,7 @@ import {
   writeKubeconfigs,
   writeServiceAccountKeys,
 } from "./kube/pki.ts";
-import { localConnection } from "./operations/perform.ts";
-import { createPki } from "./pki.ts";
+import { createPki, type Pki } from "./pki.ts";
 import { type Control, connectControl } from "./supervision/control-client.ts";
 import { logTail } from "./supervision/log-tail.ts";
 import { spawnSupervisor } from "./supervision/spawn-supervisor.ts";
@@ -28,7 +27,6 @@ import {
   targetPaths,
   writeTarget,
 } from "./target-file.ts";
-import { readEtcdView } from "./view.ts";
 
 /** Attempts with different ports, in case one is taken between the check and the listen. */
 const MAX_ATTEMPTS = 3;
@@ -121,12 +119,15 @@ async function build(options: CreateOptions, dir: string, signal: AbortSignal): 
   for (const folder of [paths.snapshotDir, paths.scratchDir, `${dir}/logs`])
     mkdirSync(folder, { recursive: true, mode: 0o700 });
   requireOwnFolder(dir);
-  const pki = await createPki(
-    paths.pkiDir,
-    names,
-    spec.kubernetes === null ? [] : kubeCertificates(paths.pkiDir),
-  );
+  let issuing: Promise<Pki> | undefined;
+  const certify = (): Promise<Pki> =>
+    (issuing ??= createPki(
+      paths.pkiDir,
+      names,
+      spec.kubernetes === null ? [] : kubeCertificates(paths.pkiDir),
+    ));
   if (spec.kubernetes !== null) {
+    await certify();
     writeServiceAccountKeys(paths.kube);
     writeFileAtomic(paths.kube.kwokStages, kwokStages(), 0o600);
   }
@@ -135,9 +136,15 @@ async function build(options: CreateOptions, dir: string, signal: AbortSignal): 
     const target = await describeTarget(options, dir, names);
     writeTarget(paths, target);
     if (target.kubernetes !== null)
-      writeKubeconfigs(name, target.kubernetes, paths.kube, pki, kubePkiPaths(paths.pkiDir));
+      writeKubeconfigs(
+        name,
+        target.kubernetes,
+        paths.kube,
+        await certify(),
+        kubePkiPaths(paths.pkiDir),
+      );
     try {
-      await start(target, paths, options.onProgress, signal);
+      await start(target, paths, certify, options.onProgress, signal);
       options.onProgress(say`target "${name}" is up after ${formatDuration(monoMs() - beganMs)}`);
       return;
     } catch (error) {
@@ -155,14 +162,14 @@ async function build(options: CreateOptions, dir: string, signal: AbortSignal): 
 async function start(
   target: TargetFile,
   paths: TargetPaths,
+  certify: () => Promise<Pki>,
   onProgress: (what: Text) => void,
   outer: AbortSignal,
 ): Promise<void> {
-  // The client loads while the supervisor does.
-  await Promise.all([
-    spawnSupervisor(target, paths, outer),
-    import("../../clients/etcd/client.ts"),
-  ]);
+  // Certificates are issued while the supervisor loads. A failure waits for both, so that the
+  // cleanup finds everything.
+  const prepared = await Promise.allSettled([spawnSupervisor(target, paths, outer), certify()]);
+  for (const each of prepared) if (each.status === "rejected") throw each.reason;
   const control = connectControl(target.socket);
   const failing = new AbortController();
   const signal = AbortSignal.any([outer, failing.signal]);
@@ -211,7 +218,13 @@ async function untilHealthy(
   paths: TargetPaths,
   signal: AbortSignal,
 ): Promise<void> {
-  const { connectEtcd } = await import("../../clients/etcd/client.ts");
+  // These load during the first election, and so does what opens the target afterwards.
+  const [{ connectEtcd }, { localConnection }, { readEtcdView }] = await Promise.all([
+    import("../../clients/etcd/client.ts"),
+    import("./operations/perform.ts"),
+    import("./view.ts"),
+    import("./open.ts"),
+  ]);
   const control = connectControl(target.socket);
   using clients = connectEtcd(localConnection(target, paths));
   using budget = deadline(

@@ -1,6 +1,7 @@
 // Entry point of the supervisor process: node supervisor.ts <target folder>. createLocal starts it
 // with its output going to a log file.
 import { writeSync } from "node:fs";
+import module from "node:module";
 import { errorLine } from "../../core/errors.ts";
 import { wallNow } from "../../util/clock.ts";
 import { markAlive } from "../../util/files/kernel-lock.ts";
@@ -51,9 +52,14 @@ process.on("unhandledRejection", (reason) =>
 for (const signal of ["SIGTERM", "SIGINT"] as const) process.on(signal, () => stop.abort());
 process.on("SIGHUP", () => undefined);
 
+// Node saves compiled code on exit, but a supervisor is usually killed. Node 20 saves none.
+(module as { flushCompileCache?: () => void }).flushCompileCache?.();
+
 // ETCD_…, KUBE… and KWOK… variables configure the programs, so drop those from the user's shell.
 const env = Object.fromEntries(
-  Object.entries(process.env).filter(([name]) => !/^(ETCD|KUBE|KWOK)/.test(name)),
+  Object.entries(process.env).filter(
+    ([name]) => !/^(ETCD|KUBE|KWOK|NODE_COMPILE_CACHE)/.test(name),
+  ),
 );
 try {
   using _alive = markAlive(targetPaths(dir).supervisorLock);

@@ -45,5 +45,10 @@ export function programFile(program: Program): string {
   );
 }
 
+/** Lets one of our programs keep its compiled code where bin/firedrill.js keeps that of the CLI. */
+export function compileCacheEnv(): Readonly<Record<string, string>> {
+  return FROM_SOURCE ? {} : { NODE_COMPILE_CACHE: packageFile("dist/.compiled") };
+}
+
 /** Path prefix of shipped playbooks in reports and plans, independent of the install location. */
 export const SHIPPED_PREFIX = "firedrill/playbooks/";

@@ -38,7 +38,9 @@ export async function findResidue(
   ]);
   const answering = view.members
     .filter(({ answers, believesLeader }) => answers && believesLeader !== null)
-    .map(({ name }) => name);
+    .map(({ name }) => name)
+    // A member that has just restarted keeps a read waiting until it has caught up.
+    .toSorted((a, b) => Number(b === view.leader) - Number(a === view.leader));
   const [keys, kube] = await Promise.all([
     findRunKeys(clients, answering, signal),
     findResidueViaReadyServer(where.kube, view, ignoreTags, signal),

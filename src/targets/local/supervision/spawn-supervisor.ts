@@ -2,9 +2,10 @@ import { spawn } from "node:child_process";
 import { closeSync, openSync } from "node:fs";
 import { execPath } from "node:process";
 import { createError, FiredrillError } from "../../../core/errors.ts";
+import { inheritedEnv } from "../../../system/tool-env.ts";
 import { say } from "../../../text/say.ts";
 import { deadline } from "../../../util/clock.ts";
-import { programFile } from "../../../util/files/package-files.ts";
+import { compileCacheEnv, programFile } from "../../../util/files/package-files.ts";
 import { poll } from "../../../util/poll.ts";
 import type { TargetFile, TargetPaths } from "../target-file.ts";
 import { connectControl } from "./control-client.ts";
@@ -29,6 +30,7 @@ export async function spawnSupervisor(
     // Not the execa wrapper, which waits for its program: this one must outlive us.
     const child = spawn(execPath, [programFile("targets/local/supervisor"), paths.dir], {
       detached: true,
+      env: inheritedEnv(compileCacheEnv()),
       stdio: ["ignore", log, log],
     });
     child.once("error", (error) => {
@@ -53,7 +55,7 @@ export async function spawnSupervisor(
         return undefined;
       }
     },
-    { everyMs: 20, signal: budget.signal },
+    { everyMs: 10, signal: budget.signal },
   );
 }
 
