@@ -62,6 +62,7 @@ const RULES: Readonly<Record<string, Rule>> = {
     packages: ["zod"],
     node: true,
   },
+  deploy: { folders: [...BASE, "system"], packages: ["yaml"], node: true },
   backups: {
     folders: [...BASE, "system", "operations", "clients/etcd", "clients/kube", "clients/bucket"],
     packages: ["pg", "zod"],
@@ -112,6 +113,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   "targets/kind": {
     folders: [
       ...BASE,
+      "deploy",
       "system",
       "operations",
       "clients/kube",

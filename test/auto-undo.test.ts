@@ -7,17 +7,15 @@ import { planDigest } from "../src/runner/plan/digest.ts";
 import { clusterUndoTimers } from "../src/targets/cluster/undo-timers/undo-timers.ts";
 import { ABANDONED_RUNS } from "./support/abandoned-runs.ts";
 import { kubeadmPlaces, operationsOn } from "./support/cluster-places.ts";
-import { CONTRACT_CASES, type ContractCase } from "./support/contract-cases.ts";
+import { CONTRACT_CASES, type ContractCase, makeTarget } from "./support/contract-cases.ts";
 import { fakeNode } from "./support/fake-node.ts";
 import { contextFor, memoryTarget } from "./support/memory-target.ts";
 
 const never = new AbortController().signal;
 
-async function undoMechanism({ drill, params }: ContractCase): Promise<string> {
-  const target = memoryTarget({ kubernetes: "kubeadm" });
-  const data = [...target.cluster.members.values()][0]?.data;
-  if (data != null) target.cluster.files.set("/fake/given.db", data);
-  const bound = drill.bind(params);
+async function undoMechanism(its: ContractCase): Promise<string> {
+  const target = await makeTarget(its);
+  const bound = its.drill.bind(its.params);
   const { undo } = bound.plan(await bound.prepare(contextFor(target)));
   const machines = ((await target.readState(never)).machines ?? []).map(({ name, controlPlane }) =>
     fakeNode(name, { controlPlane }),
@@ -121,6 +119,7 @@ test("each drill is auto-undone by the expected mechanism", async () => {
         "etcd-snapshot",
         "pod-kill",
         "primary-lost",
+        "rolling-restart",
       ],
     }
   `);

@@ -31,7 +31,7 @@ const documents = ["playbooks", "examples", "src/drills"]
       (name) => `${root}${folder}/${name}`,
     ),
   )
-  .filter((file) => file.endsWith(".yaml"))
+  .filter((file) => file.endsWith(".yaml") && !file.includes("/chart/"))
   .map((file) => readFileSync(file, "utf8"))
   .concat(STARTER, [...readReleasedPlaybooks().values()])
   .map((text) => parse(text) as Document);

@@ -8,10 +8,10 @@ import type { BoundDrill, ReadContext, StepPlan } from "../src/core/drill.ts";
 import { type Op, opsSchema } from "../src/core/operations/index.ts";
 import { drills } from "../src/drills/index.ts";
 import { isObject, type Json } from "../src/util/json.ts";
-import { CONTRACT_CASES, type ContractCase } from "./support/contract-cases.ts";
+import { CONTRACT_CASES, type ContractCase, makeTarget } from "./support/contract-cases.ts";
 import { restorableState } from "./support/fake-cluster.ts";
 import { restorablePlaneState } from "./support/fake-components.ts";
-import { contextFor, type MemoryTarget, memoryTarget } from "./support/memory-target.ts";
+import { contextFor, type MemoryTarget } from "./support/memory-target.ts";
 
 interface Ready {
   readonly target: MemoryTarget;
@@ -21,23 +21,12 @@ interface Ready {
   readonly plan: StepPlan;
 }
 
-async function prepareCase({ drill, params, ...how }: ContractCase): Promise<Ready> {
-  const target = await makeTarget(how);
+async function prepareCase(its: ContractCase): Promise<Ready> {
+  const target = await makeTarget(its);
   const look = contextFor(target);
-  const bound = drill.bind(params);
+  const bound = its.drill.bind(its.params);
   const state = await bound.prepare(look);
   return { target, readState: look, bound, state, plan: bound.plan(state) };
-}
-
-async function makeTarget({
-  kubernetes,
-  before,
-}: Pick<ContractCase, "kubernetes" | "before">): Promise<MemoryTarget> {
-  const target = memoryTarget(kubernetes === undefined ? {} : { kubernetes });
-  await performAll(target, before);
-  const first = [...target.cluster.members.values()][0]?.data;
-  if (first != null) target.cluster.files.set("/fake/given.db", structuredClone(first));
-  return target;
 }
 
 async function performAll(target: MemoryTarget, ops: readonly Op[]): Promise<readonly Json[]> {

@@ -32,7 +32,7 @@ import type { PlannedRow } from "../src/probes/rows.ts";
 import { clusterMetrics } from "../src/targets/cluster/inspect/metrics.ts";
 import { waitNodesReady } from "../src/targets/cluster/operations/power/wait-ready.ts";
 import { say } from "../src/text/say.ts";
-import { CONTRACT_CASES } from "./support/contract-cases.ts";
+import { CONTRACT_CASES, makeTarget } from "./support/contract-cases.ts";
 import { type FakeKube, fakeKube } from "./support/fake-kube.ts";
 import { fakeNode } from "./support/fake-node.ts";
 import { fakeOpener, RUN_NAMESPACE, sampleContext } from "./support/kube-samples.ts";
@@ -171,11 +171,9 @@ function owner(kind: string) {
 
 test("every drill's reads and operations match its declared permissions, with any parameters", async () => {
   const found = new Map<string, { readonly undeclared: string[]; readonly unused: Set<string> }>();
-  for (const [name, { drill, params, kubernetes, before }] of CONTRACT_CASES) {
-    const target = memoryTarget(kubernetes === undefined ? {} : { kubernetes });
-    for (const op of before) await target.perform(op, signal);
-    const first = [...target.cluster.members.values()][0]?.data;
-    if (first != null) target.cluster.files.set("/fake/given.db", structuredClone(first));
+  for (const [name, its] of CONTRACT_CASES) {
+    const { drill, params } = its;
+    const target = await makeTarget(its);
     const bound = drill.bind(params);
     const look = contextFor(target);
     const state = await bound.prepare(look);

@@ -4,7 +4,11 @@ import { createError } from "../../src/core/errors.ts";
 import type { Op } from "../../src/core/operations/index.ts";
 import { say } from "../../src/text/say.ts";
 import type { Json } from "../../src/util/json.ts";
-import { addCart, forbidDisruptions } from "../../test/simulator/model/objects.ts";
+import {
+  addCart,
+  forbidDisruptions,
+  recreateOnRollout,
+} from "../../test/simulator/model/objects.ts";
 import type { Traits } from "../../test/simulator/model/traits.ts";
 import type { Values } from "../../test/simulator/playbooks.ts";
 import type { Scenario } from "../../test/simulator/simulate.ts";
@@ -51,6 +55,20 @@ const LONG_TOLERATION = trait("Pods tolerate a lost node for 5 min", { toleratio
 const STRICT_BUDGET: Weakness = {
   weakness: "A disruption budget allows no eviction",
   weak: { prepare: (world) => forbidDisruptions(world.cluster()) },
+};
+const RECREATE: Weakness = {
+  weakness: "A rollout stops all pods first",
+  weak: { prepare: (world) => recreateOnRollout(world.cluster()) },
+};
+const USUAL_PODS = { podStartMs: 8000, tolerationMs: 300_000 };
+const ONE_REPLICA: Weakness = {
+  weakness: "A workload has one replica",
+  healthy: { traits: USUAL_PODS, set: { workloads: "web" } },
+  weak: {
+    traits: USUAL_PODS,
+    set: { workloads: "cart" },
+    prepare: (world) => addCart(world.cluster(), "deployments"),
+  },
 };
 const LIVENESS_ON_DATABASE = trait("The liveness probe asks the database", {
   livenessNeeds: "provider",
@@ -110,6 +128,10 @@ function pair(
 export const SIMULATED_PAIRS: readonly SimulatedPair[] = [
   pair("pod-kill", SLOW_PODS, /Replicas recovered/, "pod-back"),
   pair("node-drain", STRICT_BUDGET, /allows no disruption/),
+  pair("application/rolling-restart", RECREATE, /stops all old pods/, "requests-served"),
+  pair("application/pod-crash", ONE_REPLICA, /demo\/cart has one replica/, "requests-back"),
+  pair("application/worker-loss", ONE_REPLICA, /demo\/cart has one replica/, "requests-back"),
+  pair("application/worker-drain", STRICT_BUDGET, /budget "web" of demo\/web allows no eviction/),
   pair("node-offline", LONG_TOLERATION, /Replicas recovered/, "workloads-back"),
   pair("managed/worker-lost", onlyPod({ node: "w-1" }), BY_UNDO, "customers-back"),
   pair("nodes/node-lost", NO_ROOM, BY_UNDO, "rescheduled"),

@@ -24,6 +24,7 @@ import { createError } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
 import { historyName } from "../core/records/bucket-records.ts";
 import { renderProblems } from "../playbook/render-problem.ts";
+import { toDeploySpec } from "../playbook/schema/deploy.ts";
 import { targetText } from "../targets/index.ts";
 import { ENGLISH, messageText, say, type Text } from "../text/say.ts";
 import { freshSeed } from "../util/random.ts";
@@ -98,7 +99,11 @@ async function run(io: Io, given: object): Promise<Api.RunResult> {
   if (saved !== undefined && "exercise" in saved) throw severalPlaybooks(planFile ?? "");
   const target = resolveTarget(options);
   const loaded = {
-    playbooks: [await loadOne(io, options.playbook, options.set, saved)],
+    playbooks:
+      // On a named cluster, a suite is an exercise.
+      saved === undefined && (target.name === null || options.deploy !== undefined)
+        ? await loadAll(io, options.playbook, options.set)
+        : [await loadOne(io, options.playbook, options.set, saved)],
     registry: await loadRegistry(),
     approval: await loadApproval(io, { planFile }),
     signer: loadSigner(io, undefined),
@@ -106,6 +111,7 @@ async function run(io: Io, given: object): Promise<Api.RunResult> {
   const asked = {
     ...loaded,
     target,
+    overrides: { ...NO_OVERRIDES, config: options.config, deploy: toDeploySpec(options) },
     saved,
     seed,
     operator,
@@ -144,6 +150,7 @@ function toRunResult(
   const { runId: id, outcome, reasons, record, dir } = worst;
   const exitCode = worstExit([worst.exitCode, gated?.exitCode ?? EXIT.passed]);
   const comparison = gated && toComparison(gated, bucketUrl);
+  const workloads = done.filter(({ isRetried }) => isRetried !== true).flatMap(listWorkloads);
   const summary = record?.verdict ?? reasons.join("; ");
   return {
     ok: exitCode === EXIT.passed,
@@ -161,8 +168,19 @@ function toRunResult(
       })) ?? [],
     report: bucketUrl === undefined || dir === null ? dir : `${bucketUrl}/${id}`,
     unsent,
+    ...(workloads.length > 0 && { workloads }),
     ...(comparison !== null && { comparison }),
   };
+}
+
+function listWorkloads({ playbook, record }: RunDone): readonly Api.WorkloadResult[] {
+  return (record?.workloads ?? []).map(({ name, verdict, measured, causes }) => ({
+    playbook: playbook.name,
+    name,
+    verdict,
+    measured,
+    causes: causes.map(({ id, text, patch }) => ({ id, text, patch })),
+  }));
 }
 
 async function recover(io: Io, given: object): Promise<Api.RecoverResult> {
@@ -229,12 +247,12 @@ async function verify(io: Io, given: object): Promise<Api.VerifyResult> {
   };
 }
 
-async function loadOne(
+async function loadAll(
   io: Io,
   name: string,
   set: Readonly<Record<string, string>>,
   saved?: SavedPlan,
-): Promise<LoadedPlaybook> {
+): Promise<readonly LoadedPlaybook[]> {
   const read = await readNamedPlaybooks(io, [name], set, saved?.plan);
   const { playbooks, problems } = await validatePlaybooks(io, read, set);
   if (problems.length > 0)
@@ -242,7 +260,12 @@ async function loadOne(
       "PLAYBOOK_INVALID",
       say`invalid playbook: ${renderProblems(problems, read.sources, false)}`,
     );
-  const [playbook, another] = playbooks;
+  return playbooks;
+}
+
+async function loadOne(...args: Parameters<typeof loadAll>): Promise<LoadedPlaybook> {
+  const [, name] = args;
+  const [playbook, another] = await loadAll(...args);
   if (playbook === undefined || another !== undefined) throw severalPlaybooks(name);
   return playbook;
 }

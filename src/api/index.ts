@@ -25,6 +25,7 @@ const WITHOUT_WATCH = { WATCH_REPORT_DEPENDENCIES: undefined };
 const NEVER_UNDEFINED: ReadonlySet<string> = new Set([
   "target",
   "plan",
+  "deploy",
   "compare",
   "key",
   "reviewKey",

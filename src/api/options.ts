@@ -3,6 +3,7 @@
 import { z } from "zod";
 import { BASELINE_RUNS } from "../app/gate/compare.ts";
 import { createError } from "../core/errors.ts";
+import { deployFields } from "../playbook/schema/deploy.ts";
 import { say } from "../text/say.ts";
 
 const text = z.string().min(1);
@@ -23,6 +24,8 @@ export const OPTIONS = {
   plan: z.strictObject({ ...onTarget, out: optional }),
   run: z.strictObject({
     ...onTarget,
+    config: optional,
+    ...deployFields,
     plan: optional,
     reports: optional,
     operator: optional,

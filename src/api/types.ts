@@ -60,7 +60,25 @@ export interface PlanResult {
   }[];
 }
 
+/** Manifests, a Kustomize folder or a Helm chart. */
+export interface DeploySource {
+  readonly path: string;
+  readonly namespace?: string;
+  /** The rest is for a chart. `values` are files, and `set` has the names of `helm --set`. */
+  readonly release?: string;
+  readonly values?: readonly string[];
+  readonly set?: Readonly<Record<string, string | number | boolean>>;
+}
+
 export interface RunOptions extends Omit<PlanOptions, "out"> {
+  /** For kind: a layout such as "single", or a configuration file. */
+  readonly config?: string;
+  /** For kind: what to deploy first, in order. */
+  readonly deploy?: readonly (string | DeploySource)[];
+  /** For kind: images of the local Docker, or .tar files. */
+  readonly loadImages?: readonly string[];
+  /** Such as "10m". */
+  readonly deployTimeout?: string;
   /** A saved plan. Its approval is read from beside it. */
   readonly plan?: string;
   /** A folder or a bucket. Defaults to FIREDRILL_REPORTS, else "reports". */
@@ -111,8 +129,24 @@ export interface RunResult {
    * machine, and `ok` is still the drill's.
    */
   readonly unsent: string | null;
+  /** Every workload of every run; absent unless the playbooks judge workloads. */
+  readonly workloads?: readonly WorkloadResult[];
   /** Only with `compare`, and not after an abort. */
   readonly comparison?: Comparison;
+}
+
+export interface WorkloadResult {
+  readonly playbook: string;
+  /** Such as "shop/web". */
+  readonly name: string;
+  readonly verdict: "met" | "missed" | "inconclusive";
+  readonly measured: string;
+  /** The likely causes of a miss. `patch` is the change to make, in YAML. */
+  readonly causes: readonly {
+    readonly id: string;
+    readonly text: string;
+    readonly patch: string;
+  }[];
 }
 
 export type ComparisonVerdict = "worse" | "better" | "no-change" | "too-few-runs" | "not-compared";
@@ -190,7 +224,10 @@ export declare function validate(
 ): Promise<ValidateResult>;
 /** Resolves one playbook against a live target, and changes nothing. */
 export declare function plan(playbook: string, options?: PlanOptions): Promise<PlanResult>;
-/** Runs one playbook and writes its report. A failed drill resolves too, so check `ok`. */
+/**
+ * Runs a playbook, or a suite on a cluster that it creates, and writes the reports. The result describes
+ * the run that ended worst. A failed drill resolves too, so check `ok`.
+ */
 export declare function run(playbook: string, options?: RunOptions): Promise<RunResult>;
 /** Undoes the faults of runs whose runner died. */
 export declare function recover(options?: RecoverOptions): Promise<RecoverResult>;

@@ -72,6 +72,8 @@ export interface ParsedOptions {
   readonly text: (flag: string) => string | undefined;
   /** All values of a repeatable option. */
   readonly list: (flag: string) => readonly string[];
+  /** For options that belong to an earlier one. */
+  readonly inOrder: readonly { readonly flag: string; readonly value: string }[];
 }
 
 /** Added to every command. */
@@ -114,7 +116,11 @@ export function parseOptions(help: CommandHelp, args: readonly string[]): Parsed
     given.set(option.flag, [...(before ?? []), token.value ?? ""]);
   }
   const list = (flag: string): readonly string[] => given.get(flag) ?? [];
-  return { positionals, on: (flag) => given.has(flag), list, text: (flag) => list(flag).at(-1) };
+  const inOrder = tokens.flatMap((token) =>
+    token.kind === "option" ? [{ flag: token.name, value: token.value ?? "" }] : [],
+  );
+  const text = (flag: string): string | undefined => list(flag).at(-1);
+  return { positionals, on: (flag) => given.has(flag), list, text, inOrder };
 }
 
 /** A USAGE error that points at the command's own help. */

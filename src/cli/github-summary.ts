@@ -3,9 +3,10 @@
 import { appendFileSync, statSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import type { Io } from "../app/io.ts";
-import { errorLine } from "../core/errors.ts";
+import { errorLine, type FiredrillError } from "../core/errors.ts";
 import type { Problem } from "../core/playbook.ts";
 import type { RunRecord } from "../core/records/record.ts";
+import { escapeHtml, plainText } from "../report/html/escape.ts";
 import {
   annotations,
   command,
@@ -13,7 +14,9 @@ import {
   SUMMARY_BYTES,
   stepOutputs,
 } from "../report/run/github.ts";
-import { ENGLISH, type Language } from "../text/say.ts";
+import { printLines } from "../text/layout.ts";
+import { ENGLISH, type Language, messageText, say } from "../text/say.ts";
+import { redact } from "../util/redact.ts";
 
 /** GitHub drops a step's entire summary above 1 MiB, including text from other writers. */
 const GITHUB_LIMIT_BYTES = 1024 * 1024;
@@ -73,6 +76,21 @@ export function writeToGithub(
     appendFileSync(file, `${report.summary}\n`);
   } catch (error) {
     io.stderr.write(`the job's summary could not be written: ${errorLine(error)}\n`);
+  }
+}
+
+/** Without this, the page of a job whose deployment failed would show nothing. */
+export function reportSetUpToGithub(io: Io, error: FiredrillError, language: Language): void {
+  const file = io.env["GITHUB_STEP_SUMMARY"];
+  if (file === undefined || file === "") return;
+  const title = messageText(say`No drill was run`, language);
+  const lines = [error.said, ...(error.cure === undefined ? [] : [say`Next: ${error.cure}`])];
+  const text = redact(printLines(lines, language));
+  io.stderr.write(`${command("error", title, text)}\n`);
+  try {
+    appendFileSync(file, `### ${title}\n\n<pre>${escapeHtml(plainText(text))}</pre>\n`);
+  } catch (cause) {
+    io.stderr.write(`the job's summary could not be written: ${errorLine(cause)}\n`);
   }
 }
 

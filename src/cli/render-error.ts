@@ -17,6 +17,7 @@ const USAGE: ReadonlySet<string> = new Set([
   "RUN_UNKNOWN",
   "TARGET_EXISTS",
   "PORT_TAKEN",
+  "DEPLOY_INVALID",
   "KEY_UNUSABLE",
 ]);
 const REFUSED: ReadonlySet<string> = new Set([

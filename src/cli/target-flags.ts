@@ -6,6 +6,7 @@ import { SITES_TYPE } from "../core/sites/sites.ts";
 import type { TargetOverrides } from "../core/target/target-type.ts";
 import { say } from "../text/say.ts";
 import type { OptionHelp, ParsedOptions } from "./command.ts";
+import { deployFlags } from "./deploy-flags.ts";
 import { membersFlag } from "./parse-flags.ts";
 
 /** Options that configure a kind cluster. */
@@ -13,7 +14,8 @@ export const KIND_OPTIONS: readonly OptionHelp[] = [
   {
     flag: "config",
     value: "LAYOUT",
-    description: "kind: single, ha, ha-disks, ha-upgrade, ci-small, or a kind configuration file",
+    description:
+      "kind: single, ha, ha-disks, ha-upgrade, ci-small, application, or a kind configuration file",
     default: "the playbook's setting, else ha",
   },
   {
@@ -69,7 +71,8 @@ export const OVERRIDE_OPTIONS: readonly OptionHelp[] = [
 
 export function targetOverrides(options: ParsedOptions): TargetOverrides {
   const overrides = { members: membersFlag(options), withKubernetes: withKubernetesFlag(options) };
-  return { ...overrides, config: options.text("config"), image: options.text("image") };
+  const deploy = deployFlags(options);
+  return { ...overrides, config: options.text("config"), image: options.text("image"), deploy };
 }
 
 /** Parses `--with`, whose only valid value is "kubernetes". */

@@ -17,6 +17,8 @@ export const ERROR_CODES = {
   TARGET_UNREACHABLE: "The target's supervisor or members do not answer.",
   TARGET_FAILED_TO_START: "A member did not come up in time.",
   TARGET_LACKS_CAPABILITY: "The target cannot do what the playbook asks for.",
+  DEPLOY_INVALID: "The manifests, chart or images to deploy have a mistake. No drill was run.",
+  DEPLOY_FAILED: "The application was rejected, or did not become ready. No drill was run.",
   PORT_TAKEN: "A requested port is in use.",
   DATA_DIR_UNUSABLE: "A folder is missing, does not belong to Firedrill, or is not writable.",
   TOOL_MISSING: "A required program is not installed on this machine.",

@@ -12,12 +12,15 @@ export const FINDABLE = [
   "dns.service",
   "zone.selector",
   "rto.measurable",
+  "application.workloads",
+  "application.node",
+  "rto.node-lost",
 ] as const;
 export type Findable = (typeof FINDABLE)[number];
 
 /** The parameter type that can hold the lookup's result. */
 export function typeOfFindable(find: Findable): "duration" | "string" {
-  return find === "rto.measurable" ? "duration" : "string";
+  return find.startsWith("rto.") ? "duration" : "string";
 }
 
 export interface Lookup {

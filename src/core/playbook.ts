@@ -4,6 +4,7 @@
 import type { Message } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
 import type { Assertion } from "./assertion.ts";
+import type { DeploySpec } from "./deploy.ts";
 import type { Drill } from "./drill.ts";
 import type { FaultGoal } from "./fault-goal.ts";
 import type { Lookup } from "./findable.ts";
@@ -152,6 +153,7 @@ export interface KindTargetSpec {
    * Name of a persistent cluster, created if it doesn't exist. Null creates one for this run only.
    */
   readonly name: string | null;
+  readonly deploy?: DeploySpec | undefined;
 }
 
 export type TargetSpec = LocalTargetSpec | KindTargetSpec | { readonly type: "standalone" };

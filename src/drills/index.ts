@@ -50,6 +50,7 @@ import { nodeOffline } from "./node-offline/index.ts";
 import { nodeReboot } from "./node-reboot/index.ts";
 import { podKill } from "./pod-kill/index.ts";
 import { primaryLost } from "./primary-lost/index.ts";
+import { rollingRestart } from "./rolling-restart/index.ts";
 import { schedulerFailover } from "./scheduler-failover/index.ts";
 import { serverLost } from "./server-lost/index.ts";
 import { siteFence } from "./site-fence/index.ts";
@@ -109,6 +110,7 @@ export const drills: readonly Drill[] = [
   nodeReboot,
   podKill,
   primaryLost({ pod: podKill, network: dependencyOutage, node: nodeOffline }),
+  rollingRestart,
   schedulerFailover,
   serverLost,
   siteFence,

@@ -383,7 +383,7 @@ describe("container-kill", () => {
     expect(why(silent)).toContain("has not restarted");
     const victim = { id: "x", namespace: "demo", pod: "a", container: "c", pid: 1, startTime: "1" };
     const prove = (before: Json, after: Json): Proof =>
-      bound("container-kill", params).prove(before, after, { node: "w-1", victim }, []);
+      bound("container-kill", params).prove([before], [after], { victims: [victim] }, []);
     expect(why(prove({ ids: ["x"], restarts: 2 }, { ids: ["y"], restarts: 2 }))).toContain(
       "still reports 2 restarts",
     );

@@ -20,6 +20,7 @@ import { type Finding, sortProblems, unreadableProblem } from "./problem.ts";
 import { checkRunbookSteps } from "./runbook-step.ts";
 import { toAlerting } from "./schema/alerting.ts";
 import { toCanarySpec } from "./schema/canaries.ts";
+import { toDeploySpec } from "./schema/deploy.ts";
 import { API_VERSION, COUNT_RULE, type PlaybookShape, playbookShape } from "./schema/schema.ts";
 import { checkReferences } from "./semantics.ts";
 import { checkSites } from "./sites.ts";
@@ -56,7 +57,12 @@ export interface PlaybookFile extends NamedFile {
 }
 
 export type Parsed =
-  | { readonly playbook: Playbook; readonly files: readonly PlaybookFile[] }
+  | {
+      readonly playbook: Playbook;
+      readonly files: readonly PlaybookFile[];
+      /** Locates a problem that only shows with the files at hand. */
+      readonly place: (finding: Finding) => Problem;
+    }
   | { readonly problems: readonly Problem[] };
 
 /** Parses a playbook and fills in all defaults, or returns all problems. No side effects. */
@@ -132,13 +138,15 @@ export function parsePlaybook(
   }
   if (problems.length > 0 || document === null) return { problems: sortProblems(problems) };
   const { files, ...parts } = document;
-  const problem =
-    ({ path }: NamedFile): PlaybookFile["problem"] =>
-    (found) =>
-      makeProblem(locateFinding(tree, { path, ...found }, body), found, file, body, lines);
+  const place = (finding: Finding): Problem =>
+    makeProblem(locateFinding(tree, finding, body), finding, file, body, lines);
   return {
     playbook: { file, sha256: sha256(text), ...parts },
-    files: files.map((named) => ({ ...named, problem: problem(named) })),
+    files: files.map((named) => ({
+      ...named,
+      problem: (found) => place({ path: named.path, ...found }),
+    })),
+    place,
   };
 }
 
@@ -324,12 +332,14 @@ function plainParts({ metadata, spec }: PlaybookShape, stops: Stops): PlainParts
 }
 
 function toTargetSpec(raw: NonNullable<PlaybookShape["spec"]["target"]>): TargetSpec {
+  const deploy = toDeploySpec(raw);
   if (raw.type === "kind")
     return {
       type: "kind",
       config: raw.config ?? "ha",
       image: raw.image ?? null,
       name: raw.name ?? null,
+      ...(deploy && { deploy }),
     };
   return {
     type: "local",

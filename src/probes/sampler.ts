@@ -4,6 +4,8 @@ export interface Schedule {
   /** Sample n is due at t0Ms + n × everyMs, regardless of the outcome of sample n − 1. */
   readonly t0Ms: number;
   readonly everyMs: number;
+  /** A sample may be sent this late, if that is more than its interval. */
+  readonly maxDelayMs?: number | undefined;
 }
 
 export interface Due {
@@ -65,11 +67,11 @@ export function openLoop(
   isIdle: IsSkipped = () => false,
   maxTickMs = TICK_MS,
 ): Sampler {
-  const rows = schedules.map(({ t0Ms, everyMs }) => ({
+  const rows = schedules.map(({ t0Ms, everyMs, maxDelayMs = 0 }) => ({
     t0Ms,
     everyMs,
     next: Math.max(0, Math.ceil((nowMs - t0Ms) / everyMs)),
-    toleranceMs: Math.max(everyMs, TOLERANCE_MS),
+    toleranceMs: Math.max(everyMs, TOLERANCE_MS, maxDelayMs),
   }));
   const strictestMs = Math.min(...rows.map((row) => row.toleranceMs), Number.POSITIVE_INFINITY);
   const stalls: (Stall & { readonly lateMs: number })[] = [];

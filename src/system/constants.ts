@@ -1,5 +1,7 @@
 // The settings that recovery times depend on. Each comes from the arguments of etcd or the control
 // plane, or else from that version's documented default, and has the same name on every target.
+import { NODE_GRACE, settingMs } from "../core/target/settings.ts";
+import type { TargetFacts } from "../core/target/target.ts";
 import { formatDuration, parseDuration } from "../util/duration.ts";
 import { formatSize } from "../util/size.ts";
 import { flagValue } from "./flag-of.ts";
@@ -67,7 +69,7 @@ export function controlPlaneConstants(plane: {
       flagValue(controllerManager, "node-monitor-period"),
       MONITOR_PERIOD,
     ),
-    "node monitor grace period": duration(
+    [NODE_GRACE]: duration(
       flagValue(controllerManager, "node-monitor-grace-period"),
       defaultGrace(version),
     ),
@@ -96,6 +98,15 @@ function electionConstants(what: string, args: readonly string[]): Constants {
       duration(flagValue(args, flag), fallback),
     ]),
   );
+}
+
+export function findShortenedGrace(facts: TargetFacts): Pick<TargetFacts, "shortenedNodeGrace"> {
+  const version = facts.versions["kubernetes"];
+  const ms = settingMs(facts, NODE_GRACE);
+  const defaultMs = version === undefined ? undefined : parseDuration(defaultGrace(version));
+  return ms !== undefined && defaultMs !== undefined && ms < defaultMs
+    ? { shortenedNodeGrace: { ms, defaultMs } }
+    : {};
 }
 
 function defaultGrace(version: string): string {

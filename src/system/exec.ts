@@ -50,6 +50,8 @@ export interface ToolOptions {
   readonly owner?: Owner | undefined;
   /** Called with each line of stdout and stderr as it arrives. */
   readonly onLine?: (line: string) => void;
+  /** Called with each line of stderr, before any secret is redacted. */
+  readonly onErrorLine?: (line: string) => void;
   /** If false, only the tail of stderr is kept, so `onLine` can handle unlimited output. */
   readonly buffer?: boolean;
   /** Runs in its own process group and dies with us, even if we get SIGKILL. */
@@ -221,7 +223,7 @@ function joinPaths(...paths: readonly string[]): string {
 type Transform = (line: unknown) => Generator;
 
 function streams(
-  { onLine, input, inputFile, outputFile, buffer = true, tied }: ToolOptions,
+  { onLine, onErrorLine, input, inputFile, outputFile, buffer = true, tied }: ToolOptions,
   keepLast: (line: string) => void,
 ) {
   const tee = (
@@ -237,7 +239,7 @@ function streams(
     input === undefined && inputFile === undefined ? ("ignore" as const) : ("pipe" as const);
   const stdout =
     outputFile === undefined ? ["pipe" as const, ...tee(onLine)] : { file: outputFile };
-  const stderr = ["pipe" as const, ...tee(onLine, buffer ? undefined : keepLast)];
+  const stderr = ["pipe" as const, ...tee(onLine, onErrorLine, buffer ? undefined : keepLast)];
   return {
     ...(input === undefined ? {} : { input }),
     ...(inputFile === undefined ? {} : { inputFile }),

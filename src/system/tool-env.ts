@@ -8,6 +8,12 @@ export function etcdToolEnv(): Readonly<Record<string, undefined>> {
   return Object.fromEntries(theirs.map((name) => [name, undefined]));
 }
 
+/** Unsets every variable whose name doesn't match. */
+export function unsetAllBut(kept: RegExp): Readonly<Record<string, undefined>> {
+  const others = Object.keys(process.env).filter((name) => !kept.test(name));
+  return Object.fromEntries(others.map((name) => [name, undefined]));
+}
+
 /** Our own environment with these variables added, for a program that its caller spawns. */
 export function inheritedEnv(
   added: Readonly<Record<string, string | undefined>>,

@@ -5,6 +5,7 @@ import type { Op } from "../../src/core/operations/index.ts";
 import type { Capability } from "../../src/core/target/target.ts";
 import { drills } from "../../src/drills/index.ts";
 import type { FakeShape } from "./fake-components.ts";
+import { type MemoryTarget, memoryTarget } from "./memory-target.ts";
 
 /** CloudNativePG's objects in the namespace "demo". */
 const DATABASE = ["Cluster demo/db", "Backup demo/monday"];
@@ -28,6 +29,12 @@ const REQUIRED_PARAMS: Readonly<Record<string, Readonly<Record<string, unknown>>
   "pod-kill": { namespace: "demo", selector: "app=web", pods: 2 },
   "container-kill": { namespace: "demo", selector: "app=web" },
   "upgrade-rehearsal": { version: "v1.35.0" },
+};
+
+const NEEDS_SERVICE: ReadonlySet<string> = new Set(["container-kill", "rolling-restart"]);
+const WEB_SERVICE = {
+  metadata: { name: "web", namespace: "demo" },
+  spec: { selector: { app: "web" }, ports: [{ port: 80 }] },
 };
 
 /** Drills that refuse an unhealthy cluster. */
@@ -62,6 +69,7 @@ const VARIANTS: readonly (readonly [string, Readonly<Record<string, unknown>>])[
 /** Variants for nodes with machines. */
 const MACHINE_VARIANTS: typeof VARIANTS = [
   ["container-kill", { namespace: "kube-system", selector: undefined, pod: "kube-apiserver-cp-1" }],
+  ["container-kill", { namespace: undefined, selector: undefined, workloads: "all" }],
   ["dependency-outage", { namespace: "demo", selector: "app=web", how: "refused" }],
   ["dependency-outage", { node: "workers", how: "slow", direction: "from" }],
   ["certificate-expiry", { renew: false }],
@@ -115,6 +123,20 @@ export interface ContractCase {
   readonly kubernetes?: FakeShape;
   readonly params: Readonly<Record<string, unknown>>;
   readonly before: readonly Op[];
+}
+
+/** The case's cluster before the drill. */
+export async function makeTarget({
+  drill,
+  kubernetes,
+  before,
+}: ContractCase): Promise<MemoryTarget> {
+  const target = memoryTarget(kubernetes === undefined ? {} : { kubernetes });
+  if (NEEDS_SERVICE.has(drill.id)) target.plane?.kube.put("services", WEB_SERVICE);
+  for (const op of before) await target.perform(op, new AbortController().signal);
+  const first = [...target.cluster.members.values()][0]?.data;
+  if (first != null) target.cluster.files.set("/fake/given.db", structuredClone(first));
+  return target;
 }
 
 /**

@@ -122,6 +122,7 @@ function widenValue(field: string, value: string): string | undefined {
   // A fixed hold would be a limit too.
   if (field === "hold" && value === "auto") return "until-recovered";
   const min = MIN_DURATIONS[field];
+  if (field === "failedRequests" && /^\d+$/.test(value)) return "1000";
   if (min === undefined) return SHARES[field];
   const ms = parseDuration(value);
   return ms !== undefined && ms < (parseDuration(min) ?? 0) ? min : undefined;

@@ -155,14 +155,21 @@ export async function fitToTarget(
   signal: AbortSignal,
 ): Promise<Playbook> {
   if (playbook.lookups === undefined) return playbook;
-  const [{ lookUp }, { measurableLimits }, { gentlePace }, { supplyDefaults }, registry] =
-    await Promise.all([
-      import("../../runner/plan/look-up.ts"),
-      import("../../runner/guards/measurable.ts"),
-      import("../../runner/plan/pace.ts"),
-      import("../../runner/plan/supply.ts"),
-      loadRegistry(),
-    ]);
+  const [
+    { lookUp },
+    { lookUpApplication },
+    { measurableLimits },
+    { gentlePace },
+    { supplyDefaults },
+    registry,
+  ] = await Promise.all([
+    import("../../runner/plan/look-up.ts"),
+    import("../../runner/plan/look-up-application.ts"),
+    import("../../runner/guards/measurable.ts"),
+    import("../../runner/plan/pace.ts"),
+    import("../../runner/plan/supply.ts"),
+    loadRegistry(),
+  ]);
   // The guards that follow report API problems and record the attempt in the ledger.
   const keepDefaults = (error: unknown): Readonly<Record<string, string>> => {
     notify(say`could not look up parameters, so their defaults apply: ${errorText(error)}`);
@@ -174,7 +181,9 @@ export async function fitToTarget(
       : await lookUp(playbook.lookups, target.kube, signal).catch(keepDefaults);
   const supplied = await supplyDefaults(playbook, registry, target, signal);
   const limits = measurableLimits(supplied, gentlePace(supplied, registry, target).playbook);
-  const values = { ...found, ...limits };
+  // These are meant to be found, so they need no notice.
+  const application = await lookUpApplication(playbook.lookups, target, signal).catch(keepDefaults);
+  const values = { ...found, ...application, ...limits };
   const fitted = Object.keys(values).length === 0 ? null : await playbook.withValues?.(values);
   if (fitted == null) return playbook;
   const pairs = Object.entries(found).map(([name, value]) => `${name}=${value}`);

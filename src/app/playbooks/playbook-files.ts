@@ -1,10 +1,11 @@
 // Validates the files that a playbook's steps refer to, before the playbook is used.
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import { FiredrillError } from "../../core/errors.ts";
 import type { MethodStep, Playbook, Problem } from "../../core/playbook.ts";
 import type { Parsed, PlaybookFile } from "../../playbook/parse.ts";
+import type { Finding } from "../../playbook/problem.ts";
 import { STDIN_FILE } from "../../playbook/read.ts";
 import { unknownSourceProblem } from "../../playbook/sources.ts";
 import { orUnknown } from "../../util/attempt.ts";
@@ -45,7 +46,34 @@ export async function withFiles(
     if (step?.kind === "drill")
       method[named.step] = { ...step, with: { ...step.with, [named.parameter]: path } };
   }
-  return problems.length > 0 ? { problems } : { playbook: { ...playbook, method } };
+  const target = withDeployPaths(playbook, cwd, (finding) => problems.push(parsed.place(finding)));
+  return problems.length > 0 ? { problems } : { playbook: { ...playbook, method, target } };
+}
+
+function withDeployPaths(
+  { target, file }: Playbook,
+  cwd: string,
+  report: (finding: Finding) => void,
+): Playbook["target"] {
+  if (target?.type !== "kind" || target.deploy === undefined) return target;
+  const sources = target.deploy.sources.map((source, index) => {
+    const find = (name: string): string => {
+      const path = resolveFilePath(name, file, cwd);
+      if (!existsSync(path))
+        report({
+          code: "unusable-file",
+          message: `no such file or folder: "${name}"`,
+          hint: "check the path, which starts at the playbook's folder",
+          path: ["spec", "target", "deploy", index],
+        });
+      return path;
+    };
+    return { ...source, path: find(source.path), values: source.values.map(find) };
+  });
+  const images = target.deploy.images.map((name) =>
+    name.endsWith(".tar") ? relative(cwd, resolveFilePath(name, file, cwd)) : name,
+  );
+  return { ...target, deploy: { ...target.deploy, sources, images } };
 }
 
 /**

@@ -1,4 +1,6 @@
 // Runs playbooks in sequence, each on its target, and returns their outcomes.
+
+import { isSetUpError } from "../../core/deploy.ts";
 import { createError, errorAndCure, errorText, FiredrillError } from "../../core/errors.ts";
 import { EXIT, type Outcome } from "../../core/outcome.ts";
 import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
@@ -22,8 +24,15 @@ import { fitToTarget, type LoadedPlaybook } from "../playbooks/load-playbooks.ts
 import type { Display } from "../progress.ts";
 import { hasRunbook, requireBlindable } from "../runbook/people.ts";
 import { specFor } from "../target/target-spec.ts";
-import { type TargetRequest, useTarget } from "../target/use-target.ts";
+import {
+  namedTarget,
+  type TargetRequest,
+  type UsedTarget,
+  useTarget,
+} from "../target/use-target.ts";
 import { judgeApproval } from "./approval.ts";
+import { splitByNode } from "./by-node.ts";
+import { deployToNamed, withServiceNeed } from "./deploy.ts";
 import { runInTurn } from "./in-turn.ts";
 import { noteRefused } from "./refused.ts";
 import { type ReportOptions, type RunReports, reportRun } from "./reports.ts";
@@ -180,11 +189,12 @@ async function runOnTarget(
   if (playbooks.length === 1) playbooks.forEach(title);
   let keep = options.keep === true;
   using _probes = preloadProbes();
-  const used = await useTarget(io, options.target, spec, print, io.interrupted).catch(
+  const used = await openForRun(io, { playbooks, spec }, options, print).catch(
     async (error: unknown) => {
       if (error instanceof FiredrillError && error.code === "GUARD_REFUSED")
         await noteRefused(io, playbooks, options, error);
-      progress.line({ kind: "bad", text: errorText(error) });
+      // The problems of a deployment fill a page, which the caller prints.
+      if (!isSetUpError(error)) progress.line({ kind: "bad", text: errorText(error) });
       await progress.end();
       throw error;
     },
@@ -230,6 +240,23 @@ async function runOnTarget(
   }
 }
 
+async function openForRun(
+  io: Io,
+  { playbooks, spec }: Group,
+  options: RunManyOptions,
+  print: (text: Text) => void,
+): Promise<UsedTarget> {
+  const named = namedTarget(options.target);
+  if (named !== null) await deployToNamed(io, named, options, print);
+  return await useTarget(
+    io,
+    options.target,
+    withServiceNeed(spec, playbooks),
+    print,
+    io.interrupted,
+  );
+}
+
 async function confirmHealthy(io: Io, target: Target, progress: Progress): Promise<Health> {
   const { waitUntilHealthy } = await import("../../runner/health.ts");
   const health = await waitUntilHealthy(target, io.interrupted);
@@ -254,8 +281,15 @@ async function runRepeatedly(
   progress: Progress,
 ): Promise<readonly RunDone[]> {
   const done: RunDone[] = [];
-  for (let index = 1; index <= (options.repeat ?? 1) && !done.some(isFatal); index++)
-    done.push(...(await runWithRetry(io, playbook, target, options, progress, index)));
+  for (let index = 1; index <= (options.repeat ?? 1) && !done.some(isFatal); index++) {
+    const parts =
+      expectedDigest(options) === null
+        ? await splitByNode(playbook, target, io.interrupted)
+        : [playbook];
+    for (const part of parts)
+      if (!done.some(isFatal))
+        done.push(...(await runWithRetry(io, part, target, options, progress, index)));
+  }
   return done;
 }
 

@@ -41,15 +41,23 @@ function checkOverrides(
   chosen: string,
   maker: TargetMaker | null,
 ): void {
-  const { members, withKubernetes, config, image } = overrides;
+  const { members, withKubernetes, config, image, deploy } = overrides;
   const given = {
     members: members !== undefined,
     with: withKubernetes,
     config: config !== undefined,
     image: image !== undefined,
+    deploy: deploy !== undefined && deploy.sources.length > 0,
+    "load-image": deploy !== undefined,
   };
   for (const [flag, isGiven] of Object.entries(given)) {
     if (!isGiven || maker?.flags.includes(flag) === true) continue;
+    if (flag === "deploy" || flag === "load-image")
+      throw createError(
+        "USAGE",
+        say`--${flag} only applies to a disposable kind cluster`,
+        say`use --target kind, or leave out --${flag} to drill what already runs`,
+      );
     const other =
       targetTypes.find((each) => each.type !== chosen && each.maker?.flags.includes(flag) === true)
         ?.type ?? "";

@@ -8,6 +8,7 @@ import type { Target } from "../../core/target/target.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
 import { findType, parseSites, targetText, targetTypes } from "../../targets/index.ts";
 import { say, type Text } from "../../text/say.ts";
+import { bestEffort } from "../../util/attempt.ts";
 import { deadline } from "../../util/clock.ts";
 import type { Io } from "../io.ts";
 import { createTargetHost, destroyTarget, openTarget } from "./open-target.ts";
@@ -120,14 +121,21 @@ export async function useTarget(
     named === null
       ? await createTarget(io, request, spec, onProgress, signal)
       : { name: named, isTemporary: false };
-  const target = await openTarget(io, { ...request, ...name, onPrompt }, signal);
+  const destroy = async (): Promise<void> => {
+    using budget = deadline(say`deleting the disposable cluster`, DESTROY_BUDGET_MS);
+    await destroyTarget(io, { ...name, force: false }, budget.signal);
+  };
+  const target = await openTarget(io, { ...request, ...name, onPrompt }, signal).catch(
+    async (error: unknown) => {
+      if (isTemporary) await bestEffort(destroy());
+      throw error;
+    },
+  );
   return {
     target,
     release: async (keep) => {
       await target[Symbol.asyncDispose]();
-      if (keep || !isTemporary) return;
-      using budget = deadline(say`deleting the disposable cluster`, DESTROY_BUDGET_MS);
-      await destroyTarget(io, { ...name, force: false }, budget.signal);
+      if (isTemporary && !keep) await destroy();
     },
   };
 }

@@ -8,6 +8,7 @@ import type { LivePage } from "../../app/run/live-page.ts";
 import { resolveReportsDir } from "../../app/run/reports-folder.ts";
 import { runMany, runsExit, worstExit } from "../../app/run/run-many.ts";
 import { loadSigner } from "../../app/signing.ts";
+import { DEPLOY_FLAGS, isSetUpError } from "../../core/deploy.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { historyName } from "../../core/records/bucket-records.ts";
@@ -21,6 +22,7 @@ import {
   type ParsedOptions,
   parseOptions,
 } from "../command.ts";
+import { DEPLOY_OPTIONS } from "../deploy-flags.ts";
 import { COMPARE_OPTION, compareFlag, GATE_FLAGS, GATE_OPTIONS } from "../gate-flags.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { numberFlag, setFlags, timeFlag } from "../parse-flags.ts";
@@ -54,6 +56,7 @@ export const help: CommandHelp = {
     "stop or a crash. See docs/start/exercise.md.",
   groups: {
     "Disposable cluster": ["members", "with", "config", "image", "keep"],
+    "Your application": DEPLOY_FLAGS,
     "Plan and approval": ["plan", "approval", "operator-key"],
     "Regression gate": ["compare", ...GATE_FLAGS],
     Exercises: ["step", "until", "restart", "blind"],
@@ -71,6 +74,7 @@ export const help: CommandHelp = {
     SITE_OPTION,
     ...WHERE_OPTIONS,
     ...OVERRIDE_OPTIONS,
+    ...DEPLOY_OPTIONS,
     {
       flag: "set",
       value: "NAME=VALUE",
@@ -144,6 +148,10 @@ export const help: CommandHelp = {
       line: "firedrill run --target kind playbooks/",
       what: "a folder of playbooks on one kind cluster",
     },
+    {
+      line: "firedrill run --target kind --deploy ./chart suites/application",
+      what: "deploy a chart, and see whether its requests survive restarts and lost nodes",
+    },
     { line: "firedrill run --repeat 5 --seed 7 leader-crash", what: "five measured runs" },
     {
       line: "firedrill run --repeat 5 --compare s3://drills/shop leader-crash",
@@ -154,8 +162,11 @@ export const help: CommandHelp = {
   exitCodes: [
     [0, "passed"],
     [1, "failed: an objective was missed or got worse, or the steady state did not come back"],
-    [2, "a bad playbook or command line"],
-    [3, "inconclusive: an effect was not proved or not measured, or the baseline is unreadable"],
+    [2, "a bad playbook, chart or command line"],
+    [
+      3,
+      "inconclusive: an effect was not proved or not measured, the baseline is unreadable, or the deployment failed",
+    ],
     [4, "something is left broken; takes precedence over all other codes"],
     [5, "refused or stopped by a guard"],
     [70, "a bug in firedrill"],
@@ -230,6 +241,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     approval: await loadApproval(io, approvalFiles(options)),
     signer: loadSigner(io, options.text("key")),
     keep: options.on("keep"),
+  }).catch(async (error: unknown) => {
+    if (isSetUpError(error))
+      (await import("../github-summary.ts")).reportSetUpToGithub(io, error, display.language);
+    throw error;
   });
   page?.show(done);
   await printRuns(io, done, { ...display, repeat, hasGate: gate !== null });
@@ -254,7 +269,7 @@ async function openPage(
 }
 
 /** Flags whose values an exercise takes from its plan. */
-const PLANNED_FLAGS = ["set", "seed", "repeat", "retry", "compare", ...GATE_FLAGS];
+const PLANNED_FLAGS = ["set", "seed", "repeat", "retry", "compare", ...GATE_FLAGS, ...DEPLOY_FLAGS];
 /** Flags that the command to continue an exercise must repeat. */
 const KEPT_FLAGS = [
   "plan",

@@ -3,6 +3,7 @@ import type { Io } from "../../app/io.ts";
 import { createTargetHost } from "../../app/target/open-target.ts";
 import { requireSupportedType } from "../../app/target/platform.ts";
 import { checkName, parseTarget } from "../../app/target/use-target.ts";
+import { DEPLOY_FLAGS } from "../../core/deploy.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { StartRequest } from "../../core/target/target-type.ts";
@@ -10,6 +11,7 @@ import { targetTypes } from "../../targets/index.ts";
 import { messageText, say } from "../../text/say.ts";
 import { parseSize } from "../../util/size.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
+import { DEPLOY_OPTIONS, deployFlags } from "../deploy-flags.ts";
 import { copyKubeconfig, requireOwnKubeconfig } from "../kubeconfig-file.ts";
 import { expectPositionals, membersFlag, numberFlag } from "../parse-flags.ts";
 import { KIND_OPTIONS, withKubernetesFlag } from "../target-flags.ts";
@@ -26,6 +28,7 @@ export const help: CommandHelp = {
     "created a kind cluster of that name, it is reused.",
   groups: {
     Target: ["name", "config", "image", "kubeconfig"],
+    "Your application": DEPLOY_FLAGS,
     "Local etcd": ["members", "quota", "etcd-arg", "base-port"],
     "Local Kubernetes": [
       "with",
@@ -53,6 +56,7 @@ export const help: CommandHelp = {
       default: "lab",
     },
     ...KIND_OPTIONS,
+    ...DEPLOY_OPTIONS,
     {
       flag: "members",
       value: "N",
@@ -135,6 +139,10 @@ export const help: CommandHelp = {
       what: "a kind cluster of three control planes and two workers, kind:lab",
     },
     {
+      line: "firedrill up --target kind --config application --deploy ./chart",
+      what: "a kind cluster with your application on it",
+    },
+    {
       line: "firedrill up --name five --members 5 --quota 64MiB",
       what: "five members with a small quota",
     },
@@ -142,7 +150,7 @@ export const help: CommandHelp = {
   exitCodes: [
     [0, "up: everything answers"],
     [2, "the name is taken, a port is in use, or the command line is wrong"],
-    [3, "it could not be started, and was cleaned up"],
+    [3, "it could not be started, and was cleaned up; or it is up, but --deploy failed"],
   ],
 };
 
@@ -177,6 +185,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const wanted = startRequest(target.name, options, maker.flags.includes("with"));
   const kubeconfig = options.text("kubeconfig");
   if (kubeconfig !== undefined) requireOwnKubeconfig(io, target, kubeconfig);
+  if (wanted.deploy !== undefined)
+    (await import("../../app/run/deploy.ts")).requireNoRun(io, target);
   const started = await maker.start(
     createTargetHost(io, (what) => io.stderr.write(`${messageText(what)}\n`)),
     wanted,
@@ -211,6 +221,7 @@ function startRequest(name: string, options: ParsedOptions, layered: boolean): S
     basePort: numberFlag(options, "base-port", 1024, 65_000),
     config: options.text("config"),
     image: options.text("image"),
+    deploy: deployFlags(options),
   };
 }
 

@@ -52,6 +52,11 @@ export async function printRuns(
     }
   }
   const counting = done.filter(({ isRetried }) => isRetried !== true);
+  const judged = counting.flatMap(({ shown }) => (shown?.workloads === undefined ? [] : [shown]));
+  if (judged.length > 0) {
+    const { renderWorkloadSummary } = await import("../../report/run/workload-table.ts");
+    io.stdout.write(renderWorkloadSummary(judged, io.stdout.columns, language));
+  }
   if (counting.length > 1 && repeat === 1) {
     const counts = groupBy(counting, ({ record }) => record?.outcome ?? "refused");
     const outcomes = [...counts].map(
@@ -70,7 +75,8 @@ function printResultLines(io: Io, done: readonly RunDone[]): void {
   for (const { playbook, exitCode, dir, record, seed, error } of done) {
     const outcome = record?.outcome ?? (error === undefined ? "refused" : "error");
     const verdict = record?.verdict ?? null;
-    const result = { playbook: playbook.name, outcome, exitCode, dir, seed, verdict };
+    const workloads = record?.workloads;
+    const result = { playbook: playbook.name, outcome, exitCode, dir, seed, verdict, workloads };
     io.stdout.write(`${JSON.stringify({ type: "result", ...result })}\n`);
   }
 }

@@ -203,21 +203,42 @@ export interface HttpCheck {
   readonly httpHeaders?: readonly { readonly name: string; readonly value: string }[];
 }
 
+export interface Container {
+  readonly name?: string;
+  readonly image?: string;
+  readonly readinessProbe?: { readonly httpGet?: HttpCheck };
+  readonly livenessProbe?: { readonly httpGet?: HttpCheck };
+  readonly startupProbe?: { readonly httpGet?: HttpCheck };
+  readonly lifecycle?: { readonly preStop?: { readonly sleep?: { readonly seconds?: number } } };
+  readonly ports?: readonly {
+    readonly name?: string;
+    readonly containerPort: number;
+    readonly hostPort?: number;
+    readonly protocol?: string;
+  }[];
+}
+
+interface ContainerStatus {
+  readonly name: string;
+  readonly ready: boolean;
+  readonly restartCount: number;
+  readonly imageID?: string;
+  /** RFC 3339, whole seconds, by the node's clock. */
+  readonly state?: {
+    readonly running?: { readonly startedAt?: string };
+    readonly waiting?: { readonly reason?: string; readonly message?: string };
+    readonly terminated?: { readonly reason?: string; readonly message?: string };
+  };
+}
+
 export interface Pod extends KubeObject {
   readonly spec?: {
     readonly nodeName?: string;
     readonly schedulerName?: string;
     readonly hostNetwork?: boolean;
-    readonly containers?: readonly {
-      readonly name?: string;
-      readonly readinessProbe?: { readonly httpGet?: HttpCheck };
-      readonly ports?: readonly {
-        readonly name?: string;
-        readonly containerPort: number;
-        readonly hostPort?: number;
-        readonly protocol?: string;
-      }[];
-    }[];
+    readonly terminationGracePeriodSeconds?: number;
+    readonly initContainers?: readonly Container[];
+    readonly containers?: readonly Container[];
     readonly volumes?: readonly {
       readonly name: string;
       readonly emptyDir?: unknown;
@@ -231,17 +252,8 @@ export interface Pod extends KubeObject {
     readonly podIP?: string;
     readonly conditions?: readonly Condition[];
     readonly message?: string;
-    readonly containerStatuses?: readonly {
-      readonly name: string;
-      readonly ready: boolean;
-      readonly restartCount: number;
-      /** RFC 3339, whole seconds, by the node's clock. */
-      readonly state?: {
-        readonly running?: { readonly startedAt?: string };
-        readonly waiting?: { readonly reason?: string; readonly message?: string };
-        readonly terminated?: { readonly reason?: string; readonly message?: string };
-      };
-    }[];
+    readonly initContainerStatuses?: readonly ContainerStatus[];
+    readonly containerStatuses?: readonly ContainerStatus[];
   };
 }
 
@@ -259,6 +271,7 @@ export interface Service extends KubeObject {
       readonly port: number;
       readonly targetPort?: number | string;
       readonly protocol?: string;
+      readonly appProtocol?: string;
     }[];
   };
 }
@@ -297,6 +310,14 @@ export interface Workload extends KubeObject {
     readonly selector?: LabelSelector;
     readonly template?: PodTemplate;
     readonly paused?: boolean;
+    /** Deployment only. */
+    readonly strategy?: {
+      readonly type?: string;
+      readonly rollingUpdate?: {
+        readonly maxUnavailable?: number | string;
+        readonly maxSurge?: number | string;
+      };
+    };
     /** StatefulSet only. */
     readonly updateStrategy?: {
       readonly type?: string;

@@ -6,8 +6,12 @@ export interface PodTemplate {
       readonly command?: readonly string[];
       readonly args?: readonly string[];
     }[];
+    readonly nodeName?: string;
+    readonly topologySpreadConstraints?: readonly unknown[];
     readonly nodeSelector?: Readonly<Record<string, string>>;
     readonly affinity?: {
+      readonly podAffinity?: unknown;
+      readonly podAntiAffinity?: unknown;
       readonly nodeAffinity?: {
         readonly requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector;
       };

@@ -95,7 +95,7 @@ export interface WorkloadQuery {
 
 /** Excludes Firedrill's own workloads. */
 export async function listWorkloads(
-  kube: KubeClient,
+  kube: Pick<KubeClient, "list">,
   { kinds, namespace, name }: WorkloadQuery,
   signal: AbortSignal,
 ): Promise<readonly FoundWorkload[]> {

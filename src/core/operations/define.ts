@@ -6,6 +6,7 @@ import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { Permission } from "../kube/permission.ts";
 import type { Verdict } from "../outcome.ts";
+import type { Disruption } from "../records/application.ts";
 import type { RunSurroundings, Surroundings } from "../target/surroundings.ts";
 import type { Hit } from "./harms.ts";
 import type { EndCheck } from "./lasting.ts";
@@ -113,6 +114,8 @@ export interface Facts<O> {
    * Without a batch it runs alone.
    */
   readonly batch?: (op: O) => string | null;
+  /** Its effect on the pods of workloads. `evidence` is null before it has run. */
+  readonly disrupts?: (op: O, evidence: Json) => Disruption | null;
   /** The etcd member that it takes down, which can't lead from then on. */
   readonly downs?: (op: O) => string | null;
   /** As a fault it makes answers slow, so slow answers say nothing about the machine. */

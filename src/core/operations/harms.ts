@@ -23,6 +23,7 @@ export const HARMS = {
   slowDisk: (who, many) =>
     many ? say`the disks of ${who} were slowed` : say`the disk of ${who} was slowed`,
   drained: (who, many) => (many ? say`${who} were drained` : say`${who} was drained`),
+  restarted: (who, many) => (many ? say`${who} were restarted` : say`${who} was restarted`),
   scaledDown: (who, many) =>
     many ? say`${who} were scaled to zero` : say`${who} was scaled to zero`,
 } satisfies Record<string, (who: Text, many: boolean) => Message>;

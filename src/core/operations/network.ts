@@ -72,6 +72,10 @@ export const networkOperations = [
     },
     permissions: null,
     part: "node-network",
+    disrupts: ({ cuts }) => {
+      const nodes = cuts.flatMap((cut) => (cut.ports.length === 0 ? [cut.node] : []));
+      return nodes.length === 0 ? null : { type: "node", nodes };
+    },
     fault: ({ cuts, opened }) => ({
       harm: "cutOff",
       names: cuts.map((cut) => cut.node),

@@ -1,6 +1,7 @@
 // Node scheduling operations: cordons, drains, labels and taints.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
+import { ownField } from "../../util/json.ts";
 import type { Node } from "../kube/objects.ts";
 import { FOLLOW } from "../kube/permission.ts";
 import { node, operation, tag } from "./define.ts";
@@ -122,6 +123,11 @@ export const nodeOperations = [
     ],
     part: "nodes",
     fault: (op) => ({ harm: "drained", names: [op.node] }),
+    disrupts: (op, evidence) => {
+      const blocked = [ownField(evidence, "blocked") ?? []].flat();
+      const stuck = blocked.map((each) => String(ownField(each, "pod")));
+      return { type: "eviction", nodes: [op.node], stuck };
+    },
   }),
   /**
    * Removes a node label (value null), noting its old value and the step's tag on the node. Setting

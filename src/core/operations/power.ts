@@ -27,6 +27,8 @@ export const powerOperations = [
     part: "machine",
     // A zone's machines go down and come back together.
     batch: ({ how }) => how,
+    disrupts: (op) =>
+      op.how === "start" || op.how === "unpause" ? null : { type: "node", nodes: [op.node] },
     downs: (op) => (op.how === "start" || op.how === "unpause" ? null : op.node),
     fault: (op) => {
       const harm = (

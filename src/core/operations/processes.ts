@@ -159,6 +159,7 @@ export const processOperations = [
     },
     permissions: null,
     part: "container",
+    disrupts: ({ namespace, pod }) => ({ type: "crash", pods: [`${namespace}/${pod}`] }),
     downs: ({ pod }) => pod.replace(/^etcd-/, ""),
     fault: (op) =>
       op.pod === `${op.container}-${op.node}`

@@ -1,10 +1,29 @@
 // Pods, and the workloads that own them.
 import { z } from "zod";
 import { counted, oneOrMany, say } from "../../text/say.ts";
+import type { Json } from "../../util/json.ts";
 import { objectName, type Workload } from "../kube/objects.ts";
+import { WORKLOAD_KINDS } from "../kube/workload-status.ts";
 import { operation, tag } from "./define.ts";
 import { fieldManager } from "./lasting.ts";
 import { hasResidue } from "./undone.ts";
+
+/** A rollout that had not finished when `kube.restart` returned. */
+export type UnfinishedRollout = {
+  readonly workload: string;
+  readonly reason: "unready" | "unschedulable" | "slow" | "unstarted";
+  /** The scheduler's words. */
+  readonly message: string;
+};
+export type RestartEvidence = { readonly unfinished: readonly UnfinishedRollout[] };
+
+export function listUnfinished(evidence: Json): readonly UnfinishedRollout[] {
+  return (evidence as Partial<RestartEvidence> | null)?.unfinished ?? [];
+}
+
+function fullName({ namespace, name }: { namespace: string; name: string }): string {
+  return `${namespace}/${name}`;
+}
 
 export const workloadOperations = [
   operation("kube.deletePods", {
@@ -18,8 +37,43 @@ export const workloadOperations = [
       { verbs: ["delete"], on: "pods", namespace, purpose: say`delete pods` },
     ],
     part: "pods",
+    disrupts: ({ pods, namespace }) => ({
+      type: "crash",
+      pods: pods.map(({ name }) => fullName({ namespace, name })),
+    }),
     fault: ({ pods, namespace }) =>
       say`${counted(pods.length, "pod")} in ${namespace} ${oneOrMany(pods.length, "was", "were")} deleted`,
+  }),
+  /** Starts a rollout of each workload, and waits until its old pods are gone. */
+  operation("kube.restart", {
+    role: "fault",
+    data: {
+      workloads: z
+        .array(
+          z.strictObject({
+            resource: z.enum(WORKLOAD_KINDS),
+            namespace: z.string().min(1),
+            name: z.string().min(1),
+          }),
+        )
+        .min(1),
+      timeoutMs: z.number().positive(),
+    },
+    permissions: () => [
+      ...WORKLOAD_KINDS.map(
+        (on) => ({ verbs: ["get", "patch"], on, purpose: say`restart a workload` }) as const,
+      ),
+      { verbs: ["list"], on: "pods", purpose: say`wait until a workload's old pods are gone` },
+    ],
+    part: "pods",
+    fault: ({ workloads }) => ({ harm: "restarted", names: workloads.map(fullName) }),
+    disrupts: ({ workloads }, evidence) => ({
+      type: "restart",
+      workloads: workloads.map(fullName),
+      stuck: listUnfinished(evidence)
+        .filter(({ reason }) => reason === "unready")
+        .map(({ workload }) => workload),
+    }),
   }),
   /**
    * Sets the replicas. A `tag` stores the previous count on the object for `recover`; null removes

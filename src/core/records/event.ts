@@ -16,6 +16,7 @@ import type { SiteEffect, SiteEvent } from "../sites/records.ts";
 import type { Environment } from "../target/environment.ts";
 import type { Residue, TargetFacts } from "../target/target.ts";
 import type { AlarmSeen } from "./alarm.ts";
+import type { WorkloadWatched } from "./application.ts";
 import type { UsedApproval } from "./approval.ts";
 import type { ProbeClock, ProbePlaced, ProbeSkipped } from "./customers.ts";
 import type { PartOfExercise } from "./exercise.ts";
@@ -149,6 +150,7 @@ export type EventBody =
       };
     }
   | { readonly type: "probe.placed"; readonly data: ProbePlaced }
+  | { readonly type: "workload.watched"; readonly data: WorkloadWatched }
   | { readonly type: "probe.clock"; readonly data: ProbeClock }
   | { readonly type: "probe.skipped"; readonly data: ProbeSkipped }
   | {

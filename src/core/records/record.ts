@@ -11,6 +11,7 @@ import type { Margin } from "../rise.ts";
 import type { SitesResult } from "../sites/records.ts";
 import type { Residue, TargetFacts } from "../target/target.ts";
 import type { AlarmSeen } from "./alarm.ts";
+import type { WorkloadResult } from "./application.ts";
 import type { UsedApproval } from "./approval.ts";
 import type { ProbePlaced } from "./customers.ts";
 import type {
@@ -291,6 +292,8 @@ export interface RunRecord<Words = string> {
   readonly probes: readonly ProbeSummary[];
   /** Absent if there was no application probe. */
   readonly customers?: readonly CustomerView<Words>[];
+  /** Absent unless a probe watched an application's workloads through a fault. */
+  readonly workloads?: readonly WorkloadResult<Words>[];
   /** Leaders and lease holders, as recorded in the journal. */
   readonly leaders: readonly LeaderLine[];
   /** Alarm stages in time order; absent if no objective tracks an alarm. */

@@ -2,6 +2,7 @@
 // that one is gone.
 
 import type { Text } from "../../text/say.ts";
+import type { DeploySpec } from "../deploy.ts";
 import type { Permission } from "../kube/permission.ts";
 import type { LocalKubernetesSpec, TargetSpec } from "../playbook.ts";
 import type { Target } from "./target.ts";
@@ -54,6 +55,7 @@ export interface TargetOverrides {
   readonly withKubernetes: boolean;
   readonly config?: string | undefined;
   readonly image?: string | undefined;
+  readonly deploy?: DeploySpec | undefined;
 }
 
 /** Options of `firedrill up`. Undefined means not specified. */
@@ -67,6 +69,7 @@ export interface StartRequest {
   readonly basePort: number | undefined;
   readonly config: string | undefined;
   readonly image: string | undefined;
+  readonly deploy?: DeploySpec | undefined;
 }
 
 /** A target that `firedrill up` started, with its output. */
@@ -98,6 +101,13 @@ export interface TargetMaker {
     spec: TargetSpec,
     signal: AbortSignal,
   ) => Promise<{ readonly name: string; readonly stays: boolean }>;
+  /** Deploys to an existing target. Throws GUARD_REFUSED unless it is disposable. */
+  readonly deploy?: (
+    host: TargetHost,
+    name: string,
+    spec: DeploySpec,
+    signal: AbortSignal,
+  ) => Promise<void>;
   /** Creates a persistent target. */
   readonly start: (
     host: TargetHost,

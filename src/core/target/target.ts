@@ -2,6 +2,7 @@ import { type Message, say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { RelayedPorts } from "../../util/net/relayed.ts";
 import type { Overload } from "../backup/overload.ts";
+import type { Deployed } from "../deploy.ts";
 import type { KubeClient, KubeConnection } from "../kube/client.ts";
 import type { KubeAccess, Permission } from "../kube/permission.ts";
 import type { TrafficReader } from "../kube/traffic.ts";
@@ -240,6 +241,10 @@ export interface TargetFacts extends Limits {
   readonly pauseImage?: string;
   /** Origin of each program: { etcd: "PATH: /usr/bin/etcd" }. */
   readonly sources: Readonly<Record<string, string>>;
+  /** Absent unless Firedrill deployed an application. */
+  readonly deployed?: Deployed;
+  /** Set if a disposable cluster gives up on a silent node sooner than Kubernetes does by default. */
+  readonly shortenedNodeGrace?: { readonly ms: number; readonly defaultMs: number };
 }
 
 /** Something a drill left behind, found by inspecting the cluster rather than a journal. */

@@ -1,19 +1,21 @@
 import { z } from "zod";
-import { defineDrill, type ReadContext } from "../../core/drill.ts";
-import { createError } from "../../core/errors.ts";
+import { SELECTION_HELP, selectionField } from "../../core/application/selection.ts";
+import { READ_APPLICATION } from "../../core/application/workloads.ts";
+import { defineDrill, type Proof, type ReadContext } from "../../core/drill.ts";
 import type { Pod } from "../../core/kube/objects.ts";
 import { recordField } from "../../core/records/recorded.ts";
-import type { NodeContainer } from "../../core/target/target.ts";
 import { membersOn } from "../../core/target/view.ts";
-import { abbreviateList } from "../../text/lists.ts";
+import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { requireKube } from "../shared/kube/kube.ts";
-import { pickPod } from "../shared/kube/pick-pod.ts";
-import { requireMachines } from "../shared/nodes.ts";
 import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
+import { listContainers, pickVictims, type Victim } from "./pick.ts";
 
-type Fingerprint = {
+/** One for each victim. */
+type Fingerprint = readonly Seen[];
+
+type Seen = {
   /**
    * IDs of the pod's containers with that name on its node: none, one, or a new one next to the
    * remains of the old.
@@ -44,28 +46,41 @@ export const containerKill = defineDrill({
   needs: ["kube", "container"],
   blastRadius: "member",
   watchers: ["workloads", "customers"],
-  params: z.strictObject({
-    namespace: z.string().min(1).describe("The pod's namespace."),
-    pod: z
-      .string()
-      .min(1)
-      .optional()
-      .describe("The pod's name. A static pod's name ends with its node's name."),
-    selector: z
-      .string()
-      .min(1)
-      .optional()
-      .describe("Instead of pod: a label selector. One running pod is picked."),
-    container: z
-      .string()
-      .min(1)
-      .optional()
-      .describe("The container to kill. Defaults to the first running one in name order."),
-  }),
+  params: z
+    .strictObject({
+      namespace: z.string().min(1).optional().describe("The pod's namespace."),
+      pod: z
+        .string()
+        .min(1)
+        .optional()
+        .describe("The pod's name. A static pod's name ends with its node's name."),
+      selector: z
+        .string()
+        .min(1)
+        .optional()
+        .describe("Instead of pod: a label selector. One running pod is picked."),
+      workloads: selectionField()
+        .optional()
+        .describe(
+          `Instead of namespace and pod: one pod of each of these workloads behind a Service. ${SELECTION_HELP}`,
+        ),
+      container: z
+        .string()
+        .min(1)
+        .optional()
+        .describe(
+          "The container to kill. Defaults to the first running one in name order, or with workloads to the one that answers the Service.",
+        ),
+    })
+    .refine(({ namespace, workloads }) => (namespace === undefined) !== (workloads === undefined), {
+      path: ["namespace"],
+      error: 'set either "namespace" or "workloads"',
+    }),
   effect:
     "A container with a new ID runs in the same pod, and the pod's restart count has increased.",
   undoes: "Nothing: the kubelet has started the container again.",
-  permissions: ({ namespace, pod }) => [
+  permissions: ({ namespace, pod, workloads }) => [
+    ...(workloads === undefined ? [] : READ_APPLICATION),
     { verbs: ["list"], on: "pods", namespace, purpose: say`pick a pod` },
     {
       verbs: ["get"],
@@ -77,96 +92,100 @@ export const containerKill = defineDrill({
   ],
   proveAfter: "break",
   effectWithinMs: RESTARTED_WITHIN_MS,
-  prepare: async (context, { namespace, pod, selector, container }) => {
-    if ((pod === undefined) === (selector === undefined)) {
-      throw createError(
-        "PLAYBOOK_INVALID",
-        say`container-kill takes either "pod" or "selector"`,
-        say`set exactly one of the two parameters`,
-      );
-    }
-    const { node, name } = await pickPod(context, namespace, pod, selector);
-    const running = await requireMachines(context).containers(node, context.signal);
-    const mine = running.filter((each) => each.namespace === namespace && each.pod === name);
-    const victim = mine
-      .filter((each) => container === undefined || each.container === container)
-      .toSorted((a, b) => (a.container < b.container ? -1 : 1))[0];
-    const members = membersOn(await context.target.readState(context.signal), node).map(
-      (member) => member.name,
-    );
-    if (victim !== undefined) return { node, members, victim: { ...victim } };
-    const where = { pod: `${namespace}/${name}`, node };
-    const names = mine.map((each) => each.container);
-    throw createError(
-      "NOTHING_PICKED",
-      container === undefined
-        ? say`no container of ${where.pod} runs on ${where.node}`
-        : say`no container "${container}" of ${where.pod} runs on ${where.node}`,
-      say`running containers: ${abbreviateList(names, 5) || say`none`}`,
-    );
+  prepare: async (context, params) => {
+    const victims = await pickVictims(context, params);
+    const view = await context.target.readState(context.signal);
+    const parts = victims.flatMap((victim) => findStaticPart(victim) ?? []);
+    return {
+      victims,
+      members: parts.flatMap(({ node, role }) =>
+        role === null ? membersOn(view, node).map(({ name }) => name) : [],
+      ),
+      components: parts.flatMap(({ node, role }) => (role === null ? [] : `${role}-${node}`)),
+    };
   },
-  plan: ({ node, members, victim }) => ({
-    breaks: [{ op: "container.kill", node, ...victim }],
+  plan: ({ victims, members, components }, { namespace }) => ({
+    breaks: victims.map((victim) => ({ op: "container.kill", ...victim })),
     recovers: [],
     undo: [],
     cleanup: [],
-    ...controlPlaneImpact(node, members, victim),
-    podsDown: { pods: [`${victim.namespace}/${victim.pod}`], namespace: victim.namespace },
-    output: { node, container: `${victim.namespace}/${victim.pod}/${victim.container}` },
+    membersDown: members,
+    ...(components.length > 0 && { componentsDown: components }),
+    podsDown: {
+      pods: victims.map((victim) => `${victim.namespace}/${victim.pod}`),
+      ...(namespace !== undefined && { namespace }),
+    },
+    output: {
+      node: [...new Set(victims.map(({ node }) => node))].join(", "),
+      container: victims.map(containerName).join(", "),
+    },
   }),
-  fingerprint: async (context: ReadContext, { node, victim }): Promise<Fingerprint> => {
-    const { namespace, pod, container } = victim;
-    const running = await requireMachines(context).containers(node, context.signal);
-    const same = running.filter(
-      (each) => each.namespace === namespace && each.pod === pod && each.container === container,
+  fingerprint: async (context: ReadContext, { victims }): Promise<Fingerprint> => {
+    const running = await listContainers(
+      context,
+      victims.map(({ node }) => node),
     );
-    const found = await requireKube(context).get<Pod>("pods", pod, { namespace }, context.signal);
-    const status = found?.status?.containerStatuses?.find(({ name }) => name === container);
-    return {
-      ids: same.map(({ id }) => id),
-      restarts: found === null ? null : (status?.restartCount ?? 0),
-    };
+    return await Promise.all(victims.map((victim) => readVictim(context, victim, running)));
   },
-  prove: (before, after, { victim }) => {
-    const was = asFingerprint<Fingerprint>(before);
-    const is = asFingerprint<Fingerprint>(after);
-    const what = `${victim.namespace}/${victim.pod}/${victim.container}`;
-    if (is.ids.includes(victim.id))
-      return unproved(say`${what} still runs (${shortId(victim.id)})`);
-    const [newId] = is.ids;
-    if (newId === undefined) return unproved(say`${what} has exited and has not restarted`);
-    if (!was.ids.includes(victim.id))
-      return unproved(say`${what} was already replaced before the fault, so nothing changed`);
-    if (is.restarts === null || was.restarts === null || is.restarts <= was.restarts)
-      return unproved(
-        say`${what} was replaced, but its pod still reports ${is.restarts === null ? say`no{@count}` : String(is.restarts)} restarts`,
-      );
-    return {
-      proved: true,
-      ...recordField(
-        "because",
-        say`${what}: container ${shortId(victim.id)} was replaced by ${shortId(newId)}, and the restart count rose from ${was.restarts} to ${is.restarts}`,
-      ),
-    };
+  prove: (before, after, { victims }) => {
+    const [was, is] = [asFingerprint<Fingerprint>(before), asFingerprint<Fingerprint>(after)];
+    const unseen = { ids: [], restarts: null };
+    const proofs = victims.map((victim, index) =>
+      proveReplaced(victim, was[index] ?? unseen, is[index] ?? unseen),
+    );
+    const reasons = proofs.map(({ message, because }) => message ?? because);
+    return (
+      proofs.find(({ proved }) => !proved) ?? {
+        proved: true,
+        ...recordField("because", joinTexts(reasons, ";")),
+      }
+    );
   },
 });
 
-/**
- * Killing a static pod's container takes down a member or control plane component, so report that.
- */
-function controlPlaneImpact(
-  node: string,
-  members: readonly string[],
-  { namespace, pod }: Pick<NodeContainer, "namespace" | "pod">,
-) {
-  const part =
-    namespace === "kube-system"
-      ? STATIC.find(({ prefix }) => pod === `${prefix}${node}`)
-      : undefined;
-  if (part === undefined) return { membersDown: [] };
-  return part.role === null
-    ? { membersDown: members }
-    : { membersDown: [], componentsDown: [`${part.role}-${node}`] };
+async function readVictim(
+  context: ReadContext,
+  victim: Victim,
+  running: readonly Victim[],
+): Promise<Seen> {
+  const { namespace, pod, container } = victim;
+  const same = running.filter((each) => containerName(each) === containerName(victim));
+  const found = await requireKube(context).get<Pod>("pods", pod, { namespace }, context.signal);
+  const status = found?.status?.containerStatuses?.find(({ name }) => name === container);
+  return {
+    ids: same.map(({ id }) => id),
+    restarts: found === null ? null : (status?.restartCount ?? 0),
+  };
+}
+
+function proveReplaced(victim: Victim, was: Seen, is: Seen): Proof {
+  const what = containerName(victim);
+  if (is.ids.includes(victim.id)) return unproved(say`${what} still runs (${shortId(victim.id)})`);
+  const [newId] = is.ids;
+  if (newId === undefined) return unproved(say`${what} has exited and has not restarted`);
+  if (!was.ids.includes(victim.id))
+    return unproved(say`${what} was already replaced before the fault, so nothing changed`);
+  if (is.restarts === null || was.restarts === null || is.restarts <= was.restarts)
+    return unproved(
+      say`${what} was replaced, but its pod still reports ${is.restarts === null ? say`no{@count}` : String(is.restarts)} restarts`,
+    );
+  return {
+    proved: true,
+    ...recordField(
+      "because",
+      say`${what}: container ${shortId(victim.id)} was replaced by ${shortId(newId)}, and the restart count rose from ${was.restarts} to ${is.restarts}`,
+    ),
+  };
+}
+
+function containerName({ namespace, pod, container }: Victim): string {
+  return `${namespace}/${pod}/${container}`;
+}
+
+/** Killing a static pod's container takes down a member or a control plane component. */
+function findStaticPart({ node, namespace, pod }: Victim) {
+  const part = STATIC.find(({ prefix }) => namespace === "kube-system" && pod === prefix + node);
+  return part && { node, role: part.role };
 }
 
 function shortId(id: string): string {

@@ -3,6 +3,7 @@
 import { errorText } from "../../core/errors.ts";
 import type { SettledHarm } from "../../core/harm.ts";
 import type { Verdict } from "../../core/outcome.ts";
+import type { WorkloadResult } from "../../core/records/application.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import type { RunbookResult } from "../../core/records/runbook-result.ts";
 import { sentence } from "../../text/layout.ts";
@@ -16,6 +17,7 @@ export interface Checked {
   readonly objectives: readonly ObjectiveResult<Text>[];
   readonly harms: readonly SettledHarm<Text>[];
   readonly runbooks: readonly RunbookResult<Text>[];
+  readonly workloads: readonly WorkloadResult<Text>[];
   readonly sites: SiteFindings;
   readonly finished: boolean;
   /** First integrity error in a journal that should be complete, or null. */

@@ -4,6 +4,7 @@ import type { RunbookResult } from "../../core/records/runbook-result.ts";
 import { storedEnglish } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { checkWorkloads } from "../application/workloads.ts";
 import { listFindings } from "../fold/findings.ts";
 import { quotedList } from "../fold/words.ts";
 import { checkHarms } from "../harms/judge.ts";
@@ -36,6 +37,7 @@ export const CHECKERS: Readonly<Record<string, Checker>> = {
   workloads: checkStranded,
   redundancy: checkRedundancy,
   procedures: checkProcedures,
+  application: checkWorkloads,
   assertions: checkAssertions,
 };
 

@@ -2,8 +2,9 @@
 // fits it.
 import { drilledPart } from "../../core/operations/index.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
+import { NODE_GRACE, settingMs } from "../../core/target/settings.ts";
 import { say, type Text } from "../../text/say.ts";
-import { formatDuration, parseDuration } from "../../util/duration.ts";
+import { formatDuration } from "../../util/duration.ts";
 import { objectiveWindow } from "../objectives.ts";
 import type { FaultWindow } from "../recovery.ts";
 import type { Collected } from "./collect.ts";
@@ -61,7 +62,7 @@ export function likelyCauses(
 }
 
 function electionWaits(collected: Collected, window: FaultWindow): readonly Wait[] {
-  const ms = settingMs(collected, "etcd election timeout");
+  const ms = settingMs(collected.facts, "etcd election timeout");
   if (ms === undefined || !leaderChanged(collected, "etcd", window)) return [];
   const cause = say`Likely cause: etcd's election timeout is ${formatDuration(ms)}, so a new leader usually takes up to ${formatDuration(2 * ms)}. Lower --election-timeout, or raise the limit.`;
   return [{ minMs: ms, maxMs: 2 * ms, cause }];
@@ -70,7 +71,7 @@ function electionWaits(collected: Collected, window: FaultWindow): readonly Wait
 function leaseWaits(collected: Collected, window: FaultWindow): readonly Wait[] {
   return ["controller-manager", "scheduler"].flatMap((role) => {
     const [ms, retryMs = 0] = ["lease duration", "retry period"].map((name) =>
-      settingMs(collected, `${role.replace("-", " ")} ${name}`),
+      settingMs(collected.facts, `${role.replace("-", " ")} ${name}`),
     );
     if (ms === undefined || !leaderChanged(collected, role, window)) return [];
     const cause = say`Likely cause: a standby ${role} waits ${formatDuration(ms)} for the lease to expire. Lower --leader-elect-lease-duration, or raise the limit.`;
@@ -79,8 +80,8 @@ function leaseWaits(collected: Collected, window: FaultWindow): readonly Wait[] 
 }
 
 function evictionWaits(collected: Collected, { breaks }: FaultWindow): readonly Wait[] {
-  const graceMs = settingMs(collected, "node monitor grace period");
-  const tolerationMs = settingMs(collected, "default unreachable toleration");
+  const graceMs = settingMs(collected.facts, NODE_GRACE);
+  const tolerationMs = settingMs(collected.facts, "default unreachable toleration");
   const losesNode = breaks
     .map(drilledPart)
     .some((part) => part === "machine" || part === "kubelet");
@@ -102,12 +103,4 @@ function leaderChanged(
     before !== undefined &&
     seen.some(({ holder, atMs }) => atMs > faultAtMs && holder !== before.holder)
   );
-}
-
-/** Settings are journaled as text: "1000 ms (each member …)", "1 min 30 s". */
-function settingMs({ facts }: Collected, name: string): number | undefined {
-  const words = facts?.constants[name];
-  return words === undefined
-    ? undefined
-    : parseDuration(words.replace(/\(.*| /g, "").replace("min", "m"));
 }

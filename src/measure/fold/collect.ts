@@ -71,6 +71,7 @@ export interface Collected {
   /** Excludes optional objectives whose probes were all skipped. */
   readonly objectives: readonly ObjectiveSpec[];
   readonly placed: readonly ProbePlaced[];
+  readonly workloads: readonly EventData<"workload.watched">[];
   readonly clocks: readonly ProbeClock[];
   readonly skipped: readonly ProbeSkipped[];
   readonly rows: readonly ProbeRow[];
@@ -187,6 +188,7 @@ function startDraft({ data, ts, atMs }: EventOf<"run.started">): DraftRun {
     guards: [],
     assertions: [],
     placed: [],
+    workloads: [],
     clocks: [],
     skipped: [],
     sightings: [],
@@ -255,6 +257,7 @@ const COLLECTORS: { readonly [T in EventType]?: (draft: DraftRun, event: EventOf
     draft.finished = { ...data, ts, atMs };
   },
   "probe.placed": (draft, { data }) => draft.placed.push(data),
+  "workload.watched": (draft, { data }) => draft.workloads.push(data),
   "probe.clock": (draft, { data }) => draft.clocks.push(data),
   "probe.skipped": (draft, { data }) => draft.skipped.push(data),
   "step.undone": (draft) => {

@@ -8,6 +8,7 @@ import type { RunEvent } from "../../core/records/event.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import { hasRule } from "../../core/records/rules.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
+import { judgeWorkloads } from "../application/workloads.ts";
 import { worstVerdict } from "../checkers/checker.ts";
 import { nameRecoverer, undoCaveats } from "../credit/recoverer.ts";
 import { summarizeCustomers, viewCustomers } from "../customers.ts";
@@ -40,6 +41,7 @@ import { voidIfLapsed } from "./lapsed-timer.ts";
 import { listLimitations } from "./not-shown.ts";
 import { type Closing, decide } from "./outcome.ts";
 import { voidIfRelayFailed } from "./relay.ts";
+import { noteShortenedTimer } from "./shortened-timer.ts";
 import { foldSteps, type MeasuredRun, measureRun } from "./steps.ts";
 import { verdictSentence } from "./verdict.ts";
 
@@ -117,6 +119,7 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
     ...(sites && { sites }),
     probes,
     ...(customers.length === 0 ? {} : { customers }),
+    ...(findings.workloads.length > 0 && { workloads: findings.workloads }),
     leaders: leaderLines(
       collected.sightings,
       downedMembers(collected.steps.flatMap(({ acts }) => acts)),
@@ -169,10 +172,16 @@ export function judge(events: Iterable<RunEvent>): Judgement {
   };
 }
 
-function judgeAll(
+function judgeAll(collected: Collected, measured: MeasuredRun): readonly ObjectiveResult<Text>[] {
+  const judgeSpec = createJudge(collected, measured);
+  return collected.objectives.flatMap((spec) => judgeSpec(spec) ?? []);
+}
+
+/** Judges an objective by the worst of its faults. */
+function createJudge(
   collected: Collected,
   { evidence }: MeasuredRun,
-): readonly ObjectiveResult<Text>[] {
+): (spec: ObjectiveSpec) => ObjectiveResult<Text> | undefined {
   const proofs = collected.steps.flatMap(({ acts }) =>
     acts.flatMap(({ op, startedAtMs, tookMs }) =>
       opFacts(op).snapshot === "verified"
@@ -206,14 +215,15 @@ function judgeAll(
       .map((result) => voidIfRescued(result, collected, evidence))
       .map((result) => nameRecoverer(result, collected, evidence))
       .map((result) => voidIfFenceDelayed(result, collected, evidence))
-      .map((result) => voidIfStarved(result, collected, evidence));
-  return collected.objectives.flatMap((spec) => {
+      .map((result) => voidIfStarved(result, collected, evidence))
+      .map((result) => noteShortenedTimer(result, collected));
+  return (spec) => {
     const byFault = judgeEach(splitByFault(spec, evidence));
     const [worst] = byFault
       .filter(({ verdict }) => verdict === worstVerdict(byFault))
       .toSorted((a, b) => (b.measuredValue ?? Infinity) - (a.measuredValue ?? Infinity));
-    return worst === undefined ? [] : { ...worst, spec };
-  });
+    return worst && { ...worst, spec };
+  };
 }
 
 /** An RTO that binds several faults is judged for each. */
@@ -238,6 +248,7 @@ function gatherFindings(
     faults: evidence.windows,
     sites: describeSites(foldSites(collected, evidence), collected),
     runbooks: foldRunbooks(collected, evidence),
+    workloads: judgeWorkloads(collected, createJudge(collected, measured)),
     customers: summarizeCustomers(viewCustomers(shown), shown).sentences,
     remarks: [
       ...listFindings(collected, "met"),

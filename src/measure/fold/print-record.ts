@@ -11,7 +11,7 @@ import { ENGLISH, type Language, messageText, say, type Text, translate } from "
 
 /** The record as reports show it; in English it is run.json. */
 export function printRecord(record: RunRecord<Text>, language: Language = ENGLISH): RunRecord {
-  const { customers, runbooks, harms, ...rest } = record;
+  const { customers, runbooks, harms, workloads, ...rest } = record;
   const { aborted, data, facts, journal, plan, run } = record;
   const print = (text: Text): string => messageText(text, language);
   const name = stepNames(record, language);
@@ -49,6 +49,14 @@ export function printRecord(record: RunRecord<Text>, language: Language = ENGLIS
     ...(harms && { harms: harms.map((harm) => ({ ...harm, summary: print(harm.summary) })) }),
     ...(runbooks && {
       runbooks: runbooks.map((each) => ({ ...each, because: each.because && print(each.because) })),
+    }),
+    ...(workloads && {
+      workloads: workloads.map((each) => ({
+        ...each,
+        measured: print(each.measured),
+        because: print(each.because),
+        causes: each.causes.map((cause) => ({ ...cause, text: print(cause.text) })),
+      })),
     }),
     ...(customers && {
       customers: customers.map((view) => ({

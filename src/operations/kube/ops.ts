@@ -18,6 +18,7 @@ import { FLOOD_RESOURCES, flood, stopFlood } from "./flood/ops.ts";
 import { deleteNamespace } from "./namespace.ts";
 import { labelNode } from "./node-label.ts";
 import { waitApiReady } from "./ready.ts";
+import { restartWorkloads } from "./restart.ts";
 import { RESTORE_CALLS } from "./restore/ops.ts";
 import { scale } from "./scale.ts";
 import { closeOpened, closeWebhooks, openUnanswered, openWebhooks } from "./webhook-policy.ts";
@@ -69,6 +70,15 @@ const CALLS: ApiCalls<KubeOp["op"], KubeOpContext> = {
       const grace =
         op.gracePeriodSeconds === null ? "" : `, grace period ${op.gracePeriodSeconds} s`;
       return `DELETE pods in ${op.namespace}: ${op.pods.map(({ name, uid }) => `${name} (uid ${uid})`).join(", ")}${grace}`;
+    },
+  },
+  "kube.restart": {
+    perform: (op, { kube }, signal) => restartWorkloads(op, kube, signal),
+    describe: (op) => {
+      const names = op.workloads.map(
+        (each) => `${each.resource}/${each.name} in ${each.namespace}`,
+      );
+      return `PATCH ${names.join(", ")}: annotation restartedAt on the pod template; wait until the old pods are gone or ${formatDuration(op.timeoutMs)} are over`;
     },
   },
   "kube.scale": {

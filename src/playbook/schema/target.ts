@@ -1,6 +1,7 @@
 // Schema of the target that is started for a playbook.
 import { z } from "zod";
 import { size } from "../../core/fields.ts";
+import { deployFields } from "./deploy.ts";
 import { text } from "./fields.ts";
 
 /** Arguments of a Kubernetes component. */
@@ -43,7 +44,7 @@ const kubernetes = z.strictObject({
 /** Keys of each target type; `type` belongs to both. */
 const KEYS = {
   local: ["members", "etcd", "kubernetes"],
-  kind: ["config", "image", "name"],
+  kind: ["config", "image", "name", "deploy", "loadImages", "deployTimeout"],
 } as const;
 
 /**
@@ -88,7 +89,7 @@ export const target = z
       .optional()
       .meta({
         description:
-          "For kind targets: the layout (single, ha, ha-upgrade or ci-small), or the path of a kind configuration file. Defaults to ha.",
+          "For kind targets: the layout (single, ha, ha-upgrade, ci-small or application), or the path of a kind configuration file. Defaults to ha.",
         examples: ["ha"],
       }),
     image: text()
@@ -109,6 +110,7 @@ export const target = z
           "For kind targets: the name of a cluster to reuse and keep. It is created if missing. By default, each run creates its own.",
         title: "id",
       }),
+    ...deployFields,
   })
   .superRefine((given, context) => {
     const other = given.type === "local" ? "kind" : "local";

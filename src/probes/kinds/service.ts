@@ -1,9 +1,12 @@
 import { z } from "zod";
-import { PROBES_NAMESPACE } from "../../core/kube/permission.ts";
+import { SELECTION_HELP, selectionField } from "../../core/application/selection.ts";
+import { READ_APPLICATION } from "../../core/application/workloads.ts";
+import { type Permission, PROBES_NAMESPACE } from "../../core/kube/permission.ts";
 import { defineProbe, type ProbeKind } from "../../core/probe.ts";
 import { SERVICE_PROBE } from "../../core/records/customers.ts";
 import { IMAGES, NODE_JS } from "../../core/versions.ts";
 import { say } from "../../text/say.ts";
+import { DURATION_PATTERN } from "../../util/duration.ts";
 import { requestFields, secretPermissions } from "../request/fields.ts";
 
 /** The value of `service` that turns the probe off. */
@@ -43,6 +46,19 @@ export const serviceParams = z.strictObject({
       "The namespace to discover Services in. Defaults to all except the system namespaces.",
     ),
   selector: z.string().optional().describe("Only Services in front of pods with these labels."),
+  workloads: selectionField()
+    .optional()
+    .describe(
+      `Instead of service: every Service in front of these workloads. The report then judges each workload, and names likely causes. ${SELECTION_HELP}`,
+    ),
+  paths: z
+    .string()
+    .regex(/^(?:$|[\w./*-]+=\/)/, "write NAME=/PATH, such as web=/cart,api=/items")
+    .optional()
+    .meta({ examples: ["web=/cart"] })
+    .describe(
+      "With workloads: the page to ask, by the name of a Service or workload. Defaults to the front page, else the liveness or readiness page, else a connection.",
+    ),
   path: z
     .string()
     .regex(/^\//, "the path must start with a slash")
@@ -68,6 +84,21 @@ export const serviceParams = z.strictObject({
     .describe(
       "With `each`, a probing pod runs in every zone that has a node unaffected by the drill.",
     ),
+  maxDelay: z
+    .string()
+    .regex(new RegExp(DURATION_PATTERN), 'a duration needs a unit, for example "500ms"')
+    .optional()
+    .meta({ examples: ["500ms"] })
+    .describe(
+      "A request that a busy pod can't send on time goes out up to this much later, instead of counting as not sampled. For limits on failed requests; the delay would count towards an RTO.",
+    ),
+  preferNodes: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      "A label of the nodes for the probing pod. Others are used if the drill hits them all.",
+    ),
   labels: z
     .record(z.string(), z.string())
     .optional()
@@ -91,6 +122,11 @@ export function probeImage({ image }: ServiceParams): string {
   return image === "" ? IMAGES.serviceProbe : image;
 }
 
+const READ_BUDGETS: Permission = {
+  verbs: ["list"],
+  on: "poddisruptionbudgets",
+  purpose: say`check PodDisruptionBudgets`,
+};
 const here = { namespace: PROBES_NAMESPACE } as const;
 
 /** The application as seen from a client pod. */
@@ -102,7 +138,9 @@ export const service: ProbeKind = defineProbe({
   needs: ["kube"],
   rows: "single",
   isOptional: (params) =>
-    params["url"] === "" && (params["service"] === "" || params["service"] === NO_SERVICE),
+    params["url"] === "" &&
+    params["workloads"] === undefined &&
+    (params["service"] === "" || params["service"] === NO_SERVICE),
   permissions: (raw) => {
     const params = serviceParams.parse(raw);
     if (params.url === "" && params.service === NO_SERVICE) return [];
@@ -115,6 +153,7 @@ export const service: ProbeKind = defineProbe({
     }));
     return [
       ...(params.url === "" ? find : []),
+      ...(params.workloads === undefined ? [] : [...READ_APPLICATION, READ_BUDGETS]),
       ...secretPermissions(raw),
       ...(params.labels === undefined
         ? []

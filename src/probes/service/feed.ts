@@ -9,6 +9,7 @@ import type { Pod } from "../../core/kube/objects.ts";
 import { say, type Text } from "../../text/say.ts";
 import { bestEffort, orUnknown } from "../../util/attempt.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
+import { parseDuration } from "../../util/duration.ts";
 import { requireKubeConnection } from "../probers/kube-sample.ts";
 import type { Feed, FeedSchedule, FeedSink, SampleContext } from "../probers/prober.ts";
 import { buildRequest, describeFailure } from "../request/build.ts";
@@ -52,6 +53,7 @@ export function serviceFeed(context: SampleContext, reach = reachPod): Feed {
   const { deadlineMs } = context;
   const id = context.params["job"] as string;
   const pod = context.params["pod"] as AgentPod;
+  const maxDelayMs = parseDuration(String(context.params["maxDelay"]));
   const access = reach(context, pod);
   const link = openLink(access.dial, pod.token);
   const ending = new AbortController();
@@ -86,7 +88,15 @@ export function serviceFeed(context: SampleContext, reach = reachPod): Feed {
       try {
         if (from === null)
           await ask(
-            { op: "start", id, request: sent, deadlineMs, everyMs, t0Ms: firstDueMs + first.ms },
+            {
+              op: "start",
+              id,
+              request: sent,
+              deadlineMs,
+              everyMs,
+              maxDelayMs,
+              t0Ms: firstDueMs + first.ms,
+            },
             signal,
           );
         from ??= 0;

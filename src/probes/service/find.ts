@@ -3,32 +3,23 @@
 
 import { createError, type FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
-import { isMeshed } from "../../core/kube/mesh.ts";
-import {
-  type HttpCheck,
-  isPodHealthy,
-  objectName,
-  type Pod,
-  type Service,
-} from "../../core/kube/objects.ts";
-import { podOwnerName } from "../../core/kube/pod-owner.ts";
+import { isPodHealthy, objectName, type Pod, type Service } from "../../core/kube/objects.ts";
 import { isFiredrillObject } from "../../core/kube/run-namespace.ts";
 import { isSystemNamespace } from "../../core/kube/workload-status.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { mapAtOnce } from "../../util/at-once.ts";
 import { SERVICE_NAME, type ServiceParams } from "../kinds/service.ts";
-import type { RequestSettings } from "../request/fields.ts";
-
-export interface Destination {
-  /** "shop/web", or the host of a URL. */
-  readonly subject: string;
-  readonly settings: RequestSettings;
-  /** Clients reach only pods in their own zone, so one probing pod can't represent all zones. */
-  readonly isZonal?: boolean;
-  /** A readiness page or a bare connection speaks only for these workloads. */
-  readonly workloads?: readonly string[];
-}
+import { findApplicationRequests, type WatchedWorkload } from "./application.ts";
+import {
+  address,
+  clientPorts,
+  type Destination,
+  findObjection,
+  harmlessRequest,
+  prefersOwnZone,
+  tcpPorts,
+} from "./requests.ts";
 
 export interface Destinations {
   readonly asked: readonly Destination[];
@@ -36,26 +27,15 @@ export interface Destinations {
   readonly unasked: readonly string[];
   /** Reasons why the other discovered Services can't be probed. */
   readonly objections: readonly FiredrillError[];
+  /** Only for a probe with `workloads`. */
+  readonly watched?: readonly WatchedWorkload[];
 }
 
-type Port = NonNullable<NonNullable<Service["spec"]>["ports"]>[number];
 type Lister = Pick<KubeClient, "list">;
 
 const MAX_ASKED = 5;
-const MAX_WORKLOADS = 20;
 /** Each examined Service costs one pod list. */
 const MAX_EXAMINED = 40;
-/**
- * MySQL blocks a host after 100 connections without a handshake (max_connect_errors). SSH
- * brute-force protection does the same.
- */
-const COUNTS_CONNECTIONS = /^(22|3306|ssh|.*mysql.*|.*mariadb.*)$/;
-/** A sidecar exporter still answers when the application is down. */
-const METRICS_PORT = /metrics|exporter|prometheus|monitoring/;
-const ZONAL_ANNOTATIONS = [
-  "service.kubernetes.io/topology-mode",
-  "service.kubernetes.io/topology-aware-hints",
-];
 const PAGE_SETTINGS = [
   "method",
   "headers",
@@ -80,6 +60,10 @@ export async function findDestinations(
       unasked: [],
       objections: [],
     };
+  if (params.workloads !== undefined) {
+    const found = await findApplicationRequests(kube, params.workloads, params, signal);
+    return { ...found, unasked: [], objections: [] };
+  }
   const pageSetting = PAGE_SETTINGS.find((name) => params[name] !== undefined);
   if (params.path === undefined ? pageSetting !== undefined : params.service === "")
     throw createError(
@@ -106,9 +90,7 @@ export async function findDestinations(
   const examined = await mapAtOnce(services.slice(0, MAX_EXAMINED), 4, async (service) => {
     const pods = await readyPods(kube, service, params.selector, signal);
     const destination =
-      pods.length === 0
-        ? null
-        : harmlessRequest(service, tcpPorts(service).filter(isForClients), pods, params);
+      pods.length === 0 ? null : harmlessRequest(service, clientPorts(service), pods, params);
     // Clients of a headless Service choose a pod themselves, in a way that a probe can't reproduce.
     if (destination === null || service.spec?.clusterIP === "None") return [];
     const isHit = pods.some(({ spec }) => hit.has(spec?.nodeName ?? ""));
@@ -166,9 +148,10 @@ async function findNamed(
   const seeAll = say`check with: ${`kubectl get services -n ${namespace}`}`;
   if (service === undefined)
     throw createError("NOTHING_PICKED", say`there is no Service "${subject}"`, seeAll);
-  const ports = tcpPorts(service).filter((each) =>
-    port === undefined ? isForClients(each) : port === each.name || port === String(each.port),
-  );
+  const ports =
+    port === undefined
+      ? clientPorts(service)
+      : tcpPorts(service).filter((each) => port === each.name || port === String(each.port));
   const hasSelector = selectorText(service) !== "";
   const pods = hasSelector ? await readyPods(kube, service, undefined, signal) : [];
   if (hasSelector && pods.length === 0)
@@ -197,130 +180,6 @@ async function findNamed(
   const objection = findObjection(service, ports, pods, chosen);
   if (objection !== null) throw objection;
   return chosen;
-}
-
-/** The reason probing would do harm, or would succeed while clients fail. */
-function findObjection(
-  service: Service,
-  ports: readonly Port[],
-  pods: readonly Pod[],
-  { subject, settings }: Destination,
-): FiredrillError | null {
-  const { sessionAffinity, internalTrafficPolicy, trafficDistribution } = service.spec ?? {};
-  const isPinned =
-    sessionAffinity === "ClientIP" ||
-    internalTrafficPolicy === "Local" ||
-    trafficDistribution === "PreferSameNode";
-  if (isPinned && pods.length > 1)
-    return createError(
-      "NOTHING_PICKED",
-      say`Service "${subject}" pins each client to one pod or node, so the probe would not notice other pods failing`,
-      say`set "url" to your ingress, or probe a Service that selects the same pods but does not pin clients to one pod or node`,
-    );
-  if (!settings.url.startsWith("tcp:")) return null;
-  if (pods.some(isMeshed))
-    return createError(
-      "NOTHING_PICKED",
-      say`a service mesh proxy accepts connections to "${subject}" even when the application is down`,
-      say`set "url" to an HTTP endpoint`,
-    );
-  const names = ports.flatMap(({ port, name, targetPort = port }) => [
-    port,
-    name,
-    targetPort,
-    portNumber(targetPort, pods[0]),
-  ]);
-  return names.some((each) => COUNTS_CONNECTIONS.test(String(each)))
-    ? createError(
-        "NOTHING_PICKED",
-        say`"${subject}" may block the probe, because the probe connects repeatedly without logging in`,
-        say`use a "ledger" or "command" probe instead`,
-      )
-    : null;
-}
-
-function isForClients({ name = "" }: Port): boolean {
-  return !METRICS_PORT.test(name);
-}
-
-function prefersOwnZone({ metadata, spec }: Service): boolean {
-  return (
-    spec?.trafficDistribution !== undefined ||
-    ZONAL_ANNOTATIONS.some((key) => /^auto$/i.test(metadata.annotations?.[key] ?? ""))
-  );
-}
-
-function harmlessRequest(
-  service: Service,
-  ports: readonly Port[],
-  pods: readonly Pod[],
-  params: ServiceParams,
-): Destination | null {
-  const workloads = [...new Set(pods.map(podOwnerName))].slice(0, MAX_WORKLOADS);
-  const about = { subject: objectName(service), isZonal: prefersOwnZone(service), workloads };
-  for (const port of ports) {
-    const page = readinessPage(port, pods);
-    if (page === null) continue;
-    const { path = "/", scheme = "HTTP", httpHeaders = [] } = page;
-    const headers = Object.fromEntries(httpHeaders.map(({ name, value }) => [name, value]));
-    const url = `${scheme.toLowerCase()}://${address(service, port, pods)}/${path.replace(/^\//, "")}`;
-    // The kubelet doesn't check the certificate either.
-    return { ...about, settings: { ...params, url, headers, insecure: params.ca === undefined } };
-  }
-  return ports.length === 0
-    ? null
-    : {
-        ...about,
-        settings: {
-          ...params,
-          url: `tcp://${address(service, ports[0], pods)}`,
-          connection: "new",
-        },
-      };
-}
-
-/**
- * The readiness page on this port's target. All pods must share it, since a request may reach any
- * of them.
- */
-function readinessPage(port: Port, pods: readonly Pod[]): HttpCheck | null {
-  const pages = pods.map((pod) =>
-    pod.spec?.containers
-      ?.flatMap(({ readinessProbe }) => readinessProbe?.httpGet ?? [])
-      .find(
-        (page) =>
-          page.host === undefined &&
-          portNumber(page.port, pod) === portNumber(port.targetPort ?? port.port, pod),
-      ),
-  );
-  const [first] = pages;
-  return first !== undefined &&
-    pages.every((page) => page !== undefined && page.path === first.path)
-    ? first
-    : null;
-}
-
-function portNumber(port: number | string, pod: Pod | undefined): number {
-  if (typeof port === "number") return port;
-  return (
-    pod?.spec?.containers?.flatMap(({ ports = [] }) => ports).find(({ name }) => name === port)
-      ?.containerPort ?? Number.NaN
-  );
-}
-
-/** A headless Service resolves to pod addresses, so use the pod's port. */
-function address(
-  { metadata, spec }: Service,
-  port: Port | undefined,
-  [pod]: readonly Pod[],
-): string {
-  const onPod =
-    spec?.clusterIP === "None" ? portNumber(port?.targetPort ?? Number.NaN, pod) : Number.NaN;
-  return `${metadata.name}.${metadata.namespace ?? ""}.svc:${Number.isNaN(onPod) ? port?.port : onPod}`;
-}
-
-function tcpPorts({ spec }: Service): readonly Port[] {
-  return (spec?.ports ?? []).filter(({ protocol = "TCP" }) => protocol === "TCP");
 }
 
 function selectorText({ spec }: Service): string {

@@ -13,12 +13,12 @@ import { sleep } from "../../util/clock.ts";
 import { probeImage, serviceParams } from "../kinds/service.ts";
 import type { ProbeSetup } from "../protocol.ts";
 import { buildRequest, describeFailure } from "../request/build.ts";
-import { describeRequest } from "../request/fields.ts";
+import { describeRequest, type RequestSettings } from "../request/fields.ts";
 import type { Answer, Request } from "../request/send.ts";
-import type { Destination } from "./find.ts";
 import { type AgentLink, openLink } from "./link.ts";
 import { awaitPod, createPod, type Place } from "./pod.ts";
 import { AGENT_PORT, type AgentPod } from "./protocol.ts";
+import type { Destination } from "./requests.ts";
 
 /** Network policies and meshes take some seconds to learn of a new pod. */
 const MAX_TRIES = 12;
@@ -39,7 +39,7 @@ export interface Placing {
 
 export interface Placement {
   readonly working: readonly { readonly spec: ProbeSpec; readonly placed: ProbePlaced }[];
-  readonly failing: readonly Message[];
+  readonly failing: readonly { readonly subject: string; readonly why: Message }[];
 }
 
 interface Trial {
@@ -55,17 +55,24 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
   const { probe, destinations, places, kube, shell, runId, silenceMs } = placing;
   const params = serviceParams.parse(probe.params);
   const requests = await Promise.all(
-    destinations.map(async (each) => ({
-      ...each,
-      request: await buildRequest(each.settings, { kube, shell }, signal),
-    })),
+    destinations.map(async ({ subject, settings, fallbacks = [] }) => {
+      const build = async (each: RequestSettings): Promise<Candidate> => ({
+        settings: each,
+        request: await buildRequest(each, { kube, shell }, signal),
+      });
+      return {
+        subject,
+        first: await build(settings),
+        others: await Promise.all(fallbacks.map(build)),
+      };
+    }),
   );
   using forwarder = openForwarder(placing.connection, kube);
   const linkTo = (pod: AgentPod): AgentLink =>
     openLink((within) => forwarder.dialPod(pod.namespace, pod.name, AGENT_PORT, within), pod.token);
   const pods: (readonly [AgentPod, Place])[] = [];
   const working: Placement["working"][number][] = [];
-  const failing: Message[] = [];
+  const failing: Placement["failing"][number][] = [];
   try {
     for (const place of places)
       pods.push([await createPod(kube, { runId, params, place, silenceMs }, signal), place]);
@@ -79,15 +86,25 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
         signal,
       );
       const tried = await Promise.all(
-        requests.map(async (each): Promise<typeof each & Trial> => {
-          if (isMeshed(running) && each.request.url.startsWith("tcp:"))
-            return {
-              ...each,
-              failure: say`a TCP check of "${each.subject}" would always pass, because the probing pod's own sidecar accepts every connection; set "url" to an HTTP endpoint`,
+        requests.map(
+          async ({
+            subject,
+            first: preferred,
+            others,
+          }): Promise<Candidate & Trial & { subject: string }> => {
+            using link = linkTo(pod);
+            const each = {
+              subject,
+              ...(await chooseRequest(link, preferred, others, probe.deadlineMs, signal)),
             };
-          using link = linkTo(pod);
-          return { ...each, ...(await tryRequest(link, each.request, probe.deadlineMs, signal)) };
-        }),
+            if (isMeshed(running) && each.request.url.startsWith("tcp:"))
+              return {
+                ...each,
+                failure: say`a TCP check of "${each.subject}" would always pass, because the probing pod's own sidecar accepts every connection; set "url" to an HTTP endpoint`,
+              };
+            return { ...each, ...(await tryRequest(link, each.request, probe.deadlineMs, signal)) };
+          },
+        ),
       );
       for (const { subject, settings, request, failure, status } of tried) {
         const id = [
@@ -111,7 +128,7 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
             },
             placed,
           });
-        else failing.push(failure);
+        else failing.push({ subject, why: failure });
       }
     }
     return { working, failing };
@@ -124,6 +141,32 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
         kube.remove("pods", pod.name, { namespace: pod.namespace, gracePeriodSeconds: 0 }, signal),
       );
   }
+}
+
+interface Candidate {
+  readonly settings: RequestSettings;
+  readonly request: Request;
+}
+
+/** No answer at all is no reason to ask for another page, so `tryRequest` has to report it. */
+const UNANSWERED: ReadonlySet<number> = new Set([SAMPLE.refused, SAMPLE.deadline, SAMPLE.dns]);
+
+/** The first request that the Service doesn't reject, or else the last. */
+export async function chooseRequest(
+  link: Pick<AgentLink, "ask">,
+  first: Candidate,
+  [next, ...others]: readonly Candidate[],
+  deadlineMs: number,
+  signal: AbortSignal,
+): Promise<Candidate> {
+  if (next === undefined) return first;
+  for (let tries = 0; tries < MAX_TRIES; tries++) {
+    const { answer } = await link.ask({ op: "try", request: first.request, deadlineMs }, signal);
+    if (answer === undefined || answer.code === SAMPLE.ok) break;
+    if (!UNANSWERED.has(answer.code)) return chooseRequest(link, next, others, deadlineMs, signal);
+    await sleep(RETRY_MS, signal);
+  }
+  return first;
 }
 
 export async function tryRequest(

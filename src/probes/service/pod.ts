@@ -39,6 +39,11 @@ const RESOURCES = {
   requests: { cpu: "20m", memory: "64Mi" },
   limits: { cpu: "500m", memory: "192Mi" },
 };
+/** Asking many Services while their pods start takes a larger share of a small machine. */
+const APPLICATION_RESOURCES = {
+  requests: { cpu: "500m", memory: "64Mi" },
+  limits: { cpu: "2", memory: "192Mi" },
+};
 const NEVER_STARTS = /^(CreateContainer|RunContainerError)/;
 
 export interface Place {
@@ -49,7 +54,7 @@ export interface Place {
 
 export async function findPlaces(
   kube: KubeClient,
-  { zones }: ServiceParams,
+  { zones, preferNodes }: ServiceParams,
   hit: ReadonlySet<string>,
   signal: AbortSignal,
 ): Promise<readonly Place[]> {
@@ -72,10 +77,17 @@ export async function findPlaces(
   const byZone = groupBy(spared, ({ metadata }) =>
     zones === "each" ? (metadata.labels?.[ZONE_LABEL] ?? null) : null,
   );
-  return [...byZone].map(([zone, nodes]) => ({
-    zone,
-    nodes: nodes.slice(0, MAX_NODES).map(({ metadata }) => metadata.name),
-  }));
+  return [...byZone].map(([zone, nodes]) => {
+    const preferred = nodes.filter((node) => hasLabel(node, preferNodes));
+    const chosen = preferred.length > 0 ? preferred : nodes;
+    return { zone, nodes: chosen.slice(0, MAX_NODES).map(({ metadata }) => metadata.name) };
+  });
+}
+
+/** `label` is NAME or NAME=VALUE. */
+function hasLabel({ metadata: { labels = {} } }: Node, label = ""): boolean {
+  const [name = "", value] = label.split("=");
+  return Object.hasOwn(labels, name) && (value ?? labels[name]) === labels[name];
 }
 
 /**
@@ -160,7 +172,8 @@ function podManifest(
   hasUser: boolean,
 ): KubeObject {
   const { runId, params, place, silenceMs } = request;
-  const { containers, ...restricted } = restrictedPod("client", probeImage(params), RESOURCES);
+  const resources = params.workloads === undefined ? RESOURCES : APPLICATION_RESOURCES;
+  const { containers, ...restricted } = restrictedPod("client", probeImage(params), resources);
   // Kubernetes expands $(NAME) in a command, and reads $$ as $.
   const command = [
     "node",

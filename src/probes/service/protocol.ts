@@ -17,6 +17,7 @@ export type Question =
       readonly deadlineMs: number;
       readonly t0Ms: number;
       readonly everyMs: number;
+      readonly maxDelayMs?: number | undefined;
     }
   /** Samples are numbered in completion order. The pod discards those before `from`. */
   | { readonly op: "read"; readonly id: string; readonly from: number; readonly stop: boolean };

@@ -78,7 +78,7 @@ export function createAgent(options: AgentOptions): Server {
 }
 
 function startJob(
-  { request, deadlineMs, t0Ms, everyMs }: Extract<Question, { op: "start" }>,
+  { request, deadlineMs, t0Ms, everyMs, maxDelayMs }: Extract<Question, { op: "start" }>,
   options: AgentOptions,
 ): Job {
   const { maxBuffered = MAX_BUFFERED } = options;
@@ -88,7 +88,7 @@ function startJob(
     nextPort: options.nextPort,
     connections,
   });
-  const sampler = openLoop([{ t0Ms, everyMs }], monoMs(), undefined, MAX_TICK_MS);
+  const sampler = openLoop([{ t0Ms, everyMs, maxDelayMs }], monoMs(), undefined, MAX_TICK_MS);
   const buffer: Sample[] = [];
   let [first, inFlight] = [0, 0];
   let lastFailure: Answer | undefined;

@@ -279,6 +279,7 @@ const EVENT_LINES: { readonly [T in EventType]: Describe<T> | null } = {
   "step.cleaned": null,
   "step.finished": null,
   "run.finished": null,
+  "workload.watched": null,
   "run.sealed": null,
 };
 

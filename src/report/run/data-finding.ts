@@ -25,5 +25,7 @@ export function dataFinding(data: SentinelCheck): Text {
 
 /** Findings for etcd and for each data ledger probe. */
 export function dataFindings({ data, ledgers = [] }: RunRecord): readonly Text[] {
-  return [...(data === null ? [] : [dataFinding(data)]), ...ledgers.map(dataLedgerFinding)];
+  // Without a sentinel, nothing was written.
+  const isEmpty = data === null || (data.complete && data.acked === 0);
+  return [...(isEmpty ? [] : [dataFinding(data)]), ...ledgers.map(dataLedgerFinding)];
 }

@@ -5,9 +5,11 @@ import { counted, ENGLISH, type Language, messageText, say, type Text } from "..
 import { bareVerdict, OUTCOME_SIGN, thresholdValue } from "../format.ts";
 import { clip, escapeMarkdown, oneLine } from "../html/escape.ts";
 import { OUTCOME_TEXT } from "../terms.ts";
+import { listCauses } from "./application.ts";
 import { renderMarkdown } from "./markdown.ts";
 import { badness } from "./objective-value.ts";
 import { type TestCase, testCases } from "./test-cases.ts";
+import { changesMarkdown, workloadTableMarkdown } from "./workload-table.ts";
 
 /**
  * GitHub drops a step's entire summary above 1 MiB. This limit per command leaves room for others.
@@ -17,6 +19,8 @@ export const SUMMARY_BYTES = 100_000;
 const MIN_RUN_BYTES = 20_000;
 /** Runs in the table; more would push the verdicts of the first ones out of sight. */
 const MAX_ROWS = 100;
+/** Each takes up to a kilobyte. */
+const MAX_CHANGES = 20;
 /** GitHub shows ten annotations per level and step, and silently drops the rest. */
 const MAX_ANNOTATIONS = 10;
 
@@ -65,7 +69,10 @@ export function renderStepSummary(
   const [only] = records;
   if (only === undefined) return "";
   if (records.length === 1) return renderMarkdown(only, SUMMARY_BYTES, language);
-  let text = messageText(overview(records, language), language);
+  let text =
+    messageText(overview(records, language), language) +
+    workloadTableMarkdown(records, language) +
+    changesMarkdown(listCauses(records).slice(0, MAX_CHANGES), language);
   const inOrder = [...records].sort(
     (a, b) => Number(a.outcome === "passed") - Number(b.outcome === "passed"),
   );

@@ -47,6 +47,7 @@ import {
   VERDICT_TEXT,
   WHEN_TEXT,
 } from "../terms.ts";
+import { DEPLOYED_COLUMNS, listCauses, listDeployed } from "./application.ts";
 import { dataFindings } from "./data-finding.ts";
 import { nextStep } from "./next-step.ts";
 import { runMoments } from "./phases.ts";
@@ -61,6 +62,7 @@ import {
   timeFacts,
 } from "./runbook.ts";
 import { siteBlocks } from "./sites.ts";
+import { changesMarkdown, workloadTableMarkdown } from "./workload-table.ts";
 
 /**
  * GitHub allows 65 536 characters in a comment and counts some twice. This many bytes always fit.
@@ -85,6 +87,8 @@ export function renderMarkdown(
   const parts: readonly (readonly [name: Text, text: Text])[] = [
     [say`Would this backup have saved you?`, answers(record)],
     [say`Objectives`, objectives(record)],
+    [say`Workloads`, workloadTableMarkdown([record], language)],
+    [say`Changes to make`, changesMarkdown(listCauses([record]), language)],
     ...siteBlocks(record.sites).map(({ title, facts }) =>
       listPart(
         title,
@@ -103,6 +107,7 @@ export function renderMarkdown(
     [say`Commands`, acts(record)],
     [say`Probes`, probes(record)],
     [say`Checks`, checks(record)],
+    [say`Deployed`, deployed(record)],
   ];
   const last = messageText(footer(record), language);
   let text = `${head(record, language).trimEnd()}\n\n`;
@@ -176,6 +181,16 @@ function objectives(record: RunRecord): Text {
     [say`Objective`, say`Measured`, say`Verdict`, say`Why`, say`Source{@limit}`],
     record.objectives.map(row),
   );
+}
+
+function deployed({ facts }: RunRecord): Text {
+  if (facts?.deployed === undefined) return "";
+  const rows = listDeployed(facts.deployed).map(([name, about, digest]) => [
+    text(name),
+    text(about),
+    markdownCode(digest),
+  ]);
+  return collapsible(say`Deployed`, markdownTable(DEPLOYED_COLUMNS, rows));
 }
 
 function runbooks(record: RunRecord): Text {

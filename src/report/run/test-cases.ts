@@ -3,6 +3,7 @@
 // because they would bury the objectives.
 
 import { countsRequests } from "../../core/objective.ts";
+import type { WorkloadResult } from "../../core/records/application.ts";
 import type { AssertionChecked } from "../../core/records/event.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import type { RunbookResult } from "../../core/records/runbook-result.ts";
@@ -12,7 +13,7 @@ import { oneLine } from "../html/escape.ts";
 import { joinDetails, stageRows } from "./runbook.ts";
 
 export interface TestCase {
-  readonly group: "runbook" | "objective" | "check" | "run";
+  readonly group: "runbook" | "objective" | "workload" | "check" | "run";
   /**
    * One line of plain text, unique within the run. At most MAX_TEST_NAME_LENGTH characters, plus a
    * short suffix.
@@ -43,6 +44,7 @@ export function testCases(record: RunRecord): readonly TestCase[] {
   const others = [
     ...(record.runbooks ?? []).map(runbookCase),
     ...record.objectives.map(objectiveCase),
+    ...(record.workloads ?? []).map(workloadCase),
     ...record.assertions.map(checkCase),
   ];
   return withUniqueNames([...others, runCase(record, others)]);
@@ -88,6 +90,21 @@ function objectiveCase(objective: ObjectiveResult): TestCase {
                 ? message
                 : `${message}\nsource of the objective: ${spec.source}`,
           },
+  };
+}
+
+function workloadCase({ name, verdict, because, causes }: WorkloadResult): TestCase {
+  const message = [...causes.map(({ text }) => text), because].join(" ");
+  const kind =
+    verdict === "missed"
+      ? ({ element: "failure", type: "workload" } as const)
+      : ({ element: "error", type: "inconclusive" } as const);
+  const detail = [message, ...causes.map(({ patch }) => patch)].join("\n\n");
+  return {
+    group: "workload",
+    name,
+    timeMs: 0,
+    problem: verdict === "met" ? null : { ...kind, message, detail },
   };
 }
 

@@ -7,6 +7,7 @@ import { KubeError } from "../../core/kube/status.ts";
 import type { Plan } from "../../core/plan.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { ProbeSpec } from "../../core/probe.ts";
+import type { WorkloadWatched } from "../../core/records/application.ts";
 import { declaredProbe, SERVICE_PROBE } from "../../core/records/customers.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { atSite, siteTarget } from "../../core/sites/sites.ts";
@@ -16,8 +17,9 @@ import type { Journal } from "../../journal/journal.ts";
 import { NO_SERVICE, probeImage, serviceParams } from "../../probes/kinds/service.ts";
 import type { ProbeSetup } from "../../probes/protocol.ts";
 import { describeRequest } from "../../probes/request/fields.ts";
+import type { WatchedWorkload } from "../../probes/service/application.ts";
 import { type Destinations, findDestinations } from "../../probes/service/find.ts";
-import { placeProbe } from "../../probes/service/place.ts";
+import { type Placement, placeProbe } from "../../probes/service/place.ts";
 import {
   findPlaces,
   type Place,
@@ -101,7 +103,7 @@ export async function placeServiceProbes(
     });
   const silenceMs = SILENCE_MS + Math.max(0, ...plan.steps.map(({ deadlineMs }) => deadlineMs));
   const place = async (probe: ProbeSpec): Promise<readonly ProbeSpec[]> => {
-    const { asked, unasked, objections, places, kube } = await planProbe(
+    const { asked, unasked, objections, watched, places, kube } = await planProbe(
       atSite(context, probe.site),
       probe,
       signal,
@@ -115,12 +117,15 @@ export async function placeServiceProbes(
       { probe, destinations: asked, places, kube, connection, shell, runId, silenceMs },
       signal,
     );
-    if (working.length === 0 || (failing.length > 0 && !isOptionalProbe(probe, registry)))
+    const reasons = failing.map(({ why }) => why);
+    // A workload that can't be asked makes the run inconclusive, but the others are still judged.
+    const mustAllWork = watched === undefined && !isOptionalProbe(probe, registry);
+    if (working.length === 0 || (failing.length > 0 && mustAllWork))
       throw createError(
         "GUARD_REFUSED",
-        say`requests already fail before any fault is injected: ${joinTexts(failing.slice(0, 3), ";")}`,
+        say`requests already fail before any fault is injected: ${joinTexts(reasons.slice(0, 3), ";")}`,
       );
-    for (const why of failing)
+    for (const why of reasons)
       note(
         say`probe "${probe.id}" skips a Service that is already failing before the drill: ${why}`,
       );
@@ -137,6 +142,11 @@ export async function placeServiceProbes(
         data: { ...placed, ...(workloads && { workloads }) },
       });
     }
+    for (const workload of watched ?? [])
+      journal.append({
+        type: "workload.watched",
+        data: describeWatched(workload, { working, failing }),
+      });
     return working.map(({ spec }) => ({ ...spec, site: probe.site }));
   };
   const probes: ProbeSpec[] = [];
@@ -176,6 +186,18 @@ export async function placeServiceProbes(
   return playbook.probes.some(({ type }) => type === SERVICE_PROBE)
     ? { ...playbook, probes, objectives }
     : playbook;
+}
+
+function describeWatched(
+  { traits, subjects, objection }: WatchedWorkload,
+  { working, failing }: Placement,
+): WorkloadWatched {
+  const probes = working
+    .filter(({ placed }) => subjects.includes(placed.subject))
+    .map(({ placed }) => placed.probe);
+  const failure = failing.find(({ subject }) => subjects.includes(subject))?.why;
+  const why = failure ?? (probes.length === 0 ? objection : null);
+  return { traits, probes, ...(why !== null && recordField("unasked", why)) };
 }
 
 /** Asks again after a lost connection, which says nothing about the cluster's Services. */

@@ -26,7 +26,7 @@ export async function lookUp(
   kube: KubeClient,
   signal: AbortSignal,
 ): Promise<Readonly<Record<string, string>>> {
-  if (lookups.every(({ isSet, find }) => isSet || find === "rto.measurable")) return {};
+  if (lookups.every(({ isSet, find }) => isSet || /^(?:rto|application)\./.test(find))) return {};
   const listed = await listWorkloads(kube, { kinds: WORKLOAD_KINDS }, signal);
   const workloads = listed
     .filter(({ object }) => object.spec?.replicas !== 0)

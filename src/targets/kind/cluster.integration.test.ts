@@ -9,7 +9,7 @@ import { type FakePrograms, fakePrograms } from "../../../test/support/fake-prog
 import { processStartTime } from "../../util/process-identity.ts";
 import { writeGuardian } from "../cluster/undo-timers/guardian.ts";
 import { kindContainers, kindFrontUrl, parseContainers } from "./cluster.ts";
-import { createKind } from "./create.ts";
+import { checkKind, createKind } from "./create.ts";
 import { destroyKind } from "./destroy.ts";
 import { listKind } from "./list.ts";
 import { kindMachines } from "./nodes.ts";
@@ -290,7 +290,7 @@ test("a cluster that does not come up leaves nothing behind", async () => {
       .calls()
       .filter((call) => call.startsWith("kind"))
       .map((call) => call.split(" ")[1]),
-  ).toEqual(["version", "create", "delete"]);
+  ).toEqual(["create", "delete"]);
   expect(fake.calls().find((call) => call.startsWith("kind create"))).toContain(
     `--kubeconfig ${home}/kind/lab/kubeconfig`,
   );
@@ -300,14 +300,14 @@ test("a name that is taken is refused before kind runs", async () => {
   withContainers(HA);
   fake.add("kind", "exit 1");
   await expect(
-    createKind({ ...spec, home, configFile: configuration() }, never),
+    checkKind({ ...spec, home, configFile: configuration() }, false, never),
   ).rejects.toMatchObject({
     code: "TARGET_EXISTS",
     message: expect.stringContaining("Firedrill did not create it"),
   });
   withContainers([]);
   await expect(
-    createKind({ ...spec, home, configFile: configuration() }, never),
+    checkKind({ ...spec, home, configFile: configuration() }, false, never),
   ).rejects.toMatchObject({
     code: "TARGET_EXISTS",
     message: expect.stringContaining('"lab-control-plane" is taken by a container'),

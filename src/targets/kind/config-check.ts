@@ -12,10 +12,9 @@ const IPV6 = /\bipFamily["']?\s*:\s*["']?ipv6\b/i;
 
 /**
  * The setting that leaves networking to the user; null if kind provides it. Throws USAGE for
- * unsupported configurations, including such a setting on a disposable cluster, where the user
- * can't install anything.
+ * unsupported configurations, including such a setting where nothing would install a plugin.
  */
-export function networkToInstall(config: string, throwAway: boolean): string | null {
+export function networkToInstall(config: string, needsDefault: boolean): string | null {
   const text = config.replaceAll(/(?:^|\s)#.*$/gm, "");
   if (IPV6.test(text)) {
     throw createError(
@@ -27,10 +26,10 @@ export function networkToInstall(config: string, throwAway: boolean): string | n
   const found = OWN_NETWORK.filter(({ setting }) => setting.test(text)).map(({ named }) => named);
   if (found.length === 0) return null;
   const setting = found.join(", ");
-  if (!throwAway) return setting;
+  if (!needsDefault) return setting;
   throw createError(
     "USAGE",
     say`the kind configuration has "${setting}", so the nodes of this disposable cluster would never be ready`,
-    say`remove the setting from the kind configuration, or create a persistent cluster (firedrill up --target kind:NAME --config FILE) and install your network plugin (CNI) in that cluster`,
+    say`install your network plugin (CNI) with a first --deploy, or remove the setting from the kind configuration`,
   );
 }

@@ -6,7 +6,14 @@ import { didYouMean } from "../../util/did-you-mean.ts";
 import { packageFile } from "../../util/files/package-files.ts";
 
 /** Firedrill's own layouts; each is a file in kind-configs/. */
-export const LAYOUTS = ["single", "ha", "ha-disks", "ha-upgrade", "ci-small"] as const;
+export const LAYOUTS = [
+  "single",
+  "ha",
+  "ha-disks",
+  "ha-upgrade",
+  "ci-small",
+  "application",
+] as const;
 
 /** Path of a layout or of the user's own configuration. Throws USAGE if it doesn't exist. */
 export function configFile(config: string, cwd: string): string {

@@ -45,6 +45,8 @@ export interface CreateKindOptions {
   /** Checked together with docker and kind. */
   readonly programs?: readonly NeededProgram[];
   readonly relay?: RelayMode;
+  /** Set if a deployment follows, which then waits for the nodes. */
+  readonly deployment?: { readonly hasApplication: boolean } | undefined;
   readonly onProgress: (what: Text) => void;
 }
 
@@ -57,24 +59,38 @@ const POLL_EVERY_MS = 500;
 const LATE_NODE_MS = 1000;
 const MAX_LINES = 4000;
 
-/**
- * Creates a cluster, marks it as disposable, and waits until its nodes and sample workloads are
- * ready. A failure leaves nothing behind.
- */
-export async function createKind(options: CreateKindOptions, signal: AbortSignal): Promise<void> {
-  const { home, name, image, onProgress } = options;
+/** Throws if the cluster can't be created. `hasSources` may bring a network plugin. */
+export async function checkKind(
+  options: CreateKindOptions,
+  hasSources: boolean,
+  signal: AbortSignal,
+): Promise<void> {
   const config = configText(options.configFile);
-  const network = networkToInstall(config, options.throwAway);
-  if (network !== null) {
-    onProgress(
+  const network = networkToInstall(config, options.throwAway && !hasSources);
+  if (network !== null && !hasSources) {
+    options.onProgress(
       say`note: the configuration has "${network}": no node becomes ready until you install a network plugin (CNI)`,
     );
-    onProgress(
+    options.onProgress(
       say`as soon as kind has created the cluster, run this in another terminal: ${installCommand(options)}`,
     );
   }
   await requireKindMachine({ ...options, config }, signal);
-  await requireFree(home, name, signal);
+  await requireFree(options.home, options.name, signal);
+}
+
+export function bringsOwnNetwork(configFile: string): boolean {
+  return networkToInstall(configText(configFile), false) !== null;
+}
+
+/**
+ * Creates a cluster that `checkKind` has allowed, marks it as disposable, and waits until its nodes
+ * and sample workloads are ready. A failure leaves nothing behind.
+ */
+export async function createKind(options: CreateKindOptions, signal: AbortSignal): Promise<void> {
+  const { home, name, image, deployment, onProgress } = options;
+  const config = configText(options.configFile);
+  const network = deployment === undefined ? networkToInstall(config, options.throwAway) : null;
   const record: KindRecord = {
     format: 1,
     name,
@@ -92,18 +108,19 @@ export async function createKind(options: CreateKindOptions, signal: AbortSignal
   const configFile = join(kindDir(home, name), "config.yaml");
   writeFileAtomic(configFile, config);
   try {
-    await runKind({ ...options, configFile }, network === null, signal);
+    await runKind({ ...options, configFile }, network === null && deployment === undefined, signal);
     if (network !== null)
       onProgress(
         say`kind has created the cluster; install your network plugin now: ${installCommand(options)}`,
       );
     await provision(options, record, network, signal);
+    const containers = await kindContainers(name, signal);
+    writeRecord(home, { ...record, complete: true, containers: containers.map(({ id }) => id) });
   } catch (error) {
     await removeUnfinished(home, name);
     throw error;
   }
-  const containers = await kindContainers(name, signal);
-  writeRecord(home, { ...record, complete: true, containers: containers.map(({ id }) => id) });
+  if (deployment !== undefined) return;
   onProgress(
     say`kind cluster ${name} is ready after ${formatDuration(Math.round((monoMs() - startedMs) / 1000) * 1000)}`,
   );
@@ -187,7 +204,7 @@ function stripEmoji(text: string): string {
  * cluster is recognized as Firedrill's.
  */
 async function provision(
-  { home, name, configFile, relay = "auto", onProgress }: CreateKindOptions,
+  { home, name, configFile, relay = "auto", deployment, onProgress }: CreateKindOptions,
   record: KindRecord,
   network: string | null,
   signal: AbortSignal,
@@ -224,7 +241,9 @@ async function provision(
     image,
     machines.every(({ controlPlane }) => controlPlane),
   );
-  for (const manifest of workloads) await createObject(kube, manifest, budget.signal);
+  if (deployment?.hasApplication !== true)
+    for (const manifest of workloads) await createObject(kube, manifest, budget.signal);
+  if (deployment !== undefined) return;
   try {
     await untilNodesReady(kube, machines.length, POLL_EVERY_MS, budget.signal, onStage);
   } catch (error) {
@@ -239,7 +258,7 @@ async function provision(
   await untilAvailable(kube, workloads, budget.signal, onStage);
 }
 
-async function removeUnfinished(home: string, name: string): Promise<void> {
+export async function removeUnfinished(home: string, name: string): Promise<void> {
   // Ignores the abort signal, which may be the reason for this cleanup.
   using budget = deadline(say`taking the unfinished cluster down`, UNDO_MS);
   const args = ["delete", "cluster", "--name", name, "--kubeconfig", kindKubeconfig(home, name)];

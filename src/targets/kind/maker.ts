@@ -1,4 +1,10 @@
 // Creates kind clusters as requested by a playbook, the options of `run`, or `firedrill up`.
+import {
+  DEPLOY_FLAGS,
+  type DeploySpec,
+  deploysAnything,
+  overrideDeploy,
+} from "../../core/deploy.ts";
 import type { KindTargetSpec, TargetSpec } from "../../core/playbook.ts";
 import type {
   StartedTarget,
@@ -16,14 +22,16 @@ const DEFAULT_KIND: KindTargetSpec = { type: "kind", config: "ha", image: null, 
 const LARGER_FIRST: readonly string[] = ["ha", "single", "ci-small"];
 
 export const kindMaker: TargetMaker = {
-  flags: ["config", "image", "kubeconfig"],
+  flags: ["config", "image", "kubeconfig", ...DEPLOY_FLAGS],
   instead: "set a kind cluster's size with a layout, such as --config ha",
   specFor: (asked, overrides) => {
-    const spec = kindSpec(asked);
+    const { deploy: written, ...spec } = kindSpec(asked);
+    const wanted = overrideDeploy(written, overrides.deploy);
     return {
       ...spec,
       config: overrides.config ?? spec.config,
       image: overrides.image ?? spec.image,
+      ...(deploysAnything(wanted) && { deploy: wanted }),
     };
   },
   shared: (asked, specs) => {
@@ -45,6 +53,7 @@ export const kindMaker: TargetMaker = {
     await makeKind(host, { ...spec, name }, true, signal);
     return { name, stays: false };
   },
+  deploy,
   start,
 };
 
@@ -64,6 +73,7 @@ async function start(
     name,
     config: request.config ?? DEFAULT_KIND.config,
     image: request.image ?? null,
+    deploy: request.deploy,
   };
   const made = await ensureKind(host, spec, signal);
   const [{ openKind }, { kindKubeconfig }, { kindContainers, kindFrontUrl }, { kubeconfigAdvice }] =
@@ -104,7 +114,7 @@ async function start(
       "  kubectl get nodes,pods --all-namespaces",
       ...advice,
       "",
-      `Drill it:  firedrill run --target kind:${name} apiserver-kill`,
+      `Drill it:  firedrill run --target kind:${name} ${request.deploy === undefined ? "apiserver-kill" : "suites/application"}`,
       `End it:    firedrill down kind:${name}`,
     ],
   };
@@ -127,6 +137,7 @@ async function ensureKind(
     host.onProgress(
       say`using kind cluster ${spec.name}, created at ${record.createdAt} from ${record.config}`,
     );
+    if (deploysAnything(spec.deploy)) await deploy(host, spec.name, spec.deploy, signal);
     return false;
   }
   await makeKind(host, spec, false, signal);
@@ -134,31 +145,40 @@ async function ensureKind(
 }
 
 async function makeKind(
-  { home, cwd, env, onProgress }: TargetHost,
+  host: TargetHost,
   spec: KindTargetSpec & { readonly name: string },
   throwAway: boolean,
   signal: AbortSignal,
 ): Promise<void> {
-  const [{ configFile }, { createKind }, { relayMode }] = await Promise.all([
+  const [{ configFile }, { checkKind, createKind }, { relayMode }] = await Promise.all([
     import("./config.ts"),
     import("./create.ts"),
     import("./reach.ts"),
   ]);
+  const { home, cwd, env, onProgress } = host;
   const { name, config } = spec;
   const requested = spec.image ?? env["FIREDRILL_KIND_IMAGE"] ?? "";
-  const image = requested === "" ? null : requested;
-  const relay = relayMode(env);
-  await createKind(
-    {
-      home,
-      name,
-      config,
-      configFile: configFile(config, cwd),
-      image,
-      throwAway,
-      relay,
-      onProgress,
-    },
-    signal,
-  );
+  const options = {
+    home,
+    name,
+    config,
+    configFile: configFile(config, cwd),
+    image: requested === "" ? null : requested,
+    throwAway,
+    relay: relayMode(env),
+    onProgress,
+  };
+  if (deploysAnything(spec.deploy))
+    return (await import("./deploy.ts")).createAndDeploy(options, spec.deploy, cwd, signal);
+  await checkKind(options, false, signal);
+  await createKind(options, signal);
+}
+
+async function deploy(
+  host: TargetHost,
+  name: string,
+  spec: DeploySpec,
+  signal: AbortSignal,
+): Promise<void> {
+  await (await import("./deploy.ts")).deployToExisting(host, name, spec, signal);
 }

@@ -6,6 +6,7 @@ import type { Target } from "../../core/target/target.ts";
 import { LAYOUTS } from "../../nodes/layouts/index.ts";
 import { findEtcd } from "../../system/assets/etcd.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
+import { findShortenedGrace } from "../../system/constants.ts";
 import { say } from "../../text/say.ts";
 import { cacheFolder } from "../../util/files/user-folders.ts";
 import { resourceStack } from "../../util/opened.ts";
@@ -13,6 +14,7 @@ import { openCluster } from "../cluster/open.ts";
 import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
 import { requireBalancer } from "./balancer.ts";
 import { type KindContainer, kindContainers, kindFrontUrl, unknownCluster } from "./cluster.ts";
+import { readDeployed } from "./deployed.ts";
 import { noteDaemon } from "./existence.ts";
 import { isMarked } from "./marker.ts";
 import { kindMachines } from "./nodes.ts";
@@ -97,7 +99,12 @@ export async function openKind(options: OpenKindOptions, signal: AbortSignal): P
   );
   owned.use(target);
   await noteDaemon(home, name, { fingerprint: target.fingerprint, containers }, signal);
-  return { ...withRelay(target, relay), [Symbol.asyncDispose]: owned.keep() };
+  const deployed = isOwnCluster(record, containers) ? readDeployed(home, name) : null;
+  const facts: Target["facts"] = async (within) => {
+    const found = await target.facts(within);
+    return { ...found, ...findShortenedGrace(found), ...(deployed && { deployed }) };
+  };
+  return { ...withRelay(target, relay), facts, [Symbol.asyncDispose]: owned.keep() };
 }
 
 function withRelay(target: Target, relay: Relay | null): Target {

@@ -5,6 +5,7 @@ import type {
   Node,
   Pod,
   PodDisruptionBudget,
+  Workload,
 } from "../../../src/core/kube/objects.ts";
 import type { Cluster } from "./cluster.ts";
 
@@ -69,11 +70,15 @@ export function addObjects({ kube, network }: Cluster): void {
 }
 
 /** A second Service, with a single pod. The scheduler puts it on w-1. */
-export function addCart({ kube }: Cluster, kind: "deployments" | "statefulsets"): void {
-  const selector = { app: "cart" };
-  kube.put(kind, workload("demo", "cart", selector, 1));
+export function addCart(
+  { kube }: Cluster,
+  kind: "deployments" | "statefulsets",
+  name = "cart",
+): void {
+  const selector = { app: name };
+  kube.put(kind, workload("demo", name, selector, 1));
   kube.put("services", {
-    metadata: { namespace: "demo", name: "cart" },
+    metadata: { namespace: "demo", name },
     spec: { selector, ports: [{ port: 80 }] },
   } as KubeObject);
 }
@@ -84,4 +89,12 @@ export function forbidDisruptions({ kube }: Cluster): void {
       ...budget,
       spec: { ...budget.spec, maxUnavailable: 0 },
     } as PodDisruptionBudget);
+}
+
+export function recreateOnRollout({ kube }: Cluster): void {
+  for (const each of kube.all<Workload>("deployments"))
+    kube.put("deployments", {
+      ...each,
+      spec: { ...each.spec, strategy: { type: "Recreate" } },
+    } as Workload);
 }

@@ -17,6 +17,7 @@ import type { Cluster } from "./cluster.ts";
 import { isKubeletHeard } from "./controllers.ts";
 import { damageData, markData, salvageData } from "./damage.ts";
 import { awaitElection, dropUnsynced, isElecting, noteElection, USUAL_SYNC_MS } from "./etcd.ts";
+import { rollOut } from "./rollout.ts";
 
 const OPERATION_MS = 50;
 const PERSON_MS = 10_000;
@@ -109,6 +110,10 @@ const TIMED: {
     // The exit codes of `systemctl is-active`, which the shipped playbook checks.
     machineUp(cluster, op.node).commands.set(op.tag, { before: 0, now: 3, wasSeen: false });
     return evidence;
+  },
+  "kube.restart": async (op, { cluster, signal }) => {
+    for (const workload of op.workloads) await rollOut(workload, cluster, signal);
+    return { unfinished: [] };
   },
   "kube.rebuildFromGit": (op, { cluster }) => {
     for (const { resource, object } of [...cluster.plane.kept.values()].flat())

@@ -1,6 +1,7 @@
 import { createError } from "../../../src/core/errors.ts";
 import { REPLICAS_ANNOTATION } from "../../../src/core/kube/client.ts";
 import type { Pod, Workload } from "../../../src/core/kube/objects.ts";
+import { podOwnerName } from "../../../src/core/kube/pod-owner.ts";
 import type { workloadOperations } from "../../../src/core/operations/workloads.ts";
 import { say } from "../../../src/text/say.ts";
 import { type Fakes, reachApi, withStepLabel } from "./world.ts";
@@ -25,6 +26,13 @@ export const workloadFakes: Fakes<typeof workloadOperations> = {
       spec: { ...object.spec, replicas: op.replicas },
     } as Workload);
     return { replicas: op.replicas };
+  },
+  "kube.restart": (op, { plane }) => {
+    const kube = reachApi(plane);
+    const names = new Set(op.workloads.map(({ namespace, name }) => `${namespace}/${name}`));
+    for (const pod of kube.all<Pod>("pods").filter((each) => names.has(podOwnerName(each))))
+      kube.drop("pods", pod.metadata.namespace, pod.metadata.name);
+    return { unfinished: [] };
   },
   "kube.deletePods": (op, { plane }) => {
     const kube = reachApi(plane);

@@ -9,6 +9,7 @@ import { htmlPage } from "../../html/page.ts";
 import { foldedPart, type Part } from "../../html/parts.ts";
 import { textures } from "../../svg/defs.ts";
 import { OUTCOME_TEXT } from "../../terms.ts";
+import { deployedPart, workloadsSection } from "./application.ts";
 import { backupPart } from "./backup.ts";
 import { backupVerdictSection, rebuildSection } from "./backup-verdict.ts";
 import { checksPart } from "./checks.ts";
@@ -53,6 +54,7 @@ export function renderHtml(record: RunRecord, options: HtmlOptions): string {
     checksPart(record),
     probesPart(record),
     residuePart(record),
+    deployedPart(record),
     contextPart(record),
     runPart(record),
     notShownPart(record),
@@ -62,6 +64,7 @@ export function renderHtml(record: RunRecord, options: HtmlOptions): string {
     rebuildSection(record),
     backupVerdictSection(record),
     objectivesSection(record, language),
+    workloadsSection(record),
     sitesSection(record),
     marginSection(record),
     isRehearsalOnly(record) ? "" : pictureSection(record),

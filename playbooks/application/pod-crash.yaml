@@ -1,0 +1,47 @@
+# yaml-language-server: $schema=../../schema/playbook.schema.json
+apiVersion: firedrill.dev/v2
+kind: Playbook
+metadata:
+  name: pod-crash
+  title: Pod crash
+  description: >-
+    Kills one pod's main process in every workload, as the OOM killer does. Some requests fail until the
+    kubelet notices. Finds workloads that have no other replica to take over.
+spec:
+  target: { type: kind, config: application }
+  environments: [disposable]
+  parameters:
+    workloads: { type: string, default: all, find: application.workloads, description: "Which workloads: all, web,api or all,-db." }
+    paths: { type: string, default: "", description: "Pages to ask instead of the front page, such as web=/cart,api=/items." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    rto: { type: duration, default: 5s, description: How long requests may fail. }
+  objectives:
+    - id: requests-back
+      rto: ${{ parameters.rto }}
+      probes: [customers]
+      source: "Kubernetes takes a dead pod out of its Service within seconds"
+  probes:
+    customers:
+      type: service
+      workloads: ${{ parameters.workloads }}
+      paths: ${{ parameters.paths }}
+      image: ${{ parameters.probeImage }}
+      preferNodes: node-role.kubernetes.io/control-plane
+      every: 100ms
+    # Only the application's requests count here.
+    workloads: false
+    api-read: false
+    api-write: false
+    api-connect: false
+  sentinel: false
+  canaries:
+    tolerations: [{ key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule }]
+  steadyState:
+    - { nodes-ready: {}, within: 2m }
+    - { workloads-available: {}, within: 2m }
+  baseline: 1s
+  method:
+    - name: Kill one pod of every workload
+      drill: container-kill
+      with: { workloads: "${{ parameters.workloads }}" }
+  after: { recoveredFor: 2s, soak: 0s }

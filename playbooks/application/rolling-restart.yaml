@@ -1,0 +1,49 @@
+# yaml-language-server: $schema=../../schema/playbook.schema.json
+apiVersion: firedrill.dev/v2
+kind: Playbook
+metadata:
+  name: rolling-restart
+  title: Rolling restart
+  description: >-
+    Replaces every pod, as each release does, and counts the requests that fail meanwhile. Finds a missing
+    readiness probe, and pods that stop before the nodes know.
+spec:
+  target: { type: kind, config: application }
+  environments: [disposable]
+  parameters:
+    workloads: { type: string, default: all, find: application.workloads, description: "Which workloads: all, web,api or all,-db." }
+    paths: { type: string, default: "", description: "Pages to ask instead of the front page, such as web=/cart,api=/items." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    failedRequests: { type: int, default: 0, description: How many requests to one Service may fail. }
+    restartWithin: { type: duration, default: 5m, description: How long all rollouts may take. }
+  objectives:
+    - id: requests-served
+      failedRequests: ${{ parameters.failedRequests }}
+      probes: [customers]
+      source: "A release is planned, so no request needs to fail"
+  probes:
+    customers:
+      type: service
+      workloads: ${{ parameters.workloads }}
+      paths: ${{ parameters.paths }}
+      image: ${{ parameters.probeImage }}
+      preferNodes: node-role.kubernetes.io/control-plane
+      every: 50ms
+      maxDelay: 500ms
+    # Only the application's requests count here.
+    workloads: false
+    api-read: false
+    api-write: false
+    api-connect: false
+  sentinel: false
+  canaries:
+    tolerations: [{ key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule }]
+  steadyState:
+    - { nodes-ready: {}, within: 2m }
+    - { workloads-available: {}, within: 2m }
+  baseline: 1s
+  method:
+    - name: Restart every workload
+      drill: rolling-restart
+      with: { workloads: "${{ parameters.workloads }}", timeout: "${{ parameters.restartWithin }}" }
+  after: { recoveredFor: 1s, soak: 0s }

@@ -1,0 +1,52 @@
+# yaml-language-server: $schema=../../schema/playbook.schema.json
+apiVersion: firedrill.dev/v2
+kind: Playbook
+metadata:
+  name: worker-drain
+  title: Node drain
+  description: >-
+    Drains a worker, as each upgrade of the cluster does, and counts the requests that fail meanwhile. Finds
+    a budget that blocks the drain, and workloads that lose all their pods to it.
+spec:
+  target: { type: kind, config: application }
+  environments: [disposable]
+  requires: { kubernetes: { nodes: ">=3" } }
+  parameters:
+    workloads: { type: string, default: all, find: application.workloads, description: "Which workloads: all, web,api or all,-db." }
+    paths: { type: string, default: "", description: "Pages to ask instead of the front page, such as web=/cart,api=/items." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
+    node: { type: string, default: one, find: application.node, description: "A worker's name. By default, as many runs as it takes to reach every workload." }
+    failedRequests: { type: int, default: 0, description: How many requests to one Service may fail. }
+    drainWithin: { type: duration, default: 90s, description: How long the drain may take. }
+  objectives:
+    - id: requests-served
+      failedRequests: ${{ parameters.failedRequests }}
+      probes: [customers]
+      source: "A drain is planned, so no request needs to fail"
+  probes:
+    customers:
+      type: service
+      workloads: ${{ parameters.workloads }}
+      paths: ${{ parameters.paths }}
+      image: ${{ parameters.probeImage }}
+      preferNodes: node-role.kubernetes.io/control-plane
+      every: 50ms
+      maxDelay: 500ms
+    # Only the application's requests count here.
+    workloads: false
+    api-read: false
+    api-write: false
+    api-connect: false
+  sentinel: false
+  canaries:
+    tolerations: [{ key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule }]
+  steadyState:
+    - { nodes-ready: {}, within: 2m }
+    - { workloads-available: {}, within: 2m }
+  baseline: 1s
+  method:
+    - name: Drain a worker
+      drill: node-drain
+      with: { node: "${{ parameters.node }}", deleteEmptyDirData: true, force: true, timeout: "${{ parameters.drainWithin }}" }
+      minHold: 2s
+  after: { recoveredFor: 1s, soak: 0s }

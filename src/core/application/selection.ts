@@ -1,0 +1,46 @@
+// Chooses workloads by a short text, such as "all,-db" or "shop/*".
+import { z } from "zod";
+import { isSystemNamespace } from "../kube/workload-status.ts";
+
+const ENTRY = String.raw`\s*-?(?:[a-z0-9][a-z0-9-]*/)?(?:[a-z0-9][a-z0-9.-]*|\*)\s*`;
+
+export function selectionField(): z.ZodString {
+  return z
+    .string()
+    .regex(new RegExp(`^${ENTRY}(?:,${ENTRY})*$`), {
+      error: 'write all, or names such as "web,shop/api"; "all,-db" leaves one out',
+    })
+    .meta({ examples: ["all"] });
+}
+
+export const SELECTION_HELP =
+  "all (outside the system's namespaces), or a list of NAME, NAMESPACE/NAME and NAMESPACE/*. A minus leaves one out: all,-db.";
+
+export interface Selection {
+  /** `workload` is "NAMESPACE/NAME". */
+  readonly includes: (workload: string) => boolean;
+  /** The wanted entries that match none of these workloads. */
+  readonly listUnmatched: (workloads: readonly string[]) => readonly string[];
+}
+
+export function parseSelection(text: string): Selection {
+  const entries = text.split(",").map((entry) => entry.trim());
+  const unwanted = entries.flatMap((entry) => (entry.startsWith("-") ? [entry.slice(1)] : []));
+  const named = entries.filter((entry) => !entry.startsWith("-"));
+  const wanted = named.length === 0 ? ["all"] : named;
+  return {
+    includes: (workload) =>
+      wanted.some((entry) => matchesEntry(entry, workload)) &&
+      !unwanted.some((entry) => matchesEntry(entry, workload)),
+    listUnmatched: (workloads) =>
+      wanted.filter(
+        (entry) => entry !== "all" && !workloads.some((each) => matchesEntry(entry, each)),
+      ),
+  };
+}
+
+export function matchesEntry(entry: string, workload: string): boolean {
+  const [namespace, name] = workload.split("/");
+  if (entry.includes("/")) return entry === workload || entry === `${namespace}/*`;
+  return !isSystemNamespace(namespace) && ["all", "*", name].includes(entry);
+}

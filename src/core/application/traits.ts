@@ -1,0 +1,100 @@
+// Reads the settings of a workload that decide whether its requests survive a fault.
+import { budgetNeed } from "../kube/budgets.ts";
+import {
+  type LabelSelector,
+  type PodDisruptionBudget,
+  selectorMatches,
+  type Workload,
+} from "../kube/objects.ts";
+import { type FoundWorkload, readWorkloadStatus } from "../kube/workload-status.ts";
+import type { WorkloadTraits } from "../records/application.ts";
+import { ownerKind } from "../records/reach.ts";
+import { type AppWorkload, findServingContainer } from "./workloads.ts";
+
+const KINDS = { deployments: "Deployment", statefulsets: "StatefulSet", daemonsets: "DaemonSet" };
+const HOSTNAME = "kubernetes.io/hostname";
+const DEFAULT_GRACE_S = 30;
+const MAX_PODS = 50;
+
+export function readTraits(
+  workload: AppWorkload,
+  budgets: readonly PodDisruptionBudget[],
+): WorkloadTraits {
+  const { name, controller, pods } = workload;
+  const [pod] = pods;
+  const { container, port } = findServingContainer(workload);
+  const replicas =
+    controller === undefined
+      ? pods.length
+      : readWorkloadStatus(controller.kind, controller.object).desired;
+  const preStop = container.lifecycle?.preStop;
+  const own = budgets.filter(
+    ({ metadata, spec }) =>
+      metadata.namespace === pod?.metadata.namespace &&
+      selectorMatches(spec?.selector, pod?.metadata.labels),
+  );
+  return {
+    name,
+    kind: controller === undefined ? ((pod && ownerKind(pod)) ?? "Pod") : KINDS[controller.kind],
+    replicas,
+    labels: selectorLabels(controller?.object.spec?.selector, pod?.metadata.labels),
+    pods: pods
+      .slice(0, MAX_PODS)
+      .map(({ metadata, spec }) => ({ name: metadata.name, node: spec?.nodeName ?? "" })),
+    container: container.name ?? "",
+    port,
+    hasReadinessProbe: container.readinessProbe !== undefined,
+    hasPreStop: preStop !== undefined && preStop.sleep?.seconds !== 0,
+    gracePeriodS: pod?.spec?.terminationGracePeriodSeconds ?? DEFAULT_GRACE_S,
+    rolloutStopsAll: controller !== undefined && rolloutStopsAll(controller, replicas),
+    placement: readPlacement(controller?.object),
+    budgets: own.map((budget) => ({
+      name: budget.metadata.name,
+      setting: describeBudget(budget),
+      blocks: budgetNeed(budget, replicas).needed >= replicas,
+    })),
+  };
+}
+
+function selectorLabels(
+  selector: LabelSelector | undefined,
+  labels: Readonly<Record<string, string>> = {},
+): Readonly<Record<string, string>> {
+  const keys = new Set(selector?.matchExpressions?.map(({ key }) => key));
+  const byExpression = Object.entries(labels).filter(([key]) => keys.has(key));
+  return { ...selector?.matchLabels, ...Object.fromEntries(byExpression) };
+}
+
+/** Whether a Deployment's rollout may stop its last pod before a new one is ready. */
+function rolloutStopsAll({ kind, object }: FoundWorkload, replicas: number): boolean {
+  if (kind !== "deployments") return false;
+  const { type, rollingUpdate } = object.spec?.strategy ?? {};
+  const { maxUnavailable = "25%" } = rollingUpdate ?? {};
+  const unavailable =
+    typeof maxUnavailable === "number"
+      ? maxUnavailable
+      : Math.floor((Number.parseInt(maxUnavailable, 10) * replicas) / 100);
+  const cannotSurge = [0, "0%"].includes(rollingUpdate?.maxSurge ?? "25%");
+  return type === "Recreate" || Math.max(unavailable, cannotSurge ? 1 : 0) >= replicas;
+}
+
+function readPlacement(workload: Workload | undefined): WorkloadTraits["placement"] {
+  const {
+    nodeName,
+    nodeSelector = {},
+    affinity = {},
+    topologySpreadConstraints = [],
+  } = workload?.spec?.template?.spec ?? {};
+  if (nodeName !== undefined) return "nodeName";
+  if (HOSTNAME in nodeSelector) return "nodeSelector";
+  if (affinity.podAffinity !== undefined) return "podAffinity";
+  return topologySpreadConstraints.length > 0 || affinity.podAntiAffinity !== undefined
+    ? "spread"
+    : "any";
+}
+
+function describeBudget({ spec }: PodDisruptionBudget): string {
+  return spec?.maxUnavailable === undefined
+    ? `minAvailable: ${spec?.minAvailable ?? 0}`
+    : `maxUnavailable: ${spec.maxUnavailable}`;
+}

@@ -1,0 +1,141 @@
+// A team's application: the workloads that are behind a Service.
+import { abbreviateList } from "../../text/lists.ts";
+import { say } from "../../text/say.ts";
+import { compareText } from "../../util/compare.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { createError } from "../errors.ts";
+import type { KubeClient } from "../kube/client.ts";
+import {
+  type Container,
+  isPodHealthy,
+  objectName,
+  type Pod,
+  type Service,
+  selectorMatches,
+} from "../kube/objects.ts";
+import type { Permission } from "../kube/permission.ts";
+import { podOwnerName } from "../kube/pod-owner.ts";
+import {
+  type FoundWorkload,
+  isSystemNamespace,
+  listWorkloads,
+  WORKLOAD_KINDS,
+} from "../kube/workload-status.ts";
+import { isWorkloadPod, ownerKind } from "../records/reach.ts";
+import { parseSelection } from "./selection.ts";
+
+export interface AppWorkload {
+  /** "shop/web" */
+  readonly name: string;
+  /** Undefined if an operator owns the pods directly, or nothing does. */
+  readonly controller: FoundWorkload | undefined;
+  /** Its ready pods, by name. */
+  readonly pods: readonly Pod[];
+  readonly services: readonly Service[];
+}
+
+export const READ_APPLICATION: readonly Permission[] = (
+  ["services", "pods", ...WORKLOAD_KINDS] as const
+).map((on) => ({ verbs: ["list"], on, purpose: say`find the workloads behind Services` }));
+
+/** Sorted by name. Throws NOTHING_PICKED if there is none, or if a name matches none. */
+export async function readApplication(
+  kube: Pick<KubeClient, "list">,
+  selected: string,
+  signal: AbortSignal,
+): Promise<readonly AppWorkload[]> {
+  const all = await listServedWorkloads(kube, signal);
+  const selection = parseSelection(selected);
+  const names = all.map(({ name }) => name);
+  const [unmatched] = selection.listUnmatched(names);
+  const chosen = all.filter(({ name }) => selection.includes(name));
+  if (unmatched === undefined && chosen.length > 0) return chosen;
+  const own = names.filter((name) => !isSystemNamespace(name.split("/")[0]));
+  if (unmatched === undefined && own.length === 0)
+    throw noService((await kube.list<Service>("services", {}, signal)).items);
+  throw createError(
+    "NOTHING_PICKED",
+    say`"${unmatched ?? selected}" matches no workload with ready pods behind a Service`,
+    say`choose from: ${abbreviateList(own.length > 0 ? own : names, 20)}`,
+  );
+}
+
+/** All of the cluster, the system's own included. */
+export async function listServedWorkloads(
+  kube: Pick<KubeClient, "list">,
+  signal: AbortSignal,
+): Promise<readonly AppWorkload[]> {
+  const [{ items: services }, { items: pods }, controllers] = await Promise.all([
+    kube.list<Service>("services", {}, signal),
+    kube.list<Pod>("pods", {}, signal),
+    listWorkloads(kube, { kinds: WORKLOAD_KINDS }, signal),
+  ]);
+  const byNamespace = groupBy(services, ({ metadata }) => metadata.namespace);
+  const serving = pods.filter((pod) => isWorkloadPod(pod) && ownerKind(pod) !== "Job");
+  return [...groupBy(serving, podOwnerName)]
+    .map(([name, own]) => ({
+      name,
+      controller: controllers.find(
+        ({ object }) =>
+          objectName(object) === name &&
+          selectorMatches(object.spec?.selector, own[0]?.metadata.labels),
+      ),
+      pods: own.toSorted((a, b) => compareText(a.metadata.name, b.metadata.name)),
+      services: (byNamespace.get(own[0]?.metadata.namespace) ?? []).filter((service) =>
+        own.some((pod) => routesTo(service, pod)),
+      ),
+    }))
+    .filter((workload) => workload.services.length > 0)
+    .toSorted((a, b) => compareText(a.name, b.name));
+}
+
+export function routesTo({ spec }: Service, pod: Pod): boolean {
+  const matchLabels = spec?.selector ?? {};
+  return (
+    Object.keys(matchLabels).length > 0 &&
+    isPodHealthy(pod) &&
+    selectorMatches({ matchLabels }, pod.metadata.labels)
+  );
+}
+
+function noService(services: readonly Service[]): Error {
+  const empty = services
+    .filter(({ metadata, spec }) => !isSystemNamespace(metadata.namespace) && spec?.selector)
+    .map(objectName);
+  return empty.length === 0
+    ? createError(
+        "NOTHING_PICKED",
+        say`the cluster has no Service outside the system's namespaces, so there is nothing to send requests to`,
+        say`deploy your application with --deploy PATH; for one in a system namespace, add --set workloads=NAMESPACE/*`,
+      )
+    : createError(
+        "NOTHING_PICKED",
+        say`no ready pod is behind ${abbreviateList(empty)}, so there is nothing to send requests to`,
+        say`compare the Service's selector with the labels of its pods`,
+      );
+}
+
+export interface ServingContainer {
+  readonly container: Container;
+  /** The Service's target port, by name or number. */
+  readonly port: number | string;
+}
+
+/** The container that answers a Service; the first one, if none declares the port. */
+export function findServingContainer({ pods: [pod], services }: AppWorkload): ServingContainer {
+  const containers = pod?.spec?.containers ?? [];
+  const targets = services
+    .flatMap(({ spec }) => spec?.ports ?? [])
+    .toSorted((a, b) => Number(isMetricsPort(a)) - Number(isMetricsPort(b)))
+    .map(({ port, targetPort = port }) => targetPort);
+  const [port = 0] = targets;
+  const container = containers.find(({ ports = [] }) =>
+    ports.some(({ name, containerPort }) => port === name || port === containerPort),
+  );
+  return { container: container ?? containers[0] ?? {}, port };
+}
+
+/** A sidecar exporter still answers when the application is down. */
+export function isMetricsPort({ name = "" }: { readonly name?: string }): boolean {
+  return /metrics|exporter|prometheus|monitoring/.test(name);
+}

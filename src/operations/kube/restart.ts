@@ -1,0 +1,80 @@
+// Restarts workloads as `kubectl rollout restart` does, and waits until their old pods are gone.
+import type { KubeClient } from "../../core/kube/client.ts";
+import {
+  findCondition,
+  isPodHealthy,
+  objectName,
+  type Pod,
+  selectorMatches,
+  type Workload,
+} from "../../core/kube/objects.ts";
+import { podOwnerName } from "../../core/kube/pod-owner.ts";
+import { isRolledOut } from "../../core/kube/rollout.ts";
+import type { OpOf } from "../../core/operations/index.ts";
+import type { RestartEvidence, UnfinishedRollout } from "../../core/operations/workloads.ts";
+import { mapAtOnce } from "../../util/at-once.ts";
+import { monoMs, sleep, wallNow } from "../../util/clock.ts";
+
+type RestartOp = OpOf<"kube.restart">;
+
+const RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
+/** More rollouts at once would starve a small machine, and requests would time out for that. */
+const MAX_AT_ONCE = 4;
+const POLL_MS = 250;
+/** Old pods that are still stopping free their room well within this time. */
+const UNSCHEDULABLE_MS = 15_000;
+
+export async function restartWorkloads(
+  op: RestartOp,
+  kube: KubeClient,
+  signal: AbortSignal,
+): Promise<RestartEvidence> {
+  const untilMs = monoMs() + op.timeoutMs;
+  const results = await mapAtOnce(op.workloads, MAX_AT_ONCE, (workload) =>
+    restartOne(workload, untilMs, kube, signal),
+  );
+  return { unfinished: results.filter((result) => result !== null) };
+}
+
+async function restartOne(
+  { resource, namespace, name }: RestartOp["workloads"][number],
+  untilMs: number,
+  kube: KubeClient,
+  signal: AbortSignal,
+): Promise<UnfinishedRollout | null> {
+  const workload = `${namespace}/${name}`;
+  if (monoMs() > untilMs) return { workload, reason: "unstarted", message: "" };
+  const stamp = wallNow().toISOString();
+  const template = { metadata: { annotations: { [RESTARTED_AT]: stamp } } };
+  await kube.patch(resource, name, { spec: { template } }, { namespace }, signal);
+  for (let placeableAtMs = monoMs(); ; await sleep(POLL_MS, signal)) {
+    const [object, { items }] = await Promise.all([
+      kube.get<Workload>(resource, name, { namespace }, signal),
+      kube.list<Pod>("pods", { namespace }, signal),
+    ]);
+    const pods = items.filter((pod) => isLivePodOf(pod, object));
+    const isNew = ({ metadata }: Pod): boolean => metadata.annotations?.[RESTARTED_AT] === stamp;
+    if (object !== null && isRolledOut({ kind: resource, object }) && pods.every(isNew))
+      return null;
+    const unplaced = pods
+      .map((pod) => findCondition(pod, "PodScheduled"))
+      .find((condition) => condition?.status === "False");
+    const isStopping = pods.some(({ metadata }) => metadata.deletionTimestamp !== undefined);
+    if (unplaced === undefined || isStopping) placeableAtMs = monoMs();
+    if (monoMs() - placeableAtMs > UNSCHEDULABLE_MS)
+      return { workload, reason: "unschedulable", message: unplaced?.message ?? "" };
+    if (monoMs() <= untilMs) continue;
+    const isUnready = pods.some((pod) => isNew(pod) && !isPodHealthy(pod));
+    return { workload, reason: isUnready && !isStopping ? "unready" : "slow", message: "" };
+  }
+}
+
+/** A selector may also match the pods of a chart's Jobs, which no rollout replaces. */
+function isLivePodOf(pod: Pod, workload: Workload | null): boolean {
+  return (
+    selectorMatches(workload?.spec?.selector, pod.metadata.labels) &&
+    podOwnerName(pod) === (workload && objectName(workload)) &&
+    pod.status?.phase !== "Failed" &&
+    pod.status?.phase !== "Succeeded"
+  );
+}

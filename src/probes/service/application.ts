@@ -1,0 +1,138 @@
+// Chooses a request for each Service of an application, so that every workload is judged.
+import { matchesEntry } from "../../core/application/selection.ts";
+import { readTraits } from "../../core/application/traits.ts";
+import {
+  type AppWorkload,
+  listServedWorkloads,
+  readApplication,
+  routesTo,
+} from "../../core/application/workloads.ts";
+import { createError } from "../../core/errors.ts";
+import type { KubeClient } from "../../core/kube/client.ts";
+import {
+  objectName,
+  type Pod,
+  type PodDisruptionBudget,
+  type Service,
+} from "../../core/kube/objects.ts";
+import type { WorkloadTraits } from "../../core/records/application.ts";
+import { abbreviateList } from "../../text/lists.ts";
+import { type Message, say } from "../../text/say.ts";
+import type { ServiceParams } from "../kinds/service.ts";
+import {
+  clientPorts,
+  type Destination,
+  findObjection,
+  harmlessRequest,
+  listPageRequests,
+} from "./requests.ts";
+
+/** One pod sends all requests, and more would make it late on a small machine. */
+const MAX_SERVICES = 20;
+
+export interface WatchedWorkload {
+  readonly traits: WorkloadTraits;
+  /** The subjects of its Services. */
+  readonly subjects: readonly string[];
+  /** The reason that none of them can be asked. */
+  readonly objection: Message | null;
+}
+
+export async function findApplicationRequests(
+  kube: Pick<KubeClient, "list">,
+  selected: string,
+  params: ServiceParams,
+  signal: AbortSignal,
+): Promise<{
+  readonly asked: readonly Destination[];
+  readonly watched: readonly WatchedWorkload[];
+}> {
+  const [workloads, budgets] = await Promise.all([
+    readApplication(kube, selected, signal),
+    kube.list<PodDisruptionBudget>("poddisruptionbudgets", {}, signal),
+  ]);
+  const services = [...new Set(workloads.flatMap((workload) => workload.services))];
+  const paths = parsePaths(params.paths ?? "");
+  if (paths.length > 0) {
+    // A run may drill only some of the workloads that have a path.
+    const all = await listServedWorkloads(kube, signal);
+    refuseUnknownNames(
+      paths,
+      all.flatMap(({ name, services: own }) => [name, ...own.map(objectName)]),
+    );
+  }
+  const chosen = new Map(
+    services.map((service) => {
+      const pods = workloads.flatMap((each) => each.pods).filter((pod) => routesTo(service, pod));
+      const path = findPath(paths, service, workloads);
+      return [service, chooseRequest(service, pods, { ...params, ...(path && { path }) })] as const;
+    }),
+  );
+  const asked = [...chosen.values()].filter((choice) => "subject" in choice);
+  if (asked.length > MAX_SERVICES)
+    throw createError(
+      "GUARD_REFUSED",
+      say`the workloads have ${asked.length} Services, but one run asks at most ${MAX_SERVICES}`,
+      say`drill them in parts, for example with --set workloads=NAMESPACE/*`,
+    );
+  const watched = workloads.map((workload) => ({
+    traits: readTraits(workload, budgets.items),
+    subjects: workload.services.map(objectName),
+    objection:
+      workload.services.flatMap((each) => chosen.get(each) ?? []).find((each) => "say" in each) ??
+      null,
+  }));
+  if (asked.length > 0) return { asked, watched };
+  throw createError(
+    "NOTHING_PICKED",
+    say`no Service of ${abbreviateList(workloads.map(({ name }) => name))} can be asked: ${watched[0]?.objection ?? ""}`,
+  );
+}
+
+function parsePaths(text: string): readonly (readonly [name: string, path: string])[] {
+  return (text === "" ? [] : text.split(/,\s*(?=[\w./*-]+=\/)/)).map((pair) => {
+    const at = pair.indexOf("=");
+    return [pair.slice(0, at).trim(), pair.slice(at + 1).trim()];
+  });
+}
+
+/** A misspelt name would leave the front page in place of the page that matters. */
+function refuseUnknownNames(paths: ReturnType<typeof parsePaths>, names: readonly string[]): void {
+  const unknown = paths.find(([entry]) => !names.some((name) => matchesEntry(entry, name)));
+  if (unknown === undefined) return;
+  throw createError(
+    "NOTHING_PICKED",
+    say`"paths" names "${unknown[0]}", which is neither a Service nor a workload behind one`,
+    say`choose from: ${abbreviateList([...new Set(names)], 20)}`,
+  );
+}
+
+/** A path is given by the name of the Service, or of a workload behind it. */
+function findPath(
+  paths: ReturnType<typeof parsePaths>,
+  service: Service,
+  workloads: readonly AppWorkload[],
+): string | undefined {
+  const behind = workloads.filter(({ services }) => services.includes(service));
+  const names = [objectName(service), ...behind.map(({ name }) => name)];
+  return paths.find(([entry]) => names.some((name) => matchesEntry(entry, name)))?.[1];
+}
+
+/** Returns the reason if the Service can't be asked. */
+function chooseRequest(
+  service: Service,
+  pods: readonly Pod[],
+  params: ServiceParams,
+): Destination | Message {
+  const subject = objectName(service);
+  if (service.spec?.clusterIP === "None")
+    return say`Service "${subject}" is headless, so its clients choose a pod themselves`;
+  const ports = clientPorts(service);
+  const harmless = harmlessRequest(service, ports, pods, params);
+  if (harmless === null) return say`Service "${subject}" has no TCP port for clients`;
+  const pages = listPageRequests(service, ports, pods, params);
+  const [settings = harmless.settings, ...fallbacks] =
+    params.path === undefined ? [...pages, harmless.settings] : pages;
+  const destination = { ...harmless, settings, fallbacks };
+  return findObjection(service, ports, pods, destination)?.said ?? destination;
+}

@@ -1,0 +1,205 @@
+// The requests that a Service can be sent, and the reasons not to send it any.
+import { isMetricsPort } from "../../core/application/workloads.ts";
+import { createError, type FiredrillError } from "../../core/errors.ts";
+import { isMeshed } from "../../core/kube/mesh.ts";
+import { type HttpCheck, objectName, type Pod, type Service } from "../../core/kube/objects.ts";
+import { podOwnerName } from "../../core/kube/pod-owner.ts";
+import { say } from "../../text/say.ts";
+import type { ServiceParams } from "../kinds/service.ts";
+import type { RequestSettings } from "../request/fields.ts";
+
+export interface Destination {
+  /** "shop/web", or the host of a URL. */
+  readonly subject: string;
+  readonly settings: RequestSettings;
+  /** Requests to try in turn if the Service rejects that one. */
+  readonly fallbacks?: readonly RequestSettings[];
+  /** Clients reach only pods in their own zone, so one probing pod can't represent all zones. */
+  readonly isZonal?: boolean;
+  /** A readiness page or a bare connection speaks only for these workloads. */
+  readonly workloads?: readonly string[];
+}
+
+type Port = NonNullable<NonNullable<Service["spec"]>["ports"]>[number];
+
+const MAX_WORKLOADS = 20;
+/**
+ * MySQL blocks a host after 100 connections without a handshake (max_connect_errors). SSH
+ * brute-force protection does the same.
+ */
+const COUNTS_CONNECTIONS = /^(22|3306|ssh|.*mysql.*|.*mariadb.*)$/;
+const WEB_PORT = /\b(?:https?|web|80|443|8080|8443)\b/;
+const TLS_PORT = /\b(?:https|443|8443)\b/;
+const ZONAL_ANNOTATIONS = [
+  "service.kubernetes.io/topology-mode",
+  "service.kubernetes.io/topology-aware-hints",
+];
+
+/** The reason probing would do harm, or would succeed while clients fail. */
+export function findObjection(
+  service: Service,
+  ports: readonly Port[],
+  pods: readonly Pod[],
+  { subject, settings }: Destination,
+): FiredrillError | null {
+  const { sessionAffinity, internalTrafficPolicy, trafficDistribution } = service.spec ?? {};
+  const isPinned =
+    sessionAffinity === "ClientIP" ||
+    internalTrafficPolicy === "Local" ||
+    trafficDistribution === "PreferSameNode";
+  if (isPinned && pods.length > 1)
+    return createError(
+      "NOTHING_PICKED",
+      say`Service "${subject}" pins each client to one pod or node, so the probe would not notice other pods failing`,
+      say`set "url" to your ingress, or probe a Service that selects the same pods but does not pin clients to one pod or node`,
+    );
+  if (!settings.url.startsWith("tcp:")) return null;
+  if (pods.some(isMeshed))
+    return createError(
+      "NOTHING_PICKED",
+      say`a service mesh proxy accepts connections to "${subject}" even when the application is down`,
+      say`set "url" to an HTTP endpoint`,
+    );
+  const names = ports.flatMap(({ port, name, targetPort = port }) => [
+    port,
+    name,
+    targetPort,
+    portNumber(targetPort, pods[0]),
+  ]);
+  return names.some((each) => COUNTS_CONNECTIONS.test(String(each)))
+    ? createError(
+        "NOTHING_PICKED",
+        say`"${subject}" may block the probe, because the probe connects repeatedly without logging in`,
+        say`use a "ledger" or "command" probe instead`,
+      )
+    : null;
+}
+
+export function clientPorts(service: Service): readonly Port[] {
+  return tcpPorts(service).filter((port) => !isMetricsPort(port));
+}
+
+export function prefersOwnZone({ metadata, spec }: Service): boolean {
+  return (
+    spec?.trafficDistribution !== undefined ||
+    ZONAL_ANNOTATIONS.some((key) => /^auto$/i.test(metadata.annotations?.[key] ?? ""))
+  );
+}
+
+export function harmlessRequest(
+  service: Service,
+  ports: readonly Port[],
+  pods: readonly Pod[],
+  params: ServiceParams,
+): Destination | null {
+  const workloads = [...new Set(pods.map(podOwnerName))].slice(0, MAX_WORKLOADS);
+  const about = { subject: objectName(service), isZonal: prefersOwnZone(service), workloads };
+  for (const port of ports) {
+    const page = readinessPage(port, pods);
+    if (page === null) continue;
+    const { path = "/", scheme = "HTTP", httpHeaders = [] } = page;
+    const headers = Object.fromEntries(httpHeaders.map(({ name, value }) => [name, value]));
+    const url = `${scheme.toLowerCase()}://${address(service, port, pods)}/${path.replace(/^\//, "")}`;
+    // The kubelet doesn't check the certificate either.
+    return { ...about, settings: { ...params, url, headers, insecure: params.ca === undefined } };
+  }
+  return ports.length === 0
+    ? null
+    : {
+        ...about,
+        settings: {
+          ...params,
+          url: `tcp://${address(service, ports[0], pods)}`,
+          connection: "new",
+        },
+      };
+}
+
+/**
+ * The readiness page on this port's target. All pods must share it, since a request may reach any
+ * of them.
+ */
+function readinessPage(port: Port, pods: readonly Pod[]): HttpCheck | null {
+  const pages = pods.map((pod) =>
+    pod.spec?.containers
+      ?.flatMap(({ readinessProbe }) => readinessProbe?.httpGet ?? [])
+      .find(
+        (page) =>
+          page.host === undefined &&
+          portNumber(page.port, pod) === portNumber(port.targetPort ?? port.port, pod),
+      ),
+  );
+  const [first] = pages;
+  return first !== undefined &&
+    pages.every((page) => page !== undefined && page.path === first.path)
+    ? first
+    : null;
+}
+
+function portNumber(port: number | string, pod: Pod | undefined): number {
+  if (typeof port === "number") return port;
+  return (
+    pod?.spec?.containers?.flatMap(({ ports = [] }) => ports).find(({ name }) => name === port)
+      ?.containerPort ?? Number.NaN
+  );
+}
+
+/** A headless Service resolves to pod addresses, so use the pod's port. */
+export function address(
+  { metadata, spec }: Service,
+  port: Port | undefined,
+  [pod]: readonly Pod[],
+): string {
+  const onPod =
+    spec?.clusterIP === "None" ? portNumber(port?.targetPort ?? Number.NaN, pod) : Number.NaN;
+  return `${metadata.name}.${metadata.namespace ?? ""}.svc:${Number.isNaN(onPod) ? port?.port : onPod}`;
+}
+
+export function tcpPorts({ spec }: Service): readonly Port[] {
+  return (spec?.ports ?? []).filter(({ protocol = "TCP" }) => protocol === "TCP");
+}
+
+/**
+ * The page in `params`, or else the front page and the liveness page of a port that speaks HTTP. A
+ * readiness page is no test of a restart: many fail it on purpose while they still serve.
+ */
+export function listPageRequests(
+  service: Service,
+  ports: readonly Port[],
+  pods: readonly Pod[],
+  params: ServiceParams,
+): readonly RequestSettings[] {
+  const [pod] = pods;
+  const containers = pod?.spec?.containers ?? [];
+  const onPort = (port: Port, pages: readonly (HttpCheck | undefined)[]): HttpCheck | undefined =>
+    pages.find(
+      (page) =>
+        page !== undefined &&
+        portNumber(page.port, pod) === portNumber(port.targetPort ?? port.port, pod),
+    );
+  const liveness = containers.map(({ livenessProbe }) => livenessProbe?.httpGet);
+  const checks = containers.flatMap(({ readinessProbe, startupProbe }) => [
+    readinessProbe?.httpGet,
+    startupProbe?.httpGet,
+  ]);
+  const labels = (port: Port): string =>
+    [port.appProtocol, port.name, port.targetPort, port.port].join(" ");
+  const web = ports.find(
+    (port) => onPort(port, [...liveness, ...checks]) !== undefined || WEB_PORT.test(labels(port)),
+  );
+  const port = params.path === undefined ? web : (web ?? ports[0]);
+  if (port === undefined) return [];
+  const check = onPort(port, [...liveness, ...checks]);
+  const isTls = check === undefined ? TLS_PORT.test(labels(port)) : check.scheme === "HTTPS";
+  const headers = Object.fromEntries(
+    (check?.httpHeaders ?? []).map(({ name, value }) => [name, value]),
+  );
+  const paths =
+    params.path === undefined ? ["/", onPort(port, liveness)?.path ?? "/"] : [params.path];
+  return [...new Set(paths)].map((path) => ({
+    ...params,
+    url: `${isTls ? "https" : "http"}://${address(service, port, pods)}/${path.replace(/^\//, "")}`,
+    headers,
+    insecure: params.ca === undefined,
+  }));
+}

@@ -1,0 +1,104 @@
+// Mistakes in what is to be deployed are found by the real helm and kubectl, before any cluster.
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { type Cli, tempCli } from "../e2e/support/cli.ts";
+import { whyNoKind } from "../kind/support/lab.ts";
+import { CHART } from "../support/example-shop.ts";
+import { missingPrograms, needs } from "../support/needs.ts";
+
+const CHART_FILE = "apiVersion: v2\nname: app\nversion: 1.0.0\n";
+const MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\n";
+const WIDGET = "apiVersion: example.com/v1\nkind: Widget\nmetadata: { name: w }\n";
+const DEFINITION = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: { name: widgets.example.com }
+spec: { group: example.com, names: { kind: Widget } }
+`;
+
+function write(cli: Cli, files: Record<string, string | Buffer>): void {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(cli.dir, name)), { recursive: true });
+    writeFileSync(join(cli.dir, name), text);
+  }
+}
+
+/** The output of a command that must end before it has created anything. */
+async function refuse(cli: Cli, flags: string, env = {}): Promise<string> {
+  const args = ["run", "--target", "kind", ...flags.split(" "), "suites/application"];
+  const { code, stdout, stderr } = await cli.run(args, { cwd: cli.dir, env });
+  expect(code, stdout + stderr).toBe(2);
+  expect(stdout + stderr).not.toContain("creating kind cluster");
+  return stderr;
+}
+
+describe("--deploy", needs((await whyNoKind()) ?? missingPrograms("helm", "kubectl")), () => {
+  test("lists every problem in one pass, also in GitHub's summary", async () => {
+    await using cli = tempCli();
+    write(cli, {
+      "chart/Chart.yaml": CHART_FILE,
+      "chart/templates/a.yaml": "a: {{ .Values.missing.deep }}\n",
+      "parent/Chart.yaml": `${CHART_FILE}dependencies: [{ name: db, version: 1.0.0 }]\n`,
+      "overlay/kustomization.yaml": "resources: [gone.yaml]\n",
+      "plain/a.yaml": `${MAP}---\nreplicas: 2\n`,
+    });
+    const summary = cli.file("summary", "");
+    const output = await refuse(
+      cli,
+      "--deploy chart --deploy parent --deploy overlay --deploy plain --deploy gone --load-image never:built",
+      { GITHUB_STEP_SUMMARY: summary },
+    );
+    for (const text of [
+      "the set-up has 6 problems",
+      "app/templates/a.yaml:1",
+      "helm dependency build parent",
+      'Kustomize can\'t build "overlay"',
+      "plain/a.yaml:5 is not a Kubernetes object",
+      '"gone" does not exist',
+      '"never:built" is neither an image',
+    ])
+      expect(output).toContain(text);
+    expect(readFileSync(summary, "utf8")).toContain("helm dependency build parent");
+  });
+
+  test.each([
+    ["--deploy widget.yaml --deploy crd.yaml", 'uses Widget.example.com before "crd.yaml" defines'],
+    ["--deploy widget.yaml", "uses Widget.example.com, which the cluster does not know"],
+    ["--deploy windows.yaml", 'there is no Service in "windows.yaml"'],
+    ["--deploy windows.yaml --values crd.yaml", "is not a chart, so it takes no values"],
+    ["--deploy oci://example.com/chart", "is an address"],
+    [`--deploy ${CHART} --helm-set image=shop --load-image shop`, 'always pulls "shop"'],
+  ])("%s is refused", async (flags, message) => {
+    await using cli = tempCli();
+    const windows = Buffer.from(`\ufeff${MAP.replaceAll("\n", "\r\n")}`, "utf16le");
+    write(cli, { "widget.yaml": WIDGET, "crd.yaml": DEFINITION, "windows.yaml": windows });
+    expect(await refuse(cli, flags)).toContain(message);
+  });
+
+  test("secret values reach the chart, but no message and no argument of helm", async () => {
+    await using cli = tempCli();
+    const spy = `#!/bin/sh\necho "$* $HELM_KUBEAPISERVER" >>${cli.dir}/calls\nPATH=\${PATH#*:} exec helm "$@"\n`;
+    write(cli, {
+      "chart/Chart.yaml": CHART_FILE,
+      "chart/templates/a.yaml":
+        '{{ fail (printf "got %s and %s, %d long" .Values.db.password .Values.apiToken (len .Values.apiToken)) }}\n',
+      "a,b.yaml": "db: { password: from-the-file }\n",
+    });
+    mkdirSync(join(cli.dir, "bin"));
+    writeFileSync(join(cli.dir, "bin", "helm"), spy, { mode: 0o755 });
+    const output = await refuse(
+      cli,
+      String.raw`--deploy chart --values a,b.yaml --helm-set tag=1,apiToken=from\,the-flag`,
+      {
+        PATH: `${cli.dir}/bin:${cli.env["PATH"]}`,
+        HELM_KUBEAPISERVER: "https://production.invalid",
+        TMPDIR: join(cli.dir, "bin"),
+      },
+    );
+    expect(output).toContain("got [redacted] and [redacted], 13 long");
+    const calls = readFileSync(join(cli.dir, "calls"), "utf8");
+    expect(calls).toContain("--set=tag=1");
+    expect(calls).not.toMatch(/the-flag|production/);
+    expect(readdirSync(join(cli.dir, "bin")).filter((name) => name.includes("values"))).toEqual([]);
+  });
+});
