@@ -1,5 +1,5 @@
 name: Firedrill
-description: Run disaster-recovery drills on a kind cluster, on local etcd, or on a cluster of your own
+description: Run disaster-recovery drills on your application in a kind cluster, on local etcd, or on a cluster of your own
 branding: { icon: life-buoy, color: red }
 
 inputs:
@@ -10,8 +10,23 @@ inputs:
     description: kind, local, or cluster:NAME.
     default: kind
   config:
-    description: "For kind: single, ha, ha-upgrade, ci-small, or a kind configuration file."
-    default: ha
+    description: "For kind: single, ha, ha-upgrade, ci-small, application, or a kind configuration file. Empty: ha, or with deploy the playbook's own."
+    default: ""
+  deploy:
+    description: "For kind: manifests, Kustomize folders or Helm charts to deploy, one a line, in order."
+    default: ""
+  values:
+    description: Values files for the last of them, one a line.
+    default: ""
+  helm-set:
+    description: Values for that chart, one NAME=VALUE a line.
+    default: ""
+  namespace:
+    description: Its namespace.
+    default: ""
+  load-image:
+    description: "For kind: images that the job has built, or .tar files, one a line."
+    default: ""
   node-image:
     description: "For kind: the node image, and with it the version of Kubernetes."
     default: kindest/node:v1.34.0
@@ -24,6 +39,15 @@ inputs:
   reports:
     description: A folder, s3://BUCKET/PREFIX, gs://BUCKET/PREFIX or az://CONTAINER/PREFIX.
     default: reports
+  repeat:
+    description: How often each playbook runs.
+    default: "1"
+  compare:
+    description: A folder or bucket with the main branch's reports. The step fails if these runs are worse.
+    default: ""
+  min-change:
+    description: The smallest change that matters, such as 30% or 30%,500ms.
+    default: ""
   signing-key:
     description: A private key from `firedrill keys init`.
     default: ""
@@ -38,6 +62,9 @@ outputs:
   worst-limit:
     description: A limit that was missed, else the one that came closest.
     value: ${{ steps.drill.outputs.worst-limit }}
+  comparison:
+    description: "With compare: worse, better, no-change, too-few-runs or not-compared."
+    value: ${{ steps.drill.outputs.comparison }}
   reports:
     description: Where the reports are.
     value: ${{ inputs.reports }}
@@ -117,14 +144,35 @@ runs:
         TARGET: ${{ inputs.target }}
         CONFIG: ${{ inputs.config }}
         SET: ${{ inputs.set }}
+        DEPLOY: ${{ inputs.deploy }}
+        VALUES: ${{ inputs.values }}
+        HELM_SET: ${{ inputs.helm-set }}
+        NAMESPACE: ${{ inputs.namespace }}
+        LOAD_IMAGE: ${{ inputs.load-image }}
+        REPEAT: ${{ inputs.repeat }}
+        COMPARE: ${{ inputs.compare }}
+        MIN_CHANGE: ${{ inputs.min-change }}
         REPORTS: ${{ inputs.reports }}
         FIREDRILL_KIND_IMAGE: ${{ inputs.node-image }}
         FIREDRILL_SIGNING_KEY: ${{ inputs.signing-key }}
       run: |
         options=(--retry --target "$TARGET" --reports "$REPORTS")
-        # The cluster stays for its logs, and goes with the job's machine.
-        if [ "$TARGET" = kind ]; then options+=(--config "$CONFIG" --keep); fi
-        while read -r pair; do if [ -n "$pair" ]; then options+=(--set "$pair"); fi; done <<<"$SET"
+        add() { while read -r line; do if [ -n "$line" ]; then options+=("$1=$line"); fi; done <<<"$2"; }
+        if [ "$TARGET" = kind ]; then
+          # The cluster stays for its logs. The last step deletes all that this home has created.
+          export FIREDRILL_HOME=$RUNNER_TEMP/firedrill-home
+          options+=(--keep)
+          if [ -n "$DEPLOY" ]; then add --config "$CONFIG"; else add --config "${CONFIG:-ha}"; fi
+        fi
+        add --set "$SET"
+        add --deploy "$DEPLOY"
+        add --values "$VALUES"
+        add --helm-set "$HELM_SET"
+        add --namespace "$NAMESPACE"
+        add --load-image "$LOAD_IMAGE"
+        add --repeat "$REPEAT"
+        add --compare "$COMPARE"
+        add --min-change "$MIN_CHANGE"
         read -r -d '' -a playbooks <<<"$PLAYBOOKS" || true
         # Stands unless a run gets far enough to say more.
         echo "outcome=error" >>"$GITHUB_OUTPUT"
@@ -139,6 +187,7 @@ runs:
         FIREDRILL_SIGNING_KEY: ${{ inputs.signing-key }}
       run: |
         options=()
+        if [ "$TARGET" = kind ]; then export FIREDRILL_HOME=$RUNNER_TEMP/firedrill-home; fi
         if [[ $TARGET = *:* ]]; then options=(--target "$TARGET"); fi
         code=0
         node "$RUNNER_TEMP/firedrill/bin/firedrill.js" recover "${options[@]}" || code=$?
@@ -147,7 +196,16 @@ runs:
 
     - if: (failure() || cancelled()) && inputs.target == 'kind'
       shell: bash
-      run: for cluster in $(kind get clusters); do kind export logs "$RUNNER_TEMP/firedrill-logs/$cluster" --name "$cluster"; done
+      run: |
+        for folder in "$RUNNER_TEMP"/firedrill-home/kind/*/; do
+          cluster=$(basename "$folder")
+          if [ -d "$folder" ]; then kind export logs "$RUNNER_TEMP/firedrill-logs/$cluster" --name "$cluster" || true; fi
+        done
+    # A runner that outlives its job would keep the cluster.
+    - id: down
+      if: always() && inputs.target == 'kind' && steps.drill.outcome != 'skipped'
+      shell: bash
+      run: FIREDRILL_HOME=$RUNNER_TEMP/firedrill-home node "$RUNNER_TEMP/firedrill/bin/firedrill.js" down --all --force
     - if: (failure() || cancelled()) && inputs.target == 'kind' && inputs.artifact != ''
       uses: actions/upload-artifact@v4
       with:

@@ -6,9 +6,16 @@ spec:
     name: { default: firedrill, description: The job's name. }
     stage: { default: test }
     playbooks: { description: "Playbooks, suites or folders, separated by spaces." }
-    config: { default: ha, description: "single, ha, ha-upgrade, ci-small, or a kind configuration file." }
+    config: { default: "", description: "single, ha, ha-upgrade, ci-small, application, or a kind configuration file. Empty: ha, or with deploy the playbook's own." }
+    build: { default: "", description: "A command that builds the images of load-image, such as docker build -t shop:dev ." }
+    load-image: { default: "", description: "Images of the job's Docker, or .tar files, separated by spaces." }
+    deploy: { default: "", description: "Manifests, Kustomize folders or Helm charts to deploy in order, separated by spaces." }
+    values: { default: "", description: "Values files for the last of them, separated by spaces." }
+    options: { default: "", description: "More options of firedrill run, such as --namespace shop --repeat 5 --compare main-reports." }
     node-image: { default: "kindest/node:v1.34.0" }
     kind-version: { default: v0.33.0 }
+    kubectl-version: { default: v1.34.0 }
+    helm-version: { default: v4.2.0 }
 ---
 "$[[ inputs.name ]]":
   stage: $[[ inputs.stage ]]
@@ -31,30 +38,47 @@ spec:
     DOCKER_CERT_PATH: /certs/client
     PLAYBOOKS: $[[ inputs.playbooks ]]
     CONFIG: $[[ inputs.config ]]
+    BUILD: $[[ inputs.build ]]
+    LOAD_IMAGE: $[[ inputs.load-image ]]
+    DEPLOY: $[[ inputs.deploy ]]
+    VALUES: $[[ inputs.values ]]
+    OPTIONS: $[[ inputs.options ]]
     KIND_VERSION: $[[ inputs.kind-version ]]
+    KUBECTL_VERSION: $[[ inputs.kubectl-version ]]
+    HELM_VERSION: $[[ inputs.helm-version ]]
     FIREDRILL_KIND_IMAGE: $[[ inputs.node-image ]]
     REPORTS: reports/$CI_JOB_NAME_SLUG
-    # Firedrill reaches nodes by their own addresses, which exist only in the network of the docker daemon. So it runs there.
+    # The job's image has no Node. In the network of the docker daemon, Firedrill also needs no relay to reach the nodes.
     INSIDE: >-
       docker run --rm --init --network host
       --volume /var/run/docker.sock:/var/run/docker.sock
       --volume $CI_PROJECT_DIR:$CI_PROJECT_DIR --workdir $CI_PROJECT_DIR
       --env CI=true --env FIREDRILL_KIND_IMAGE --env FIREDRILL_SIGNING_KEY --env FIREDRILL_HOME=$CI_PROJECT_DIR/.firedrill
+      --env CI_COMMIT_SHA --env CI_COMMIT_BRANCH --env CI_DEFAULT_BRANCH --env CI_MERGE_REQUEST_TARGET_BRANCH_NAME
+      --env CI_MERGE_REQUEST_SOURCE_BRANCH_NAME --env CI_EXTERNAL_PULL_REQUEST_SOURCE_BRANCH_NAME
       --env GITHUB_STEP_SUMMARY=summary.md --env GITHUB_OUTPUT=.firedrill-outputs
       firedrill-ci
   before_script:
     - for _ in $(seq 120); do docker info >/dev/null 2>&1 && break; sleep 1; done
     - |
-      docker build --build-arg KIND_VERSION --tag firedrill-ci - <<'DOCKERFILE'
+      docker build --build-arg KIND_VERSION --build-arg KUBECTL_VERSION --build-arg HELM_VERSION --tag firedrill-ci - <<'DOCKERFILE'
       FROM docker:28-cli AS docker
       FROM node:24-bookworm
       COPY --from=docker /usr/local/bin/docker /usr/local/bin/docker
-      ARG KIND_VERSION
+      ARG KIND_VERSION KUBECTL_VERSION HELM_VERSION
       WORKDIR /tmp
       RUN file=kind-linux-$(dpkg --print-architecture) \
        && curl -fsSLO "https://github.com/kubernetes-sigs/kind/releases/download/$KIND_VERSION/$file" \
        && curl -fsSL "https://github.com/kubernetes-sigs/kind/releases/download/$KIND_VERSION/$file.sha256sum" | sha256sum --check \
        && install "$file" /usr/local/bin/kind
+      RUN url=https://dl.k8s.io/release/$KUBECTL_VERSION/bin/linux/$(dpkg --print-architecture)/kubectl \
+       && curl -fsSLO "$url" \
+       && echo "$(curl -fsSL "$url.sha256")  kubectl" | sha256sum --check \
+       && install kubectl /usr/local/bin/kubectl
+      RUN file=helm-$HELM_VERSION-linux-$(dpkg --print-architecture).tar.gz \
+       && curl -fsSLO "https://get.helm.sh/$file" \
+       && curl -fsSL "https://get.helm.sh/$file.sha256sum" | sha256sum --check \
+       && tar -xzf "$file" -C /usr/local/bin --strip-components=1 --wildcards '*/helm'
       DOCKERFILE
     - |
       saved=.kind/$(printf %s "$FIREDRILL_KIND_IMAGE" | sha256sum | cut -c1-16).tar
@@ -63,8 +87,17 @@ spec:
       fi
     - $INSIDE npm ci --cache .npm
   script:
+    - sh -c "$BUILD"
+    - |
+      set -f --
+      if [ -z "$DEPLOY" ]; then CONFIG=${CONFIG:-ha}; fi
+      if [ -n "$CONFIG" ]; then set -- --config "$CONFIG"; fi
+      for each in $LOAD_IMAGE; do set -- "$@" --load-image "$each"; done
+      for each in $DEPLOY; do set -- "$@" --deploy "$each"; done
+      for each in $VALUES; do set -- "$@" --values "$each"; done
+      set +f
     # The cluster stays for its logs, and goes with the job's docker daemon.
-    - $INSIDE npx firedrill run $PLAYBOOKS --retry --target kind --config "$CONFIG" --keep --reports "$REPORTS"
+    - $INSIDE npx firedrill run $PLAYBOOKS --retry --target kind --keep --reports "$REPORTS" "$@" $OPTIONS
   after_script:
     # A cancelled job's drill goes on in the docker daemon, or was killed. From GitLab 17 on, this runs then too, for up to 5 minutes.
     - |
@@ -74,7 +107,7 @@ spec:
       fi
     - |
       echo "FIREDRILL_REPORT_FOLDER=$REPORTS" >firedrill.env
-      sed 's/^outcome=/FIREDRILL_OUTCOME=/; s/^worst-limit=/FIREDRILL_WORST_LIMIT=/' .firedrill-outputs >>firedrill.env || true
+      sed 's/^outcome=/FIREDRILL_OUTCOME=/; s/^worst-limit=/FIREDRILL_WORST_LIMIT=/; s/^comparison=/FIREDRILL_COMPARISON=/' .firedrill-outputs >>firedrill.env || true
       if [ "$CI_JOB_STATUS" != success ]; then
         for cluster in $($INSIDE kind get clusters); do $INSIDE kind export logs "cluster-logs/$cluster" --name "$cluster"; done
       fi
