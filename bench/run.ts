@@ -4,13 +4,14 @@
 //
 //   npm run bench                      all groups; takes half an hour, most of it filling a cluster of 1,000 nodes
 //   npm run bench -- --only process    one group, or all with this prefix: process, experiment, growth, report, history, fleet, snapshot, database,
-//                                      rebuild, defaults, observer, exercise, live-page, machines-off, relay, drain-5, drain-1000
+//                                      rebuild, defaults, observer, exercise, live-page, machines-off, relay, application, drain-5, drain-1000
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { arch, availableParallelism, platform } from "node:os";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { wallNow } from "../src/util/clock.ts";
+import { applicationGroup } from "./application.ts";
 import { type Group, percentile, type Result, range } from "./compare.ts";
 import { databaseGroup } from "./database.ts";
 import { defaultsGroup } from "./defaults.ts";
@@ -46,6 +47,7 @@ const GROUPS: readonly Group[] = [
   observerGroup,
   machinesOffGroup,
   relayGroup,
+  applicationGroup,
   drainFewGroup,
   drainManyGroup,
 ];
