@@ -24,6 +24,8 @@ function whyNot(): string | null {
   return status === 0 ? null : "needs ip and the right to make a network namespace";
 }
 
+/** Longer than a probe's deadline, so that a silent victim shows. */
+const HOLD = "hold: until-recovered, minHold: 8s, deadline: 10m";
 const MEASURED = `  probes:
     etcd: { type: etcd-write, ${WIDE_PROBE} }
     api: { type: api-read, through: servers, ${WIDE_PROBE} }
@@ -81,7 +83,7 @@ describe("kind without a route to the nodes", needs(missing), () => {
     ["a lost node", "node-offline, with: { node: one-control-plane, how: poweroff }", "api"],
     ["a frozen node", "node-offline, with: { node: one-control-plane, how: freeze }", "etcd"],
   ] as const)("%s shows at its victim, and passes", async ([, drill, probe]) => {
-    const ended = await cutOff("run", "--target", lab.target, book(`drill: ${drill}, hold: 8s`));
+    const ended = await cutOff("run", "--target", lab.target, book(`drill: ${drill}, ${HOLD}`));
     expect(ended.code, ended.stdout + ended.stderr).toBe(0);
     expect(ended.stdout).toContain("through a relay");
     const [victim = ""] = eventsOfType(lab.cli.newestRun(), "step.intent")[0]?.data.victims ?? [];
@@ -92,7 +94,7 @@ describe("kind without a route to the nodes", needs(missing), () => {
 
   test("a simulated Mac drills it too", needs(whyNoSimulation()), async () => {
     const prefix = [...CUT_OFF, ...simulateMac(lab.cli.dir).prefix];
-    const file = book("drill: etcd-member-crash, with: { member: leader }, hold: 8s");
+    const file = book(`drill: etcd-member-crash, with: { member: leader }, ${HOLD}`);
     const ended = await lab.cli.run(["run", "--target", lab.target, file], { prefix });
     expect(ended.code, ended.stdout + ended.stderr).toBe(0);
     expect(eventsOfType(lab.cli.newestRun(), "run.started")[0]?.data.host.os).toMatch(/^darwin/);
