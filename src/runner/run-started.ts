@@ -5,6 +5,7 @@ import type { RunStarted } from "../core/records/event.ts";
 import { RULES_VERSION } from "../core/records/rules.ts";
 import { sourceField } from "../core/records/source.ts";
 import { subjectField } from "../core/records/subject.ts";
+import { listClusters } from "../core/sites/sites.ts";
 import { onlyRestoresCopies } from "../core/target/playbook-needs.ts";
 import type { Journal } from "../journal/journal.ts";
 import { monoMs } from "../util/clock.ts";
@@ -46,6 +47,7 @@ export function runStarted(
       disposable: target.environment === "disposable",
       environment: target.environment,
       throwAway: target.throwAway,
+      ...(listClusters(target).some(({ relay }) => relay !== undefined) && { relayed: true }),
     },
     host: {
       name: hostname(),

@@ -2,7 +2,7 @@
 // remote. All tests share three control planes.
 
 import { execFileSync, spawn, spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { RELAY_LABEL } from "../../src/targets/kind/relay/container.ts";
@@ -85,7 +85,8 @@ describe("kind without a route to the nodes", needs(missing), () => {
   ] as const)("%s shows at its victim, and passes", async ([, drill, probe]) => {
     const ended = await cutOff("run", "--target", lab.target, book(`drill: ${drill}, ${HOLD}`));
     expect(ended.code, ended.stdout + ended.stderr).toBe(0);
-    expect(ended.stdout).toContain("through a relay");
+    for (const file of ["report.html", "report.md"])
+      expect(readFileSync(join(lab.cli.newestRun(), file), "utf8")).toContain("through a relay");
     const [victim = ""] = eventsOfType(lab.cli.newestRun(), "step.intent")[0]?.data.victims ?? [];
     const node = victim.replace(/^apiserver-/, "");
     expect(failedAt(probe)).toContain(probe === "api" ? `apiserver-${node}` : node);

@@ -355,6 +355,8 @@ export interface RunStarted {
     /** Absent up to 0.1.0. */
     readonly environment?: Environment;
     readonly throwAway: boolean;
+    /** Set if requests went through a relay. */
+    readonly relayed?: true;
   };
   /**
    * `pid` and `startTime` show whether the runner is still alive, `bootId` whether the machine has

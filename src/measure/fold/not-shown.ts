@@ -197,6 +197,8 @@ function environmentLimits(collected: Collected): readonly Text[] {
     limits.push(
       say`All nodes were containers on one machine, sharing its kernel, disk, memory and clock: failures of real machines, disks and networks are not shown, and times may differ from yours.`,
     );
+  if (target.relayed === true)
+    limits.push(say`Requests went through a relay, so direct ones may be faster.`);
   if (repeat === null || repeat.of === 1)
     limits.push(
       measuresCluster(collected.run)
