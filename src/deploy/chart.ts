@@ -7,7 +7,7 @@ import type { DeploySource } from "../core/deploy.ts";
 import { savedText } from "../util/files/decode-text.ts";
 import { ownField } from "../util/json.ts";
 import { type ProgramCall, type ProgramOutput, runProgram } from "./programs.ts";
-import { findValueSecrets, isSecretName } from "./secrets.ts";
+import { findValueSecrets, isSecretPath } from "./secrets.ts";
 
 export interface Chart extends DeploySource {
   readonly namespace: string;
@@ -72,6 +72,9 @@ function readSecretPair(pair: string): { readonly name: string; readonly value: 
   const value = rest.join("=");
   // A file can only hold a string.
   const isString = !/^(?:true|false|null|\{.*\}|)$/is.test(value);
-  const leaf = name.split(/(?<!\\)\./).at(-1) ?? name;
-  return isString && isSecretName(leaf) ? { name, value: value.replaceAll(/\\(.)/gs, "$1") } : null;
+  // A chart's schema may require a number for a setting such as tokenTTL.
+  const isAmount = /^\d+$/.test(value) && !/(?:password|secret|token|key)$/i.test(name);
+  return isString && !isAmount && isSecretPath(name)
+    ? { name, value: value.replaceAll(/\\(.)/gs, "$1") }
+    : null;
 }

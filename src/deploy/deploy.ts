@@ -66,14 +66,24 @@ async function installWatched(
   const hooks = source.documents
     .flatMap(({ objects }) => objects)
     .filter(({ metadata }) => metadata.annotations?.["helm.sh/hook"] !== undefined);
+  // A hook that failed in an earlier deployment stays until helm replaces it.
+  const earlier = await listHookIds(context.kube, signal);
+  const isHook = isAmong(hooks);
+  const concerns = (each: Waiting): boolean =>
+    isHook(each) && !earlier.has(each.object.metadata.uid);
   const installing = installSource(source, context, within);
-  const watching = awaitReady(context, { concerns: isAmong(hooks), quietMs: Infinity }, within);
+  const watching = awaitReady(context, { concerns, quietMs: Infinity }, within);
   try {
     return await Promise.race([installing, watching.then(() => installing)]);
   } finally {
     finished.abort();
     await bestEffort(Promise.allSettled([installing, watching]));
   }
+}
+
+async function listHookIds(kube: KubeClient, signal: AbortSignal): Promise<ReadonlySet<unknown>> {
+  const lists = await Promise.all([kube.list("jobs", {}, signal), kube.list("pods", {}, signal)]);
+  return new Set(lists.flatMap(({ items }) => items.map(({ metadata }) => metadata.uid)));
 }
 
 function isAmong(objects: readonly ManifestObject[]): (waiting: Waiting) => boolean {

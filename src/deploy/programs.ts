@@ -6,6 +6,11 @@ import { unsetAllBut } from "../system/tool-env.ts";
 /** Others, such as HELM_KUBEAPISERVER, would override the kubeconfig and aim at another cluster. */
 const KEPT_VARIABLES =
   /^(?:PATH|HOME|USER|LANG|TMPDIR|XDG_\w+|SSH_AUTH_SOCK|SSL_CERT_\w+|(?:HTTPS?|NO)_PROXY|(?:ASDF|MISE)_\w+)$/i;
+/** A shim or wrapper, as mise and MicroK8s install, sets variables and flags. The last flag wins. */
+const CLEARED_FLAGS = {
+  kubectl: ["--context=", "--server="],
+  helm: ["--kube-context=", "--kube-apiserver=", "--kube-token="],
+};
 const MAX_OUTPUT_LINES = 12;
 const MAX_LINE_LENGTH = 400;
 
@@ -34,11 +39,13 @@ export async function runProgram(
     KUBECONFIG: kubeconfig ?? devNull,
     KUBERC: "off",
   };
+  const operands = args.includes("--") ? args.indexOf("--") : args.length;
+  const aim = [`--kubeconfig=${env.KUBECONFIG}`, ...CLEARED_FLAGS[program]];
   const stderr: string[] = [];
   const options = { ...call, env, allowFailure: true, ownGroup: true };
   const { exitCode, stdout } = await runTool(
     program,
-    args,
+    args.toSpliced(operands, 0, ...aim),
     { ...options, onErrorLine: (line) => stderr.push(line) },
     signal,
   );

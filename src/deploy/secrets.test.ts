@@ -1,6 +1,12 @@
 import { expect, test } from "vitest";
 import { listAllObjects, splitDocuments } from "./documents.ts";
-import { createMask, digestObjects, findManifestSecrets, findValueSecrets } from "./secrets.ts";
+import {
+  createMask,
+  digestObjects,
+  findManifestSecrets,
+  findValueSecrets,
+  isSecretPath,
+} from "./secrets.ts";
 
 const read = (text: string) => listAllObjects(splitDocuments(text, "test").documents);
 const manifests = (secret: string, replicas = 1) =>
@@ -45,4 +51,26 @@ test("values are secret by their name, unless they only name a secret", () => {
     tag: "v1",
   };
   expect(findValueSecrets(values)).toEqual(["123456", "sk-1", "k-2"]);
+});
+
+test.each([
+  ["encryptionKey", true],
+  ["tls.key", true],
+  ["secrets.db", true],
+  ["apiKey.value", true],
+  ["auth.secretKeyRef.key", false],
+  ["tolerations[0].key", false],
+  ["spread.topologyKey", false],
+  ["keycloak.url", false],
+])("%s is a secret, in a flag as in a file: %s", (path, isSecret) => {
+  const values = path
+    .split(/\[0\]\.|\./)
+    .reduceRight<unknown>((inner, name) => ({ [name]: inner }), "value");
+  expect(isSecretPath(path)).toBe(isSecret);
+  expect(findValueSecrets(values)).toEqual(isSecret ? ["value"] : []);
+});
+
+test("a secret is masked as Go's JSON spells it, also inside an annotation", () => {
+  const mask = createMask(["Tr0ub4dor&3"]);
+  expect(mask(String.raw`Tr0ub4dor\u00263 Tr0ub4dor\\u00263`)).toBe("[redacted] [redacted]");
 });

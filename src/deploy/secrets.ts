@@ -4,14 +4,24 @@ import { isObject, stableStringify } from "../util/json.ts";
 import { redactOutput } from "../util/redact.ts";
 import { listContainers, type ManifestObject } from "./documents.ts";
 
-const SECRET_NAME = /passw|passphrase|secret|token|credential|dsn$|(?:api|access|private).?key/i;
+const SECRET_NAME =
+  /passw|passphrase|secret|token|credential|(?:dsn|key)$|(?:api|access|private).?key/i;
 /** Such a setting only names a secret. */
 const REFERENCE_NAME = /^existing|(?:name|ref|file|path)$/i;
+/** These settings have a "key" that only names a label or an entry. */
+const SELECTOR_NAME = /^(?:tolerations|affinity|topology\w+)$|ref$/i;
 /** Masking shorter values would garble every line, and hide nothing worth hiding. */
 const MIN_LENGTH = 4;
 
-export function isSecretName(name: string): boolean {
+function isSecretName(name: string): boolean {
   return SECRET_NAME.test(name) && !REFERENCE_NAME.test(name);
+}
+
+/** `path` is the name of a chart's value, as `helm --set` takes it. */
+export function isSecretPath(path: string): boolean {
+  const names = path.split(/(?<!\\)\./).map((name) => name.replace(/(?:\[\d+\])+$/, ""));
+  const decisive = names.find((name) => SELECTOR_NAME.test(name) || isSecretName(name));
+  return decisive !== undefined && !SELECTOR_NAME.test(decisive);
 }
 
 /** The values of Secrets, and of variables with the name of a secret. */
@@ -33,9 +43,11 @@ function listSecretVariables(object: ManifestObject): readonly unknown[] {
 /** A chart's values that are stored below the name of a secret. */
 export function findValueSecrets(values: unknown): readonly string[] {
   if (typeof values !== "object" || values === null) return [];
-  return Object.entries(values).flatMap(([name, value]) =>
-    isSecretName(name) ? listScalars(value) : findValueSecrets(value),
-  );
+  return Object.entries(values)
+    .filter(([name]) => !SELECTOR_NAME.test(name))
+    .flatMap(([name, value]) =>
+      isSecretName(name) ? listScalars(value) : findValueSecrets(value),
+    );
 }
 
 function listScalars(value: unknown): readonly string[] {
@@ -54,7 +66,10 @@ export function createMask(secrets: readonly string[]): Mask {
       [
         value,
         ...value.split("\n").map((line) => line.trim()),
-        JSON.stringify(value).slice(1, -1),
+        quoteForJson(value),
+        quoteForGo(value),
+        // kubectl quotes its own annotation with the last applied object.
+        quoteForJson(quoteForGo(value)),
         encodeURIComponent(Buffer.from(value).toString()),
         Buffer.from(value).toString("base64"),
       ].filter(() => value.length >= MIN_LENGTH),
@@ -66,6 +81,17 @@ export function createMask(secrets: readonly string[]): Mask {
       longestFirst.reduce((rest, value) => rest.replaceAll(value, "[redacted]"), output),
       {},
     );
+}
+
+function quoteForJson(value: string): string {
+  return JSON.stringify(value).slice(1, -1);
+}
+
+function quoteForGo(value: string): string {
+  return quoteForJson(value).replaceAll(
+    /[&<>]/g,
+    (sign) => `\\u00${Buffer.from(sign).toString("hex")}`,
+  );
 }
 
 /**

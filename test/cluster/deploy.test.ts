@@ -1,7 +1,11 @@
 // Mistakes in what is to be deployed are found by the real helm and kubectl, before any cluster.
+import { once } from "node:events";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { runProgram } from "../../src/deploy/programs.ts";
 import { type Cli, tempCli } from "../e2e/support/cli.ts";
 import { whyNoKind } from "../kind/support/lab.ts";
 import { CHART } from "../support/example-shop.ts";
@@ -88,7 +92,7 @@ describe("--deploy", needs((await whyNoKind()) ?? missingPrograms("helm", "kubec
     writeFileSync(join(cli.dir, "bin", "helm"), spy, { mode: 0o755 });
     const output = await refuse(
       cli,
-      String.raw`--deploy chart --values a,b.yaml --helm-set tag=1,apiToken=from\,the-flag`,
+      String.raw`--deploy chart --values a,b.yaml --helm-set tag=1,tokenTTL=3600,secrets.db=the-flag,apiToken=from\,the-flag`,
       {
         PATH: `${cli.dir}/bin:${cli.env["PATH"]}`,
         HELM_KUBEAPISERVER: "https://production.invalid",
@@ -97,8 +101,45 @@ describe("--deploy", needs((await whyNoKind()) ?? missingPrograms("helm", "kubec
     );
     expect(output).toContain("got [redacted] and [redacted], 13 long");
     const calls = readFileSync(join(cli.dir, "calls"), "utf8");
-    expect(calls).toContain("--set=tag=1");
+    expect(calls).toContain("--set=tag=1 --set=tokenTTL=3600");
     expect(calls).not.toMatch(/the-flag|production/);
     expect(readdirSync(join(cli.dir, "bin")).filter((name) => name.includes("values"))).toEqual([]);
+  });
+});
+
+/** A server that counts its requests, and a kubeconfig that leads to it. */
+async function listen(cli: Cli, name: string) {
+  const seen = { requests: 0 };
+  const server = createServer((_request, response) => {
+    seen.requests++;
+    response.writeHead(403).end();
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close());
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const config = {
+    clusters: [{ name, cluster: { server: url } }],
+    contexts: [{ name, context: { cluster: name } }],
+    "current-context": name,
+  };
+  return { seen, url, kubeconfig: cli.file(name, JSON.stringify(config)) };
+}
+
+describe("a shim that names another cluster", needs(missingPrograms("helm", "kubectl")), () => {
+  test.each([
+    ["helm", ["get", "manifest", "--", "shop"]],
+    ["kubectl", ["get", "--raw=/version"]],
+  ] as const)("does not lead %s there", async (program, args) => {
+    await using cli = tempCli();
+    const [kind, other] = [await listen(cli, "kind"), await listen(cli, "other")];
+    const variables = `KUBECONFIG=${other.kubeconfig} HELM_KUBEAPISERVER=${other.url} HELM_KUBECONTEXT=other`;
+    const shim = `#!/bin/sh\nPATH=\${PATH#*:} ${variables} exec ${program} --kubeconfig=${other.kubeconfig} "$@"\n`;
+    writeFileSync(join(cli.dir, program), shim, { mode: 0o755 });
+    vi.stubEnv("PATH", `${cli.dir}:${process.env["PATH"]}`);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const call = { kubeconfig: kind.kubeconfig, timeoutMs: 60_000 };
+    await runProgram(program, args, call, new AbortController().signal);
+    expect(other.seen.requests).toBe(0);
+    expect(kind.seen.requests).toBeGreaterThan(0);
   });
 });

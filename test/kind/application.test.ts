@@ -204,6 +204,46 @@ describe("a cluster that stays", ready, () => {
     expect(output).toContain('hook/migrate can\'t get the image "never:built"');
   });
 
+  test("a hook that failed last time doesn't fail the deployment that fixes it", async () => {
+    mkdirSync(join(cli.dir, "again", "templates"), { recursive: true });
+    cli.file("again/Chart.yaml", "apiVersion: v2\nname: again\nversion: 1.0.0\n");
+    const hook = (name: string, weight: number, script: string) => {
+      const containers = [{ name, image: "busybox:1.35", command: ["sh", "-c", script] }];
+      const annotations = {
+        "helm.sh/hook": "post-install,post-upgrade",
+        "helm.sh/hook-weight": String(weight),
+      };
+      const spec = { backoffLimit: 0, template: { spec: { restartPolicy: "Never", containers } } };
+      const job = { apiVersion: "batch/v1", kind: "Job", metadata: { name, annotations }, spec };
+      cli.file(`again/templates/${name}.yaml`, JSON.stringify(job, null, 1));
+    };
+    hook("slow", 1, "sleep 5");
+    hook("migrate", 2, "false");
+    const broken = await deploy("--deploy", "again");
+    hook("migrate", 2, "true");
+    const fixed = await deploy("--deploy", "again");
+    kubectl("delete", "jobs", "--all");
+    expect([broken.code, fixed.code], broken.output + fixed.output).toEqual([3, 0]);
+  });
+
+  test("a namespace has its labels before its first pod, and keeps them", async () => {
+    const labels = { "pod-security.kubernetes.io/enforce": "restricted" };
+    const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: "strict", labels } };
+    const pod = {
+      apiVersion: "v1",
+      kind: "Pod",
+      metadata: { name: "root", namespace: "strict" },
+      spec: { containers: [{ name: "root", image: "busybox:1.35" }] },
+    };
+    const both = cli.file("both.yaml", `${JSON.stringify(pod)}\n---\n${JSON.stringify(namespace)}`);
+    const outputs = [
+      (await deploy("--deploy", both)).output,
+      (await deploy("--deploy", cli.file("pod.json", JSON.stringify(pod)))).output,
+    ];
+    kubectl("delete", "namespace", "strict");
+    for (const output of outputs) expect(output).toContain("violates PodSecurity");
+  });
+
   test("a definition may follow its resource in one folder, and no secret is recorded", async () => {
     const widget = { apiVersion: "example.com/v1", kind: "Widget", metadata: { name: "w" } };
     const schema = { openAPIV3Schema: { type: "object" } };
