@@ -2,8 +2,9 @@
 // scan.
 
 import { errorText } from "../core/errors.ts";
-import { RUN_LABEL, runLabel, runNamespace } from "../core/kube/client.ts";
+import { runNamespace } from "../core/kube/client.ts";
 import { PROBES_NAMESPACE } from "../core/kube/permission.ts";
+import { hasProbingPod } from "../core/kube/run-namespace.ts";
 import { deleteRunCanaries, deleteRunKeys } from "../core/operations/builders.ts";
 import type { Op } from "../core/operations/index.ts";
 import { SERVICE_PROBE } from "../core/records/customers.ts";
@@ -172,11 +173,8 @@ export async function probingPodLeftovers(
   runId: string,
   signal: AbortSignal,
 ): Promise<readonly Op[]> {
-  const query = { namespace: PROBES_NAMESPACE, labelSelector: `${RUN_LABEL}=${runLabel(runId)}` };
-  const pods = kube && (await orUnknown(kube.list("pods", query, signal)));
-  return pods === null || pods.items.length === 0
-    ? []
-    : [deleteRunCanaries(runId, PROBES_NAMESPACE)];
+  const hasPod = kube !== null && (await hasProbingPod(kube, runId, signal));
+  return hasPod ? [deleteRunCanaries(runId, PROBES_NAMESPACE)] : [];
 }
 
 /**

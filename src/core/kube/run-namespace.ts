@@ -2,12 +2,14 @@
 // playbook supplied it.
 
 import { type Message, say } from "../../text/say.ts";
+import { orUnknown } from "../../util/attempt.ts";
 import { poll } from "../../util/poll.ts";
 import { createError, FiredrillError } from "../errors.ts";
 import { joinClauses } from "../records/recorded.ts";
 import { canaryMeta, canaryNamespace } from "./canaries.ts";
-import { type KubeClient, RUN_LABEL } from "./client.ts";
+import { type KubeClient, RUN_LABEL, runLabel } from "./client.ts";
 import type { KubeObject } from "./objects.ts";
+import { PROBES_NAMESPACE } from "./permission.ts";
 import { kubeErrorStatus } from "./status.ts";
 
 const ACCOUNT_EVERY_MS = 100;
@@ -46,6 +48,17 @@ export async function ensureNamespace(
       throw policyRejection("namespace", error) ?? error;
   }
   return name;
+}
+
+/** Whether the run has a pod in the namespace that stays, whose clean-up then covers that too. */
+export async function hasProbingPod(
+  kube: KubeClient,
+  runId: string,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const query = { namespace: PROBES_NAMESPACE, labelSelector: `${RUN_LABEL}=${runLabel(runId)}` };
+  const pods = await orUnknown(kube.list("pods", query, signal));
+  return pods !== null && pods.items.length > 0;
 }
 
 /**

@@ -47,6 +47,8 @@ export interface WatchFreshOptions {
   readonly canary: boolean;
   /** The run that owns the canary. */
   readonly runId: string;
+  /** An existing namespace for the canary, instead of the run's own. */
+  readonly namespace?: string | undefined;
   /** If set, caches are compared with etcd's keys instead of the API's responses. */
   readonly etcd?: EtcdReader | null;
 }
@@ -208,14 +210,17 @@ function differencesText(server: string, differences: readonly Difference[]): re
  */
 async function checkDelivery(
   kube: KubeClient,
-  { runId }: WatchFreshOptions,
+  { runId, namespace: existing }: WatchFreshOptions,
   versions: ReadonlyMap<string, number>,
   signal: AbortSignal,
 ): Promise<{ readonly problems: readonly Problem[]; readonly tookMs: number }> {
   const name = `watch-fresh-${randomHex(4)}`;
   const opened = new Set<string>();
   const delivered = new Map<string, number>();
-  const ready = await attempt(ensureNamespace(kube, runId, signal), signal);
+  const ready = await attempt(
+    existing === undefined ? ensureNamespace(kube, runId, signal) : Promise.resolve(existing),
+    signal,
+  );
   if (!ready.ok)
     return {
       problems: [
@@ -283,7 +288,7 @@ async function checkDelivery(
     }
   } finally {
     using budget = deadline(say`removing the canary`, REMOVE_BUDGET_MS);
-    // The namespace is deleted at the end of the run anyway.
+    // The run's clean-up removes it otherwise.
     await bestEffort(kube.remove("configmaps", name, { namespace }, budget.signal));
   }
   const storedAt = versionNumber(created.value.metadata.resourceVersion);

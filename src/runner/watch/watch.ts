@@ -3,6 +3,8 @@
 // verified.
 
 import { errorText } from "../../core/errors.ts";
+import { PROBES_NAMESPACE } from "../../core/kube/permission.ts";
+import { hasProbingPod } from "../../core/kube/run-namespace.ts";
 import { checkWatchCaches } from "../../core/kube/watch-fresh.ts";
 import type { SentinelCheck, SentinelWrite } from "../../core/records/event.ts";
 import { joinClauses, recordField } from "../../core/records/recorded.ts";
@@ -267,10 +269,14 @@ async function checkCaches(
   // Since 1.31 lists are served from the watch cache too, so read the stored state from etcd where
   // possible.
   const etcd = target.capabilities.has("etcd") ? target.etcd : null;
+  // Deleting a namespace takes six seconds. Elsewhere, the role may not write beside the probing pod.
+  const isShared =
+    target.environment === "disposable" && (await hasProbingPod(target.kube, runId, budget.signal));
+  const namespace = isShared ? PROBES_NAMESPACE : undefined;
   // Await here, because the deadline is disposed when this function returns.
   return await checkWatchCaches(
     target.kube,
-    { resources: CACHED, canary: true, runId, etcd },
+    { resources: CACHED, canary: true, runId, namespace, etcd },
     budget.signal,
   );
 }
