@@ -1,6 +1,7 @@
 // Generates the tables at the top of docs/reference/versions.md. The rest of that page is prose.
 import {
   DOWNLOADS,
+  HELM_VERSION,
   IMAGES,
   KIND_NODES,
   KIND_VERSION,
@@ -53,6 +54,7 @@ ${table(
   [
     ...programs,
     ["kind", `[depends on the node image](#node-images); the CI files install ${KIND_VERSION}`],
+    ["helm, for `--deploy`", `3 and 4; the GitLab template installs ${HELM_VERSION}`],
     ["Node", NODE_JS.oldest.map((version) => `${version} and newer`).join(", ")],
   ],
 )}

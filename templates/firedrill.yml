@@ -38,14 +38,15 @@ spec:
     DOCKER_CERT_PATH: /certs/client
     PLAYBOOKS: $[[ inputs.playbooks ]]
     CONFIG: $[[ inputs.config ]]
-    BUILD: $[[ inputs.build ]]
-    LOAD_IMAGE: $[[ inputs.load-image ]]
-    DEPLOY: $[[ inputs.deploy ]]
-    VALUES: $[[ inputs.values ]]
-    OPTIONS: $[[ inputs.options ]]
+    # A project's own variable of the same name would take precedence.
+    DRILL_BUILD: $[[ inputs.build ]]
+    DRILL_LOAD_IMAGE: $[[ inputs.load-image ]]
+    DRILL_DEPLOY: $[[ inputs.deploy ]]
+    DRILL_VALUES: $[[ inputs.values ]]
+    DRILL_OPTIONS: $[[ inputs.options ]]
     KIND_VERSION: $[[ inputs.kind-version ]]
-    KUBECTL_VERSION: $[[ inputs.kubectl-version ]]
-    HELM_VERSION: $[[ inputs.helm-version ]]
+    DRILL_KUBECTL_VERSION: $[[ inputs.kubectl-version ]]
+    DRILL_HELM_VERSION: $[[ inputs.helm-version ]]
     FIREDRILL_KIND_IMAGE: $[[ inputs.node-image ]]
     REPORTS: reports/$CI_JOB_NAME_SLUG
     # The job's image has no Node. In the network of the docker daemon, Firedrill also needs no relay to reach the nodes.
@@ -56,26 +57,28 @@ spec:
       --env CI=true --env FIREDRILL_KIND_IMAGE --env FIREDRILL_SIGNING_KEY --env FIREDRILL_HOME=$CI_PROJECT_DIR/.firedrill
       --env CI_COMMIT_SHA --env CI_COMMIT_BRANCH --env CI_DEFAULT_BRANCH --env CI_MERGE_REQUEST_TARGET_BRANCH_NAME
       --env CI_MERGE_REQUEST_SOURCE_BRANCH_NAME --env CI_EXTERNAL_PULL_REQUEST_SOURCE_BRANCH_NAME
+      --env AWS_ACCESS_KEY_ID --env AWS_SECRET_ACCESS_KEY --env AWS_SESSION_TOKEN --env AWS_REGION --env AWS_ENDPOINT_URL_S3
+      --env AZURE_STORAGE_CONNECTION_STRING
       --env GITHUB_STEP_SUMMARY=summary.md --env GITHUB_OUTPUT=.firedrill-outputs
       firedrill-ci
   before_script:
     - for _ in $(seq 120); do docker info >/dev/null 2>&1 && break; sleep 1; done
     - |
-      docker build --build-arg KIND_VERSION --build-arg KUBECTL_VERSION --build-arg HELM_VERSION --tag firedrill-ci - <<'DOCKERFILE'
+      docker build --build-arg KIND_VERSION --build-arg DRILL_KUBECTL_VERSION --build-arg DRILL_HELM_VERSION --tag firedrill-ci - <<'DOCKERFILE'
       FROM docker:28-cli AS docker
       FROM node:24-bookworm
       COPY --from=docker /usr/local/bin/docker /usr/local/bin/docker
-      ARG KIND_VERSION KUBECTL_VERSION HELM_VERSION
+      ARG KIND_VERSION DRILL_KUBECTL_VERSION DRILL_HELM_VERSION
       WORKDIR /tmp
       RUN file=kind-linux-$(dpkg --print-architecture) \
        && curl -fsSLO "https://github.com/kubernetes-sigs/kind/releases/download/$KIND_VERSION/$file" \
        && curl -fsSL "https://github.com/kubernetes-sigs/kind/releases/download/$KIND_VERSION/$file.sha256sum" | sha256sum --check \
        && install "$file" /usr/local/bin/kind
-      RUN url=https://dl.k8s.io/release/$KUBECTL_VERSION/bin/linux/$(dpkg --print-architecture)/kubectl \
+      RUN url=https://dl.k8s.io/release/$DRILL_KUBECTL_VERSION/bin/linux/$(dpkg --print-architecture)/kubectl \
        && curl -fsSLO "$url" \
        && echo "$(curl -fsSL "$url.sha256")  kubectl" | sha256sum --check \
        && install kubectl /usr/local/bin/kubectl
-      RUN file=helm-$HELM_VERSION-linux-$(dpkg --print-architecture).tar.gz \
+      RUN file=helm-$DRILL_HELM_VERSION-linux-$(dpkg --print-architecture).tar.gz \
        && curl -fsSLO "https://get.helm.sh/$file" \
        && curl -fsSL "https://get.helm.sh/$file.sha256sum" | sha256sum --check \
        && tar -xzf "$file" -C /usr/local/bin --strip-components=1 --wildcards '*/helm'
@@ -87,17 +90,17 @@ spec:
       fi
     - $INSIDE npm ci --cache .npm
   script:
-    - sh -c "$BUILD"
+    - sh -c "$DRILL_BUILD"
     - |
       set -f --
-      if [ -z "$DEPLOY" ]; then CONFIG=${CONFIG:-ha}; fi
+      if [ -z "$DRILL_DEPLOY" ]; then CONFIG=${CONFIG:-ha}; fi
       if [ -n "$CONFIG" ]; then set -- --config "$CONFIG"; fi
-      for each in $LOAD_IMAGE; do set -- "$@" --load-image "$each"; done
-      for each in $DEPLOY; do set -- "$@" --deploy "$each"; done
-      for each in $VALUES; do set -- "$@" --values "$each"; done
+      for each in $DRILL_LOAD_IMAGE; do set -- "$@" --load-image "$each"; done
+      for each in $DRILL_DEPLOY; do set -- "$@" --deploy "$each"; done
+      for each in $DRILL_VALUES; do set -- "$@" --values "$each"; done
       set +f
     # The cluster stays for its logs, and goes with the job's docker daemon.
-    - $INSIDE npx firedrill run $PLAYBOOKS --retry --target kind --keep --reports "$REPORTS" "$@" $OPTIONS
+    - $INSIDE npx firedrill run $PLAYBOOKS --retry --target kind --keep --reports "$REPORTS" "$@" $DRILL_OPTIONS
   after_script:
     # A cancelled job's drill goes on in the docker daemon, or was killed. From GitLab 17 on, this runs then too, for up to 5 minutes.
     - |

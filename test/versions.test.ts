@@ -9,6 +9,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 import {
   DOWNLOADS,
+  HELM_VERSION,
   IMAGES,
   KIND_NODES,
   KIND_VERSION,
@@ -57,6 +58,13 @@ test.each<[string, readonly string[], RegExp, readonly (string | undefined)[]]>(
     ["action.yml", "templates/*"],
     /default: "?(kindest[\w/:.]+)/g,
     [KIND_NODES[SUPPORTED.Kubernetes.usual]?.image],
+  ],
+  ["helm", ["templates/*"], /helm-version: \{ default: v([\d.]+)/g, [HELM_VERSION]],
+  [
+    "kubectl",
+    ["templates/*"],
+    /kubectl-version: \{ default: v(\d+\.\d+)/g,
+    [SUPPORTED.Kubernetes.usual],
   ],
   ["node images", SHIPPED, /(kindest\/node:v\d+\.\d+\.\d+)/g, nodeImages],
   ["kwok", ["test/bed/fetch"], /kwok\/releases\/download\/v(\d+\.\d+)/g, [SUPPORTED.kwok.usual]],

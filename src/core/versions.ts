@@ -15,6 +15,9 @@ export const NODE_JS = { oldest: ["20.19", "22.12"], usual: "24" } as const;
 /** The release that the Action and the GitLab template install. */
 export const KIND_VERSION = "0.33.0";
 
+/** The GitLab template installs this one, and the kubectl of the usual node image. */
+export const HELM_VERSION = "4.2.0";
+
 /** Names include the registry, because CRI-O may refuse a short name as ambiguous. */
 export const IMAGES = {
   pause: "registry.k8s.io/pause:3.10",
