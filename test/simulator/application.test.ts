@@ -75,12 +75,16 @@ test.each([
   expect(run.summary).toContain(message);
 });
 
-test("Services without pods refuse the run", async () => {
-  const run = await drill("application/rolling-restart", {
-    prepare: (world) => changeService(world, "web", { selector: { app: "typo" } }),
-  });
+test("a Service without pods refuses the run, even beside one that works", async () => {
+  const prepare = (world: World) => {
+    withCart(world);
+    changeService(world, "cart", { selector: { app: "typo" } });
+  };
+  const run = await drill("application/rolling-restart", { prepare });
   expect(run.outcome).toBe("refused");
-  expect(run.summary).toContain("No ready pod is behind demo/web");
+  expect(run.summary).toContain("No pod matches the selector of demo/cart");
+  const set = { workloads: "all,-demo/cart" };
+  expect((await drill("application/rolling-restart", { prepare, set })).outcome).toBe("passed");
 });
 
 test("a restart is refused on a cluster that is not disposable", async () => {

@@ -97,3 +97,30 @@ test.each([
   const traits = readTraits(workload("web", ["a", "b"]), [budget("shop"), budget("blog")]);
   expect(traits.budgets).toMatchObject([{ blocks }]);
 });
+
+test("the serving container is the one behind the port that gets the requests", () => {
+  const containers = [
+    { name: "app", ports: [{ containerPort: 9000 }] },
+    { name: "admin", livenessProbe: { httpGet: { port: 7000 } } },
+  ];
+  const web = workload("web", ["a"], {}, { containers });
+  const ports = [{ name: "grpc", port: 9000 }, { port: 7000 }];
+  const services = [{ metadata: { name: "web" }, spec: { ports } }];
+  expect(findServingContainer({ ...web, services })).toMatchObject({
+    container: { name: "admin" },
+    port: 7000,
+  });
+});
+
+test("an autoscaler belongs to the workload of its namespace, kind and name", () => {
+  const autoscaler = (name: string, namespace: string, kind: string) => ({
+    metadata: { name, namespace },
+    spec: { scaleTargetRef: { kind, name: "web" } },
+  });
+  const autoscalers = [
+    autoscaler("a", "blog", "Deployment"),
+    autoscaler("b", "shop", "StatefulSet"),
+    autoscaler("c", "shop", "Deployment"),
+  ];
+  expect(readTraits(workload("web", ["a"]), [], autoscalers).autoscaler).toBe("c");
+});

@@ -1,6 +1,7 @@
 // Reads the settings of a workload that decide whether its requests survive a fault.
 import { budgetNeed } from "../kube/budgets.ts";
 import {
+  type KubeObject,
   type LabelSelector,
   type PodDisruptionBudget,
   selectorMatches,
@@ -16,9 +17,14 @@ const HOSTNAME = "kubernetes.io/hostname";
 const DEFAULT_GRACE_S = 30;
 const MAX_PODS = 50;
 
+export interface Autoscaler extends KubeObject {
+  readonly spec?: { readonly scaleTargetRef?: { readonly kind?: string; readonly name?: string } };
+}
+
 export function readTraits(
   workload: AppWorkload,
   budgets: readonly PodDisruptionBudget[],
+  autoscalers: readonly Autoscaler[] = [],
 ): WorkloadTraits {
   const { name, controller, pods } = workload;
   const [pod] = pods;
@@ -33,10 +39,20 @@ export function readTraits(
       metadata.namespace === pod?.metadata.namespace &&
       selectorMatches(spec?.selector, pod?.metadata.labels),
   );
+  const kind =
+    controller === undefined ? ((pod && ownerKind(pod)) ?? "Pod") : KINDS[controller.kind];
+  const autoscaler = autoscalers.find(
+    ({ metadata, spec: { scaleTargetRef: target } = {} }) =>
+      target?.kind === kind && `${metadata.namespace}/${target.name}` === name,
+  );
   return {
     name,
-    kind: controller === undefined ? ((pod && ownerKind(pod)) ?? "Pod") : KINDS[controller.kind],
+    kind,
     replicas,
+    ...(autoscaler && { autoscaler: autoscaler.metadata.name }),
+    hasVolumeClaim: (pod?.spec?.volumes ?? []).some(
+      (each) => each.persistentVolumeClaim !== undefined,
+    ),
     labels: selectorLabels(controller?.object.spec?.selector, pod?.metadata.labels),
     pods: pods
       .slice(0, MAX_PODS)

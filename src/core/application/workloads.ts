@@ -22,6 +22,7 @@ import {
   WORKLOAD_KINDS,
 } from "../kube/workload-status.ts";
 import { isWorkloadPod, ownerKind } from "../records/reach.ts";
+import { choosePort, clientPorts, findContainer } from "./ports.ts";
 import { parseSelection } from "./selection.ts";
 
 export interface AppWorkload {
@@ -38,21 +39,28 @@ export const READ_APPLICATION: readonly Permission[] = (
   ["services", "pods", ...WORKLOAD_KINDS] as const
 ).map((on) => ({ verbs: ["list"], on, purpose: say`find the workloads behind Services` }));
 
-/** Sorted by name. Throws NOTHING_PICKED if there is none, or if a name matches none. */
+/**
+ * Sorted by name. Throws NOTHING_PICKED if there is none, if a name matches none, or if a selected
+ * Service leads to no pod.
+ */
 export async function readApplication(
   kube: Pick<KubeClient, "list">,
   selected: string,
   signal: AbortSignal,
 ): Promise<readonly AppWorkload[]> {
-  const all = await listServedWorkloads(kube, signal);
+  const objects = await readObjects(kube, signal);
   const selection = parseSelection(selected);
+  refuseEmptyServices(
+    objects.services.filter((service) => selection.includes(objectName(service))),
+    objects.pods,
+  );
+  const all = groupWorkloads(objects);
   const names = all.map(({ name }) => name);
   const [unmatched] = selection.listUnmatched(names);
   const chosen = all.filter(({ name }) => selection.includes(name));
   if (unmatched === undefined && chosen.length > 0) return chosen;
   const own = names.filter((name) => !isSystemNamespace(name.split("/")[0]));
-  if (unmatched === undefined && own.length === 0)
-    throw noService((await kube.list<Service>("services", {}, signal)).items);
+  if (unmatched === undefined && own.length === 0) throw noService(objects.services);
   throw createError(
     "NOTHING_PICKED",
     say`"${unmatched ?? selected}" matches no workload with ready pods behind a Service`,
@@ -65,11 +73,28 @@ export async function listServedWorkloads(
   kube: Pick<KubeClient, "list">,
   signal: AbortSignal,
 ): Promise<readonly AppWorkload[]> {
+  return groupWorkloads(await readObjects(kube, signal));
+}
+
+interface ClusterObjects {
+  readonly services: readonly Service[];
+  readonly pods: readonly Pod[];
+  readonly controllers: readonly FoundWorkload[];
+}
+
+async function readObjects(
+  kube: Pick<KubeClient, "list">,
+  signal: AbortSignal,
+): Promise<ClusterObjects> {
   const [{ items: services }, { items: pods }, controllers] = await Promise.all([
     kube.list<Service>("services", {}, signal),
     kube.list<Pod>("pods", {}, signal),
     listWorkloads(kube, { kinds: WORKLOAD_KINDS }, signal),
   ]);
+  return { services, pods, controllers };
+}
+
+function groupWorkloads({ services, pods, controllers }: ClusterObjects): readonly AppWorkload[] {
   const byNamespace = groupBy(services, ({ metadata }) => metadata.namespace);
   const serving = pods.filter((pod) => isWorkloadPod(pod) && ownerKind(pod) !== "Job");
   return [...groupBy(serving, podOwnerName)]
@@ -89,12 +114,38 @@ export async function listServedWorkloads(
     .toSorted((a, b) => compareText(a.name, b.name));
 }
 
-export function routesTo({ spec }: Service, pod: Pod): boolean {
-  const matchLabels = spec?.selector ?? {};
+export function routesTo(service: Service, pod: Pod): boolean {
+  return isPodHealthy(pod) && selects(service, pod);
+}
+
+function selects(service: Service, { metadata }: Pod): boolean {
   return (
-    Object.keys(matchLabels).length > 0 &&
-    isPodHealthy(pod) &&
-    selectorMatches({ matchLabels }, pod.metadata.labels)
+    hasSelector(service) &&
+    metadata.namespace === service.metadata.namespace &&
+    selectorMatches({ matchLabels: service.spec?.selector ?? {} }, metadata.labels)
+  );
+}
+
+function hasSelector({ spec }: Service): boolean {
+  return Object.keys(spec?.selector ?? {}).length > 0;
+}
+
+/** A mistake in a selector would otherwise take its workload out of the drill, which then passes. */
+function refuseEmptyServices(services: readonly Service[], pods: readonly Pod[]): void {
+  const byNamespace = groupBy(pods, ({ metadata }) => metadata.namespace);
+  const empty = services
+    .filter((service) => hasSelector(service) && !isHeadless(service))
+    .filter((service) => clientPorts(service).length > 0)
+    .filter(
+      (service) =>
+        !byNamespace.get(service.metadata.namespace)?.some((pod) => selects(service, pod)),
+    )
+    .map(objectName);
+  if (empty.length === 0) return;
+  throw createError(
+    "NOTHING_PICKED",
+    say`no pod matches the selector of ${abbreviateList(empty, 20)}, so requests can't succeed there`,
+    say`compare the Service's selector with the labels of its pods, or leave it out with --set workloads=all,-${empty[0] ?? ""}`,
   );
 }
 
@@ -121,21 +172,15 @@ export interface ServingContainer {
   readonly port: number | string;
 }
 
-/** The container that answers a Service; the first one, if none declares the port. */
+/** The container behind the port that the `service` probe asks. */
 export function findServingContainer({ pods: [pod], services }: AppWorkload): ServingContainer {
-  const containers = pod?.spec?.containers ?? [];
-  const targets = services
-    .flatMap(({ spec }) => spec?.ports ?? [])
-    .toSorted((a, b) => Number(isMetricsPort(a)) - Number(isMetricsPort(b)))
-    .map(({ port, targetPort = port }) => targetPort);
-  const [port = 0] = targets;
-  const container = containers.find(({ ports = [] }) =>
-    ports.some(({ name, containerPort }) => port === name || port === containerPort),
-  );
-  return { container: container ?? containers[0] ?? {}, port };
+  const ports = services
+    .toSorted((a, b) => Number(isHeadless(a)) - Number(isHeadless(b)))
+    .flatMap(clientPorts);
+  const port = choosePort(ports, pod);
+  return { container: findContainer(port, pod), port: port?.targetPort ?? port?.port ?? 0 };
 }
 
-/** A sidecar exporter still answers when the application is down. */
-export function isMetricsPort({ name = "" }: { readonly name?: string }): boolean {
-  return /metrics|exporter|prometheus|monitoring/.test(name);
+export function isHeadless({ spec }: Service): boolean {
+  return spec?.clusterIP === "None";
 }

@@ -88,6 +88,12 @@ export const KUBE_RESOURCES = {
     namespaced: true,
   },
   nodes: { group: "", version: "v1", kind: "Node", namespaced: false },
+  horizontalpodautoscalers: {
+    group: "autoscaling",
+    version: "v2",
+    kind: "HorizontalPodAutoscaler",
+    namespaced: true,
+  },
   persistentvolumes: { group: "", version: "v1", kind: "PersistentVolume", namespaced: false },
   persistentvolumeclaims: {
     group: "",

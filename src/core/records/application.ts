@@ -8,6 +8,9 @@ export interface WorkloadTraits {
   readonly name: string;
   readonly kind: string;
   readonly replicas: number;
+  /** The HorizontalPodAutoscaler that sets `replicas`. */
+  readonly autoscaler?: string;
+  readonly hasVolumeClaim?: boolean;
   /** The labels that select its pods. */
   readonly labels: Readonly<Record<string, string>>;
   readonly pods: readonly { readonly name: string; readonly node: string }[];
@@ -63,7 +66,7 @@ export interface LikelyCause<Words = string> {
   readonly id: CauseId;
   /** Two sentences: the cause, and what to do. */
   readonly text: Words;
-  /** A strategic merge patch in YAML, or a whole object that is missing. */
+  /** A strategic merge patch in YAML, or a whole object that is missing. Empty if there is none. */
   readonly patch: string;
 }
 

@@ -83,3 +83,13 @@ test("the patch that spreads pods removes what held them together", () => {
 test("an operator's pods get the cause, but no patch", () => {
   expect(find({ ...ONE, kind: "Cluster" }, "node")).toMatchObject([{ patch: "" }]);
 });
+
+test("one replica is not simply doubled if an autoscaler or a volume would undo the cure", () => {
+  const [scaled] = find({ ...ONE, autoscaler: "web-hpa" }, "node");
+  expect(parse(scaled?.patch ?? "")).toMatchObject({
+    kind: "HorizontalPodAutoscaler",
+    metadata: { name: "web-hpa" },
+    spec: { minReplicas: 2 },
+  });
+  expect(find({ ...ONE, hasVolumeClaim: true }, "node")).toMatchObject([{ patch: "" }]);
+});

@@ -7,6 +7,7 @@ import type {
 } from "../../core/records/application.ts";
 import { say, type Text } from "../../text/say.ts";
 import {
+  autoscalerPatch,
   budgetPatch,
   drainTimePatch,
   MIN_GRACE_S,
@@ -69,6 +70,17 @@ function findOneReplica({ traits, type }: Failure): Found {
   // A Deployment starts the new pod before it stops the old one.
   const isSurged = type === "restart" && traits.kind === "Deployment";
   if (traits.replicas !== 1 || traits.kind === "DaemonSet" || isSurged) return null;
+  // A second replica would get another volume, and serve other data.
+  if (traits.hasVolumeClaim === true)
+    return {
+      text: say`Likely cause: ${traits.name} has one replica, with data on a volume. Replicate the data before you add another, or leave the workload out with --set workloads=all,-${traits.name}.`,
+      patch: "",
+    };
+  if (traits.autoscaler !== undefined)
+    return {
+      text: say`Likely cause: the autoscaler "${traits.autoscaler}" runs one replica of ${traits.name}. Raise minReplicas to 2.`,
+      patch: autoscalerPatch(traits, traits.autoscaler),
+    };
   return {
     text: say`Likely cause: ${traits.name} has one replica. Run at least two.`,
     patch: replicasPatch(traits),

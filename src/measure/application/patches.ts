@@ -10,6 +10,13 @@ export function replicasPatch(traits: WorkloadTraits): string {
   return patchWorkload(traits, ["replicas: 2", ...spread]);
 }
 
+export function autoscalerPatch({ name }: WorkloadTraits, autoscaler: string): string {
+  const [namespace] = name.split("/");
+  return toDocument("autoscaling/v2", "HorizontalPodAutoscaler", `${namespace}/${autoscaler}`, [
+    "minReplicas: 2",
+  ]);
+}
+
 export function rolloutPatch(traits: WorkloadTraits): string {
   return patchWorkload(traits, [
     "strategy:",

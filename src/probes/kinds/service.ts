@@ -122,11 +122,14 @@ export function probeImage({ image }: ServiceParams): string {
   return image === "" ? IMAGES.serviceProbe : image;
 }
 
-const READ_BUDGETS: Permission = {
-  verbs: ["list"],
-  on: "poddisruptionbudgets",
-  purpose: say`check PodDisruptionBudgets`,
-};
+const READ_SETTINGS: readonly Permission[] = [
+  { verbs: ["list"], on: "poddisruptionbudgets", purpose: say`check PodDisruptionBudgets` },
+  {
+    verbs: ["list"],
+    on: "horizontalpodautoscalers",
+    purpose: say`find what sets the number of replicas`,
+  },
+];
 const here = { namespace: PROBES_NAMESPACE } as const;
 
 /** The application as seen from a client pod. */
@@ -153,7 +156,7 @@ export const service: ProbeKind = defineProbe({
     }));
     return [
       ...(params.url === "" ? find : []),
-      ...(params.workloads === undefined ? [] : [...READ_APPLICATION, READ_BUDGETS]),
+      ...(params.workloads === undefined ? [] : [...READ_APPLICATION, ...READ_SETTINGS]),
       ...secretPermissions(raw),
       ...(params.labels === undefined
         ? []

@@ -1,8 +1,10 @@
 // Chooses a request for each Service of an application, so that every workload is judged.
+import { choosePort, clientPorts } from "../../core/application/ports.ts";
 import { matchesEntry } from "../../core/application/selection.ts";
-import { readTraits } from "../../core/application/traits.ts";
+import { type Autoscaler, readTraits } from "../../core/application/traits.ts";
 import {
   type AppWorkload,
+  isHeadless,
   listServedWorkloads,
   readApplication,
   routesTo,
@@ -19,13 +21,7 @@ import type { WorkloadTraits } from "../../core/records/application.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { ServiceParams } from "../kinds/service.ts";
-import {
-  clientPorts,
-  type Destination,
-  findObjection,
-  harmlessRequest,
-  listPageRequests,
-} from "./requests.ts";
+import { type Destination, findObjection, harmlessRequest, listPageRequests } from "./requests.ts";
 
 /** One pod sends all requests, and more would make it late on a small machine. */
 const MAX_SERVICES = 20;
@@ -47,9 +43,10 @@ export async function findApplicationRequests(
   readonly asked: readonly Destination[];
   readonly watched: readonly WatchedWorkload[];
 }> {
-  const [workloads, budgets] = await Promise.all([
+  const [workloads, budgets, autoscalers] = await Promise.all([
     readApplication(kube, selected, signal),
     kube.list<PodDisruptionBudget>("poddisruptionbudgets", {}, signal),
+    kube.list<Autoscaler>("horizontalpodautoscalers", {}, signal),
   ]);
   const services = [...new Set(workloads.flatMap((workload) => workload.services))];
   const paths = parsePaths(params.paths ?? "");
@@ -76,7 +73,7 @@ export async function findApplicationRequests(
       say`drill them in parts, for example with --set workloads=NAMESPACE/*`,
     );
   const watched = workloads.map((workload) => ({
-    traits: readTraits(workload, budgets.items),
+    traits: readTraits(workload, budgets.items, autoscalers.items),
     subjects: workload.services.map(objectName),
     objection:
       workload.services.flatMap((each) => chosen.get(each) ?? []).find((each) => "say" in each) ??
@@ -125,12 +122,13 @@ function chooseRequest(
   params: ServiceParams,
 ): Destination | Message {
   const subject = objectName(service);
-  if (service.spec?.clusterIP === "None")
+  if (isHeadless(service))
     return say`Service "${subject}" is headless, so its clients choose a pod themselves`;
   const ports = clientPorts(service);
-  const harmless = harmlessRequest(service, ports, pods, params);
-  if (harmless === null) return say`Service "${subject}" has no TCP port for clients`;
-  const pages = listPageRequests(service, ports, pods, params);
+  const port = choosePort(ports, pods[0]);
+  const harmless = port && harmlessRequest(service, [port], pods, params);
+  if (!port || !harmless) return say`Service "${subject}" has no TCP port for clients`;
+  const pages = listPageRequests(service, port, pods, params);
   const [settings = harmless.settings, ...fallbacks] =
     params.path === undefined ? [...pages, harmless.settings] : pages;
   const destination = { ...harmless, settings, fallbacks };

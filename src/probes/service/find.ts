@@ -1,6 +1,7 @@
 // Chooses the requests of a `service` probe. Unless the playbook names a page, it uses a readiness
 // page or a bare connection, which have no side effects.
 
+import { clientPorts, tcpPorts } from "../../core/application/ports.ts";
 import { createError, type FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { isPodHealthy, objectName, type Pod, type Service } from "../../core/kube/objects.ts";
@@ -13,12 +14,10 @@ import { SERVICE_NAME, type ServiceParams } from "../kinds/service.ts";
 import { findApplicationRequests, type WatchedWorkload } from "./application.ts";
 import {
   address,
-  clientPorts,
   type Destination,
   findObjection,
   harmlessRequest,
   prefersOwnZone,
-  tcpPorts,
 } from "./requests.ts";
 
 export interface Destinations {

@@ -1,5 +1,11 @@
 // The requests that a Service can be sent, and the reasons not to send it any.
-import { isMetricsPort } from "../../core/application/workloads.ts";
+import {
+  findHttpCheck,
+  findScheme,
+  type Port,
+  portNumber,
+  targetNumber,
+} from "../../core/application/ports.ts";
 import { createError, type FiredrillError } from "../../core/errors.ts";
 import { isMeshed } from "../../core/kube/mesh.ts";
 import { type HttpCheck, objectName, type Pod, type Service } from "../../core/kube/objects.ts";
@@ -20,16 +26,12 @@ export interface Destination {
   readonly workloads?: readonly string[];
 }
 
-type Port = NonNullable<NonNullable<Service["spec"]>["ports"]>[number];
-
 const MAX_WORKLOADS = 20;
 /**
  * MySQL blocks a host after 100 connections without a handshake (max_connect_errors). SSH
  * brute-force protection does the same.
  */
 const COUNTS_CONNECTIONS = /^(22|3306|ssh|.*mysql.*|.*mariadb.*)$/;
-const WEB_PORT = /\b(?:https?|web|80|443|8080|8443)\b/;
-const TLS_PORT = /\b(?:https|443|8443)\b/;
 const ZONAL_ANNOTATIONS = [
   "service.kubernetes.io/topology-mode",
   "service.kubernetes.io/topology-aware-hints",
@@ -73,10 +75,6 @@ export function findObjection(
         say`use a "ledger" or "command" probe instead`,
       )
     : null;
-}
-
-export function clientPorts(service: Service): readonly Port[] {
-  return tcpPorts(service).filter((port) => !isMetricsPort(port));
 }
 
 export function prefersOwnZone({ metadata, spec }: Service): boolean {
@@ -124,9 +122,7 @@ function readinessPage(port: Port, pods: readonly Pod[]): HttpCheck | null {
     pod.spec?.containers
       ?.flatMap(({ readinessProbe }) => readinessProbe?.httpGet ?? [])
       .find(
-        (page) =>
-          page.host === undefined &&
-          portNumber(page.port, pod) === portNumber(port.targetPort ?? port.port, pod),
+        (page) => page.host === undefined && portNumber(page.port, pod) === targetNumber(port, pod),
       ),
   );
   const [first] = pages;
@@ -134,14 +130,6 @@ function readinessPage(port: Port, pods: readonly Pod[]): HttpCheck | null {
     pages.every((page) => page !== undefined && page.path === first.path)
     ? first
     : null;
-}
-
-function portNumber(port: number | string, pod: Pod | undefined): number {
-  if (typeof port === "number") return port;
-  return (
-    pod?.spec?.containers?.flatMap(({ ports = [] }) => ports).find(({ name }) => name === port)
-      ?.containerPort ?? Number.NaN
-  );
 }
 
 /** A headless Service resolves to pod addresses, so use the pod's port. */
@@ -155,51 +143,26 @@ export function address(
   return `${metadata.name}.${metadata.namespace ?? ""}.svc:${Number.isNaN(onPod) ? port?.port : onPod}`;
 }
 
-export function tcpPorts({ spec }: Service): readonly Port[] {
-  return (spec?.ports ?? []).filter(({ protocol = "TCP" }) => protocol === "TCP");
-}
-
 /**
  * The page in `params`, or else the front page and the liveness page of a port that speaks HTTP. A
  * readiness page is no test of a restart: many fail it on purpose while they still serve.
  */
 export function listPageRequests(
   service: Service,
-  ports: readonly Port[],
+  port: Port,
   pods: readonly Pod[],
   params: ServiceParams,
 ): readonly RequestSettings[] {
   const [pod] = pods;
-  const containers = pod?.spec?.containers ?? [];
-  const onPort = (port: Port, pages: readonly (HttpCheck | undefined)[]): HttpCheck | undefined =>
-    pages.find(
-      (page) =>
-        page !== undefined &&
-        portNumber(page.port, pod) === portNumber(port.targetPort ?? port.port, pod),
-    );
-  const liveness = containers.map(({ livenessProbe }) => livenessProbe?.httpGet);
-  const checks = containers.flatMap(({ readinessProbe, startupProbe }) => [
-    readinessProbe?.httpGet,
-    startupProbe?.httpGet,
-  ]);
-  const labels = (port: Port): string =>
-    [port.appProtocol, port.name, port.targetPort, port.port].join(" ");
-  const web = ports.find(
-    (port) => onPort(port, [...liveness, ...checks]) !== undefined || WEB_PORT.test(labels(port)),
-  );
-  const port = params.path === undefined ? web : (web ?? ports[0]);
-  if (port === undefined) return [];
-  const check = onPort(port, [...liveness, ...checks]);
-  const isTls = check === undefined ? TLS_PORT.test(labels(port)) : check.scheme === "HTTPS";
-  const headers = Object.fromEntries(
-    (check?.httpHeaders ?? []).map(({ name, value }) => [name, value]),
-  );
-  const paths =
-    params.path === undefined ? ["/", onPort(port, liveness)?.path ?? "/"] : [params.path];
+  const scheme = findScheme(port, pod);
+  if (scheme === null && params.path === undefined) return [];
+  const { httpHeaders = [] } = findHttpCheck(port, pod) ?? {};
+  const livenessPath = findHttpCheck(port, pod, ["livenessProbe"])?.path ?? "/";
+  const paths = params.path === undefined ? ["/", livenessPath] : [params.path];
   return [...new Set(paths)].map((path) => ({
     ...params,
-    url: `${isTls ? "https" : "http"}://${address(service, port, pods)}/${path.replace(/^\//, "")}`,
-    headers,
+    url: `${scheme ?? "http"}://${address(service, port, pods)}/${path.replace(/^\//, "")}`,
+    headers: Object.fromEntries(httpHeaders.map(({ name, value }) => [name, value])),
     insecure: params.ca === undefined,
   }));
 }
