@@ -1,9 +1,15 @@
-// Measures the regression gate's two error rates on real runs of leader-crash.
+// Measures the regression gate's two error rates on real runs of leader-crash. With --count 0, it
+// judges the stored runs again.
 import { writeFileSync } from "node:fs";
 import { loadavg } from "node:os";
 import { toGateRun } from "../src/report/gate/gate-run.ts";
 import { tempCli } from "../test/e2e/support/cli.ts";
-import { type MeasuredRun, measureRates, RUNS_FILE } from "../test/support/gate-rates.ts";
+import {
+  type MeasuredRun,
+  measureRates,
+  RUNS_FILE,
+  readMeasuredRuns,
+} from "../test/support/gate-rates.ts";
 import { prove } from "./result.ts";
 
 const DRAWS = 10_000;
@@ -19,7 +25,7 @@ async function drill(electionMs: number): Promise<MeasuredRun> {
   return { electionMs, load: Number(loadavg()[0]?.toFixed(1)), hasPassed, readings };
 }
 
-await prove("gate", 60, async ({ count, random, isKept }) => {
+async function measureRuns(count: number): Promise<readonly MeasuredRun[]> {
   const runs: MeasuredRun[] = [];
   // In turn, so that whatever else the machine does hits both kinds.
   for (let round = 1; round <= count; round++) {
@@ -28,6 +34,12 @@ await prove("gate", 60, async ({ count, random, isKept }) => {
       console.log(`${round} of ${count}: ${JSON.stringify(runs.at(-1))}`);
     }
   }
+  return runs;
+}
+
+await prove("gate", 60, async ({ count: wanted, random, isKept }) => {
+  const runs = wanted === 0 ? readMeasuredRuns() : await measureRuns(wanted);
+  const count = runs.length / 2;
   if (isKept) writeFileSync(RUNS_FILE, runs.map((run) => `${JSON.stringify(run)}\n`).join(""));
   const percent = (share: number): string => `${(share * 100).toFixed(1)} %`;
   const rates = [

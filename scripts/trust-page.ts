@@ -88,9 +88,9 @@ const CLAIMS: readonly Claim[] = [
     how:
       "`leader-crash` runs on a new local etcd, in turn with the usual election timeout and with twice that. No run is left out. " +
       "Each rate comes from 10,000 random draws, which [the gate](../reference/regression-gate.md) judges with its defaults and all three objectives. " +
-      "A false alarm is `worse` between usual runs; caught is `worse` for doubled against usual ones. `npm test` repeats the draws on the stored values.",
+      "A false alarm is `worse` between usual runs; caught is `worse` for doubled against usual ones. `--count 0` and `npm test` repeat the draws on the stored values.",
     notCovered:
-      "The machine also ran kind clusters and tests. Four usual runs took as long as doubled ones, and one such run among five hides a regression from a rank test; a baseline of 20 absorbs it. " +
+      "An earlier set of runs, at a load average of up to 74, caught only 74 % in fives, and 98 % against 20: one usual run as slow as a doubled one hides a regression from a rank test of five. " +
       "Random draws mix busy and calm minutes. The last column doesn't: it compares runs with those just before them, in overlapping windows, and shows what a change of load does. Other drills, and CI runners.",
   },
   {
@@ -143,6 +143,8 @@ const LIMITS: Readonly<Record<string, string>> = {
 const SPEED_GROUPS = new Set([
   "process",
   "experiment",
+  "application",
+  "relay",
   "defaults",
   "growth",
   "observer",

@@ -1,4 +1,5 @@
 // The regression gate's error rates, by drawing from measured runs.
+import { readFileSync } from "node:fs";
 import { compareDrills, DEFAULT_RULES } from "../../src/report/gate/comparison.ts";
 import type { GateRun } from "../../src/report/gate/gate-run.ts";
 
@@ -8,6 +9,11 @@ export const RUNS_FILE: URL = new URL("../fixtures/leader-crash-runs.jsonl", imp
 export interface MeasuredRun extends Pick<GateRun, "hasPassed" | "readings"> {
   readonly electionMs: number;
   readonly load: number;
+}
+
+export function readMeasuredRuns(): readonly MeasuredRun[] {
+  const lines = readFileSync(RUNS_FILE, "utf8").trim().split("\n");
+  return lines.map((line) => JSON.parse(line) as MeasuredRun);
 }
 
 export function gateRun(over: Partial<GateRun> = {}): GateRun {

@@ -9,6 +9,9 @@ export const FALSE_ALARMS = 0.02;
 /** The chance at which the baseline counts as having changed by itself. Five and five reach it. */
 const STEP_CHANCE = 0.005;
 const MIN_RUNS_SINCE_STEP = 3;
+/** A longer baseline now and then shows a step by chance, and what is left of it is biased. */
+const MAX_STEPLESS_RUNS = 10;
+const FALSE_ALARMS_FROM_STEPS = 0.005;
 
 export interface Point extends Pick<Reading, "value" | "resolution"> {
   readonly run: string;
@@ -40,14 +43,23 @@ export function judgeFigures<F extends Figure>(
   maxBaseline: number,
 ): readonly (F & Judgement)[] {
   const tests = figures.map((figure) => ({ figure, ...testFigure(figure, minChange) }));
-  const level = shareLevel(tests.map(({ minChance: chance }) => chance));
+  const longest = Math.max(0, ...figures.map(({ baseline }) => baseline.length));
+  const level = shareLevel(
+    tests.map(({ minChance: chance }) => chance),
+    testAllowance(longest),
+  );
   const varying = Math.max(1, tests.filter(({ minChance: chance }) => chance < 1).length);
   return tests.map(({ figure, before, after, outdated, test }) => {
     const found = test(after);
     const judged = { ...figure, chance: Math.min(found.higher, found.lower), level, outdated };
     if (found.isWorse(level)) return { ...judged, verdict: "worse", needs: null };
     if (minChance(before.length, after.length) > level) {
-      const needs = runsNeeded(before.length, after.length, FALSE_ALARMS / varying, maxBaseline);
+      const needs = runsNeeded(
+        before.length,
+        after.length,
+        (runs) => testAllowance(Math.max(runs, longest)) / varying,
+        maxBaseline,
+      );
       return { ...judged, verdict: "too-few-runs", needs };
     }
     // The runs without a value may be the bad ones.
@@ -111,27 +123,32 @@ function findStep(kind: Figure["kind"], baseline: readonly Point[], matters: Mat
   return steps.toSorted((a, b) => a.chance - b.chance)[0]?.at ?? 0;
 }
 
+/** The share of false alarms that is left for the rank tests. */
+function testAllowance(baselineRuns: number): number {
+  return FALSE_ALARMS - (baselineRuns > MAX_STEPLESS_RUNS ? FALSE_ALARMS_FROM_STEPS : 0);
+}
+
 /**
  * Tarone's form of Bonferroni's correction: only figures that could raise an alarm share the
  * allowance, so an objective that is 0 in every run costs the others nothing.
  */
-function shareLevel(minChances: readonly number[]): number {
+function shareLevel(minChances: readonly number[], allowance: number): number {
   let shares = 1;
   const countTestable = (level: number): number =>
     minChances.filter((chance) => chance <= level).length;
-  while (countTestable(FALSE_ALARMS / shares) > shares) shares++;
-  return FALSE_ALARMS / shares;
+  while (countTestable(allowance / shares) > shares) shares++;
+  return allowance / shares;
 }
 
 /** Adds runs to the smaller side, where each helps most. */
 function runsNeeded(
   before: number,
   after: number,
-  level: number,
+  levelFor: (baseline: number) => number,
   maxBaseline: number,
 ): NonNullable<Judgement["needs"]> {
   let [baseline, runs] = [before, after];
-  while (minChance(baseline, runs) > level) {
+  while (minChance(baseline, runs) > levelFor(baseline)) {
     if (baseline <= runs && baseline < maxBaseline) baseline++;
     else runs++;
   }
