@@ -56,6 +56,7 @@ test("values are secret by their name, unless they only name a secret", () => {
 test.each([
   ["encryptionKey", true],
   ["tls.key", true],
+  ["DB_PASS", true],
   ["secrets.db", true],
   ["apiKey.value", true],
   ["auth.secretKeyRef.key", false],
@@ -73,4 +74,10 @@ test.each([
 test("a secret is masked as Go's JSON spells it, also inside an annotation", () => {
   const mask = createMask(["Tr0ub4dor&3"]);
   expect(mask(String.raw`Tr0ub4dor\u00263 Tr0ub4dor\\u00263`)).toBe("[redacted] [redacted]");
+});
+
+test("the password of a secret URL is masked by itself too", () => {
+  expect(createMask(["postgres://app:swordfish@db/x"])("wrong: swordfish")).toBe(
+    "wrong: [redacted]",
+  );
 });

@@ -5,7 +5,7 @@ import { redactOutput } from "../util/redact.ts";
 import { listContainers, type ManifestObject } from "./documents.ts";
 
 const SECRET_NAME =
-  /passw|passphrase|secret|token|credential|(?:dsn|key)$|(?:api|access|private).?key/i;
+  /passw|passphrase|secret|token|credential|(?:dsn|key|pass|pwd)$|(?:api|access|private).?key/i;
 /** Such a setting only names a secret. */
 const REFERENCE_NAME = /^existing|(?:name|ref|file|path)$/i;
 /** These settings have a "key" that only names a label or an entry. */
@@ -66,6 +66,7 @@ export function createMask(secrets: readonly string[]): Mask {
       [
         value,
         ...value.split("\n").map((line) => line.trim()),
+        /:\/\/[^/:@\s]*:([^@\s]+)@/.exec(value)?.[1] ?? "",
         quoteForJson(value),
         quoteForGo(value),
         // kubectl quotes its own annotation with the last applied object.
