@@ -13,6 +13,7 @@ spec:
   requires: { kubernetes: { nodes: ">=3" } }
   parameters:
     workloads: { type: string, default: all, find: application.workloads, description: "Which workloads: all, web,api or all,-db." }
+    bystanders: { type: string, default: "", find: application.bystanders, description: "Workloads that are asked too, but need not be hit. By default, those of the other runs." }
     paths: { type: string, default: "", description: "Pages to ask instead of the front page, such as web=/cart,api=/items." }
     probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
     node: { type: string, default: one, find: application.node, description: "A worker's name. By default, as many runs as it takes to reach every workload." }
@@ -27,6 +28,7 @@ spec:
     customers:
       type: service
       workloads: ${{ parameters.workloads }}
+      bystanders: ${{ parameters.bystanders }}
       paths: ${{ parameters.paths }}
       image: ${{ parameters.probeImage }}
       preferNodes: node-role.kubernetes.io/control-plane

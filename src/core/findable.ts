@@ -13,6 +13,7 @@ export const FINDABLE = [
   "zone.selector",
   "rto.measurable",
   "application.workloads",
+  "application.bystanders",
   "application.node",
   "rto.node-lost",
 ] as const;

@@ -45,6 +45,19 @@ test("a workload that the fault missed is not tested, so the run can't pass", as
   expect(run.summary).toContain("The fault did not reach a pod of demo/cart");
 });
 
+test("a bystander fails a run that takes it down, and is left out of one that misses it", async () => {
+  const withNode = (node: string) =>
+    drill("application/worker-loss", {
+      set: { node, workloads: "web", bystanders: "cart" },
+      traits: SLOW,
+      prepare: withCart,
+    });
+  const [hit, missed] = [await withNode("w-1"), await withNode("w-2")];
+  expect([hit.outcome, missed.outcome]).toEqual(["failed", "passed"]);
+  expect(listResults(hit)).toEqual({ "demo/cart": "missed one-replica", "demo/web": "met" });
+  expect(listResults(missed)).toEqual({ "demo/web": "met" });
+});
+
 test("a workload that can't be asked is not tested, until it is left out", async () => {
   const prepare = (world: World) => {
     withCart(world);
@@ -109,9 +122,11 @@ test("workloads on different nodes get a run each", async () => {
   const split = async (set = {}) => {
     const playbook = await loadShipped("application/worker-drain", set);
     const parts = await splitByNode(playbook, run.target, signal);
-    return parts.map(({ parameters }) => parameters["workloads"]?.value);
+    return parts.map(({ parameters: { workloads, bystanders } }) =>
+      `${workloads?.value} ${bystanders?.value}`.trim(),
+    );
   };
-  expect(await split()).toEqual(["demo/cart,demo/web", "demo/till"]);
+  expect(await split()).toEqual(["demo/cart,demo/web demo/till", "demo/till demo/cart,demo/web"]);
   expect(await split({ workloads: "all,-till" })).toEqual(["all,-till"]);
   expect(await split({ node: "w-1" })).toEqual(["all"]);
 });

@@ -23,9 +23,15 @@ export async function splitByNode(
     throw error;
   });
   if (groups.length < 2) return [playbook];
+  // An earlier drain may have moved all pods of another group to this one's node.
+  const bystanders = lookups.find(({ find, isSet }) => find === "application.bystanders" && !isSet);
   return await Promise.all(
     groups.map(async (group) => {
-      const own = { [`${playbook.name}.${workloads.parameter}`]: group.workloads.join(",") };
+      const others = groups.flatMap((each) => (each === group ? [] : each.workloads));
+      const own = {
+        [`${playbook.name}.${workloads.parameter}`]: group.workloads.join(","),
+        ...(bystanders && { [`${playbook.name}.${bystanders.parameter}`]: others.join(",") }),
+      };
       const narrowed = (await withValues(own)) ?? playbook;
       return { ...narrowed, withValues: (values) => withValues({ ...values, ...own }) };
     }),

@@ -32,7 +32,11 @@ export async function printRuns(
     io.stdout.write(
       `\n${renderSummary(shown, { color: io.color, width: io.stdout.columns, language })}`,
     );
-    const runs = repeat === 1 && options.hasGate !== true ? withPreviousRun(dir) : null;
+    // A playbook that ran once for each node would be compared with its other part.
+    const isOnly =
+      done.filter((each) => each.shown?.run.playbook.title === shown.run.playbook.title).length ===
+      1;
+    const runs = isOnly && repeat === 1 && options.hasGate !== true ? withPreviousRun(dir) : null;
     if (runs !== null)
       io.stdout.write(`\n${renderSinceLastRun(runs, io.stdout.columns, language)}`);
     io.stdout.write(

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Pod, PodDisruptionBudget, Workload } from "../kube/objects.ts";
 import { groupByNode } from "./by-node.ts";
+import { maySpeakHttp } from "./ports.ts";
 import { parseSelection, selectionField } from "./selection.ts";
 import { readTraits } from "./traits.ts";
 import { type AppWorkload, findServingContainer } from "./workloads.ts";
@@ -123,4 +124,12 @@ test("an autoscaler belongs to the workload of its namespace, kind and name", ()
     autoscaler("c", "shop", "Deployment"),
   ];
   expect(readTraits(workload("web", ["a"]), [], autoscalers).autoscaler).toBe("c");
+});
+
+test.each([
+  [{ port: 4001 }, true],
+  [{ port: 6379 }, false],
+  [{ port: 15_432, name: "tcp-postgresql" }, false],
+])("port %j may be sent HTTP: %s", (port, expected) => {
+  expect(maySpeakHttp(port, undefined)).toBe(expected);
 });

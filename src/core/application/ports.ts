@@ -5,6 +5,9 @@ export type Port = NonNullable<NonNullable<Service["spec"]>["ports"]>[number];
 
 const WEB_PORT = /\b(?:https?|web|80|443|8080|8443)\b/;
 const TLS_PORT = /\b(?:https|443|8443)\b/;
+/** Some of these servers log an HTTP request as an attack, or block its sender. */
+const OTHER_PROTOCOL =
+  /grpc|redis|valkey|memcache|sql|maria|postgres|mongo|amqp|kafka|nats|mqtt|smtp|ldap|dns|ssh|\b(?:22|25|53|389|1433|1883|3306|4222|5432|5672|6379|9092|11211|26379|27017)\b/;
 /** A sidecar exporter still answers when the application is down. */
 const METRICS_PORT = /metrics|exporter|prometheus|monitoring/;
 
@@ -25,9 +28,20 @@ export function choosePort(ports: readonly Port[], pod: Pod | undefined): Port |
 export function findScheme(port: Port, pod: Pod | undefined): "http" | "https" | null {
   const check = findHttpCheck(port, pod);
   if (check !== undefined) return check.scheme === "HTTPS" ? "https" : "http";
-  const labels = [port.appProtocol, port.name, port.targetPort, port.port].join(" ");
+  const labels = describePort(port, pod);
   if (TLS_PORT.test(labels)) return "https";
   return WEB_PORT.test(labels) ? "http" : null;
+}
+
+/** False if the port's name or number belongs to another protocol. */
+export function maySpeakHttp(port: Port, pod: Pod | undefined): boolean {
+  return !OTHER_PROTOCOL.test(describePort(port, pod));
+}
+
+function describePort(port: Port, pod: Pod | undefined): string {
+  return [port.appProtocol, port.name, port.targetPort, port.port, targetNumber(port, pod)].join(
+    " ",
+  );
 }
 
 const PROBES = ["livenessProbe", "readinessProbe", "startupProbe"] as const;

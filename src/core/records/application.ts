@@ -39,6 +39,8 @@ export interface WorkloadWatched extends FromMessage {
   readonly probes: readonly string[];
   /** The reason that none does. */
   readonly unasked?: string;
+  /** Another run tests it, so this one's fault need not reach it. */
+  readonly isBystander?: boolean;
 }
 
 /** An operation's effect on the pods of workloads. */

@@ -11,7 +11,7 @@ import { declaredProbe } from "../../core/records/customers.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import { sentence } from "../../text/layout.ts";
-import { joinNames } from "../../text/lists.ts";
+import { abbreviateList } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { type Checked, type CheckResult, worstVerdict } from "../checkers/checker.ts";
 import type { Collected } from "../fold/collect.ts";
@@ -61,13 +61,16 @@ function judgeWorkload(
     return {
       ...about,
       verdict: "missed",
-      ...(hasFailedRequests ? pickWords(worst) : describeStuck(name, hit)),
+      ...(hasFailedRequests ? pickWords(worst, about.requests) : describeStuck(name, hit)),
       causes:
         hit === undefined
           ? []
           : listLikelyCauses({ traits, type: hit.type, path, hasFailedRequests, isStuck }),
     };
   }
+  const isElsewhere =
+    watched.isBystander === true && (hit === undefined || watched.unasked !== undefined);
+  if (isElsewhere) return null;
   // A fault that takes no pods, such as a lost etcd member, concerns every workload.
   const untested = explainUntested(watched, hit !== undefined || disruptions.length === 0);
   if (untested !== null)
@@ -80,13 +83,19 @@ function judgeWorkload(
     };
   return worst === undefined
     ? null
-    : { ...about, verdict: worst.verdict, ...pickWords(worst), causes: [] };
+    : { ...about, verdict: worst.verdict, ...pickWords(worst, about.requests), causes: [] };
 }
 
 type Words = Pick<WorkloadResult<Text>, "measured" | "because">;
 
-function pickWords({ measured, because }: Words): Words {
-  return { measured, because };
+function pickWords(result: ObjectiveResult<Text>, requests: readonly string[]): Words {
+  const figure =
+    result.spec.promise.kind === "failed-requests" && result.measuredValue !== null
+      ? say`${result.measured} failed{@workload}`
+      : result.measured;
+  // A connection succeeds even while the application answers with errors.
+  const isBare = requests.every((request) => request.startsWith("TCP "));
+  return { measured: isBare ? say`${figure} (connections only)` : figure, because: result.because };
 }
 
 /** The workload's name and those of its pods. */
@@ -134,10 +143,11 @@ export function checkWorkloads({ workloads }: Checked): readonly CheckResult[] {
   return workloads.flatMap(({ name, verdict, because, causes }): readonly CheckResult[] => {
     if (verdict !== "missed") return verdict === "met" ? [] : [{ verdict, text: because }];
     if (causes.length > 0) return causes.map(({ text }) => ({ verdict, text }));
+    const check = say`No setting of ${name} explains its failure. Check that it is ready only once it can serve, and still serves during its preStop hook.`;
     const text =
       explained.length === 0
-        ? say`No setting of ${name} explains its failure. Check how it starts and stops, and what it depends on.`
-        : say`No setting of ${name} explains its failure. It may depend on ${joinNames(explained)}, so fix that first.`;
+        ? check
+        : say`${check} ${say`If it depends on ${abbreviateList(explained)}, fix that first.`}{@sentences}`;
     return [{ verdict, text }];
   });
 }

@@ -51,6 +51,10 @@ export const serviceParams = z.strictObject({
     .describe(
       `Instead of service: every Service in front of these workloads. The report then judges each workload, and names likely causes. ${SELECTION_HELP}`,
     ),
+  bystanders: selectionField()
+    .or(z.literal(""))
+    .optional()
+    .describe("With workloads: others that are judged too, but that the fault need not reach."),
   paths: z
     .string()
     .regex(/^(?:$|[\w./*-]+=\/)/, "write NAME=/PATH, such as web=/cart,api=/items")

@@ -1,5 +1,5 @@
 // Chooses a request for each Service of an application, so that every workload is judged.
-import { choosePort, clientPorts } from "../../core/application/ports.ts";
+import { choosePort, clientPorts, findScheme } from "../../core/application/ports.ts";
 import { matchesEntry } from "../../core/application/selection.ts";
 import { type Autoscaler, readTraits } from "../../core/application/traits.ts";
 import {
@@ -9,7 +9,7 @@ import {
   readApplication,
   routesTo,
 } from "../../core/application/workloads.ts";
-import { createError } from "../../core/errors.ts";
+import { createError, type FiredrillError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import {
   objectName,
@@ -21,6 +21,7 @@ import type { WorkloadTraits } from "../../core/records/application.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { ServiceParams } from "../kinds/service.ts";
+import type { RequestSettings } from "../request/fields.ts";
 import { type Destination, findObjection, harmlessRequest, listPageRequests } from "./requests.ts";
 
 /** One pod sends all requests, and more would make it late on a small machine. */
@@ -32,6 +33,7 @@ export interface WatchedWorkload {
   readonly subjects: readonly string[];
   /** The reason that none of them can be asked. */
   readonly objection: Message | null;
+  readonly isBystander: boolean;
 }
 
 export async function findApplicationRequests(
@@ -43,11 +45,17 @@ export async function findApplicationRequests(
   readonly asked: readonly Destination[];
   readonly watched: readonly WatchedWorkload[];
 }> {
-  const [workloads, budgets, autoscalers] = await Promise.all([
+  const { bystanders = "" } = params;
+  const [targets, others, budgets, autoscalers] = await Promise.all([
     readApplication(kube, selected, signal),
+    bystanders === "" ? [] : readApplication(kube, bystanders, signal),
     kube.list<PodDisruptionBudget>("poddisruptionbudgets", {}, signal),
     kube.list<Autoscaler>("horizontalpodautoscalers", {}, signal),
   ]);
+  const workloads = [
+    ...targets,
+    ...others.filter((other) => !targets.some(({ name }) => name === other.name)),
+  ];
   const services = [...new Set(workloads.flatMap((workload) => workload.services))];
   const paths = parsePaths(params.paths ?? "");
   if (paths.length > 0) {
@@ -75,6 +83,7 @@ export async function findApplicationRequests(
   const watched = workloads.map((workload) => ({
     traits: readTraits(workload, budgets.items, autoscalers.items),
     subjects: workload.services.map(objectName),
+    isBystander: !targets.includes(workload),
     objection:
       workload.services.flatMap((each) => chosen.get(each) ?? []).find((each) => "say" in each) ??
       null,
@@ -131,6 +140,14 @@ function chooseRequest(
   const pages = listPageRequests(service, port, pods, params);
   const [settings = harmless.settings, ...fallbacks] =
     params.path === undefined ? [...pages, harmless.settings] : pages;
-  const destination = { ...harmless, settings, fallbacks };
-  return findObjection(service, ports, pods, destination)?.said ?? destination;
+  const object = (each: RequestSettings): FiredrillError | null =>
+    findObjection(service, ports, pods, { subject, settings: each });
+  return (
+    object(settings)?.said ?? {
+      ...harmless,
+      settings,
+      fallbacks: fallbacks.filter((each) => object(each) === null),
+      isGuess: findScheme(port, pods[0]) === null,
+    }
+  );
 }

@@ -8,7 +8,7 @@ import { say } from "../../text/say.ts";
 import { serviceParams } from "../kinds/service.ts";
 import { buildRequest } from "../request/build.ts";
 import { clusterLookup } from "./cluster-dns.ts";
-import { tryRequest } from "./place.ts";
+import { chooseRequest, tryRequest } from "./place.ts";
 import { createPod } from "./pod.ts";
 
 const { signal } = new AbortController();
@@ -27,6 +27,25 @@ test.each([
   const ask = async () => ({ nowMs: 0, answer: { code: SAMPLE.ok, detail: left.shift() ?? "" } });
   expect((await tryRequest({ ask }, request, 1000, signal)).status).toBe(expected);
 });
+
+test.each([
+  ["a page that is missing", SAMPLE.status4xx, "404", false, "tcp:"],
+  ["a broken page", SAMPLE.status5xx, "500", false, "http:"],
+  ["another protocol", SAMPLE.other, "HPE_INVALID_CONSTANT", true, "tcp:"],
+  ["silence on a port that only may speak HTTP", SAMPLE.deadline, "", true, "tcp:"],
+])(
+  "after %s (%i, %j), a guess being %s, the probe uses %s",
+  async (_name, code, detail, isGuess, scheme) => {
+    const build = async (url: string) => ({
+      settings: { url },
+      request: await buildRequest({ url }, { kube: null, shell: undefined }, signal),
+    });
+    const [page, bare] = [await build("http://web.test:3000"), await build("tcp://web.test:3000")];
+    const ask = async () => ({ nowMs: 0, answer: { code, detail } });
+    const { request } = await chooseRequest({ ask }, { ...page, isGuess }, [bare], 1000, signal);
+    expect(new URL(request.url).protocol).toBe(scheme);
+  },
+);
 
 test("later lookups skip the cluster's other domains, but still ask those that go upstream", async () => {
   const asked: string[] = [];

@@ -55,14 +55,14 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
   const { probe, destinations, places, kube, shell, runId, silenceMs } = placing;
   const params = serviceParams.parse(probe.params);
   const requests = await Promise.all(
-    destinations.map(async ({ subject, settings, fallbacks = [] }) => {
+    destinations.map(async ({ subject, settings, fallbacks = [], isGuess = false }) => {
       const build = async (each: RequestSettings): Promise<Candidate> => ({
         settings: each,
         request: await buildRequest(each, { kube, shell }, signal),
       });
       return {
         subject,
-        first: await build(settings),
+        first: { ...(await build(settings)), isGuess },
         others: await Promise.all(fallbacks.map(build)),
       };
     }),
@@ -146,12 +146,19 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
 interface Candidate {
   readonly settings: RequestSettings;
   readonly request: Request;
+  readonly isGuess?: boolean;
 }
 
 /** No answer at all is no reason to ask for another page, so `tryRequest` has to report it. */
 const UNANSWERED: ReadonlySet<number> = new Set([SAMPLE.refused, SAMPLE.deadline, SAMPLE.dns]);
 
-/** The first request that the Service doesn't reject, or else the last. */
+/** A server that speaks another protocol may wait for more, and never answer. */
+const MAX_SILENT_GUESSES = 2;
+
+/**
+ * The first request that the Service doesn't reject, or else the last. A server error is a broken
+ * application, which a health page must not hide.
+ */
 export async function chooseRequest(
   link: Pick<AgentLink, "ask">,
   first: Candidate,
@@ -163,7 +170,11 @@ export async function chooseRequest(
   for (let tries = 0; tries < MAX_TRIES; tries++) {
     const { answer } = await link.ask({ op: "try", request: first.request, deadlineMs }, signal);
     if (answer === undefined || answer.code === SAMPLE.ok) break;
-    if (!UNANSWERED.has(answer.code)) return chooseRequest(link, next, others, deadlineMs, signal);
+    if (/^5\d\d$/.test(answer.detail)) break;
+    const isWrongGuess =
+      first.isGuess === true && answer.code === SAMPLE.deadline && tries + 1 >= MAX_SILENT_GUESSES;
+    if (isWrongGuess || !UNANSWERED.has(answer.code))
+      return chooseRequest(link, next, others, deadlineMs, signal);
     await sleep(RETRY_MS, signal);
   }
   return first;

@@ -2,6 +2,7 @@
 import {
   findHttpCheck,
   findScheme,
+  maySpeakHttp,
   type Port,
   portNumber,
   targetNumber,
@@ -20,6 +21,8 @@ export interface Destination {
   readonly settings: RequestSettings;
   /** Requests to try in turn if the Service rejects that one. */
   readonly fallbacks?: readonly RequestSettings[];
+  /** Nothing says that the port speaks HTTP, so silence rejects the first request too. */
+  readonly isGuess?: boolean;
   /** Clients reach only pods in their own zone, so one probing pod can't represent all zones. */
   readonly isZonal?: boolean;
   /** A readiness page or a bare connection speaks only for these workloads. */
@@ -144,7 +147,7 @@ export function address(
 }
 
 /**
- * The page in `params`, or else the front page and the liveness page of a port that speaks HTTP. A
+ * The page in `params`, or else the front page and the liveness page of a port that may speak HTTP. A
  * readiness page is no test of a restart: many fail it on purpose while they still serve.
  */
 export function listPageRequests(
@@ -155,7 +158,7 @@ export function listPageRequests(
 ): readonly RequestSettings[] {
   const [pod] = pods;
   const scheme = findScheme(port, pod);
-  if (scheme === null && params.path === undefined) return [];
+  if (scheme === null && params.path === undefined && !maySpeakHttp(port, pod)) return [];
   const { httpHeaders = [] } = findHttpCheck(port, pod) ?? {};
   const livenessPath = findHttpCheck(port, pod, ["livenessProbe"])?.path ?? "/";
   const paths = params.path === undefined ? ["/", livenessPath] : [params.path];

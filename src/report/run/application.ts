@@ -18,8 +18,12 @@ export interface WorkloadTable {
   readonly rows: readonly {
     readonly workload: string;
     /** Null where the playbook did not judge the workload. */
-    readonly cells: readonly ({ readonly sign: string; readonly measured: string } | null)[];
+    readonly cells: readonly (Cell | null)[];
   }[];
+}
+
+interface Cell extends Pick<WorkloadResult, "verdict" | "measured" | "because"> {
+  readonly sign: string;
 }
 
 const WORST_FIRST = ["missed", "inconclusive", "met"];
@@ -40,9 +44,7 @@ export function tabulateWorkloads(records: readonly RunRecord[]): WorkloadTable 
       workload,
       cells: byPlaybook.map(([, runs]) => {
         const worst = listResults(runs).find(({ name }) => name === workload);
-        return worst === undefined
-          ? null
-          : { sign: VERDICT_SIGN[worst.verdict], measured: worst.measured };
+        return worst === undefined ? null : { ...worst, sign: VERDICT_SIGN[worst.verdict] };
       }),
     })),
   };

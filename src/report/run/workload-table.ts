@@ -20,7 +20,10 @@ export function renderWorkloadSummary(
     ...cells.flatMap((cell, index) =>
       cell === null
         ? []
-        : wrap(say`${table?.columns[index] ?? ""}: ${cell.measured}`, "  ", `${cell.sign} `),
+        : [
+            ...wrap(say`${table?.columns[index] ?? ""}: ${cell.measured}`, "  ", `${cell.sign} `),
+            ...(cell.verdict === "inconclusive" ? wrap(oneLine(cell.because), "    ") : []),
+          ],
     ),
   ]);
   const changes = listCauses(records).flatMap(({ text, patch }) => [

@@ -189,15 +189,22 @@ export async function placeServiceProbes(
 }
 
 function describeWatched(
-  { traits, subjects, objection }: WatchedWorkload,
+  { traits, subjects, objection, isBystander }: WatchedWorkload,
   { working, failing }: Placement,
 ): WorkloadWatched {
   const probes = working
     .filter(({ placed }) => subjects.includes(placed.subject))
     .map(({ placed }) => placed.probe);
   const failure = failing.find(({ subject }) => subjects.includes(subject))?.why;
-  const why = failure ?? (probes.length === 0 ? objection : null);
-  return { traits, probes, ...(why !== null && recordField("unasked", why)) };
+  const why =
+    (failure && say`${failure}, or name another page with --set paths=${traits.name}=/PAGE`) ??
+    (probes.length === 0 ? objection : null);
+  return {
+    traits,
+    probes,
+    ...(isBystander && { isBystander }),
+    ...(why !== null && recordField("unasked", why)),
+  };
 }
 
 /** Asks again after a lost connection, which says nothing about the cluster's Services. */
