@@ -3,6 +3,7 @@ import { budgetNeed } from "../kube/budgets.ts";
 import {
   type KubeObject,
   type LabelSelector,
+  type Pod,
   type PodDisruptionBudget,
   selectorMatches,
   type Workload,
@@ -50,9 +51,7 @@ export function readTraits(
     kind,
     replicas,
     ...(autoscaler && { autoscaler: autoscaler.metadata.name }),
-    hasVolumeClaim: (pod?.spec?.volumes ?? []).some(
-      (each) => each.persistentVolumeClaim !== undefined,
-    ),
+    hasVolumeClaim: pods.some(hasVolumeClaim),
     labels: selectorLabels(controller?.object.spec?.selector, pod?.metadata.labels),
     pods: pods
       .slice(0, MAX_PODS)
@@ -70,6 +69,10 @@ export function readTraits(
       blocks: budgetNeed(budget, replicas).needed >= replicas,
     })),
   };
+}
+
+function hasVolumeClaim({ spec }: Pod): boolean {
+  return (spec?.volumes ?? []).some((each) => each.persistentVolumeClaim !== undefined);
 }
 
 function selectorLabels(
