@@ -139,6 +139,8 @@ const LIMITS: Readonly<Record<string, string>> = {
   "member crash beside bash, retrying its write after 300 ms":
     "Both hold the fault for 3 s. Firedrill also sets up TLS and probes, verifies the undo, counts lost writes and writes a report.",
   "member crash beside Chaos Toolkit": "It runs the same script, with the same 5 s.",
+  "a chart to a verdict":
+    "Each of the four drills starts a probing pod, measures a baseline, and watches the recovery for 2 s. The script sends no request.",
 };
 const SPEED_GROUPS = new Set([
   "process",
