@@ -4,7 +4,8 @@
 //
 //   npm run bench                      all groups; takes half an hour, most of it filling a cluster of 1,000 nodes
 //   npm run bench -- --only process    one group, or all with this prefix: process, experiment, growth, report, history, fleet, snapshot, database,
-//                                      rebuild, defaults, observer, exercise, live-page, machines-off, relay, application, drain-5, drain-1000
+//                                      rebuild, defaults, observer, exercise, live-page, machines-off, relay, application, predict-small, predict-large,
+//                                      drain-5, drain-1000
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { arch, availableParallelism, platform } from "node:os";
@@ -25,6 +26,7 @@ import { historyGroup } from "./history.ts";
 import { livePageGroup } from "./live-page.ts";
 import { machinesOffGroup } from "./machines-off.ts";
 import { observerGroup } from "./observer.ts";
+import { predictGroup, predictLargeGroup } from "./predict.ts";
 import { processGroup } from "./process.ts";
 import { rebuildGroup } from "./rebuild.ts";
 import { relayGroup } from "./relay.ts";
@@ -48,6 +50,8 @@ const GROUPS: readonly Group[] = [
   machinesOffGroup,
   relayGroup,
   applicationGroup,
+  predictGroup,
+  predictLargeGroup,
   drainFewGroup,
   drainManyGroup,
 ];

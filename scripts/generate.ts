@@ -4,6 +4,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
+import { allRules } from "../src/app/check/all-rules.ts";
 import { loadRegistry } from "../src/app/registry.ts";
 import { allHelp } from "../src/cli/commands/index.ts";
 import { cliPage } from "../src/cli/docs-page.ts";
@@ -19,7 +20,6 @@ import {
 } from "../src/playbook/reference/docs.ts";
 import { playbookJsonSchema, suiteJsonSchema } from "../src/playbook/schema/json-schema.ts";
 import { rulesPage } from "../src/readiness/docs.ts";
-import { allRules } from "../src/readiness/rules/index.ts";
 import { clausesDoc } from "../src/report/controls/clauses/docs.ts";
 import { controlsDoc } from "../src/report/controls/page.ts";
 import { configJsonSchema } from "../src/targets/profile/json-schema.ts";

@@ -83,6 +83,17 @@ const CLAIMS: readonly Claim[] = [
       "Where half of the requests fail, two clients meet their first and last failure by chance, so those edges are shown and not judged. Clients that reuse source ports: both take theirs in turn. Meshes, network policies and kept connections.",
   },
   {
+    results: { "": "predict" },
+    title: "Predictions agree with what Kubernetes then does",
+    how:
+      "Each seeded cluster has 3 to 9 simulated nodes in three zones, and 9 to 16 workloads with spread rules, anti-affinity, volumes, priorities and budgets. " +
+      "`check --from` predicts the loss or drain of one node or zone. The real controller manager and scheduler then handle that fault, with shortened timers, and the proof counts ready pods by itself.",
+    notCovered:
+      "Times, webhooks, attached volumes, autoscalers, the control plane's loss and zones where eviction stops are not part of it. " +
+      "We wrote the generator with the method in view, and used one release of Kubernetes. No two pods are of the same age. " +
+      "The scheduler's ties are random, so a seed doesn't repeat exactly. An earlier run, which didn't wait for claims to bind, called one workload safe that stayed down; its cause is not confirmed.",
+  },
+  {
     results: { "": "gate" },
     title: "The regression gate is quiet, and catches a slower election",
     how:
@@ -147,6 +158,8 @@ const SPEED_GROUPS = new Set([
   "experiment",
   "application",
   "relay",
+  "predict-small",
+  "predict-large",
   "defaults",
   "growth",
   "observer",

@@ -170,6 +170,11 @@ const RULES: Readonly<Record<string, Rule>> = {
     node: true,
   },
   report: { folders: [...BASE, "measure"], packages: ["listr2"], node: true },
+  predict: {
+    folders: [...BASE, "system", "clients/kube", "readiness", "report", "targets/local"],
+    packages: ["yaml"],
+    node: true,
+  },
   alarms: { folders: [...BASE, "report"], packages: ["yaml", "zod"], node: true },
   runner: {
     folders: [...BASE, "alarms", "journal", "measure", "probes", "runbook"],
@@ -210,6 +215,7 @@ const RULES: Readonly<Record<string, Rule>> = {
       "measure",
       "operations",
       "playbook",
+      "predict",
       "probes",
       "readiness",
       "rebuild",
@@ -248,6 +254,7 @@ const RULES: Readonly<Record<string, Rule>> = {
       "journal",
       "measure",
       "playbook",
+      "predict",
       "readiness",
       "report",
       "runner",

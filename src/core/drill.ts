@@ -8,6 +8,7 @@ import type { FaultGoal } from "./fault-goal.ts";
 import type { Permission } from "./kube/permission.ts";
 import type { Op } from "./operations/index.ts";
 import type { ProbeSpec } from "./probe.ts";
+import type { NodeFault } from "./records/prediction.ts";
 import type { FromMessage } from "./records/recorded.ts";
 import type { DoseKind } from "./rise.ts";
 import type { SiteContext } from "./sites/context.ts";
@@ -208,6 +209,8 @@ export interface DrillSpec<P extends z.ZodObject, S extends Json> {
   readonly goal?: FaultGoal | ((params: z.output<P>) => FaultGoal);
   /** Ids of the standard probes that v2 supplies for it, besides those of etcd and the API. */
   readonly watchers?: readonly string[];
+  /** What `plan --predict` does to its `nodesDown`, which must stay that way until the undo. */
+  readonly nodeFault?: NodeFault;
   /** Absent if the playbook decides what happens. */
   readonly scenario?: Scenario;
   /** Later steps may restore the snapshot that it takes: `output` names its `file`. */
@@ -289,6 +292,7 @@ export interface Drill {
   readonly rehearsesBackup: boolean;
   readonly backupOf: "etcd" | "objects" | "database";
   readonly addsObjects: boolean;
+  readonly nodeFault: NodeFault | null;
   readonly params: z.ZodObject;
   readonly effect: string;
   readonly undoes: string;
@@ -331,6 +335,7 @@ export function defineDrill<P extends z.ZodObject, S extends Json>(spec: DrillSp
     blastRadius: spec.blastRadius,
     scenario: spec.scenario ?? null,
     watchers: spec.watchers ?? [],
+    nodeFault: spec.nodeFault ?? null,
     takesSnapshot: spec.takesSnapshot === true,
     findingCodes: spec.findingCodes ?? [],
     restoresBackup: spec.restoresBackup === true,

@@ -5,6 +5,7 @@ import type { Json } from "../util/json.ts";
 import type { Pair } from "./etcd/partition.ts";
 import type { FaultGoal } from "./fault-goal.ts";
 import type { Acceptance } from "./harm.ts";
+import type { PredictedLoss } from "./records/prediction.ts";
 import type { Rise } from "./rise.ts";
 import type { AtRisk } from "./target/at-risk.ts";
 import type { Need } from "./target/need.ts";
@@ -101,6 +102,8 @@ export interface PlannedStep {
   readonly notes?: readonly string[];
   /** Things that exist only on these nodes. Not part of the digest. */
   readonly stands?: readonly AtRisk[];
+  /** Only with `plan --predict`. Not part of the digest. */
+  readonly prediction?: PredictedLoss;
   readonly runbook?: PlannedRunbook;
   /** Set if people follow it, except in plans up to 0.4. */
   readonly runbookListings?: readonly PlannedListing[];

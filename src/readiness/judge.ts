@@ -37,11 +37,12 @@ export interface JudgeInput {
   /** How the user selected the target. Default: by its name. */
   readonly targetFlags?: string;
   readonly at: Date;
+  readonly prediction?: ReadinessReport["prediction"];
 }
 
 /** Pure: the same snapshot gives the same report, in any language. */
 export function judge(
-  { cluster: snapshot, rules, accepted, target, targetFlags, at }: JudgeInput,
+  { cluster: snapshot, rules, accepted, target, targetFlags, at, prediction }: JudgeInput,
   language: Language,
 ): ReadinessReport {
   const print = (text: Text): string => messageText(text, language);
@@ -63,6 +64,9 @@ export function judge(
     const acceptance = entries.find(({ until }) => until >= today);
     return { finding, acceptance, expired: acceptance === undefined ? entries[0] : undefined };
   });
+  // One baseline serves checks with and without a prediction.
+  const isForThisCheck = ({ finding }: Acceptance): boolean =>
+    finding.startsWith("loss-") === (prediction !== undefined);
   return {
     schema: "firedrill.dev/check/v1",
     checkedAt: at.toISOString(),
@@ -86,7 +90,10 @@ export function judge(
       ),
     ),
     passed: judged.flatMap(({ rule, said }) => (said.length === 0 ? [rule.id] : [])),
-    unmatched: accepted.filter((entry) => !found.some(({ id }) => matchesAcceptance(entry, id))),
+    unmatched: accepted.filter(
+      (entry) => isForThisCheck(entry) && !found.some(({ id }) => matchesAcceptance(entry, id)),
+    ),
+    ...(prediction && { prediction }),
   };
 }
 

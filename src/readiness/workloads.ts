@@ -22,7 +22,12 @@ const HASH_LABELS = [
 ] as const;
 
 /** The workload key of a pod's owner. A bare pod is its own owner. */
-export function ownerKey({ namespace, name, owner, labels }: PodSummary): string {
+export function ownerKey({
+  namespace,
+  name,
+  owner,
+  labels,
+}: Pick<PodSummary, "namespace" | "name" | "owner" | "labels">): string {
   if (owner === null) return `${namespace}/pod/${name}`;
   for (const [label, kind] of owner.kind === "ReplicaSet" ? HASH_LABELS : []) {
     const hash = labels[label];

@@ -12,6 +12,7 @@ import { redact } from "../util/redact.ts";
 import { shortCommand } from "./columns.ts";
 import { formatInstant } from "./format.ts";
 import { oneLine, plainText } from "./html/escape.ts";
+import { plannedLines } from "./prediction/text.ts";
 import { textTable } from "./text-table.ts";
 
 /**
@@ -91,6 +92,7 @@ export function renderApprovable(plan: Plan, digest: string, origin: PlanOrigin 
             runbookDoubts: _doubts,
             runbookTitles: _titles,
             stands: _stands,
+            prediction: _prediction,
             autoUndo: _autoUndo,
             ...step
           },
@@ -141,9 +143,10 @@ function renderGoal({ goal, maxHoldMs, deadlineMs }: PlannedStep): readonly stri
 
 function renderUnsigned(plan: Plan): readonly string[] {
   const lines = [
-    ...plan.steps.flatMap(({ notes = [], runbookDoubts = [] }, index) =>
-      [...notes, ...runbookDoubts].map((note) => `Step ${index + 1}: ${note}`),
-    ),
+    ...plan.steps.flatMap(({ notes = [], runbookDoubts = [], prediction }, index) => [
+      ...[...notes, ...runbookDoubts].map((note) => `Step ${index + 1}: ${note}`),
+      ...plannedLines(prediction).map((line) => `Step ${index + 1}, predicted: ${line}`),
+    ]),
     ...renderPrograms(plan),
   ];
   if (lines.length === 0) return [];
@@ -225,6 +228,10 @@ export function renderStep(
     ...renderAutoUndo(step),
     ...list("current state (not part of the digest)", step.notes ?? []),
     ...renderAtRisk(step.stands ?? []),
+    ...(step.prediction === undefined
+      ? []
+      : ["   predicted, not tested (not part of the digest):"]),
+    ...plannedLines(step.prediction).map((line) => `     ${line}`),
     "",
   ];
 }

@@ -45,6 +45,7 @@ import { findSiteLedgerParams } from "./sites/steps.ts";
 import { checkWriters, type SiteSettings, whyKeepCut } from "./sites/writers.ts";
 import { closeActive, lockTarget, openActive, thisProcess } from "./state.ts";
 import type { StepContext } from "./steps/context.ts";
+import { startWatcher, withWatcher } from "./steps/watched.ts";
 import { resolveSurroundings, surroundCommands } from "./surroundings.ts";
 import { detectLostTarget, type LostTarget } from "./undo/lost-target.ts";
 import { unblockUndos, undoStep } from "./undo/undo.ts";
@@ -309,6 +310,7 @@ async function runJournaled(
       onReplaced: (node) =>
         stop.end(new RunAborted("guard", say`node "${node}" was deleted or replaced`)),
     });
+    using watcher = startWatcher(options.watchSteps, target, journal);
     const outputs: StepContext["outputs"] = new Map();
     const onAct = (): void => {
       measure.sampleAtFullRate();
@@ -340,7 +342,7 @@ async function runJournaled(
       heartbeats: new Map(),
       proved: new Set(),
       open,
-      observer: referee,
+      observer: withWatcher(referee, watcher, target),
       siteObserver: referee,
       whyKeep: sites && ((intent) => whyKeepCut(sites, journal, intent)),
       settled: [],

@@ -3,6 +3,7 @@ import type { Approval } from "../core/records/approval.ts";
 import type { RunEvent } from "../core/records/event.ts";
 import type { PartOfExercise } from "../core/records/exercise.ts";
 import type { Webhook } from "../core/records/notice.ts";
+import type { StepWatcher, WatchedRun } from "../core/step-watcher.ts";
 import { RunAborted } from "./abort.ts";
 import type { OffsiteCopy } from "./offsite.ts";
 import type { PlaybookContext } from "./surroundings.ts";
@@ -30,6 +31,7 @@ export interface RunOptions extends PlaybookContext {
   readonly isBlind?: boolean | undefined;
   readonly repeat: { readonly index: number; readonly of: number } | null;
   readonly onEvent: (event: RunEvent) => void;
+  readonly watchSteps?: ((run: WatchedRun) => StepWatcher) | undefined;
   /** Notified as the run progresses. */
   readonly webhooks?: readonly Webhook[];
   readonly offsite?: OffsiteCopy | undefined;

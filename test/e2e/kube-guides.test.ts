@@ -87,6 +87,30 @@ describe("the guides", needs(missing), () => {
       expect(desk.read(name), name).toContain("backup-age");
   });
 
+  test("a drill confirms the prediction in its plan, and the printed role is enough to predict", async () => {
+    await using desk = openDesk("prod");
+    const drill = await desk.runBlock("docs/guides/predict.md", "plan --predict", {
+      env: { FIREDRILL_HOME: lab.cli.home },
+      values: { "kind:lab": "local:lab" },
+    });
+    expect(drill).toMatch(/predicted, not tested[^]*front\/deployment\/web: confirmed/);
+
+    await desk.shell("kubectl label nodes --all --overwrite topology.kubernetes.io/zone=a");
+    await desk.runBlock("docs/guides/predict.md", "firedrill rbac");
+    await desk.shell(`kubectl config set-credentials predictor --token "$(kubectl -n firedrill create token predictor)"
+      kubectl config set-context prod --user predictor`);
+    const outputs = [
+      await desk.runLine("docs/guides/predict.md", "losses.html", { code: 1 }),
+      await desk.runBlock("docs/guides/predict.md", "--from", { code: 1 }),
+    ];
+    for (const output of outputs)
+      expect(output).toContain("If zone a is lost, front/deployment/web");
+    expect(desk.read("losses.html")).toContain("What each loss would do");
+    expect(await desk.runLine("docs/guides/predict.md", "--drain node")).not.toContain(
+      "Not checked",
+    );
+  });
+
   test("an account with the printed roles may plan its playbooks, and may not read Secrets", async () => {
     await using desk = openDesk("staging", "shop");
     await desk.runBlock("docs/guides/real-clusters.md", "target add shop");

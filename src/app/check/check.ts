@@ -6,6 +6,7 @@ import type { KubeClient } from "../../core/kube/client.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { isAtLeast, type ReadinessReport, type Severity } from "../../core/records/readiness.ts";
 import type { Target } from "../../core/target/target.ts";
+import type { Question } from "../../predict/scenarios.ts";
 import { type CollectOptions, collect } from "../../readiness/collect.ts";
 import { type JudgeInput, judge } from "../../readiness/judge.ts";
 import { readOne } from "../../readiness/read-list.ts";
@@ -31,6 +32,10 @@ import {
 export interface CheckOptions extends TargetChoice {
   /** The target of a standby. Only the rules that compare the two are run. */
   readonly against?: string | undefined;
+  /** Losses and drains to predict. With any, only the rules about them are run. */
+  readonly questions?: readonly Question[] | undefined;
+  /** kubectl's output, to predict for instead of a target. */
+  readonly from?: readonly string[] | undefined;
   /** A file of accepted findings. */
   readonly baseline?: string | undefined;
   /** The folder or bucket that holds etcd's backups. */
@@ -52,12 +57,24 @@ export interface CheckResult {
 }
 
 export async function checkReadiness(io: Io, options: CheckOptions): Promise<CheckResult> {
-  const { against, baseline, backups: backupsPath, sampleMs, failOn, language } = options;
+  const { baseline, questions = [], failOn, language } = options;
   const accepted = baseline === undefined ? [] : await readBaseline(io, baseline);
+  const read =
+    questions.length === 0
+      ? await readFacts(io, options)
+      : await predictLosses(io, options, questions);
+  const input = { ...read, accepted };
+  const report = judge(input, ENGLISH);
+  const exitCode = report.findings.some(({ severity }) => isAtLeast(severity, failOn))
+    ? EXIT.failed
+    : EXIT.passed;
+  return { report, shown: language.lang === "en" ? report : judge(input, language), exitCode };
+}
+
+async function readFacts(io: Io, options: CheckOptions): Promise<Omit<JudgeInput, "accepted">> {
+  const { against, backups: backupsPath, sampleMs } = options;
   const backups = backupsPath === undefined ? [] : await findBackups(io, backupsPath);
-  const context =
-    options.context ?? (options.target === undefined ? await currentContext(io) : undefined);
-  const choice = { ...options, context };
+  const choice = await chooseTarget(io, options);
   await using target = await openCheckTarget(io, choice);
   const history = await findRestores(
     { dir: options.reportsDir, summariesOnly: io.bucket !== undefined },
@@ -73,12 +90,25 @@ export async function checkReadiness(io: Io, options: CheckOptions): Promise<Che
     standby === null
       ? collectInput({ target, outside: { backups, ...history }, sampleMs }, io.interrupted)
       : collectPair(target, standby, io.interrupted);
-  const input = { ...(await reading), accepted, targetFlags: formatTargetFlags(choice) };
-  const report = judge(input, ENGLISH);
-  const exitCode = report.findings.some(({ severity }) => isAtLeast(severity, failOn))
-    ? EXIT.failed
-    : EXIT.passed;
-  return { report, shown: language.lang === "en" ? report : judge(input, language), exitCode };
+  return { ...(await reading), targetFlags: formatTargetFlags(choice) };
+}
+
+async function predictLosses(
+  io: Io,
+  options: CheckOptions,
+  questions: readonly Question[],
+): Promise<Omit<JudgeInput, "accepted">> {
+  const { predictForFiles, predictForTarget } = await import("./losses.ts");
+  const { from = [] } = options;
+  if (from.length > 0) return predictForFiles(io, from, questions);
+  await using target = await openCheckTarget(io, await chooseTarget(io, options));
+  return await predictForTarget(io, target, questions);
+}
+
+async function chooseTarget(io: Io, choice: TargetChoice): Promise<TargetChoice> {
+  const context =
+    choice.context ?? (choice.target === undefined ? await currentContext(io) : undefined);
+  return { ...choice, context };
 }
 
 function formatTargetFlags({ target = "cluster", context, configFile }: TargetChoice): string {

@@ -28,6 +28,8 @@ export interface ExerciseRequest {
   readonly target: TargetRequest;
   /** The file that the plan is saved to. */
   readonly out?: string | undefined;
+  /** Adds what its faults on nodes are expected to do. */
+  readonly predict?: boolean | undefined;
 }
 
 export interface PlannedExercise {
@@ -75,6 +77,16 @@ export async function planExercise(io: Io, options: ExerciseRequest): Promise<Pl
       )),
     });
   }
+  const drills = resolved.flatMap(({ drill }) => drill ?? []);
+  const predicted =
+    options.predict === true && drills.length > 0
+      ? await (await import("../plan/predict.ts")).addPredictions(
+          io,
+          target,
+          registry,
+          drills.map(({ plan }) => plan),
+        )
+      : [];
   const { type, name, environment, fingerprint } = target;
   const exercise: ExercisePlan = {
     name: suite?.name ?? "exercise",
@@ -84,7 +96,7 @@ export async function planExercise(io: Io, options: ExerciseRequest): Promise<Pl
     target: { type, name, environment, fingerprint, versions: facts.versions },
     plannedBy: io.user,
     plannedAt: wallNow().toISOString(),
-    drills: resolved.flatMap(({ drill }) => drill ?? []),
+    drills: drills.map((drill, index) => ({ ...drill, plan: predicted[index] ?? drill.plan })),
     leftOut: resolved.flatMap(({ drill, playbook, reasons }) =>
       drill === null ? [{ playbook: playbook.name, title: playbook.title, reasons }] : [],
     ),

@@ -40,6 +40,7 @@ import { type ApprovalFiles, loadApproval } from "../run/approval.ts";
 import { noteRefused } from "../run/refused.ts";
 import { reportRun } from "../run/reports.ts";
 import { requireReportsFolder } from "../run/reports-folder.ts";
+import { predictionWatcher } from "../run/watch-predictions.ts";
 import { webhooksFor } from "../run/webhooks.ts";
 import { hasRunbook, refusePeopleInFleet, requireBlindable } from "../runbook/people.ts";
 import { loadSigner } from "../signing.ts";
@@ -325,6 +326,7 @@ async function runDrill(
       approvedPlan: digest,
       approval,
       exercise: { part: { id, drill, ...computeDigests(exercise) }, planned, onStop },
+      watchSteps: await predictionWatcher(planned),
       repeat: null,
       isBlind: session.options.blind,
       shell: io,

@@ -4,6 +4,7 @@ import { createError } from "../../core/errors.ts";
 import type { Plan } from "../../core/plan.ts";
 import { approvalTarget, type PlanOrigin } from "../../core/records/approval.ts";
 import { type ExercisePlan, isExercisePlan } from "../../core/records/exercise.ts";
+import { predictedLossShape } from "../../core/records/prediction.ts";
 import type { Target } from "../../core/target/target.ts";
 import { computeDigests, exerciseDigest } from "../../runner/exercise/rule.ts";
 import { planDigest } from "../../runner/plan/digest.ts";
@@ -122,7 +123,8 @@ function isPlan(value: unknown): value is Plan {
   const { parameters, playbook, steps, target } = value;
   const isStep = (step: unknown): boolean =>
     isObject(step) &&
-    ["victims", "breaks", "recovers", "undo"].every((list) => Array.isArray(step[list]));
+    ["victims", "breaks", "recovers", "undo"].every((list) => Array.isArray(step[list])) &&
+    predictedLossShape.optional().safeParse(step["prediction"]).success;
   const isTarget =
     isObject(target) &&
     typeof target["fingerprint"] === "string" &&

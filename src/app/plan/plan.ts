@@ -25,6 +25,8 @@ export interface PlanOptions {
   readonly seed: number;
   /** The file that the plan is saved to. */
   readonly out?: string | undefined;
+  /** Adds what its faults on nodes are expected to do. */
+  readonly predict?: boolean | undefined;
 }
 
 export interface Planned {
@@ -46,15 +48,19 @@ export async function planPlaybook(io: Io, options: PlanOptions): Promise<Planne
   try {
     const playbook = await fitToTarget(options.playbook, target, print, io.interrupted);
     const facts = relevantFacts(await target.facts(io.interrupted), playbook, registry);
-    const { plan, findings } = await previewRun(
+    const { plan: previewed, findings } = await previewRun(
       { playbook, registry, target, seed, shell: io },
       facts,
       io.interrupted,
     );
-    if (plan === null) {
+    if (previewed === null) {
       refuse(findings);
       throw new Error("a preview without a plan names no refusal");
     }
+    const [plan = previewed] =
+      options.predict === true
+        ? await (await import("./predict.ts")).addPredictions(io, target, registry, [previewed])
+        : [];
     const digest = planDigest(plan);
     if (out !== undefined) writePlanFile(io, out, plan, digest, target);
     const exitCode = findings.every(({ ok }) => ok) ? EXIT.passed : EXIT.refused;

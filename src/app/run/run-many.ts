@@ -37,6 +37,7 @@ import { runInTurn } from "./in-turn.ts";
 import { noteRefused } from "./refused.ts";
 import { type ReportOptions, type RunReports, reportRun } from "./reports.ts";
 import { requireReportsFolder } from "./reports-folder.ts";
+import { predictionWatcher } from "./watch-predictions.ts";
 import { webhooksFor } from "./webhooks.ts";
 
 export interface RunManyOptions extends Display, ReportOptions {
@@ -337,6 +338,7 @@ async function runOnce(
       seed,
       approvedPlan: expectedDigest(options),
       savedPlan: saved?.plan,
+      watchSteps: await predictionWatcher(saved?.plan),
       isRehearsalCommand: options.isRehearsalCommand,
       approval: await judgeApproval(io, target, options.approval ?? null),
       repeat: repeat > 1 ? { index, of: repeat } : null,

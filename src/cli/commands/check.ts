@@ -3,8 +3,9 @@ import type { Io } from "../../app/io.ts";
 import { resolveReportsDir } from "../../app/run/reports-folder.ts";
 import { historyName } from "../../core/records/bucket-records.ts";
 import { SEVERITIES, type Severity } from "../../core/records/readiness.ts";
+import type { Question } from "../../predict/scenarios.ts";
 import { printLines } from "../../text/layout.ts";
-import { type Language, say } from "../../text/say.ts";
+import { type Language, messageJson, say } from "../../text/say.ts";
 import { parseDuration } from "../../util/duration.ts";
 import { reportsOption } from "../bucket/options.ts";
 import {
@@ -28,8 +29,13 @@ export const help: CommandHelp = {
     "changing anything. Each finding explains the risk and the fix.",
   details:
     "A kubeconfig is enough. With SSH in the cluster's profile, more rules apply. Rules that " +
-    "could not be checked are listed with the reason.",
+    "could not be checked are listed with the reason.\n\n" +
+    "--lose and --drain predict instead what happens to each workload without some nodes. " +
+    "Firedrill copies the cluster into a local API server, and lets the real scheduler place " +
+    "the pods. WHAT is node, zone, pool or a node label, for each of them in turn. Add =NAME " +
+    "for only one.",
   groups: {
+    Predict: ["lose", "drain", "from"],
     Inputs: ["against", "backups", "reports", "sample"],
     Findings: ["baseline", "write-baseline", "fail-on"],
     Output: ["all", "html", "sarif", "sarif-skip-accepted", "junit"],
@@ -49,6 +55,24 @@ export const help: CommandHelp = {
       description: "compare with this standby instead: list what it lacks, and how far it lags",
     },
     CONFIG_OPTION,
+    {
+      flag: "lose",
+      value: "WHAT",
+      multiple: true,
+      description: "predict the sudden loss of each node, zone, pool or label value",
+    },
+    {
+      flag: "drain",
+      value: "WHAT",
+      multiple: true,
+      description: "predict a drain of each of them",
+    },
+    {
+      flag: "from",
+      value: "FILE",
+      multiple: true,
+      description: "predict for the output of kubectl get -o json or -o yaml, instead of a cluster",
+    },
     {
       flag: "baseline",
       value: "FILE",
@@ -94,6 +118,10 @@ export const help: CommandHelp = {
       line: "firedrill check --target cluster:prod --baseline accepted.yaml --html check.html",
       what: "every week, with a page to share",
     },
+    {
+      line: "firedrill check --lose zone --lose node --html losses.html",
+      what: "which zone or node you can't afford to lose",
+    },
   ],
   exitCodes: [
     [0, "no finding at or above --fail-on"],
@@ -118,10 +146,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   expectPositionals(help, options, 0, 0);
   const failOn = parseSeverity(options.text("fail-on") ?? "medium");
   const sampleMs = parseSampleMs(options.text("sample") ?? "10s");
+  const questions = parseQuestions(options);
   const language = await languageFor(io, help, options);
   const { checkReadiness } = await import("../../app/check/check.ts");
   const result = await checkReadiness(io, {
     ...targetChoice(options),
+    questions,
+    from: options.list("from"),
     against: options.text("against"),
     baseline: options.text("baseline"),
     backups: options.text("backups"),
@@ -130,7 +161,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     failOn,
     language,
   });
-  if (options.on("json")) io.stdout.write(`${JSON.stringify(result.report, null, 2)}\n`);
+  if (options.on("json")) io.stdout.write(`${messageJson(result.report, 2)}\n`);
   else {
     const { renderCheckText } = await import("../../report/check/text.ts");
     const style = (colour: Parameters<typeof paint>[1], shown: string): string =>
@@ -172,6 +203,21 @@ async function writeFiles(
     await writeText(io, file, await render(), flag === "write-baseline" ? "keep" : "replace");
     io.stderr.write(printLines([say`written to ${file}`], language));
   }
+}
+
+function parseQuestions(options: ParsedOptions): readonly Question[] {
+  const questions = (["lose", "drain"] as const).flatMap((how) =>
+    options.list(how).flatMap((all) => all.split(",").map((what) => ({ how, what: what.trim() }))),
+  );
+  const hasFile = options.list("from").length > 0;
+  if (hasFile && questions.length === 0) throw usage(help, say`--from needs --lose or --drain`);
+  const [flag, excluded] = hasFile
+    ? ["from", ["against", "backups", "target", "context"]]
+    : [questions[0]?.how, ["against", "backups"]];
+  const other = excluded.find((each) => options.text(each) !== undefined);
+  if (flag !== undefined && other !== undefined)
+    throw usage(help, say`"--${flag}" and "--${other}" can't be used together`);
+  return questions;
 }
 
 function parseSampleMs(text: string): number {

@@ -70,7 +70,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 /** Prints a `firedrill check` rule. Returns false if there is no such rule. */
 async function explainRule(io: Io, id: string): Promise<boolean> {
   const [{ allRules }, { ruleText }] = await Promise.all([
-    import("../../readiness/rules/index.ts"),
+    import("../../app/check/all-rules.ts"),
     import("../../readiness/docs.ts"),
   ]);
   const rule = allRules.find((each) => each.id === id);

@@ -47,6 +47,11 @@ export const help: CommandHelp = {
       value: "FILE",
       description: "save the plan for `firedrill run --plan`",
     },
+    {
+      flag: "predict",
+      description:
+        "say what a lost or drained node is expected to take down; the report then compares",
+    },
     { flag: "json", description: "print the plan as JSON" },
     { flag: "verbose", description: "print commands in full" },
   ],
@@ -80,7 +85,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const seed = numberFlag(options, "seed", 0, 4_294_967_295) ?? freshSeed();
   const suite = read.suites.find(({ brief }) => brief !== null) ?? read.suites[0];
   const [named, out] = [options.positionals, options.text("out")];
-  const asked = { registry, seed, out, target: targetRequest(options) };
+  const asked = {
+    registry,
+    seed,
+    out,
+    target: targetRequest(options),
+    predict: options.on("predict"),
+  };
   const printing = {
     json,
     out,

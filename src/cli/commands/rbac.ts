@@ -24,7 +24,7 @@ import { roleNotes } from "../rbac/role-notes.ts";
 
 export const help: CommandHelp = {
   name: "rbac",
-  usage: "[options] [--check] [PLAYBOOK...]",
+  usage: "[options] [--check] [--predict] [PLAYBOOK...]",
   intro:
     "Prints the minimum RBAC roles that playbooks need, with the reason for each rule. It " +
     "doesn't contact a cluster.",
@@ -33,12 +33,16 @@ export const help: CommandHelp = {
     "one command. `firedrill run` checks the same permissions before it changes anything, " +
     "and lists any that are missing.",
   groups: {
-    Roles: ["check", "name", "auto-undo", "set"],
+    Roles: ["check", "predict", "name", "auto-undo", "set"],
     Bindings: ["service-account", "user", "group"],
     "Node access": ["ssh", "nodes-by", "node-namespace", "sudoers"],
   },
   options: [
     { flag: "check", description: "include the permissions of `firedrill check`" },
+    {
+      flag: "predict",
+      description: "include those of `check --lose`, `check --drain` and `plan --predict`",
+    },
     { flag: "name", value: "NAME", description: "the name of the roles", default: "firedrill" },
     {
       flag: "service-account",
@@ -105,10 +109,24 @@ const WITHOUT_NODES: ReadonlySet<Capability> = new Set<Capability>([
   "backup",
 ]);
 
+/** Commands that only read, by the flag that asks for their permissions. */
+const READERS = [
+  {
+    flag: "check",
+    who: "firedrill check",
+    load: async () => (await import("../../readiness/permissions.ts")).CHECK_PERMISSIONS,
+  },
+  {
+    flag: "predict",
+    who: "predictions",
+    load: async () => (await import("../../predict/read/kinds.ts")).PREDICT_PERMISSIONS,
+  },
+];
+
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(help, args);
-  const isChecked = options.on("check");
-  expectPositionals(help, options, isChecked ? 0 : 1, Number.POSITIVE_INFINITY);
+  const readers = READERS.filter(({ flag }) => options.on(flag));
+  expectPositionals(help, options, readers.length > 0 ? 0 : 1, Number.POSITIVE_INFINITY);
   const subject = parseSubject(options);
   const { by: way, namespace = NODE_POD_DEFAULTS.namespace } = nodesByFlags(options);
   const byPod = way === "pod";
@@ -131,13 +149,11 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     { findType },
     { rolesFor },
     { buildRoleManifest, manifestYaml, plainObjects, privilegedNamespace },
-    { CHECK_PERMISSIONS },
   ] = await Promise.all([
     import("../../runner/guards/permissions.ts"),
     import("../../targets/index.ts"),
     import("../rbac/roles.ts"),
     import("../rbac/role-manifest.ts"),
-    import("../../readiness/permissions.ts"),
   ]);
   const own = async (purpose: "run" | "look"): Promise<readonly Permission[]> =>
     (await findType("cluster")?.permissions?.(purpose)) ?? [];
@@ -149,6 +165,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const by = (who: string, all: readonly Permission[]): readonly AskedPermission[] =>
     all.map((each) => ({ ...each, by: who }));
   const onCluster = playbooks.filter((playbook) => !isOffCluster(playbook, registry));
+  const reads = await Promise.all(
+    readers.map(async ({ who, load }) => by(who, [...(await load()), ...(await own("look"))])),
+  );
   const asked = [
     ...onCluster.flatMap((playbook) => requiredPermissions(playbook, registry, etcd)),
     ...playbooks
@@ -157,7 +176,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     ...(onCluster.length === 0 ? [] : by(EVERY_RUN, await own("run"))),
     ...(byPod ? by("nodes by pod", podPermissions(namespace)) : []),
     ...(undoNamespace === undefined ? [] : by("autoUndo", undoPodPermissions(undoNamespace))),
-    ...(isChecked ? by("firedrill check", [...CHECK_PERMISSIONS, ...(await own("look"))]) : []),
+    ...reads.flat(),
   ];
   const [roles, name] = [rolesFor(asked), options.text("name") ?? "firedrill"];
   const objects = [

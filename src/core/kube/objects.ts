@@ -57,6 +57,7 @@ export const KUBE_RESOURCES = {
     namespaced: false,
   },
   configmaps: { group: "", version: "v1", kind: "ConfigMap", namespaced: true },
+  csinodes: { group: "storage.k8s.io", version: "v1", kind: "CSINode", namespaced: false },
   daemonsets: { group: "apps", version: "v1", kind: "DaemonSet", namespaced: true },
   deployments: { group: "apps", version: "v1", kind: "Deployment", namespaced: true },
   endpointslices: {

@@ -20,6 +20,7 @@ import type { WorkloadWatched } from "./application.ts";
 import type { UsedApproval } from "./approval.ts";
 import type { ProbeClock, ProbePlaced, ProbeSkipped } from "./customers.ts";
 import type { PartOfExercise } from "./exercise.ts";
+import type { PredictionEvent } from "./prediction.ts";
 import type { PressureReading } from "./pressure.ts";
 import type { Reach } from "./reach.ts";
 import type { FromMessage } from "./recorded.ts";
@@ -125,6 +126,7 @@ export interface SentinelCheck extends FromMessage {
 export type EventBody =
   | RunbookEvent
   | SiteEvent
+  | PredictionEvent
   | { readonly type: "run.started"; readonly data: RunStarted }
   | {
       readonly type: "plan.resolved";

@@ -1,5 +1,8 @@
 // Results of `firedrill check` as plain data, shared by all output formats.
+
+import type { Text } from "../../text/say.ts";
 import type { Environment } from "../target/environment.ts";
+import type { Prediction } from "./prediction.ts";
 
 /**
  * high: the next ordinary failure causes an outage or data loss. medium: recovery would be slower
@@ -71,6 +74,8 @@ export interface ReadinessReport {
   readonly passed: readonly string[];
   /** Entries of the baseline that no finding matches. */
   readonly unmatched: readonly Acceptance[];
+  /** Only with `--lose` or `--drain`. */
+  readonly prediction?: Prediction<Text>;
 }
 
 /** Whether one severity is at least as bad as another. */

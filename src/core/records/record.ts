@@ -22,6 +22,7 @@ import type {
   RunStarted,
   SentinelCheck,
 } from "./event.ts";
+import type { MarkedPrediction } from "./prediction.ts";
 import type { PressureSummary } from "./pressure.ts";
 import type { Reach } from "./reach.ts";
 import type { Remark } from "./runbook.ts";
@@ -294,6 +295,8 @@ export interface RunRecord<Words = string> {
   readonly customers?: readonly CustomerView<Words>[];
   /** Absent unless a probe watched an application's workloads through a fault. */
   readonly workloads?: readonly WorkloadResult<Words>[];
+  /** Absent unless the plan had a prediction. It is not evidence, and no verdict reads it. */
+  readonly predictions?: readonly MarkedPrediction[];
   /** Leaders and lease holders, as recorded in the journal. */
   readonly leaders: readonly LeaderLine[];
   /** Alarm stages in time order; absent if no objective tracks an alarm. */

@@ -24,6 +24,7 @@ export const nodeDrain = defineDrill({
   needs: ["kube"],
   blastRadius: "minority",
   goal: "survive",
+  nodeFault: "drain",
   watchers: ["workloads", "customers"],
   params: z.strictObject({
     node: z

@@ -74,6 +74,7 @@ export const nodeOffline = defineDrill({
   blastRadius: "minority",
   // Without a fence, Kubernetes never moves the data ledger's pod and its volume.
   goal: ({ node }) => (node === "ledger" ? "come-back" : "survive"),
+  nodeFault: "lose",
   watchers: ["workloads", "customers"],
   params: z.strictObject({
     node: z

@@ -31,6 +31,7 @@ import {
 } from "../runbook/facts.ts";
 import { collectSeries, type Series, type SeriesCollector } from "../series.ts";
 import { withoutSkipped } from "./optional.ts";
+import type { TimedPredictionEvent } from "./prediction.ts";
 import { rewordedEffect, rewordedGuard } from "./reworded.ts";
 
 /** Everything the journal records about one step. */
@@ -72,6 +73,7 @@ export interface Collected {
   readonly objectives: readonly ObjectiveSpec[];
   readonly placed: readonly ProbePlaced[];
   readonly workloads: readonly EventData<"workload.watched">[];
+  readonly predictionEvents: readonly TimedPredictionEvent[];
   readonly clocks: readonly ProbeClock[];
   readonly skipped: readonly ProbeSkipped[];
   readonly rows: readonly ProbeRow[];
@@ -189,6 +191,7 @@ function startDraft({ data, ts, atMs }: EventOf<"run.started">): DraftRun {
     assertions: [],
     placed: [],
     workloads: [],
+    predictionEvents: [],
     clocks: [],
     skipped: [],
     sightings: [],
@@ -258,6 +261,8 @@ const COLLECTORS: { readonly [T in EventType]?: (draft: DraftRun, event: EventOf
   },
   "probe.placed": (draft, { data }) => draft.placed.push(data),
   "workload.watched": (draft, { data }) => draft.workloads.push(data),
+  "prediction.made": (draft, event) => draft.predictionEvents.push(event),
+  "replicas.counted": (draft, event) => draft.predictionEvents.push(event),
   "probe.clock": (draft, { data }) => draft.clocks.push(data),
   "probe.skipped": (draft, { data }) => draft.skipped.push(data),
   "step.undone": (draft) => {

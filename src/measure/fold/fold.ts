@@ -40,6 +40,7 @@ import { listFindings } from "./findings.ts";
 import { voidIfLapsed } from "./lapsed-timer.ts";
 import { listLimitations } from "./not-shown.ts";
 import { type Closing, decide } from "./outcome.ts";
+import { markPredictions } from "./prediction.ts";
 import { voidIfRelayFailed } from "./relay.ts";
 import { noteShortenedTimer } from "./shortened-timer.ts";
 import { foldSteps, type MeasuredRun, measureRun } from "./steps.ts";
@@ -83,6 +84,8 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
   const news = summarizeCustomers(customers, shown.evidence);
   const sites = foldSites(collected, measured.evidence);
   const probes = shown.rows.map(summarizeProbe);
+  const steps = foldSteps(collected, measured.evidence);
+  const predictions = markPredictions(collected.predictionEvents, steps);
   return {
     schema: "firedrill.dev/run/v1",
     run: collected.run,
@@ -112,7 +115,8 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
       check.tookMs === 0 ? { ...check, tookMs: null } : check,
     ),
     objectives,
-    steps: foldSteps(collected, measured.evidence),
+    steps,
+    ...(predictions.length > 0 && { predictions }),
     ...(findings.harms.length > 0 && { harms: findings.harms }),
     ...(findings.runbooks.length > 0 && { runbooks: findings.runbooks }),
     ...(collected.remarks.length > 0 && { remarks: collected.remarks }),

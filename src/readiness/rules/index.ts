@@ -1,7 +1,6 @@
 // The rule registry: one import and one line per rule, in report order.
 
 import type { Rule } from "../rule.ts";
-import { standbyRules } from "../standby/rules.ts";
 import { aggregatedApis } from "./aggregated-apis.ts";
 import { apiErrors } from "./api-errors.ts";
 import { apiLatency } from "./api-latency.ts";
@@ -73,6 +72,3 @@ export const rules: readonly Rule[] = [
   aggregatedApis,
   healers,
 ];
-
-/** With those that only `--against` runs. */
-export const allRules: readonly Rule[] = [...rules, ...standbyRules];

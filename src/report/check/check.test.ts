@@ -75,6 +75,8 @@ test("the terminal lists the worst findings first, with reason and fix, then wha
     Accepted by the baseline
       - 1 pod of shop/statefulset/big could not be scheduled for 10 h.
         [pending-pods/shop/statefulset/big] accepted until 2027-01-31 by shop team: waits for new nodes
+
+    To see what losing each node or zone would do, add --lose node or --lose zone.
     "
   `);
   expect(unsafeCharacters(text)).toEqual([]);
@@ -87,6 +89,8 @@ test("a clean cluster reports no findings, in Chinese too", async () => {
     "cluster:prod  Kubernetes v1.34.4
     ✓ No findings
       N of N rules found no problems.
+
+    To see what losing each node or zone would do, add --lose node or --lose zone.
     "
   `);
   expect(

@@ -1,4 +1,5 @@
 // Renders a check as HTML: the verdict, findings with reason and fix, then what was not checked.
+
 import type { ReadinessFinding, ReadinessReport, Severity } from "../../core/records/readiness.ts";
 import { concat, joinWith } from "../../text/layout.ts";
 import { counted, type Language, say, type Text } from "../../text/say.ts";
@@ -17,6 +18,7 @@ import {
   unfold,
   withNote,
 } from "../html/parts.ts";
+import { assumptionsSection, PREDICTION_STYLE, predictionSections } from "../prediction/html.ts";
 import { ENVIRONMENT_TEXT, SEVERITY_TEXT } from "../terms.ts";
 import {
   checkedTarget,
@@ -52,14 +54,20 @@ export function renderCheckHtml(report: ReadinessReport, language: Language): st
     environment === "disposable" ? say`disposable` : ENVIRONMENT_TEXT[environment];
   const version = kubernetes !== null && ` · Kubernetes ${kubernetes}`;
   const scope = report.findings.length > 0 && concat` · ${describeScope(report)}`;
+  const { prediction } = report;
   const body = markup`<header id="top">
 <p class="top"><span>${say`Readiness of ${target}`}</span> <span class="tag${environment === "production" && " live"}">${environmentName}</span></p>
 ${verdict(report)}<p class="when">${formatInstant(report.checkedAt)}${version}${scope}</p>
 </header>
 <main id="main">
-${groupFindings(report).map(groupSection)}${collapsedSections(report)}</main>
+${prediction !== undefined && predictionSections(prediction)}${groupFindings(report).map(groupSection)}${prediction !== undefined && assumptionsSection(prediction)}${collapsedSections(report)}</main>
 `;
-  return htmlPage(say`Readiness of ${target}`, body, language);
+  return htmlPage(
+    say`Readiness of ${target}`,
+    body,
+    language,
+    prediction === undefined ? "" : PREDICTION_STYLE,
+  );
 }
 
 /** Leads with the worst finding, because the next likely failure matters more than a rule count. */

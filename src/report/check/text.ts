@@ -1,5 +1,6 @@
 // Renders a check for the terminal, worst findings first, with each rule's reason and fix shown
 // once.
+
 import type { ReadinessFinding, ReadinessReport, Severity } from "../../core/records/readiness.ts";
 import { concat } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
@@ -7,6 +8,7 @@ import { type Language, messageText, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { wrapper } from "../columns.ts";
 import { oneLine } from "../html/escape.ts";
+import { describeMethod, lossLines } from "../prediction/text.ts";
 import { SEVERITY_TEXT } from "../terms.ts";
 import {
   checkedTarget,
@@ -40,7 +42,7 @@ export function renderCheckText(
 ): string {
   const { paint } = options;
   const wrap = wrapper(options.width, language);
-  const { findings, notChecked, accepted, unmatched } = report;
+  const { findings, notChecked, accepted, unmatched, prediction } = report;
   const ready = isReady(findings);
   const headline = findingsHeadline(findings);
   const print = (text: Text): string => messageText(text, language);
@@ -50,6 +52,14 @@ export function renderCheckText(
     `${paint("bold", checkedTarget(report))}${version}`,
     paint(ready ? "green" : "red", `${ready ? "✓" : "✗"} ${print(headline)}`),
     ...wrap(describeScope(report), "  "),
+    ...(prediction === undefined
+      ? []
+      : [
+          ...wrap(describeMethod(prediction), "  "),
+          "",
+          paint("bold", print(say`Worst first, with the room that is left`)),
+          ...lossLines(prediction, options.all, wrap),
+        ]),
     ...groupFindings(report).flatMap((group) => ["", ...groupLines(group, language, options)]),
     ...section(
       say`Not checked`,
@@ -69,6 +79,16 @@ export function renderCheckText(
       unmatched.map(({ finding }) => finding),
       say`These baseline entries no longer match any finding. Remove them, or correct their names.`,
     ),
+    ...section(say`Assumptions`, prediction?.assumptions ?? []),
+    ...(suggestsPrediction(report)
+      ? [
+          "",
+          ...wrap(
+            say`To see what losing each node or zone would do, add --lose node or --lose zone.`,
+            "",
+          ),
+        ]
+      : []),
   ];
   return lines.map((line) => `${line}\n`).join("");
 
@@ -81,6 +101,10 @@ export function renderCheckText(
       ...(how === undefined ? [] : wrap(how, "  ")),
     ];
   }
+}
+
+function suggestsPrediction({ prediction, target }: ReadinessReport): boolean {
+  return prediction === undefined && target.kubernetes !== null && target.against === undefined;
 }
 
 function groupLines(

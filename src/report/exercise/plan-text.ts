@@ -17,6 +17,7 @@ import {
   renderRunbook,
   renderStep,
 } from "../plan-text.ts";
+import { plannedLines } from "../prediction/text.ts";
 import { briefFacts } from "./summary.ts";
 
 const DANGER_TEXT: Readonly<Record<Danger, string>> = {
@@ -113,6 +114,7 @@ function faultLines(step: PlannedStep): readonly string[] {
       : [`  today ${messageText(abbreviateList(victims))}: ${blastRadius}`]),
     `  ${holdMs === 0 ? "" : `holds ${formatDuration(holdMs)}; `}${undoText(step)}`,
     ...notes.map((note) => `  ${note}`),
+    ...plannedLines(step.prediction).map((line) => `  predicted (not verified): ${line}`),
   ];
 }
 

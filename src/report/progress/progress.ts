@@ -280,6 +280,8 @@ const EVENT_LINES: { readonly [T in EventType]: Describe<T> | null } = {
   "step.finished": null,
   "run.finished": null,
   "workload.watched": null,
+  "prediction.made": null,
+  "replicas.counted": null,
   "run.sealed": null,
 };
 

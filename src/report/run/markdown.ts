@@ -39,6 +39,7 @@ import {
   VERDICT_SIGN,
 } from "../format.ts";
 import { escapeMarkdown, markdownCode } from "../html/escape.ts";
+import { MARKED_TITLE, markedLines } from "../prediction/marked.ts";
 import {
   ACT_TEXT,
   OUTCOME_MEANING_TEXT,
@@ -96,6 +97,7 @@ export function renderMarkdown(
         language,
       ),
     ),
+    listPart(MARKED_TITLE, markedLines(record), language),
     [say`Runbook`, runbooks(record)],
     listPart(say`What to do next`, proposalLines(record), language),
     listPart(say`Notes and decisions`, remarkLines(record), language),

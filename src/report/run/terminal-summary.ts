@@ -24,6 +24,7 @@ import {
   VERDICT_SIGN,
 } from "../format.ts";
 import { oneLine } from "../html/escape.ts";
+import { MARKED_TITLE, markedLines } from "../prediction/marked.ts";
 import { OUTCOME_TEXT, recoveryName } from "../terms.ts";
 import { dataFindings } from "./data-finding.ts";
 import { nextStep } from "./next-step.ts";
@@ -88,6 +89,7 @@ export function renderSummary(record: RunRecord, options: SummaryOptions): strin
       ...facts.flatMap(([name, value]) => wrap(oneLine(say`${name}: ${value}`), INDENT, "- ")),
     ]),
     ...runbookBlocks(record, wrap, paint),
+    titledList(MARKED_TITLE, markedLines(record), wrap, paint),
     answers(record, wrap, paint),
     backups(record, wrap),
     ...rebuildBlocks(record, wrap, paint),
@@ -105,18 +107,27 @@ export function renderSummary(record: RunRecord, options: SummaryOptions): strin
     .join("\n");
 }
 
+/** Empty without lines. */
+function titledList(
+  title: Text,
+  lines: readonly Text[],
+  wrap: Wrap,
+  paint: Paint,
+): readonly string[] {
+  if (lines.length === 0) return [];
+  return [
+    ...wrap(title, "").map((line) => paint(line, "bold")),
+    ...lines.flatMap((line) => wrap(line, INDENT, "- ")),
+  ];
+}
+
 function runbookBlocks(
   record: RunRecord,
   wrap: Wrap,
   paint: Paint,
 ): readonly (readonly string[])[] {
   const block = (title: Text, lines: readonly Text[]): readonly string[] =>
-    lines.length === 0
-      ? []
-      : [
-          ...wrap(title, "").map((line) => paint(line, "bold")),
-          ...lines.flatMap((line) => wrap(line, INDENT, "- ")),
-        ];
+    titledList(title, lines, wrap, paint);
   const runbooks = (record.runbooks ?? []).map((runbook) => {
     const steps = stageRows(runbook).filter(
       ({ stage, reached }) => typeof stage === "number" && reached !== undefined,

@@ -30,6 +30,7 @@ export function planDigest(plan: Plan): string {
       nodesDown: _nodesDown,
       membersApart: _membersApart,
       stands: _stands,
+      prediction: _prediction,
       autoUndo: _autoUndo,
       undoesEarly: _undoesEarly,
       runbookProblems: _runbookProblems,

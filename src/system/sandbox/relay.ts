@@ -28,7 +28,7 @@ const relay = (from, to) => new Promise((listening) => net.createServer({ noDela
   for (const [a, b] of [[near, far], [far, near]]) a.on("error", () => b.destroy()).pipe(b);
 }).listen(from, listening));
 const tcp = (port) => ({ host: "127.0.0.1", port: Number(port) });
-Promise.all([relay({ path: servedSocket }, tcp(servedPort)), relay(tcp(dialledPort), { path: dialledSocket })]).then(() =>
+Promise.all([relay({ path: servedSocket }, tcp(servedPort)), dialledSocket && relay(tcp(dialledPort), { path: dialledSocket })]).then(() =>
   require("node:child_process").spawn(file, args, { stdio: "inherit" }).on("exit", (code) => process.exit(code ?? 1)));`;
 
 export interface Crossing {
@@ -37,10 +37,10 @@ export interface Crossing {
   readonly port: number;
 }
 
-/** Node's arguments for a program that speaks only TCP. */
+/** Node's arguments for a program that speaks only TCP. Without `dialled`, it reaches nothing. */
 export function relayedArgs(
   served: Crossing,
-  dialled: Crossing,
+  dialled: Crossing | null,
   argv: readonly string[],
 ): readonly string[] {
   return [
@@ -49,8 +49,8 @@ export function relayedArgs(
     "--",
     served.socket,
     String(served.port),
-    dialled.socket,
-    String(dialled.port),
+    dialled?.socket ?? "",
+    String(dialled?.port ?? 0),
     ...argv,
   ];
 }

@@ -7,6 +7,7 @@ import { OUTCOME_SIGN } from "../../format.ts";
 import { type Markup, markup } from "../../html/markup.ts";
 import { htmlPage } from "../../html/page.ts";
 import { foldedPart, type Part } from "../../html/parts.ts";
+import { markedPart } from "../../prediction/marked.ts";
 import { textures } from "../../svg/defs.ts";
 import { OUTCOME_TEXT } from "../../terms.ts";
 import { deployedPart, workloadsSection } from "./application.ts";
@@ -44,6 +45,7 @@ export function renderHtml(record: RunRecord, options: HtmlOptions): string {
   const language = options.language ?? ENGLISH;
   const parts = [
     ...runbookParts(record),
+    markedPart(record),
     backupPart(record),
     restoredPart(record),
     methodPart(record),

@@ -2,7 +2,7 @@
 // backup's webhooks, aggregated APIs and kubelets are real addresses in the original cluster.
 
 import type { ChildProcess } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { openKube } from "../../../clients/kube/client.ts";
 import type { Isolation } from "../../../core/backup/inspection.ts";
@@ -15,6 +15,7 @@ import { type Message, say } from "../../../text/say.ts";
 import { DeadlineError, deadline, monoMs } from "../../../util/clock.ts";
 import { poll } from "../../../util/poll.ts";
 import { servingArgs } from "../kube/args.ts";
+import { writeEgressBlock } from "../kube/egress-block.ts";
 import { writeKubeconfig } from "../kube/kubeconfig.ts";
 import { kubeCertificates, kubePkiPaths, writeServiceAccountKeys } from "../kube/pki.ts";
 import { createPki } from "../pki.ts";
@@ -207,28 +208,6 @@ async function isReady(kube: KubeClient, signal: AbortSignal): Promise<boolean> 
     if (error instanceof FiredrillError) return false;
     throw error;
   }
-}
-
-/** Routes all egress except etcd to a proxy that doesn't exist. */
-function writeEgressBlock(folder: string): string {
-  const file = join(folder, "no-way-out.json");
-  const connection = {
-    proxyProtocol: "HTTPConnect",
-    transport: { uds: { udsName: join(folder, "nowhere.sock") } },
-  };
-  const egressSelections = ["cluster", "controlplane"].map((name) => ({ name, connection }));
-  writeFileSync(
-    file,
-    JSON.stringify({
-      apiVersion: "apiserver.k8s.io/v1beta1",
-      kind: "EgressSelectorConfiguration",
-      egressSelections,
-    }),
-    {
-      mode: 0o600,
-    },
-  );
-  return file;
 }
 
 /** The cause of the exit: the last error line, which precedes any stack trace. */

@@ -1,0 +1,70 @@
+// The input of `check --lose` and `--drain`: a prediction for a live cluster, or for a saved one.
+import { basename } from "node:path";
+import type { Prediction } from "../../core/records/prediction.ts";
+import type { ReadinessReport } from "../../core/records/readiness.ts";
+import type { Target } from "../../core/target/target.ts";
+import { listGaps } from "../../predict/assumptions.ts";
+import type { Snapshot } from "../../predict/cluster.ts";
+import { predict } from "../../predict/predict.ts";
+import { lossRules } from "../../predict/rules.ts";
+import { listScenarios, type Question } from "../../predict/scenarios.ts";
+import type { JudgeInput } from "../../readiness/judge.ts";
+import { sortLosses } from "../../report/prediction/order.ts";
+import type { Text } from "../../text/say.ts";
+import { wallNow } from "../../util/clock.ts";
+import { sha256 } from "../../util/digest.ts";
+import type { Io } from "../io.ts";
+import { predictOptions, readSnapshot } from "../plan/predict.ts";
+
+export interface Predicted extends Omit<JudgeInput, "accepted"> {
+  readonly prediction: Prediction<Text>;
+}
+
+export async function predictForTarget(
+  io: Io,
+  target: Target,
+  questions: readonly Question[],
+): Promise<Predicted> {
+  const { type, name, environment, fingerprint } = target;
+  const snapshot = await readSnapshot(io, target);
+  return answerQuestions(io, snapshot, questions, { type, name, environment, fingerprint });
+}
+
+export async function predictForFiles(
+  io: Io,
+  files: readonly string[],
+  questions: readonly Question[],
+): Promise<Predicted> {
+  const { readFromFiles } = await import("../../predict/read/from-file.ts");
+  const name = files.map((file) => basename(file)).join(",");
+  // A cluster without a profile counts as production too.
+  const target = {
+    type: "file",
+    name,
+    environment: "production",
+    fingerprint: sha256(name),
+  } as const;
+  return answerQuestions(io, readFromFiles(io.cwd, files), questions, target);
+}
+
+async function answerQuestions(
+  io: Io,
+  snapshot: Snapshot,
+  questions: readonly Question[],
+  target: Omit<ReadinessReport["target"], "kubernetes">,
+): Promise<Predicted> {
+  const at = wallNow();
+  const { scenarios, gaps } = listScenarios(questions, snapshot.objects.nodes);
+  const prediction = await predict(snapshot, scenarios, predictOptions(io), io.interrupted);
+  return {
+    cluster: {},
+    rules: lossRules(
+      prediction.losses,
+      [...gaps, ...listGaps(snapshot)],
+      !snapshot.unread.includes("poddisruptionbudgets"),
+    ),
+    target: { ...target, kubernetes: snapshot.version || null },
+    at,
+    prediction: { ...prediction, losses: sortLosses(prediction.losses) },
+  };
+}

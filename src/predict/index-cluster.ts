@@ -1,0 +1,163 @@
+// Lookups over a snapshot, built once for all scenarios.
+import { isOlderMinor } from "../core/versions.ts";
+import { indexBySelector } from "../readiness/workloads.ts";
+import { say, type Text } from "../text/say.ts";
+import { groupBy } from "../util/group-by.ts";
+import {
+  type Budget,
+  dependsOnPods,
+  hardSpreadRules,
+  type Objects,
+  requiredTerms,
+  type Selecting,
+  type Snapshot,
+  type SourceNode,
+  type SourcePod,
+} from "./cluster.ts";
+import { indexVolumes, type Volumes } from "./index-volumes.ts";
+import { indexWebhooks, listWebhooks, type ServedWebhook } from "./index-webhooks.ts";
+
+export interface Cluster {
+  readonly snapshot: Snapshot;
+  /** What goes into the copy: pods that have a node, and only the volumes that they use. */
+  readonly objects: Objects;
+  readonly nodes: ReadonlyMap<string, SourceNode>;
+  readonly podsByNode: ReadonlyMap<string, readonly SourcePod[]>;
+  readonly podsByWorkload: ReadonlyMap<string, readonly SourcePod[]>;
+  /** Pending pods whose rules a loss can loosen, so that they take room, or preempt. */
+  readonly hopeful: readonly SourcePod[];
+  readonly staticPods: readonly SourcePod[];
+  readonly webhooks: readonly ServedWebhook[];
+  readonly dnsPods: readonly SourcePod[];
+  readonly hasAutoscaler: boolean;
+  readonly budgets: (pod: SourcePod) => readonly Budget[];
+  /** A spread rule that must hold counts the pod. */
+  readonly isCounted: (pod: SourcePod) => boolean;
+  readonly isPinned: (pod: SourcePod) => boolean;
+  readonly volumes: Volumes;
+  /** A pod that is not ready, and that a StatefulSet waits for before it creates this one. */
+  readonly findPredecessor: (pod: SourcePod) => SourcePod | undefined;
+}
+
+const AUTOSCALER = /autoscaler$|^karpenter$/;
+const NOT_FOR_NODES = /pod|dns|proportional|^autoscaler$/;
+const MAX_HOPEFUL = 50;
+const POD_RESOURCES_SINCE = "1.34";
+
+export function indexCluster(snapshot: Snapshot, schedulerVersion: string): Cluster {
+  const source = snapshot.objects;
+  const nodes = new Map(source.nodes.map((node) => [node.name, node]));
+  const volumes = indexVolumes(source);
+  const unseen = source.services.length === 0 ? listWebhooks(source) : [];
+  const doubtWebhook = (pod: SourcePod): Text | null => {
+    const webhook = unseen.find(({ mustAdmit }) => mustAdmit("create", pod));
+    return webhook === undefined
+      ? null
+      : say`the Service of the webhook "${webhook.name}", which admits its pods, was not read`;
+  };
+  const pods = source.pods
+    .filter(({ node }) => nodes.has(node))
+    .map(
+      (pod): SourcePod => ({
+        ...pod,
+        claims: pod.claims.filter((name) => volumes.find(pod, name) !== undefined),
+        doubt:
+          pod.doubt ?? doubtWebhook(pod) ?? findDoubt(pod, volumes, snapshot, schedulerVersion),
+      }),
+    );
+  const used = pods.flatMap((pod) => pod.claims.flatMap((name) => volumes.find(pod, name) ?? []));
+  const objects: Objects = {
+    ...source,
+    pods,
+    persistentvolumeclaims: [...new Set(used.map(({ claim }) => claim))],
+    persistentvolumes: [...new Set(used.map(({ volume }) => volume))],
+  };
+  const owners = new Map(
+    [...source.replicasets, ...source.statefulsets].map((each) => [
+      `${each.metadata.namespace}/${each.metadata.name}`,
+      each,
+    ]),
+  );
+  const findOwner = ({ namespace, owner }: SourcePod): Selecting | undefined =>
+    owners.get(`${namespace}/${owner?.name}`);
+  const unready = groupBy(
+    source.pods.filter(({ isReady }) => !isReady),
+    ({ workload }) => workload,
+  );
+  const spreading = indexSpreadRules(pods);
+  return {
+    snapshot,
+    objects,
+    nodes,
+    podsByNode: groupBy(pods, ({ node }) => node),
+    podsByWorkload: groupBy(
+      pods.filter(({ component }) => component === null),
+      ({ workload }) => workload,
+    ),
+    hopeful: source.pods
+      .filter(
+        ({ node, rules, claims, doubt }) =>
+          node === "" && doubt === null && claims.length === 0 && dependsOnPods(rules),
+      )
+      .toSorted((a, b) => (b.rules.priority ?? 0) - (a.rules.priority ?? 0))
+      .slice(0, MAX_HOPEFUL),
+    staticPods: pods.filter(({ component }) => component !== null),
+    webhooks: indexWebhooks(objects),
+    dnsPods: pods.filter(
+      ({ isReady, labels }) =>
+        isReady &&
+        (labels["k8s-app"] === "kube-dns" || "dns.operator.openshift.io/daemonset-dns" in labels),
+    ),
+    hasAutoscaler: snapshot.hasAutoscalerStatus || showsAutoscaler(source),
+    budgets: indexBySelector(source.poddisruptionbudgets, ({ selector }) => selector),
+    isCounted: (pod) => spreading(pod).length > 0,
+    isPinned: (pod) => findOwner(pod)?.isPinned === true,
+    volumes,
+    findPredecessor: (pod) =>
+      pod.controller === "statefulset" && findOwner(pod)?.isParallel !== true
+        ? unready.get(pod.workload)?.find((other) => ordinal(other) < ordinal(pod))
+        : undefined,
+  };
+}
+
+function ordinal({ name }: SourcePod): number {
+  return Number(name.slice(name.lastIndexOf("-") + 1));
+}
+
+function indexSpreadRules(pods: readonly SourcePod[]): (pod: SourcePod) => readonly unknown[] {
+  const distinct = new Map(
+    pods.flatMap(({ namespace, rules }) =>
+      hardSpreadRules(rules).map(({ labelSelector }) => {
+        const name = JSON.stringify(labelSelector);
+        return [`${namespace} ${name}`, { metadata: { namespace, name }, labelSelector }] as const;
+      }),
+    ),
+  );
+  return indexBySelector([...distinct.values()], ({ labelSelector }) => labelSelector);
+}
+
+function findDoubt(
+  pod: SourcePod,
+  volumes: Volumes,
+  { objects }: Snapshot,
+  schedulerVersion: string,
+): Text | null {
+  const { claims, rules } = pod;
+  const unknown = claims.find((name) => volumes.find(pod, name) === undefined);
+  if (unknown !== undefined) return say`the volume of its claim "${unknown}" was not read`;
+  const { podAffinity, podAntiAffinity } = rules.affinity ?? {};
+  const terms = [...requiredTerms(podAffinity), ...requiredTerms(podAntiAffinity)];
+  if (objects.namespaces.length === 0 && terms.some((term) => "namespaceSelector" in term))
+    return say`its affinity selects namespaces, which were not read`;
+  if (rules.resources !== undefined && isOlderMinor(schedulerVersion, POD_RESOURCES_SINCE))
+    return say`this scheduler ignores the requests of a whole pod`;
+  return null;
+}
+
+function showsAutoscaler({ nodes, pods }: Objects): boolean {
+  const isAutoscaler = (name = ""): boolean => AUTOSCALER.test(name) && !NOT_FOR_NODES.test(name);
+  return (
+    nodes.some(({ labels }) => "karpenter.sh/nodepool" in labels) ||
+    pods.some(({ labels }) => isAutoscaler(labels["app.kubernetes.io/name"] ?? labels["app"]))
+  );
+}

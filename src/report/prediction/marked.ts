@@ -1,0 +1,110 @@
+// Predicted beside measured, as a run's report shows it.
+import {
+  classifyCourse,
+  type Mark,
+  type MarkedPrediction,
+  type MarkedWorkload,
+} from "../../core/records/prediction.ts";
+import type { RunRecord } from "../../core/records/record.ts";
+import { joinTexts } from "../../text/lists.ts";
+import { counted, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { type Part, paragraph, table } from "../html/parts.ts";
+import { ANSWER_TEXT, describeAnswer, describeDue } from "./words.ts";
+
+export const MARKED_TITLE: Text = say`Predicted and measured`;
+
+const MARK_TEXT: Readonly<Record<Mark, Text>> = {
+  wrong: say`wrong{@mark}`,
+  untested: say`not tested{@mark}`,
+  open: say`left open{@mark}`,
+  confirmed: say`confirmed{@mark}`,
+};
+const MAX_LINES = 20;
+
+function describePredicted({ predicted }: MarkedWorkload): Text {
+  if (predicted === null) return ANSWER_TEXT.unaffected;
+  const isBack = predicted.answer === "rescheduled" || predicted.answer === "degraded";
+  return isBack
+    ? say`${describeAnswer(predicted)}, replaced ${describeDue(predicted.dueMs)}`
+    : describeAnswer(predicted);
+}
+
+function describeMeasured({ measured, backMs }: MarkedWorkload): Text {
+  if (measured === null) return say`not measured`;
+  const { before, lowest, after } = measured;
+  if (classifyCourse(measured) === "unaffected") return say`kept ${counted(before, "ready pod")}`;
+  return backMs === null
+    ? say`${after} of ${before} ready when the fault ended`
+    : say`fell to ${lowest} of ${before}, all ready after ${formatDuration(backMs)}`;
+}
+
+function summarize(all: readonly MarkedPrediction[]): Text {
+  const marks = all.flatMap(({ workloads, unaffected }) => [
+    ...workloads.map(({ mark }) => mark),
+    ...Array.from({ length: unaffected }, (): Mark => "confirmed"),
+  ]);
+  const counts = [...groupBy(marks, (mark) => mark)].map(
+    ([mark, own]) => say`${MARK_TEXT[mark]}: ${own.length}`,
+  );
+  return counts.length === 0 ? MARK_TEXT.untested : joinTexts(counts);
+}
+
+function listNotes(all: readonly MarkedPrediction[]): readonly Text[] {
+  const isCutShort = ({ mark, measured }: MarkedWorkload): boolean =>
+    mark === "untested" && measured !== null;
+  return all
+    .filter(({ workloads }) => workloads.some(isCutShort))
+    .map(
+      ({ heldMs }) =>
+        say`The fault ended after ${formatDuration(heldMs)}, before all replacements were due. Hold it longer to test the rest.`,
+    );
+}
+
+/** The counts, and then the first workloads, worst first. Empty without a prediction. */
+export function markedLines({ predictions }: RunRecord): readonly Text[] {
+  if (predictions === undefined) return [];
+  const lines = predictions
+    .flatMap(({ workloads }) => workloads)
+    .slice(0, MAX_LINES)
+    .map(
+      (each) =>
+        say`${each.workload}: ${MARK_TEXT[each.mark]}. Predicted: ${describePredicted(each)}. Measured: ${describeMeasured(each)}.`,
+    );
+  return [summarize(predictions), ...lines, ...listNotes(predictions)];
+}
+
+export function markedPart({ predictions }: RunRecord): Part | null {
+  if (predictions === undefined) return null;
+  const columns = [say`Workload`, say`Predicted`, say`Measured`, say`The prediction was`].map(
+    (title) => ({ title }),
+  );
+  return {
+    id: "prediction",
+    title: MARKED_TITLE,
+    finding: summarize(predictions),
+    isOpen: true,
+    body: [
+      paragraph(
+        say`A prediction is not evidence, and has no part in the verdict. Pods count as ready when Kubernetes reports them so.`,
+      ),
+      ...predictions.flatMap(({ stepName, workloads, unaffected }) => [
+        workloads.length > 0 &&
+          table({
+            caption: stepName,
+            columns,
+            rows: workloads.map((each) => [
+              each.workload,
+              describePredicted(each),
+              describeMeasured(each),
+              MARK_TEXT[each.mark],
+            ]),
+          }),
+        unaffected > 0 &&
+          paragraph(say`Unaffected, as predicted: ${counted(unaffected, "other workload")}.`),
+      ]),
+      ...listNotes(predictions).map(paragraph),
+    ],
+  };
+}
