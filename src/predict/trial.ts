@@ -142,7 +142,8 @@ export function countLowest(
     const departure = departures.pods.get(pod);
     return departure !== undefined && departure.blocked === undefined;
   });
-  const [first] = leaving;
+  // An unready pod that may be evicted doesn't use up its budget.
+  const first = leaving.find(({ isReady }) => isReady);
   const budget =
     scenario.how === "drain" && first !== undefined ? cluster.budgets(first)[0] : undefined;
   return ready.length - Math.min(leaving.length, budget?.allowed ?? leaving.length);
