@@ -99,9 +99,10 @@ describe("the guides", needs(missing), () => {
     await desk.runBlock("docs/guides/predict.md", "firedrill rbac");
     await desk.shell(`kubectl config set-credentials predictor --token "$(kubectl -n firedrill create token predictor)"
       kubectl config set-context prod --user predictor`);
+    await desk.runLine("docs/guides/predict.md", "kubectl get pods");
     const outputs = [
       await desk.runLine("docs/guides/predict.md", "losses.html", { code: 1 }),
-      await desk.runBlock("docs/guides/predict.md", "--from", { code: 1 }),
+      await desk.runLine("docs/guides/predict.md", "--from", { code: 1 }),
     ];
     for (const output of outputs)
       expect(output).toContain("If zone a is lost, front/deployment/web");
