@@ -1,4 +1,4 @@
-// What a prediction could not see, in words for its reader.
+// The assumptions and gaps that a prediction lists.
 import { minorVersion } from "../core/versions.ts";
 import { abbreviateList } from "../text/lists.ts";
 import { counted, say, type Text } from "../text/say.ts";

@@ -1,4 +1,4 @@
-// What the loss or the drain of some nodes is expected to do, and how a drill bore that out.
+// Predictions for the loss or drain of nodes, and their comparison with a drill.
 import { z } from "zod";
 
 /** Worst first. A workload that is not listed is unaffected. */
@@ -68,7 +68,7 @@ export interface Prediction<Words = string> {
   readonly counts: { readonly nodes: number; readonly pods: number; readonly workloads: number };
   /** Worst first. */
   readonly losses: readonly PredictedLoss<Words>[];
-  /** What Firedrill could not see, and took for granted. */
+  /** Assumptions about settings that could not be read. */
   readonly assumptions: readonly Words[];
 }
 
@@ -102,7 +102,7 @@ export const predictedLossShape: z.ZodType<PredictedLoss> = z.object({
   ),
 });
 
-/** What the counts of ready pods alone can tell. */
+/** An outcome derived only from counts of ready pods. */
 export type Course = "down" | "short" | "rescheduled" | "degraded" | "unaffected";
 
 export function classifyCourse({ before, lowest, after }: ReadyCounts): Course {
