@@ -14,7 +14,7 @@ export function findPlanChanges(saved: Plan, now: Plan): readonly Message[] {
     ...findRunbookChanges(saved, now),
     ...parameters
       .filter((name) => differ(saved.parameters[name], now.parameters[name]))
-      .map((name) => say`parameter "${name}" has changed`),
+      .map((name) => say`${say`parameter "${name}" has changed`} (repeat the plan's --set)`),
     ...(differ(saved.target.fingerprint, now.target.fingerprint)
       ? [say`the plan was made for another cluster`]
       : []),
