@@ -73,11 +73,15 @@ export interface SourcePod {
   readonly doubt: Text | null;
   /** The controller manager's flags that pace evictions. They are not copied. */
   readonly flags?: Labels;
+  /** The hosts of an API server's `--etcd-servers`. They are not copied. */
+  readonly etcdHosts?: readonly string[];
 }
 
 export interface SourceNode {
   readonly name: string;
   readonly labels: Labels;
+  /** Its IP addresses and host names. They are not copied. */
+  readonly addresses: readonly string[];
   readonly taints: readonly Taint[];
   readonly isCordoned: boolean;
   readonly isReady: boolean;

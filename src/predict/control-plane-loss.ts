@@ -1,6 +1,8 @@
 // Whether the control plane outlives some nodes. Without it, no pod is replaced.
 import type { ClusterEffect } from "../core/records/prediction.ts";
 import { counted, say, type Text } from "../text/say.ts";
+import { isLocalHost } from "../util/net/address.ts";
+import { isAddress } from "../util/net/ip.ts";
 import type { Cluster } from "./index-cluster.ts";
 import type { Scenario } from "./scenarios.ts";
 
@@ -22,6 +24,11 @@ export function listHosts({ staticPods, objects }: Cluster, component: string): 
   return objects.nodes
     .filter(({ labels }) => role in labels)
     .map(({ name, isReady }) => ({ node: name, isReady }));
+}
+
+/** Whether the effect is one of `findControlPlaneLoss`. */
+export function stopsControlPlane({ subject, isCertain }: ClusterEffect<Text>): boolean {
+  return isCertain && ["etcd", ...SERVERS].includes(subject);
 }
 
 /** Empty if it survives, or runs where Firedrill can't see it. */
@@ -53,16 +60,43 @@ export function findControlPlaneLoss(
   ];
 }
 
-/** Kubespray and Talos run etcd beside the API servers, but not as pods. */
+/** Kubespray and Talos run etcd on the nodes, but not as pods. */
 export function findPossibleQuorumLoss(
   cluster: Cluster,
   scenario: Scenario,
 ): readonly ClusterEffect<Text>[] {
   if (scenario.how === "drain" || scenario.sparesControlPlane === true) return [];
   if (listHosts(cluster, "etcd").length > 0) return [];
-  const hosts = listHosts(cluster, "kube-apiserver");
-  const left = hosts.filter(({ node }) => !scenario.nodes.some(({ name }) => name === node)).length;
-  if (left === 0 || left > hosts.length / 2) return [];
-  const text = say`only ${left} of ${hosts.length} control plane nodes are left; if etcd runs on them, it loses its quorum and no pod is replaced`;
+  const lost = new Set(scenario.nodes.map(({ name }) => name));
+  const countLeft = (nodes: readonly string[]): number =>
+    nodes.filter((node) => !lost.has(node)).length;
+  const servers = listHosts(cluster, "kube-apiserver").map(({ node }) => node);
+  if (countLeft(servers) === 0) return [];
+  const located = locateEtcd(cluster);
+  const hosts = located ?? servers;
+  const left = countLeft(hosts);
+  if (left > hosts.length / 2) return [];
+  const text =
+    located === null
+      ? say`only ${left} of ${hosts.length} control plane nodes are left; if etcd runs on them, it loses its quorum and no pod is replaced`
+      : say`only ${left} of the ${counted(hosts.length, "machine")} in --etcd-servers are left; if etcd has no other members, it loses its quorum and no pod is replaced`;
   return [{ subject: "etcd", isLasting: true, isCertain: false, text }];
+}
+
+/**
+ * The machines in the API servers' `--etcd-servers`: a node's name, or the address of a machine
+ * outside the cluster. Null if that flag doesn't tell: a host name could be any machine, and a
+ * single address a load balancer.
+ */
+function locateEtcd({ staticPods, objects }: Cluster): readonly string[] | null {
+  const machines = staticPods.flatMap(({ node, etcdHosts = [] }) =>
+    etcdHosts.map((host) => {
+      if (isLocalHost(host)) return node;
+      const own = objects.nodes.find(({ name, addresses }) => [name, ...addresses].includes(host));
+      return own?.name ?? (isAddress(host) ? host : null);
+    }),
+  );
+  const known = [...new Set(machines.filter((machine) => machine !== null))];
+  const lacksAddresses = objects.nodes.some(({ addresses }) => addresses.length === 0);
+  return known.length < 2 || machines.includes(null) || lacksAddresses ? null : known;
 }

@@ -6,10 +6,11 @@ import { comesBack, type Setup, type Trial, type Trials } from "./trial.ts";
 
 export function addDoubts(
   setup: Setup,
-  { all, coversAll }: Trials,
+  trials: Trials,
   answers: readonly Answered[],
 ): readonly Answered[] {
-  return doubtNextVictims(setup, all, coversAll ? answers : doubtLargePods(setup, all, answers));
+  const { all, coversAll } = trials;
+  return doubtNextVictims(setup, trials, coversAll ? answers : doubtLargePods(setup, all, answers));
 }
 
 /** An order that was not tried can leave out any pod as large as one that was left out by chance. */
@@ -46,11 +47,11 @@ function doubtLargePods(
 
 /**
  * The scheduler picks its victims by chance among pods of the same age, and needs more of them on a
- * node that other replacements have filled.
+ * node that other replacements have filled. An order that was not tried can send it to any node.
  */
 function doubtNextVictims(
   { cluster, departures }: Setup,
-  trials: readonly Trial[],
+  { all: trials, coversAll }: Trials,
   answers: readonly Answered[],
 ): readonly Answered[] {
   const victims = [...new Set(trials.flatMap((trial) => [...trial.victims]))];
@@ -63,7 +64,9 @@ function doubtNextVictims(
     victims.some(
       (victim) =>
         priority(victim) >= priority(pod) &&
-        (victim.startedAt === pod.startedAt || (isChanging && victim.node === pod.node)),
+        (!coversAll ||
+          victim.startedAt === pod.startedAt ||
+          (isChanging && victim.node === pod.node)),
     );
   const byWorkload = new Map(answers.map((each) => [each.workload, each]));
   for (const [workload, pods] of cluster.podsByWorkload) {

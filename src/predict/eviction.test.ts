@@ -8,6 +8,7 @@ function zone(name: string | null, size: number): SourceNode[] {
   return Array.from({ length: size }, (_, at) => ({
     name: `${name}-${at}`,
     labels: name === null ? {} : { "topology.kubernetes.io/zone": name },
+    addresses: [],
     taints: [],
     isCordoned: false,
     isReady: true,

@@ -7,6 +7,7 @@ import { sentence } from "../text/layout.ts";
 import { abbreviateList } from "../text/lists.ts";
 import { messageText, say, type Text } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
+import { stopsControlPlane } from "./control-plane-loss.ts";
 
 type Loss = PredictedLoss<Text>;
 
@@ -147,13 +148,10 @@ function findWorkloads(
   usual: Severity,
 ): readonly RuleFinding[] {
   // Without a control plane every lost pod stays down, and its own finding says so once.
-  const own = losses.filter(
-    ({ effects }) =>
-      !effects.some(({ subject, isCertain }) => isCertain && /^(etcd|kube-)/.test(subject)),
-  );
+  const own = losses.filter(({ effects }) => !effects.some(stopsControlPlane));
   const groups = groupBySubject(own, ({ workloads }) =>
     workloads
-      .filter((each) => each.answer === answer)
+      .filter((each) => findRuleAnswer(each) === answer)
       .map((each) => [each.workload, each] as const),
   );
   return groups.flatMap(({ subject, items, where }) => {
@@ -183,6 +181,11 @@ function findWorkloads(
   });
 }
 
+/** A workload that loses every pod has an outage, whether or not the copy can say what follows. */
+function findRuleAnswer({ answer, ready }: WorkloadPrediction<Text>): Answer {
+  return answer === "unknown" && ready.lowest === 0 ? "rescheduled" : answer;
+}
+
 function haveSameCures(
   one: WorkloadPrediction<Text>,
   other: WorkloadPrediction<Text> | undefined,
@@ -199,7 +202,8 @@ function rateFinding(
 ): Severity {
   const isDown = items.some(({ ready }) => ready.lowest === 0);
   // A drain replaces a pod at once, so it is down only while the new one starts.
-  if (items[0]?.answer === "rescheduled" && where[0]?.how === "drain") return "low";
+  const isBrief = items.every((each) => findRuleAnswer(each) === "rescheduled");
+  if (isBrief && where[0]?.how === "drain") return "low";
   return usual === "low" && isDown ? "medium" : usual;
 }
 

@@ -1,12 +1,12 @@
 // Counts every workload's ready pods during a drill, so that its report can mark the prediction.
 import type { KubeClient } from "../core/kube/client.ts";
-import type { Pod } from "../core/kube/objects.ts";
+import { isPodHealthy, type Pod } from "../core/kube/objects.ts";
 import type { Plan } from "../core/plan.ts";
 import type { PredictionEvent } from "../core/records/prediction.ts";
 import type { StepWatcher, WatchedRun } from "../core/step-watcher.ts";
 import { every } from "../util/clock.ts";
 import { deferred, unlessAborted } from "../util/deferred.ts";
-import { isPodReady, podWorkload } from "./read/keep-pod.ts";
+import { podWorkload } from "./read/keep-pod.ts";
 
 type Counted = Extract<PredictionEvent, { type: "replicas.counted" }>["data"];
 
@@ -55,7 +55,7 @@ function countReplicas(kube: KubeClient, { record, nowMs }: WatchedRun): Counter
     const { uid = "", ownerReferences = [] } = pod.metadata;
     // These end with their node or their work, and aren't predicted.
     if (ownerReferences.some(({ kind }) => ["Node", "Job", "DaemonSet"].includes(kind))) return;
-    setReady(uid, podWorkload(pod), exists && isPodReady(pod));
+    setReady(uid, podWorkload(pod), exists && isPodHealthy(pod));
   };
   const flush = (): void => {
     if (changes.length + links.length > 0)

@@ -182,7 +182,8 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
       expect(found.code).toBe(1);
       const ids = found.report.findings.map(({ id }) => id);
       expect(ids).toContain("loss-stays-short/lose-zone/shop/deployment/spread");
-      expect(ids.join()).not.toMatch(/volcano|healthy/);
+      expect(ids).toContain("loss-outage/lose-node/shop/deployment/volcano");
+      expect(ids.join()).not.toMatch(/healthy/);
       expect(JSON.stringify(found.report.notChecked)).toMatch(
         /no node to begin with: shop\/deployment\/waiting.*volcano/,
       );
@@ -199,6 +200,54 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
     expect([code, report.findings, report.notChecked]).toEqual([0, [], []]);
     expect(loss("lose a").room.cpu).toBe(1 - 3 / 8);
     expect(loss("lose b1").room.cpu).toBe(1 - 3 / 12);
+  });
+
+  test("a prediction without any answer is no pass", async () => {
+    const unknown = pods("volcano", ONE_A_ZONE, { schedulerName: "volcano" });
+    const print = async (...more: object[]) => {
+      const file = cli.file("unknown.json", JSON.stringify(toList(NODES, unknown, more)));
+      const { code, stdout } = await cli.run(["check", "--from", file, "--lose", "a1"]);
+      return [code, stdout.split("\n")[1]];
+    };
+    const headline = "? No findings; no answer for 1 workload";
+    expect(await print()).toEqual([3, headline]);
+    expect(await print(...pods("web", ONE_A_ZONE))).toEqual([0, headline]);
+  });
+
+  test("a victim whose template names its node stays down, although another node has room", async () => {
+    const template = { ...requesting({ cpu: "2" }), nodeName: "b1" };
+    const { answer } = await check(
+      [
+        [node("a1", "a"), node("b1", "b"), node("c1", "c", { cpu: "2" })],
+        workload("ReplicaSet", "tied-abc", 1, template),
+        pods("tied", ["b1"], template),
+        pods("vip", ["a1"], { ...requesting({ cpu: "3" }), priority: 10 }),
+      ],
+      "--lose",
+      "a1",
+    );
+    expect(answer("lose a1", "tied").answer).toBe("down");
+  });
+
+  test("no pod of low priority is called safe if some orders of preemption were not tried", async () => {
+    const small = { ...requesting({ cpu: "100m" }), priority: 10 };
+    const crowd = Array.from({ length: 9 }, (_, at) => pods(`vip${at}`, ["a1"], small));
+    const aged = (app: string, home: string, year: number, cpu: string) =>
+      pods(app, [home], requesting({ cpu })).map((pod) => ({
+        ...pod,
+        status: { ...pod.status, startTime: `${year}-01-01T00:00:00Z` },
+      }));
+    const { answer } = await check(
+      [
+        [node("a1", "a"), node("b1", "b"), node("c1", "c")],
+        crowd.flat(),
+        aged("young", "b1", 2026, "4"),
+        aged("old", "c1", 2020, "4"),
+      ],
+      "--lose",
+      "a1",
+    );
+    expect(answer("lose a1", "old").answer).toMatch(/unknown|down/);
   });
 
   test("preemption names its victim, and the next scenario has the victim back", async () => {
@@ -286,6 +335,7 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
       metadata: { ...claim?.metadata, deletionTimestamp: "2026-01-01T00:00:00Z" },
     };
     const guarding = (app: string) => ({ objectSelector: { matchLabels: { app } } });
+    const onBinding = [{ operations: ["CREATE"], apiGroups: [""], resources: ["pods/binding"] }];
     const onDelete = [{ operations: ["DELETE"], apiGroups: ["*"], resources: ["pods/*"] }];
     const { answer } = await check(
       [
@@ -298,6 +348,8 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
         pods("kept", ["a1"]),
         webhook("dead", guarding("rejected")).slice(1),
         pods("rejected", ["a1"]),
+        webhook("binder", { ...guarding("unbound"), rules: onBinding }).slice(1),
+        pods("unbound", ["a1"]),
         pods("backup", ["a1"], {}, { kind: "Job", apiVersion: "batch/v1" }),
         budget("backup", { minAvailable: 1 }),
         pods("pulling", ["a1"]).map((pod) => ({ ...pod, status: { phase: "Pending" } })),
@@ -312,7 +364,7 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
       const { answer: word, isCertain } = answer(title, app);
       return isCertain === false ? `maybe ${word}` : word;
     };
-    const apps = ["db", "doomed", "ebs", "kept", "rejected", "backup", "pulling"];
+    const apps = ["db", "doomed", "ebs", "kept", "rejected", "unbound", "backup", "pulling"];
     expect(
       Object.fromEntries(apps.map((app) => [app, [print("lose a1", app), print("drain a1", app)]])),
     ).toEqual({
@@ -321,6 +373,7 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
       ebs: ["down", "maybe down"],
       kept: ["maybe down", "rescheduled"],
       rejected: ["down", "down"],
+      unbound: ["down", "down"],
       backup: ["unaffected", "blocks"],
       pulling: ["rescheduled", "rescheduled"],
     });

@@ -4,6 +4,7 @@ import { createError } from "../../core/errors.ts";
 import { getString } from "../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { EXIT } from "../../core/outcome.ts";
+import { countAnswers } from "../../core/records/prediction.ts";
 import { isAtLeast, type ReadinessReport, type Severity } from "../../core/records/readiness.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { Question } from "../../predict/scenarios.ts";
@@ -65,10 +66,14 @@ export async function checkReadiness(io: Io, options: CheckOptions): Promise<Che
       : await predictLosses(io, options, questions);
   const input = { ...read, accepted };
   const report = judge(input, ENGLISH);
-  const exitCode = report.findings.some(({ severity }) => isAtLeast(severity, failOn))
-    ? EXIT.failed
-    : EXIT.passed;
-  return { report, shown: language.lang === "en" ? report : judge(input, language), exitCode };
+  const shown = language.lang === "en" ? report : judge(input, language);
+  return { report, shown, exitCode: chooseExitCode(report, failOn) };
+}
+
+function chooseExitCode({ findings, prediction }: ReadinessReport, failOn: Severity): number {
+  if (findings.some(({ severity }) => isAtLeast(severity, failOn))) return EXIT.failed;
+  const { answered, unknown } = countAnswers(prediction ?? { losses: [] });
+  return unknown > 0 && answered === 0 ? EXIT.inconclusive : EXIT.passed;
 }
 
 async function readFacts(io: Io, options: CheckOptions): Promise<Omit<JudgeInput, "accepted">> {

@@ -72,6 +72,19 @@ export interface Prediction<Words = string> {
   readonly assumptions: readonly Words[];
 }
 
+/** How many affected workloads have an answer in some scenario, and how many lack one in some. */
+export function countAnswers({ losses }: Pick<Prediction<unknown>, "losses">): {
+  readonly answered: number;
+  readonly unknown: number;
+} {
+  const all = losses.flatMap(({ workloads }) => workloads);
+  const countDistinct = (isUnknown: boolean): number =>
+    new Set(
+      all.filter(({ answer }) => (answer === "unknown") === isUnknown).map((each) => each.workload),
+    ).size;
+  return { answered: countDistinct(false), unknown: countDistinct(true) };
+}
+
 const count = z.number().min(0);
 
 /** A plan's digest doesn't cover its predictions, so they are checked when the file is read. */

@@ -1,17 +1,30 @@
 // The fields of a pod that are kept. It is a list of what is allowed, so environment, commands,
 // images, annotations and mounts never get further than this file.
 import { type AnyObject, getObjects, getPath, getString } from "../../core/kube/api-signs.ts";
-import { isMirrorPod, type OwnerReference, type Pod } from "../../core/kube/objects.ts";
+import {
+  isMirrorPod,
+  isPodHealthy,
+  type OwnerReference,
+  type Pod,
+} from "../../core/kube/objects.ts";
 import { parseQuantity } from "../../readiness/quantity.ts";
 import { findController, ownerKey } from "../../readiness/workloads.ts";
+import { flagValue } from "../../system/flag-of.ts";
 import { say, type Text } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
+import { urlHost } from "../../util/net/address.ts";
 import type { Controller, Labels, PodRules, Resources, SourcePod } from "../cluster.ts";
 
 const AS_THEY_ARE = ["nodeSelector", "tolerations", "priority", "preemptionPolicy", "overhead"];
 const DEFAULT_TERMINATION_S = 30;
-const PACING_FLAG =
-  /^--(node-monitor-grace-period|node-monitor-period|node-eviction-rate|secondary-node-eviction-rate|large-cluster-size-threshold|unhealthy-zone-threshold)=(.+)$/;
+const PACING_FLAGS = [
+  "node-monitor-grace-period",
+  "node-monitor-period",
+  "node-eviction-rate",
+  "secondary-node-eviction-rate",
+  "large-cluster-size-threshold",
+  "unhealthy-zone-threshold",
+];
 
 const CONTROLLERS: Readonly<Record<string, Controller>> = {
   "apps/v1 ReplicaSet": "replicas",
@@ -44,13 +57,6 @@ export function podWorkload({ metadata }: Pod): string {
   return ownerKey({ namespace, name, labels, owner: findController(metadata) });
 }
 
-export function isPodReady({ metadata, status }: Pod): boolean {
-  return (
-    metadata.deletionTimestamp === undefined &&
-    (status?.conditions ?? []).some((each) => each.type === "Ready" && each.status === "True")
-  );
-}
-
 /** Null for a pod that has ended or is leaving, and so needs no room. */
 export function keepPod(object: AnyObject): SourcePod | null {
   const pod = object as unknown as Pod;
@@ -73,7 +79,7 @@ export function keepPod(object: AnyObject): SourcePod | null {
     controller,
     owner,
     component,
-    isReady: isPodReady(pod),
+    isReady: isPodHealthy(pod),
     isStarting: status?.phase === "Pending",
     startedAt: getString(status, "startTime"),
     rules: keepRules(spec, labels),
@@ -82,7 +88,8 @@ export function keepPod(object: AnyObject): SourcePod | null {
     needsScarce: getObjects(spec, "containers").some(needsScarce),
     terminationMs: 1000 * (spec.terminationGracePeriodSeconds ?? DEFAULT_TERMINATION_S),
     doubt: findDoubt(spec, controller === "operator" ? owner : null),
-    ...(component === "kube-controller-manager" && { flags: keepFlags(spec) }),
+    ...(component === "kube-controller-manager" && { flags: keepPacingFlags(spec) }),
+    ...(component === "kube-apiserver" && { etcdHosts: keepEtcdHosts(spec) }),
   };
 }
 
@@ -197,14 +204,23 @@ function needsScarce(container: AnyObject): boolean {
   );
 }
 
-function keepFlags(spec: unknown): Labels {
-  const words = getObjects(spec, "containers").flatMap(({ command, args }) =>
-    [command, args].flat(),
+function findFlag(spec: unknown, name: string): string | undefined {
+  const words = getObjects(spec, "containers").flatMap(({ command = [], args = [] }) =>
+    [command, args].flat().map(String),
   );
+  return flagValue(words, name);
+}
+
+function keepPacingFlags(spec: unknown): Labels {
   return Object.fromEntries(
-    words.flatMap((word) => {
-      const [, flag, value = ""] = PACING_FLAG.exec(String(word)) ?? [];
-      return flag === undefined ? [] : [[flag, value]];
+    PACING_FLAGS.flatMap((name) => {
+      const value = findFlag(spec, name);
+      return value === undefined ? [] : [[name, value]];
     }),
   );
+}
+
+function keepEtcdHosts(spec: unknown): readonly string[] {
+  const urls = findFlag(spec, "etcd-servers")?.split(",") ?? [];
+  return urls.map(urlHost);
 }

@@ -46,6 +46,7 @@ export const KINDS: { readonly [R in Resource]: Kind<Objects[R][number]> } = {
     keep: (node) => ({
       name: keepName(node).name,
       labels: keepLabels(node, "metadata", "labels"),
+      addresses: getObjects(node, "status", "addresses").map((each) => getString(each, "address")),
       taints: getObjects(node, "spec", "taints").map((taint) => ({
         key: getString(taint, "key"),
         value: getString(taint, "value"),

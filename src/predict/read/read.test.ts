@@ -82,12 +82,17 @@ describe("a file", () => {
       `--token=${secret}`,
       "--node-eviction-rate=1",
     ]);
+    const server = staticPod("kube-apiserver", "a1", [
+      "--etcd-servers",
+      `https://user:${secret}@[fd00::1]:2379/${secret},https://etcd:2379`,
+    ]);
     const { objects } = read(
-      json(toList(NODES, annotated, manager, volume("data", ZONE, "a", { csi }))),
+      json(toList(NODES, annotated, manager, server, volume("data", ZONE, "a", { csi }))),
     );
-    expect(objects.pods.map(({ flags }) => flags)).toEqual([
+    expect(objects.pods.map(({ flags, etcdHosts }) => flags ?? etcdHosts)).toEqual([
       undefined,
       { "node-eviction-rate": "1" },
+      ["fd00::1", "etcd"],
     ]);
     expect(JSON.stringify(objects)).not.toContain(secret);
   });

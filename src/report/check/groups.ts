@@ -1,4 +1,5 @@
 // Groups findings by rule and severity, so that each reason and fix is shown once.
+import { countAnswers } from "../../core/records/prediction.ts";
 import {
   type CheckedRule,
   type ReadinessFinding,
@@ -62,9 +63,23 @@ function countsText(findings: readonly ReadinessFinding[]): Text {
   );
 }
 
-/** Whether all findings are low severity. */
-export function isReady(findings: readonly ReadinessFinding[]): boolean {
-  return findings.every(({ severity }) => severity === "low");
+export interface CheckSummary {
+  readonly status: "passed" | "failed" | "inconclusive";
+  readonly sign: string;
+  readonly headline: Text;
+}
+
+/** Findings of low severity pass, but workloads that a prediction has no answer for don't. */
+export function summarizeCheck({ findings, prediction }: ReadinessReport): CheckSummary {
+  const { unknown } = countAnswers(prediction ?? { losses: [] });
+  const found = findingsHeadline(findings);
+  const headline =
+    unknown === 0 ? found : say`${found}; no answer for ${counted(unknown, "workload")}`;
+  if (findings.some(({ severity }) => severity !== "low"))
+    return { status: "failed", sign: "✗", headline };
+  return unknown === 0
+    ? { status: "passed", sign: "✓", headline }
+    : { status: "inconclusive", sign: "?", headline };
 }
 
 /** Each fix with the findings that it applies to. A finding's own fix overrides its rule's. */

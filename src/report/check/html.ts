@@ -24,11 +24,10 @@ import {
   checkedTarget,
   describeScope,
   type FindingGroup,
-  findingsHeadline,
   groupFindings,
   groupFixes,
-  isReady,
   ruleTitle,
+  summarizeCheck,
 } from "./groups.ts";
 
 const SEVERITY_MEANING_TEXT = {
@@ -49,14 +48,18 @@ const MAX_OPEN_ROWS = 12;
 
 export function renderCheckHtml(report: ReadinessReport, language: Language): string {
   const target = checkedTarget(report);
-  const { kubernetes, environment } = report.target;
+  const { type, kubernetes, environment } = report.target;
   const environmentName =
     environment === "disposable" ? say`disposable` : ENVIRONMENT_TEXT[environment];
+  // A file doesn't say which environment it came from.
+  const tag =
+    type !== "file" &&
+    markup` <span class="tag${environment === "production" && " live"}">${environmentName}</span>`;
   const version = kubernetes !== null && ` · Kubernetes ${kubernetes}`;
   const scope = report.findings.length > 0 && concat` · ${describeScope(report)}`;
   const { prediction } = report;
   const body = markup`<header id="top">
-<p class="top"><span>${say`Readiness of ${target}`}</span> <span class="tag${environment === "production" && " live"}">${environmentName}</span></p>
+<p class="top"><span>${say`Readiness of ${target}`}</span>${tag}</p>
 ${verdict(report)}<p class="when">${formatInstant(report.checkedAt)}${version}${scope}</p>
 </header>
 <main id="main">
@@ -73,11 +76,9 @@ ${prediction !== undefined && predictionSections(prediction)}${groupFindings(rep
 /** Leads with the worst finding, because the next likely failure matters more than a rule count. */
 function verdict(report: ReadinessReport): Markup {
   const { findings } = report;
-  const ready = isReady(findings);
-  const headline = findingsHeadline(findings);
+  const { status, sign, headline } = summarizeCheck(report);
   const meaning = findings[0]?.what ?? describeScope(report);
-  const sign = markup`<span class="sign" aria-hidden="true">${ready ? "✓" : "✗"}</span>`;
-  return markup`<div class="verdict ${ready ? "passed" : "failed"}">${sign}<div><span class="sentence">${headline}</span><span class="meaning">${meaning}</span></div></div>
+  return markup`<div class="verdict ${status}"><span class="sign" aria-hidden="true">${sign}</span><div><span class="sentence">${headline}</span><span class="meaning">${meaning}</span></div></div>
 `;
 }
 

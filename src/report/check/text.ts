@@ -14,10 +14,9 @@ import {
   checkedTarget,
   describeScope,
   type FindingGroup,
-  findingsHeadline,
   groupFindings,
   groupFixes,
-  isReady,
+  summarizeCheck,
 } from "./groups.ts";
 
 export interface CheckTextOptions {
@@ -34,6 +33,7 @@ const COLOUR: Readonly<Record<Severity, "red" | "yellow" | "dim">> = {
   medium: "yellow",
   low: "dim",
 };
+const STATUS_COLOUR = { passed: "green", failed: "red", inconclusive: "yellow" } as const;
 
 export function renderCheckText(
   report: ReadinessReport,
@@ -42,15 +42,14 @@ export function renderCheckText(
 ): string {
   const { paint } = options;
   const wrap = wrapper(options.width, language);
-  const { findings, notChecked, accepted, unmatched, prediction } = report;
-  const ready = isReady(findings);
-  const headline = findingsHeadline(findings);
+  const { notChecked, accepted, unmatched, prediction } = report;
+  const { status, sign, headline } = summarizeCheck(report);
   const print = (text: Text): string => messageText(text, language);
   const version =
     report.target.kubernetes === null ? "" : `  Kubernetes ${oneLine(report.target.kubernetes)}`;
   const lines = [
     `${paint("bold", checkedTarget(report))}${version}`,
-    paint(ready ? "green" : "red", `${ready ? "✓" : "✗"} ${print(headline)}`),
+    paint(STATUS_COLOUR[status], `${sign} ${print(headline)}`),
     ...wrap(describeScope(report), "  "),
     ...(prediction === undefined
       ? []
@@ -127,6 +126,7 @@ function groupLines(
     ...fixes
       .slice(0, limit)
       .flatMap(([fix, alike], index) => [
+        ...(index === 0 ? [] : [""]),
         ...alike.slice(0, limit).flatMap((finding) => wrap(findingText(finding), "  ", "- ")),
         ...more(alike.length - limit),
         ...(index === 0 ? why : []),

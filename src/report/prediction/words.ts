@@ -78,7 +78,9 @@ function describeCertain({ workload, answer, ready, dueMs }: Predicted): Text {
     case "evicted":
       return say`${workload} drops to ${pods(ready.lowest)} until it is rescheduled`;
     case "unknown":
-      return say`there is no answer for ${workload}`;
+      return ready.lowest === 0
+        ? say`${workload} loses every pod, and Firedrill can't tell whether it comes back`
+        : say`there is no answer for ${workload}`;
     case "degraded":
       return say`${workload} has ${pods(ready.lowest)} until it is rescheduled, ${describeDue(dueMs)}`;
   }
