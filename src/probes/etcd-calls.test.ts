@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createServer, type Http2Server, type ServerHttp2Stream } from "node:http2";
+import { constants, createServer, type Http2Server, type ServerHttp2Stream } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { classifyEtcdError } from "../clients/etcd/errors.ts";
@@ -112,6 +112,12 @@ test("no reply is a timeout with an indeterminate write", async () => {
   using calls = open();
   answer = () => undefined;
   expect(await put(calls, 100)).toEqual([SAMPLE.deadline, WRITE.indeterminate]);
+});
+
+test("a call that the server cancels at its deadline is a timeout, not a refusal", async () => {
+  using calls = open();
+  answer = (stream) => stream.close(constants.NGHTTP2_CANCEL);
+  expect(await put(calls)).toEqual([SAMPLE.deadline, WRITE.indeterminate]);
 });
 
 test("a dropped call is indeterminate, calls fail fast while the server is down, and they succeed after it returns", async () => {

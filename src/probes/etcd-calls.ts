@@ -79,7 +79,15 @@ export function openEtcdCalls({ members, tls }: Connection, member: string): Etc
     stream.on("data", (part: Buffer) => parts.push(part));
     stream.on("error", () => undefined);
     stream.on("close", () => {
-      if (!ended) answered.reject(fail(GRPC.unavailable, "Connection dropped"));
+      if (ended) return;
+      // etcd resets a stream at its deadline, which can arrive before our own timer fires.
+      const isCancelled =
+        stream.rstCode === constants.NGHTTP2_CANCEL && !session.closed && !session.destroyed;
+      answered.reject(
+        isCancelled
+          ? fail(GRPC.cancelled, "Call cancelled")
+          : fail(GRPC.unavailable, "Connection dropped"),
+      );
     });
     stream.end(message);
     try {

@@ -241,16 +241,16 @@ it("probes never mistake a stall of their own process for an outage", async () =
     // Longer than the sample deadline, so that everything in flight has expired when the process
     // resumes.
     child.kill("SIGSTOP");
-    await sleep(900, limit.signal);
+    await sleep(3500, limit.signal);
     child.kill("SIGCONT");
     const before = sampleCount();
-    await until(() => sampleCount() > before + 300);
+    await until(() => sampleCount() > before + 700);
     const exited = once(child, "exit");
     child.stdin.write("stop\n");
     await exited;
     const codes = new Set(seen.flatMap((each) => each.shots ?? []).map((sample) => sample[1]));
     expect([...codes].toSorted((a, b) => a - b)).toEqual([SAMPLE.ok, SAMPLE.notSampled]);
-    expect(Math.max(...seen.map((each) => each.stall ?? 0))).toBeGreaterThan(800);
+    expect(Math.max(...seen.map((each) => each.stall ?? 0))).toBeGreaterThan(3400);
     const sampled = new Map<number, number[]>();
     for (const { row, shots: samples } of seen) {
       if (row !== undefined)

@@ -12,8 +12,8 @@ const run = await startProbes(
   {
     connection,
     expectedVoters: 3,
-    probes: [{ id: "write", type: "etcd-write", everyMs: 20, deadlineMs: 400, params: {} }],
-    sentinel: { everyMs: 50, deadlineMs: 400 },
+    probes: [{ id: "write", type: "etcd-write", everyMs: 20, deadlineMs: 3000, params: {} }],
+    sentinel: { everyMs: 50, deadlineMs: 3000 },
     runId: "child",
     monoAnchorMs: monoMs(),
     batchEveryMs: 100,
