@@ -192,5 +192,7 @@ spec:
     expect(predictions?.[0]?.unaffected).toBeGreaterThan(0);
     expect(readFileSync(join(dir, "report.html"), "utf8")).toContain("Predicted and measured");
     expect(leftBroken).toBe(false);
+    const status = await lab.cli.run(["status", lab.target]);
+    expect(status.code, status.stdout).toBe(0);
   });
 });
