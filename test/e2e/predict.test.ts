@@ -57,6 +57,14 @@ async function check(items: readonly (object | readonly object[])[], ...flags: s
   return { code, report, loss, answer };
 }
 
+/** A pod that leaves no room for another of its size. */
+function startedIn(year: number, home: string) {
+  return pods(`of-${year}`, [home], requesting({ cpu: "3" })).map((pod) => ({
+    ...pod,
+    status: { ...pod.status, startTime: `${year}-01-01T00:00:00Z` },
+  }));
+}
+
 function webhook(app: string, more: object = {}) {
   const rules = [{ operations: ["CREATE"], apiGroups: [""], resources: ["pods"] }];
   const clientConfig = { service: { namespace: "hooks", name: app } };
@@ -230,24 +238,19 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
   });
 
   test("no pod of low priority is called safe if some orders of preemption were not tried", async () => {
-    const small = { ...requesting({ cpu: "100m" }), priority: 10 };
-    const crowd = Array.from({ length: 9 }, (_, at) => pods(`vip${at}`, ["a1"], small));
-    const aged = (app: string, home: string, year: number, cpu: string) =>
-      pods(app, [home], requesting({ cpu })).map((pod) => ({
-        ...pod,
-        status: { ...pod.status, startTime: `${year}-01-01T00:00:00Z` },
-      }));
+    const crowd = Array.from({ length: 9 }, (_, at) => pods(`small${at}`, ["a1"])).flat();
     const { answer } = await check(
       [
         [node("a1", "a"), node("b1", "b"), node("c1", "c")],
-        crowd.flat(),
-        aged("young", "b1", 2026, "4"),
-        aged("old", "c1", 2020, "4"),
+        crowd,
+        pods("vip", ["a1"], { ...requesting({ cpu: "3" }), priority: 10 }),
+        startedIn(2026, "b1"),
+        startedIn(2020, "c1"),
       ],
       "--lose",
       "a1",
     );
-    expect(answer("lose a1", "old").answer).toMatch(/unknown|down/);
+    expect(answer("lose a1", "of-2020").answer).toBe("unknown");
   });
 
   test("preemption names its victim, and the next scenario has the victim back", async () => {
@@ -380,14 +383,10 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
   });
 
   test("of equal pods, the youngest is preempted", async () => {
+    // Without start times, the scheduler tends to pick the last node.
     const years = [2020, 2021, 2026, 2022, 2023, 2024];
-    const aged = years.flatMap((year) =>
-      pods(`of-${year}`, [`b${year}`], requesting({ cpu: "3" })).map((pod) => ({
-        ...pod,
-        status: { ...pod.status, startTime: `${year}-01-01T00:00:00Z` },
-      })),
-    );
-    const nodes = [node("a1", "a"), ...years.map((year) => node(`b${year}`, "b"))];
+    const aged = years.flatMap((year, at) => startedIn(year, `b${at}`));
+    const nodes = [node("a1", "a"), ...years.map((_year, at) => node(`b${at}`, "b"))];
     const { loss } = await check(
       [nodes, aged, pods("vip", ["a1"], { ...requesting({ cpu: "3" }), priority: 10 })],
       "--lose",
