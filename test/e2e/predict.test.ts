@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import type { Prediction, WorkloadPrediction } from "../../src/core/records/prediction.ts";
 import type { ReadinessReport } from "../../src/core/records/readiness.ts";
+import { isOlderMinor } from "../../src/core/versions.ts";
 import { needs } from "../support/needs.ts";
 import {
   apartBy,
@@ -54,7 +55,10 @@ async function check(items: readonly (object | readonly object[])[], ...flags: s
     loss(title).workloads.find(
       ({ workload: name }) => name.endsWith(`/${app}`) || name.endsWith(`/${app}-0`),
     ) ?? { answer: "unaffected" };
-  return { code, report, loss, answer };
+  // The default grace period was 10 s shorter before Kubernetes 1.32.
+  const soonerMs = isOlderMinor(report.prediction.scheduler, "1.32") ? 10_000 : 0;
+  const due = (...seconds: number[]) => seconds.map((each) => 1000 * each - soonerMs);
+  return { code, report, loss, answer, due };
 }
 
 /** A pod that leaves no room for another of its size. */
@@ -182,8 +186,8 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
     });
 
     test("times follow the tolerations, and the pace of tainting", () => {
-      expect(found.answer("lose a1", "single").dueMs).toEqual([340_000, 365_000]);
-      expect(found.answer("lose a", "single").dueMs).toEqual([340_000, 375_000]);
+      expect(found.answer("lose a1", "single").dueMs).toEqual(found.due(340, 365));
+      expect(found.answer("lose a", "single").dueMs).toEqual(found.due(340, 375));
     });
 
     test("findings have stable ids, and what is unknown is listed as not checked", () => {
@@ -299,7 +303,7 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
 
   test("a webhook that must admit its own pod keeps others down; one that is exempt delays them", async () => {
     const labelled = (name: string) => ({ matchLabels: { hook: name } });
-    const { answer, loss } = await check(
+    const { answer, loss, due } = await check(
       [
         NODES,
         webhook("deadlock", {
@@ -321,7 +325,7 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
     });
     expect(answer("lose a1", "delayed")).toMatchObject({
       answer: "rescheduled",
-      dueMs: [340_000, 390_000],
+      dueMs: due(340, 390),
     });
     expect(loss("lose a1").effects.map((each) => [each.subject, each.isLasting])).toEqual([
       ["dns", false],
