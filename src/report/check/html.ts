@@ -53,8 +53,9 @@ export function renderCheckHtml(report: ReadinessReport, language: Language): st
     environment === "disposable" ? say`disposable` : ENVIRONMENT_TEXT[environment];
   // A file doesn't say which environment it came from.
   const tag =
-    type !== "file" &&
-    markup` <span class="tag${environment === "production" && " live"}">${environmentName}</span>`;
+    type === "file"
+      ? markup` <span class="tag">${say`saved cluster`}</span>`
+      : markup` <span class="tag${environment === "production" && " live"}">${environmentName}</span>`;
   const version = kubernetes !== null && ` · Kubernetes ${kubernetes}`;
   const scope = report.findings.length > 0 && concat` · ${describeScope(report)}`;
   const { prediction } = report;

@@ -10,6 +10,7 @@ import { joinTexts } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
+import { type Markup, markup } from "../html/markup.ts";
 import { type Part, paragraph, table } from "../html/parts.ts";
 import { ANSWER_TEXT, describeAnswer, describeDue } from "./words.ts";
 
@@ -95,7 +96,7 @@ export function markedPart({ predictions }: RunRecord): Part | null {
             caption: stepName,
             columns,
             rows: workloads.map((each) => [
-              each.workload,
+              breakAtSlashes(each.workload),
               describePredicted(each),
               describeMeasured(each),
               MARK_TEXT[each.mark],
@@ -107,4 +108,8 @@ export function markedPart({ predictions }: RunRecord): Part | null {
       ...listNotes(predictions).map(paragraph),
     ],
   };
+}
+
+function breakAtSlashes(name: string): Markup {
+  return markup`${name.split(/(?<=\/)/).map((part) => markup`${part}<wbr>`)}`;
 }
