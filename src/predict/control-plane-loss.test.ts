@@ -35,7 +35,8 @@ test.each([
   ["what may be a balancer", "10.9.0.1", ["n1"], "maybe etcd"],
   ["machines outside the cluster", "10.9.0.1 10.9.0.2 10.9.0.3", ["n1", "n2"], "kube-apiserver"],
 ])("two API servers with etcd on %s (%s), without %j: %j", (_where, hosts, lost, expected) => {
-  const flag = `--etcd-servers=${hosts.split(" ").map((host) => `https://${host}:2379`)}`;
+  const urls = hosts.split(" ").map((host) => `https://${host}:2379`);
+  const flag = `--etcd-servers=${urls.join(",")}`;
   const servers = ["n1", "n2"].map((name) => staticPod("kube-apiserver", name, [flag]));
   expect(findLoss(servers, lost)).toBe(expected);
 });
