@@ -56,7 +56,7 @@ const CLAIMS: readonly Claim[] = [
       "The runner is stopped at an exact line of its journal, from before the intent to before the seal, and also inside `recover`. It then gets SIGKILL, SIGTERM or Ctrl-C twice, or loses its disk space, its reports folder or its way to the target. " +
       "`recover` or the auto-undo timer puts the cluster back. etcdctl, kubectl, `/proc` and the machines' consoles decide whether it is what it was: members, links, data, alarms, leases, processes, manifests, certificates, rules, timers, cordons, labels and workloads. Then another drill has to pass.",
     notCovered:
-      "With Kubernetes a cell takes about a minute, so those figures are samples. kind and SSH have half of the drills; the test suites kill the others during their hold. The runner's home always survives here. The matrix has no database drills and no backup rehearsals.",
+      "A figure that is smaller than its matrix is a seeded sample; with Kubernetes, a cell takes about a minute. kind and SSH have half of the drills; the test suites kill the others during their hold. The runner's home always survives here. The matrix has no database drills and no backup rehearsals.",
   },
   {
     results: { Simulated: "crash-simulator" },
@@ -73,7 +73,7 @@ const CLAIMS: readonly Claim[] = [
     title: "Times have an error bar, and loss is counted",
     how: "A server drops all requests for a random time, and writes down when it answers again. That is compared with the report of a probe that fires every 100 ms. Then the runner is frozen at random, and random writes are deleted from etcd during a run. `test/says-no.test.ts` lists every assertion and probe that says yes to a dead cluster; there is none.",
     notCovered:
-      "A probe can't see a recovery before its next request, so a time can be late by one interval plus that request's own duration. So p99 lies right at the goal.",
+      "A probe can't see a recovery before its next request, so a time can be late by one interval plus that request's own duration. So p99 lies right at the goal, and on a busy machine it can miss it.",
   },
   {
     results: { "": "truth-kind" },
