@@ -214,7 +214,7 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
     expect(loss("lose b1").room.cpu).toBe(1 - 3 / 12);
   });
 
-  test("a prediction without any answer is no pass", async () => {
+  test("a prediction without any answer is inconclusive", async () => {
     const unknown = pods("volcano", ONE_A_ZONE, { schedulerName: "volcano" });
     const print = async (...more: object[]) => {
       const file = cli.file("unknown.json", JSON.stringify(toList(NODES, unknown, more)));

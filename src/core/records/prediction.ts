@@ -72,7 +72,7 @@ export interface Prediction<Words = string> {
   readonly assumptions: readonly Words[];
 }
 
-/** How many affected workloads have an answer in some scenario, and how many lack one in some. */
+/** Counts affected workloads. One that is unknown in only some scenarios is in both counts. */
 export function countAnswers({ losses }: Pick<Prediction<unknown>, "losses">): {
   readonly answered: number;
   readonly unknown: number;
