@@ -8,7 +8,7 @@ import {
 } from "../core/records/prediction.ts";
 import { abbreviateList } from "../text/lists.ts";
 import { say, type Text } from "../text/say.ts";
-import type { SourcePod } from "./cluster.ts";
+import type { Doubt, SourcePod } from "./cluster.ts";
 import type { Range } from "./eviction.ts";
 import {
   comesBack,
@@ -58,18 +58,28 @@ export function answerWorkload(
   if (pods[0]?.controller === "job" && worst.answer !== "blocks") return null;
   const isCertain = outcomes.every((each) => each.isCertain && each.answer === worst.answer);
   const answered = { ...worst, answer: worst.answer, workload, isCertain, cures: [] };
-  const doubt = pods.find((pod) => pod.doubt !== null)?.doubt ?? null;
-  const isDecided = worst.answer === "blocks" || setup.departures.controlPlane.length > 0;
-  return doubt === null || isDecided
-    ? answered
-    : {
-        ...answered,
-        answer: "unknown",
-        isCertain: false,
-        because: doubt,
-        missing: [],
-        isRefused: false,
-      };
+  const doubts = pods.flatMap(({ doubt }) => doubt ?? []);
+  const [doubt] = doubts;
+  if (doubt === undefined || worst.answer === "blocks" || setup.departures.controlPlane.length > 0)
+    return answered;
+  // The copy can't prove a cure for a pod in doubt, so none is listed as missing.
+  const uncured = { ...answered, missing: [], isRefused: false };
+  return doubts.every((each) => isLostAnyway(setup, worst, each))
+    ? uncured
+    : { ...uncured, answer: "unknown", isCertain: false, because: doubt.because };
+}
+
+/** Whether the workload stays down or short, whatever the copy doesn't know. */
+function isLostAnyway(
+  { cluster, departures }: Setup,
+  { ready, missing }: Outcome,
+  { about }: Doubt,
+): boolean {
+  const dependsOnReplacements = ready.lowest === 0 && ready.after > 0;
+  if (about === "replacement" || missing.length === 0 || dependsOnReplacements) return false;
+  // One more obstacle can't give a pod a node, but an autoscaler may.
+  if (about === "obstacles" && !cluster.hasAutoscaler) return true;
+  return missing.every((pod) => departures.pods.get(pod)?.stuck !== undefined);
 }
 
 function findOutcome(setup: Setup, trial: Trial, pods: readonly SourcePod[]): Outcome {

@@ -46,6 +46,13 @@ export interface PodRules {
 /** What replaces a pod. `node` is a DaemonSet or the kubelet. */
 export type Controller = "replicas" | "statefulset" | "job" | "node" | "operator" | "none";
 
+/** Why the copy can't tell what becomes of a pod. */
+export interface Doubt {
+  readonly because: Text;
+  /** What is unknown: whether it is replaced at all, where it may go, or what else stops it. */
+  readonly about: "replacement" | "placement" | "obstacles";
+}
+
 export interface SourcePod {
   readonly namespace: string;
   readonly name: string;
@@ -69,8 +76,7 @@ export interface SourcePod {
   /** It needs a host port, or a resource such as a GPU. */
   readonly needsScarce: boolean;
   readonly terminationMs: number;
-  /** Why the copy can't tell what becomes of it. */
-  readonly doubt: Text | null;
+  readonly doubt: Doubt | null;
   /** The controller manager's flags that pace evictions. They are not copied. */
   readonly flags?: Labels;
   /** The hosts of an API server's `--etcd-servers`. They are not copied. */

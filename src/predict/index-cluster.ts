@@ -6,6 +6,7 @@ import { groupBy } from "../util/group-by.ts";
 import {
   type Budget,
   dependsOnPods,
+  type Doubt,
   hardSpreadRules,
   type Objects,
   requiredTerms,
@@ -48,21 +49,14 @@ export function indexCluster(snapshot: Snapshot, schedulerVersion: string): Clus
   const source = snapshot.objects;
   const nodes = new Map(source.nodes.map((node) => [node.name, node]));
   const volumes = indexVolumes(source);
-  const unseen = source.services.length === 0 ? listWebhooks(source) : [];
-  const doubtWebhook = (pod: SourcePod): Text | null => {
-    const webhook = unseen.find(({ mustAdmit }) => mustAdmit("create", pod));
-    return webhook === undefined
-      ? null
-      : say`the Service of the webhook "${webhook.name}", which admits its pods, was not read`;
-  };
+  const findDoubt = indexDoubts(snapshot, volumes, schedulerVersion);
   const pods = source.pods
     .filter(({ node }) => nodes.has(node))
     .map(
       (pod): SourcePod => ({
         ...pod,
         claims: pod.claims.filter((name) => volumes.find(pod, name) !== undefined),
-        doubt:
-          pod.doubt ?? doubtWebhook(pod) ?? findDoubt(pod, volumes, snapshot, schedulerVersion),
+        doubt: findDoubt(pod),
       }),
     );
   const used = pods.flatMap((pod) => pod.claims.flatMap((name) => volumes.find(pod, name) ?? []));
@@ -136,22 +130,35 @@ function indexSpreadRules(pods: readonly SourcePod[]): (pod: SourcePod) => reado
   return indexBySelector([...distinct.values()], ({ labelSelector }) => labelSelector);
 }
 
-function findDoubt(
-  pod: SourcePod,
-  volumes: Volumes,
+/** The widest doubt about a pod. */
+function indexDoubts(
   { objects }: Snapshot,
+  volumes: Volumes,
   schedulerVersion: string,
-): Text | null {
-  const { claims, rules } = pod;
-  const unknown = claims.find((name) => volumes.find(pod, name) === undefined);
-  if (unknown !== undefined) return say`the volume of its claim "${unknown}" was not read`;
-  const { podAffinity, podAntiAffinity } = rules.affinity ?? {};
-  const terms = [...requiredTerms(podAffinity), ...requiredTerms(podAntiAffinity)];
-  if (objects.namespaces.length === 0 && terms.some((term) => "namespaceSelector" in term))
-    return say`its affinity selects namespaces, which were not read`;
-  if (rules.resources !== undefined && isOlderMinor(schedulerVersion, POD_RESOURCES_SINCE))
-    return say`this scheduler ignores the requests of a whole pod`;
-  return null;
+): (pod: SourcePod) => Doubt | null {
+  const unseen = objects.services.length === 0 ? listWebhooks(objects) : [];
+  const findObstacle = (pod: SourcePod): Text | null => {
+    const webhook = unseen.find(({ mustAdmit }) => mustAdmit("create", pod));
+    if (webhook !== undefined)
+      return say`the Service of the webhook "${webhook.name}", which admits its pods, was not read`;
+    const unknown = pod.claims.find((name) => volumes.find(pod, name) === undefined);
+    if (unknown !== undefined) return say`the volume of its claim "${unknown}" was not read`;
+    if (pod.rules.resources !== undefined && isOlderMinor(schedulerVersion, POD_RESOURCES_SINCE))
+      return say`this scheduler ignores the requests of a whole pod`;
+    return null;
+  };
+  return (pod) => {
+    if (pod.doubt !== null && pod.doubt.about !== "obstacles") return pod.doubt;
+    const { podAffinity, podAntiAffinity } = pod.rules.affinity ?? {};
+    const terms = [...requiredTerms(podAffinity), ...requiredTerms(podAntiAffinity)];
+    if (objects.namespaces.length === 0 && terms.some((term) => "namespaceSelector" in term))
+      return {
+        because: say`its affinity selects namespaces, which were not read`,
+        about: "placement",
+      };
+    const because = pod.doubt?.because ?? findObstacle(pod);
+    return because === null ? null : { because, about: "obstacles" };
+  };
 }
 
 function showsAutoscaler({ nodes, pods }: Objects): boolean {

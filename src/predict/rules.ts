@@ -18,6 +18,8 @@ interface LossRule extends Omit<Rule, "needs" | "judge"> {
 
 const DOCS = "https://kubernetes.io/docs/concepts";
 
+const FIX_UNKNOWN = say`Run a replica elsewhere, or run a drill to see whether it comes back.`;
+
 const RULES: readonly LossRule[] = [
   {
     id: "loss-cluster-wide",
@@ -174,6 +176,7 @@ function findWorkloads(
       what:
         others.length === 0 ? first : say`${first} It is also hit ${describeCondition(others)}.`,
       severity: rateFinding(usual, items, where),
+      ...(shown.answer === "unknown" && { fix: FIX_UNKNOWN }),
       ...(shown.cures.length > 0 && {
         fix: describeCures(shown.cures, tried.length < where.length ? tried : []),
       }),

@@ -38,6 +38,8 @@ const NODES = [
   node("c1", "c", general),
 ];
 const ONE_A_ZONE = ["a1", "b1", "c1"];
+const ON_A1 = { nodeSelector: { [HOSTNAME]: "a1" } };
+const OPERATED = { kind: "Cluster", apiVersion: "postgresql.cnpg.io/v1" };
 
 async function check(items: readonly (object | readonly object[])[], ...flags: string[]) {
   const file = cli.file("cluster.json", JSON.stringify(toList(...items)));
@@ -102,7 +104,7 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
         pods("elsewhere", ["b1"]),
         pods("single", ["a1"]),
         pods("healthy", ONE_A_ZONE),
-        pods("pinned", ["a1"], { nodeSelector: { [HOSTNAME]: "a1" } }),
+        pods("pinned", ["a1"], ON_A1),
         pods(
           "spread",
           ONE_A_ZONE,
@@ -126,14 +128,22 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
         pods("bare", ["a1"], {}, { kind: null }),
         pods("agent", [...ONE_A_ZONE, "a2"], {}, { kind: "DaemonSet" }),
         pods("volcano", ["a1"], { schedulerName: "volcano" }),
-        pods("operated", ["a1"], {}, { kind: "Cluster", apiVersion: "postgresql.cnpg.io/v1" }),
+        pods("operated", ["a1"], {}, OPERATED),
         pods("unread", ["a1"], mounting("unread")),
+        pods("volcano-db", ["a1"], { schedulerName: "volcano" }, { kind: "StatefulSet" }),
+        pods("volcano-pinned", ["a1"], { schedulerName: "volcano", ...ON_A1 }),
+        pods("unread-pinned", ["a1"], { ...mounting("unread"), ...ON_A1 }),
+        pods("unread-apart", [...ONE_A_ZONE, "a2"], {
+          ...mounting("unread"),
+          affinity: apartBy(HOSTNAME, "unread-apart"),
+        }),
+        pods("operated-patient", ["a1"], { tolerations: forever }, OPERATED),
         pods("waiting", [""]),
         pods("strict", ["a1", "b1"]),
         budget("strict", { minAvailable: 2 }),
         pods("guarded", ["a1", "a1"]),
         budget("guarded", { maxUnavailable: 1 }, 1),
-        pods("stuck", ["a1", "a1"], { nodeSelector: { [HOSTNAME]: "a1" } }),
+        pods("stuck", ["a1", "a1"], ON_A1),
         budget("stuck", { maxUnavailable: 1 }, 1),
       ];
       found = await check([NODES, ...traps], "--lose", "a1,zone=a", "--drain", "node=a1");
@@ -159,6 +169,11 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
       ["volcano", "unknown", "unknown", "unknown"],
       ["operated", "unknown", "unknown", "unknown"],
       ["unread", "unknown", "unknown", "unknown"],
+      ["volcano-db", "down", "down", "unknown"],
+      ["volcano-pinned", "unknown", "unknown", "unknown"],
+      ["unread-pinned", "down", "down", "down"],
+      ["unread-apart", "short", "short", "short"],
+      ["operated-patient", "unknown", "unknown", "unknown"],
       ["strict", "degraded", "degraded", "blocks"],
       ["guarded", "rescheduled", "rescheduled", "degraded"],
       ["stuck", "down", "down", "blocks"],
@@ -183,6 +198,7 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
         /StatefulSet.*even then.*scheduler says.*affinity/,
       );
       expect(cures("lose a1", "pinned")).toBe("");
+      expect(cures("lose a1", "unread-apart")).toBe("");
     });
 
     test("times follow the tolerations, and the pace of tainting", () => {
@@ -195,6 +211,9 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
       const ids = found.report.findings.map(({ id }) => id);
       expect(ids).toContain("loss-stays-short/lose-zone/shop/deployment/spread");
       expect(ids).toContain("loss-outage/lose-node/shop/deployment/volcano");
+      expect(found.report.findings.find(({ id }) => id.endsWith("/volcano"))?.fix).toContain(
+        "run a drill",
+      );
       expect(ids.join()).not.toMatch(/healthy/);
       expect(JSON.stringify(found.report.notChecked)).toMatch(
         /no node to begin with: shop\/deployment\/waiting.*volcano/,
@@ -290,10 +309,15 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
         pods("large", ["a1", "b1"], requesting({ cpu: "3" })),
         pods("zonal", ["a1"], mounting("zonal")),
         volume("zonal", ZONE, "a"),
+        pods("unread", ["a1", "b1"], {
+          ...mounting("unread"),
+          affinity: apartBy(HOSTNAME, "unread"),
+        }),
       ],
       "--lose",
       "zone=a",
     );
+    expect(answer("lose a", "unread").answer).toBe("unknown");
     expect(answer("lose a", "large")).toMatchObject({
       answer: "needs-nodes",
       cures: ['add 1 node of pool "main" in zone b'],

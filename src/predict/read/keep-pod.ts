@@ -10,10 +10,10 @@ import {
 import { parseQuantity } from "../../readiness/quantity.ts";
 import { findController, ownerKey } from "../../readiness/workloads.ts";
 import { flagValue } from "../../system/flag-of.ts";
-import { say, type Text } from "../../text/say.ts";
+import { say } from "../../text/say.ts";
 import { isObject } from "../../util/json.ts";
 import { urlHost } from "../../util/net/address.ts";
-import type { Controller, Labels, PodRules, Resources, SourcePod } from "../cluster.ts";
+import type { Controller, Doubt, Labels, PodRules, Resources, SourcePod } from "../cluster.ts";
 
 const AS_THEY_ARE = ["nodeSelector", "tolerations", "priority", "preemptionPolicy", "overhead"];
 const DEFAULT_TERMINATION_S = 30;
@@ -103,16 +103,25 @@ function classifyOwner(owner: OwnerReference | null): Controller {
   return owner === null ? "none" : (CONTROLLERS[`${owner.apiVersion} ${owner.kind}`] ?? "operator");
 }
 
-function findDoubt(spec: unknown, operator: OwnerReference | null): Text | null {
+function findDoubt(spec: unknown, operator: OwnerReference | null): Doubt | null {
+  if (operator !== null)
+    return {
+      because: say`the operator of ${operator.kind} decides whether its pods are replaced`,
+      about: "replacement",
+    };
   const scheduler = getString(spec, "schedulerName");
   if (scheduler !== "" && scheduler !== "default-scheduler")
-    return say`its pods are placed by another scheduler, "${scheduler}"`;
-  if (operator !== null)
-    return say`the operator of ${operator.kind} decides whether its pods are replaced`;
+    return {
+      because: say`its pods are placed by another scheduler, "${scheduler}"`,
+      about: "placement",
+    };
   if (getObjects(spec, "resourceClaims").length > 0)
-    return say`its pods claim devices, which are not copied`;
+    return { because: say`its pods claim devices, which are not copied`, about: "obstacles" };
   if (getObjects(spec, "volumes").some((volume) => isObject(volume["ephemeral"])))
-    return say`each of its pods needs a new volume, which only the storage driver can promise`;
+    return {
+      because: say`each of its pods needs a new volume, which only the storage driver can promise`,
+      about: "obstacles",
+    };
   return null;
 }
 
