@@ -84,11 +84,11 @@ function isDenied({ runbooks }: Collected, atMs: number): boolean {
   return runbooks.some((each) => each.repairFromMs === atMs && denyCredit(each) !== null);
 }
 
-/** A longer hold doesn't help a step that was already waiting for recovery. */
+/** The journal doesn't say why a wait for recovery ended. */
 function adviseOnHold({ stepId }: FaultWindow, { plan }: Collected, limit: string): Text {
   const waitsForRecovery = plan?.steps.find(({ id }) => id === stepId)?.maxHoldMs !== undefined;
   if (waitsForRecovery)
-    return say`A guard or deadline ended the fault early, despite "hold: until-recovered". To get a verdict, run the drill where a longer outage is allowed.`;
+    return say`A guard or deadline ended "hold: until-recovered" early, or the service failed again after it had looked steady. To get a verdict, allow a longer outage, or raise "minHold".`;
   return say`To get a verdict, keep the fault in place for more than ${limit}: set "hold: until-recovered" (--set hold=until-recovered for a shipped playbook) and a long enough deadline.`;
 }
 
