@@ -20,6 +20,7 @@ import { type KubeLab, startKubeLab, whyNoKubernetes } from "./support/kube-lab.
 
 const RUN = "20261121t060000-e2e1";
 const SERVERS = ["apiserver-1", "apiserver-2", "apiserver-3"];
+const SCHEDULERS = ["scheduler-1", "scheduler-2"];
 const MEMBERS = ["m1", "m2", "m3"];
 const signal = AbortSignal.timeout(600_000);
 /** Relaxed limits, since a fresh cluster emits many events and test machines are slow. */
@@ -168,8 +169,17 @@ test("deleting pods instead of evicting them breaks the budget; evicting one doe
   }
   await using following = await follow(target, "pdb-respected");
   const pods = (await webPods(kube)).slice(0, 3);
+  // A simulated replacement can be ready before the third pod is deleted.
+  await perform(
+    target,
+    ...SCHEDULERS.map((component): Op => ({ op: "component.pause", component })),
+  );
   await Promise.all(
     pods.map(({ metadata: { name } }) => kube.remove("pods", name, { namespace: "demo" }, signal)),
+  );
+  await perform(
+    target,
+    ...SCHEDULERS.map((component): Op => ({ op: "component.resume", component })),
   );
   await eventually(target, "workloads-available");
   await eventually(target, "pods-ready", { namespace: "demo" });
@@ -218,10 +228,9 @@ test("without a scheduler nothing is scheduled and its lease is not renewed", {
   timeout: 120_000,
   ...needs(missing),
 }, async () => {
-  const schedulers = ["scheduler-1", "scheduler-2"];
   await perform(
     target,
-    ...schedulers.map((component): Op => ({ op: "component.stop", component, how: "kill" })),
+    ...SCHEDULERS.map((component): Op => ({ op: "component.stop", component, how: "kill" })),
   );
   const [canary, lease] = await Promise.all([
     runCheck(target, "pod-schedulable"),
@@ -235,7 +244,7 @@ test("without a scheduler nothing is scheduled and its lease is not renewed", {
   );
   await perform(
     target,
-    ...schedulers.map((component): Op => ({ op: "component.start", component })),
+    ...SCHEDULERS.map((component): Op => ({ op: "component.start", component })),
   );
   await eventually(target, "lease-held");
   await eventually(target, "pod-schedulable");
