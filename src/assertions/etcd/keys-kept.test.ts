@@ -6,6 +6,7 @@ import { keysKept } from "./keys-kept.ts";
 
 const SECRET = "/registry/secrets/shop/db";
 const OWNED = '{"f:ownerReferences":{}}';
+const AUTO_UPDATED = "apf.kubernetes.io/autoupdate-spec\x12\x04true";
 const at = (key: string, value = "hunter2", modRevision = 5): ReadKey => ({
   key,
   value,
@@ -54,6 +55,13 @@ test.each<[string, Keys, Keys, boolean | "unclear"]>([
   ["a damaged value", [at("/a", "x", 10)], [at("/a", "y", 10)], false],
   ["swapped values", [at("/a", "x"), at("/b", "y")], [at("/a", "y"), at("/b", "x")], false],
   ["a lost Secret that has an owner", [at(SECRET, OWNED)], [], false],
+  [
+    "a lost FlowSchema that its owners took over",
+    [at("/registry/flowschemas/a", "apf.kubernetes.io/autoupdate-spec\x12\x05false")],
+    [],
+    false,
+  ],
+  ["a lost Secret that quotes a built-in object", [at(SECRET, AUTO_UPDATED)], [], false],
   ["an overwritten key", [at("/a")], [at("/a", "x", 11)], "unclear"],
   ["an overwritten Secret", [at(SECRET)], [at(SECRET, "x", 11)], "unclear"],
   [
@@ -88,6 +96,11 @@ test.each([
   at("/registry/secrets/firedrill-nodes/a"),
   at("/registry/configmaps/shop/canary", '{"f:firedrill.dev/run":{}}'),
   at("/registry/acme.cert-manager.io/orders/shop/a", OWNED),
+  at("/registry/flowschemas/endpoint-controller", AUTO_UPDATED),
+  at(
+    "/registry/apiregistration.k8s.io/apiservices/v1beta3.flowcontrol.apiserver.k8s.io",
+    '{"kube-aggregator.kubernetes.io/automanaged":"onstart"}',
+  ),
   { ...at("/lock"), isLeased: true },
 ])("$key may go", async (key) => {
   expect(await compare([key], [])).toMatchObject({ result: true });

@@ -20,7 +20,7 @@ export const keysKept = defineAssertion({
   id: ID,
   title: "No key is lost or changed",
   summary:
-    "Compares etcd's keys with those at the start of the run. Fails if a key is missing, or has a different value without a newer revision. It ignores Firedrill's keys, keys with a lease, short-lived kinds such as pods, and owned objects other than Secrets and volumes. The result is inconclusive if another client could be the cause: a Secret was overwritten; up to 2 % of keys are missing on a cluster that isn't disposable; or a ConfigMap or non-Kubernetes key was overwritten on a disposable one. Newer writes to other objects, to encrypted objects and in kube-* namespaces are listed, but don't fail the check.",
+    "Compares etcd's keys with those at the start of the run. Fails if a key is missing, or has a different value without a newer revision. It ignores Firedrill's keys, keys with a lease, short-lived kinds such as pods, the API server's own flow rules and APIServices, and owned objects other than Secrets and volumes. The result is inconclusive if another client could be the cause: a Secret was overwritten; up to 2 % of keys are missing on a cluster that isn't disposable; or a ConfigMap or non-Kubernetes key was overwritten on a disposable one. Newer writes to other objects, to encrypted objects and in kube-* namespaces are listed, but don't fail the check.",
   needs: ["etcd"],
   readsAll: true,
   params: z.strictObject({

@@ -23,11 +23,18 @@ const OWN_OBJECT = /\/firedrill-/;
 const OWNED_OR_DELETED = /"f:ownerReferences":|"ownerReferences":\[|"deletionTimestamp":"/;
 /** An owner can create these again, but not what they held. */
 const HOLDS_DATA = /^\/registry\/(secrets|persistentvolumeclaims|persistentvolumes)\//;
+/** The API server keeps these as its release defines them, so an upgrade deletes some. */
+const BUILT_IN = {
+  key: /^\/registry\/(flowschemas|prioritylevelconfigurations|apiregistration\.k8s\.io)\//,
+  // In JSON and in protobuf, a name and its value are at most three bytes apart.
+  value: /\.kubernetes\.io\/(autoupdate-spec|automanaged)\W{2,3}(true|onstart)/,
+};
 
 export function isLasting({ key, value, isLeased }: ReadKey): boolean {
   if (isLeased === true || TRANSIENT_PREFIXES.some((prefix) => key.startsWith(prefix)))
     return false;
   if (!key.startsWith("/registry/")) return true;
   if (OWN_OBJECT.test(key) || value.includes(`"f:${RUN_LABEL}"`)) return false;
+  if (BUILT_IN.key.test(key) && BUILT_IN.value.test(value)) return false;
   return HOLDS_DATA.test(key) || !OWNED_OR_DELETED.test(value);
 }
