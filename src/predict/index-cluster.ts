@@ -5,8 +5,8 @@ import { say, type Text } from "../text/say.ts";
 import { groupBy } from "../util/group-by.ts";
 import {
   type Budget,
-  dependsOnPods,
   type Doubt,
+  dependsOnPods,
   hardSpreadRules,
   type Objects,
   requiredTerms,
