@@ -49,7 +49,7 @@ export type Controller = "replicas" | "statefulset" | "job" | "node" | "operator
 /** Why the copy can't tell what becomes of a pod. */
 export interface Doubt {
   readonly because: Text;
-  /** What is unknown: whether it is replaced at all, where it may go, or what else stops it. */
+  /** The open question: whether the pod is replaced, where it may run, or what else blocks it. */
   readonly about: "replacement" | "placement" | "obstacles";
 }
 
