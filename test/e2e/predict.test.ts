@@ -39,6 +39,11 @@ const NODES = [
 ];
 const ONE_A_ZONE = ["a1", "b1", "c1"];
 const ON_A1 = { nodeSelector: { [HOSTNAME]: "a1" } };
+const NOT_IN_ZONE_C = {
+  requiredDuringSchedulingIgnoredDuringExecution: {
+    nodeSelectorTerms: [{ matchExpressions: [{ key: ZONE, operator: "NotIn", values: ["c"] }] }],
+  },
+};
 const OPERATED = { kind: "Cluster", apiVersion: "postgresql.cnpg.io/v1" };
 
 async function check(items: readonly (object | readonly object[])[], ...flags: string[]) {
@@ -137,6 +142,10 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
           ...mounting("unread"),
           affinity: apartBy(HOSTNAME, "unread-apart"),
         }),
+        pods("unread-half", ["a1", "a2"], {
+          ...mounting("unread"),
+          affinity: { ...apartBy(HOSTNAME, "unread-half"), nodeAffinity: NOT_IN_ZONE_C },
+        }),
         pods("operated-patient", ["a1"], { tolerations: forever }, OPERATED),
         pods("waiting", [""]),
         pods("strict", ["a1", "b1"]),
@@ -173,6 +182,7 @@ describe("predictions", needs(await whyNoKubernetes()), () => {
       ["volcano-pinned", "unknown", "unknown", "unknown"],
       ["unread-pinned", "down", "down", "down"],
       ["unread-apart", "short", "short", "short"],
+      ["unread-half", "unknown", "unknown", "unknown"],
       ["operated-patient", "unknown", "unknown", "unknown"],
       ["strict", "degraded", "degraded", "blocks"],
       ["guarded", "rescheduled", "rescheduled", "degraded"],
