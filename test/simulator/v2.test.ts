@@ -119,6 +119,25 @@ describe("an API that can't fail over", () => {
   });
 });
 
+test("an API that hangs again just before the undo has not recovered", async () => {
+  const spec = { objectives: [{ rto: "30s" }] };
+  const steady = await run(spec, { withKubernetes: true });
+  expect(steady.outcome).toBe("passed");
+
+  // These requests have not yet timed out when the hold ends.
+  const onEvent = at("step.intent", ({ world }) => {
+    const setPaused = (paused: boolean) => () => {
+      for (const each of world.clusters[0]?.plane.components.values() ?? [])
+        if (each.role === "apiserver") each.paused = paused;
+    };
+    world.clock.after(steady.heldMs - 800, setPaused(true));
+    world.clock.after(steady.heldMs + 1000, setPaused(false));
+  });
+  const { outcome, summary } = await run(spec, { withKubernetes: true, onEvent });
+  expect(outcome, summary).toBe("inconclusive");
+  expect(summary).toContain("the service failed again after it had looked steady");
+});
+
 test("harm that no objective judges gets the line to add, and passes once accepted", async () => {
   const spec = { objectives: [{ rpo: "0 writes" }] };
   const open = await run(spec);
