@@ -167,7 +167,7 @@ export async function runSession(
     if (stop.aborted) resolve();
     stop.addEventListener("abort", () => resolve(), { once: true });
   });
-  loop[Symbol.dispose]();
+  loop.stopSending();
   const longestMs = Math.max(setup.sentinel?.deadlineMs ?? 0, ...rows.map((row) => row.deadlineMs));
   using settling = deadline(say`waiting for the last samples`, longestMs + SETTLE_MS);
   const givenUp = new Promise<void>((resolve) => {
@@ -175,6 +175,7 @@ export async function runSession(
   });
   const feedsEnded = Promise.all([...opened.feeds.values()].map((feed) => feed.end()));
   await Promise.race([Promise.allSettled(inFlight), givenUp]);
+  loop[Symbol.dispose]();
   const isLate = settling.expired();
   await feedsEnded;
   flush();

@@ -91,6 +91,7 @@ function startJob(
   const sampler = openLoop([{ t0Ms, everyMs, maxDelayMs }], monoMs(), undefined, MAX_TICK_MS);
   const buffer: Sample[] = [];
   let [first, inFlight] = [0, 0];
+  let isStopped = false;
   let lastFailure: Answer | undefined;
   const forget = (count: number): void => {
     first += buffer.splice(0, Math.max(0, count)).length;
@@ -107,16 +108,22 @@ function startJob(
     if (answer.code !== SAMPLE.ok) lastFailure = answer;
     keep([n, isOwnStall ? SAMPLE.notSampled : answer.code, Math.round((doneMs - dueMs) * 10) / 10]);
     inFlight -= 1;
+    if (isStopped) stopSampling();
+  };
+  const stopSampling = (): void => {
+    isStopped = true;
+    loop.stopSending();
+    if (inFlight === 0) loop[Symbol.dispose]();
   };
   const loop = runLoop(sampler, 0, {
     onDue: (due) => void sample(due),
     onNotSampled: ({ n }) => keep([n, SAMPLE.notSampled, 0]),
     onStall: () => undefined,
   });
-  options.expiry?.addEventListener("abort", () => loop[Symbol.dispose](), { once: true });
+  options.expiry?.addEventListener("abort", stopSampling, { once: true });
   return (from, stop) => {
     const hasExpired = options.expiry?.aborted === true;
-    if (stop) loop[Symbol.dispose]();
+    if (stop) stopSampling();
     forget(from - first);
     const samples = buffer.slice(0, MAX_REPLY_SAMPLES);
     const isDone = (stop || hasExpired) && inFlight === 0 && samples.length === buffer.length;
