@@ -26,6 +26,10 @@ const LONGEST_MS = 20 * 60_000;
 /** Expected `plan` refusals of playbooks that can't run on these machines. */
 const REFUSED: Readonly<Record<string, string>> = {
   "api-nospace": "quota is 2 GiB",
+  "application/pod-crash": "disposable",
+  "application/rolling-restart": "disposable",
+  "application/worker-drain": "disposable",
+  "application/worker-loss": "disposable",
   "backup-rehearsal": "leave out --target",
   "cluster-rebuild": "leave out --target",
   "disks/disk-full": "shares its file system",
