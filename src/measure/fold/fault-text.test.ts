@@ -40,6 +40,11 @@ test.each<{ breaks: readonly Op[]; victims?: readonly string[]; says: string }>(
     victims: ["m1"],
     says: "etcd leader m1 was cut off",
   },
+  ...["apiserver-m2", "apiserver-2"].map((server) => ({
+    breaks: [{ op: "links.set" as const, links: [cut("m2", "m1"), cut("m2", "m3")] }],
+    victims: ["m2", server],
+    says: "etcd member m2 was cut off",
+  })),
   {
     breaks: [{ op: "links.set", links: [cut("m1", "m3"), cut("m3", "m1")] }],
     victims: ["m3"],

@@ -88,13 +88,19 @@ function worstHarm(hits: readonly Hit[], fault: Fault): Message | null {
   const named = new Set(
     hits.filter((hit) => hit.harm === harm && hit.etcd === etcd).flatMap((hit) => hit.names),
   );
-  const names = named.size === 0 ? victims : [...named];
+  const names = named.size === 0 ? machinesAmong(victims) : [...named];
   if (destroysAllData(fault)) return say`all etcd data was destroyed`;
   if (names.length === 1 && gravest.called !== undefined) return HARMS[harm](gravest.called, false);
   return HARMS[harm](
     etcd === true ? memberNames(names, leader) : joinNames(names),
     names.length !== 1,
   );
+}
+
+/** An API server that loses its member is a victim too, but the fault did not hit it. */
+function machinesAmong(victims: readonly string[]): readonly string[] {
+  const machines = victims.filter((name) => !COMPONENT.test(name));
+  return machines.length > 0 ? machines : withoutComponents(victims);
 }
 
 function memberNames(names: readonly string[], leader: string | null): Message {
