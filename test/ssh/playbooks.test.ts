@@ -51,7 +51,8 @@ const ONLY_DISPOSABLE = new Set([
 /** These need a person or an Alertmanager, which test/e2e simulates. */
 const ATTENDED = new Set(["alarm-reaches-somebody", "manual"]);
 const SETTINGS: Readonly<Record<string, readonly string[]>> = {
-  "api-overload": ["clients=8", "hold=2s"],
+  // The flood stops growing once it is felt, and 8 clients aren't always enough for that.
+  "api-overload": ["clients=64", "hold=2s"],
   "managed/volume-node-lost": ["hold=5s"],
   "managed/zone-cut-off": ["zone=site-0"],
   // No probe watches customers here, so only a fixed hold lasts until the pods have moved.
