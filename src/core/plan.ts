@@ -119,6 +119,11 @@ export interface PlannedStep {
   }[];
 }
 
+/** Whether the step takes down a node that has no API server. */
+export function hitsWorker({ nodesDown = [], victims }: PlannedStep): boolean {
+  return nodesDown.some((node) => !victims.includes(`apiserver-${node}`));
+}
+
 export interface Plan {
   readonly playbook: { readonly name: string; readonly sha256: string };
   readonly parameters: Readonly<Record<string, Json>>;

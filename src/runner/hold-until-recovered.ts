@@ -1,10 +1,10 @@
 // Keeps a fault to survive in until the service is back and steady, or one of its limits has
 // passed.
 
-import { isDataLedgerProbe } from "../core/data/data-ledger.ts";
 import type { ServiceRto } from "../core/objective.ts";
+import { hitsWorker } from "../core/plan.ts";
 import type { ProbeSpec } from "../core/probe.ts";
-import { declaredProbe, isApplicationProbe } from "../core/records/customers.ts";
+import { declaredProbe, isCustomerProbe } from "../core/records/customers.ts";
 import type { StepIntent } from "../core/records/event.ts";
 import { recordField } from "../core/records/recorded.ts";
 import { readJournal } from "../journal/journal.ts";
@@ -53,9 +53,7 @@ export async function holdUntilRecovered(
   const note = (text: Message): void =>
     void journal.append({ type: "note", data: { kind: "evidence", ...recordField("text", text) } });
   const isReal = context.target.environment !== "disposable";
-  const hitsWorker =
-    planned.nodesDown?.some((node) => !planned.victims.includes(`apiserver-${node}`)) === true;
-  const isUnguarded = (): boolean => isReal && hitsWorker && !watchesCustomers(context);
+  const isUnguarded = (): boolean => isReal && hitsWorker(planned) && !watchesCustomers(context);
   if (isUnguarded())
     return note(say`not extending the fault, because no probe measures customer requests`);
   const atStart = readEvidence(context);
@@ -204,9 +202,7 @@ function watchGuards(
 
 function watchesCustomers({ playbook, live }: StepContext): boolean {
   const sampling = new Set(live.probes().map(({ probe }) => probe));
-  return playbook.probes.some(
-    ({ id, type }) => (isApplicationProbe(type) || isDataLedgerProbe(type)) && sampling.has(id),
-  );
+  return playbook.probes.some(({ id, type }) => isCustomerProbe(type) && sampling.has(id));
 }
 
 /** By the live view, which is cheap. A failure is known only once its deadline has passed. */

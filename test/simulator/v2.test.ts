@@ -205,12 +205,13 @@ test("a supplied watcher without its rights is left out, and named", async () =>
 
 test("a real node is not held longer while no probe watches customers", async () => {
   const set = { hold: "until-recovered", service: "none" };
-  const { outcome } = await drill("nodes/worker-poweroff", {
+  const { outcome, summary } = await drill("nodes/worker-poweroff", {
     set,
     isApproved: true,
     environment: "staging",
   });
   expect(outcome).toBe("inconclusive");
+  expect(summary).toContain("only while a probe measures customer requests");
 });
 
 test("replicas are missing from the fault on, not from when Kubernetes notices", async () => {

@@ -1,4 +1,5 @@
 // Probes that send requests to the team's own application, and what a journal records about them.
+import { isDataLedgerProbe } from "../data/data-ledger.ts";
 import { RUN_LABEL } from "../kube/client.ts";
 import type { KubeObject } from "../kube/objects.ts";
 import type { FromMessage } from "./recorded.ts";
@@ -12,6 +13,11 @@ const APPLICATION_TYPES: ReadonlySet<string> = new Set([SERVICE_PROBE, "http", "
 
 export function isApplicationProbe(type: string): boolean {
   return APPLICATION_TYPES.has(type);
+}
+
+/** Whether it measures what customers get: an application's answers, or its data. */
+export function isCustomerProbe(type: string): boolean {
+  return isApplicationProbe(type) || isDataLedgerProbe(type);
 }
 
 /**

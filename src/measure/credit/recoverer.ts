@@ -2,6 +2,8 @@
 // survive.
 
 import { isServiceRto, type ObjectiveSpec } from "../../core/objective.ts";
+import { hitsWorker } from "../../core/plan.ts";
+import { isCustomerProbe } from "../../core/records/customers.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { hasRule } from "../../core/records/rules.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -71,7 +73,7 @@ export function nameRecoverer(
   if (verdict === "missed") return { ...undone, because: fact };
   const calmMs = heldMs - recovery.measured.valueMs;
   const unsure = say`${probes} had been healthy for only ${formatDuration(calmMs)} when Firedrill undid the fault. That is too short to count as a recovery.`;
-  const cure = adviseOnHold(window, collected, limit);
+  const cure = adviseOnHold(window, collected, evidence, limit);
   return {
     ...undone,
     verdict: "inconclusive",
@@ -84,12 +86,22 @@ function isDenied({ runbooks }: Collected, atMs: number): boolean {
   return runbooks.some((each) => each.repairFromMs === atMs && denyCredit(each) !== null);
 }
 
-/** The journal doesn't say why a wait for recovery ended. */
-function adviseOnHold({ stepId }: FaultWindow, { plan }: Collected, limit: string): Text {
-  const waitsForRecovery = plan?.steps.find(({ id }) => id === stepId)?.maxHoldMs !== undefined;
-  if (waitsForRecovery)
-    return say`A guard or deadline ended "hold: until-recovered" early, or the service failed again after it had looked steady. To get a verdict, allow a longer outage, or raise "minHold".`;
-  return say`To get a verdict, keep the fault in place for more than ${limit}: set "hold: until-recovered" (--set hold=until-recovered for a shipped playbook) and a long enough deadline.`;
+/** The journal has no field that says why a wait for recovery ended. */
+function adviseOnHold(
+  { stepId }: FaultWindow,
+  { run, plan }: Collected,
+  { timelines }: Evidence,
+  limit: string,
+): Text {
+  const step = plan?.steps.find(({ id }) => id === stepId);
+  if (step?.maxHoldMs === undefined)
+    return say`To get a verdict, keep the fault in place for more than ${limit}: set "hold: until-recovered" (--set hold=until-recovered for a shipped playbook) and a long enough deadline.`;
+  const watchesCustomers = [...timelines.values()].some(({ series }) =>
+    isCustomerProbe(series.type),
+  );
+  if (!run.target.disposable && hitsWorker(step) && !watchesCustomers)
+    return say`On a real cluster, "hold: until-recovered" keeps a worker down only while a probe measures customer requests. To get a verdict, add such a probe, or set "hold" to more than ${limit}.`;
+  return say`A guard or deadline ended "hold: until-recovered" early, or the service failed again after it had looked steady. To get a verdict, allow a longer outage, or raise "minHold".`;
 }
 
 /** A fault that is undone at once may be over before any request has met it. */

@@ -1,10 +1,9 @@
 // The report's chart of the last minutes, and each probe's state in words.
 
-import { isDataLedgerProbe } from "../../core/data/data-ledger.ts";
 import { isLifeline } from "../../core/probe.ts";
+import { isCustomerProbe } from "../../core/records/customers.ts";
 import { foldRun } from "../../measure/fold/fold.ts";
 import { printRecord } from "../../measure/fold/print-record.ts";
-import { classifyProbe } from "../../measure/layers.ts";
 import { REDUNDANCY_TYPES } from "../../measure/recovery.ts";
 import { joinNames } from "../../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
@@ -17,10 +16,6 @@ import { probeRows } from "../svg/rows.ts";
 import { timeline } from "../svg/timeline.ts";
 import { namePlace, probeNames } from "./names.ts";
 import { isConcealed, type LiveRun, WINDOW_MS } from "./run.ts";
-
-function isCustomerProbe(type: string): boolean {
-  return classifyProbe(type) === "application" || isDataLedgerProbe(type);
-}
 
 /** Only requests to the team's own application count as what customers see. */
 export function drawProbes(run: LiveRun, health: Markup): Markup {
