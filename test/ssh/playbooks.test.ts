@@ -26,7 +26,7 @@ const LONGEST_MS = 20 * 60_000;
 /** Expected `plan` refusals of playbooks that can't run on these machines. */
 const REFUSED: Readonly<Record<string, string>> = {
   "api-nospace": "quota is 2 GiB",
-  "application/pod-crash": "disposable",
+  "application/pod-crash": "has no Service",
   "application/rolling-restart": "disposable",
   "application/worker-drain": "disposable",
   "application/worker-loss": "disposable",
@@ -107,6 +107,13 @@ function spreadPods({ kubeconfig, workers }: Machines): void {
   inShop("rollout", "status", "deployment/cart", "--timeout=180s");
 }
 
+/** Lets new pods run on a control plane, since the cluster has only one worker. */
+function openControlPlane({ kubeconfig, planes: [node = ""] }: Machines): Disposable {
+  const taint = "node-role.kubernetes.io/control-plane:NoSchedule";
+  kubectl(kubeconfig, ["taint", "node", node, `${taint}-`]);
+  return { [Symbol.dispose]: () => void kubectl(kubeconfig, ["taint", "node", node, taint]) };
+}
+
 function sweep(machines: Machines): void {
   let lab: DrillLab;
   let dependency: ReturnType<typeof startDependency>;
@@ -146,6 +153,7 @@ function sweep(machines: Machines): void {
     await lab.whole();
     spreadPods(machines);
     using _volume = name === "managed/volume-node-lost" ? offerVolume(machines) : null;
+    using _room = name === "node-offline" ? openControlPlane(machines) : null;
     if (name in REFUSED) expect(await firedrill(["plan"], EXIT.refused)).toContain(REFUSED[name]);
     else if (ONLY_DISPOSABLE.has(name)) {
       expect(await firedrill(["plan"], EXIT.refused)).toMatch(/disposable|staging/);
