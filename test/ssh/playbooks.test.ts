@@ -57,6 +57,7 @@ const SETTINGS: Readonly<Record<string, readonly string[]>> = {
   "managed/zone-cut-off": ["zone=site-0"],
   // No probe watches customers here, so only a fixed hold lasts until the pods have moved.
   "nodes/worker-poweroff": ["hold=2m"],
+  "nodes/zone-lost": ["hold=2m"],
   "outages/reddit-2023": ["hold=5s"],
   "outages/skyscanner-2021": [`namespace=${NAMESPACE}`],
   "outages/zalando-2019": ["hold=5s"],
