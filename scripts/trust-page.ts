@@ -126,7 +126,7 @@ const CLAIMS: readonly Claim[] = [
     title: "Nothing grows over many drills",
     how: "One runner does four kinds of drill in turn on one target. Memory, handles, threads, processes and files are read at the same point of each.",
     notCovered:
-      "Drills of Kubernetes, and clusters that are reached by SSH. docker's objects are those of the whole machine, where another cluster was deleted during this run.",
+      "Drills of Kubernetes, and clusters that are reached by SSH. Growth of up to 30 % is allowed for garbage collection. The run on kind is too short to tell its rise in memory from a slow leak.",
   },
   {
     results: { "": "secrets" },
