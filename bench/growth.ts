@@ -56,6 +56,22 @@ function makeCluster(nodes: number, pods: number): ReadyCluster {
   return cluster;
 }
 
+/** Each node has 30 pods. A workload's pods avoid each other, and spread over three zones. */
+function makeSpreadCluster(nodes: number): ReadyCluster {
+  const cluster = makeCluster(nodes, 30 * nodes);
+  for (const [index, { metadata }] of cluster.api["/api/v1/nodes"].entries())
+    metadata.labels = { ...metadata.labels, host: metadata.name, zone: `zone-${index % 3}` };
+  for (const { metadata, spec } of cluster.api["/api/v1/pods"]) {
+    const labelSelector = { matchLabels: metadata.labels };
+    const apart = [{ labelSelector, topologyKey: "host" }];
+    spec.affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: apart } };
+    spec.topologySpreadConstraints = [
+      { labelSelector, topologyKey: "zone", maxSkew: 1, whenUnsatisfiable: "DoNotSchedule" },
+    ];
+  }
+  return cluster;
+}
+
 function makePlaybook(steps: number): string {
   const method = Array.from(
     { length: steps },
@@ -105,6 +121,9 @@ export const growthGroup: Group = {
     return [
       await compareGrowth("check, by nodes", 100, 5, (nodes) => check(makeCluster(nodes, 3000))),
       await compareGrowth("check, by pods", 3000, 5, (pods) => check(makeCluster(100, pods))),
+      await compareGrowth("check with placement rules, by nodes of 30 pods", 100, 5, (nodes) =>
+        check(makeSpreadCluster(nodes)),
+      ),
       await compareGrowth("report, by samples", 100_000, 5, (samples) => {
         const events = crashRun({
           rows: [{ row: row(), behave: heldRequests(10_000, 11_000) }],

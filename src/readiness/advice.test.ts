@@ -139,6 +139,13 @@ test.each<[object, string | null]>([
   );
 });
 
+test("workloads whose spread rules count different nodes get different answers", async () => {
+  const nodes = ["w-1", "w-2"];
+  const honor = spread({ nodeTaintsPolicy: "Honor", labelSelector: { matchLabels: { app: "y" } } });
+  const cluster = withApp({ name: "y", nodes, spec: honor }, withApp({ nodes, spec: spread() }));
+  expect(await findingIds(cluster)).toEqual(["low spare-node/apps/deployment/x"]);
+});
+
 test("suggested commands name the checked cluster", async () => {
   const { findings } = await checkReady({
     ...readyCluster(),

@@ -3,7 +3,9 @@
 import { z } from "zod";
 import { type Message, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
+import { memoize } from "../../util/memoize.ts";
 import { getObjects, getPath } from "../kube/api-signs.ts";
+import { indexByLabels } from "../kube/label-index.ts";
 import { isNodeReady, type Node, type Pod, selectorMatches } from "../kube/objects.ts";
 import { repellingTaints } from "./obstacles.ts";
 
@@ -53,6 +55,7 @@ const rulesShape = z.object({
 
 type Rules = z.infer<typeof rulesShape>;
 type Term = z.infer<typeof term>;
+type Spread = z.infer<typeof spread>;
 
 export interface PlacedPod {
   readonly namespace: string;
@@ -131,9 +134,12 @@ export function indexBarriers(
   const byName = new Map(nodes.map((node) => [node.metadata.name, node]));
   const open = nodes.filter(takesPods);
   const podsOn = (node: Node): readonly PlacedPod[] => byNode.get(node.metadata.name) ?? [];
+  const inCluster = indexByLabels(live);
+  const inNamespace = memoize((name: string) => indexByLabels(byNamespace.get(name) ?? []));
+  const findDomains = memoize((scope: SpreadScope) => countDomains(scope, nodes), JSON.stringify);
   // One entry for each selected pod that stays.
   const peerNodes = (pod: PlacedPod, rule: Term): readonly Node[] =>
-    (isLocal(rule) ? (byNamespace.get(pod.namespace) ?? []) : live)
+    (isLocal(rule) ? inNamespace(pod.namespace) : inCluster)(rule.labelSelector)
       .filter((other) => other.node !== pod.node && selects(rule, pod, other))
       .flatMap(({ node }) => byName.get(node ?? "") ?? []);
 
@@ -142,7 +148,7 @@ export function indexBarriers(
     if (rules === null || pod.node === null) return null;
     const apart = rules.antiAffinity.map((rule) => avoidDomains(rule, peerNodes(pod, rule)));
     const even = rules.spread.map((rule) =>
-      limitSkew(rule, pod, countedNodes(rule, pod, rules, nodes), peerNodes(pod, rule)),
+      limitSkew(rule, pod, findDomains(spreadScope(rule, rules)), peerNodes(pod, rule)),
     );
     const repels = (node: Node): boolean =>
       podsOn(node).some((other) =>
@@ -161,6 +167,8 @@ export function indexBarriers(
     ];
     let furthest = 0;
     for (const node of open) {
+      // Such a node can't get further than an earlier one did, so its pods needn't be read.
+      if (filters[furthest]?.[1](node) === false) continue;
       const failed = filters.findIndex(([, fits]) => !fits(node));
       if (failed === -1) return null;
       furthest = Math.max(furthest, failed);
@@ -170,12 +178,13 @@ export function indexBarriers(
 }
 
 type NodeFilter = (node: Node) => boolean;
+type NodeAffinity = Pick<Rules, "nodeSelector" | "nodeTerms">;
 
-function isTolerated({ tolerations }: Rules, node: Node): boolean {
+function isTolerated({ tolerations }: Pick<Rules, "tolerations">, node: Node): boolean {
   return repellingTaints(node, tolerations).length === 0;
 }
 
-function isSelected({ nodeSelector, nodeTerms }: Rules, { metadata }: Node): boolean {
+function isSelected({ nodeSelector, nodeTerms }: NodeAffinity, { metadata }: Node): boolean {
   return (
     selectorMatches({ matchLabels: nodeSelector }, metadata.labels) &&
     (nodeTerms.length === 0 ||
@@ -202,7 +211,10 @@ function selects(rule: Term, owner: PlacedPod, other: PlacedPod): boolean {
   );
 }
 
-function domainName({ topologyKey }: Term, { metadata }: Node): string | undefined {
+function domainName(
+  { topologyKey }: Pick<Term, "topologyKey">,
+  { metadata }: Node,
+): string | undefined {
   return metadata.labels?.[topologyKey];
 }
 
@@ -212,38 +224,67 @@ function avoidDomains(rule: Term, peers: readonly Node[]): NodeFilter {
   return (node) => !taken.has(domainName(rule, node));
 }
 
-/** By default the drained node still counts, as a domain without pods. */
-function countedNodes(
-  rule: Rules["spread"][number],
-  pod: PlacedPod,
-  rules: Rules,
-  nodes: readonly Node[],
-): ReadonlySet<Node> {
-  const isUntainted: NodeFilter = (node) =>
-    node.metadata.name !== pod.node && takesPods(node) && isTolerated(rules, node);
-  return new Set(
-    nodes.filter(
-      (node) =>
-        rules.spread.every((each) => domainName(each, node) !== undefined) &&
-        (rule.nodeAffinityPolicy === "Ignore" || isSelected(rules, node)) &&
-        (rule.nodeTaintsPolicy !== "Honor" || isUntainted(node)),
-    ),
+/** The rules that decide which nodes a spread rule counts. Most workloads share them. */
+interface SpreadScope {
+  readonly topologyKey: string;
+  readonly requiredLabels: readonly string[];
+  /** Null if the rule ignores it. */
+  readonly affinity: NodeAffinity | null;
+  /** Null if the rule ignores taints. */
+  readonly tolerations: Rules["tolerations"] | null;
+}
+
+interface Domains {
+  readonly count: number;
+  /** The domain of each node that counts. */
+  readonly byNode: ReadonlyMap<Node, string | undefined>;
+  /** Names of the nodes that are alone in their domain. */
+  readonly loneNodes: ReadonlySet<string | null>;
+}
+
+function spreadScope(rule: Spread, rules: Rules): SpreadScope {
+  const { nodeSelector, nodeTerms, tolerations } = rules;
+  return {
+    topologyKey: rule.topologyKey,
+    requiredLabels: rules.spread.map(({ topologyKey }) => topologyKey),
+    affinity: rule.nodeAffinityPolicy === "Ignore" ? null : { nodeSelector, nodeTerms },
+    tolerations: rule.nodeTaintsPolicy === "Honor" ? tolerations : null,
+  };
+}
+
+function countDomains(scope: SpreadScope, nodes: readonly Node[]): Domains {
+  const { requiredLabels, affinity, tolerations } = scope;
+  const counted = nodes.filter(
+    (node) =>
+      requiredLabels.every((key) => node.metadata.labels?.[key] !== undefined) &&
+      (affinity === null || isSelected(affinity, node)) &&
+      (tolerations === null || (takesPods(node) && isTolerated({ tolerations }, node))),
   );
+  const domains = [...groupBy(counted, (node) => domainName(scope, node)).values()];
+  const lone = domains.filter(({ length }) => length === 1).flat();
+  return {
+    count: domains.length,
+    byNode: new Map(counted.map((node) => [node, domainName(scope, node)])),
+    loneNodes: new Set(lone.map(({ metadata }) => metadata.name)),
+  };
 }
 
 function limitSkew(
-  rule: Rules["spread"][number],
+  rule: Spread,
   pod: PlacedPod,
-  counted: ReadonlySet<Node>,
+  { count, byNode, loneNodes }: Domains,
   peers: readonly Node[],
 ): NodeFilter {
-  const byDomain = groupBy(
-    peers.filter((node) => counted.has(node)),
-    (node) => domainName(rule, node),
+  const occupied = groupBy(
+    peers.filter((node) => byNode.has(node)),
+    (node) => byNode.get(node),
   );
-  const count = (domain: string | undefined): number => byDomain.get(domain)?.length ?? 0;
-  const domains = [...new Set([...counted].map((node) => domainName(rule, node)))];
-  const min = domains.length < rule.minDomains ? 0 : Math.min(...domains.map(count));
+  // By default the drained node still counts, as a domain without pods.
+  const losesDomain = rule.nodeTaintsPolicy === "Honor" && loneNodes.has(pod.node);
+  const domainsLeft = losesDomain ? count - 1 : count;
+  const hasEmptyDomain = occupied.size < Math.max(domainsLeft, rule.minDomains);
+  const min = hasEmptyDomain ? 0 : Math.min(...[...occupied.values()].map(({ length }) => length));
   const added = selects(rule, pod, pod) ? 1 : 0;
-  return (node) => counted.has(node) && count(domainName(rule, node)) + added - min <= rule.maxSkew;
+  const countPeers = (node: Node): number => occupied.get(byNode.get(node))?.length ?? 0;
+  return (node) => byNode.has(node) && countPeers(node) + added - min <= rule.maxSkew;
 }

@@ -37,18 +37,6 @@ export function makeStrict<T extends z.ZodObject>(
   return schema.strict();
 }
 
-/** Memoizes a schema factory, since building a schema takes far longer than using it. */
-export function memoizeSchema<Key extends object, Made>(
-  make: (key: Key) => Made,
-): (key: Key) => Made {
-  const known = new WeakMap<Key, Made>();
-  return (key) => {
-    const made = known.get(key) ?? make(key);
-    known.set(key, made);
-    return made;
-  };
-}
-
 export const siteField = z
   .string()
   .min(1)

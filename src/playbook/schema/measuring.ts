@@ -5,7 +5,8 @@ import { RECOVERY_KINDS } from "../../core/fields.ts";
 import type { ProbeKind } from "../../core/probe.ts";
 import { ALARM_STAGES, parseAlarm } from "../../core/records/alarm.ts";
 import { DURATION_PATTERN, parseDuration } from "../../util/duration.ts";
-import { id, makeStrict, memoizeSchema, siteField, span, text } from "./fields.ts";
+import { memoize } from "../../util/memoize.ts";
+import { id, makeStrict, siteField, span, text } from "./fields.ts";
 
 /** The sentinel writer's settings; `false` turns it off. */
 export const sentinelShape = z.strictObject({
@@ -21,7 +22,7 @@ export const sentinelShape = z.strictObject({
 });
 
 /** A probe of one kind: type, rate, deadline and the kind's own parameters side by side. */
-export const probeShape = memoizeSchema((kind: ProbeKind) => {
+export const probeShape = memoize((kind: ProbeKind) => {
   return makeStrict(
     kind.params.extend({
       type: z.literal(kind.id).meta({ description: kind.title }),
@@ -40,7 +41,7 @@ export const probeShape = memoizeSchema((kind: ProbeKind) => {
 });
 
 /** A lifeline probes a shared system, so its rate is low. */
-export const lifelineShape = memoizeSchema((kind: ProbeKind) => {
+export const lifelineShape = memoize((kind: ProbeKind) => {
   return makeStrict(
     probeShape(kind).extend({
       every: span()

@@ -7,7 +7,8 @@ import { FAULT_GOALS } from "../../core/fault-goal.ts";
 import { duration } from "../../core/fields.ts";
 import type { DoseKind } from "../../core/rise.ts";
 import { DURATION_PATTERN, parseDuration } from "../../util/duration.ts";
-import { makeStrict, memoizeSchema, siteField, slots, span, text } from "./fields.ts";
+import { memoize } from "../../util/memoize.ts";
+import { makeStrict, siteField, slots, span, text } from "./fields.ts";
 
 export const stepName = z
   .string()
@@ -51,8 +52,8 @@ function riseField(kind: DoseKind) {
     });
 }
 
-/** A step that carries out a drill. */
-export const drillStep = memoizeSchema((drill: Drill) => {
+/** A step that carries out a drill. Building its schema takes far longer than using it. */
+export const drillStep = memoize((drill: Drill) => {
   const own = makeStrict(drill.params);
   const given = own.meta({ description: `Parameters of ${drill.id}.` });
   return z.strictObject({
