@@ -67,7 +67,7 @@ export const drainManyGroup: Group = {
             bed.versions,
             "one API server, two controller managers and schedulers, KWOK nodes, all on this machine",
             `${SETS} ReplicaSets of ${REPLICAS} pods in ${NAMESPACES} namespaces, each with a PodDisruptionBudget of maxUnavailable 10%`,
-            "every drain has 50 nodes of its own, and begins when all workloads are whole",
+            "every drain has 50 nodes of its own, and begins when all workloads are healthy",
           ],
         },
         { warmUp: 1, kept: 3 },

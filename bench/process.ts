@@ -72,7 +72,7 @@ export const processGroup: Group = {
     const fold = await compare(
       {
         group,
-        name: "fold 1,000,000 shots",
+        name: "fold 1,000,000 samples",
         ours: "foldRun",
         peer: "JSON.parse of the same lines",
       },

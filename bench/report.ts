@@ -55,7 +55,7 @@ export const reportGroup: Group = {
       await compare(
         {
           group: "report",
-          name: `fold and render 1,000,000 shots of ${rows.length} rows`,
+          name: `fold and render 1,000,000 samples of ${rows.length} rows`,
           ours: "foldRun and renderHtml",
           peer: "JSON.parse of the same lines",
           notes: [`the page has ${pageBytes()} bytes (at most 300,000 wanted)`],

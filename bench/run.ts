@@ -2,7 +2,7 @@
 // a warm-up. On a shared machine, ratios and their ranges mean more than absolute times. Writes
 // bench/results/latest.json with every raw point, and a table.
 //
-//   npm run bench                      all groups; takes half an hour, most of it filling a cluster of 1,000 nodes
+//   npm run bench                      all groups; takes about two hours on two cores
 //   npm run bench -- --only process    one group, or all with this prefix: process, experiment, growth, report, history, fleet, snapshot, database,
 //                                      rebuild, defaults, observer, exercise, live-page, machines-off, relay, application, predict-small, predict-large,
 //                                      drain-5, drain-1000

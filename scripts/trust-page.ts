@@ -56,7 +56,7 @@ const CLAIMS: readonly Claim[] = [
       "The runner is stopped at an exact line of its journal, from before the intent to before the seal, and also inside `recover`. It then gets SIGKILL, SIGTERM or Ctrl-C twice, or loses its disk space, its reports folder or its way to the target. " +
       "`recover` or the auto-undo timer puts the cluster back. etcdctl, kubectl, `/proc` and the machines' consoles decide whether it is what it was: members, links, data, alarms, leases, processes, manifests, certificates, rules, timers, cordons, labels and workloads. Then another drill has to pass.",
     notCovered:
-      "A figure that is smaller than its matrix is a seeded sample; with Kubernetes, a cell takes about a minute. kind and SSH have half of the drills; the test suites kill the others during their hold. The runner's home always survives here. The matrix has no database drills and no backup rehearsals.",
+      "A figure that is smaller than its matrix is a seeded sample; with Kubernetes, a cell takes about a minute. The cells of two sites run in order instead, and the first eight use SIGKILL. kind and SSH have half of the drills; the test suites kill the others during their hold. The runner's home always survives here. The matrix has no database drills and no backup rehearsals.",
   },
   {
     results: { Simulated: "crash-simulator" },
@@ -78,9 +78,12 @@ const CLAIMS: readonly Claim[] = [
   {
     results: { "": "truth-kind" },
     title: "Reports say what a client saw",
-    how: "On kind with Kubernetes' default timers, a pod that shares no code with Firedrill asks two Services 20 times a second. One has its only pod on the victim, and Firedrill asks it every 100 ms. The other has one of two pods there, and is asked every 50 ms. The goals: the share within 5 points, and for the first Service, start and end within two intervals.",
+    how: "On kind with Kubernetes' default timers, a pod that shares no code with Firedrill asks two Services 20 times a second, from the probing pods' node. One has its only pod on the victim, and Firedrill asks it every 100 ms. The other has one of two pods there, and is asked every 50 ms. The worst stretch of each is compared. The goals: the share within 5 points, which include any difference in failures at other times, and for the first Service, start and end within two intervals.",
     notCovered:
-      "Where half of the requests fail, two clients meet their first and last failure by chance, so those edges are shown and not judged. Clients that reuse source ports: both take theirs in turn. Meshes, network policies and kept connections.",
+      "Where half of the requests fail, two clients meet their first and last failure by chance, so those edges are shown and not judged. " +
+      "Chance also moves their shares: in one run, the report had 51 % and the client 46 %, which missed the goal. " +
+      "A client on another node has other edges: one saw DNS return 0.2 s later. " +
+      "Clients that reuse source ports: both take theirs in turn. Meshes, network policies and kept connections.",
   },
   {
     results: { "": "predict" },
@@ -142,9 +145,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   "validate one playbook":
     "Most of it is loading the definitions of all drills, checks and probes.",
   "validate 1,000 playbooks":
-    "2 s: **missed**. Parsing the YAML with its positions takes nearly that by itself.",
-  "open a silent cluster":
-    "The API gets 15 s, then ssh 10 s for every four machines, and a first look follows.",
+    "2 s: **missed**. Parsing the YAML with its positions takes about that long by itself.",
   "member crash beside bash":
     "The script's first write waits out etcdctl's 5 s, so the script holds its fault for 5 s and Firedrill for 3 s.",
   "member crash beside bash, retrying its write after 300 ms":
@@ -220,7 +221,7 @@ Each figure comes from one command in a checkout. They need \`etcd\` and \`etcdc
 ${parts.join("\n")}
 ## Speed
 
-\`npm run bench\` runs Firedrill and its peer in turn. These are medians; [the benchmarks](../../bench/results/latest.md) have ranges, dates and the machine.
+\`npm run bench\` runs Firedrill and its peer in turn. These are medians; [the benchmarks](../../bench/results/latest.md) have more rows, ranges, dates and the machine. Rows of different days come from different machines, so compare their ratios, not their times.
 
 | what | ms | ratio | goal |
 |---|---|---|---|
