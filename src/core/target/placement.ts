@@ -5,8 +5,8 @@ import { type Message, say } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { memoize } from "../../util/memoize.ts";
 import { getObjects, getPath } from "../kube/api-signs.ts";
-import { indexByLabels } from "../kube/label-index.ts";
 import { isNodeReady, type Node, type Pod, selectorMatches } from "../kube/objects.ts";
+import { indexByLabels } from "./label-index.ts";
 import { repellingTaints } from "./obstacles.ts";
 
 const text = z.string().exactOptional();

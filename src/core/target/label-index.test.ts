@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import type { LabelSelector } from "../kube/objects.ts";
 import { indexByLabels } from "./label-index.ts";
-import type { LabelSelector } from "./objects.ts";
 
 const PODS = [
   { name: "web", labels: { app: "web", tier: "front" } },

@@ -1,6 +1,6 @@
 import { groupBy } from "../../util/group-by.ts";
 import { memoize } from "../../util/memoize.ts";
-import { type LabelSelector, selectorMatches } from "./objects.ts";
+import { type LabelSelector, selectorMatches } from "../kube/objects.ts";
 
 interface Labelled {
   readonly labels: Readonly<Record<string, string>>;
