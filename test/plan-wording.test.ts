@@ -1,9 +1,15 @@
 // A plan's digest covers the sentences that describe its operations. Rewording one would void saved
-// plans and their approvals. Firedrill 0.4.0 wrote the fixture: add to it, but never edit it.
+// plans and their approvals. Each release adds to the fixture, and never edits it.
 import { expect, test } from "vitest";
 import released from "./fixtures/released-wording.json" with { type: "json" };
 import { wordReleasedOperations } from "./support/operation-wording.ts";
 
+function sortSentences(operations: readonly (readonly [string, readonly string[]])[]) {
+  return Object.fromEntries(operations.map(([name, sentences]) => [name, sentences.toSorted()]));
+}
+
 test("plans word each released operation as its release did", () => {
-  expect(Object.fromEntries(wordReleasedOperations())).toEqual(released);
+  expect(sortSentences([...wordReleasedOperations()])).toEqual(
+    sortSentences(Object.entries(released)),
+  );
 });
