@@ -192,20 +192,9 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
         await runOk("report", "verify", join("packs", pack, run));
       await runOk("report", "verify", "--key", "test-run.pub", join("packs", pack, signed));
     }
-    expect(
-      (
-        await cli(
-          "report",
-          "pack",
-          "--quarter",
-          "2026Q4",
-          "--key",
-          "test-run.pub",
-          "-o",
-          "new.tar.gz",
-        )
-      ).out,
-    ).toContain("runs from 2026Q4");
+    const quarter = `${signed.slice(0, 4)}Q${Math.ceil(Number(signed.slice(4, 6)) / 3)}`;
+    const args = ["--quarter", quarter, "--key", "test-run.pub", "-o", "new.tar.gz"];
+    expect((await cli("report", "pack", ...args)).out).toContain(`runs from ${quarter}`);
   });
 
   test("keys, playbooks and the plan are read; a plan that was changed is refused", async () => {
@@ -277,7 +266,7 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
   );
 
   test("a kind cluster's stored records are read", () => {
-    const [config, nodes] = made < "0.4.0" ? ["single", 3] : ["one-node.yaml", 1];
+    const [config, nodes] = made === "0.4.0" ? ["one-node.yaml", 1] : ["single", 3];
     expect(kindRecords(join(cwd, "home"))).toMatchObject([
       { name: "fixture-lab", config, complete: true },
     ]);
@@ -286,17 +275,24 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
 
   if (made < "0.4.0") return;
 
-  test.each([
-    ["full-runbook", "Clear the alarm"],
-    ["cluster-rebuild", "5 of 5 workloads"],
-    ["slow-disk", "196 ms"],
-  ])("%s verifies, still passes, and keeps its result", async (playbook, result) => {
-    const run = runOf(playbook);
-    expect(await runOk("report", "verify", "--key", "test-run.pub", run)).toMatch(/ok +signature/);
-    expect(foldRunFolder(join(cwd, "reports", run)).outcome).toBe("passed");
-    for (const format of FORMATS) await runOk("report", "render", "--format", format, run);
-    expect(await runOk("report", "render", "--format", "md", run)).toContain(result);
-  });
+  const results = {
+    "full-runbook": "Clear the alarm",
+    ...(made === "0.4.0"
+      ? { "cluster-rebuild": "5 of 5 workloads", "slow-disk": "196 ms" }
+      : { "node-drain": "Predicted and measured" }),
+  };
+  test.each(Object.entries(results))(
+    "%s verifies, still passes, and keeps its result",
+    async (playbook, result) => {
+      const run = runOf(playbook);
+      expect(await runOk("report", "verify", "--key", "test-run.pub", run)).toMatch(
+        /ok +signature/,
+      );
+      expect(foldRunFolder(join(cwd, "reports", run)).outcome).toBe("passed");
+      for (const format of FORMATS) await runOk("report", "render", "--format", format, run);
+      expect(await runOk("report", "render", "--format", "md", run)).toContain(result);
+    },
+  );
 
   test("a runbook and its plan are read", async () => {
     await runOk("validate", "playbooks/full.yaml", "playbooks/disk.yaml");
@@ -322,6 +318,17 @@ describe.each(readdirSync(archives).filter((name) => name.endsWith(".tar.gz")))(
     expect(out + err).toContain("approver@example.com approved this plan");
     expect(out + err).toContain("2 of 2 drills passed");
     expect(globSync("approved/reports/*-failover-*/run.json", { cwd })).toHaveLength(1);
+  });
+
+  if (made < "0.5.0") return;
+
+  test("a predicted plan keeps its digest, and its run keeps the marks", async () => {
+    const { digest } = readPlanFile(captureIo(cwd).io, "predicted-plan.json");
+    expect(await runOk("approve", "--show", "predicted-plan.json")).toContain(digest);
+    const { predictions } = foldRunFolder(join(cwd, "reports", runOf("node-drain")));
+    expect(predictions?.[0]?.workloads).toContainEqual(
+      expect.objectContaining({ workload: "shop/deployment/web", mark: "confirmed" }),
+    );
   });
 });
 
