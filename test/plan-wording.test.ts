@@ -4,12 +4,6 @@ import { expect, test } from "vitest";
 import released from "./fixtures/released-wording.json" with { type: "json" };
 import { wordReleasedOperations } from "./support/operation-wording.ts";
 
-function sortSentences(operations: readonly (readonly [string, readonly string[]])[]) {
-  return Object.fromEntries(operations.map(([name, sentences]) => [name, sentences.toSorted()]));
-}
-
 test("plans word each released operation as its release did", () => {
-  expect(sortSentences([...wordReleasedOperations()])).toEqual(
-    sortSentences(Object.entries(released)),
-  );
+  expect(Object.fromEntries(wordReleasedOperations())).toEqual(released);
 });
