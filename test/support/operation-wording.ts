@@ -84,18 +84,23 @@ function describeEverywhere(op: Op): readonly string[] {
   });
 }
 
-/** The distinct sentences of each released operation, by its name. */
+/** The distinct sentences of each released schema. An operation's second schema is "NAME 2". */
 export function wordReleasedOperations(): ReadonlyMap<string, readonly string[]> {
   const file = new URL("../fixtures/released-operations.jsonl", import.meta.url);
   const schemas = readFileSync(file, "utf8").trim().split("\n");
-  return new Map(
-    schemas.map((line) => {
-      const random = seededRandom(1);
-      const ops = Array.from(
-        { length: VARIANTS },
-        () => makeValue(JSON.parse(line) as Schema, "", random) as Op,
-      );
-      return [ops[0]?.op ?? "", [...new Set(ops.flatMap(describeEverywhere))]];
-    }),
-  );
+  const versions = new Map<string, number>();
+  const sentences = new Map<string, readonly string[]>();
+  for (const line of schemas) {
+    const random = seededRandom(1);
+    const ops = Array.from(
+      { length: VARIANTS },
+      () => makeValue(JSON.parse(line) as Schema, "", random) as Op,
+    );
+    const name = ops[0]?.op ?? "";
+    const version = (versions.get(name) ?? 0) + 1;
+    versions.set(name, version);
+    const key = version === 1 ? name : `${name} ${version}`;
+    sentences.set(key, [...new Set(ops.flatMap(describeEverywhere))]);
+  }
+  return sentences;
 }
