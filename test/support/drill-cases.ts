@@ -21,8 +21,8 @@ export interface DrillCase {
   /** The trace it leaves. The marked cases are also injected all at once. */
   readonly mark?: Mark;
   /**
-   * Undo timer deadline, for faults that take over ten seconds to inject. The timer must not fire
-   * before injection ends.
+   * Undo timer deadline, for faults that take over ten seconds to inject or to find. The timer must
+   * not fire before a sweep has seen the fault.
    */
   readonly deadline?: string;
   /** Has no undo, so no undo timer and nothing to recover. */
@@ -32,6 +32,8 @@ export interface DrillCase {
 const FLAG_FILE =
   "argv: [touch, /run/drill], undo: [rm, -f, /run/drill], effect: { argv: [test, -e, /run/drill] }";
 const SNAPSHOT = "    - { name: backup, drill: etcd-snapshot }\n";
+/** A sweep waits for a silent API before it looks at the machines, and then takes 25 s. */
+const API_DOWN = { deadline: "60s" } as const;
 
 export const DRILL_CASES: readonly DrillCase[] = [
   {
@@ -76,7 +78,7 @@ export const DRILL_CASES: readonly DrillCase[] = [
     with: "member: follower",
     deadline: "120s",
   },
-  { tour: "etcd", drill: "etcd-quorum-loss", how: "", with: "" },
+  { tour: "etcd", drill: "etcd-quorum-loss", how: "", with: "", ...API_DOWN },
   { tour: "etcd", drill: "etcd-snapshot", how: "", with: "" },
   { tour: "etcd", drill: "etcd-defrag", how: "", with: "", leavesNothing: true },
   { tour: "etcd", drill: "etcd-compact", how: "", with: "", leavesNothing: true },
@@ -116,7 +118,7 @@ export const DRILL_CASES: readonly DrillCase[] = [
     how: "under the control plane",
     with: "from: backup",
     before: SNAPSHOT,
-    deadline: "40s",
+    ...API_DOWN,
   },
   {
     tour: "nodes",
@@ -133,16 +135,17 @@ export const DRILL_CASES: readonly DrillCase[] = [
     how: "of control planes",
     with: "label: node-role.kubernetes.io/control-plane",
   },
-  { tour: "nodes", drill: "etcd-force-new-cluster", how: "", with: "", deadline: "40s" },
+  { tour: "nodes", drill: "etcd-force-new-cluster", how: "", with: "", ...API_DOWN },
   { tour: "nodes", drill: "server-lost", how: "", with: "", deadline: "40s" },
   { tour: "nodes", drill: "apiserver-kill", how: "one", with: "server: one" },
-  { tour: "nodes", drill: "apiserver-kill", how: "all", with: "server: all" },
+  { tour: "nodes", drill: "apiserver-kill", how: "all", with: "server: all", ...API_DOWN },
   {
     tour: "nodes",
     drill: "apiserver-pause",
     how: "one",
     with: "server: one",
     mark: "paused process",
+    ...API_DOWN,
   },
   { tour: "nodes", drill: "controller-manager-failover", how: "", with: "" },
   { tour: "nodes", drill: "scheduler-failover", how: "", with: "" },
