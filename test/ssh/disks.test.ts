@@ -92,6 +92,9 @@ function withOwnDisks(machines: Machines): void {
   });
 
   test("a full disk ends a member, which comes back by itself", async () => {
+    // Earlier tests leave free pages in the database, and etcd would live on those.
+    const step = "    - { name: defrag, drill: etcd-defrag }\n";
+    await drill(lab.cli.file("defrag.yaml", playbookYaml("defrag", step)));
     const output = await drill("disks/disk-full");
     expect(output).toMatch(/redundancy lost: .* data checked: \d+ acknowledged/);
     expect(output).toMatch(/no space left on device.*came back by itself/);
