@@ -10,20 +10,20 @@ import type { Machines } from "./lab.ts";
 /** One fact a line, each starting with its topic. */
 export type State = ReadonlySet<string>;
 
+/** A command whose script finds the machine in $container. etcd's hosts lack the cluster's name. */
+export function powerCommand(cluster: string, script: string): readonly string[] {
+  const container = `${cluster}-$(echo "$0" | sed s/^${cluster}-//)`;
+  return ["sh", "-c", `container=${container}; ${script}`, "{node}"];
+}
+
 /**
  * Power commands for a profile that freeze the container, because a stopped one may come back with
  * another's address.
  */
 export function freezeAsPower({ name }: Machines): object {
-  const command = (script: string) => [
-    "sh",
-    "-c",
-    `host=$(echo "$0" | sed s/^${name}-//); ${script}`,
-    "{node}",
-  ];
   return {
-    off: command(`docker pause ${name}-$host`),
-    on: command(`docker unpause ${name}-$host || true`),
+    off: powerCommand(name, "docker pause $container"),
+    on: powerCommand(name, "docker unpause $container || true"),
   };
 }
 

@@ -10,6 +10,7 @@ import { demoWorkloads } from "../../../src/operations/kube/sample-workloads.ts"
 import { clusterType } from "../../../src/targets/profile/type.ts";
 import { type Cli, pause, tempCli } from "../../e2e/support/cli.ts";
 import type { DrillLab } from "../../support/drill-controls.ts";
+import { powerCommand } from "./console.ts";
 
 export interface Machines {
   readonly name: string;
@@ -91,16 +92,22 @@ export interface SshLab extends DrillLab {
 }
 
 /** Power commands for a profile. Machines start one at a time. */
-function dockerPower({ sshConfig, planes, workers }: Machines): object {
+function dockerPower({ name, sshConfig, hosts }: Machines): object {
+  const containers = hosts.map((host) => `${name}-${host}`);
   const format = "{{slice .Name 1}}={{.NetworkSettings.Networks.kind.IPAddress}}";
-  const { stdout } = spawnSync("docker", ["inspect", "-f", format, ...planes, ...workers], {
+  const { stdout } = spawnSync("docker", ["inspect", "-f", format, ...containers], {
     encoding: "utf8",
   });
   const addresses = stdout.match(/\S+/g) ?? [];
   const start = fileURLToPath(new URL("power-on.ts", import.meta.url));
   return {
-    off: ["docker", "stop", "--time", "10", "{node}"],
-    on: ["flock", sshConfig, process.execPath, start, "{node}", ...addresses],
+    off: powerCommand(name, "docker stop --time 10 $container"),
+    on: [
+      ...powerCommand(name, `exec flock "$@" $container ${addresses.join(" ")}`),
+      sshConfig,
+      process.execPath,
+      start,
+    ],
   };
 }
 
