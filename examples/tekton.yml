@@ -7,7 +7,7 @@ spec:
   volumes:
     - { name: cluster, secret: { secretName: shop } }
   stepTemplate:
-    image: registry.example.org/firedrill:0.5.0-dev
+    image: registry.example.org/firedrill:0.5.0
     workingDir: /cluster
     envFrom: [{ secretRef: { name: bucket } }]
     env:
