@@ -1,6 +1,6 @@
 // Records what this version stores, as its archives in test/fixtures/released.
 //   node scripts/record-release.ts    (Linux, etcd, Docker and kind; about five minutes)
-// The archive keeps the path of Node, so use one from outside your own folders.
+// The archive keeps PATH and the path of Node, so leave your own folders out of both.
 import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
