@@ -338,7 +338,9 @@ function settleBudget(kube: FakeKube, budget: PodDisruptionBudget): void {
         selectorMatches(budget.spec?.selector, metadata.labels),
     );
   const currentHealthy = guarded.filter(isPodHealthy).length;
-  const desiredHealthy = guarded.length - Number(budget.spec?.maxUnavailable ?? 0);
+  // The disruption controller expects only the pods that have a controller.
+  const expected = guarded.filter(({ metadata }) => (metadata.ownerReferences ?? []).length > 0);
+  const desiredHealthy = expected.length - Number(budget.spec?.maxUnavailable ?? 0);
   const status = {
     observedGeneration: budget.metadata.generation ?? 0,
     currentHealthy,
