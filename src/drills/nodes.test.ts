@@ -12,7 +12,7 @@ import {
   why,
 } from "../../test/support/drill-steps.ts";
 import { pod } from "../../test/support/fake-components.ts";
-import { type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
+import type { MemoryTarget } from "../../test/support/memory-target.ts";
 import { errorWith, mentions, valuesIn, withValues } from "../../test/support/message-values.ts";
 import type { Proof } from "../core/drill.ts";
 import type { Node, Pod, PodDisruptionBudget, Toleration } from "../core/kube/objects.ts";
@@ -58,17 +58,6 @@ describe("node-drain", () => {
     await expect(planStep(target, "node-drain", { node: "node-9" })).rejects.toMatchObject({
       code: "NOTHING_PICKED",
     });
-  });
-
-  test.each([
-    { members: 1, isSpared: true },
-    { members: 2, isSpared: true },
-    { members: 3, isSpared: false },
-  ])("node: one spares a control plane of $members: $isSpared", async ({ members, isSpared }) => {
-    const target = memoryTarget({ kubernetes: "kubeadm", members });
-    for (let index = 0; index < 20; index++) add(target, `more-${index}`, "ReplicaSet", "cp-1");
-    const { nodesDown } = await planStep(target, "node-drain");
-    expect(nodesDown).toEqual([isSpared ? expect.stringMatching(/^w-/) : "cp-1"]);
   });
 
   test("refuses before any change, naming the pods and the consent needed", async () => {

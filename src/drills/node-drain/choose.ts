@@ -2,11 +2,9 @@
 
 import type { ReadContext } from "../../core/drill.ts";
 import { createError } from "../../core/errors.ts";
-import { votingMembers } from "../../core/etcd/voters.ts";
 import { RUN_LABEL } from "../../core/kube/client.ts";
 import { type DrainConsent, type DrainVerdict, drainFilter } from "../../core/kube/drain-filter.ts";
 import { type Node, objectName, type Pod } from "../../core/kube/objects.ts";
-import { quorumSize } from "../../core/kube/selector.ts";
 import {
   type Barrier,
   indexBarriers,
@@ -104,27 +102,9 @@ async function findBusiestNode(
   const watched = await findWatchedNodes(context);
   const holding = allowed.filter(({ node }) => watched.has(node.metadata.name));
   const among = holding.length > 0 ? holding : allowed;
-  // Keep the seeded first pick where possible, because saved plans name it.
-  const first = pickBusiest(among, context.random);
-  const essential = await listEssentialVoters(context);
-  const spare = among.filter(({ node }) => !essential.includes(node.metadata.name));
-  if (spare.some(({ node }) => node === first)) return first;
-  return pickBusiest(spare, context.random) ?? first;
-}
-
-function pickBusiest(
-  candidates: readonly { readonly node: Node; readonly load: Load }[],
-  random: () => number,
-): Node | undefined {
-  const max = Math.max(...candidates.map(({ load }) => load.evict.length));
-  const equals = candidates.filter(({ load }) => load.evict.length === max);
-  return sample(equals, 1, random)[0]?.node;
-}
-
-/** The quorum guard counts a stacked member, which has its node's name, as down during a drain. */
-async function listEssentialVoters({ target, signal }: ReadContext): Promise<readonly string[]> {
-  const { all } = votingMembers(await target.readState(signal));
-  return all.length > quorumSize(all.length) ? [] : all;
+  const max = Math.max(...among.map(({ load }) => load.evict.length));
+  const equals = among.filter(({ load }) => load.evict.length === max);
+  return sample(equals, 1, context.random)[0]?.node;
 }
 
 function classifyPods(pods: readonly Pod[], judge: Judge): Load {

@@ -126,6 +126,13 @@ describe("blast radius of the whole drill", () => {
     expect(judge([cutOff, step("b", ["m1"])], { maxUnavailableMembers: 1 })).toEqual([]);
     expect(judge([cutOff, step("b", ["m2"])])).toEqual(["quorum"]);
   });
+  test("a member stays up when its node is drained, but not when the node is lost", () => {
+    const one = view([member("m1")]);
+    const drain = step("a", ["m1"], { drill: "node-drain", nodesDown: ["m1"] });
+    expect(judge([drain], { maxUnavailableMembers: 0 }, one)).toEqual([]);
+    expect(judge([drain, step("b", ["m1"])], {}, one)).toEqual(["quorum"]);
+    expect(judge([{ ...drain, drill: "node-offline" }], {}, one)).toEqual(["quorum"]);
+  });
   test("a drill that discards writes needs allowDataLoss", () => {
     const restore = step("a", ["m1", "m2", "m3"], {
       drill: "etcd-snapshot-restore",

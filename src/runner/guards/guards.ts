@@ -175,7 +175,7 @@ export function checkBlastRadius(
   const { all: voters, up } = votingMembers(view);
   const alreadyDown = voters.filter((name) => !up.includes(name));
   const quorum = quorumSize(voters.length);
-  const worst = worstDown(plan, voters, alreadyDown);
+  const worst = worstDown(withoutDrains(registry, plan), voters, alreadyDown);
   const left = voters.length - worst.length;
   const losesQuorum = worst.length > 0 && left < quorum;
   const limit = playbook.guards.maxUnavailableMembers;
@@ -232,6 +232,14 @@ export function checkBlastRadius(
   ];
 }
 
+/** A stacked member has its node's name, but a drain evicts neither static pods nor services. */
+function withoutDrains(registry: Registry, plan: Plan): Plan {
+  const steps = plan.steps.filter(
+    ({ drill }) => drill === null || requireDrill(registry, drill).nodeFault !== "drain",
+  );
+  return { ...plan, steps };
+}
+
 function destroysData(registry: Registry, { steps }: Plan): boolean {
   return steps.some(
     (step) => step.drill !== null && requireDrill(registry, step.drill).blastRadius === "cluster",
@@ -244,8 +252,9 @@ export function findDangers(registry: Registry, plan: Plan, view: ClusterView): 
   const servers = (view.kube?.components ?? [])
     .filter(({ role }) => role === "apiserver")
     .map(({ name }) => name);
+  const outages = withoutDrains(registry, plan);
   const fallsBelow = (names: readonly string[], needed: number): boolean =>
-    names.length > 0 && names.length - worstDown(plan, names, []).length < needed;
+    names.length > 0 && names.length - worstDown(outages, names, []).length < needed;
   const does = {
     data: destroysData(registry, plan),
     quorum: fallsBelow(voters, quorumSize(voters.length)),

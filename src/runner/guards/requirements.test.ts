@@ -113,6 +113,7 @@ test.each<[string, object[], string[]]>([
     [step(["m1", "m2"], { recovers: ["r"] }), step(["m3"])],
     ["quorum"],
   ],
+  ["a drained member, and another down", [step(["m1"], { drill: "node-drain" }), step(["m2"])], []],
   ["all API servers", [step(SERVERS)], ["api"]],
   ["a restore", [step(["m1"]), step([], { drill: "etcd-snapshot-restore" })], ["data"]],
 ])("the dangers of %s", async (_name, steps, dangers) => {
