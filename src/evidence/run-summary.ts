@@ -94,6 +94,9 @@ function readIfExists(file: string): Buffer | null {
  * run.json is indented by one space, so only top-level keys follow a newline, a space and a quote.
  */
 const TOP_LEVEL: Buffer = Buffer.from('\n "');
+// A buffer finds a byte several times faster than a string.
+const COLON = ":".charCodeAt(0);
+const COMMA = ",".charCodeAt(0);
 
 /**
  * Parses only the needed parts of a run.json, so that ten thousand runs load in seconds. Undefined
@@ -104,11 +107,11 @@ function extractSummary(text: Buffer): SummarySource | undefined {
   for (let at = text.indexOf(TOP_LEVEL); at >= 0; ) {
     const next = text.indexOf(TOP_LEVEL, at + TOP_LEVEL.length);
     const from = at + TOP_LEVEL.length;
-    const colon = text.indexOf('":', from);
+    const colon = text.indexOf(COLON, from);
     if (colon < 0) return undefined;
-    spans.set(text.toString("latin1", from, colon), [
-      colon + 2,
-      next < 0 ? text.lastIndexOf("}") : text.lastIndexOf(",", next),
+    spans.set(text.toString("latin1", from, colon - 1), [
+      colon + 1,
+      next < 0 ? text.lastIndexOf("}") : text.lastIndexOf(COMMA, next),
     ]);
     at = next;
   }

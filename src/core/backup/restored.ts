@@ -3,7 +3,7 @@ import { z } from "zod";
 import { counted, isMessage, type Message, say, type Text } from "../../text/say.ts";
 import { storedMessage } from "../../text/stored.ts";
 import { formatDuration } from "../../util/duration.ts";
-import type { Json } from "../../util/json.ts";
+import { isObject, type Json } from "../../util/json.ts";
 import { recordField } from "../records/recorded.ts";
 
 /** Restored items beyond this limit are counted but not listed. */
@@ -82,6 +82,8 @@ export function itemsWithState(
 
 /** Null for the evidence of any other operation. */
 export function restoredEvidence(evidence: Json | undefined): RestoreSummary | null {
+  // A failing parse is slow, and the index asks this for every act of every run.
+  if (!isObject(evidence) || !("things" in evidence)) return null;
   return shape.safeParse(evidence).data ?? null;
 }
 
