@@ -1,5 +1,7 @@
 // Measures the time and memory needed to drain 50 of 1,000 nodes.
+import { appendFileSync } from "node:fs";
 import type { KubeObject, Pod, PodDisruptionBudget, Workload } from "../src/core/kube/objects.ts";
+import { REST_KUBELET } from "../src/targets/local/target-kubernetes.ts";
 import { poll } from "../src/util/poll.ts";
 import { compare, type Group } from "./compare.ts";
 import { openTestbed, type Testbed, unableToDrain } from "./drain.ts";
@@ -23,6 +25,7 @@ export const drainManyGroup: Group = {
   run: async (progress) => {
     await using bed = await openTestbed({ members: 1, nodes: NODES }, progress);
     const signal = AbortSignal.timeout(3_500_000);
+    await quietNodes(bed, signal);
     await fill(bed, progress, signal);
     let next = 0;
     // Each drain uses fresh nodes, since previously drained ones stay empty for a while.
@@ -66,6 +69,7 @@ export const drainManyGroup: Group = {
           notes: [
             bed.versions,
             "one API server, two controller managers and schedulers, KWOK nodes, all on this machine",
+            "nodes renew their leases, but post no periodic status",
             `${SETS} ReplicaSets of ${REPLICAS} pods in ${NAMESPACES} namespaces, each with a PodDisruptionBudget of maxUnavailable 10%`,
             "every drain has 50 nodes of its own, and begins when all workloads are healthy",
           ],
@@ -89,8 +93,36 @@ export const drainManyGroup: Group = {
   },
 };
 
+/** Any stage for nodes replaces KWOK's own. */
+const NODE_RETURNS = `---
+apiVersion: kwok.x-k8s.io/v1alpha1
+kind: Stage
+metadata: { name: node-returns }
+spec:
+  resourceRef: { apiGroup: v1, kind: Node }
+  selector:
+    matchExpressions:
+      - key: '.status.conditions.[] | select( .type == "Ready" ) | .status'
+        operator: NotIn
+        values: ["True"]
+  next:
+    statusTemplate: 'conditions: [{ type: Ready, status: "True" }]'
+`;
+
+/**
+ * KWOK posts each node's status about every 20 s, and a kubelet only every 5 min. On two cores, the
+ * posts of 1,000 nodes crowd out their leases.
+ */
+async function quietNodes({ target, kwokStagesFile }: Testbed, signal: AbortSignal): Promise<void> {
+  appendFileSync(kwokStagesFile, NODE_RETURNS);
+  await target.perform({ op: "component.stop", component: REST_KUBELET, how: "kill" }, signal);
+  await target.perform({ op: "component.start", component: REST_KUBELET }, signal);
+}
+
 const READY = {
   phase: "Running",
+  // KWOK takes a pod without an address for one that has yet to start.
+  podIP: "192.0.2.1",
   conditions: ["Initialized", "ContainersReady", "Ready"].map((type) => ({ type, status: "True" })),
   containerStatuses: [
     {

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { errorLine } from "../src/core/errors.ts";
@@ -45,6 +45,7 @@ export interface Testbed extends AsyncDisposable {
   readonly target: Target;
   readonly kube: KubeClient;
   readonly versions: string;
+  readonly kwokStagesFile: string;
   /**
    * Measures from the cordon until the last pod is gone, with an already open client as in a run.
    * Also records totals for the process.
@@ -105,6 +106,7 @@ export async function openTestbed(
   return {
     target,
     kube,
+    kwokStagesFile: join(dirname(connection.kubeconfig), "kwok-stages.yaml"),
     versions: `Kubernetes and kubectl ${kubernetes.version}, etcd ${tools.version}, kwok ${kubernetes.kwokVersion ?? "?"}`,
     ours: async (nodes, pods) => {
       const { out, ms } = await run(process.execPath, [child, file, ...nodes]);
