@@ -17,6 +17,10 @@ spec:
     hold: { type: duration, default: 10s, description: How long all of them stay down. }
     namespace: { type: string, default: demo, find: app.namespace, description: Whose pods have to run on untouched. }
     rto: { type: duration, default: 60s, description: The limit of api-back. }
+    failedRequests: { type: string, default: 10%, description: "The limit of customers-served. An application that goes down with the API loses far more." }
+    service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
+    url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
   objectives:
     - id: api-back
       rto: ${{ parameters.rto }}
@@ -30,10 +34,20 @@ spec:
       rto: 2m
       of: redundancyRestored
       source: "Replace with your own"
+    - id: customers-served
+      failedRequests: ${{ parameters.failedRequests }}
+      probes: [customers]
+      optional: true
+      source: "Replace with your own: the share of requests that may fail"
     - { id: others-back, rto: 2m, probes: [each-server, etcd-write, api-connect], optional: true }
   probes:
     each-server: { type: api-read, through: servers, every: 100ms, deadline: 1s }
     etcd-write: { type: etcd-write, every: 50ms }
+    customers:
+      type: service
+      service: ${{ parameters.service }}
+      url: ${{ parameters.url }}
+      image: ${{ parameters.probeImage }}
   guards: { allowApiOutage: true, stopWhen: [{ probe: api-read, downFor: 2m }] }
   method:
     - name: Kill every API server and keep them down

@@ -17,6 +17,10 @@ spec:
   parameters:
     hold: { type: duration, default: 10s, description: How long the fault stays in. }
     rto: { type: duration, default: 2m, description: The limit of writes-back. }
+    failedRequests: { type: string, default: 10%, description: "The limit of customers-served. An application that goes down with the API loses far more." }
+    service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
+    url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
   objectives:
     - id: writes-back
       rto: ${{ parameters.rto }}
@@ -33,9 +37,19 @@ spec:
       rto: 5m
       of: redundancyRestored
       source: "Replace with your own: the time you may run one failure from an outage"
+    - id: customers-served
+      failedRequests: ${{ parameters.failedRequests }}
+      probes: [customers]
+      optional: true
+      source: "Replace with your own: the share of requests that may fail"
     - { id: others-back, rto: 3m, probes: [api-connect], optional: true }
   probes:
     etcd-write: { type: etcd-write, every: 100ms }
+    customers:
+      type: service
+      service: ${{ parameters.service }}
+      url: ${{ parameters.url }}
+      image: ${{ parameters.probeImage }}
   guards:
     allowQuorumLoss: true
     allowApiOutage: true

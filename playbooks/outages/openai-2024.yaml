@@ -20,6 +20,10 @@ spec:
     hold: { type: duration, default: 30s, description: How long they stay frozen. After some 80 s a kubelet restarts its API server. }
     namespace: { type: string, default: demo, find: app.namespace, description: Whose pods have to run on untouched. }
     rto: { type: duration, default: 2m, description: The limit of api-back. }
+    failedRequests: { type: string, default: 10%, description: "The limit of customers-served. An application that goes down with the API loses far more." }
+    service: { type: string, default: "", description: "The Service to ask, as NAMESPACE/NAME, or none. Empty: Firedrill finds some." }
+    url: { type: string, default: "", description: "An address to ask instead, as a pod reaches it." }
+    probeImage: { type: string, default: "", description: "Image of the probing pod, with Node. Empty: the default." }
   objectives:
     - id: api-back
       rto: ${{ parameters.rto }}
@@ -29,9 +33,19 @@ spec:
       rto: 3m
       probes: [scheduling]
       source: "Replace with your own: the scheduler may have to win its lease again after the API is back"
+    - id: customers-served
+      failedRequests: ${{ parameters.failedRequests }}
+      probes: [customers]
+      optional: true
+      source: "Replace with your own: the share of requests that may fail"
     - { id: others-back, rto: 3m, probes: [each-server, api-connect], optional: true }
   probes:
     each-server: { type: api-read, through: servers, every: 100ms, deadline: 1s }
+    customers:
+      type: service
+      service: ${{ parameters.service }}
+      url: ${{ parameters.url }}
+      image: ${{ parameters.probeImage }}
   guards: { allowApiOutage: true, stopWhen: [{ probe: api-read, downFor: 3m }] }
   method:
     - name: Freeze every API server

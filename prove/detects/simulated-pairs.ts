@@ -86,6 +86,7 @@ const LIVENESS_ON_DATABASE = trait("The liveness probe asks the database", {
   livenessNeeds: "provider",
 });
 const LIVENESS_ON_API = trait("The liveness probe asks the API", { livenessNeeds: "api" });
+const REQUESTS_ON_API = trait("Every request asks the API", { requestsNeed: "api" });
 const ALWAYS_PULLS = trait("Every start pulls its image", { startNeeds: "provider" });
 const NO_CACHE = trait("Every request asks the provider", { requestsNeed: "provider" });
 const READINESS = trait("The readiness probe asks the provider", { readinessNeeds: "provider" });
@@ -184,6 +185,14 @@ export const SIMULATED_PAIRS: readonly SimulatedPair[] = [
   pair("control-plane/apiserver-frozen", TCP_CHECKS, NEW_CONNECTIONS, "others-back"),
   pair("control-plane/apiserver-stopped", NO_CHECKS, BY_UNDO, "through-the-front"),
   pair("apiserver-all-lost", LIVENESS_ON_API, /restarts 1/),
+  ...[
+    "apiserver-all-lost",
+    "outages/openai-2024",
+    "control-plane/etcd-quorum-lost",
+    "control-plane-restore",
+  ].map((playbook) =>
+    pair(playbook, REQUESTS_ON_API, /requests from probe "customers" failed/, "customers-served"),
+  ),
   pair("scheduler-failover", NO_STANDBY, /but still holds the lease after .*limit/),
   pair("leader-crash", SLOW_ELECTION, /not recovered .* after etcd leader/, "writes-back"),
   pair("etcd-member-pause", SLOW_ELECTION, /not recovered .* after etcd leader/, "writes-back"),
