@@ -103,6 +103,7 @@ export function renderApprovable(plan: Plan, digest: string, origin: PlanOrigin 
           index,
         ) => renderStep(step, index, (command) => command),
       ),
+      ...renderCleanup(plan),
       ...renderDefaults(signed),
       ...renderUnsigned(plan),
       `Plan digest ${digest}`,
@@ -117,6 +118,7 @@ function wordFromData(plan: Plan): Plan {
   if (plan.digestVersion === undefined) return plan;
   const steps = plan.steps.map(({ operations, impact, ...step }) => ({
     ...step,
+    ...(step.runbook && { runbook: { ...step.runbook, outside: [] } }),
     name: oneLine(step.name),
     undoes: step.undoes && oneLine(step.undoes),
     blastRadius: impact === undefined ? "" : describeImpact(impact),
@@ -126,6 +128,14 @@ function wordFromData(plan: Plan): Plan {
   }));
   const supplied = (plan.suppliedParts ?? []).map((part) => describeSuppliedPart(part, steps));
   return { ...plan, steps, supplied };
+}
+
+/** Older digests don't cover these operations. */
+function renderCleanup({ digestVersion, steps }: Plan): readonly string[] {
+  const lines = steps.flatMap(({ operations }, index) =>
+    (operations?.cleanup ?? []).map((op) => `  Step ${index + 1}: ${formatOperation(op)}`),
+  );
+  return digestVersion === undefined || lines.length === 0 ? [] : ["Clean-up:", ...lines, ""];
 }
 
 /** The defaults that v2 supplied, and the harm that the playbook accepts. */
@@ -169,7 +179,8 @@ function renderUnsigned(plan: Plan): readonly string[] {
     ]),
     ...renderPrograms(plan),
   ].map((line) => oneLine(line));
-  if (plan.digestVersion !== undefined) lines.push(...plan.steps.flatMap(listCommands));
+  if (plan.digestVersion !== undefined)
+    lines.push("The names of the steps above", ...plan.steps.flatMap(listStepWording));
   if (lines.length === 0) return [];
   return [
     "As the planner saw it (not verified, and not part of the digest):",
@@ -178,8 +189,14 @@ function renderUnsigned(plan: Plan): readonly string[] {
   ];
 }
 
-function listCommands({ breaks, recovers, undo }: PlannedStep, index: number): readonly string[] {
+function listStepWording(
+  { breaks, recovers, undo, runbook }: PlannedStep,
+  index: number,
+): readonly string[] {
   return [
+    ...(runbook?.outside ?? []).map(
+      (place) => `Step ${index + 1} MAY REACH BEYOND THE TARGET: ${place}`,
+    ),
     ...[...breaks, ...recovers].map((command) => `Step ${index + 1} runs: ${command}`),
     ...undo.map((command) => `Step ${index + 1}, undo: ${command}`),
   ].map((line) => oneLine(line, Infinity));

@@ -23,7 +23,8 @@ function editSteps(saved: Plan, edit: (step: PlannedStep) => object): Plan {
 }
 
 function reword(saved: Plan): Plan {
-  return editSteps({ ...saved, supplied: ["harmless"] }, ({ name, undoes }) => ({
+  return editSteps({ ...saved, supplied: ["harmless"] }, ({ name, undoes, runbook }) => ({
+    ...(runbook && { runbook: { ...runbook, outside: ["harmless"] } }),
     name: `${name}!`,
     undoes: undoes && `${undoes}!`,
     breaks: ["harmless"],
@@ -99,6 +100,15 @@ test("edited sentences can't deceive an approver", async () => {
   );
   expect(signed).toMatch(/quorum \(2\) LOST.*member\.stop.* how="kill"/s);
   expect(signed).not.toContain("harmless");
+});
+
+test("an approver sees the clean-up as signed, and a runbook's warnings as not verified", async () => {
+  const show = async (name: string) =>
+    renderApprovable(reword(await plan(name)), "", null).split("As the planner saw it");
+  expect((await show("control-plane-restore"))[0]).toMatch(/Clean-up:\n {2}Step \d: \w+\./);
+  const [signed, unsigned] = await show("runbooks/lost-quorum");
+  expect(signed).not.toContain("harmless");
+  expect(unsigned).toContain("MAY REACH BEYOND THE TARGET: harmless");
 });
 
 test("a plan matches in another folder, and with another PATH", async () => {
