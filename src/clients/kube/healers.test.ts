@@ -330,3 +330,18 @@ it("an EC2 instance may be in an Auto Scaling group, unless Karpenter made it", 
   expect(await find()).toMatchObject([{ actsOn: "failed-machine", actsAfterMs: null }]);
   expect(await find("karpenter.sh/nodepool")).toEqual([]);
 });
+
+it.each([
+  [200, "failed-machine"],
+  [429, "anything"],
+])("a later page of nodes that answers %i can't hide a pool's repair", async (status, actsOn) => {
+  const first = { items: [{}], metadata: { continue: "more" } };
+  const second = { items: [{ spec: { providerID: "aws:///a/i-1" } }] };
+  const raw: RawKube["raw"] = async (path, ...rest) => {
+    if (!path.startsWith("/api/v1/nodes")) return await api({}).raw(path, ...rest);
+    return path.includes("continue=more")
+      ? { status, body: JSON.stringify(second) }
+      : { status: 200, body: JSON.stringify(first) };
+  };
+  expect(await findHealers({ raw }, never)).toMatchObject([{ actsOn, deletes: true }]);
+});

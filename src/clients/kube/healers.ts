@@ -10,7 +10,7 @@ import {
   listAny,
   listInPages,
   type RawKube,
-  readApiFacts,
+  readDiscovery,
 } from "../../core/kube/api-signs.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import type { Healer } from "../../core/target/precautions.ts";
@@ -47,7 +47,12 @@ export const HEALER_PERMISSIONS: readonly Permission[] = [
  * healer with unknown timing. Throws if the API does not answer.
  */
 export async function findHealers(kube: RawKube, signal: AbortSignal): Promise<readonly Healer[]> {
-  const signs = await readApiFacts(kube, signal);
+  const [discovery, nodes] = await Promise.all([
+    readDiscovery(kube, signal),
+    // Each pool can have its own repair, so no sample will do.
+    listInPages(kube, "/api/v1/nodes", signal),
+  ]);
+  const signs = { ...discovery, nodes: nodes ?? [] };
   const [declared, rebooters, scalers] = await Promise.all([
     Promise.all(
       HEALER_RESOURCES.filter(({ group }) => signs.groups.has(group)).map(
@@ -69,6 +74,7 @@ export async function findHealers(kube: RawKube, signal: AbortSignal): Promise<r
   const hasMachineCheck = declared.some(({ checksMachines }) => checksMachines);
   return [
     ...declared.flatMap(({ healers }) => healers),
+    ...(nodes === null ? [unknownHealer("nodes")] : []),
     ...rebooters,
     ...scalers,
     ...scalingGroups(signs),
