@@ -11,6 +11,8 @@ export interface Working {
   /** Available pods; 1 for a node. */
   readonly had: number;
   readonly generation?: number | undefined;
+  /** A fault of the run hit this node. */
+  readonly isVictim?: true;
 }
 
 export interface StillDown {

@@ -5,15 +5,18 @@ const LEAVING: ReadonlySet<string> = new Set([
   "ToBeDeletedByClusterAutoscaler",
   "karpenter.sh/disrupted",
   "karpenter.sh/disruption",
-  "node.cloudprovider.kubernetes.io/shutdown",
   "cloud.google.com/impending-node-termination",
   "aws-node-termination-handler/spot-itn",
 ]);
 
+/** The cloud also sets this on a machine that a drill switched off. */
+const SWITCHED_OFF = "node.cloudprovider.kubernetes.io/shutdown";
+
 /** Whether the team, an autoscaler or the cloud is removing this node. */
-export function isLeaving({ metadata, spec }: Node): boolean {
+export function isLeaving({ metadata, spec }: Node, { isVictim = false } = {}): boolean {
   return (
     metadata.deletionTimestamp !== undefined ||
-    spec?.taints?.some(({ key }) => LEAVING.has(key)) === true
+    spec?.taints?.some(({ key }) => LEAVING.has(key) || (key === SWITCHED_OFF && !isVictim)) ===
+      true
   );
 }

@@ -1,13 +1,21 @@
 // Compares workloads and nodes with their state before the first fault.
 
 import type { KubeClient } from "../../core/kube/client.ts";
-import { isNodeReady, type Node, objectName, type Workload } from "../../core/kube/objects.ts";
+import {
+  isNodeReady,
+  isPodHealthy,
+  type Node,
+  objectName,
+  type Pod,
+  type Workload,
+} from "../../core/kube/objects.ts";
 import {
   listWorkloads,
   readWorkloadStatus,
   WORKLOAD_KINDS,
 } from "../../core/kube/workload-status.ts";
 import type { Working } from "../../core/records/down.ts";
+import { orUnknown } from "../../util/attempt.ts";
 import { isLeaving } from "./leaving.ts";
 
 export interface Baseline {
@@ -30,7 +38,7 @@ export async function readWorking(
   kube: KubeClient,
   signal: AbortSignal,
 ): Promise<readonly Working[]> {
-  return (await readAvailability(kube, signal))
+  return (await readAvailability(kube, [], signal))
     .map(({ kind, name, available, desired, object }) => ({
       kind,
       name,
@@ -47,7 +55,7 @@ export async function readShortages(
   signal: AbortSignal,
 ): Promise<readonly Shortage[]> {
   const before = new Map(working.map((each) => [workingKey(each), each]));
-  return (await readAvailability(kube, signal)).flatMap((now) => {
+  return (await readAvailability(kube, working, signal)).flatMap((now) => {
     const { available, desired, object } = now;
     const was = before.get(workingKey(now));
     if (was === undefined || object.metadata.deletionTimestamp !== undefined) return [];
@@ -55,24 +63,53 @@ export async function readShortages(
   });
 }
 
-async function readAvailability(kube: KubeClient, signal: AbortSignal) {
+async function readAvailability(
+  kube: KubeClient,
+  working: readonly Working[],
+  signal: AbortSignal,
+) {
   const [nodes, workloads] = await Promise.all([
     kube.list<Node>("nodes", {}, signal),
     listWorkloads(kube, { kinds: WORKLOAD_KINDS }, signal),
   ]);
+  const victims = new Set(working.filter(({ isVictim }) => isVictim).map(({ name }) => name));
+  const leaving = nodes.items.filter((node) =>
+    isLeaving(node, { isVictim: victims.has(node.metadata.name) }),
+  );
+  const departed = await countDepartedPods(kube, leaving, signal);
   return [
     ...nodes.items.map((object) => ({
       kind: "nodes" as const,
       name: object.metadata.name,
       object,
       available: Number(isNodeReady(object)),
-      desired: isLeaving(object) ? 0 : 1,
+      desired: leaving.includes(object) ? 0 : 1,
     })),
-    ...workloads.map(({ kind, object }) => ({
-      kind,
-      name: objectName(object),
-      object,
-      ...readWorkloadStatus(kind, object),
-    })),
+    ...workloads.map(({ kind, object }) => {
+      const name = objectName(object);
+      const { available, desired } = readWorkloadStatus(kind, object);
+      const excused = kind === "daemonsets" ? (departed.get(name) ?? 0) : 0;
+      return { kind, name, object, available, desired: desired - excused };
+    }),
   ];
+}
+
+/** By DaemonSet, which goes on counting a departing node until that is deleted. */
+async function countDepartedPods(
+  kube: KubeClient,
+  leaving: readonly Node[],
+  signal: AbortSignal,
+): Promise<ReadonlyMap<string, number>> {
+  const counts = new Map<string, number>();
+  for (const node of leaving) {
+    const fieldSelector = `spec.nodeName=${node.metadata.name}`;
+    const pods = await orUnknown(kube.list<Pod>("pods", { fieldSelector }, signal));
+    for (const pod of pods?.items ?? []) {
+      const owner = pod.metadata.ownerReferences?.find(({ kind }) => kind === "DaemonSet");
+      if (owner === undefined || isPodHealthy(pod)) continue;
+      const name = `${pod.metadata.namespace}/${owner.name}`;
+      counts.set(name, (counts.get(name) ?? 0) + 1);
+    }
+  }
+  return counts;
 }

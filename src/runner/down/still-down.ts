@@ -1,8 +1,10 @@
 // Notes what works before the first fault, and reports what of that is down at the end.
+
 import { existsSync, readFileSync } from "node:fs";
 import { errorSummary } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { retryRead } from "../../core/patient-read.ts";
+import type { StepIntent } from "../../core/records/event.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { readJournal } from "../../journal/journal.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
@@ -55,8 +57,9 @@ export async function reportStillDown(run: Run, patience: Patience): Promise<rea
   const file = workingFile(home, runId);
   if (kube === null || !existsSync(file)) return [];
   try {
-    if (!hadFault(run)) return [];
-    const baseline = JSON.parse(readFileSync(file, "utf8")) as Baseline;
+    const faults = readFaults(run);
+    if (faults.length === 0) return [];
+    const baseline = markVictims(JSON.parse(readFileSync(file, "utf8")) as Baseline, faults);
     const down = await awaitReturn(kube, baseline, patience);
     const shown = down.slice(0, MAX_JOURNALED);
     appendIfPossible(journal, {
@@ -76,11 +79,18 @@ export async function reportStillDown(run: Run, patience: Patience): Promise<rea
   }
 }
 
-function hadFault({ journal }: Run): boolean {
-  return readJournal(journal.file).events.some(
-    ({ type, data }) =>
-      type === "step.intent" && changesCluster([...data.breaks, ...data.recovers], data.victims),
+function readFaults({ journal }: Run): readonly StepIntent[] {
+  return readJournal(journal.file)
+    .events.flatMap(({ type, data }) => (type === "step.intent" ? [data] : []))
+    .filter(({ breaks, recovers, victims }) => changesCluster([...breaks, ...recovers], victims));
+}
+
+function markVictims(baseline: Baseline, faults: readonly StepIntent[]): Baseline {
+  const victims = new Set(faults.flatMap((fault) => fault.victims));
+  const working = baseline.working.map((each) =>
+    each.kind === "nodes" && victims.has(each.name) ? { ...each, isVictim: true as const } : each,
   );
+  return { ...baseline, working };
 }
 
 /** Whatever was back once is dropped, so that a busy cluster's churn doesn't add up. */
