@@ -1,5 +1,6 @@
 // Compressed backups are restored from an unpacked copy, which is deleted with the step's other
 // leftovers.
+import { refuseStoredAlarms } from "../../clients/etcd/stored-alarms.ts";
 import { open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type EtcdLogins, requireLogins } from "../../clients/etcd/auth.ts";
@@ -24,8 +25,8 @@ const PROGRAMS = {
 } as const;
 
 /**
- * Checks that a backup can be restored, fits in `scratchDir` when unpacked, and accepts all
- * required logins.
+ * Checks that a backup can be restored, fits in `scratchDir` when unpacked, and accepts writes
+ * and all required logins.
  */
 export async function backupFor(
   logins: EtcdLogins,
@@ -33,16 +34,16 @@ export async function backupFor(
   file: string,
   signal: AbortSignal,
 ): Promise<Backup> {
-  if ((await readPacking(file)) === null) {
-    const backup = await readBackup(file, signal);
-    await requireLogins(file, file, logins);
-    return { ...backup, dated: await dateBackup(file, file) };
-  }
+  const check = async (snapshot: string): Promise<BackupDate> => {
+    await requireLogins(snapshot, file, logins);
+    await refuseStoredAlarms(snapshot, file);
+    return await dateBackup(snapshot, file);
+  };
+  if ((await readPacking(file)) === null)
+    return { ...(await readBackup(file, signal)), dated: await check(file) };
   await using scratch = await openScratchFolder(scratchDir);
   const unpacked = join(scratch.path, "backup.db");
-  const backup = await unpackTo(unpacked, file, signal);
-  await requireLogins(unpacked, file, logins);
-  return { ...backup, dated: await dateBackup(unpacked, file) };
+  return { ...(await unpackTo(unpacked, file, signal)), dated: await check(unpacked) };
 }
 
 async function dateBackup(snapshot: string, file: string): Promise<BackupDate> {

@@ -1,3 +1,4 @@
+import { backupFor } from "../../../operations/etcd/backup-unpack.ts";
 import { readFileSync } from "node:fs";
 import { request } from "node:https";
 import { join } from "node:path";
@@ -66,6 +67,18 @@ test.each<[string, (etcd: OneEtcd) => Promise<unknown>, RegExp, RegExp]>([
     messageText(backupHeadline(judgeBackup(inspection, { ...demands, ignore })));
   expect(headline()).toMatch(plain);
   expect(headline("read-only")).toMatch(ignored);
+});
+
+test.each(["NOSPACE", "CORRUPT"])("a snapshot with %s is not restored in place", async (alarm) => {
+  await using etcd = await startOneEtcd(await toolsOnPath());
+  const check = async (name: string) => {
+    await etcd.ctl("snapshot", "save", join(etcd.dir, name));
+    return await backupFor({ own: null, apiServers: [] }, etcd.dir, join(etcd.dir, name), signal);
+  };
+  await raise(alarm)(etcd);
+  await expect(check("raised.db")).rejects.toThrow(`holds etcd's ${alarm} alarm`);
+  await etcd.ctl("alarm", "disarm");
+  expect(await check("cleared.db")).toMatchObject({ packing: null });
 });
 
 test.each([
