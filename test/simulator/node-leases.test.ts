@@ -53,6 +53,20 @@ test("the default hold is long enough without the kubelet's settings", async () 
   expect(run.summary).toMatch(/^No heartbeat came from w-1/);
 });
 
+test.each([{}, REAL])("leaders whose standbys don't take over fail the run: %j", async (how) => {
+  const run = await drill("apiserver-kill", { ...how, set, traits: { standbyMayLead: false } });
+  expect(run.outcome).toBe("failed");
+  expect(run.reasons[0]).toMatch(/^There was no leader of kube-controller-manager and kube-sch/);
+});
+
+test("a standby that may hang gets more time, and the suggested hold decides", async () => {
+  const scenario = { ...REAL, traits: { standbyMayLead: false } };
+  const short = await drill("etcd-member-stop", scenario);
+  expect(short.summary).toMatch(/too short to show whether a standby .* hold it for 80 s/);
+  const long = await drill("etcd-member-stop", { ...scenario, set: { hold: "80s" } });
+  expect(long.summary).toContain("There was no leader");
+});
+
 test("a fixed hold that is too short says so", async () => {
   const run = await drill("etcd-member-stop", { ...REAL, set: { hold: "9s" }, traits: TIED });
   expect(run.summary).toMatch(/too short to show whether .*w-1/);

@@ -1,7 +1,16 @@
-// What the nodes' leases showed from one fault until the next.
+// What the leases of nodes and leaders showed from one fault until the next.
 
-/** The subject of a lost heartbeat's harm, by which `spec.accept` names it. */
+/** The subjects of a lost heartbeat's harm, by which `spec.accept` names it. */
 export const NODE_LEASES = "node-leases";
+export const LEADER_LEASES = "leader-leases";
+
+/** A leader's lease that stood still from a fault until its undo. */
+export interface LeaderGap {
+  readonly role: "controller-manager" | "scheduler";
+  readonly silentMs: number;
+  /** Set if a standby could still have taken over. */
+  readonly neededHoldMs?: number;
+}
 
 /** A large cluster has thousands of nodes, so only the first few are named. */
 export interface NodeGroup {
@@ -27,6 +36,7 @@ export interface LeasesChecked {
   readonly undecided?: NodeGroup & { readonly neededHoldMs: number };
   /** These were lost, but were also removed from the cluster. */
   readonly removed?: NodeGroup;
+  readonly leaderless?: readonly LeaderGap[];
   /** Leases could not be read when it mattered, or are renewed too rarely. */
   readonly isUnchecked?: true;
 }

@@ -16,7 +16,7 @@ import { runnerTimelines } from "../elsewhere.ts";
 import { summarizeProbe } from "../gaps.ts";
 import { harmCaveats } from "../harms/judge.ts";
 import { listHarms } from "../harms/list.ts";
-import { heartbeatCaveats, listLostHeartbeats } from "../harms/node-leases.ts";
+import { heartbeatCaveats, listLostHeartbeats, listLostLeaders } from "../harms/node-leases.ts";
 import { settleHarm } from "../harms/settle.ts";
 import { apiDetours } from "../layers.ts";
 import { downedMembers, leaderLines } from "../leaders.ts";
@@ -249,6 +249,7 @@ function gatherFindings(
   const harms = [
     ...listHarms(collected, evidence),
     ...listLostHeartbeats(collected.leases, evidence),
+    ...listLostLeaders(collected.leases, evidence),
   ].map((harm) => settleHarm(harm, collected, evidence));
   return {
     harms,

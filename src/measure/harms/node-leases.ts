@@ -1,6 +1,12 @@
-// Nodes that lost their heartbeat, and faults that could not show whether they would.
+// Nodes and leaders that lost their heartbeat, and faults that could not show whether they would.
 import type { Harm } from "../../core/harm.ts";
-import { type LeasesChecked, NODE_LEASES, type NodeGroup } from "../../core/records/node-leases.ts";
+import {
+  LEADER_LEASES,
+  type LeaderGap,
+  type LeasesChecked,
+  NODE_LEASES,
+  type NodeGroup,
+} from "../../core/records/node-leases.ts";
 import { hasRule } from "../../core/records/rules.ts";
 import { joinNames, listNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
@@ -42,6 +48,37 @@ export function listLostHeartbeats(
   });
 }
 
+export function listLostLeaders(
+  checks: readonly LeasesChecked[],
+  { windows }: Evidence,
+): readonly Harm<Text>[] {
+  return checks.flatMap(({ step, leaderless = [] }): readonly Harm<Text>[] => {
+    const window = windows.find(({ stepId }) => stepId === step);
+    const lost = leaderless.filter(({ neededHoldMs }) => neededHoldMs === undefined);
+    if (lost.length === 0 || window === undefined) return [];
+    const durationMs = Math.min(...lost.map(({ silentMs }) => silentMs));
+    const summary = joinSentences(
+      say`There was no leader of ${nameRoles(lost)} for ${formatDuration(durationMs)} after ${faultText(window)}, until Firedrill's undo.`,
+      say`Check the standbys' logs, and the API server that their kubeconfigs name.`,
+    );
+    return [
+      {
+        kind: "lost-heartbeat",
+        subject: LEADER_LEASES,
+        step,
+        durationMs,
+        count: lost.length,
+        untilUndo: true,
+        summary,
+      },
+    ];
+  });
+}
+
+function nameRoles(gaps: readonly LeaderGap[]): Text {
+  return joinNames([...new Set(gaps.map(({ role }) => `kube-${role}`))]);
+}
+
 export function heartbeatCaveats(checks: readonly LeasesChecked[]): readonly Text[] {
   const caveats: Text[] = [];
   const [undecided] = checks.flatMap((check) => (check.isUnchecked ? [] : (check.undecided ?? [])));
@@ -50,6 +87,15 @@ export function heartbeatCaveats(checks: readonly LeasesChecked[]): readonly Tex
     caveats.push(
       say`The fault was too short to show whether ${nameNodes(undecided)} would keep sending heartbeats: hold it for ${formatDuration(undecided.neededHoldMs)}.`,
     );
+  const open = checks
+    .flatMap(({ leaderless = [] }) => leaderless)
+    .filter(({ neededHoldMs }) => neededHoldMs !== undefined);
+  if (open.length > 0) {
+    const hold = formatDuration(Math.max(...open.map(({ neededHoldMs = 0 }) => neededHoldMs)));
+    caveats.push(
+      say`The fault was too short to show whether a standby of ${nameRoles(open)} would take over: hold it for ${hold}.`,
+    );
+  }
   if (removed !== undefined)
     caveats.push(
       say`Not judged: ${nameNodes(removed)} stopped sending heartbeats while being removed from the cluster.`,

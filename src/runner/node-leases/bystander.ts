@@ -4,7 +4,7 @@ import { isOverdue, type Renewal, SLACK_MS } from "./renewals.ts";
 /** A kubelet's request times out after this long, which also covers its backoff of up to 7 s. */
 const RETRY_MS = 10_000;
 /** client-go pings a quiet connection after 30 s, and drops it 15 s later. */
-const HUNG_CONNECTION_MS = 45_000;
+export const HUNG_CONNECTION_MS = 45_000;
 
 export interface Bystander {
   readonly name: string;

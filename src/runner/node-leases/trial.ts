@@ -1,7 +1,9 @@
 // The bystanders of one fault, from its start until the next fault or the end of the run.
+
 import type { StepIntent } from "../../core/records/event.ts";
 import type { LeasesChecked, NodeGroup } from "../../core/records/node-leases.ts";
 import { allowedMs, type Bystander, isBeating, silentMs } from "./bystander.ts";
+import { type Leader, listLeaderGaps, noteLeaderAtUndo } from "./leaders.ts";
 
 const MAX_NAMES = 20;
 /** Added to a suggested hold, for the balancer to take a server out. */
@@ -10,6 +12,8 @@ const FAILOVER_MS = 10_000;
 export interface Trial {
   readonly intent: StepIntent;
   readonly nodes: readonly Bystander[];
+  /** Empty unless the cluster has to survive without an API server. */
+  readonly leaders: readonly Leader[];
   readonly victims: ReadonlySet<string>;
   /** The machines whose API server is down. If there are any, each node has to show a renewal. */
   readonly servers: readonly string[];
@@ -27,6 +31,7 @@ export function isOpen({ servers, injectedAtMs }: Trial, node: Bystander): boole
 /** A renewal after this says nothing about surviving the fault. */
 export function noteUndo(trial: Trial, atMs: number): void {
   trial.undoAtMs = atMs;
+  for (const leader of trial.leaders) noteLeaderAtUndo(leader, trial.injectedAtMs, trial.mayHang);
   for (const node of trial.nodes) {
     node.wasSilentAtUndo =
       node.lostMs === undefined ? isOpen(trial, node) : !isBeating(node, trial.injectedAtMs);
@@ -49,6 +54,7 @@ export function summarizeTrial(
   const tied = lost.find(({ tiedTo }) => tiedTo !== undefined);
   const neededHoldMs = Math.max(...undecided.map((node) => allowedMs(node, mayHang))) + FAILOVER_MS;
   const isUnchecked = trial.isUnchecked || (isLast && staying.some((node) => isOpen(trial, node)));
+  const leaderless = listLeaderGaps(trial.leaders, trial.injectedAtMs);
   return {
     step: intent.step,
     watched: nodes.length,
@@ -62,6 +68,7 @@ export function summarizeTrial(
     }),
     ...(undecided.length > 0 && { undecided: { ...groupNodes(undecided), neededHoldMs } }),
     ...(removed.length > 0 && { removed: groupNodes(removed) }),
+    ...(leaderless.length > 0 && { leaderless }),
     ...(isUnchecked && { isUnchecked }),
   };
 }

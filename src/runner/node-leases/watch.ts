@@ -1,5 +1,6 @@
-// Watches the nodes' leases through a run. Kubernetes takes most of a minute to notice a silent
-// node, so a shorter fault would otherwise hide it.
+// Watches the leases of nodes and leaders through a run. Kubernetes takes most of a minute to notice
+// a silent node, so a shorter fault would otherwise hide it.
+
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { StepIntent } from "../../core/records/event.ts";
 import { recordField } from "../../core/records/recorded.ts";
@@ -13,6 +14,7 @@ import type { Live } from "../live.ts";
 import type { Watch } from "../watch/watch.ts";
 import { allowedMs, type Bystander, isBeating, updateBystander } from "./bystander.ts";
 import { findOnlyServer, listStayingNodes } from "./causes.ts";
+import { awaitsTakeOver, type Leader, listLeaders, updateLeader } from "./leaders.ts";
 import { pauseMs, pollLeases } from "./poll.ts";
 import { isOverdue, type LeaseReading } from "./renewals.ts";
 import { closesConnections, listRiskySteps, listServerNodes, listVictimNodes } from "./scope.ts";
@@ -78,7 +80,8 @@ export function watchNodeLeases(
   const poller = pollLeases(kube, journal, (reading) => {
     if (current === null) return;
     const { trial, run } = current;
-    const view = run.watch.lastView()?.view;
+    const seen = run.watch.lastView();
+    const view = seen?.view;
     const unready = listServerNodes(
       (view?.kube?.components ?? []).flatMap(({ name, ready }) => (ready === false ? name : [])),
     );
@@ -86,6 +89,7 @@ export function watchNodeLeases(
       trial.undoAtMs ?? trial.injectedAtMs,
       findWritableSince(reading, view, probes, run.live),
     );
+    if (seen !== null) for (const leader of trial.leaders) updateLeader(leader, seen, sinceMs);
     const isFaultIn = trial.intent.goal === "survive" && trial.undoAtMs === null;
     for (const node of trial.nodes) {
       const renewal = reading.nodes.get(node.name);
@@ -109,6 +113,14 @@ export function watchNodeLeases(
     const untilMs = journal.nowMs() + maxMs;
     while (holds() && journal.nowMs() < untilMs) await sleep(WAIT_STEP_MS, signal);
   };
+  const someLeader = (holds: (trial: Trial, leader: Leader) => boolean): boolean => {
+    const trial = current?.trial;
+    return trial?.leaders.some((leader) => holds(trial, leader)) === true;
+  };
+  const nodeNeedsTime = (trial: Trial, node: Bystander): boolean =>
+    isOpen(trial, node) &&
+    node.missedMs < allowedMs(node, false) &&
+    journal.nowMs() - node.renewal.seenAtMs < allowedMs(node, false) + MAX_EXTRA_SILENCE_MS;
   let hasBaseline = false;
 
   return {
@@ -133,6 +145,8 @@ export function watchNodeLeases(
       const down = faults.flatMap(({ victims }) => victims);
       const victims = listVictimNodes(down, run.watch.lastView()?.view);
       const { atMs = 0, nodes = [] } = poller.last() ?? {};
+      const servers = listServerNodes(down);
+      const needsLeaders = intent.goal === "survive" && servers.length > 0;
       const trial: Trial = {
         intent,
         victims,
@@ -140,7 +154,8 @@ export function watchNodeLeases(
           .filter(([name]) => !victims.has(name))
           .map(([name, renewal]) => ({ name, renewal, readAtMs: atMs, missedMs: 0 }))
           .filter((node) => watched.has(node.name) || isBeating(node, hitAtMs.get(node.name) ?? 0)),
-        servers: listServerNodes(down),
+        leaders: needsLeaders ? listLeaders(run.watch.lastView(), down) : [],
+        servers,
         mayHang: !faults.every(closesConnections),
         isUnchecked: !hasBaseline,
         injectedAtMs: Infinity,
@@ -155,14 +170,12 @@ export function watchNodeLeases(
       for (const name of current.trial.victims) hitAtMs.set(name, journal.nowMs());
     },
     needsTime: () =>
+      current?.trial.undoAtMs === null &&
       !someNode((_, { lostMs }) => lostMs !== undefined) &&
-      someNode(
-        (trial, node) =>
-          trial.undoAtMs === null &&
-          isOpen(trial, node) &&
-          node.missedMs < allowedMs(node, false) &&
-          journal.nowMs() - node.renewal.seenAtMs < allowedMs(node, false) + MAX_EXTRA_SILENCE_MS,
-      ),
+      (someNode(nodeNeedsTime) ||
+        someLeader(({ injectedAtMs }, leader) =>
+          awaitsTakeOver(leader, injectedAtMs, journal.nowMs()),
+        )),
     beforeUndo: (intent) => {
       if (current?.trial.intent !== intent || current.trial.undoAtMs !== null) return;
       const { trial } = current;
@@ -174,8 +187,14 @@ export function watchNodeLeases(
       probes = [];
       const mayReturn = (trial: Trial, node: Bystander): boolean =>
         isOpen(trial, node) || (!isBeating(node, 0) && !isGivenUp(node));
+      const isWaiting = (): boolean =>
+        someNode(mayReturn) ||
+        someLeader(
+          ({ injectedAtMs }, { gap, renewedAfterMs }) =>
+            gap !== undefined && renewedAfterMs < injectedAtMs,
+        );
       // A stop only ends the wait: nodes that are still open are reported as not checked.
-      if (mayWait) await bestEffort(waitWhile(() => someNode(mayReturn), MAX_RETURN_MS, signal));
+      if (mayWait) await bestEffort(waitWhile(isWaiting, MAX_RETURN_MS, signal));
       const isAnyLost = trials.some(({ nodes }) =>
         nodes.some(({ lostMs }) => lostMs !== undefined),
       );
@@ -183,7 +202,7 @@ export function watchNodeLeases(
       const stays = (node: Bystander): boolean => staying?.has(node.name) ?? hasLease(node);
       for (const trial of trials.filter(({ injectedAtMs }) => Number.isFinite(injectedAtMs))) {
         const data = summarizeTrial(trial, stays, mayWait && trial === current?.trial);
-        if (data.watched > 0 || data.isUnchecked === true)
+        if (data.watched > 0 || data.leaderless !== undefined || data.isUnchecked === true)
           appendIfPossible(journal, { type: "leases.checked", data });
       }
     },

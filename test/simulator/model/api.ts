@@ -46,13 +46,15 @@ export function openApi(cluster: Cluster): KubeClient {
 }
 
 /** Computed on reading, so that an idle cluster has no timers. */
+export function readRenewTime(cluster: Cluster, role: (typeof LEADER_ROLES)[number]): string {
+  const nowMs = cluster.clock.wallNow().getTime();
+  return new Date(hasLeader(cluster, role) ? nowMs - (nowMs % RENEW_EVERY_MS) : 0).toISOString();
+}
+
 function readLease(cluster: Cluster, name: string): object | null {
   const role = LEADER_ROLES.find((each) => name === `kube-${each}`);
   if (role === undefined) return null;
-  const nowMs = cluster.clock.wallNow().getTime();
-  const renewTime = new Date(
-    hasLeader(cluster, role) ? nowMs - (nowMs % RENEW_EVERY_MS) : 0,
-  ).toISOString();
+  const renewTime = readRenewTime(cluster, role);
   return {
     metadata: { name, namespace: "kube-system" },
     spec: { holderIdentity: cluster.plane.leases.get(role)?.identity, renewTime },

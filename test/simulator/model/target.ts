@@ -11,7 +11,7 @@ import { planeView } from "../../support/fake-components.ts";
 import { machineReader, machineViews } from "../../support/fake-machines.ts";
 import { fakeDisks } from "../../support/fake-operations/disks.ts";
 import { etcdReader, memoryTarget } from "../../support/memory-target.ts";
-import { openApi } from "./api.ts";
+import { openApi, readRenewTime } from "./api.ts";
 import type { Cluster } from "./cluster.ts";
 import { awaitElection, USUAL_SYNC_MS, viewEtcd } from "./etcd.ts";
 import { scanCluster } from "./residue.ts";
@@ -43,7 +43,10 @@ export function readingTarget(cluster: Cluster): Target {
       );
       return {
         ...viewEtcd(cluster),
-        kube: { components: timed, leases },
+        kube: {
+          components: timed,
+          leases: leases.map((each) => ({ ...each, renewTime: readRenewTime(cluster, each.role) })),
+        },
         machines: machineViews(machines),
       };
     },
