@@ -82,6 +82,7 @@ describe("workload-ready", () => {
     const fake = fakeKube();
     fake.put("deployments", deployment("web", 2));
     fake.put("deployments", deployment("probe-3", 0, { namespace: RUN_NAMESPACE }));
+    fake.put("deployments", deployment("api", 2));
     using all = workloadReadyProber(sampleContext(), fakeOpener(fake));
     using web = workloadReadyProber(
       sampleContext({ params: { namespace: "demo", name: "web", kind: "deployments" } }),
@@ -95,6 +96,23 @@ describe("workload-ready", () => {
     expect(await Promise.all([all.sample(2), web.sample(2)])).toEqual([SAMPLE.other, SAMPLE.other]);
     fake.drop("deployments", "demo", "web");
     expect(await Promise.all([all.sample(3), web.sample(3)])).toEqual([SAMPLE.ok, SAMPLE.other]);
+  });
+
+  it("counts a new workload once it has been ready, and a recreated one at once", async () => {
+    const fake = fakeKube();
+    fake.put("deployments", deployment("web", 2));
+    using samples = workloadReadyProber(sampleContext(), fakeOpener(fake));
+    const after = (name: string, available: number) => {
+      fake.put("deployments", deployment(name, available));
+      return samples.sample(0);
+    };
+    expect(await samples.sample(0)).toBe(SAMPLE.ok);
+    expect(await after("preview", 0)).toBe(SAMPLE.ok);
+    expect(await after("preview", 2)).toBe(SAMPLE.ok);
+    expect(await after("preview", 1)).toBe(SAMPLE.other);
+    fake.drop("deployments", "demo", "preview");
+    expect(await samples.sample(0)).toBe(SAMPLE.ok);
+    expect(await after("preview", 0)).toBe(SAMPLE.other);
   });
 
   it("fails when nothing is selected", async () => {

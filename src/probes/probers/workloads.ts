@@ -18,10 +18,15 @@ export interface WorkloadSelection extends WorkloadQuery {
   readonly silentMs: number | null;
 }
 
+interface Health {
+  readonly name: string;
+  readonly isHealthy: boolean;
+}
+
 export interface Workloads extends Disposable {
   readonly first: Promise<unknown>;
   /** Each selected workload, and whether it has its desired pods. */
-  readonly health: () => readonly { readonly name: string; readonly isHealthy: boolean }[];
+  readonly health: () => readonly Health[];
   readonly unknownMs: () => number;
 }
 
@@ -45,22 +50,34 @@ export function followWorkloads(kube: KubeClient, selection: WorkloadSelection):
     }),
   );
   const pods = namespace === undefined ? null : followReadyPods(kube, namespace, silentMs);
+  const dropNewcomers = trackNewcomers();
   return {
     first: Promise.all(followed.map(({ first }) => first)),
     health: () => {
       const ready = pods?.ready() ?? null;
-      return followed.flatMap(({ state }) =>
+      const all = followed.flatMap(({ state }) =>
         [...state()].map(([name, status]) => ({
           name,
           isHealthy: isFullyAvailable(capByReadyPods(status, ready)),
         })),
       );
+      return namespace === undefined ? dropNewcomers(all) : all;
     },
     unknownMs: () => Math.max(0, ...followed.map(({ unknownMs }) => unknownMs())),
     [Symbol.dispose]: () => {
       for (const each of followed) each[Symbol.dispose]();
       pods?.[Symbol.dispose]();
     },
+  };
+}
+
+/** Teams keep deploying during a drill, and a workload's first start is not an outage. */
+function trackNewcomers(): (all: readonly Health[]) => readonly Health[] {
+  const known = new Set<string>();
+  return (all) => {
+    const isFirst = known.size === 0;
+    for (const { name, isHealthy } of all) if (isFirst || isHealthy) known.add(name);
+    return all.filter(({ name }) => known.has(name));
   };
 }
 

@@ -45,6 +45,7 @@ test("active rollouts are reported and settled workloads are not", async () => {
     { replicas: 2 },
     { replicas: 2, updatedReplicas: 2, observedGeneration: 1 },
   );
+  put("deployments", "empty", { replicas: 0 }, { observedGeneration: 0 });
   put("deployments", "half", { replicas: 2 }, { replicas: 3, updatedReplicas: 1 });
   const stuck = [{ type: "Progressing", status: "False", reason: "ProgressDeadlineExceeded" }];
   put(

@@ -174,6 +174,7 @@ function failWhenOverloaded(kube: KubeClient): RawKube {
 function isDeploying(deployment: Workload): boolean {
   const { spec, status } = deployment;
   if (
+    isEmpty(deployment) ||
     spec?.paused === true ||
     findCondition(deployment, "Progressing")?.reason === "ProgressDeadlineExceeded"
   )
@@ -196,9 +197,13 @@ function isReplacingPods(set: DaemonSet): boolean {
 /** With a partition some replicas stay old on purpose. */
 function isUpdating(set: Workload): boolean {
   const { type, rollingUpdate } = set.spec?.updateStrategy ?? {};
-  if (type === "OnDelete" || (rollingUpdate?.partition ?? 0) > 0) return false;
+  if (isEmpty(set) || type === "OnDelete" || (rollingUpdate?.partition ?? 0) > 0) return false;
   const { currentRevision, updateRevision } = set.status ?? {};
   return isUnobserved(set) || currentRevision !== updateRevision;
+}
+
+function isEmpty({ spec, status }: Workload): boolean {
+  return spec?.replicas === 0 && (status?.replicas ?? 0) === 0;
 }
 
 /** Whether its controller has yet to observe the current generation. */
