@@ -10,7 +10,7 @@ import { readScript } from "../system/read-script.ts";
 import { say } from "../text/say.ts";
 import { monoMs } from "../util/clock.ts";
 import { formatDuration } from "../util/duration.ts";
-import { redactOutput } from "../util/redact.ts";
+import { redactLogLine } from "../util/redact.ts";
 import { openCopyApi } from "./levels/api.ts";
 import type { Checked } from "./levels/checks.ts";
 import { startClimb } from "./levels/climb.ts";
@@ -112,7 +112,7 @@ async function runStep(
   const why =
     line === undefined && exitCode === TIMED_OUT
       ? say`it did not finish within ${formatDuration(STEP_MS)}`
-      : lastLine(redactLine(line ?? stdout));
+      : lastLine(redactLogLine(line ?? stdout));
   const note = say`step "${title}" failed on ${node.name}: ${why}`;
   // An installer also waits in vain for a program that exits with an error of its own.
   const isTimeout =
@@ -124,11 +124,4 @@ async function runStep(
     note,
     say`run again with --keep, and inspect the node`,
   );
-}
-
-/** Errors about a key file may quote it, so whatever looks like a key or a join token goes too. */
-function redactLine(line: string): string {
-  return redactOutput(line, {})
-    .replace(/\b[a-z0-9]{6}\.[a-z0-9]{16}\b|[\w+/]{22,}={1,2}|\w{32,}/g, "[redacted]")
-    .slice(-400);
 }

@@ -78,3 +78,10 @@ export function redactOutput(
     ),
   );
 }
+
+/** Errors about a key file may quote it, so whatever looks like a key or a join token goes too. */
+export function redactLogLine(line: string): string {
+  return redactOutput(line, {})
+    .replace(/\b[a-z0-9]{6}\.[a-z0-9]{16}\b|[\w+/]{22,}={1,2}|\w{32,}/g, "[redacted]")
+    .slice(-400);
+}

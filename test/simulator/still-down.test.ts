@@ -1,9 +1,11 @@
 // What worked before a drill and is down after it opens the result, and keeps `status` red.
+
 import { expect, test } from "vitest";
+import { createError } from "../../src/core/errors.ts";
 import { readJournal } from "../../src/journal/journal.ts";
 import { foldRun } from "../../src/measure/fold/fold.ts";
 import { listLeftDown, recheckLeftDown } from "../../src/runner/down/remembered.ts";
-import { messageText } from "../../src/text/say.ts";
+import { messageText, say } from "../../src/text/say.ts";
 import { sleep } from "../../src/util/clock.ts";
 import { crashAt, recordCrashPoints } from "./crash-points.ts";
 import { at, drill, listEvents } from "./drill.ts";
@@ -63,4 +65,20 @@ test("a workload that the team scales down meanwhile is not down", async () => {
     "passed",
     [{ found: [], more: 0 }],
   ]);
+});
+
+test("a member that doesn't start again opens the result with its error", async () => {
+  const run = await drill("etcd-member-stop", {
+    before: ({ target }) => ({
+      target: {
+        ...target,
+        perform: (op, signal) =>
+          op.op === "member.start"
+            ? Promise.reject(createError("TARGET_UNREACHABLE", say`no process`))
+            : target.perform(op, signal),
+        exitError: async ([member = ""]) => say`${member} has a bad key`,
+      },
+    }),
+  });
+  expect(run.reasons[0]).toMatch(/the undo failed: \S+ has a bad key/);
 });

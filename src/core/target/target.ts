@@ -445,6 +445,8 @@ export interface Target extends AsyncDisposable {
   readonly weakSpots?: (signal: AbortSignal) => Promise<readonly WeakSpot[]>;
   /** Null if the member's settings can't be read. */
   readonly etcdDurability?: (member: string, signal: AbortSignal) => Promise<Durability | null>;
+  /** The error that keeps one of these members or components from starting; null if none is known. */
+  readonly exitError?: (victims: readonly string[], signal: AbortSignal) => Promise<Message | null>;
   /** A folder on the target's side for snapshots. */
   readonly snapshotDir: string;
   /** True if the target is destroyed when the run ends. */

@@ -41,6 +41,7 @@ const DISARM_MS = 15_000;
 const VERIFY_BUDGET_MS = 45_000;
 /** Shorter wait after an operation has failed for good, when one read shows what is missing. */
 const VERIFY_FAILED_MS = 5_000;
+const READ_LOGS_MS = 15_000;
 /** A restarted process is often just milliseconds from being ready. */
 const FIRST_VERIFY_PAUSES_MS = [25, 50, 75, 100];
 /** A process or a machine has one state, so a later operation on it overrides an earlier one. */
@@ -119,6 +120,7 @@ export async function undoStep(
       budget.signal,
     )),
   ];
+  if (problems.length > 0) problems.unshift(...(await readExitError(context, intent)));
   let isArmed = true;
   const release = async (): Promise<void> => {
     using limit = deadline(id, ARM_MS);
@@ -142,6 +144,15 @@ export async function undoStep(
   const warning = warnOfStaleWatchers(context, intent);
   if (undone.verified) await release();
   return warning === null ? undone : { ...undone, warning };
+}
+
+async function readExitError(
+  { target }: ActContext,
+  { name, victims }: StepIntent,
+): Promise<readonly Message[]> {
+  using limit = deadline(say`undoing "${name}"`, READ_LOGS_MS);
+  const error = target.exitError && (await orUnknown(target.exitError(victims, limit.signal)));
+  return error == null ? [] : [error];
 }
 
 /** `onWait` disarms the timer, which has nothing left to do and would fire during a long wait. */

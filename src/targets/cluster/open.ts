@@ -26,6 +26,7 @@ import { connectCluster, type KubeEndpoint } from "./connection/connection.ts";
 import type { EtcdEndpoints } from "./connection/etcd-access.ts";
 import type { ClusterContext } from "./context.ts";
 import { credentialEnds } from "./credential-ends.ts";
+import { findExitError } from "./inspect/exit-error.ts";
 import { clusterFacts } from "./inspect/facts.ts";
 import { clusterMachineReader } from "./inspect/machine-reader.ts";
 import { clusterMetrics } from "./inspect/metrics.ts";
@@ -206,6 +207,7 @@ export async function openCluster(
       return members.every(({ version }) => version === null || etcdHas(version, "bumpRevision"));
     },
     etcdDurability: (member, signal) => readDurability(context, member, signal),
+    exitError: (victims, signal) => findExitError(context, victims, signal),
     weakSpots: (signal) => findWeakSpots(context, signal),
     perform: (op, signal) => operations.perform(withCurrentNames(op, context), signal),
     describe: operations.describe,

@@ -1,0 +1,48 @@
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { messageText } from "../../../text/say.ts";
+import { findExitError } from "./exit-error.ts";
+
+const FATAL = '{"level":"fatal","msg":"failed","error":"tls: bad key","stacktrace":"main.main"}';
+const KEY = `${"a".repeat(43)}=`;
+
+async function explain(program: string, line: string, { answers = false, isOld = false } = {}) {
+  const root = mkdtempSync(join(tmpdir(), "fd-logs-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const folder = join(root, `kube-system_${program}-cp-1_uid`, program);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, "4.log"), `2026-01-01T00:00:00Z stderr F ${line}\n`);
+  writeFileSync(join(folder, "5.log"), "");
+  if (isOld) utimesSync(join(folder, "4.log"), 0, 0);
+  const script = async (text: string, args: readonly string[]) => {
+    const input = text.replaceAll("/var/log/pods", root);
+    return { stdout: execFileSync("sh", ["-s", ...args], { input, encoding: "utf8" }) };
+  };
+  const machine = { name: "cp-1", access: { script } };
+  const context = {
+    machines: [machine],
+    members: [{ name: "cp-1", machine, service: { kind: "static-pod" } }],
+    readState: async () => ({
+      members: [{ name: "cp-1", answers }],
+      kube: { components: [{ name: "apiserver-cp-1", role: "apiserver", ready: false }] },
+    }),
+  };
+  const { signal } = new AbortController();
+  const found = await findExitError(context as never, ["cp-1", "apiserver-cp-1"], signal);
+  return found && messageText(found);
+}
+
+test("a member's error is named only if it is recent, and the member is down", async () => {
+  expect(await explain("etcd", FATAL)).toBe("etcd on cp-1 exits with this error: tls: bad key");
+  expect(await explain("etcd", FATAL, { answers: true })).toBeNull();
+  expect(await explain("etcd", FATAL, { isOld: true })).toBeNull();
+});
+
+test("an API server's error keeps no key", async () => {
+  expect(
+    await explain("kube-apiserver", `E0101 run.go:72] "command failed" err="bad ${KEY}"`),
+  ).toBe('kube-apiserver on cp-1 exits with this error: "bad [redacted]"');
+});

@@ -1,0 +1,55 @@
+// Explains a process that did not come back, from its log. Its pod's status can't, because the
+// node's kubelet may have lost the API together with it.
+import { getString } from "../../../core/kube/api-signs.ts";
+import { readScript } from "../../../system/read-script.ts";
+import { type Message, say } from "../../../text/say.ts";
+import { orUnknown } from "../../../util/attempt.ts";
+import { parseJson } from "../../../util/json.ts";
+import { redactLogLine } from "../../../util/redact.ts";
+import type { ClusterContext } from "../context.ts";
+
+const READ_MS = 10_000;
+const PRINT_ERROR = readScript(import.meta.url, "exit-error.sh");
+
+/** etcd comes first, because API servers fail without it. Null if no log has a reason. */
+export async function findExitError(
+  { members, machines, readState }: Pick<ClusterContext, "members" | "machines" | "readState">,
+  victims: readonly string[],
+  signal: AbortSignal,
+): Promise<Message | null> {
+  const view = await readState(signal);
+  const etcd = members
+    .filter(
+      ({ name }) =>
+        victims.includes(name) && view.members.some((each) => each.name === name && !each.answers),
+    )
+    .map(({ machine, service }) => ({
+      machine,
+      program: "etcd",
+      unit: service.kind === "unit" ? service.unit : null,
+    }));
+  const others = (view.kube?.components ?? [])
+    .filter(({ name, running, ready }) => victims.includes(name) && !(ready ?? running))
+    .map(({ name, role }) => ({
+      machine: machines.find((each) => name === `${role}-${each.name}`),
+      program: role === "kubelet" ? role : `kube-${role}`,
+      unit: role === "kubelet" ? role : null,
+    }));
+  for (const { machine, program, unit } of [...etcd, ...others]) {
+    if (machine === undefined) continue;
+    const args = unit === null ? [program] : ["", unit];
+    const printed = await orUnknown(
+      machine.access.script(PRINT_ERROR, args, { timeoutMs: READ_MS }, signal),
+    );
+    const line = printed?.stdout.trim() ?? "";
+    if (line !== "")
+      return say`${program} on ${machine.name} exits with this error: ${redactLogLine(extractError(line))}`;
+  }
+  return null;
+}
+
+/** etcd logs JSON, which ends in a stack trace. */
+function extractError(line: string): string {
+  const entry = parseJson(line);
+  return getString(entry, "error") || getString(entry, "msg") || line;
+}
