@@ -69,7 +69,7 @@ export const serviceParams = z.strictObject({
     .optional()
     .meta({ examples: ["/healthz"] })
     .describe(
-      "The HTTP path to request from a named Service. Defaults to the path of its pods' readiness probe, or else a plain TCP connection.",
+      "The HTTP path to request from a named Service. Defaults to the front page (except on production), else its pods' readiness page, else a plain TCP connection.",
     ),
   scheme: z.enum(["http", "https"]).default("http").describe("Goes with path."),
   status: z

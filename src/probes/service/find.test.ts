@@ -97,6 +97,15 @@ test.each([
   await expect(shop().ask(params)).rejects.toThrow(why);
 });
 
+test.each([
+  [{}, ["http://admin-port.shop.svc:80/", undefined, "http://web.shop.svc/"]],
+  [{ service: "shop/web" }, ["http://web.shop.svc/"]],
+  [{ service: "shop/web", path: "/ready" }, [undefined]],
+])("%j offers the front pages %j", async (params, pages) => {
+  const found = await findDestinations(shop().kube, serviceParams.parse(params), new Set(), signal);
+  expect(found.asked.map(({ frontPage }) => frontPage?.url)).toEqual(pages);
+});
+
 test("unsuitable Services are listed with a reason, and zone-preferring ones are flagged", async () => {
   const find = async (params: object) =>
     findDestinations(shop().kube, serviceParams.parse(params), new Set(), signal);

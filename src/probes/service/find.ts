@@ -1,5 +1,5 @@
 // Chooses the requests of a `service` probe. Unless the playbook names a page, it uses a readiness
-// page or a bare connection, which have no side effects.
+// page or a bare connection, which have no side effects, and offers the front page.
 
 import { clientPorts, tcpPorts } from "../../core/application/ports.ts";
 import { createError, type FiredrillError } from "../../core/errors.ts";
@@ -15,6 +15,7 @@ import { findApplicationRequests, type WatchedWorkload } from "./application.ts"
 import {
   address,
   type Destination,
+  findFrontPage,
   findObjection,
   harmlessRequest,
   prefersOwnZone,
@@ -95,7 +96,10 @@ export async function findDestinations(
     const isHit = pods.some(({ spec }) => hit.has(spec?.nodeName ?? ""));
     return [
       {
-        destination,
+        destination: {
+          ...destination,
+          frontPage: findFrontPage(destination, clientPorts(service), pods),
+        },
         isHit,
         objection: findObjection(service, tcpPorts(service), pods, destination),
       },
@@ -174,7 +178,7 @@ async function findNamed(
   };
   const chosen =
     params.path === undefined
-      ? destination
+      ? { ...destination, frontPage: findFrontPage(destination, ports, pods) }
       : { subject, isZonal: prefersOwnZone(service), settings: page };
   const objection = findObjection(service, ports, pods, chosen);
   if (objection !== null) throw objection;

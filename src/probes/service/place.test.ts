@@ -8,7 +8,8 @@ import { say } from "../../text/say.ts";
 import { serviceParams } from "../kinds/service.ts";
 import { buildRequest } from "../request/build.ts";
 import { clusterLookup } from "./cluster-dns.ts";
-import { chooseRequest, tryRequest } from "./place.ts";
+import type { AgentLink } from "./link.ts";
+import { chooseRequest, servesQuickly, tryRequest } from "./place.ts";
 import { createPod } from "./pod.ts";
 
 const { signal } = new AbortController();
@@ -46,6 +47,25 @@ test.each([
     expect(new URL(request.url).protocol).toBe(scheme);
   },
 );
+
+test.each([
+  ["200", [10], true],
+  ["200", [900, 10], true],
+  ["200", [10, 900, 10], false],
+  ["302", [10], false],
+])("a front page that answers %s in %j ms is asked: %s", async (detail, timesMs, isAsked) => {
+  const request = await buildRequest(
+    { url: "http://web.test" },
+    { kube: null, shell: undefined },
+    signal,
+  );
+  const left = [...timesMs];
+  const ask: AgentLink["ask"] = async (question) => {
+    const isLate = question.op === "try" && (left.shift() ?? 10) > question.deadlineMs;
+    return { nowMs: 0, answer: { code: isLate ? SAMPLE.deadline : SAMPLE.ok, detail } };
+  };
+  expect(await servesQuickly({ ask }, request, 2000, signal)).toBe(isAsked);
+});
 
 test("later lookups skip the cluster's other domains, but still ask those that go upstream", async () => {
   const asked: string[] = [];

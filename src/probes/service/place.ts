@@ -26,6 +26,9 @@ const MAX_TRIES = 12;
 const RETRY_MS = 500;
 /** A single success may have reached the only working pod. */
 const SUCCESSES_IN_A_ROW = 5;
+const HTTP_OK = 200;
+/** A page that needs more of its deadline than this would time out on a healthy day. */
+const MAX_DEADLINE_SHARE = 0.25;
 
 export interface Placing {
   readonly probe: ProbeSpec;
@@ -56,7 +59,7 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
   const { probe, destinations, places, kube, shell, runId, silenceMs } = placing;
   const params = serviceParams.parse(probe.params);
   const requests = await Promise.all(
-    destinations.map(async ({ subject, settings, fallbacks = [], isGuess = false }) => {
+    destinations.map(async ({ subject, settings, frontPage, fallbacks = [], isGuess = false }) => {
       const build = async (each: RequestSettings): Promise<Candidate> => ({
         settings: each,
         request: await buildRequest(each, { kube, shell }, signal),
@@ -64,6 +67,7 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
       return {
         subject,
         first: { ...(await build(settings)), isGuess },
+        frontPage: frontPage && (await build(frontPage)),
         others: await Promise.all(fallbacks.map(build)),
       };
     }),
@@ -91,6 +95,7 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
           async ({
             subject,
             first: preferred,
+            frontPage,
             others,
           }): Promise<Candidate & Trial & { subject: string }> => {
             using link = linkTo(pod);
@@ -103,7 +108,12 @@ export async function placeProbe(placing: Placing, signal: AbortSignal): Promise
                 ...each,
                 failure: say`a TCP check of "${each.subject}" would always pass, because the probing pod's own sidecar accepts every connection; set "url" to an HTTP endpoint`,
               };
-            return { ...each, ...(await tryRequest(link, each.request, probe.deadlineMs, signal)) };
+            const trial = await tryRequest(link, each.request, probe.deadlineMs, signal);
+            const hasFrontPage =
+              trial.failure === null &&
+              frontPage !== undefined &&
+              (await servesQuickly(link, frontPage.request, probe.deadlineMs, signal));
+            return { ...each, ...trial, ...(hasFrontPage && { ...frontPage, status: HTTP_OK }) };
           },
         ),
       );
@@ -207,6 +217,26 @@ export async function tryRequest(
   return status === "" || others.length > 0
     ? { failure: null }
     : { failure: null, status: Number(status) };
+}
+
+/** A redirect doesn't count, because it says less than a readiness page. */
+export async function servesQuickly(
+  link: Pick<AgentLink, "ask">,
+  request: Request,
+  probeDeadlineMs: number,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const deadlineMs = probeDeadlineMs * MAX_DEADLINE_SHARE;
+  for (let tries = 0; tries <= SUCCESSES_IN_A_ROW; tries++) {
+    const { answer } = await retryRead(
+      () => link.ask({ op: "try", request, deadlineMs }, signal),
+      signal,
+    );
+    const isWarmingUp = tries === 0 && answer?.code === SAMPLE.deadline;
+    if (!isWarmingUp && (answer?.code !== SAMPLE.ok || answer.detail !== String(HTTP_OK)))
+      return false;
+  }
+  return true;
 }
 
 function explainFailure(request: Request, answer: Answer, deadlineMs: number): Message {

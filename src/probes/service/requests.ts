@@ -19,6 +19,8 @@ export interface Destination {
   /** "shop/web", or the host of a URL. */
   readonly subject: string;
   readonly settings: RequestSettings;
+  /** Replaces that request if it works: a health page can answer while customers get errors. */
+  readonly frontPage?: RequestSettings | undefined;
   /** Requests to try in turn if the Service rejects that one. */
   readonly fallbacks?: readonly RequestSettings[];
   /** Nothing says that the port speaks HTTP, so silence rejects the first request too. */
@@ -114,6 +116,19 @@ export function harmlessRequest(
           connection: "new",
         },
       };
+}
+
+/** On the port of the harmless request, and only if that is known to speak HTTP. */
+export function findFrontPage(
+  { settings }: Destination,
+  [port]: readonly Port[],
+  [pod]: readonly Pod[],
+): RequestSettings | undefined {
+  const { protocol, host } = new URL(settings.url);
+  const knownScheme = port !== undefined && maySpeakHttp(port, pod) ? findScheme(port, pod) : null;
+  const scheme = protocol === "tcp:" ? knownScheme : protocol.slice(0, -1);
+  if (scheme === null) return undefined;
+  return { ...settings, url: `${scheme}://${host}/`, insecure: settings.ca === undefined };
 }
 
 /**

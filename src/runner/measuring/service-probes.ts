@@ -10,7 +10,7 @@ import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { ProbeSpec } from "../../core/probe.ts";
 import type { WorkloadWatched } from "../../core/records/application.ts";
 import { declaredProbe, SERVICE_PROBE } from "../../core/records/customers.ts";
-import { recordField } from "../../core/records/recorded.ts";
+import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { atSite, siteTarget } from "../../core/sites/sites.ts";
 import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
@@ -60,12 +60,14 @@ export async function previewServiceProbes(
   const findings: GuardFinding[] = [];
   for (const probe of context.playbook.probes.filter(({ type }) => type === SERVICE_PROBE)) {
     try {
-      const requests = (await planProbe(atSite(context, probe.site), probe, signal)).asked.map(
-        ({ settings }) => describeRequest(settings),
-      );
+      const { asked } = await planProbe(atSite(context, probe.site), probe, signal);
+      const requests = asked.map(({ settings }) => describeRequest(settings));
       const image = probeImage(serviceParams.parse(probe.params));
       const interval = formatDuration(probe.everyMs);
-      const detail = say`probe "${probe.id}" sends ${requests.join(", ")} every ${interval}, from a pod (${image}) on a node that the drill doesn't touch`;
+      const sends = say`probe "${probe.id}" sends ${requests.join(", ")} every ${interval}, from a pod (${image}) on a node that the drill doesn't touch`;
+      const detail = asked.some(({ frontPage }) => frontPage !== undefined)
+        ? joinClauses(sends, say`it asks a Service's front page instead if that answers quickly`)
+        : sends;
       findings.push({ guard: "requests", ok: true, ...recordField("detail", detail) });
     } catch (error) {
       const why = explain(error, signal);
@@ -246,6 +248,10 @@ async function readProbePlan(
   const zones = destinations.asked.some(({ isZonal }) => isZonal) ? "each" : params.zones;
   return {
     ...destinations,
+    // A front page may be costly, so on production the team has to name it.
+    asked: destinations.asked.map((each) =>
+      target.environment === "production" ? { ...each, frontPage: undefined } : each,
+    ),
     places: await findPlaces(kube, { ...params, zones }, hit, signal),
     kube,
   };
