@@ -118,3 +118,9 @@ test.each([
     expect.arrayContaining([verb]),
   ]);
 });
+
+test("a drill that could silence a node may list the nodes' leases", async () => {
+  expect((await run("etcd-member-stop")).out).toMatch(
+    /kube-node-lease.*heartbeats\n.{0,60}resources: \["leases"\], verbs: \["list"\]/s,
+  );
+});

@@ -289,6 +289,18 @@ it("Karpenter repairs nodes only with its feature gate, which is named", async (
   expect(await found("A=true,NodeRepair=false")).toEqual([]);
 });
 
+it.each([
+  ["aws:///a/i-1", 30],
+  ["azure:///vm-1", 10],
+])("Karpenter repairs %s after %i minutes", async (providerID, minutes) => {
+  const env = [{ name: "FEATURE_GATES", value: "NodeRepair=true" }];
+  const kube = api({
+    node: { ...labelled("karpenter.sh/nodepool"), spec: { providerID } },
+    deployments: [{ spec: { template: { spec: { containers: [{ env }] } } } }],
+  });
+  expect(await findHealers(kube, never)).toMatchObject([{ actsAfterMs: minutes * 60_000 }]);
+});
+
 it.each(["deployments", "daemonsets"])("unreadable %s may hide a healer", async (resource) => {
   const kube = api({ objects: { [`apps/v1/${resource}`]: null } });
   const healers = await findHealers(kube, never);
