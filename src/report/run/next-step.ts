@@ -22,7 +22,7 @@ export function nextStep(
   const rehearsal = {
     failed: steps.some(({ effect }) => effect?.backup?.rebuild !== undefined)
       ? say`remove the cause and rehearse again.`
-      : say`take a good backup now, fix the backup job, and rehearse again.`,
+      : say`fix the cause in the backup job or in the live data, take a new backup, and rehearse again.`,
     refused: say`remove the cause and rehearse again.`,
     inconclusive: say`remove the cause and rehearse again.`,
     error: say`remove the cause and rehearse again.`,
