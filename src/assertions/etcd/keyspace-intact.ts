@@ -48,7 +48,7 @@ export const keyspaceIntact = defineAssertion({
   id: ID,
   title: "Keys are all there",
   summary:
-    "Reads everything under a prefix at one revision, counts it and compares it with the start of the run. Firedrill's own keys are left out. As in keys-kept, keys that your clients deleted or let expire are no loss.",
+    "Reads everything under a prefix at one revision, counts it and compares it with the start of the run. Firedrill's own keys are left out. As in keys-kept, keys that your clients deleted or let expire don't count as lost.",
   needs: ["etcd"],
   readsAll: true,
   params: z.strictObject({
