@@ -42,12 +42,12 @@ export function listLeaders(seen: TimedView | null, victims: readonly string[]):
 export function updateLeader(
   leader: Leader,
   { view, atMs }: TimedView,
-  writableSinceMs: number,
+  writableForMs: number,
 ): void {
   const lease = view.kube?.leases.find(({ name }) => name === leader.lease.name);
   if (lease === undefined) return;
   if (lease.renewTime === leader.lease.renewTime || lease.holderIdentity === "")
-    leader.missedMs += Math.max(0, atMs - Math.max(leader.readAtMs, writableSinceMs));
+    leader.missedMs += Math.max(0, Math.min(atMs - leader.readAtMs, writableForMs));
   else {
     leader.lease = lease;
     leader.renewedAfterMs = leader.readAtMs;

@@ -89,7 +89,8 @@ export function watchNodeLeases(
       trial.undoAtMs ?? trial.injectedAtMs,
       findWritableSince(reading, view, probes, run.live),
     );
-    if (seen !== null) for (const leader of trial.leaders) updateLeader(leader, seen, sinceMs);
+    if (seen !== null)
+      for (const leader of trial.leaders) updateLeader(leader, seen, reading.atMs - sinceMs);
     const isFaultIn = trial.intent.goal === "survive" && trial.undoAtMs === null;
     for (const node of trial.nodes) {
       const renewal = reading.nodes.get(node.name);

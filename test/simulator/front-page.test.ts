@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { drill } from "./drill.ts";
+import { placeModelProbe } from "./probes.ts";
+import { modelAdapters } from "./simulate.ts";
+
+test.each([
+  ["staging", true],
+  ["production", false],
+] as const)("on %s, a front page is tried unasked: %s", async (environment, isTried) => {
+  const tried: boolean[] = [];
+  const placeProbe: typeof placeModelProbe = (placing) => {
+    tried.push(...placing.destinations.map(({ frontPage }) => frontPage !== undefined));
+    return placeModelProbe(placing);
+  };
+  const run = await drill("apiserver-kill", {
+    environment,
+    isApproved: true,
+    edit: (playbook) => ({ ...playbook, environments: [environment] }),
+    before: ({ world }) => ({ adapters: { ...modelAdapters(world), placeProbe } }),
+  });
+  expect(tried, run.summary).toEqual([isTried]);
+});
