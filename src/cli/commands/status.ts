@@ -393,7 +393,7 @@ function runLines(
       // A switch has no undo, and stays open also when its runner ended in good order.
       if (run.type === SITES_TYPE)
         lines.push(`  run ${where} is still open; check and close it: firedrill recover`);
-      else lines.push(`  the runner of ${where} died; ${next}: firedrill recover`);
+      else lines.push(`  the runner of ${where} has exited; ${next}: firedrill recover`);
     }
   }
   return lines;

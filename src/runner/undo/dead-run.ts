@@ -143,10 +143,13 @@ function assessOpenFaults(
       ? { state: "nothing-broken", detail: "no fault was in place when the runner died" }
       : { state: "unknown", detail: `it had no fault in place, but ${damage.what}` };
   const names = open.map(describeIntent).join(", ");
+  const wasLeft = events.some(({ type }) => type === "run.finished")
+    ? `${names} could not be undone`
+    : `${names} was in place when the runner died`;
   if (target === null)
     return {
       state: "unknown",
-      detail: `${names} was in place when the runner died, and the cluster was not checked`,
+      detail: `${wasLeft}, and the cluster was not checked`,
     };
   for (const intent of open) {
     const [problem] = undoProblems(intent.undo, target.view, target.residue);
@@ -166,7 +169,7 @@ function assessOpenFaults(
   if (damage !== undefined || timers.some((timer) => timer?.state !== "fired"))
     return {
       state: "unknown",
-      detail: `${names} was in place when the runner died; ${damage?.what ?? aboutTimers}`,
+      detail: `${wasLeft}; ${damage?.what ?? aboutTimers}`,
     };
   const firedAt = firingTime(timers.map((timer) => timer?.detail).join(" "));
   return {
