@@ -1,9 +1,10 @@
 // Compressed backups are restored from an unpacked copy, which is deleted with the step's other
 // leftovers.
-import { refuseStoredAlarms } from "../../clients/etcd/stored-alarms.ts";
+
 import { open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type EtcdLogins, requireLogins } from "../../clients/etcd/auth.ts";
+import { refuseStoredAlarms } from "../../clients/etcd/stored-alarms.ts";
 import { createError } from "../../core/errors.ts";
 import type { OpOf } from "../../core/operations/index.ts";
 import type { Backup, BackupDate } from "../../core/target/target.ts";

@@ -1,4 +1,3 @@
-import { backupFor } from "../../../operations/etcd/backup-unpack.ts";
 import { readFileSync } from "node:fs";
 import { request } from "node:https";
 import { join } from "node:path";
@@ -6,6 +5,7 @@ import { expect, test } from "vitest";
 import { type OneEtcd, startOneEtcd, toolsOnPath } from "../../../../test/support/one-etcd.ts";
 import { backupHeadline } from "../../../core/backup/headline.ts";
 import { judgeBackup } from "../../../core/backup/verdict.ts";
+import { backupFor } from "../../../operations/etcd/backup-unpack.ts";
 import { messageText } from "../../../text/say.ts";
 import { type RehearseOp, rehearseBackup } from "./backup.ts";
 import { judgeSpace, tryApiWrite } from "./writable.ts";
