@@ -135,7 +135,9 @@ describe("an API that can't fail over", () => {
 
 test("an API that hangs again just before the undo has not recovered", async () => {
   const spec = { objectives: [{ rto: "30s" }] };
-  const steady = await run(spec, { withKubernetes: true });
+  // Standbys take over early, so that only the probes end the hold.
+  const cluster = { withKubernetes: true, traits: { leaseMs: 2000 } } as const;
+  const steady = await run(spec, cluster);
   expect(steady.outcome).toBe("passed");
 
   // These requests have not yet timed out when the hold ends.
@@ -147,7 +149,7 @@ test("an API that hangs again just before the undo has not recovered", async () 
     world.clock.after(steady.heldMs - 800, setPaused(true));
     world.clock.after(steady.heldMs + 1000, setPaused(false));
   });
-  const { outcome, summary } = await run(spec, { withKubernetes: true, onEvent });
+  const { outcome, summary } = await run(spec, { ...cluster, onEvent });
   expect(outcome, summary).toBe("inconclusive");
   expect(summary).toContain("the service failed again after it had looked steady");
 });
