@@ -29,7 +29,7 @@ const CLAIMS: readonly Claim[] = [
       "A row is one run of each twin, and rebuilds the weakness, not the reporter's system. " +
       "On the starved machine, the two healthy runs that failed had a CPU pressure above 95 %, and are false alarms. " +
       "A cluster that can't pull the probe's image gets no requests, so the StatefulSet's outage isn't measured there. " +
-      "The table for kubeadm is the first try: its restore drill sent no requests of customers, and the guard for API outages refused its last twin. " +
+      "On kubeadm, the count includes a twin that a guard refuses, and one that the playbook was changed to find. " +
       "Zones, database failovers and Velero have only simulated pairs.",
   },
   {
