@@ -25,6 +25,8 @@ type ShellCall = readonly string[];
 export interface Keeper extends Component {
   /** True when it can run on control plane nodes only. */
   readonly controlPlaneOnly: boolean;
+  /** The systemd unit whose journal has its output. Absent for a static pod. */
+  readonly logUnit?: string;
   /** Requirements for stopping and starting it. */
   readonly needs: readonly NeedCheck[];
   /** Extra requirements for stopping or freezing it. */

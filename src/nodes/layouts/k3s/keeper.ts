@@ -56,6 +56,7 @@ export function serviceKeeper(flavour: Flavour, machine: NodeMachine, role: Role
   return {
     machine,
     role,
+    ...(!outlives && { logUnit: unit }),
     controlPlaneOnly: role !== "etcd" && role !== "kubelet",
     needs: [needsPrograms(machine, ["systemctl"], say`stop and start ${flavour.title}`)],
     ...(role === "kubelet" && { faultNeeds: [needsAgent(flavour, machine)] }),

@@ -67,6 +67,7 @@ function unitKeeper(on: Unit): Omit<Keeper, "needs" | "undoTimer"> {
   return {
     machine,
     role,
+    logUnit: unit,
     controlPlaneOnly: false,
     stop: (how, scanner, signal) => stopUnit(on, how, scanner, signal),
     start: (scanner, signal) => startUnit(on, scanner, signal),

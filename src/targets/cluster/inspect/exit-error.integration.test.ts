@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { LAYOUTS } from "../../../nodes/layouts/index.ts";
 import { messageText } from "../../../text/say.ts";
 import { findExitError } from "./exit-error.ts";
 
@@ -23,6 +24,7 @@ async function explain(program: string, line: string, { answers = false, isOld =
   };
   const machine = { name: "cp-1", access: { script } };
   const context = {
+    layout: LAYOUTS.kubeadm,
     machines: [machine],
     members: [{ name: "cp-1", machine, service: { kind: "static-pod" } }],
     readState: async () => ({

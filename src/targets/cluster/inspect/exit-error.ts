@@ -13,7 +13,7 @@ const PRINT_ERROR = readScript(import.meta.url, "exit-error.sh");
 
 /** etcd comes first, because API servers fail without it. Null if no log has a reason. */
 export async function findExitError(
-  { members, machines, readState }: Pick<ClusterContext, "members" | "machines" | "readState">,
+  { layout, members, machines, readState }: ClusterContext,
   victims: readonly string[],
   signal: AbortSignal,
 ): Promise<Message | null> {
@@ -23,21 +23,17 @@ export async function findExitError(
       ({ name }) =>
         victims.includes(name) && view.members.some((each) => each.name === name && !each.answers),
     )
-    .map(({ machine, service }) => ({
-      machine,
-      program: "etcd",
-      unit: service.kind === "unit" ? service.unit : null,
-    }));
+    .map(layout.etcd.keeper);
   const others = (view.kube?.components ?? [])
     .filter(({ name, running, ready }) => victims.includes(name) && !(ready ?? running))
-    .map(({ name, role }) => ({
-      machine: machines.find((each) => name === `${role}-${each.name}`),
-      program: role === "kubelet" ? role : `kube-${role}`,
-      unit: role === "kubelet" ? role : null,
-    }));
-  for (const { machine, program, unit } of [...etcd, ...others]) {
-    if (machine === undefined) continue;
-    const args = unit === null ? [program] : ["", unit];
+    .flatMap(({ name, role }) =>
+      machines
+        .filter((each) => name === `${role}-${each.name}`)
+        .map((each) => layout.keeper(each, role)),
+    );
+  for (const { machine, role, logUnit } of [...etcd, ...others]) {
+    const program = role === "etcd" || role === "kubelet" ? role : `kube-${role}`;
+    const args = logUnit === undefined ? [program] : ["", logUnit];
     const printed = await orUnknown(
       machine.access.script(PRINT_ERROR, args, { timeoutMs: READ_MS }, signal),
     );
