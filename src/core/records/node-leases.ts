@@ -1,4 +1,4 @@
-// What the leases of nodes and leaders showed from one fault until the next.
+// The state of the leases of nodes and leaders, from one fault until the next.
 
 /** The subjects of a lost heartbeat's harm, by which `spec.accept` names it. */
 export const NODE_LEASES = "node-leases";

@@ -17,7 +17,7 @@ export interface Leader {
   readAtMs: number;
   /** The last renewal came after this time. */
   renewedAfterMs: number;
-  /** How long the API has taken writes since the last renewal. */
+  /** Time since the last renewal in which the API took writes. */
   missedMs: number;
   /** Set if the lease stood still from the fault until its undo. */
   gap?: LeaderGap;
