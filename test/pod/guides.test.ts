@@ -35,10 +35,22 @@ function spreadPods(): void {
   admin("-n", "cart", "rollout", "status", "deployment/front", "--timeout=180s");
 }
 
+/** A new cluster may have all DNS on one worker, whose loss would rightly stop these drills. */
+function moveDnsOff(workers: readonly string[]): void {
+  admin("cordon", ...workers);
+  try {
+    admin("-n", "kube-system", "rollout", "restart", "deployment/coredns");
+    admin("-n", "kube-system", "rollout", "status", "deployment/coredns", "--timeout=180s");
+  } finally {
+    admin("uncordon", ...workers);
+  }
+}
+
 describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
   let workers: readonly string[];
   beforeAll(() => {
     workers = nodesWith("!node-role.kubernetes.io/control-plane");
+    moveDnsOff(workers);
     // A reader's cluster lacks the workload that playbooks default to.
     admin("delete", "namespace", "demo", "--ignore-not-found");
     applyIn("cart", ...webService("front", 2, ON_EACH_NODE));
@@ -157,6 +169,7 @@ describe("the guides", needs(whyNoCluster ?? whyNoProbeImage()), () => {
   test("nodes/node-command passes, and a copy whose undo leaves the Service cut off fails", async () => {
     await using cli = tempCli();
     const reader = createAdministrator(cli);
+    spreadPods();
     await reader.shell(
       "firedrill rbac nodes/node-command --nodes-by pod --group sre | kubectl apply -f -",
     );
