@@ -414,16 +414,13 @@ describe("report verify", () => {
 
   test("exits 0 if all checks pass, 1 if one fails, and 2 for a missing run or key", async () => {
     const good = await cli(verify, args);
-    expect([good.code, good.out.trimEnd().split("\n").at(-1)]).toEqual([
-      0,
-      "holds, as far as checked",
-    ]);
+    expect([good.code, good.out.trimEnd().split("\n").at(-1)]).toEqual([0, "Verified (signed)"]);
     using copy = run.copy();
     copy.write("report.md", "x");
     const bad = await cli(verify, ["--key", join(run.root, "run.pub"), copy.dir]);
     expect([bad.code, bad.out.trimEnd().split("\n").at(-1)]).toEqual([
       1,
-      "DOES NOT HOLD: files changed after SHA256SUMS was written: report.md",
+      "NOT VERIFIED: files changed after SHA256SUMS was written: report.md",
     ]);
     expect(bad.out).toContain("  not checked: ");
     const both = await cli(verify, [...args, copy.dir]);
@@ -447,7 +444,7 @@ describe("report verify", () => {
     expect(await cli(verify, [copy.dir])).toMatchObject({
       code: 1,
       out: expect.stringContaining(
-        "DOES NOT HOLD: SHA256SUMS lists files that are missing: events.jsonl",
+        "NOT VERIFIED: SHA256SUMS lists files that are missing: events.jsonl",
       ),
     });
     writeFileSync(join(cwd, "other.jsonl"), "");

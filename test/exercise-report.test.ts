@@ -12,9 +12,8 @@ import { readJournal } from "../src/journal/journal.ts";
 import { type Death, findDeath } from "../src/measure/exercise/death.ts";
 import { foldExercise } from "../src/measure/exercise/fold.ts";
 import { exerciseBoard } from "../src/report/exercise/board.ts";
-import { exerciseHtml } from "../src/report/exercise/html.ts";
+import { exerciseHtml, exerciseMarkdown } from "../src/report/exercise/document.ts";
 import { keyFigures } from "../src/report/exercise/summary.ts";
-import { exerciseMarkdown } from "../src/report/exercise/text.ts";
 import { ENGLISH, messageJson, messageText } from "../src/text/say.ts";
 import { DEVIATED, NET_FIRED, runbookRecord } from "./support/runbook-run.ts";
 

@@ -313,7 +313,7 @@ test("the first answer wins, stop undoes immediately, and the interrupted drill 
     err: expect.stringContaining('ada already answered "skip"'),
   });
   await cli("answer", "2", "go");
-  await running.until("holding for");
+  await running.until("== Recovery");
   await cli("note", "--decision", "<b>enough</b>");
   expect((await cli("stop")).code).toBe(0);
   expect((await running.ended).code).toBe(130);
@@ -324,7 +324,7 @@ test("the first answer wins, stop undoes immediately, and the interrupted drill 
   ]);
   expect(statuses()).toEqual(["skipped", "interrupted"]);
   await cli("note", "after the stop");
-  expect(read("report.html")).toMatch(/Decision<\/strong> &lt;b&gt;enough[^]*after the stop/);
+  expect(read("report.html")).toMatch(/Decision · &lt;b&gt;enough[^]*after the stop/);
   expect(read("junit.xml")).toMatch(/skipped="2"[^]*<error type="aborted"/);
   expect((await cli("report", "verify", folder())).code).toBe(0);
   expect((await step("stop")).out).toContain("firedrill answer 2");
@@ -363,7 +363,7 @@ test("no drill starts that might outlast the window, and a freeze stops the runn
       isFrozen ? [{ from: new Date(0), until: new Date(4e12), reason: "release" }] : [],
   };
   const running = start();
-  await running.until("holding for");
+  await running.until("== Recovery");
   isFrozen = true;
   expect((await running.ended).code).toBe(5);
   expect([statuses(), record().verdict]).toEqual([

@@ -17,8 +17,7 @@ import {
 import { expect, test } from "vitest";
 import type { EventBody, RunEvent } from "../src/core/records/event.ts";
 import { foldRunFolder } from "../src/evidence/reports.ts";
-import { renderMarkdown } from "../src/report/run/markdown.ts";
-import { renderSummary } from "../src/report/run/terminal-summary.ts";
+import { renderMarkdown, renderSummary } from "../src/report/run/document.ts";
 import { CHINESE } from "../src/text/languages.ts";
 import { ENGLISH } from "../src/text/say.ts";
 import { findImpossible, impossibleText } from "./support/impossible.ts";
@@ -178,8 +177,8 @@ test("no journal gives an impossible report", () => {
         expect(findImpossible(folded)).toEqual([]);
         expect(
           impossibleText(
-            renderSummary(folded, { color: false, width: 100, language: text }) +
-              renderMarkdown(folded, undefined, text),
+            renderSummary(folded, { verbose: true, color: false, width: 100, language: text }) +
+              renderMarkdown(folded, text),
           ),
         ).toEqual([]);
       }

@@ -19,7 +19,7 @@ import { readJournal } from "../src/journal/journal.ts";
 import { displayWidth } from "../src/report/columns.ts";
 import { bareVerdict } from "../src/report/format.ts";
 import { plainProgress } from "../src/report/progress/plain.ts";
-import { renderSummary } from "../src/report/run/terminal-summary.ts";
+import { renderSummary } from "../src/report/run/document.ts";
 import { CHINESE } from "../src/text/languages.ts";
 import { ENGLISH, messageText } from "../src/text/say.ts";
 import { printedRun } from "./support/printed-run.ts";
@@ -114,6 +114,7 @@ test.each([
     notShown: [],
     steps: [],
     harms: [],
+    findings: [],
   }).toEqual({
     ...english,
     reasons: [],
@@ -122,6 +123,7 @@ test.each([
     notShown: [],
     steps: [],
     harms: [],
+    findings: [],
   });
   expect(chinese.objectives.map(({ verdict }) => verdict)).toEqual(
     english.objectives.map(({ verdict }) => verdict),
@@ -138,7 +140,11 @@ test.each([
 test("progress in Chinese", () => {
   const dir = join(samples, sampleRuns[0] ?? "");
   let output = "";
-  const progress = plainProgress({ write: (text) => void (output += text) }, {}, CHINESE);
+  const progress = plainProgress(
+    { write: (text) => void (output += text) },
+    { verbose: true },
+    CHINESE,
+  );
   for (const event of readJournal(join(dir, "events.jsonl")).events) progress.event(event);
   expect(findUntranslated(output, readFileSync(join(dir, "events.jsonl"), "utf8"))).toEqual([]);
   expect(output).toContain("故障已生效");

@@ -412,7 +412,7 @@ describe("redacted", () => {
       join(dir, folder),
     );
     expect(code).toBe(1);
-    expect(out.slice(out.indexOf("DOES NOT HOLD")) + out).toContain(named);
+    expect(out.slice(out.indexOf("NOT VERIFIED")) + out).toContain(named);
     // An attacker can rewrite the copy's unsigned SHA256SUMS, so verification must not depend on
     // it.
     if (named === "SHA256SUMS") return;

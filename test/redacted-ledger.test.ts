@@ -64,7 +64,7 @@ describe("an unmodified pack", () => {
       expect([code, out]).toEqual([
         0,
         expect.stringContaining(
-          `✓ holds: ${LEDGER}: 4 lines, 2 attempts, checked against 1 run folder`,
+          `✓ Verified: ${LEDGER}: 4 lines, 2 attempts, checked against 1 run folder`,
         ),
       ]);
       expect(out).toContain(

@@ -78,7 +78,9 @@ test("a regression is red in the terminal, the job's summary, its output and the
   expect(code).toBe(1);
   expect(text).toContain("writes-back 1.2 s (5) 2.4 s (5) +1.2 s ✗ worse");
   expect(text).toMatch(/::error title=Worse than the baseline::writes-back .* from 1.2 s to 2.4 s/);
-  expect(read("summary")).toContain("| writes-back | 1.2 s (5) | 2.4 s (5) | \\+1.2 s | ✗ worse |");
+  expect(read("summary")).toContain(
+    "| writes-back | 1.2 s (5) | 2.4 s (5) | \\+1.2 s | **✗ worse** |",
+  );
   expect(read("outputs")).toBe("comparison=worse\n");
   expect(read("page.html").match(/<circle class="g-worse"/g)).toHaveLength(5);
   expect(read("page.html")).toContain("Baseline: 1 s, 1.3 s, 1.1 s, 1.4 s, 1.2 s. Now: 2 s, 2.6 s");

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { renderRun } from "../src/evidence/reports.ts";
-import { renderHtml } from "../src/report/run/html/page.ts";
+import { renderHtml } from "../src/report/run/document.ts";
 import { ENGLISH } from "../src/text/say.ts";
 import { printedRun } from "./support/printed-run.ts";
 import { crashRun, runStarted } from "./support/synthetic-run.ts";
@@ -23,7 +23,11 @@ test.each([
     never: "Fault confirmed",
   },
   { run: "nothing-happened", says: /Fault attempted/, never: 'class="band"' },
-  { run: "promise-missed", says: /Next.*report review/, never: "Data verified" },
+  {
+    run: "promise-missed",
+    says: /Next: Lower --election-timeout|Next: Read etcd/,
+    never: "Data verified",
+  },
 ])("$run", ({ run, says, never }) => {
   const folder = readdirSync(samples, { recursive: true, encoding: "utf8" })
     .toSorted()

@@ -14,11 +14,9 @@ import { diffRuns } from "../src/report/history/diff.ts";
 import { renderRunDiff } from "../src/report/history/diff-text.ts";
 import { renderSinceLastRun } from "../src/report/history/since-last-run.ts";
 import { summarizeRecord } from "../src/report/history/summary.ts";
-import { renderHtml } from "../src/report/run/html/page.ts";
+import { renderHtml, renderMarkdown, renderSummary } from "../src/report/run/document.ts";
 import { renderJunit } from "../src/report/run/junit.ts";
-import { renderMarkdown } from "../src/report/run/markdown.ts";
 import { runPhases } from "../src/report/run/phases.ts";
-import { renderSummary } from "../src/report/run/terminal-summary.ts";
 import { ENGLISH, messageText } from "../src/text/say.ts";
 import { sha256 } from "../src/util/digest.ts";
 import {
@@ -52,15 +50,15 @@ function renderAll(options: RunbookOptions): readonly string[] {
   return [
     renderHtml(record, {}),
     renderMarkdown(record),
-    renderSummary(record, { color: false, width: 200 }),
+    renderSummary(record, { verbose: true, color: false, width: 200 }),
   ];
 }
 
 test("every format has the version, the three times, the turning step, findings and notes", () => {
   for (const text of renderAll(DEVIATED))
     for (const part of [
-      /a{12}.*c{8}/,
-      /Noticing\D+3 s.*Deciding\D+1 s.*Repairing\D+7 s/,
+      /a{12}.*c{8}/s,
+      /Noticing\D+3 s.*Deciding\D+1 s.*Repairing\D+7 s/s,
       /Start etcd[\s\S]*did something else · service returned/,
       /P1.*restore.md:20.*used crictl/,
       /P2.*skipped.*restore.md:30/,

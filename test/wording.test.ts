@@ -7,8 +7,8 @@ import { expect, test } from "vitest";
 import { packReadme } from "../src/evidence/pack/readme.ts";
 import { FORMATS, renderAs } from "../src/evidence/reports.ts";
 import { controlsDoc, controlsHtml, controlsMarkdown } from "../src/report/controls/page.ts";
+import { renderSummary } from "../src/report/run/document.ts";
 import { annotations, renderStepSummary } from "../src/report/run/github.ts";
-import { renderSummary } from "../src/report/run/terminal-summary.ts";
 import { RECORDS } from "./fixtures/record.ts";
 import { audit } from "./support/index-entries.ts";
 
@@ -32,7 +32,10 @@ test("no report of any outcome or format uses a banned word", () => {
     ...FORMATS.filter((format) => format !== "csv").flatMap((format) =>
       findBanned(`${name}.${format}`, renderAs(record, format)),
     ),
-    ...findBanned(`${name} terminal`, renderSummary(record, { color: false, width: 100 })),
+    ...findBanned(
+      `${name} terminal`,
+      renderSummary(record, { verbose: true, color: false, width: 100 }),
+    ),
     ...findBanned(`${name} annotations`, annotations([record]).join("\n")),
   ]);
   const all = records.map(([, record]) => record);

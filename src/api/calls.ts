@@ -166,6 +166,7 @@ function toRunResult(
         verdict,
         measured,
       })) ?? [],
+    findings: redactDeep(record?.findings ?? []),
     report: bucketUrl === undefined || dir === null ? dir : `${bucketUrl}/${id}`,
     unsent,
     ...(workloads.length > 0 && { workloads }),

@@ -122,6 +122,8 @@ export interface RunResult {
     readonly verdict: "met" | "missed" | "inconclusive";
     readonly measured: string;
   }[];
+  /** Of the worst run, the most important first. */
+  readonly findings: readonly Finding[];
   /** The run's folder, or its address in the bucket. Null if it ended before it had a journal. */
   readonly report: string | null;
   /**
@@ -133,6 +135,23 @@ export interface RunResult {
   readonly workloads?: readonly WorkloadResult[];
   /** Only with `compare`, and not after an abort. */
   readonly comparison?: Comparison;
+}
+
+export interface Finding {
+  readonly kind: string;
+  readonly subject: string;
+  readonly what: string;
+  readonly figure: string | null;
+  readonly limit: string | null;
+  /** Null if it has no part in the outcome. */
+  readonly verdict: "met" | "missed" | "inconclusive" | null;
+  readonly cause: string | null;
+  /** `line` is YAML to put into the playbook before the commands are run. */
+  readonly next: {
+    readonly text: string;
+    readonly line?: string;
+    readonly commands: readonly string[];
+  } | null;
 }
 
 export interface WorkloadResult {

@@ -4,7 +4,7 @@ import type { Language } from "../text/say.ts";
 export interface Display {
   readonly json?: boolean;
   readonly quiet?: boolean;
-  /** Shows commands in full. */
+  /** Shows every event, and the whole result. */
   readonly verbose?: boolean;
   /** Hides what broke from the people who follow a runbook. */
   readonly blind?: boolean;

@@ -6,7 +6,7 @@ import { isFiredrillObject } from "../core/kube/run-namespace.ts";
 import { recordField } from "../core/records/recorded.ts";
 import { placeText } from "../core/target/obstacles.ts";
 import { abbreviateList, joinTexts } from "../text/lists.ts";
-import { type Message, say, type Text } from "../text/say.ts";
+import { type Message, say } from "../text/say.ts";
 import { isObject, type Json } from "../util/json.ts";
 import { withKube } from "./kube-read.ts";
 
@@ -114,9 +114,12 @@ function podIdentity(pod: Pod): string {
 }
 
 /** Decodes what `podIdentity` stores in a baseline. Released journals fix that format. */
-function identityText(identity: string): Text {
-  const [uid = "", restarts] = identity.split(" restarts ");
-  return restarts === undefined ? uid : say`${uid} restarts ${Number(restarts)}`;
+function describeChange(name: string, was: string, is: string): Message {
+  const [[oldUid, before], [uid, now]] = [was.split(" restarts "), is.split(" restarts ")];
+  if (uid !== oldUid) return say`${name} was replaced`;
+  const times = Number(now) - Number(before);
+  if (times === 2) return say`${name} restarted twice`;
+  return times > 2 ? say`${name} restarted ${times} times` : say`${name} restarted`;
 }
 
 function describeChanges(before: Json | undefined, pods: readonly Pod[]): readonly Message[] {
@@ -125,11 +128,7 @@ function describeChanges(before: Json | undefined, pods: readonly Pod[]): readon
   const gone = Object.entries(before).flatMap(([name, was]): readonly Message[] => {
     const is = now.get(name);
     if (is === undefined) return [say`${name} is gone`];
-    return is === was
-      ? []
-      : [
-          say`${name} changed from ${identityText(typeof was === "string" ? was : "unknown")} to ${identityText(is)}`,
-        ];
+    return is === was ? [] : [describeChange(name, typeof was === "string" ? was : "", is)];
   });
   const added = [...now.keys()].filter((name) => !Object.hasOwn(before, name));
   return [...gone, ...added.map((name) => say`${name} is new`)];

@@ -15,17 +15,11 @@ import {
   stepOutputs,
 } from "../report/run/github.ts";
 import { printLines } from "../text/layout.ts";
-import { ENGLISH, type Language, messageText, say } from "../text/say.ts";
+import { type Language, messageText, say } from "../text/say.ts";
 import { redact } from "../util/redact.ts";
 
 /** GitHub drops a step's entire summary above 1 MiB, including text from other writers. */
 const GITHUB_LIMIT_BYTES = 1024 * 1024;
-
-/** The records for the job summary, translated into `language`. */
-interface Summary {
-  readonly records: readonly RunRecord[];
-  readonly language: Language;
-}
 
 /**
  * If $GITHUB_STEP_SUMMARY is set, appends the runs to it and prints annotations. With JSON output,
@@ -35,13 +29,13 @@ export function reportToGithub(
   io: Pick<Io, "cwd" | "env" | "stdout" | "stderr">,
   records: readonly RunRecord[],
   json: boolean,
-  summary: Summary = { records, language: ENGLISH },
+  summarize = (): string => renderStepSummary(records),
 ): void {
   if (records.length === 0) return;
   writeToGithub(io, json, () => ({
     annotations: annotations(records, (path) => fromWorkspace(io, path)),
     outputs: stepOutputs(records),
-    summary: renderStepSummary(summary.records, summary.language),
+    summary: summarize(),
   }));
 }
 

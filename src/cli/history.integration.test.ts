@@ -310,7 +310,7 @@ describe("ledger verify", () => {
     const { code, out } = await run(verify);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^✓ holds: reports\/ledger.jsonl: 4 lines, 2 attempts, checked against 2 run folders\n/,
+      /^✓ Verified: reports\/ledger.jsonl: 4 lines, 2 attempts, checked against 2 run folders\n/,
     );
     expect(out).toContain(
       "not checked: the runs' own files and signatures (use: firedrill report verify)",

@@ -14,10 +14,9 @@ import { RUNBOOK_FILE } from "../report/backup/rebuild.ts";
 import { renderOscal } from "../report/controls/oscal.ts";
 import { csvLines } from "../report/run/csv.ts";
 import { renderCtrf } from "../report/run/ctrf.ts";
+import { renderHtml, renderMarkdown } from "../report/run/document.ts";
 import { renderStepSummary } from "../report/run/github.ts";
-import { renderHtml } from "../report/run/html/page.ts";
 import { renderJunit } from "../report/run/junit.ts";
-import { renderMarkdown } from "../report/run/markdown.ts";
 import { LANGS } from "../text/lang.ts";
 import { LANGUAGES } from "../text/languages.ts";
 import { ENGLISH, type Language, type Message, say, type Text } from "../text/say.ts";
@@ -48,7 +47,7 @@ const LOCALIZED_FORMATS: ReadonlySet<string> = new Set(["html", "md", "github"])
 /** Every format of one record, by the name that `--format` takes. */
 const RENDERERS: Readonly<Record<string, (record: RunRecord, language: Language) => string>> = {
   html: (record, language) => renderHtml(record, { language }),
-  md: (record, language) => renderMarkdown(record, undefined, language),
+  md: renderMarkdown,
   github: (record, language) => renderStepSummary([record], language),
   junit: renderJunit,
   ctrf: renderCtrf,

@@ -15,9 +15,7 @@ import type { Sample } from "../core/records/event.ts";
 import type { RunRecord } from "../core/records/record.ts";
 import { computeCoverage } from "../report/controls/coverage.ts";
 import { summarizeRecord } from "../report/history/summary.ts";
-import { renderHtml } from "../report/run/html/page.ts";
-import { renderMarkdown } from "../report/run/markdown.ts";
-import { renderSummary } from "../report/run/terminal-summary.ts";
+import { renderHtml, renderMarkdown, renderSummary } from "../report/run/document.ts";
 
 type Events = NonNullable<CrashOptions["more"]>;
 type Probe = readonly [probe: string, type: string, behave: Behaviour];
@@ -76,7 +74,7 @@ function run(
 
 function everyReport(record: RunRecord): readonly string[] {
   return [
-    renderSummary(record, { color: false, width: 400 }),
+    renderSummary(record, { verbose: true, color: false, width: 400 }),
     renderMarkdown(record),
     renderHtml(record, {}).replaceAll("\u00a0", " "),
   ];

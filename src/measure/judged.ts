@@ -2,7 +2,7 @@ import type { Verdict } from "../core/outcome.ts";
 import type { ObjectiveResult } from "../core/records/record.ts";
 import { say, type Text } from "../text/say.ts";
 
-export interface Judged extends Pick<ObjectiveResult, "subject" | "bounds"> {
+export interface Judged extends Pick<ObjectiveResult, "subject" | "bounds" | "remedy"> {
   readonly verdict: Verdict;
   readonly measured: Text;
   readonly measuredValue: number | null;

@@ -7,7 +7,7 @@ import {
   NOT_SAMPLED,
 } from "../../test/support/synthetic-run.ts";
 import type { Op } from "../core/operations/index.ts";
-import { renderHtml } from "../report/run/html/page.ts";
+import { renderHtml } from "../report/run/document.ts";
 import { foldRun } from "./fold/fold.ts";
 import { printRecord } from "./fold/print-record.ts";
 

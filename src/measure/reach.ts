@@ -77,6 +77,10 @@ export function requireWatchedPods(
     spec,
     promise,
     ...unmeasured(say`${why} ${cure}{@sentences}`),
+    remedy:
+      nodes[0] === undefined
+        ? { change: "nothing" }
+        : { change: "parameter", name: "node", value: nodes[0] },
     ...(fault !== undefined && { fault }),
   };
 }

@@ -13,6 +13,7 @@ import {
   requestsNeeded,
   tallyRequests,
 } from "./availability.ts";
+import { holdFor } from "./findings/remedy.ts";
 import { faultText } from "./fold/fault-text.ts";
 import { shareText, thresholdText } from "./fold/words.ts";
 import { type Judged, unmeasured } from "./judged.ts";
@@ -20,6 +21,7 @@ import {
   describeMissingSamples,
   type Evidence,
   type FaultWindow,
+  heldTime,
   pickTimelines,
 } from "./recovery.ts";
 import { roundMs, type Timeline } from "./timeline.ts";
@@ -67,6 +69,10 @@ export function judgeRequests(question: RequestQuery): Judged {
       ...judged,
       verdict: "inconclusive",
       because: say`${few.why}. Probe more often, or keep the fault in place longer.`,
+      remedy:
+        few.waitMs > 0 && Number.isFinite(heldTime(question.window))
+          ? holdFor(question.window, heldTime(question.window) + 2 * few.waitMs)
+          : { change: "nothing" },
     };
   }
   if (isMissed(found)) return { ...judged, verdict: "missed", because: sentence(fact) };

@@ -67,7 +67,12 @@ export function voidIfStarved(
 
   const pressure = shareText(meanPressure(collected.pressure, mergeSpans(timeouts)));
   const why = say`This machine was short of CPU, which may explain the missed objective: requests slowed down and timed out while CPU pressure was ${pressure}. Close other programs, or use fewer nodes or more cores, and run the drill again.`;
-  return { ...result, verdict: "inconclusive", because: joinSentences(result.because, why) };
+  return {
+    ...result,
+    verdict: "inconclusive",
+    because: joinSentences(result.because, why),
+    remedy: { change: "nothing" },
+  };
 }
 
 function canStarve({

@@ -7,8 +7,8 @@ import {
   type ReadyCluster,
   readyCluster,
 } from "../../test/support/ready-cluster.ts";
+import { renderCheckText } from "../report/check/document.ts";
 import { renderCheckJunit } from "../report/check/junit.ts";
-import { renderCheckText } from "../report/check/text.ts";
 import { ENGLISH } from "../text/say.ts";
 
 interface App {
@@ -162,8 +162,6 @@ test("each finding is printed with its own severity and advice", async () => {
   const cluster = withApp({ name: "db", isStateful: true }, withApp({ name: "web" }));
   const report = await checkReady(withApp({ ports: ["metrics"] }, cluster));
   const order = /\/web.*at least two.*\/db.*own replication.*\blow\b.*\/x /is;
-  expect(
-    renderCheckText(report, ENGLISH, { width: 999, all: false, paint: (_style, text) => text }),
-  ).toMatch(order);
+  expect(renderCheckText(report, ENGLISH, { width: 999, all: false, color: false })).toMatch(order);
   expect(renderCheckJunit(report, "medium")).toMatch(order);
 });

@@ -8,12 +8,11 @@ import type { ObjectiveSpec } from "../core/objective.ts";
 import { lifelineType } from "../core/probe.ts";
 import type { AlarmSeen } from "../core/records/alarm.ts";
 import type { EventBody } from "../core/records/event.ts";
-import type { RunRecord } from "../core/records/record.ts";
+import { type RunRecord } from "../core/records/record.ts";
 import { CHINESE } from "../text/languages.ts";
 import { ENGLISH, type Language } from "../text/say.ts";
-import { renderHtml } from "./run/html/page.ts";
+import { renderHtml, renderSummary } from "./run/document.ts";
 import { renderJunit } from "./run/junit.ts";
-import { renderSummary } from "./run/terminal-summary.ts";
 
 const alarmObjective: ObjectiveSpec = {
   id: "told",
@@ -76,6 +75,6 @@ test("JUnit fails the detection objective, and the terminal shows alarm and life
   expect(renderJunit(record)).toMatch(
     /<failure type="objective.detection" message="[^"]*was not delivered within 12 s/,
   );
-  const summary = renderSummary(record, { color: false, width: 300 });
+  const summary = renderSummary(record, { verbose: true, color: false, width: 300 });
   for (const part of ["FAILED", MISSED, LIFELINE]) expect(summary).toContain(part);
 });

@@ -1,6 +1,7 @@
 // Display width and line breaking for terminals and charts. Chinese characters take two columns and
 // have no spaces between them.
 
+import { reword } from "../text/layout.ts";
 import { type Language, messageText, type Text } from "../text/say.ts";
 import { clip, oneLine } from "./html/escape.ts";
 
@@ -115,4 +116,9 @@ export function wrapper(width: number, language: Language): Wrap {
       clip(oneLine(messageText(text, language)), 2000),
       Math.max(MIN_WIDTH, width) - indent.length - bullet.length,
     ).map((line, index) => `${indent}${index === 0 ? bullet : " ".repeat(bullet.length)}${line}`);
+}
+
+/** `cutColumns` in the reader's language. */
+export function shorten(text: Text, width: number): Text {
+  return reword(text, (words) => cutColumns(words, width));
 }

@@ -54,12 +54,6 @@ export function formatRecovery(recovery: Recovery): Text {
     : measuredText(recovery.measured);
 }
 
-/** Like `formatRecovery`, without the ±. */
-export function shortRecovery(recovery: Recovery): Text {
-  if (recovery.measured === null || recovery.neverLost) return formatRecovery(recovery);
-  return formatDuration(recovery.measured.valueMs);
-}
-
 /** A moment of the run: "+12.40 s" below two minutes, "+3:07.5" above. */
 export function formatMoment(ms: number | null): string {
   if (ms === null || !Number.isFinite(ms)) return NO_VALUE;

@@ -31,15 +31,6 @@ export const WHEN_TEXT = {
   after: say`after`,
 };
 
-export const OUTCOME_MEANING_TEXT = {
-  passed: say`Every objective was met.`,
-  failed: say`At least one objective was missed.`,
-  inconclusive: say`This run has no result and does not count as a pass.`,
-  refused: say`Nothing was touched.`,
-  aborted: say`This run does not count as a pass.`,
-  error: say`This run does not count as a pass.`,
-};
-
 const RECOVERY_TEXT = {
   serviceRestored: say`Service restored`,
   dataVerified: say`Data checked`,

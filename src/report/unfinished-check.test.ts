@@ -2,10 +2,9 @@
 import { expect, test } from "vitest";
 import { passedRecord } from "../../test/fixtures/record.ts";
 import { SENTINEL_OK } from "../../test/support/synthetic-run.ts";
-import { messageText } from "../text/say.ts";
+import { messageJson } from "../text/say.ts";
 import { renderOscal } from "./controls/oscal.ts";
-import { markup } from "./html/markup.ts";
-import { dataPart } from "./run/html/data.ts";
+import { dataPart } from "./run/sections/data.ts";
 
 test.each([
   { complete: true, lost: 0, isShown: true },
@@ -14,7 +13,5 @@ test.each([
 ])("$lost lost writes, complete: $complete", ({ isShown, ...found }) => {
   const record = { ...passedRecord(), data: { ...SENTINEL_OK, ...found } };
   expect(renderOscal([{ record, files: [] }], null).includes("writes-lost")).toBe(isShown);
-  expect(messageText(markup`${dataPart(record)?.body ?? ""}`.markup).includes("not measured")).toBe(
-    !isShown,
-  );
+  expect(messageJson(dataPart(record) ?? {}).includes("not measured")).toBe(!isShown);
 });

@@ -4,6 +4,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { captureIo } from "../../test/support/run-cli.ts";
+import { crashRun } from "../../test/support/synthetic-run.ts";
 import { webhooksFor } from "../app/run/webhooks.ts";
 import type { EventBody, RunEvent } from "../core/records/event.ts";
 import type { WebhookFormat } from "../core/records/notice.ts";
@@ -113,9 +114,17 @@ test("Slack and Teams messages escape mentions", async () => {
   for (const format of ["slack", "teams"] as const)
     await createAnnouncer(hooks(format), [STARTED, BEGUN]).finish(PASSED);
   expect(bodies[0]).toEqual({
-    text: 'Drill on cluster:prod: "&lt;!channel&gt; Leader &amp; co" is over: passed. Writes recovered in 1.2 s.',
+    text: 'Drill on cluster:prod: "&lt;!channel&gt; Leader &amp; co" is over: passed.\nWrites recovered in 1.2 s.\nNext: Nothing to fix. Keep the report as evidence.',
   });
   expect(JSON.stringify(bodies[1])).toContain(String.raw`\\<!channel\\> Leader`);
+});
+
+test("the last notice has the findings, and a line for each limit", async () => {
+  await createAnnouncer(hooks(), [STARTED, BEGUN]).finish(PASSED, crashRun({}));
+  expect(bodies[0]).toMatchObject({
+    findings: [{ figure: "1.24 s", limit: "5 s", verdict: "met" }],
+    text: expect.stringContaining("\n✓ met · Outage: etcd writes · 1.24 s · limit 5 s\n"),
+  });
 });
 
 test("a run that was refused is not announced", async () => {

@@ -3,8 +3,10 @@
 
 import type { Outcome } from "../core/outcome.ts";
 import type { RunEvent, RunStarted } from "../core/records/event.ts";
+import { printFinding } from "../core/records/finding.ts";
 import { DeliveryError, type Notice, type Webhook } from "../core/records/notice.ts";
-import { counted, type Message, say, type Text } from "../text/say.ts";
+import { judgeFindings } from "../measure/fold/fold.ts";
+import { counted, ENGLISH, type Message, say, type Text } from "../text/say.ts";
 import { bestEffort } from "../util/attempt.ts";
 import { deadline, sleep, wallNow } from "../util/clock.ts";
 import { redactDeep } from "../util/redact.ts";
@@ -26,9 +28,9 @@ export interface Announcer {
   readonly event: (event: RunEvent) => void;
   /**
    * Announces the end of a run that had begun, with bounded retries. Returns a sentence for each
-   * webhook with undelivered messages.
+   * webhook with undelivered messages. `events` give the notice its findings.
    */
-  readonly finish: (ending: Ending) => Promise<readonly Message[]>;
+  readonly finish: (ending: Ending, events?: readonly RunEvent[]) => Promise<readonly Message[]>;
 }
 
 type NoticeFields<Event extends Notice["event"]> = Omit<
@@ -78,9 +80,20 @@ export function createAnnouncer(
         say({ event: "step.started", step: name, drill, victims });
       }
     },
-    finish: async ({ outcome, leftBroken, reasons }) => {
+    finish: async ({ outcome, leftBroken, reasons }, events) => {
+      const [first] = webhooks;
+      const findings =
+        first &&
+        events &&
+        judgeFindings(events).map((each) => printFinding(each, first.language ?? ENGLISH));
       for (const line of lines) line.skipWaiting();
-      say({ event: "run.finished", outcome, leftBroken, reason: reasons[0] ?? null });
+      say({
+        event: "run.finished",
+        outcome,
+        leftBroken,
+        reason: reasons[0] ?? null,
+        ...(findings && { findings }),
+      });
       return (await Promise.all(lines.map(({ problem }) => problem()))).flatMap(
         (problem) => problem ?? [],
       );

@@ -487,8 +487,9 @@ async function measureRecovery(
 
 /** Judges the run from its journal on disk, and seals it. */
 async function seal(journal: Journal, announce: Announcer): Promise<Ended> {
-  const verdict = judge(readJournal(journal.file).events);
-  for (const notice of await announce.finish(verdict))
+  const { events } = readJournal(journal.file);
+  const verdict = judge(events);
+  for (const notice of await announce.finish(verdict, events))
     appendIfPossible(journal, {
       type: "note",
       data: { kind: "warning", ...recordField("text", notice) },

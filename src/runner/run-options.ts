@@ -2,6 +2,7 @@ import type { Plan } from "../core/plan.ts";
 import type { Approval } from "../core/records/approval.ts";
 import type { RunEvent } from "../core/records/event.ts";
 import type { PartOfExercise } from "../core/records/exercise.ts";
+import type { Invocation } from "../core/records/invocation.ts";
 import type { Webhook } from "../core/records/notice.ts";
 import type { StepWatcher, WatchedRun } from "../core/step-watcher.ts";
 import { RunAborted } from "./abort.ts";
@@ -28,6 +29,7 @@ export interface RunOptions extends PlaybookContext {
     readonly planned: Plan;
     readonly onStop: (reason: RunAborted) => void;
   };
+  readonly invocation?: Invocation | undefined;
   readonly isBlind?: boolean | undefined;
   readonly repeat: { readonly index: number; readonly of: number } | null;
   readonly onEvent: (event: RunEvent) => void;

@@ -2,6 +2,7 @@
 
 import { arch, cpus, hostname, platform, release } from "node:os";
 import type { RunStarted } from "../core/records/event.ts";
+import { plainInvocation } from "../core/records/invocation.ts";
 import { RULES_VERSION } from "../core/records/rules.ts";
 import { sourceField } from "../core/records/source.ts";
 import { subjectField } from "../core/records/subject.ts";
@@ -59,6 +60,7 @@ export function runStarted(
       bootId: bootId(),
     },
     operator: options.operator,
+    invocation: options.invocation ?? plainInvocation(playbook),
     ...sourceField(options.shell?.env ?? {}),
     ...(options.approvedPlan === null ? {} : { approvedPlan: options.approvedPlan }),
     ...(options.exercise === undefined ? {} : { exercise: options.exercise.part }),

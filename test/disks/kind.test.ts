@@ -63,10 +63,10 @@ describe("disks on kind", needs(whyNot), () => {
   });
 
   test("the leader's syncs are slowed", async () => {
-    const output = await createReader(cli).runLine("docs/guides/disks.md", "disks/disk-slow", {
+    await createReader(cli).runLine("docs/guides/disks.md", "disks/disk-slow", {
       values,
     });
-    expect(output).toMatch(/A sync took \d{3} ms/);
+    expect(cli.record().reasons.join(" ")).toMatch(/A sync took \d{3} ms/);
   });
 
   test.each([50, 1000])(
@@ -93,10 +93,10 @@ describe("disks on kind", needs(whyNot), () => {
   });
 
   test("a full disk ends a member, which comes back by itself", async () => {
-    const output = await createReader(cli).runLine("docs/guides/disks.md", "disks/disk-full", {
+    await createReader(cli).runLine("docs/guides/disks.md", "disks/disk-full", {
       values,
     });
-    expect(output).toContain("no space left on device");
+    expect(JSON.stringify(cli.record())).toContain("no space left on device");
     expect(cli.record().reasons.join(" ")).toContain("came back by itself");
   });
 

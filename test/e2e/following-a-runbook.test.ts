@@ -118,6 +118,6 @@ test("a blind exercise prompts at its terminal, and a stop keeps the next drill 
   expect(screen).toMatch(/step 1: did something else \(.*\): used the console.*step 2: skipped/s);
   const [hidden, revealed] = screen.split("What was hidden:");
   expect(hidden).not.toMatch(SPOILERS);
-  expect(revealed).toMatch(/Kill the walrus.*undone and verified.*To continue: .*--blind/s);
+  expect(revealed).toMatch(/Kill the walrus.*== Undo.*To continue: .*--blind/s);
   expect(screen).not.toMatch(/leader.crash/i);
 });

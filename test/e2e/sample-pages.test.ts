@@ -11,7 +11,7 @@ import { listExercises } from "../../src/journal/exercise-journal.ts";
 import { clausesModel } from "../../src/report/controls/clauses/model.ts";
 import { renderClauses } from "../../src/report/controls/clauses/page.ts";
 import { lastFourQuarters } from "../../src/report/history/quarter.ts";
-import { renderHtml } from "../../src/report/run/html/page.ts";
+import { renderHtml } from "../../src/report/run/document.ts";
 import { CHINESE } from "../../src/text/languages.ts";
 import { ENGLISH } from "../../src/text/say.ts";
 import { checkPages, DESK, inChromium } from "../browser/support/pages.ts";

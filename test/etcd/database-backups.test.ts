@@ -130,7 +130,7 @@ describe("rehearse-backup of a database", needs(whyNoPostgres), () => {
         await reader.runLine("docs/guides/database-backups.md", "pgbackrest://shop"),
       ];
       for (const output of outputs) expect(output).toMatch(/1,?001\s+rows/);
-      expect(outputs.at(-1)).toMatch(/returned\s+"t"/);
+      expect(await reader.shell("cat reports/*/report.md")).toMatch(/returned\s+"t"/);
     },
   );
 

@@ -38,7 +38,7 @@ describe("a new cluster for each command", ready, () => {
     const before = listClusters();
     const green = await reader.runBlock("docs/guides/pull-requests.md", "docker build");
     expect(green).toContain("4 playbooks: 4 passed");
-    expect(green).toMatch(/Node loss: .* \(timer shortened by 30 s\)/);
+    expect(green).toMatch(/default\/web +[\d.]+ s \(timer shortened by 30 s\)/);
     expect(listClusters()).toBe(before);
     expect(cli.record().facts?.deployed).toMatchObject({
       sources: [{ type: "chart", chart: "shop 0.1.0", objects: 6 }],
@@ -54,7 +54,9 @@ describe("a new cluster for each command", ready, () => {
         code: 1,
       });
       const [shown = ""] = readFences("docs/guides/pull-requests.md", /^text$/).slice(-1);
-      expect(red).toContain(shown.slice(shown.indexOf("    apiVersion")).trimEnd());
+      expect(red).toMatch(/Likely cause: default\/\w+ has no time to drain/);
+      const patch = shown.slice(shown.indexOf("    apiVersion")).trimEnd().replace(/^ {4}/gm, "");
+      expect(readFileSync(join(cli.newestRun(), "report.md"), "utf8")).toContain(patch);
       await reader.runBlock("docs/guides/pull-requests.md", "values.yaml.orig chart", { cwd });
     } finally {
       await cli.run(["down", "--all", "--force"]);

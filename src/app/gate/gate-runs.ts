@@ -64,7 +64,7 @@ export async function writeComparisonPage(
   comparison: Comparison,
   language: Language,
 ): Promise<string> {
-  const { renderComparisonHtml } = await import("../../report/gate/html.ts");
+  const { renderComparisonHtml } = await import("../../report/gate/document.ts");
   writeFileAtomic(file, renderComparisonHtml(comparison, language), REPORT_MODE);
   return file;
 }

@@ -6,6 +6,7 @@ import { volumePlace } from "../../core/data/volume-access.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook } from "../../core/playbook.ts";
+import type { Invocation } from "../../core/records/invocation.ts";
 import { type PlaybookTexts } from "../../playbook/read.ts";
 import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
@@ -30,6 +31,7 @@ export interface RehearseOptions extends RehearsalSettings, Display {
   /** A path or URL. */
   readonly backup: string;
   readonly reportsDir: string;
+  readonly invocation?: Partial<Invocation>;
   readonly operator?: string | undefined;
   /** The key that signs the report. */
   readonly keyFile?: string | undefined;

@@ -4,6 +4,7 @@ import { isSetUpError } from "../../core/deploy.ts";
 import { createError, errorAndCure, errorText, FiredrillError } from "../../core/errors.ts";
 import { EXIT, type Outcome } from "../../core/outcome.ts";
 import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
+import { type Invocation, plainInvocation } from "../../core/records/invocation.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { TargetOverrides } from "../../core/target/target-type.ts";
 import type { CountersignedPlan } from "../../evidence/approval/two-people.ts";
@@ -62,6 +63,8 @@ export interface RunManyOptions extends Display, ReportOptions {
   readonly ownPlan?: { readonly digest: string | null } | undefined;
   readonly isRehearsalCommand?: boolean;
   readonly keep?: boolean;
+  /** Absent unless a command line started the runs. */
+  readonly invocation?: Partial<Invocation>;
 }
 
 export const NO_OVERRIDES: TargetOverrides = { members: undefined, withKubernetes: false };
@@ -281,6 +284,8 @@ async function runRepeatedly(
   options: RunManyOptions,
   progress: Progress,
 ): Promise<readonly RunDone[]> {
+  // Values that are looked up later name nodes, which a new cluster would not have.
+  const own = { ...options, invocation: { ...plainInvocation(playbook), ...options.invocation } };
   const done: RunDone[] = [];
   for (let index = 1; index <= (options.repeat ?? 1) && !done.some(isFatal); index++) {
     const parts =
@@ -289,7 +294,7 @@ async function runRepeatedly(
         : [playbook];
     for (const part of parts)
       if (!done.some(isFatal))
-        done.push(...(await runWithRetry(io, part, target, options, progress, index)));
+        done.push(...(await runWithRetry(io, part, target, own, progress, index)));
   }
   return done;
 }
@@ -346,6 +351,7 @@ async function runOnce(
       offsite: io.bucket?.offsite,
       retryOf: options.retryOf,
       isBlind: options.blind,
+      invocation: { ...plainInvocation(playbook), ...options.invocation },
       onEvent: progress.event,
       webhooks: webhooksFor(io, target, options.language),
     },
@@ -353,16 +359,6 @@ async function runOnce(
   );
   for (const text of hidden) progress.line({ kind: "warn", text });
   const { record, shown } = await reportRun(io, result, options, progress);
-  const members = options.overrides?.members;
-  if (
-    result.outcome === "refused" &&
-    members !== undefined &&
-    members < (playbook.requires.members?.count ?? 0)
-  )
-    progress.line({
-      kind: "bad",
-      text: say`--members ${members} is too few for this playbook: leave out --members`,
-    });
   const error = result.outcome === "error" ? result.why : undefined;
   return {
     playbook,

@@ -36,6 +36,7 @@ export function webhooksFor(
   const sources = [...(target.webhooks ?? []), ...envWebhook(io.env)];
   return sources.map(({ url, format }, index) => ({
     name: `webhook ${index + 1} (${format})`,
+    language,
     send: (notice, signal) =>
       post(readWebhookUrl(url, io), webhookBody(notice, parseFormat(format), language), signal),
   }));

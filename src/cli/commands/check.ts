@@ -16,7 +16,6 @@ import {
   usage,
 } from "../command.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
-import { paint } from "../paint.ts";
 import { expectPositionals } from "../parse-flags.ts";
 import { CONFIG_OPTION, targetChoice } from "../target-flags.ts";
 import { writeText } from "../write-text.ts";
@@ -165,14 +164,12 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   });
   if (options.on("json")) io.stdout.write(`${messageJson(result.report, 2)}\n`);
   else {
-    const { renderCheckText } = await import("../../report/check/text.ts");
-    const style = (colour: Parameters<typeof paint>[1], shown: string): string =>
-      paint(io, colour, shown);
+    const { renderCheckText } = await import("../../report/check/document.ts");
     io.stdout.write(
       renderCheckText(result.shown, language, {
         width: io.stdout.columns,
         all: options.on("all"),
-        paint: style,
+        color: io.color,
       }),
     );
   }
@@ -188,7 +185,8 @@ async function writeFiles(
   failOn: Severity,
 ): Promise<void> {
   const formats: Readonly<Record<string, () => Promise<string>>> = {
-    html: async () => (await import("../../report/check/html.ts")).renderCheckHtml(shown, language),
+    html: async () =>
+      (await import("../../report/check/document.ts")).renderCheckHtml(shown, language),
     sarif: async () =>
       (await import("../../report/check/sarif.ts")).renderCheckSarif(
         options.on("sarif-skip-accepted") ? { ...report, accepted: [] } : report,

@@ -9,6 +9,7 @@ import { type Language, say } from "../../text/say.ts";
 import { SHIPPED_PREFIX } from "../../util/files/package-files.ts";
 import { reportsOption } from "../bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../command.ts";
+import { describeInvocation } from "../invocation.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { expectPositionals } from "../parse-flags.ts";
 import { printRuns } from "../print/runs.ts";
@@ -31,7 +32,7 @@ export const help: CommandHelp = {
     { flag: "keep", description: "keep the cluster" },
     { flag: "json", description: "print events as JSON, one per line" },
     { flag: "quiet", short: "q", description: "print phases and problems only" },
-    { flag: "verbose", description: "print commands and lines in full" },
+    { flag: "verbose", description: "print every command and check, and the whole result" },
   ],
   examples: [{ line: "firedrill demo", what: "see a drill" }],
   exitCodes: [
@@ -60,9 +61,10 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     reportsDir: resolveReportsDir(io, options.text("reports")),
     signer: null,
     keep: options.on("keep"),
+    invocation: describeInvocation("demo", options, io),
     ...displayFlags(options, language),
   });
-  await printRuns(io, done, { json, language });
+  await printRuns(io, done, displayFlags(options, language));
   const exit = runsExit(done);
   if (exit === EXIT.passed && !json && !options.on("quiet"))
     io.stdout.write(nextSteps(io, language));
@@ -81,7 +83,7 @@ function nextSteps({ env }: Io, language: Language): string {
   return printLines(
     [
       "",
-      say`Next:`,
+      say`More to try:`,
       ...steps.map(([command, what]) => concat`  ${firedrill} ${command.padEnd(18)}  ${what}`),
     ],
     language,

@@ -4,6 +4,7 @@ import { resolveReportsDir } from "../../app/run/reports-folder.ts";
 import { historyName } from "../../core/records/bucket-records.ts";
 import { reportsOption } from "../bucket/options.ts";
 import { type BucketUser, type CommandHelp, optionsToArgs, parseOptions } from "../command.ts";
+import { describeInvocation } from "../invocation.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { expectPositionals } from "../parse-flags.ts";
 import { printRehearsal } from "../print/rehearsal.ts";
@@ -180,7 +181,7 @@ export const help: CommandHelp = {
     },
     { flag: "json", description: "print events as JSON, one per line" },
     { flag: "quiet", short: "q", description: "print phases and problems only" },
-    { flag: "verbose", description: "print commands and lines in full" },
+    { flag: "verbose", description: "print every command and check, and the whole result" },
   ],
   examples: [
     {
@@ -264,6 +265,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     reportsDir: resolveReportsDir(io, options.text("reports")),
     operator: options.text("operator"),
     keyFile: options.text("key"),
+    invocation: describeInvocation("rehearse-backup", options, io),
   });
   await printRehearsal(io, rehearsal, display, (flags) => optionsToArgs(options, flags));
   return rehearsal.exitCode;

@@ -24,6 +24,7 @@ import {
 } from "../command.ts";
 import { DEPLOY_OPTIONS } from "../deploy-flags.ts";
 import { COMPARE_OPTION, compareFlag, GATE_FLAGS, GATE_OPTIONS } from "../gate-flags.ts";
+import { describeInvocation } from "../invocation.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { numberFlag, setFlags, timeFlag } from "../parse-flags.ts";
 import { printComparison } from "../print/comparison.ts";
@@ -136,7 +137,7 @@ export const help: CommandHelp = {
     { flag: "keep", description: "keep the disposable cluster" },
     { flag: "json", description: "print events as JSON, one per line" },
     { flag: "quiet", short: "q", description: "print phases and problems only" },
-    { flag: "verbose", description: "print commands and lines in full" },
+    { flag: "verbose", description: "print every command and check, and the whole result" },
   ],
   examples: [
     { line: "firedrill run leader-crash", what: "crash the leader of a disposable cluster" },
@@ -241,16 +242,17 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     approval: await loadApproval(io, approvalFiles(options)),
     signer: loadSigner(io, options.text("key")),
     keep: options.on("keep"),
+    invocation: describeInvocation("run", options, io),
   }).catch(async (error: unknown) => {
     if (isSetUpError(error))
       (await import("../github-summary.ts")).reportSetUpToGithub(io, error, display.language);
     throw error;
   });
   page?.show(done);
-  await printRuns(io, done, { ...display, repeat, hasGate: gate !== null });
+  await printRuns(io, done, { ...display, playbooks, repeat, hasGate: gate !== null });
   const gated = gate && (await gateRuns(io, done, gate, { ...display, reportsDir }));
   if (gated !== null) await printComparison(io, gated, display);
-  await printGithubSummary(io, done, display);
+  await printGithubSummary(io, done, { ...display, playbooks });
   return worstExit([runsExit(done), gated?.exitCode ?? EXIT.passed]);
 }
 

@@ -9,16 +9,18 @@ import { messageJson, say } from "../../text/say.ts";
 export async function printComparison(
   io: Io,
   { comparison, page }: Pick<SavedComparison, "comparison" | "page">,
-  { json = false, language }: Display,
+  display: Display,
 ): Promise<void> {
-  const [{ renderComparisonText }, github, { writeToGithub }] = await Promise.all([
-    import("../../report/gate/text.ts"),
+  const { json = false, language } = display;
+  const [{ printDocument }, { comparisonDocument }, github, { writeToGithub }] = await Promise.all([
+    import("./document.ts"),
+    import("../../report/gate/document.ts"),
     import("../../report/gate/github.ts"),
     import("../github-summary.ts"),
   ]);
   if (json) io.stdout.write(`${messageJson({ type: "comparison", ...comparison, page })}\n`);
   else {
-    io.stdout.write(`\n${renderComparisonText(comparison, io.stdout.columns, language)}`);
+    printDocument(io, comparisonDocument(comparison, language), display);
     if (page !== null)
       io.stdout.write(printLines(["", say`Comparison: ${relative(io.cwd, page)}`], language));
   }

@@ -2,85 +2,130 @@ import { relative } from "node:path";
 import type { Io } from "../../app/io.ts";
 import type { Display } from "../../app/progress.ts";
 import type { RunDone } from "../../app/run/run-many.ts";
-import { OUTCOME_TEXT } from "../../report/terms.ts";
+import { EXIT } from "../../core/outcome.ts";
+import type { Playbook } from "../../core/playbook.ts";
+import { STATUS_TEXT } from "../../measure/exercise/timeline.ts";
+import type { Suite } from "../../report/run/suite.ts";
 import { printLines, sentence } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
-import { counted, say } from "../../text/say.ts";
+import { counted, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
 
-/** Prints each run's summary, then repetition statistics and totals. */
+interface Printing extends Display {
+  readonly repeat?: number;
+  readonly hasGate?: boolean;
+  /** All that were to run, so that a suite can name those that did not. */
+  readonly playbooks?: readonly Playbook[];
+}
+
+/** Prints the first screen of a run or a suite, and where each report is. */
 export async function printRuns(
   io: Io,
   done: readonly RunDone[],
-  options: Display & { readonly repeat?: number; readonly hasGate?: boolean },
+  options: Printing,
 ): Promise<void> {
-  const { language, repeat = 1 } = options;
+  const { language, repeat = 1, verbose = false } = options;
   if (options.json) return printResultLines(io, done);
-  const { renderSummary } = await import("../../report/run/terminal-summary.ts");
   const { reportPage } = await import("../../evidence/reports.ts");
-  const { withPreviousRun } = await import("../../evidence/previous-run.ts");
-  const { renderSinceLastRun } = await import("../../report/history/since-last-run.ts");
-  for (const { shown, dir, error, outcome } of done) {
-    if (error !== undefined) {
-      const text =
-        outcome === "refused"
-          ? sentence(say`the drill did not start: ${error}`)
-          : say`The drill ended with an error: ${error}`;
-      io.stdout.write(printLines(["", text], language));
-    }
-    if (shown === null || dir === null) continue;
-    io.stdout.write(
-      `\n${renderSummary(shown, { color: io.color, width: io.stdout.columns, language })}`,
-    );
+  const suite = listSuite(done, options);
+  const isSuite = suite.runs.length > 1;
+  if (isSuite) {
+    const { suiteDocument } = await import("../../report/run/suite.ts");
+    (await import("./document.ts")).printDocument(io, suiteDocument(suite, language), options);
+  }
+  // On a terminal, each run's screen would scroll the table away. Scripts read their outcomes.
+  const isListOnly = isSuite && io.isTTY && !verbose;
+  if (isListOnly) io.stdout.write("\n");
+  for (const each of done) {
     // A playbook that ran once for each node would be compared with its other part.
     const isOnly =
-      done.filter((each) => each.shown?.run.playbook.title === shown.run.playbook.title).length ===
-      1;
-    const runs = isOnly && repeat === 1 && options.hasGate !== true ? withPreviousRun(dir) : null;
-    if (runs !== null)
-      io.stdout.write(`\n${renderSinceLastRun(runs, io.stdout.columns, language)}`);
-    io.stdout.write(
-      printLines(
-        ["", say`Report: ${`${relative(io.cwd, dir) || "."}/${reportPage(language)}`}`],
-        language,
-      ),
-    );
+      done.filter(({ playbook }) => playbook.title === each.playbook.title).length === 1;
+    if (!isListOnly)
+      await printRun(io, each, options, verbose && isOnly && options.hasGate !== true);
+    if (each.shown !== null && each.dir !== null)
+      io.stdout.write(
+        printLines(
+          [say`Report: ${`${relative(io.cwd, each.dir) || "."}/${reportPage(language)}`}`],
+          language,
+        ),
+      );
   }
   if (repeat > 1) {
     const { renderRepeats, summarizeRepeats } = await import("../../report/run/repeat.ts");
     for (const records of groupBy(
-      done.flatMap(({ record }) => (record === null ? [] : [record])),
-      (record) => record.run.playbook.name,
-    ).values()) {
+      done.flatMap(({ record }) => record ?? []),
+      ({ run }) => run.playbook.name,
+    ).values())
       io.stdout.write(`\n${renderRepeats(summarizeRepeats(records), language)}`);
-    }
+  } else if (isSuite && !isListOnly)
+    io.stdout.write(printLines(["", countOutcomes(suite)], language));
+}
+
+async function printRun(
+  io: Io,
+  { shown, dir, error, outcome }: RunDone,
+  { language, verbose = false }: Display,
+  compares: boolean,
+): Promise<void> {
+  if (error !== undefined) {
+    const text =
+      outcome === "refused"
+        ? sentence(say`the drill did not start: ${error}`)
+        : say`The drill ended with an error: ${error}`;
+    io.stdout.write(printLines(["", text], language));
   }
+  if (shown === null || dir === null) return;
+  const { renderSummary } = await import("../../report/run/document.ts");
+  const width = io.stdout.columns;
+  io.stdout.write(`\n${renderSummary(shown, { color: io.color, width, language, verbose })}\n`);
+  if (!compares) return;
+  const runs = (await import("../../evidence/previous-run.ts")).withPreviousRun(dir);
+  const { renderSinceLastRun } = await import("../../report/history/since-last-run.ts");
+  if (runs !== null) io.stdout.write(`${renderSinceLastRun(runs, width, language)}\n`);
+}
+
+/** A run that was retried doesn't count. */
+function listSuite(done: readonly RunDone[], { playbooks = [] }: Printing): Suite {
   const counting = done.filter(({ isRetried }) => isRetried !== true);
-  const judged = counting.flatMap(({ shown }) => (shown?.workloads === undefined ? [] : [shown]));
-  if (judged.length > 0) {
-    const { renderWorkloadSummary } = await import("../../report/run/workload-table.ts");
-    io.stdout.write(renderWorkloadSummary(judged, io.stdout.columns, language));
-  }
-  if (counting.length > 1 && repeat === 1) {
-    const counts = groupBy(counting, ({ record }) => record?.outcome ?? "refused");
-    const outcomes = [...counts].map(
-      ([outcome, runs]) => say`${runs.length} ${OUTCOME_TEXT[outcome]}{@runs}`,
-    );
-    io.stdout.write(
-      printLines(
-        ["", say`${counted(counting.length, "playbook")}: ${listNames(outcomes)}`],
-        language,
-      ),
-    );
-  }
+  const waiting = playbooks.filter(
+    ({ file }) => !done.some(({ playbook }) => playbook.file === file),
+  );
+  return {
+    runs: [
+      ...counting.map(({ playbook, outcome, shown, error, reasons }) => ({
+        name: playbook.name,
+        status: outcome,
+        record: shown,
+        why: shown === null ? (error ?? reasons[0]) : undefined,
+      })),
+      ...waiting.map(({ name }) => ({ name, status: "not run" as const, record: null })),
+    ],
+    leftBroken: done.some(({ exitCode }) => exitCode === EXIT.leftBroken),
+  };
+}
+
+function countOutcomes({ runs }: Suite): Text {
+  const counts = [...groupBy(runs, ({ status }) => status)].map(
+    ([status, same]) => say`${same.length} ${STATUS_TEXT[status]}{@runs}`,
+  );
+  return say`${counted(runs.length, "playbook")}: ${listNames(counts)}`;
 }
 
 function printResultLines(io: Io, done: readonly RunDone[]): void {
   for (const { playbook, exitCode, dir, record, seed, error } of done) {
     const outcome = record?.outcome ?? (error === undefined ? "refused" : "error");
     const verdict = record?.verdict ?? null;
-    const workloads = record?.workloads;
-    const result = { playbook: playbook.name, outcome, exitCode, dir, seed, verdict, workloads };
+    const { workloads, findings = [] } = record ?? {};
+    const result = {
+      playbook: playbook.name,
+      outcome,
+      exitCode,
+      dir,
+      seed,
+      verdict,
+      workloads,
+      findings,
+    };
     io.stdout.write(`${JSON.stringify({ type: "result", ...result })}\n`);
   }
 }
@@ -89,13 +134,14 @@ function printResultLines(io: Io, done: readonly RunDone[]): void {
 export async function printGithubSummary(
   io: Io,
   done: readonly RunDone[],
-  { json = false, language }: Display,
+  options: Printing,
 ): Promise<void> {
+  const { renderStepSummary } = await import("../../report/run/github.ts");
   const { reportToGithub } = await import("../github-summary.ts");
   const counting = done.filter(({ isRetried }) => isRetried !== true);
   const records = counting.flatMap(({ record }) => record ?? []);
-  reportToGithub(io, records, json, {
-    records: counting.flatMap(({ shown }) => shown ?? []),
-    language,
-  });
+  const shown = counting.flatMap((each) => each.shown ?? []);
+  reportToGithub(io, records, options.json === true, () =>
+    renderStepSummary(shown, options.language, listSuite(done, options)),
+  );
 }

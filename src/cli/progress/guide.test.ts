@@ -44,9 +44,9 @@ test("even --quiet shows a step in full, without its control characters", () => 
 test("a blind run reveals its fault when the runbook ends", () => {
   const events = runbookRun(NET_FIRED);
   const end = events.findIndex(({ type }) => type === "runbook.ended");
-  expect(show(events.slice(0, end), { blind: true })).not.toMatch(/seed|effect proved|checked/);
+  expect(show(events.slice(0, end), { blind: true })).not.toMatch(/seed|Fault: |Recovery|checked/);
   expect(show(events.slice(0, end + 1), { blind: true })).toMatch(
-    /seed.*effect proved.*the safety net is undoing the fault: m2 is still down/s,
+    /seed.*Fault: .*the safety net is undoing the fault: m2 is still down/s,
   );
 });
 

@@ -78,6 +78,10 @@ export interface WorkloadResult<Words = string> {
   readonly verdict: Verdict;
   /** For a table: "0 requests", "3.1 s". */
   readonly measured: Words;
+  /** Absent if no objective judged it, and up to 0.5. */
+  readonly limit?: string;
+  /** From 0 to 1, and 0.5 at the limit. It only orders workloads. Set together with `limit`. */
+  readonly strain?: number;
   readonly because: Words;
   /** Such as "GET http://web.shop.svc:80/". */
   readonly requests: readonly string[];

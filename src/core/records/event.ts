@@ -22,6 +22,7 @@ import type { ProbeClock, ProbePlaced, ProbeSkipped } from "./customers.ts";
 import type { StillDown } from "./down.ts";
 import type { Eviction } from "./eviction.ts";
 import type { PartOfExercise } from "./exercise.ts";
+import type { Invocation } from "./invocation.ts";
 import type { LeasesChecked } from "./node-leases.ts";
 import type { PredictionEvent } from "./prediction.ts";
 import type { PressureReading } from "./pressure.ts";
@@ -147,6 +148,8 @@ export type EventBody =
       readonly type: "probes.started";
       readonly data: {
         readonly rows: readonly ProbeRow[];
+        /** The least time until the first step. Absent up to 0.5. */
+        readonly baselineMs?: number;
         readonly sentinel: {
           readonly prefix: string;
           readonly everyMs: number;
@@ -380,6 +383,8 @@ export interface RunStarted {
     readonly bootId: string;
   };
   readonly operator: string;
+  /** Absent up to 0.5. */
+  readonly invocation?: Invocation;
   /** Absent outside CI, and up to 0.4. */
   readonly source?: Source;
   /** Digest of the reviewed plan; absent if the run was started without one. */

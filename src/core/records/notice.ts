@@ -1,8 +1,9 @@
 // Notifications sent while a run is in progress.
 
-import { type Message, messageText } from "../../text/say.ts";
+import { type Language, type Message, messageText } from "../../text/say.ts";
 import type { Outcome } from "../outcome.ts";
 import type { Environment } from "../target/environment.ts";
+import type { Finding } from "./finding.ts";
 
 export const WEBHOOK_FORMATS = ["json", "slack", "teams"] as const;
 export type WebhookFormat = (typeof WEBHOOK_FORMATS)[number];
@@ -40,12 +41,16 @@ export type Notice = RunNotice &
         readonly outcome: Outcome;
         readonly leftBroken: boolean;
         readonly reason: string | null;
+        /** In the language of the webhook. */
+        readonly findings?: readonly Finding[];
       }
   );
 
 export interface Webhook {
   /** Display name, without the URL. */
   readonly name: string;
+  /** English if absent. */
+  readonly language?: Language;
   /** Throws `DeliveryError` on failure. Errors never include the URL. */
   readonly send: (notice: Notice, signal: AbortSignal) => Promise<void>;
 }

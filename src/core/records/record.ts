@@ -22,6 +22,7 @@ import type {
   RunStarted,
   SentinelCheck,
 } from "./event.ts";
+import type { Finding, Remedy } from "./finding.ts";
 import type { MarkedPrediction } from "./prediction.ts";
 import type { PressureSummary } from "./pressure.ts";
 import type { Reach } from "./reach.ts";
@@ -248,6 +249,8 @@ export interface ObjectiveResult<Words = string> {
   readonly margin?: Margin<Words>;
   /** The fault that was measured, in a run with several. */
   readonly fault?: Words;
+  /** Set if `because` ends with a sentence of advice. Only findings read it, so it is not stored. */
+  readonly remedy?: Remedy;
   /** The reason for the verdict, in one sentence. */
   readonly because: Words;
 }
@@ -276,6 +279,8 @@ export interface RunRecord<Words = string> {
   readonly reasons: readonly Words[];
   /** The verdict in one sentence with the worst number. */
   readonly verdict: Words;
+  /** The result as data, most important first. Absent up to 0.5. */
+  readonly findings?: readonly Finding<Words>[];
   /** The approver and operator; absent if no approval was needed. */
   readonly approval?: UsedApproval;
   readonly guards: readonly GuardChecked[];

@@ -3,6 +3,7 @@
 
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { RunStarted } from "../../core/records/event.ts";
 import { readJournal } from "../../journal/journal.ts";
 import type { LedgerEntry } from "../../journal/ledger-chain.ts";
 import { isAmendment } from "../../measure/runbook/answers.ts";
@@ -42,7 +43,7 @@ export function collectNames(
         names.operator.add(event.data.operator);
         if (event.data.playbook.owner !== null) names.operator.add(event.data.playbook.owner);
         names.host.add(event.data.host.name).add(event.data.host.bootId);
-        names.target.add(event.data.target.name);
+        for (const name of listTargetNames(event.data)) names.target.add(name);
       }
       if (event.type === "approval.used")
         names.operator.add(event.data.approver.name).add(event.data.operator.name);
@@ -71,6 +72,11 @@ export function collectNames(
     key: [...names.key],
     address: [...addresses],
   };
+}
+
+function listTargetNames({ target, invocation }: RunStarted): readonly string[] {
+  const contexts = (invocation?.flags ?? []).filter(([flag]) => flag === "context");
+  return [target.name, ...contexts.map(([, name]) => name)];
 }
 
 /** The host in "GET https://web:8443/healthz" or "TCP web:80". */

@@ -91,7 +91,7 @@ function findOneReplica({ traits, type, hasFailedRequests }: Failure): Found {
       patch: autoscalerPatch(traits, traits.autoscaler),
     };
   return {
-    text: say`Likely cause: ${traits.name} has one replica. Run at least two; if it is a database for tests, leave it out with --set workloads=all,-${traits.name}.`,
+    text: say`Likely cause: ${traits.name} has one replica. Run at least two replicas; if it is a database for tests, leave it out with --set workloads=all,-${traits.name}.`,
     patch: replicasPatch(traits),
   };
 }

@@ -14,7 +14,9 @@ import { sentence } from "../../text/layout.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { type Checked, type CheckResult, worstVerdict } from "../checkers/checker.ts";
+import { limitText } from "../findings/names.ts";
 import type { Collected } from "../fold/collect.ts";
+import { limitStrain } from "../fold/limit-usage.ts";
 import { listLikelyCauses } from "./causes.ts";
 
 /** Undefined if the objective binds no fault. */
@@ -86,7 +88,7 @@ function judgeWorkload(
     : { ...about, verdict: worst.verdict, ...pickWords(worst, about.requests), causes: [] };
 }
 
-type Words = Pick<WorkloadResult<Text>, "measured" | "because">;
+type Words = Pick<WorkloadResult<Text>, "measured" | "limit" | "strain" | "because">;
 
 function pickWords(result: ObjectiveResult<Text>, requests: readonly string[]): Words {
   const figure =
@@ -95,7 +97,12 @@ function pickWords(result: ObjectiveResult<Text>, requests: readonly string[]): 
       : result.measured;
   // A connection succeeds even while the application answers with errors.
   const isBare = requests.every((request) => request.startsWith("TCP "));
-  return { measured: isBare ? say`${figure} (connections only)` : figure, because: result.because };
+  return {
+    measured: isBare ? say`${figure} (connections only)` : figure,
+    limit: limitText(result.spec.promise),
+    strain: limitStrain(result),
+    because: result.because,
+  };
 }
 
 /** The workload's name and those of its pods. */

@@ -8,6 +8,8 @@ import type { ObjectiveResult } from "../../core/records/record.ts";
 import type { RunbookResult } from "../../core/records/runbook-result.ts";
 import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
+import { splitAdvice } from "../../text/sentences.ts";
+import type { Draft } from "../findings/draft.ts";
 import type { Collected } from "../fold/collect.ts";
 import type { SiteFindings } from "../sites/words.ts";
 
@@ -27,12 +29,21 @@ export interface Checked {
 export interface CheckResult {
   readonly verdict: Verdict;
   readonly text: Text;
+  /** Absent if the checker threw. */
+  readonly checker?: string;
+  /** The fields of its finding that don't follow from `text`. */
+  readonly finding?: Partial<Draft>;
 }
 
 export type Checker = (run: Checked) => readonly CheckResult[];
 
 export function results(verdict: Verdict, texts: readonly Text[]): readonly CheckResult[] {
   return texts.map((text) => ({ verdict, text }));
+}
+
+/** For a text whose last sentence says how to get a verdict. */
+export function doubtWithAdvice(text: Text): CheckResult {
+  return { verdict: "inconclusive", text, finding: splitAdvice(text) };
 }
 
 /** A checker that throws could not look, which is neither a pass nor a failure. */
@@ -42,7 +53,7 @@ export function runCheckers(
 ): readonly CheckResult[] {
   return Object.entries(checkers).flatMap(([name, check]) => {
     try {
-      return check(run);
+      return check(run).map((result) => ({ ...result, checker: name }));
     } catch (error) {
       return results("inconclusive", [
         sentence(say`check "${name}" could not be judged: ${errorText(error)}`),

@@ -50,7 +50,7 @@ export function checkRedundancy({ collected, finished }: Checked): readonly Chec
   // Reduced redundancy is expected while a fault is still in place.
   if (left !== null && isUndone)
     reasons.push(sentence(say`full redundancy was not back when the run ended: ${left}`));
-  return results("missed", reasons);
+  return reasons.map((text) => ({ verdict: "missed", text, finding: { kind: "check" } }));
 }
 
 /**

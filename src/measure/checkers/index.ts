@@ -10,7 +10,13 @@ import { quotedList } from "../fold/words.ts";
 import { checkHarms } from "../harms/judge.ts";
 import { healingReasons } from "../healing.ts";
 import { describeRunbook } from "../runbook/words.ts";
-import { type Checked, type Checker, type CheckResult, results } from "./checker.ts";
+import {
+  type Checked,
+  type Checker,
+  type CheckResult,
+  doubtWithAdvice,
+  results,
+} from "./checker.ts";
 import { checkJournal, checkRedundancy } from "./ending.ts";
 import { checkAssertions, checkEffects, checkProcedures, checkProgress } from "./method.ts";
 import { checkStillDown } from "./still-down.ts";
@@ -71,7 +77,7 @@ function checkObjectives({ collected, objectives, finished }: Checked): readonly
       say`This machine was too busy to measure: ${formatDuration(lostMs)} were lost. Close other programs and run it again.`,
     );
   return [
-    ...results("inconclusive", reasons),
+    ...reasons.map(doubtWithAdvice),
     ...objectives.map(({ verdict, because }) => ({ verdict, text: because })),
   ];
 }

@@ -5,57 +5,78 @@ import { blockingAnswers } from "../../core/backup/verdict.ts";
 import type { AssertionChecked } from "../../core/records/event.ts";
 import { checkTitle, recordedProblem, recordedText } from "../../core/records/recorded.ts";
 import { sentence, storedEnglish } from "../../text/layout.ts";
-import { say, type Text } from "../../text/say.ts";
+import { messageText, say, type Text } from "../../text/say.ts";
+import { splitAdvice } from "../../text/sentences.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { ownField } from "../../util/json.ts";
 import type { Collected } from "../fold/collect.ts";
 import { injectionTime, resolveStepName } from "../fold/steps.ts";
 import { quotedList } from "../fold/words.ts";
-import { type Checked, type CheckResult, results } from "./checker.ts";
+import { type Checked, type CheckResult, doubtWithAdvice, results } from "./checker.ts";
 
 export function checkProcedures({ collected }: Checked): readonly CheckResult[] {
-  const reasons: Text[] = [];
-  for (const step of collected.steps) {
-    if (step.effect?.failed !== true) continue;
+  return collected.steps.flatMap((step): readonly CheckResult[] => {
+    if (step.effect?.failed !== true) return [];
     const { backup, because, message } = step.effect;
-    reasons.push(
+    if (
       backup !== undefined &&
-        (backup.rebuild !== undefined ||
-          blockingAnswers(backup).some(({ answer }) => answer === "no"))
-        ? backupHeadline(backup)
-        : sentence(
-            say`"${storedEnglish(resolveStepName(step, collected))}" could not be completed: ${recordedText(because, message)}`,
-          ),
+      (backup.rebuild !== undefined ||
+        blockingAnswers(backup).some(({ answer }) => answer === "no"))
+    )
+      return results("missed", [backupHeadline(backup)]);
+    const subject = storedEnglish(resolveStepName(step, collected));
+    const text = sentence(
+      say`"${subject}" could not be completed: ${recordedText(because, message)}`,
     );
-  }
-  return results("missed", reasons);
+    const advice = adviseOnStep(because);
+    const cause = say`The step itself failed, so the limits that depend on it are not judged.`;
+    return [
+      {
+        verdict: "missed",
+        text,
+        finding: { subject, figure: say`not finished`, limit: say`must finish`, advice, cause },
+      },
+    ];
+  });
+}
+
+/** A step records only a sentence, so its subject decides where to look. */
+function adviseOnStep(because: string): Text {
+  if (because.includes("PodDisruptionBudget"))
+    return say`Find out why the budget allows no eviction: it is too strict, or new pods don't become ready.`;
+  if (/\blease\b/.test(because))
+    return say`Read the standbys' logs to see why none took the lease, and check their leader election flags.`;
+  if (/\bsnapshot\b/.test(because))
+    return say`Don't rely on this snapshot. Read the restore's output in the report, and check etcd for alarms and disk errors.`;
+  return say`Read the logs of the components that this step involved, and its commands' output in the report.`;
 }
 
 export function checkEffects({ collected }: Checked): readonly CheckResult[] {
-  const reasons: Text[] = [];
+  const found: CheckResult[] = [];
   const faults = collected.steps.filter((step) => injectionTime(step) !== null);
   for (const step of faults) {
     if (step.endedEarly !== undefined && step.endedEarly.expected !== true) {
       const { atMs, because, message } = step.endedEarly;
       const lasted = formatDuration(atMs - (injectionTime(step) ?? 0));
-      reasons.push(
-        say`The fault from step "${storedEnglish(resolveStepName(step, collected))}" ended early, after ${lasted}: ${recordedText(because, message)}. Pause whatever reverted the fault (an autoscaler, GitOps, a person) and run the drill again. To test self-healing instead, set healsWithin on the step.`,
-      );
+      const text = say`The fault from step "${storedEnglish(resolveStepName(step, collected))}" ended early, after ${lasted}: ${recordedText(because, message)}. Pause whatever reverted the fault (an autoscaler, GitOps, a person) and run the drill again. To test self-healing instead, set healsWithin on the step.`;
+      // Its last sentence is only an alternative.
+      found.push({ ...doubtWithAdvice(splitAdvice(text).what), text });
     }
     if (step.effect?.proved === true || step.effect?.failed === true) continue;
     if (step.effect?.backup !== undefined) {
-      reasons.push(backupHeadline(step.effect.backup));
+      found.push({ verdict: "inconclusive", text: backupHeadline(step.effect.backup) });
       continue;
     }
     const name = storedEnglish(resolveStepName(step, collected));
-    reasons.push(
-      sentence(
-        step.effect === null
-          ? say`the effect of "${name}" was not checked`
-          : say`"${name}" had no confirmed effect: ${recordedText(step.effect.because, step.effect.message)}`,
-      ),
+    const text = sentence(
+      step.effect === null
+        ? say`the effect of "${name}" was not checked`
+        : say`"${name}" had no confirmed effect: ${recordedText(step.effect.because, step.effect.message)}`,
     );
+    const advice = say`Read the step's commands in the report, and make sure that they can take effect.`;
+    found.push({ verdict: "inconclusive", text, finding: { advice } });
   }
-  return results("inconclusive", reasons);
+  return found;
 }
 
 export function checkProgress({ collected }: Checked): readonly CheckResult[] {
@@ -85,18 +106,31 @@ export function checkProgress({ collected }: Checked): readonly CheckResult[] {
 }
 
 export function checkAssertions({ collected }: Checked): readonly CheckResult[] {
-  return listChecks(collected).flatMap(({ phase, title, observed, ok, unclear }) => {
-    if (phase === "before") return [];
-    if (unclear === true)
-      return results("inconclusive", [
-        sentence(say`check "${title}" could not be judged: ${observed}`),
-      ]);
-    const failure =
-      phase === "after"
-        ? say`check "${title}" failed after the drill: ${observed}`
-        : say`check "${title}" failed during the drill: ${observed}`;
-    return ok ? [] : results("missed", [sentence(failure)]);
-  });
+  return listChecks(collected).flatMap(
+    ({ phase, title, observed, ok, unclear, params }): readonly CheckResult[] => {
+      if (phase === "before") return [];
+      const finding = {
+        kind: "check",
+        subject: title,
+        event: `check ${messageText(title)}`,
+        ...(ownField(params, "unchanged") === true && { limit: say`no restarts` }),
+      } as const;
+      if (unclear === true) {
+        const text = sentence(say`check "${title}" could not be judged: ${observed}`);
+        return [
+          { verdict: "inconclusive", text, finding: { ...finding, figure: say`could not check` } },
+        ];
+      }
+      const advice = say`Read the events and logs of what the check names, to see why the fault affected it.`;
+      const failure =
+        phase === "after"
+          ? say`check "${title}" failed after the drill: ${observed}`
+          : say`check "${title}" failed during the drill: ${observed}`;
+      return ok
+        ? []
+        : [{ verdict: "missed", text: sentence(failure), finding: { ...finding, advice } }];
+    },
+  );
 }
 
 export function listChecks({

@@ -5,7 +5,7 @@ import { isDataLedgerProbe } from "../../core/data/data-ledger.ts";
 import { isApplicationProbe } from "../../core/records/customers.ts";
 import { say } from "../../text/say.ts";
 import { quotedList } from "../fold/words.ts";
-import { type Checked, type CheckResult, results } from "./checker.ts";
+import { type Checked, type CheckResult, doubtWithAdvice } from "./checker.ts";
 
 export function checkStranded({
   collected: { run, steps, rows, placed },
@@ -25,5 +25,5 @@ export function checkStranded({
   const names = stranded.filter((name) => !isAsked(name));
   if (run.apiVersion !== "v2" || names.length === 0) return [];
   const text = say`${quotedList(names)} lost all pods, and no probe shows a recovery while the node was down. To measure the recovery, add a probe that sends requests, or watch StatefulSets too.`;
-  return results("inconclusive", [text]);
+  return [doubtWithAdvice(text)];
 }

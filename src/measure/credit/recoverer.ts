@@ -4,10 +4,12 @@
 import { isServiceRto, type ObjectiveSpec } from "../../core/objective.ts";
 import { hitsWorker } from "../../core/plan.ts";
 import { isCustomerProbe } from "../../core/records/customers.ts";
+import type { Remedy } from "../../core/records/finding.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { hasRule } from "../../core/records/rules.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { holdFor } from "../findings/remedy.ts";
 import type { Collected } from "../fold/collect.ts";
 import { faultText } from "../fold/fault-text.ts";
 import { joinSentences, quotedList } from "../fold/words.ts";
@@ -73,11 +75,12 @@ export function nameRecoverer(
   if (verdict === "missed") return { ...undone, because: fact };
   const calmMs = heldMs - recovery.measured.valueMs;
   const unsure = say`${probes} had been healthy for only ${formatDuration(calmMs)} when Firedrill undid the fault. That is too short to count as a recovery.`;
-  const cure = adviseOnHold(window, collected, evidence, limit);
+  const [cure, remedy] = adviseOnHold(window, collected, evidence, promise.limitMs);
   return {
     ...undone,
     verdict: "inconclusive",
     because: joinSentences(calmMs > 0 ? unsure : fact, cure),
+    remedy,
   };
 }
 
@@ -88,20 +91,35 @@ function isDenied({ runbooks }: Collected, atMs: number): boolean {
 
 /** The journal has no field that says why a wait for recovery ended. */
 function adviseOnHold(
-  { stepId }: FaultWindow,
+  window: FaultWindow,
   { run, plan }: Collected,
-  { timelines }: Evidence,
-  limit: string,
-): Text {
-  const step = plan?.steps.find(({ id }) => id === stepId);
-  if (step?.maxHoldMs === undefined)
-    return say`To get a verdict, keep the fault in place for more than ${limit}: set "hold: until-recovered" (--set hold=until-recovered for a shipped playbook) and a long enough deadline.`;
+  { timelines, rules }: Evidence,
+  limitMs: number,
+): readonly [Text, Remedy] {
+  const limit = formatDuration(limitMs);
+  const step = plan?.steps.find(({ id }) => id === window.stepId);
   const watchesCustomers = [...timelines.values()].some(({ series }) =>
     isCustomerProbe(series.type),
   );
-  if (!run.target.disposable && hitsWorker(step) && !watchesCustomers)
-    return say`On a real cluster, "hold: until-recovered" keeps a worker down only while a probe measures customer requests. To get a verdict, add such a probe, or set "hold" to more than ${limit}.`;
-  return say`A guard or deadline ended "hold: until-recovered" early, or the service failed again after it had looked steady. To get a verdict, allow a longer outage, or raise "minHold".`;
+  const isBlind =
+    !run.target.disposable && step !== undefined && hitsWorker(step) && !watchesCustomers;
+  const longer: Remedy = isBlind
+    ? holdFor(window, limitMs + rules.recoveredForMs)
+    : { change: "hold", step: window.stepName, value: "until-recovered" };
+  if (step?.maxHoldMs === undefined)
+    return [
+      say`To get a verdict, keep the fault in place for more than ${limit}: set "hold: until-recovered" (--set hold=until-recovered for a shipped playbook) and a long enough deadline.`,
+      longer,
+    ];
+  if (isBlind)
+    return [
+      say`On a real cluster, "hold: until-recovered" keeps a worker down only while a probe measures customer requests. To get a verdict, add such a probe, or set "hold" to more than ${limit}.`,
+      longer,
+    ];
+  return [
+    say`A guard or deadline ended "hold: until-recovered" early, or the service failed again after it had looked steady. To get a verdict, allow a longer outage, or raise "minHold".`,
+    { change: "nothing" },
+  ];
 }
 
 /** A fault that is undone at once may be over before any request has met it. */
@@ -113,7 +131,12 @@ function requireLongEnough(
   const heldMs = (findSurvivalUndo(window) ?? Infinity) - window.faultAtMs;
   if (!isV2 || !isServiceRto(result.spec) || heldMs >= rules.recoveredForMs) return result;
   const because = say`The fault was undone after ${formatDuration(heldMs)}, too soon to show anything. Keep the fault in place for at least ${formatDuration(rules.recoveredForMs)}.`;
-  return { ...result, verdict: "inconclusive", because };
+  return {
+    ...result,
+    verdict: "inconclusive",
+    because,
+    remedy: { change: "hold", step: window.stepName, value: "until-recovered" },
+  };
 }
 
 /** When a fault to survive was undone; undefined for any other. */

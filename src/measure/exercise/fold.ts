@@ -177,7 +177,7 @@ function exerciseOutcome(drills: readonly DrillRecord<Text>[], cause: PauseCause
   );
 }
 
-function tallyDrills(drills: readonly DrillRecord<Text>[], leftOut: number): Text {
+export function tallyDrills(drills: readonly Pick<DrillRecord, "status">[], leftOut: number): Text {
   const others = drills.filter(({ status }) => status !== "passed");
   const passed = say`${drills.length - others.length} of ${counted(drills.length, "drill")} passed`;
   const rest = [

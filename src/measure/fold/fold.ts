@@ -5,14 +5,17 @@ import type { ObjectiveSpec } from "../../core/objective.ts";
 import { opFacts } from "../../core/operations/index.ts";
 import { exitCode, type Outcome, type Verdict } from "../../core/outcome.ts";
 import type { RunEvent } from "../../core/records/event.ts";
+import type { Finding } from "../../core/records/finding.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import { hasRule } from "../../core/records/rules.ts";
+import { sentence } from "../../text/layout.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { judgeWorkloads } from "../application/workloads.ts";
 import { worstVerdict } from "../checkers/checker.ts";
 import { nameRecoverer, undoCaveats } from "../credit/recoverer.ts";
 import { summarizeCustomers, viewCustomers } from "../customers.ts";
 import { runnerTimelines } from "../elsewhere.ts";
+import { type JudgedRun, listRunFindings } from "../findings/list.ts";
 import { summarizeProbe } from "../gaps.ts";
 import { harmCaveats } from "../harms/judge.ts";
 import { listHarms } from "../harms/list.ts";
@@ -108,6 +111,14 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
       measured.evidence.windows,
       news,
     ),
+    findings: listRunFindings({
+      ...findings,
+      collected,
+      evidence: measured.evidence,
+      objectives,
+      steps,
+      ending,
+    }),
     guards: collected.guards,
     ...(collected.approval === null ? {} : { approval: collected.approval }),
     // Versions up to 0.1.0 stopped the clock before the last poll, so a check that passed at once
@@ -159,15 +170,8 @@ function runEnd({ finished, endMs }: Collected): Pick<RunRecord, "finishedAt" | 
  * `foldRun`.
  */
 export function judge(events: Iterable<RunEvent>): Judgement {
-  const collected = collect(events);
-  const measured = measureRun(collected);
-  const objectives = judgeAll(collected, measured);
-  const closing = {
-    finished: true,
-    problem: null,
-    ...gatherFindings(collected, measured, objectives),
-  };
-  const { outcome, leftBroken, byGuard, reasons } = decide(collected, objectives, closing);
+  const { ending, objectives } = conclude(events);
+  const { outcome, leftBroken, byGuard, reasons } = ending;
   return {
     outcome,
     leftBroken,
@@ -175,6 +179,21 @@ export function judge(events: Iterable<RunEvent>): Judgement {
     reasons: reasons.map((reason) => messageText(reason)),
     verdicts: Object.fromEntries(objectives.map(({ spec, verdict }) => [spec.id, verdict])),
   };
+}
+
+/** The findings behind `judge`, for the notice that is sent before the journal is sealed. */
+export function judgeFindings(events: Iterable<RunEvent>): readonly Finding<Text>[] {
+  const run = conclude(events);
+  return listRunFindings({ ...run, steps: foldSteps(run.collected, run.evidence) });
+}
+
+function conclude(events: Iterable<RunEvent>): Omit<JudgedRun, "steps"> {
+  const collected = collect(events);
+  const measured = measureRun(collected);
+  const objectives = judgeAll(collected, measured);
+  const found = gatherFindings(collected, measured, objectives);
+  const ending = decide(collected, objectives, { finished: true, problem: null, ...found });
+  return { ...found, collected, evidence: measured.evidence, objectives, ending };
 }
 
 function judgeAll(collected: Collected, measured: MeasuredRun): readonly ObjectiveResult<Text>[] {
@@ -251,6 +270,16 @@ function gatherFindings(
     ...listLostHeartbeats(collected.leases, evidence),
     ...listLostLeaders(collected.leases, evidence),
   ].map((harm) => settleHarm(harm, collected, evidence));
+  const weakened = [
+    ...lossCaveats(collected, objectives),
+    ...reachCaveats(collected, evidence, objectives),
+    ...listCaveats(shown, objectives),
+    ...undoCaveats(objectives, evidence),
+  ];
+  const unwatched = [
+    ...(collected.run.unwatched ?? []).map((why) => sentence(say`not watched: ${why}`)),
+    ...heartbeatCaveats(collected.leases),
+  ];
   return {
     harms,
     lost: lostSinceFault(measured),
@@ -266,13 +295,12 @@ function gatherFindings(
       ...unconfirmedRecoveries(evidence),
       ...lifelineReasons(evidence),
     ],
-    caveats: [
-      ...lossCaveats(collected, objectives),
-      ...reachCaveats(collected, evidence, objectives),
-      ...listCaveats(shown, objectives),
-      ...undoCaveats(objectives, evidence),
-      ...harmCaveats(harms, collected),
-      ...heartbeatCaveats(collected.leases),
+    caveats: [...weakened, ...harmCaveats(harms, collected), ...unwatched],
+    warnings: [
+      ...weakened,
+      ...unwatched,
+      ...lifelineReasons(evidence),
+      ...unconfirmedRecoveries(evidence),
     ],
   };
 }

@@ -11,7 +11,13 @@ import { sentence } from "../../text/layout.ts";
 import { distinctTexts } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { type Checked, results, runCheckers, worstVerdict } from "../checkers/checker.ts";
+import {
+  type Checked,
+  type CheckResult,
+  results,
+  runCheckers,
+  worstVerdict,
+} from "../checkers/checker.ts";
 import { journalDamageReasons } from "../checkers/ending.ts";
 import { CHECKERS, DIRECT_CHECKERS, runbookReasons } from "../checkers/index.ts";
 import { listChecks } from "../checkers/method.ts";
@@ -28,6 +34,13 @@ import { relayReasons } from "./relay.ts";
 export interface Ending {
   readonly outcome: Outcome;
   readonly leftBroken: boolean;
+  /** Faults and leftovers that are still in place. */
+  readonly broken: readonly Text[];
+  /** The reasons for a refusal, an abort or an error. */
+  readonly stopped: readonly Text[];
+  /** Interference that spoiled the measurement. */
+  readonly voided: readonly Text[];
+  readonly checked: readonly CheckResult[];
   /** What worked before the drill and is down after it. */
   readonly down: readonly Text[];
   /** Ended by a guard's stop condition. */
@@ -59,6 +72,8 @@ export interface Closing extends Omit<Checked, "collected" | "objectives"> {
   readonly customers: readonly Text[];
   /** Shown next to the headline, such as lifelines that were unreachable. */
   readonly remarks: readonly Text[];
+  /** Caveats and remarks for the first screen. Harm has findings of its own. */
+  readonly warnings: readonly Text[];
   /** Shown in the headline of a passed run. */
   readonly caveats: readonly Text[];
 }
@@ -105,6 +120,10 @@ export function decide(
     ...explained,
     outcome,
     leftBroken: broken.length > 0,
+    broken,
+    stopped: ended?.reasons ?? [],
+    voided: [...relayed, ...lapses],
+    checked: relayed.length > 0 ? [] : [...direct, ...checked],
     down,
     byGuard: ended?.byGuard ?? false,
     problem: closing.problem,
@@ -153,7 +172,11 @@ function explainNonPass(run: Closing & Checked, { findings, remarks, met }: Reas
   };
 }
 
-function busyReasons({ collected, objectives, lost }: Closing & Checked): readonly Text[] {
+export function busyReasons({
+  collected,
+  objectives,
+  lost,
+}: Pick<Closing & Checked, "collected" | "objectives" | "lost">): readonly Text[] {
   const isLossReported = objectives.some(({ lostMs = 0 }) => lostMs > 0);
   if (isLossReported || collected.diedBeforeFinish || lost.share < BUSY_SHARE) return [];
   if (collected.relayFailures.length > 0) return [];

@@ -3,6 +3,7 @@
 import { isExampleSource } from "../../core/example-source.ts";
 import { recordedLimits } from "../../core/limits.ts";
 import type { Plan } from "../../core/plan.ts";
+import { printFinding } from "../../core/records/finding.ts";
 import type { ObjectiveResult, RunRecord, StepResult } from "../../core/records/record.ts";
 import { checkTitle, type FromMessage, recordedText } from "../../core/records/recorded.ts";
 import type { TargetFacts } from "../../core/target/target.ts";
@@ -11,7 +12,7 @@ import { ENGLISH, type Language, messageText, say, type Text, translate } from "
 
 /** The record as reports show it; in English it is run.json. */
 export function printRecord(record: RunRecord<Text>, language: Language = ENGLISH): RunRecord {
-  const { customers, runbooks, harms, workloads, ...rest } = record;
+  const { customers, runbooks, harms, workloads, findings, ...rest } = record;
   const { aborted, data, facts, journal, plan, run } = record;
   const print = (text: Text): string => messageText(text, language);
   const name = stepNames(record, language);
@@ -31,6 +32,7 @@ export function printRecord(record: RunRecord<Text>, language: Language = ENGLIS
     facts: facts && printFacts(facts, language),
     reasons: record.reasons.map(print),
     verdict: print(record.verdict),
+    ...(findings && { findings: findings.map((each) => printFinding(each, language)) }),
     guards: record.guards.map((guard) => printField(guard, "detail", language)),
     assertions: record.assertions.map(({ titleMessage, ...check }) => ({
       ...printField(check, "observed", language),
@@ -111,7 +113,7 @@ function printObjective(
   name: StepName,
   language: Language,
 ): ObjectiveResult {
-  const { fault, margin, ...judged } = objective;
+  const { fault, margin, remedy: _remedy, ...judged } = objective;
   const { spec, promise, measured, because } = judged;
   const source = isExampleSource(spec.source)
     ? say`example value, not an agreed limit`

@@ -7,6 +7,7 @@ import { counted, messageText, oneOrMany, say, type Text } from "../../text/say.
 import type { CustomerSummary } from "../customers.ts";
 import { lossScope } from "../objectives.ts";
 import type { FaultWindow } from "../recovery.ts";
+import { limitUsage } from "./limit-usage.ts";
 import type { Ending } from "./outcome.ts";
 import { joinSentences } from "./words.ts";
 
@@ -157,39 +158,15 @@ function describeLoss(objectives: readonly ObjectiveResult<Text>[], lost: number
   );
 }
 
-function isService({ spec: { promise } }: ObjectiveResult<Text>): boolean {
+export function isService({ spec: { promise } }: ObjectiveResult<Text>): boolean {
   return countsRequests(promise) || (promise.kind === "rto" && promise.of === "serviceRestored");
 }
 
 /** Whether an outage was observed, which outranks one that may have gone unseen. */
-function isOutage(one: ObjectiveResult<Text>): boolean {
+export function isOutage(one: ObjectiveResult<Text>): boolean {
   return isService(one) && one.spec.promise.kind === "rto" && one.unseen !== true;
 }
 
-function isLoss({ spec: { promise } }: ObjectiveResult<Text>): boolean {
+export function isLoss({ spec: { promise } }: ObjectiveResult<Text>): boolean {
   return promise.kind === "rpo-time" || promise.kind === "rpo-writes";
-}
-
-/** Share of an objective's limit that was used: 1 is exactly at the limit. */
-function limitUsage({ spec: { promise }, measuredValue, verdict }: ObjectiveResult<Text>): number {
-  if (measuredValue === null) return verdict === "missed" ? Number.POSITIVE_INFINITY : 0;
-  switch (promise.kind) {
-    case "rto":
-    case "rpo-time":
-    case "detection":
-    case "latency":
-      return ratio(measuredValue, promise.limitMs);
-    case "rpo-writes":
-    case "failed-requests":
-      return ratio(measuredValue, promise.limit);
-    case "failed-share":
-      return ratio(measuredValue, promise.atMost);
-    case "availability":
-      return ratio(1 - measuredValue, 1 - promise.atLeast);
-  }
-}
-
-function ratio(used: number, allowed: number): number {
-  if (allowed > 0) return used / allowed;
-  return used > 0 ? Number.POSITIVE_INFINITY : 0;
 }

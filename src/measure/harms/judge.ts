@@ -25,7 +25,7 @@ export function checkHarms({ harms, collected }: Checked): readonly CheckResult[
 }
 
 /** In v1, only data has to be judged. */
-function blocksPass(
+export function blocksPass(
   { status, kind, subject, step }: Settled,
   { run, objectives }: Collected,
 ): boolean {
@@ -86,7 +86,7 @@ function worstFirst(harms: readonly Settled[]): readonly Settled[] {
   return harms.toSorted((a, b) => isData(b) - isData(a) || b.durationMs - a.durationMs);
 }
 
-/** For the headline: harm that didn't decide the outcome, and what wasn't watched. */
+/** For the headline: harm that didn't decide the outcome. */
 export function harmCaveats(harms: readonly Settled[], collected: Collected): readonly Text[] {
   const [worst, ...others] = worstFirst(
     harms.filter((harm) => harm.status === "not-judged" && !blocksPass(harm, collected)),
@@ -97,6 +97,5 @@ export function harmCaveats(harms: readonly Settled[], collected: Collected): re
     ...accepted.map(
       ({ summary, by = "" }) => say`Accepted (${storedEnglish(by)}): ${asClause(summary)}`,
     ),
-    ...(collected.run.unwatched ?? []).map((why) => sentence(say`not watched: ${why}`)),
   ];
 }

@@ -57,12 +57,12 @@ export function explainDrill(drill: Drill): Explanation {
     title: drill.title,
     summary: drill.summary,
     facts: [
-      ["needs", describeNeeds(drill.needs)],
-      ["blast radius", drill.blastRadius],
-      ["counts as done", drill.effect],
-      ["is put back by", drill.undoes],
+      ["Needs", describeNeeds(drill.needs)],
+      ["Blast radius", drill.blastRadius],
+      ["Confirmed when", drill.effect],
+      ["Undo", drill.undoes],
       [
-        "beside with",
+        "Step options",
         step
           .map(
             (row) =>
@@ -89,7 +89,7 @@ export function explainAssertion(assertion: Assertion): Explanation {
     kind: "assertion",
     title: assertion.title,
     summary: assertion.summary,
-    facts: [["needs", describeNeeds(assertion.needs)]],
+    facts: [["Needs", describeNeeds(assertion.needs)]],
     rows,
     rowsTitle: "parameters",
     example: `- ${assertion.id}: ${shown.length === 0 ? "{}" : `{ ${shown.join(", ")} }`}\n  within: 30s`,
@@ -105,7 +105,7 @@ export function explainProbe(kind: ProbeKind): Explanation {
     title: kind.title,
     summary: kind.summary,
     facts: [
-      ["needs", describeNeeds(kind.needs)],
+      ["Needs", describeNeeds(kind.needs)],
       [
         "rows",
         kind.rows === "per-member"

@@ -1,34 +1,15 @@
 // Wording of the five backup questions, shared by all formats.
 import { formatAge } from "../../core/backup/age.ts";
-import { type BackupFinding, findingText, type Question } from "../../core/backup/inspection.ts";
+import { type BackupFinding, findingText } from "../../core/backup/inspection.ts";
 import type { BackupAnswer, BackupVerdict } from "../../core/backup/verdict.ts";
-import type { Verdict } from "../../core/outcome.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { recordedText } from "../../core/records/recorded.ts";
+import { restoreTimes } from "../../measure/fold/restore-time.ts";
 import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
 import { formatInstant } from "../format.ts";
-
-export const QUESTION_TEXT: Readonly<Record<Question, Text>> = {
-  right: say`Is it the right one?`,
-  recent: say`Is it recent?`,
-  whole: say`Is it intact?`,
-  enough: say`Does it hold enough data?`,
-  opens: say`Could you open it in a disaster?`,
-};
-
-export const ANSWER_TEXT: Readonly<Record<BackupAnswer["answer"], Text>> = {
-  yes: say`yes`,
-  no: say`no`,
-  unknown: say`could not check`,
-};
-
-/** Selects the icon and colour. */
-export const ANSWER_VERDICT: Readonly<Record<BackupAnswer["answer"], Verdict>> = {
-  yes: "met",
-  no: "missed",
-  unknown: "inconclusive",
-};
+import { VERDICT_TEXT } from "../terms.ts";
 
 export function backupVerdicts({ steps }: Pick<RunRecord, "steps">): readonly BackupVerdict[] {
   return steps.flatMap(({ effect }) => effect?.backup ?? []);
@@ -63,4 +44,13 @@ export function verdictFacts({
     [say`Last rehearsal`, comparedWith ?? say`none to compare with`],
   ];
   return facts.flatMap(([name, value]) => (value === null ? [] : [[name, value] as const]));
+}
+
+export function restoreTimeFacts(
+  record: Pick<RunRecord, "plan" | "steps">,
+): readonly (readonly [Text, Text])[] {
+  return restoreTimes(record).map(({ measured, limitMs, verdict }) => [
+    say`Time to restore`,
+    say`${measured} (limit ${formatDuration(limitMs)}, ${VERDICT_TEXT[verdict]})`,
+  ]);
 }

@@ -1,6 +1,5 @@
 // Backup facts as names and values, shared by the terminal and the report.
 
-import { formatAmount, rowName } from "../../core/backup/contents.ts";
 import {
   type BackupEvidence,
   type Comparison,
@@ -12,24 +11,17 @@ import {
   type RestoreSummary,
   restoredEvidence,
 } from "../../core/backup/restored.ts";
-import type { BackupVerdict } from "../../core/backup/verdict.ts";
 import { backupOperations } from "../../core/operations/backups.ts";
 import { rehearsalEvidence } from "../../core/operations/results.ts";
 import type { RunRecord } from "../../core/records/record.ts";
-import { recordedText } from "../../core/records/recorded.ts";
 import { formatCount } from "../../text/count.ts";
 import { abbreviateList, listNames } from "../../text/lists.ts";
 import { counted, oneOrMany, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { formatSize } from "../../util/size.ts";
 import { formatInstant } from "../format.ts";
-import { backupVerdicts, verdictFacts } from "./answers.ts";
-import { restoreTimeFacts } from "./restore-time.ts";
 
 type Fact = readonly [name: Text, value: Text];
-
-const MAX_NOTED = 20;
-const MAX_CONTENTS = 12;
 
 export interface RehearsedBackup {
   readonly found: BackupEvidence;
@@ -81,55 +73,6 @@ export function restoredFacts(found: RestoreSummary): readonly Fact[] {
     [say`Took`, formatDuration(found.tookMs)],
     [say`Items`, itemCounts(found)],
   ];
-}
-
-/** For reports without tables: all facts, and the first items that are missing or have a note. */
-export function allBackupFacts(record: Pick<RunRecord, "plan" | "steps">): readonly Fact[] {
-  const verdicts = backupVerdicts(record);
-  if (verdicts.length > 0)
-    return [
-      ...verdicts.flatMap((each) => [...verdictFacts(each), ...largestContents(each)]),
-      ...restoreFacts(record),
-      ...restoreTimeFacts(record),
-    ];
-  const noteFacts = ({ things }: RestoreSummary): readonly Fact[] =>
-    things
-      .filter(({ state, note }) => state !== "leftOut" && note !== "")
-      .slice(0, MAX_NOTED)
-      .map(({ what, note, message }) => [what, recordedText(note, message)]);
-  return [
-    ...rehearsedBackups(record).flatMap(backupFacts),
-    ...restoredCopies(record).flatMap((each) => [...restoredFacts(each), ...noteFacts(each)]),
-    ...restoreTimeFacts(record),
-  ];
-}
-
-function largestContents({ contents }: BackupVerdict): readonly Fact[] {
-  const more = contents.length - MAX_CONTENTS;
-  return [
-    ...contents
-      .slice(0, MAX_CONTENTS)
-      .map((row): Fact => [rowName(row), formatAmount(row.count, row.unit)]),
-    ...(more > 0
-      ? [[say`Not listed`, say`${counted(more, "more count")}, see report.html`] as const]
-      : []),
-  ];
-}
-
-/** The details that the five answers leave out. */
-function restoreFacts(record: Pick<RunRecord, "steps">): readonly Fact[] {
-  const snapshots = rehearsedBackups(record).flatMap(snapshotFacts);
-  const copies = restoredCopies(record).flatMap((found): readonly Fact[] => {
-    const leftOut = itemsWithState("leftOut", found).map(({ what }) => what);
-    return [
-      // A backup's time stands beside its limit.
-      ...(found.of === "git" ? [[say`Took`, formatDuration(found.tookMs)] as const] : []),
-      ...(leftOut.length === 0
-        ? []
-        : [[say`Left out`, abbreviateList(leftOut, MAX_NOTED)] as const]),
-    ];
-  });
-  return [...snapshots, ...copies];
 }
 
 export function backupFacts(rehearsed: RehearsedBackup): readonly Fact[] {

@@ -9,10 +9,10 @@ import {
 import { writtenRunbook } from "../../core/operations/results.ts";
 import type { Verdict } from "../../core/outcome.ts";
 import type { RunRecord } from "../../core/records/record.ts";
+import { ANSWER_TEXT, ANSWER_VERDICT } from "../../measure/findings/backups.ts";
 import { reword, sentence, upperFirst } from "../../text/layout.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { ANSWER_TEXT, ANSWER_VERDICT } from "./answers.ts";
 
 export const RUNBOOK_FILE = "rebuild.md";
 export const LEVEL_COLUMNS: readonly Text[] = [say`Level`, say`Reached`, say`Evidence`];

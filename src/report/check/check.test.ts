@@ -9,10 +9,9 @@ import {
 import { checkReady, pod, readyCluster } from "../../../test/support/ready-cluster.ts";
 import { CHINESE } from "../../text/languages.ts";
 import { ENGLISH } from "../../text/say.ts";
-import { renderCheckHtml } from "./html.ts";
+import { renderCheckHtml, renderCheckText } from "./document.ts";
 import { renderCheckJunit } from "./junit.ts";
 import { renderCheckSarif } from "./sarif.ts";
-import { renderCheckText } from "./text.ts";
 
 /** A hostile object name, slightly worse than an API server would allow. */
 const HOSTILE = '<img src=x onerror=alert(1)>"\u001b[31m\u202e';
@@ -38,7 +37,7 @@ function brokenCluster() {
 const accepted = [
   { finding: "pending-pods/*", until: "2027-01-31", by: "shop team", why: "waits for new nodes" },
 ];
-const plain = { width: 100, all: false, paint: (_style: string, text: string) => text };
+const plain = { width: 100, all: false, color: false };
 
 /** Masks the rule count, so that adding a rule doesn't break snapshots. */
 const maskRuleCount = (text: string): string => text.replace(/\d+ of \d+ rules/, "N of N rules");
@@ -46,37 +45,48 @@ const maskRuleCount = (text: string): string => text.replace(/\d+ of \d+ rules/,
 test("the terminal lists the worst findings first, with reason and fix, then what was not checked", async () => {
   const text = renderCheckText(await checkReady(brokenCluster(), { accepted }), ENGLISH, plain);
   expect(maskRuleCount(text)).toMatchInlineSnapshot(`
-    "cluster:prod  Kubernetes v1.34.4
-    ✗ 3 findings: 1 high, 1 medium, 1 low
-      N of N rules found no problems. 1 could not be checked in full.
+    "✗ 3 findings: 1 high, 1 medium, 1 low
+      etcd has 2 members and cannot survive a failure.
+      cluster:prod · Kubernetes v1.34.4
 
-    HIGH  etcd has an odd number of members, at least three  etcd-members
+      Rule                                               Count  Severity
+      etcd has an odd number of members, at least three  1      ✗ high
+      Clocks agree                                       1      ! medium
+      Nodes are ready and free of resource pressure      1      · low
+
+      - N of N rules found no problems. 1 could not be checked in full.
+      - To see what losing each node or zone would do, add --lose node or --lose zone.
+
+    Next: Add or remove a member until there are three or five.
+
+    etcd has an odd number of members, at least three
+      ✗ high etcd-members (the next routine failure will cause an outage or data loss)
       - etcd has 2 members and cannot survive a failure.
+      What to do: Add or remove a member until there are three or five.
       Why it matters: With one or two members, any failure stops etcd. A fourth or sixth member adds no
       fault tolerance, only another machine that can fail.
-      What to do: Add or remove a member until there are three or five.
 
-    MEDIUM  Clocks agree  clocks
+    Clocks agree
+      ! medium clocks (recovery would be slower or harder)
       - The clock on <img src=x onerror=alert(1)>"[U+202E] differs from the other nodes by 5.0 s.
-      Why it matters: Certificates and leases depend on accurate clocks. etcd warns at 1 s of drift, and
-      tokens that appear to be issued in the future are rejected.
       What to do: Run "chronyc tracking" or "timedatectl" on the affected node, and use the same time
       servers on all nodes.
+      Why it matters: Certificates and leases depend on accurate clocks. etcd warns at 1 s of drift, and
+      tokens that appear to be issued in the future are rejected.
 
-    LOW  Nodes are ready and free of resource pressure  nodes
+    Nodes are ready and free of resource pressure
+      · low nodes (worth knowing)
       - w-2 is cordoned: nothing new is scheduled there.
+      What to do: Uncordon the node when the maintenance is over: kubectl uncordon w-2.
       Why it matters: Pods from unhealthy nodes move to the remaining ones, which leaves less capacity
       for the next failure.
-      What to do: Uncordon the node when the maintenance is over: kubectl uncordon w-2.
 
     Not checked
       - aggregated-apis: not allowed to read apiservices: grant access with a ClusterRole
 
     Accepted by the baseline
-      - 1 pod of shop/statefulset/big could not be scheduled for 10 h.
-        [pending-pods/shop/statefulset/big] accepted until 2027-01-31 by shop team: waits for new nodes
-
-    To see what losing each node or zone would do, add --lose node or --lose zone.
+      - 1 pod of shop/statefulset/big could not be scheduled for 10 h. pending-pods/shop/statefulset/big
+        (accepted until 2027-01-31 by shop team: waits for new nodes)
     "
   `);
   expect(unsafeCharacters(text)).toEqual([]);
@@ -86,11 +96,13 @@ test("a clean cluster reports no findings, in Chinese too", async () => {
   expect(
     maskRuleCount(renderCheckText(await checkReady(readyCluster()), ENGLISH, plain)),
   ).toMatchInlineSnapshot(`
-    "cluster:prod  Kubernetes v1.34.4
-    ✓ No findings
+    "✓ No findings
       N of N rules found no problems.
+      cluster:prod · Kubernetes v1.34.4
 
-    To see what losing each node or zone would do, add --lose node or --lose zone.
+      - To see what losing each node or zone would do, add --lose node or --lose zone.
+
+    Next: Nothing to fix. Run a drill to test the recovery itself.
     "
   `);
   expect(
@@ -123,7 +135,7 @@ test("the page shows every finding and escapes cluster-supplied text", async () 
     const shown = textContent(root);
     for (const id of ["etcd-members", "nodes/w-2/cordoned", "pending-pods/shop/statefulset/big"])
       expect(shown).toContain(id);
-    const headline = all(root, "span").find(({ attributes }) => attributes["class"] === "meaning");
+    const headline = all(root, "span").find(({ attributes }) => attributes["class"] === "sentence");
     expect(headline?.children).toEqual([expect.stringContaining("etcd")]);
   }
 });

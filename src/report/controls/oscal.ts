@@ -2,9 +2,9 @@
 // findings, because their status is an assessor's conclusion. UUIDs derive from the run ID and
 // times come from the run, so exports are reproducible.
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
+import { allObjectives } from "../../measure/fold/restore-time.ts";
 import { messageText } from "../../text/say.ts";
 import { nameToUuid } from "../../util/uuid.ts";
-import { allObjectives } from "../backup/restore-time.ts";
 import { NO_VALUE, thresholdValue } from "../format.ts";
 import { OBJECTIVE_UNIT } from "../history/trend.ts";
 import { oneLine } from "../html/escape.ts";

@@ -5,9 +5,9 @@ import { itemsWithState } from "../../core/backup/restored.ts";
 import type { RecoveryKind } from "../../core/fields.ts";
 import { opFacts } from "../../core/operations/index.ts";
 import type { RunRecord } from "../../core/records/record.ts";
+import { allObjectives, restoresCopy } from "../../measure/fold/restore-time.ts";
 import { ownField } from "../../util/json.ts";
 import { rehearsedBackups, restoredCopies } from "../backup/facts.ts";
-import { allObjectives, restoresCopy } from "../backup/restore-time.ts";
 
 /** Description of each trait, and its location in the run's folder. */
 export const TRAIT_TEXT = {

@@ -9,9 +9,12 @@ import { type Language, messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { cutColumns } from "../columns.ts";
 import { plainText } from "../html/escape.ts";
+import { STATUS_SIGN } from "../opening/many-runs.ts";
+import { followPhases, isNeeded } from "../progress/phases.ts";
 import { progressLine } from "../progress/progress.ts";
+import { joinDetails } from "../run/runbook.ts";
 import { liveStrips } from "../run/strips.ts";
-import { clockTime, exerciseEnvironment, STATUS_SIGN } from "./summary.ts";
+import { clockTime, exerciseEnvironment } from "./summary.ts";
 
 /** Keeps the board within 24 lines. */
 const MAX_DRILLS = 7;
@@ -42,6 +45,7 @@ export function stopInstructions(hasLease: boolean): readonly Text[] {
 export function exerciseBoard(language: Language, hasLease: boolean): Board {
   const faults = new Map<string, { readonly what: Text; readonly since: string }>();
   let strips = liveStrips(language);
+  const phases = followPhases();
   let running: number | null = null;
   let isRecovering = false;
   let doing: Text = "";
@@ -69,7 +73,8 @@ export function exerciseBoard(language: Language, hasLease: boolean): Board {
     event: (event) => {
       const { type, data, ts } = event;
       strips.event(event);
-      doing = progressLine(event, language)?.text ?? doing;
+      const [title, line] = [phases.event(event), progressLine(event, language)];
+      doing = line !== null && isNeeded(event, line) ? line.text : (title ?? doing);
       if (type === "run.started") running = data.exercise?.drill ?? null;
       if (
         type === "step.intent" &&
@@ -113,7 +118,7 @@ export function exerciseBoard(language: Language, hasLease: boolean): Board {
         ["plain", ""],
         ...brokenLines(record, now),
         ...strips.lines(columns).map((line): Line => ["plain", `  ${line}`]),
-        ["soft", concat`  ${doing}`],
+        ["soft", concat`  ${joinDetails([doing, phases.timeLeft() ?? false])}`],
         ["plain", ""],
         ["plain", say`Next: ${next?.title ?? say`the report`}`],
         ...notes.map(

@@ -1,7 +1,7 @@
 // Content shared by all formats of an exercise report.
 
 import type { Verdict } from "../../core/outcome.ts";
-import type { DrillResult, ExerciseBrief } from "../../core/records/exercise.ts";
+import type { ExerciseBrief } from "../../core/records/exercise.ts";
 import type { DrillRecord, FoldedExercise } from "../../core/records/exercise-record.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { type Review, type ReviewFinding, SEVERITIES } from "../../core/records/review.ts";
@@ -12,8 +12,8 @@ import { concat, joinWith } from "../../text/layout.ts";
 import { joinNames, joinTexts, listNames } from "../../text/lists.ts";
 import { counted, type Language, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { bareVerdict, formatInstant, OUTCOME_SIGN, thresholdValue } from "../format.ts";
-import { ENVIRONMENT_TEXT, OUTCOME_TEXT } from "../terms.ts";
+import { bareVerdict, formatInstant, thresholdValue } from "../format.ts";
+import { ENVIRONMENT_TEXT } from "../terms.ts";
 import { limitRemarks } from "./audit.ts";
 
 export interface ShownExercise {
@@ -24,19 +24,8 @@ export interface ShownExercise {
   readonly language: Language;
 }
 
-export const STATUS_SIGN: Readonly<Record<DrillResult["status"], string>> = {
-  ...OUTCOME_SIGN,
-  skipped: "–",
-  interrupted: "■",
-  "not run": "·",
-};
-
 export function exerciseEnvironment({ environment }: FoldedExercise["target"]): Text {
   return environment === "disposable" ? say`disposable` : ENVIRONMENT_TEXT[environment];
-}
-
-export function outcomeWord({ outcome, leftBroken }: FoldedExercise): Text {
-  return leftBroken ? say`Still broken · ${OUTCOME_TEXT[outcome]}` : OUTCOME_TEXT[outcome];
 }
 
 export function exerciseByline({ startedAt, endedAt, operators, approvers }: FoldedExercise): Text {

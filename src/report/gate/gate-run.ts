@@ -4,8 +4,8 @@ import { declaredProbe, isApplicationProbe } from "../../core/records/customers.
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
 import type { Source } from "../../core/records/source.ts";
 import { runTarget } from "../../core/records/subject.ts";
+import { allObjectives } from "../../measure/fold/restore-time.ts";
 import { stableStringify } from "../../util/json.ts";
-import { allObjectives } from "../backup/restore-time.ts";
 import { definitionDigest, type ObjectiveSummary, summarizeRecord } from "../history/summary.ts";
 
 export interface Reading {

@@ -74,19 +74,17 @@ export const COLUMNS: readonly Text[] = [
   say`Result`,
 ];
 
-/** The cells below `COLUMNS`. Values are medians. */
-export function tableCells(compared: ComparedObjective): readonly Text[] {
-  const { objective, kind, verdict, baseline, outdated, runs } = compared;
+/** The baseline, the new runs and the change, as medians. */
+export function figureCells(compared: ComparedObjective): readonly Text[] {
+  const { kind, baseline, outdated, runs } = compared;
   const side = (median: Reading["value"], points: readonly Point[]): Text =>
     median === "unmeasured"
       ? NO_VALUE
       : say`${readingText(kind, median)} (${countMeasured(points)})`;
   return [
-    objective,
     side(compared.baselineMedian, baseline.slice(outdated)),
     side(compared.median, runs),
     changeText(compared),
-    say`${GATE_SIGN[verdict]} ${GATE_TEXT[verdict]}`,
   ];
 }
 

@@ -1,11 +1,11 @@
 // Compares two runs: changes beyond the measurement resolution, and other differences.
 import { lostWrites } from "../../core/data/data-ledger.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
+import { allObjectives } from "../../measure/fold/restore-time.ts";
 import { diffRunbooks, haveSameFollower, type RunbookDiff } from "../../measure/runbook/compare.ts";
 import { type Message, messageText, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { stableStringify } from "../../util/json.ts";
-import { allObjectives } from "../backup/restore-time.ts";
 import { thresholdValue } from "../format.ts";
 import { objectiveBounds } from "../run/objective-bounds.ts";
 import { type Change, changeWord, compareRanges, toRange } from "./compare-values.ts";

@@ -36,7 +36,7 @@ export function renderLedgerCheck(
     );
   const scope = say`${counted(lines, "line")}, ${counted(attempts, "attempt")}, checked against ${counted(runs, "run folder")}`;
   const out = [
-    ok ? say`✓ holds: ${file}: ${scope}` : say`✗ does not hold: ${file}: ${scope}`,
+    ok ? say`✓ Verified: ${file}: ${scope}` : say`✗ Not verified: ${file}: ${scope}`,
     ...problems.map((problem) => concat`  ✗ ${problem}`),
     ...open.map(
       (run) =>

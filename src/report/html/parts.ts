@@ -1,8 +1,8 @@
 // Building blocks of a page: tables, fact lists, badges and sections.
-import type { Outcome, Verdict } from "../../core/outcome.ts";
+import type { Outcome } from "../../core/outcome.ts";
 import type { Text } from "../../text/say.ts";
-import { OUTCOME_SIGN, VERDICT_SIGN } from "../format.ts";
-import { OUTCOME_TEXT, VERDICT_TEXT } from "../terms.ts";
+import { OUTCOME_SIGN } from "../format.ts";
+import { OUTCOME_TEXT } from "../terms.ts";
 import { type Markup, markup } from "./markup.ts";
 
 export interface Column {
@@ -17,6 +17,8 @@ export interface TableOptions {
   readonly caption: Text;
   /** Caption for screen readers only, when a heading right above repeats it. */
   readonly captionHidden?: boolean;
+  /** Keeps its columns on a narrow screen. */
+  readonly isCompact?: boolean;
   readonly columns: readonly Column[];
   /** The first cell of a row is its heading. */
   readonly rows: readonly (readonly Cell[])[];
@@ -28,7 +30,7 @@ export interface TableOptions {
  */
 export function table(options: TableOptions): Markup {
   const hidden = options.captionHidden === true;
-  return markup`<table class="stack" role="table"><caption${hidden && markup` class="only-read"`}>${options.caption}</caption>
+  return markup`<table class="${options.isCompact === true ? "compact" : "stack"}" role="table"><caption${hidden && markup` class="only-read"`}>${options.caption}</caption>
 <thead role="rowgroup"><tr role="row">${options.columns.map(
     (column) =>
       markup`<th role="columnheader" scope="col"${column.numeric === true && markup` class="n"`}>${column.title}</th>`,
@@ -50,8 +52,11 @@ function tableCell(cell: Cell, column: Column | undefined, index: number): Marku
 }
 
 /** Names and values, side by side. */
-export function facts(entries: readonly (readonly [name: Text, value: Cell])[]): Markup {
-  return markup`<dl class="facts">${entries.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
+export function facts(
+  entries: readonly (readonly [name: Text, value: Cell])[],
+  isWide = false,
+): Markup {
+  return markup`<dl class="${isWide ? "evidence" : "facts"}">${entries.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
 `;
 }
 
@@ -98,18 +103,17 @@ export function code(text: string): Markup {
   return markup`<code>${text}</code>`;
 }
 
-/** Icon and label of a verdict. */
-export function verdictBadge(verdict: Verdict): Markup {
-  return markup`<span class="badge ${verdict}"><span aria-hidden="true">${VERDICT_SIGN[verdict]}</span> ${VERDICT_TEXT[verdict]}</span>`;
+/** An icon and its label. `tone` is the CSS class that colours them. */
+export function badge(tone: string, sign: string, text: Text): Markup {
+  return markup`<span class="badge ${tone}"><span aria-hidden="true">${sign}</span> ${text}</span>`;
 }
 
 export function outcomeBadge(outcome: Outcome): Markup {
-  return markup`<span class="badge ${outcome}"><span aria-hidden="true">${OUTCOME_SIGN[outcome]}</span> ${OUTCOME_TEXT[outcome]}</span>`;
+  return badge(outcome, OUTCOME_SIGN[outcome], OUTCOME_TEXT[outcome]);
 }
 
-/** Icon and label of a pass or fail. */
 export function passFailBadge(ok: boolean, yes: Text, no: Text): Markup {
-  return markup`<span class="badge ${ok ? "met" : "missed"}"><span aria-hidden="true">${ok ? "✓" : "✗"}</span> ${ok ? yes : no}</span>`;
+  return ok ? badge("met", "✓", yes) : badge("missed", "✗", no);
 }
 
 /** Main text with a smaller second line. */

@@ -55,7 +55,7 @@ li{margin:.15rem 0}
 .skip{position:absolute;left:-100vw;top:0;background:var(--ink);color:var(--paper);padding:.5rem 1rem}
 .skip:focus{left:0}
 .top{display:flex;flex-wrap:wrap;align-items:center;gap:.2rem .7rem;font-size:.82rem;color:var(--soft);margin:0;max-width:none}
-@media (min-width:40rem){.top .id,.top>:last-child:not(.tag){margin-left:auto}}
+@media (min-width:40rem){.top .id,.top>:last-child:not(.tag,:has(.tag)){margin-left:auto}}
 .tag{border:1px solid currentColor;border-radius:1rem;padding:0 .55rem;font-size:.78rem;line-height:1.45}
 .tag.live{background:var(--ink);border-color:var(--ink);color:var(--paper);font-weight:650}
 .when{margin:0;font-size:.85rem;color:var(--soft);max-width:none}
@@ -65,21 +65,16 @@ li{margin:.15rem 0}
 .verdict .sign{font-size:1.9rem;line-height:1.1;font-weight:700;min-width:1.4rem;text-align:center}
 .verdict .word{display:block;font-size:.82rem;font-weight:750;letter-spacing:.09em;text-transform:uppercase}
 .verdict .sentence{display:block;font-size:1.3rem;line-height:1.35;font-weight:600;color:var(--ink);text-wrap:pretty}
-.verdict .meaning{display:block;font-size:.92rem;color:var(--ink);margin-top:.15rem}
-.verdict .repair{display:block;margin-top:.3rem;color:var(--ink)}
-.verdict .repair code{font-weight:650}
-.verdict ul{margin:.35rem 0 0;color:var(--ink);font-size:.92rem}
 .verdict.broken{color:var(--missed);background:var(--fail-back);border:2px solid var(--missed);border-left-width:6px}
 .alarm{border:2px solid var(--missed);color:var(--missed);margin:.6rem 0;padding:.5rem 1rem;border-radius:3px}
 .alarm p{margin:.1rem 0 0;color:var(--ink);max-width:none}
-.alarm.incomplete{border-style:dashed}
-.goals{list-style:none;margin:0;padding:0;max-width:none;display:grid;grid-template-columns:repeat(auto-fit,minmax(min(13rem,100%),1fr));gap:0 1.6rem}
-.goals li{margin:0 0 .7rem;min-width:0;display:grid;grid-row:span 4;grid-template-rows:subgrid}
-.goal{display:block;font-size:.88rem;color:var(--soft)}
-.goal .fault{display:block}
-.goals .measured{font-size:1.15rem;font-weight:650;margin-right:.7rem}
-.goals .against{display:inline-block;font-size:.9rem;overflow-wrap:anywhere}
-.goals .why{display:block;margin-top:.2rem;color:var(--ink)}
+.action{margin:0 0 .7rem;padding:.1rem 0 .1rem .8rem;border-left:3px solid var(--ink)}
+.action p{margin:.2rem 0;max-width:none}
+.listing{max-width:none;padding:.3rem .6rem;background:var(--panel);border-radius:3px}
+header>ul{max-width:none;font-size:.92rem}
+.compact{margin-bottom:.7rem}
+.compact tbody th{font-weight:400}
+@media screen and (max-width:40rem){.verdict .sentence{font-size:1.05rem}.compact{font-size:.84rem}.compact :is(th,td):not(.n){min-width:3.2rem;padding-right:.4rem}}
 .contents{display:none}
 main>.part:first-child{margin-top:1rem}
 .part{margin:0;border-top:1px solid var(--rule)}
@@ -109,9 +104,6 @@ dl.evidence{font-size:.86rem}
 dl.evidence div{display:grid;grid-template-columns:minmax(8rem,14rem) minmax(0,1fr);gap:0 1rem;padding:.16rem 0}
 dl.evidence dt{color:var(--soft)}dl.evidence dd{margin:0}
 dl.evidence{margin:0 0 .7rem}
-dl.commands{margin:0 0 .7rem;font-size:.9rem}
-dl.commands div{padding:.16rem 0}
-dl.commands dd{margin:0 0 0 1.2rem;color:var(--soft);font-size:.92em}
 `;
 
 const TABLES = `
@@ -135,7 +127,6 @@ td summary{color:var(--ink);font-size:1em}
 td summary code.line{display:inline}
 summary{cursor:pointer;color:var(--soft);font-size:.88rem}
 details[open]>summary{margin-bottom:.4rem}
-.bullet{display:block;margin-top:.25rem;max-width:15rem}
 [id^=clauses-] table{table-layout:fixed}[id^=clauses-] thead th:nth-child(2){width:33%}td>div+div{margin-top:.3rem}
 .sentence,.value{display:block}
 @media screen and (min-width:62rem){td>.sentence{min-width:13rem}td>.value{min-width:6.9rem}#attempts td:nth-child(2),#exercises tbody th{min-width:10rem}#exercises td{min-width:7rem}}
@@ -153,7 +144,6 @@ table.stack,.stack caption,.stack tbody,.stack tr,.stack th,.stack td{display:bl
 .stack td.empty{display:none}
 dl.facts{grid-template-columns:repeat(auto-fit,minmax(9rem,1fr))}
 dl.evidence div{grid-template-columns:1fr}
-.bullet{max-width:none}
 }
 `;
 
@@ -184,7 +174,6 @@ circle.mark{fill:var(--paper);stroke:var(--ink);stroke-width:1.4}
 circle.m-fault{fill:var(--missed);stroke:var(--missed)}circle.m-restored{fill:var(--met);stroke:var(--met)}
 svg text.mark-n{fill:var(--ink);font-weight:700;font-size:10.5px}
 svg text.mark-n.m-fault,svg text.mark-n.m-restored{fill:var(--paper)}
-.b-room{fill:var(--baseline)}.b-met{fill:var(--met)}.b-missed{fill:var(--missed)}.b-open{fill:none;stroke:var(--open);stroke-width:1.4;stroke-dasharray:3 2}.b-limit{stroke:var(--ink);stroke-width:2}
 .limit{stroke:var(--ink);stroke-width:1.3;stroke-dasharray:5 3}.stem{stroke:var(--rule);stroke-width:2}.h-met{fill:var(--met)}.h-missed{fill:var(--fail-back);stroke:var(--missed);stroke-width:2}.h-inconclusive{fill:none;stroke:var(--open);stroke-width:1.5;stroke-dasharray:2 1.5}
 .key{display:flex;flex-wrap:wrap;gap:.25rem 1.2rem;list-style:none;padding:0;margin:.6rem 0;font-size:.84rem;color:var(--soft);max-width:none}
 .key svg{vertical-align:-2px;margin-right:.4rem}

@@ -54,13 +54,13 @@ export function drawClocks(run: LiveRun, nowMs: number): Markup {
   return markup`<dl class="clocks">${main}</dl><dl class="clocks minor">${minor}</dl>`;
 }
 
-function clock(label: Text, ms: number, limitMs?: number): Markup {
+function clock(label: Text, ms: number, limitMs?: number, format = stopwatch): Markup {
   const isLate = ms > (limitMs ?? Infinity);
   const limit = formatDuration(limitMs ?? 0);
   const against =
     limitMs !== undefined &&
     markup` <span>${isLate ? say`over the limit of ${limit}` : say`limit ${limit}`}</span>`;
-  return markup`<div><dt>${label}</dt><dd class="${isLate && "missed"}"><b>${stopwatch(ms)}</b>${against}</dd></div>`;
+  return markup`<div><dt>${label}</dt><dd class="${isLate && "missed"}"><b>${format(ms)}</b>${against}</dd></div>`;
 }
 
 function faultTime(run: LiveRun, { data, atMs }: Fault): number {
@@ -104,10 +104,13 @@ function objectiveClocks(run: LiveRun, nowMs: number): readonly Markup[] {
     if (promise.kind === "detection") return alarmClock(run, promise, fault, nowMs);
     if (promise.kind !== "rto") return [];
     if (promise.of === "serviceRestored") {
-      // With several faults, an outage that has ended may belong to another one.
-      const ended = allFaults(run).length === 1 ? pickProbes(run, probes) : [];
-      const downMs = Math.max(downTime(run, probes), ...ended.map(({ longestMs }) => longestMs));
-      return clock(labelProbes(run, say`Outage`, probes), downMs, promise.limitMs);
+      // An outage that has ended belongs to the latest fault.
+      const endedMs = fault === allFaults(run).at(-1) ? run.longestMs(probes) : 0;
+      const downMs = downTime(run, probes);
+      const label = labelProbes(run, say`Outage`, probes);
+      return endedMs > downMs
+        ? clock(label, endedMs, promise.limitMs, formatDuration)
+        : clock(label, downMs, promise.limitMs);
     }
     const last = findEvents(run, "observed").findLast(
       ({ seq, data }) => seq > fault.seq && isAbout(promise.of, data),

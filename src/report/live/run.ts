@@ -3,7 +3,7 @@ import { isRawMeasurement, type RunEvent, type RunStarted } from "../../core/rec
 import type { Language } from "../../text/say.ts";
 import { liveStrips, type Strips } from "../run/strips.ts";
 
-/** The chart's span. It bounds the memory and the cost of drawing, however long the run is. */
+/** The chart's span. It bounds the cost of drawing, however long the run is. */
 export const WINDOW_MS = 300_000;
 
 export type EventOf<Type extends RunEvent["type"]> = Extract<RunEvent, { type: Type }>;
@@ -13,6 +13,7 @@ export interface LiveRun {
   readonly events: readonly RunEvent[];
   readonly samples: readonly RunEvent[];
   readonly probes: Strips["states"];
+  readonly longestMs: Strips["longestMs"];
   readonly add: (event: RunEvent) => void;
 }
 
@@ -20,13 +21,21 @@ export function liveRun(first: EventOf<"run.started">, language: Language): Live
   const events: RunEvent[] = [first];
   const samples: RunEvent[] = [];
   const strips = liveStrips(language);
+  strips.event(first);
   const add = (event: RunEvent): void => {
     strips.event(event);
     if (event.type === "samples") samples.push(event);
     else if (!isRawMeasurement(event)) events.push(event);
     while ((samples[0]?.atMs ?? Infinity) < event.atMs - WINDOW_MS) samples.shift();
   };
-  return { started: first.data, events, samples, probes: strips.states, add };
+  return {
+    started: first.data,
+    events,
+    samples,
+    probes: strips.states,
+    longestMs: strips.longestMs,
+    add,
+  };
 }
 
 /** Events of one type, optionally only those of one step of the playbook. */

@@ -10,11 +10,11 @@ import { joinTexts } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { type Markup, markup } from "../html/markup.ts";
-import { type Part, paragraph, table } from "../html/parts.ts";
+import { type Inline, paragraph, rich, type Section, table } from "../document/model.ts";
+import { markup } from "../html/markup.ts";
 import { ANSWER_TEXT, describeAnswer, describeDue } from "./words.ts";
 
-export const MARKED_TITLE: Text = say`Predicted and measured`;
+const MARKED_TITLE: Text = say`Predicted and measured`;
 
 const MARK_TEXT: Readonly<Record<Mark, Text>> = {
   wrong: say`wrong{@mark}`,
@@ -22,7 +22,6 @@ const MARK_TEXT: Readonly<Record<Mark, Text>> = {
   open: say`left open{@mark}`,
   confirmed: say`confirmed{@mark}`,
 };
-const MAX_LINES = 20;
 
 function describePredicted({ predicted }: MarkedWorkload): Text {
   if (predicted === null) return ANSWER_TEXT.unaffected;
@@ -63,20 +62,7 @@ function listNotes(all: readonly MarkedPrediction[]): readonly Text[] {
     );
 }
 
-/** The counts, and then the first workloads, worst first. Empty without a prediction. */
-export function markedLines({ predictions }: RunRecord): readonly Text[] {
-  if (predictions === undefined) return [];
-  const lines = predictions
-    .flatMap(({ workloads }) => workloads)
-    .slice(0, MAX_LINES)
-    .map(
-      (each) =>
-        say`${each.workload}: ${MARK_TEXT[each.mark]}. Predicted: ${describePredicted(each)}. Measured: ${describeMeasured(each)}.`,
-    );
-  return [summarize(predictions), ...lines, ...listNotes(predictions)];
-}
-
-export function markedPart({ predictions }: RunRecord): Part | null {
+export function markedPart({ predictions }: RunRecord): Section | null {
   if (predictions === undefined) return null;
   const columns = [say`Workload`, say`Predicted`, say`Measured`, say`The prediction was`].map(
     (title) => ({ title }),
@@ -84,7 +70,7 @@ export function markedPart({ predictions }: RunRecord): Part | null {
   return {
     id: "prediction",
     title: MARKED_TITLE,
-    finding: summarize(predictions),
+    summary: summarize(predictions),
     isOpen: true,
     body: [
       paragraph(
@@ -110,6 +96,6 @@ export function markedPart({ predictions }: RunRecord): Part | null {
   };
 }
 
-function breakAtSlashes(name: string): Markup {
-  return markup`${name.split(/(?<=\/)/).map((part) => markup`${part}<wbr>`)}`;
+function breakAtSlashes(name: string): Inline {
+  return rich(markup`${name.split(/(?<=\/)/).map((part) => markup`${part}<wbr>`)}`, name);
 }

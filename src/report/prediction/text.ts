@@ -1,35 +1,14 @@
-// A prediction in a terminal: the worst losses of a check, and the expectations of a plan.
+// A prediction's method, and the expectations of a plan.
 import type { PredictedLoss, Prediction } from "../../core/records/prediction.ts";
-import { joinTexts } from "../../text/lists.ts";
 import { counted, messageText, say, type Text } from "../../text/say.ts";
-import type { Wrap } from "../columns.ts";
 import { oneLine } from "../html/escape.ts";
-import { describeOutlook, describeRoom, nameLoss, summarizeLoss } from "./words.ts";
+import { describeOutlook, summarizeLoss } from "./words.ts";
 
-const MAX_LOSSES = 8;
 const MAX_PLANNED = 30;
 
 export function describeMethod({ scheduler, counts }: Prediction<Text>): Text {
   const size = say`${counted(counts.nodes, "node")}, ${counted(counts.pods, "pod")} and ${counted(counts.workloads, "workload")}`;
   return say`A prediction, not a test: kube-scheduler ${scheduler} placed the pods on a copy of ${size}.`;
-}
-
-export function lossLines(
-  { losses }: Prediction<Text>,
-  showsAll: boolean,
-  wrap: Wrap,
-): readonly string[] {
-  const shown = showsAll ? losses : losses.slice(0, MAX_LOSSES);
-  const lines = shown.flatMap((loss) => {
-    const parts = [
-      ...loss.effects.map(({ text }) => text),
-      summarizeLoss(loss),
-      say`room left: ${describeRoom(loss)}`,
-    ];
-    return [...wrap(nameLoss(loss), "  ", "- "), ...wrap(joinTexts(parts, ";"), "    ")];
-  });
-  const more = losses.length - shown.length;
-  return more > 0 ? [...lines, ...wrap(say`and ${more} more: --all lists them`, "  ")] : lines;
 }
 
 /** Plans are always in English. */

@@ -1,7 +1,9 @@
 import { isRawMeasurement } from "../../core/records/event.ts";
 import { ENGLISH, type Language, messageText } from "../../text/say.ts";
 import { cutColumns } from "../columns.ts";
+import { oneLine } from "../html/escape.ts";
 import type { ProgressLine } from "./line.ts";
+import { followPhases, isNeeded } from "./phases.ts";
 import { type Progress, progressLine } from "./progress.ts";
 
 /** Destination of the output lines. */
@@ -20,8 +22,8 @@ const MARK = { phase: "==", detail: "  ", good: "ok", bad: "!!", warn: "??" } as
 const MAX_LINE_WIDTH = 200;
 
 /**
- * One line per event with the elapsed time, for logs, pipes and CI. `quiet` keeps only phases and
- * problems; `verbose` disables truncation.
+ * The phases and problems with the elapsed time, for logs, pipes and CI. `verbose` adds a line for
+ * each event, uncut; `quiet` leaves out what happens around a run.
  */
 export function plainProgress(
   sink: Sink,
@@ -33,10 +35,13 @@ export function plainProgress(
     const line = `${at.padStart(8)}  ${MARK[kind]} ${text}`;
     sink.write(`${isUncut ? line : cutColumns(line, MAX_LINE_WIDTH)}\n`);
   };
+  const phases = followPhases();
   return {
     event: (event) => {
-      const line = progressLine(event, language, verbose);
-      if (line !== null) write(`${(event.atMs / 1000).toFixed(2)}s`, line);
+      const at = `${(event.atMs / 1000).toFixed(2)}s`;
+      const [title, line] = [phases.event(event), progressLine(event, language, verbose)];
+      if (line !== null && (verbose || isNeeded(event, line))) write(at, line);
+      if (title !== null) write(at, { kind: "phase", text: oneLine(messageText(title, language)) });
     },
     // Never truncate these problems: no report repeats them, and the fix is at the end of the line.
     line: (line) =>

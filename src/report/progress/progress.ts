@@ -89,14 +89,14 @@ const EVENT_LINES: { readonly [T in EventType]: Describe<T> | null } = {
     text: CHECK_TEXT[data.phase](data.assertion, recordedText(data.observed, data.message)),
   }),
   "probes.started": ({ data }) => {
-    const rows = data.rows.length;
-    if (rows === 0 && data.sentinel === null) return null;
+    const probes = new Set(data.rows.map(({ probe }) => probe)).size;
+    if (probes === 0 && data.sentinel === null) return null;
     return {
       kind: "detail",
       text:
         data.sentinel === null
-          ? say`${counted(rows, "probe row")} running`
-          : say`${counted(rows, "probe row")} running; writing test data to detect data loss`,
+          ? say`${counted(probes, "probe")} running`
+          : say`${counted(probes, "probe")} running; writing test data to detect data loss`,
     };
   },
   "step.started": ({ data }) => {
@@ -190,9 +190,10 @@ const EVENT_LINES: { readonly [T in EventType]: Describe<T> | null } = {
         kind: "warn",
         text: say`the last data check failed: ${recordedText(problem ?? "", message)}`,
       };
+    if (acked === 0) return null;
     return {
       kind: lost === 0 ? "detail" : "warn",
-      text: say`data: ${lost} of ${counted(acked, "acknowledged write")} lost`,
+      text: say`data: ${lost} of ${counted(acked, "test write")} lost`,
     };
   },
   "ledger.checked": ({ data }) => ({

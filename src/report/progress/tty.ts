@@ -2,11 +2,13 @@
 // for control flow, signals or rollback.
 
 import { Listr } from "listr2";
-import { type Language, messageText } from "../../text/say.ts";
+import { type Language, messageText, say, type Text } from "../../text/say.ts";
 import { deferred } from "../../util/deferred.ts";
 import { cutColumns } from "../columns.ts";
+import { oneLine } from "../html/escape.ts";
 import { liveStrips } from "../run/strips.ts";
 import type { ProgressLine } from "./line.ts";
+import { followPhases, isNeeded } from "./phases.ts";
 import { type Progress, progressLine } from "./progress.ts";
 
 const MARKS: Partial<Record<ProgressLine["kind"], string>> = { bad: "✗ ", warn: "! " };
@@ -29,17 +31,21 @@ interface Phase {
 
 /** Shows one listr2 task per phase, with the current activity and each probe's state below it. */
 export function ttyProgress(columns: number, language: Language, verbose = false): Progress {
-  const strips = liveStrips(language);
+  let strips = liveStrips(language);
+  const phases = followPhases();
   let phase: Phase | null = null;
   let drawing: Promise<unknown> = Promise.resolve();
   let drawnAtMs = 0;
   const draw = (): void => {
     if (phase?.drawn == null) return;
+    const left = phases.timeLeft();
+    phase.drawn.title =
+      left === null ? phase.title : `${phase.title} · ${messageText(left, language)}`;
     const lines = [
-      phase.last === "" ? "…" : cutColumns(phase.last, columns - 6),
+      ...(phase.last === "" ? [] : [cutColumns(phase.last, columns - 6)]),
       ...strips.lines(columns),
     ];
-    phase.drawn.output = lines.join("\n");
+    if (lines.length > 0) phase.drawn.output = lines.join("\n");
   };
   const begin = (title: string): void => {
     phase?.finish(phase.ok);
@@ -49,23 +55,35 @@ export function ttyProgress(columns: number, language: Language, verbose = false
     drawing = drawing.then(() => drawPhase(next, promise, draw));
   };
   const show = ({ kind, text }: ProgressLine): void => {
-    if (kind === "phase" || phase === null) return begin(text);
-    phase.last = `${MARKS[kind] ?? ""}${text}`;
-    if (kind === "bad") phase.ok = false;
-    draw();
-    return undefined;
+    if (phase === null) begin(text);
+    // A failure stays in view until its phase ends.
+    else if (phase.ok) {
+      phase.last = `${MARKS[kind] ?? ""}${text}`;
+      phase.ok = kind !== "bad";
+      draw();
+    }
   };
+  const print = (text: Text): string => oneLine(messageText(text, language));
+  let isStarting = false;
   return {
     event: (event) => {
+      if (event.type === "run.sealed") strips = liveStrips(language);
       strips.event(event);
-      const line = progressLine(event, language, verbose);
-      if (line !== null) show(line);
-      else if (event.type === "samples" && event.atMs - drawnAtMs > REDRAW_EVERY_MS) {
+      const [title, line] = [phases.event(event), progressLine(event, language, verbose)];
+      if (title !== null && !isStarting) begin(print(title));
+      isStarting = false;
+      if (line !== null && (verbose || isNeeded(event, line))) show(line);
+      else if (Math.abs(event.atMs - drawnAtMs) > REDRAW_EVERY_MS) {
         drawnAtMs = event.atMs;
         draw();
       }
     },
-    line: (line) => show({ ...line, text: messageText(line.text, language) }),
+    line: ({ kind, text }) => {
+      // Creating the cluster and the run's guards are one task.
+      isStarting ||= kind === "phase";
+      if (kind === "phase") begin(print(say`Start: ${text}`));
+      else show({ kind, text: print(text) });
+    },
     end: async () => {
       phase?.finish(phase.ok);
       await drawing;
@@ -85,7 +103,7 @@ async function drawPhase(phase: Phase, done: Promise<boolean>, draw: () => void)
           const ok = await done;
           // A task's output disappears when its phase ends, so keep a failure's message in the
           // title.
-          if (!ok) wrapper.title = `${phase.title} - ${phase.last}`;
+          wrapper.title = ok ? phase.title : `${phase.title} - ${phase.last}`;
           if (!ok) throw new Error(phase.last);
         },
       },

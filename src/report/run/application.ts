@@ -4,7 +4,6 @@ import type { LikelyCause, WorkloadResult } from "../../core/records/application
 import type { RunRecord } from "../../core/records/record.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { VERDICT_SIGN } from "../format.ts";
 
 /** Each cause once, although it may explain several runs. */
 export function listCauses(records: readonly RunRecord[]): readonly LikelyCause[] {
@@ -18,12 +17,8 @@ export interface WorkloadTable {
   readonly rows: readonly {
     readonly workload: string;
     /** Null where the playbook did not judge the workload. */
-    readonly cells: readonly (Cell | null)[];
+    readonly cells: readonly (WorkloadResult | null)[];
   }[];
-}
-
-interface Cell extends Pick<WorkloadResult, "verdict" | "measured" | "because"> {
-  readonly sign: string;
 }
 
 const WORST_FIRST = ["missed", "inconclusive", "met"];
@@ -42,10 +37,9 @@ export function tabulateWorkloads(records: readonly RunRecord[]): WorkloadTable 
     columns: byPlaybook.map(([title]) => title),
     rows: [...names].map((workload) => ({
       workload,
-      cells: byPlaybook.map(([, runs]) => {
-        const worst = listResults(runs).find(({ name }) => name === workload);
-        return worst === undefined ? null : { ...worst, sign: VERDICT_SIGN[worst.verdict] };
-      }),
+      cells: byPlaybook.map(
+        ([, runs]) => listResults(runs).find(({ name }) => name === workload) ?? null,
+      ),
     })),
   };
 }

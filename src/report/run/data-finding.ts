@@ -1,7 +1,5 @@
 // The result of the data check in one sentence, shared by all reports.
 import type { SentinelCheck } from "../../core/records/event.ts";
-import type { RunRecord } from "../../core/records/record.ts";
-import { dataLedgerFinding } from "../../measure/ledgers.ts";
 import { formatCount } from "../../text/count.ts";
 import { counted, oneOrMany, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -21,11 +19,4 @@ export function dataFinding(data: SentinelCheck): Text {
   return data.mismatched > 0
     ? say`No acknowledged write is missing, but ${counted(data.mismatched, "write")} came back with a different value or an older revision.`
     : say`All ${counted(data.acked, "acknowledged write")} are present and unchanged.`;
-}
-
-/** Findings for etcd and for each data ledger probe. */
-export function dataFindings({ data, ledgers = [] }: RunRecord): readonly Text[] {
-  // Without a sentinel, nothing was written.
-  const isEmpty = data === null || (data.complete && data.acked === 0);
-  return [...(isEmpty ? [] : [dataFinding(data)]), ...ledgers.map(dataLedgerFinding)];
 }

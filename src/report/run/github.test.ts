@@ -86,12 +86,10 @@ test("several runs get a table, with failures first and within the size limit", 
     index % 3 === 2 ? failedRecord() : passedRecord(),
   );
   const text = renderStepSummary(many);
-  expect(text.split("\n")[0]).toBe("### 100 of 150 drills passed");
-  expect(text).toContain("50 more runs not shown.");
-  expect(text.indexOf("### ✗")).toBeLessThan(
-    text.indexOf("### ✓") < 0 ? Number.POSITIVE_INFINITY : text.indexOf("### ✓"),
-  );
-  expect(text).toMatch(/See the run folders for \d+ more reports\./);
+  expect(text.split("\n")[0]).toBe("### ✗ Suite of 150 drills: failed");
+  expect(text).toContain("100 more rows not shown.");
+  expect(text.match(/\| \*\*✗ failed\*\* \|/g)).toHaveLength(50);
+  expect(text.lastIndexOf("### ✗")).toBeLessThan(text.indexOf("### ✓"));
   expect(Buffer.byteLength(text)).toBeLessThanOrEqual(SUMMARY_BYTES);
 });
 

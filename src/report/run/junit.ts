@@ -1,5 +1,7 @@
 // JUnit XML for CI. Elements and attributes keep to what Jenkins' junit-10.xsd allows, which GitLab
 // and most others read.
+
+import type { Finding } from "../../core/records/finding.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import { NO_VALUE } from "../format.ts";
 import { escapeXml, oneLine } from "../html/escape.ts";
@@ -63,6 +65,7 @@ export function junitSuite(record: RunRecord): JunitSuite {
     ["firedrill.playbook.sha256", record.run.playbook.sha256],
     ["firedrill.plan.sha256", record.planDigest ?? NO_VALUE],
     ["firedrill.journal.head", record.journal.head],
+    ...(record.findings ?? []).flatMap(findingProperties),
     ...record.objectives.flatMap(
       ({ spec, recoveredBy }): Pairs =>
         recoveredBy === undefined ? [] : [[`firedrill.recovered_by.${spec.id}`, recoveredBy]],
@@ -98,4 +101,12 @@ function seconds(ms: number): string {
 /** Without fraction and zone, as the schema wants it; times are UTC. */
 function timestamp(iso: string): string {
   return escapeXml(iso.replace(/(?:\.\d+)?Z$/, ""));
+}
+
+function findingProperties({ next, ...finding }: Finding, index: number): Pairs {
+  const step = next && [next.text, next.line ?? [], next.commands].flat().join("\n");
+  return Object.entries({ ...finding, next: step }).flatMap(
+    ([field, value]): Pairs =>
+      value === null ? [] : [[`firedrill.finding.${index + 1}.${field}`, value]],
+  );
 }

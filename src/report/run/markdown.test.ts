@@ -8,7 +8,7 @@ import {
 } from "../../../test/fixtures/record.ts";
 import { unsafeCharacters } from "../../../test/support/markup-check.ts";
 import type { RunRecord, StepResult } from "../../core/records/record.ts";
-import { renderMarkdown } from "./markdown.ts";
+import { renderMarkdown } from "./document.ts";
 
 describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
   test("begins with outcome and verdict, is reproducible, and closes every details tag", () => {
@@ -33,7 +33,7 @@ describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
 });
 
 test("missed objectives stand out", () => {
-  expect(renderMarkdown(failedRecord())).toContain("| RTO ≤ 5 s | 20.9 s ± 20 ms | **✗ missed** |");
+  expect(renderMarkdown(failedRecord())).toContain("| 20.9 s ± 20 ms | RTO ≤ 5 s | **✗ missed** |");
 });
 
 test("a run left broken shows the recover command", () => {
@@ -60,7 +60,7 @@ test("a huge record still fits a comment, verdict and limits included", () => {
   const text = renderMarkdown(many);
   expect(Buffer.byteLength(text)).toBeLessThan(60_000);
   expect(text).toContain(
-    "These sections were left out to save space (see report.html): Recoveries, Timeline, Commands, Checks.",
+    "These sections were left out to save space (see report.html): What happened, What was done and undone, Recovery times, Checks and guards.",
   );
   expect(text).toContain("What this report doesn't show");
 });
@@ -81,9 +81,11 @@ test("names of 10 000 characters stay within the size limit", () => {
   expect(Buffer.byteLength(renderMarkdown(hostileRecord("W".repeat(10_000))))).toBeLessThan(60_000);
 });
 
-test("a truncated list counts the omitted items", () => {
+test("every reason is one click away", () => {
   const reasons = Array.from({ length: 14 }, (_, index) => `reason ${index}`);
-  expect(renderMarkdown({ ...failedRecord(), reasons })).toContain("- … and 4 more in report.html");
+  expect(renderMarkdown({ ...failedRecord(), reasons })).toMatch(
+    /<details>.*- reason 0.*- reason 13/s,
+  );
 });
 
 test("text that grows tenfold when escaped still fits a GitHub comment", () => {
@@ -96,14 +98,4 @@ test("text that grows tenfold when escaped still fits a GitHub comment", () => {
     notShown: Array.from({ length: 30 }, () => text),
   };
   expect(renderMarkdown(long).length).toBeLessThanOrEqual(60_000);
-});
-
-test("objectives are named as the reason only where they decided", () => {
-  expect(renderMarkdown(passedRecord())).toContain("Every objective was met");
-  expect(renderMarkdown({ ...passedRecord(), objectives: [] })).not.toContain(
-    "Every objective was met",
-  );
-  expect(renderMarkdown({ ...passedRecord(), outcome: "failed" })).not.toContain(
-    "objective was missed",
-  );
 });

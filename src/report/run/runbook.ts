@@ -72,10 +72,6 @@ export function sourceFacts({ by, sha256, commit }: RunbookResult): readonly Fac
   ];
 }
 
-export function factsLine(facts: readonly Fact[]): Text {
-  return joinDetails(facts.map(([name, value]) => say`${name}: ${value}`));
-}
-
 function describeAnswer({ answer, by, note }: NonNullable<StageResult["first"]>): Text {
   const text = say`${ANSWER_TEXT[answer]} (${by})`;
   return note === undefined ? text : say`${text}: ${note}`;

@@ -37,8 +37,7 @@ test("a probe's downtime is shown in words, beside half-second cells and their l
   const down = renderStrips([ok, ok, ok, deadline, refused, refused, notSampled, notSampled], 3500);
   expect(down[0]).toMatch(/^writes {2}down for 3 s {2}·+█▒░·$/);
   expect(down.at(-1)).toContain("not sampled");
-  const back = renderStrips([ok, ok, ...Array.from({ length: 8 }, () => refused), ok, ok], 3000);
-  expect(back[0]).toMatch(/^writes {2}up, was down for 2\.25 s {2}/);
+  expect(down[1]).toMatch(/ -20s─+0$/);
   expect(renderStrips([ok, ok], 500)[0]).toMatch(/^writes {2}up {2}/);
 });
 

@@ -3,6 +3,8 @@
 import { SAMPLE } from "../../core/probe.ts";
 import { isSampledElsewhere, REPLICAS_PROBE } from "../../core/records/customers.ts";
 import type { ProbeRow, RunEvent, Sample } from "../../core/records/event.ts";
+import { type LiveOutages, liveOutages } from "../../measure/fold/live-outages.ts";
+import { changesCluster } from "../../measure/fold/steps.ts";
 import { outageThresholdMs } from "../../measure/threshold.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
@@ -37,10 +39,9 @@ interface ProbeState {
   skippedMs: number;
   /** Start of the current stretch in which every endpoint failed, with no gap in the samples. */
   failingSinceMs: number | null;
-  longestMs: number;
 }
 
-export interface Strips {
+export interface Strips extends Pick<LiveOutages, "longestMs"> {
   readonly event: (event: RunEvent) => void;
   /**
    * One line per probe, newest at the right, and a legend; empty until probes start. A probe is up
@@ -52,8 +53,7 @@ export interface Strips {
     readonly row: ProbeRow;
     readonly text: Text;
     readonly downMs: number;
-    /** The longest outage that has ended. */
-    readonly longestMs: number;
+
     /** Endpoints whose latest sample failed. */
     readonly failing: readonly string[];
   }[];
@@ -64,6 +64,12 @@ export function liveStrips(language: Language): Strips {
   const probes = new Map<string, ProbeState>();
   let newest = 0;
   let nowMs = 0;
+  let stoppedMs = Infinity;
+  let isFault = false;
+  let faultAtMs: number | null = null;
+  const outages = liveOutages();
+  const describe = (live: ProbeState): Text =>
+    describeState(live, nowMs, outages.longestMs([live.row.probe]));
   const take = (row: ProbeRow, samples: readonly Sample[]): void => {
     const live = probes.get(row.probe) ?? newProbeState(row);
     probes.set(row.probe, live);
@@ -75,8 +81,15 @@ export function liveStrips(language: Language): Strips {
       if (untilMs < (newest - MAX_CELLS) * CELL_MS) live.cells.delete(at);
   };
   return {
+    longestMs: outages.longestMs,
     event: (event) => {
-      nowMs = Math.max(nowMs, event.atMs);
+      outages.event(event);
+      if (event.type === "step.intent")
+        isFault = changesCluster(event.data.breaks, event.data.victims);
+      if (event.type === "step.injected" && isFault) faultAtMs = event.data.faultAtMs;
+      // Probes that have stopped are silent, which is no outage.
+      if (event.type === "probes.stopped") stoppedMs = event.data.atMs;
+      nowMs = Math.min(stoppedMs, Math.max(nowMs, event.atMs));
       if (event.type === "probes.started") rows = event.data.rows;
       const row = event.type === "samples" ? rows[event.data.row] : undefined;
       if (event.type === "samples" && row !== undefined) take(row, event.data.shots);
@@ -84,9 +97,9 @@ export function liveStrips(language: Language): Strips {
     states: () =>
       [...probes.values()].map((live) => ({
         row: live.row,
-        text: describeState(live, nowMs),
+        text: describe(live),
         downMs: live.failingSinceMs === null ? 0 : nowMs - live.failingSinceMs,
-        longestMs: live.longestMs,
+
         failing: rows
           .filter(({ row }) => live.latest.get(row)?.ok === false)
           .map(({ endpoint }) => endpoint),
@@ -95,7 +108,7 @@ export function liveStrips(language: Language): Strips {
       const shown = [...probes].slice(0, MAX_ROWS).map(([name, live]) => ({
         name,
         live,
-        state: messageText(describeState(live, nowMs), language),
+        state: messageText(describe(live), language),
       }));
       if (shown.length === 0) return [];
       const [names, states] = [
@@ -108,7 +121,12 @@ export function liveStrips(language: Language): Strips {
       );
       return room < 10
         ? lines
-        : [...lines, messageText(say`█ up  ▒ some failed  ░ down  · not sampled`, language)];
+        : [
+            ...lines,
+            " ".repeat(names + states + 4) +
+              drawAxis(room, faultAtMs === null ? null : newest - Math.floor(faultAtMs / CELL_MS)),
+            messageText(say`█ up  ▒ some failed  ░ down  · not sampled  ▲ fault`, language),
+          ];
     },
   };
 }
@@ -121,7 +139,6 @@ function newProbeState(row: ProbeRow): ProbeState {
     lastOkMs: null,
     skippedMs: -Infinity,
     failingSinceMs: null,
-    longestMs: 0,
   };
 }
 
@@ -149,31 +166,16 @@ function addSample(live: ProbeState, probeRow: ProbeRow, [n, code, latencyMs]: S
   if (isElsewhere && dueMs - beforeMs > outageThresholdMs(everyMs)) live.failingSinceMs = null;
   if (!ok) {
     if (![...live.latest.values()].some((each) => each.ok)) live.failingSinceMs ??= dueMs;
-    if (isElsewhere && live.failingSinceMs !== null)
-      live.longestMs = Math.max(live.longestMs, dueMs + everyMs - live.failingSinceMs);
     return;
   }
-  noteSuccess(live, probeRow, dueMs, latencyMs);
-}
-
-/** Ends the current outage, and keeps its length if it is the longest. */
-function noteSuccess(
-  live: ProbeState,
-  { type, everyMs }: ProbeRow,
-  dueMs: number,
-  latencyMs: number,
-): void {
-  const silentMs = dueMs + latencyMs - (live.lastOkMs ?? dueMs);
-  const wasHeld = silentMs > outageThresholdMs(everyMs) && live.skippedMs < (live.lastOkMs ?? 0);
-  if (!isSampledElsewhere(type) && (wasHeld || live.failingSinceMs !== null))
-    live.longestMs = Math.max(live.longestMs, silentMs);
   live.lastOkMs = Math.max(live.lastOkMs ?? 0, dueMs + latencyMs);
   live.failingSinceMs = null;
 }
 
 function describeState(
-  { row, latest, lastOkMs, skippedMs, failingSinceMs, longestMs }: ProbeState,
+  { row, latest, lastOkMs, skippedMs, failingSinceMs }: ProbeState,
   nowMs: number,
+  longestMs: number,
 ): Text {
   const { type, everyMs, deadlineMs } = row;
   const rounded = (ms: number): string => formatDuration(Math.max(100, Math.round(ms / 100) * 100));
@@ -190,13 +192,16 @@ function describeState(
   } else if (lastOkMs === null) return isReplicas ? say`too few replicas` : say`no answer yet`;
   else if (failingSinceMs !== null) return down(nowMs - lastOkMs);
   else if (nowMs - lastOkMs > outageThresholdMs(everyMs) + REPORTING_DELAY_MS)
-    return isReplicas || skippedMs > sampledMs ? unsampled : down(nowMs - lastOkMs);
+    return isReplicas || skippedMs > sampledMs ? unsampled : say`waiting for an answer`;
   if (isReplicas)
     return longestMs > 0
       ? say`replicas ready; too few were ready for ${formatDuration(longestMs)}`
       : say`replicas ready`;
   const failing = [...latest.values()].filter(({ ok }) => !ok).length;
-  if (failing > 0) return say`${failing} of ${latest.size} endpoints down`;
+  if (failing > 0)
+    return longestMs > 0
+      ? say`${latest.size - failing} of ${latest.size} up, was down for ${formatDuration(longestMs)}`
+      : say`${failing} of ${latest.size} endpoints down`;
   return longestMs > 0 ? say`up, was down for ${formatDuration(longestMs)}` : say`up`;
 }
 
@@ -209,6 +214,16 @@ function drawStrip({ cells }: ProbeState, first: number, length: number): string
       own ?? (last !== undefined && last.untilMs > (first + index) * CELL_MS ? last : undefined),
     );
   }).join("");
+}
+
+/** Seconds before now, with a mark `faultAgo` cells from the right. */
+function drawAxis(length: number, faultAgo: number | null): string {
+  const start = `-${Math.round((length * CELL_MS) / 1000)}s`;
+  const axis = `${start.padEnd(length - 1, "─")}0`;
+  if (faultAgo === null || faultAgo >= length) return axis;
+  const at = length - 1 - Math.max(0, faultAgo);
+  const rule = at < start.length ? "0".padStart(length, "─") : axis;
+  return `${rule.slice(0, at)}▲${rule.slice(at + 1)}`;
 }
 
 function glyph(cell: Cell | undefined): string {

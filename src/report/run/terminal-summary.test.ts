@@ -6,23 +6,15 @@ import {
   RECORDS,
 } from "../../../test/fixtures/record.ts";
 import { unsafeCharacters } from "../../../test/support/markup-check.ts";
-import { renderSummary } from "./terminal-summary.ts";
+import { renderSummary } from "./document.ts";
 
-test("a passed run's summary matches in full", () => {
-  expect(renderSummary(passedRecord(), { color: false, width: 80 })).toBe(`✓ PASSED
-  Writes were back 1.24 s ± 20 ms after the leader was killed (objective 5 s);
-  none of 743 acknowledged writes was lost.
-  ✓ writes succeeded again 1.24 s after the fault and for 5 s from then on
-  ✓ all 743 acknowledged writes are present
-  ✓ 1 681 of 1 713 shots between the fault and the end succeeded
-
-Also measured, from the fault
-  Kill the leader and keep it down (m2): data checked 25.4 s, redundancy
-  restored 21.1 s, back to normal 34.3 s
-
-Limits of this run
-  - etcd 3.6 does not check its database's pages when it starts unless told to.
-`);
+test("--verbose adds the details below the same first screen", () => {
+  const [brief = "", whole = ""] = [false, true].map((verbose) =>
+    renderSummary(passedRecord(), { color: false, width: 200, verbose }),
+  );
+  expect(whole.startsWith(brief)).toBe(true);
+  for (const detail of ["all 743 acknowledged writes are present", "25.4 s"])
+    expect([brief.includes(detail), whole.includes(detail)]).toEqual([false, true]);
 });
 
 describe.each(Object.entries(RECORDS))("%s", (_name, make) => {
@@ -41,12 +33,12 @@ test("escape sequences appear only with colour", () => {
 });
 
 test("a run left broken shows the recover command", () => {
-  const [word = "", , command] = renderSummary(leftBrokenRecord(), {
+  const [word = "", ...rest] = renderSummary(leftBrokenRecord(), {
     color: true,
     width: 200,
   }).split("\n");
   expect(word).toContain("[31m✗ STILL BROKEN (");
-  expect(command).toContain("[31m  Repair it now: firedrill recover 2026");
+  expect(rest.at(-2)).toMatch(/^ {2}firedrill recover 2026/);
 });
 
 test("hostile names cannot move the cursor", () => {

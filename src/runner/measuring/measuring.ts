@@ -194,6 +194,7 @@ export async function startMeasuring(
   journal.append({
     type: "probes.started",
     data: {
+      baselineMs: playbook.baselineMs,
       rows: run.rows.map((row) =>
         lifelines.has(row.probe) ? { ...row, type: lifelineType(row.type) } : row,
       ),

@@ -309,7 +309,8 @@ async function cleanUpRun(
 
 async function announceVerdict({ events, options }: Recovery, journal: Journal): Promise<void> {
   const announce = createAnnouncer(options.webhooks ?? [], events);
-  for (const problem of await announce.finish(judge(readJournal(journal.file).events)))
+  const journaled = readJournal(journal.file).events;
+  for (const problem of await announce.finish(judge(journaled), journaled))
     appendIfPossible(journal, {
       type: "note",
       data: { kind: "warning", ...recordField("text", problem) },

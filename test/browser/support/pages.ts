@@ -88,11 +88,11 @@ export function checkPages(pages: Readonly<Record<string, () => string>>, tab: T
     });
 
     if (!LONG.test(name))
-      test("has the verdict, objectives and chart on its first sheet", async () => {
+      test("has the verdict, its table and the chart on its first sheet", async () => {
         await opened.page.setViewportSize(SHEET);
         await opened.page.emulateMedia({ media: "print" });
         const bottom =
-          "Math.max(0, ...[...document.querySelectorAll('header, #objectives, #run-line')].map((each) => each.getBoundingClientRect().bottom))";
+          "Math.max(0, ...[...document.querySelectorAll('header, #run-line')].map((each) => each.getBoundingClientRect().bottom))";
         expect(await opened.page.evaluate(bottom)).toBeLessThanOrEqual(SHEET.height);
         await opened.page.emulateMedia({ media: "screen" });
         await opened.page.setViewportSize(DESK);

@@ -30,6 +30,14 @@ function withSeed(args: readonly string[]): readonly string[] {
   return packed !== undefined && picks && !hasSeed ? [...args, "--seed", "1"] : args;
 }
 
+/** Tests follow a run by its events, and a failure has to show them. The guides' tests use defaults. */
+function withDetails(args: readonly string[]): readonly string[] {
+  const runs = ["run", "rehearse-backup"].includes(args[0] ?? "");
+  return runs && packed !== undefined && !args.includes("--verbose")
+    ? [...args, "--verbose"]
+    : args;
+}
+
 export interface Ended {
   readonly code: number | null;
   readonly signal: string | null;
@@ -121,7 +129,11 @@ export function tempCli(): Cli {
   };
   const children = new Set<ChildProcess>();
   const start: Cli["start"] = (args, options = {}) => {
-    const [program = "", ...rest] = [...(options.prefix ?? []), ...FIREDRILL, ...withSeed(args)];
+    const [program = "", ...rest] = [
+      ...(options.prefix ?? []),
+      ...FIREDRILL,
+      ...withDetails(withSeed(args)),
+    ];
     const child = spawn(program, rest, {
       cwd: options.cwd ?? packageDir,
       env: { ...env, ...options.env },

@@ -11,6 +11,30 @@
       <property name="firedrill.playbook.sha256" value="b77e8c4780300a11eb58882e2e767eaf26b163fb194cf9ce5a72aa18541e0946"/>
       <property name="firedrill.plan.sha256" value="997775bae34bc246dd861e74076677a2610bb175949b36d65df21dfb468d7881"/>
       <property name="firedrill.journal.head" value="c4f953551ec0b9ae04cefc3dfdab75bbf43a533a7ac7fce6342a8ab63757966c"/>
+      <property name="firedrill.finding.1.kind" value="limit"/>
+      <property name="firedrill.finding.1.subject" value="Outage: API writes"/>
+      <property name="firedrill.finding.1.what" value="Service recovered 3.98 s after etcd leader stacked-control-plane2 was killed (limit 30 s). The system recovered by itself."/>
+      <property name="firedrill.finding.1.figure" value="3.98 s"/>
+      <property name="firedrill.finding.1.limit" value="30 s"/>
+      <property name="firedrill.finding.1.verdict" value="met"/>
+      <property name="firedrill.finding.2.kind" value="limit"/>
+      <property name="firedrill.finding.2.subject" value="Outage: etcd writes"/>
+      <property name="firedrill.finding.2.what" value="Writes kept working after etcd leader stacked-control-plane2 was killed; a pause of up to 4.08 s may have gone unseen (limit 30 s)."/>
+      <property name="firedrill.finding.2.figure" value="none seen (≤ 4.08 s)"/>
+      <property name="firedrill.finding.2.limit" value="30 s"/>
+      <property name="firedrill.finding.2.verdict" value="met"/>
+      <property name="firedrill.finding.3.kind" value="limit"/>
+      <property name="firedrill.finding.3.subject" value="Reduced redundancy"/>
+      <property name="firedrill.finding.3.what" value="Full redundancy was back 19.2 s after etcd leader stacked-control-plane2 was killed (limit 5 min). Firedrill undid the fault after 13.9 s, and recovery took 5.31 s more."/>
+      <property name="firedrill.finding.3.figure" value="19.2 s"/>
+      <property name="firedrill.finding.3.limit" value="5 min"/>
+      <property name="firedrill.finding.3.verdict" value="met"/>
+      <property name="firedrill.finding.4.kind" value="limit"/>
+      <property name="firedrill.finding.4.subject" value="Test writes lost"/>
+      <property name="firedrill.finding.4.what" value="None of 18 acknowledged writes was lost (limit 0 writes)."/>
+      <property name="firedrill.finding.4.figure" value="0 writes"/>
+      <property name="firedrill.finding.4.limit" value="0"/>
+      <property name="firedrill.finding.4.verdict" value="met"/>
       <property name="firedrill.recovered_by.api-back" value="system"/>
       <property name="firedrill.recovered_by.redundancy-back" value="undo"/>
     </properties>

@@ -11,6 +11,18 @@
       <property name="firedrill.playbook.sha256" value="d2b1d99d1e570f172fd21a05c4fac76f30400e06ef4f9e7ce6b9c64adb778e85"/>
       <property name="firedrill.plan.sha256" value="3a5598308c5124259ac3cdc2e012aee2b8a17ad5c48f1479d980189aa0112f51"/>
       <property name="firedrill.journal.head" value="3b712be6786a1991bf02209ee2f6a331265d1d55b56727bb5298166c06c3a094"/>
+      <property name="firedrill.finding.1.kind" value="limit"/>
+      <property name="firedrill.finding.1.subject" value="Outage: scheduling"/>
+      <property name="firedrill.finding.1.what" value="Service recovered 16.3 s after scheduler-stacked-control-plane3 was killed (limit 30 s). The system recovered by itself."/>
+      <property name="firedrill.finding.1.figure" value="16.3 s"/>
+      <property name="firedrill.finding.1.limit" value="30 s"/>
+      <property name="firedrill.finding.1.verdict" value="met"/>
+      <property name="firedrill.finding.2.kind" value="limit"/>
+      <property name="firedrill.finding.2.subject" value="Reduced redundancy"/>
+      <property name="firedrill.finding.2.what" value="Full redundancy was back 23.8 s after scheduler-stacked-control-plane3 was killed (limit 2 min). Firedrill undid the fault after 23.2 s, and recovery took 585 ms more."/>
+      <property name="firedrill.finding.2.figure" value="23.8 s"/>
+      <property name="firedrill.finding.2.limit" value="2 min"/>
+      <property name="firedrill.finding.2.verdict" value="met"/>
       <property name="firedrill.recovered_by.leader-back" value="system"/>
       <property name="firedrill.recovered_by.redundancy-back" value="undo"/>
     </properties>

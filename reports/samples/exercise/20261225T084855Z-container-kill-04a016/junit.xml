@@ -11,6 +11,21 @@
       <property name="firedrill.playbook.sha256" value="594d2e4fb21ec2357129a5ba1d094378006fcf4192b61a4a7d1de703cff38714"/>
       <property name="firedrill.plan.sha256" value="ea1e61fe623689fc907267e70c96f2b1a40be04be1eb93f70b25e5e71650166a"/>
       <property name="firedrill.journal.head" value="beda02d5041299b0bff2d932c09ba452a41ed1b663f117ec96858ec75a9562bf"/>
+      <property name="firedrill.finding.1.kind" value="caveat"/>
+      <property name="firedrill.finding.1.subject" value="Note"/>
+      <property name="firedrill.finding.1.what" value="No request was sent to your application."/>
+      <property name="firedrill.finding.2.kind" value="limit"/>
+      <property name="firedrill.finding.2.subject" value="Outage: replicas"/>
+      <property name="firedrill.finding.2.what" value="Replicas recovered 1.54 s after cart-695dcf5767-knvbg/cart was killed (limit 60 s). The system recovered by itself."/>
+      <property name="firedrill.finding.2.figure" value="1.54 s"/>
+      <property name="firedrill.finding.2.limit" value="60 s"/>
+      <property name="firedrill.finding.2.verdict" value="met"/>
+      <property name="firedrill.finding.3.kind" value="limit"/>
+      <property name="firedrill.finding.3.subject" value="Availability: API"/>
+      <property name="firedrill.finding.3.what" value="100 % of 21 requests from probe &quot;api-read&quot; succeeded after cart-695dcf5767-knvbg/cart was killed (objective 95 %)."/>
+      <property name="firedrill.finding.3.figure" value="100 %"/>
+      <property name="firedrill.finding.3.limit" value="≥ 95 %"/>
+      <property name="firedrill.finding.3.verdict" value="met"/>
       <property name="firedrill.recovered_by.container-back" value="system"/>
     </properties>
     <testcase classname="container-kill.objective" name="RTO ≤ 60 s (container-back)" time="1.540"/>

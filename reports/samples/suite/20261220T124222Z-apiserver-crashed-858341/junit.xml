@@ -11,6 +11,24 @@
       <property name="firedrill.playbook.sha256" value="e07541e6b904be5f001ee6534a4778a8b9148745f827fd1c55f63c299382d5a9"/>
       <property name="firedrill.plan.sha256" value="8a90d3f2c205ada605d3f8fbc4ebfeba59f71f5fd3d0e4fcf142b5c21a612c3c"/>
       <property name="firedrill.journal.head" value="ca041ce4aff579b4bdc638768e42f7c084feb36ac4c6283da561adbb18f04e06"/>
+      <property name="firedrill.finding.1.kind" value="caveat"/>
+      <property name="firedrill.finding.1.subject" value="Note"/>
+      <property name="firedrill.finding.1.what" value="Probe &quot;workloads&quot; never succeeded, so it measured nothing."/>
+      <property name="firedrill.finding.2.kind" value="caveat"/>
+      <property name="firedrill.finding.2.subject" value="Note"/>
+      <property name="firedrill.finding.2.what" value="No request was sent to your application."/>
+      <property name="firedrill.finding.3.kind" value="limit"/>
+      <property name="firedrill.finding.3.subject" value="Outage: API"/>
+      <property name="firedrill.finding.3.what" value="The API kept working after the API server on prod-control-plane2 was killed; a pause of up to 2.18 s may have gone unseen (limit 30 s)."/>
+      <property name="firedrill.finding.3.figure" value="none seen (≤ 2.18 s)"/>
+      <property name="firedrill.finding.3.limit" value="30 s"/>
+      <property name="firedrill.finding.3.verdict" value="met"/>
+      <property name="firedrill.finding.4.kind" value="limit"/>
+      <property name="firedrill.finding.4.subject" value="Reduced redundancy"/>
+      <property name="firedrill.finding.4.what" value="Full redundancy was back 14.7 s after the API server on prod-control-plane2 was killed (limit 2 min). The system recovered by itself."/>
+      <property name="firedrill.finding.4.figure" value="14.7 s"/>
+      <property name="firedrill.finding.4.limit" value="2 min"/>
+      <property name="firedrill.finding.4.verdict" value="met"/>
       <property name="firedrill.recovered_by.redundancy-back" value="system"/>
     </properties>
     <testcase classname="apiserver-crashed.objective" name="RTO ≤ 30 s (through-the-front)" time="2.183"/>

@@ -11,6 +11,30 @@
       <property name="firedrill.playbook.sha256" value="bc4cd7e7992445e9ecaa955ea65cf48df030c65dfebbf4fb4486befca1c77cb0"/>
       <property name="firedrill.plan.sha256" value="74f066ada48b2b35d5437c3e0fbb8142624ba9c01d4cbb1d5ad73984aba73dcc"/>
       <property name="firedrill.journal.head" value="fa19739a4440887f7e331b9cc61d903480649f27915d3b5b1138324bd79ba0f3"/>
+      <property name="firedrill.finding.1.kind" value="limit"/>
+      <property name="firedrill.finding.1.subject" value="Outage: API writes"/>
+      <property name="firedrill.finding.1.what" value="Service recovered 3.62 s after etcd leader prod-control-plane was killed (limit 30 s). The system recovered by itself."/>
+      <property name="firedrill.finding.1.figure" value="3.62 s"/>
+      <property name="firedrill.finding.1.limit" value="30 s"/>
+      <property name="firedrill.finding.1.verdict" value="met"/>
+      <property name="firedrill.finding.2.kind" value="limit"/>
+      <property name="firedrill.finding.2.subject" value="Outage: etcd writes"/>
+      <property name="firedrill.finding.2.what" value="Writes kept working after etcd leader prod-control-plane was killed; a pause of up to 4.65 s may have gone unseen (limit 30 s)."/>
+      <property name="firedrill.finding.2.figure" value="none seen (≤ 4.65 s)"/>
+      <property name="firedrill.finding.2.limit" value="30 s"/>
+      <property name="firedrill.finding.2.verdict" value="met"/>
+      <property name="firedrill.finding.3.kind" value="limit"/>
+      <property name="firedrill.finding.3.subject" value="Reduced redundancy"/>
+      <property name="firedrill.finding.3.what" value="Full redundancy was back 29.9 s after etcd leader prod-control-plane was killed (limit 5 min). Firedrill undid the fault after 15 s, and recovery took 14.8 s more."/>
+      <property name="firedrill.finding.3.figure" value="29.9 s"/>
+      <property name="firedrill.finding.3.limit" value="5 min"/>
+      <property name="firedrill.finding.3.verdict" value="met"/>
+      <property name="firedrill.finding.4.kind" value="limit"/>
+      <property name="firedrill.finding.4.subject" value="Test writes lost"/>
+      <property name="firedrill.finding.4.what" value="None of 24 acknowledged writes was lost (limit 0 writes)."/>
+      <property name="firedrill.finding.4.figure" value="0 writes"/>
+      <property name="firedrill.finding.4.limit" value="0"/>
+      <property name="firedrill.finding.4.verdict" value="met"/>
       <property name="firedrill.recovered_by.api-back" value="system"/>
       <property name="firedrill.recovered_by.redundancy-back" value="undo"/>
     </properties>

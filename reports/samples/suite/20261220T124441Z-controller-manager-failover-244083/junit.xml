@@ -11,6 +11,18 @@
       <property name="firedrill.playbook.sha256" value="9cbf810a2953dcd12afc7fd23ad8c86ef8bd343f634cc2bad25d2456176965da"/>
       <property name="firedrill.plan.sha256" value="84f6b7149774880d75e7996d2f92e39cd023a51ad4dae61ac26940e5f4d791b0"/>
       <property name="firedrill.journal.head" value="c000b716af8837a01bf13da18b8a4cce9ec99c65abc8265e61c88e19234f38b5"/>
+      <property name="firedrill.finding.1.kind" value="limit"/>
+      <property name="firedrill.finding.1.subject" value="Outage: Kubernetes controllers"/>
+      <property name="firedrill.finding.1.what" value="Service recovered 19.5 s after controller-manager-prod-control-plane3 was killed (limit 30 s). The system recovered by itself."/>
+      <property name="firedrill.finding.1.figure" value="19.5 s"/>
+      <property name="firedrill.finding.1.limit" value="30 s"/>
+      <property name="firedrill.finding.1.verdict" value="met"/>
+      <property name="firedrill.finding.2.kind" value="limit"/>
+      <property name="firedrill.finding.2.subject" value="Reduced redundancy"/>
+      <property name="firedrill.finding.2.what" value="Full redundancy was back 26.9 s after controller-manager-prod-control-plane3 was killed (limit 2 min). Firedrill undid the fault after 26.1 s, and recovery took 798 ms more."/>
+      <property name="firedrill.finding.2.figure" value="26.9 s"/>
+      <property name="firedrill.finding.2.limit" value="2 min"/>
+      <property name="firedrill.finding.2.verdict" value="met"/>
       <property name="firedrill.recovered_by.leader-back" value="system"/>
       <property name="firedrill.recovered_by.redundancy-back" value="undo"/>
     </properties>

@@ -169,6 +169,15 @@ function renderVerifyResult(
         `  ${padColumns(print(ok ? say`ok` : say`FAIL`), mark)}  ${padColumns(print(CHECKS_TEXT[name]), width)}  ${print(detail)}`,
     ),
     ...notChecked.map((what) => concat`  ${say`not checked: ${what}`}`),
-    firstProblem === null ? say`holds, as far as checked` : say`DOES NOT HOLD: ${firstProblem}`,
+    firstProblem === null ? describeVerified(checks) : say`NOT VERIFIED: ${firstProblem}`,
   ].map(print);
+}
+
+/** Only a key that the reader supplied shows who signed. */
+function describeVerified(checks: VerifyResult["checks"]): Text {
+  const names = new Set(checks.map(({ name }) => name));
+  if (names.has("signature")) return say`Verified (signed)`;
+  return names.has("attestation") || names.has("original")
+    ? say`Verified (signature not checked)`
+    : say`Verified (unsigned)`;
 }

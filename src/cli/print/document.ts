@@ -1,0 +1,14 @@
+import type { Io } from "../../app/io.ts";
+import type { Display } from "../../app/progress.ts";
+import type { ReportDocument } from "../../report/document/model.ts";
+import { documentText } from "../../report/document/text.ts";
+
+/** Prints a document's first screen, and with --verbose its sections. */
+export function printDocument(
+  io: Io,
+  { opening, sections }: ReportDocument,
+  { language, verbose = false }: Display,
+): void {
+  const terminal = { width: io.stdout.columns, color: io.color, language };
+  io.stdout.write(`\n${documentText({ opening, sections: verbose ? sections : [] }, terminal)}`);
+}

@@ -1,0 +1,91 @@
+// The likely cause of a missed objective, or else where to look for it.
+
+import { countsRequests, isServiceRto, type ObjectiveSpec } from "../../core/objective.ts";
+import type { ObjectiveResult } from "../../core/records/record.ts";
+import { joinNames } from "../../text/lists.ts";
+import { counted, say, type Text } from "../../text/say.ts";
+import { splitAdvice } from "../../text/sentences.ts";
+import { tallyRequests } from "../availability.ts";
+import { likelyCauses } from "../fold/causes.ts";
+import type { Collected } from "../fold/collect.ts";
+import { isLoss } from "../fold/verdict.ts";
+import { classifyProbe } from "../layers.ts";
+import { type Evidence, pickTimelines } from "../recovery.ts";
+import type { Draft } from "./draft.ts";
+import { findWorstProbe, nameProbe } from "./names.ts";
+
+export function explainMiss(
+  result: ObjectiveResult<Text>,
+  collected: Collected,
+  evidence: Evidence,
+): Partial<Draft> {
+  if (result.verdict !== "missed") return {};
+  const [likely] = likelyCauses(collected, [result], evidence.windows);
+  if (likely !== undefined) {
+    const { what: cause, advice } = splitAdvice(likely);
+    return { cause, advice };
+  }
+  if (isLoss(result)) return { advice: adviseOnLoss(result, collected) };
+  const early = countEarlyFailures(result.spec, evidence);
+  if (early === 0)
+    return { advice: adviseWhereToLook(result, evidence), ...nameAwaited(result.spec, collected) };
+  return {
+    cause: say`The fault may not be the only cause: ${counted(early, "more request")} failed before it, and did not count.`,
+    advice: say`First find out why requests fail without a fault: check the application's logs and its nodes' load.`,
+  };
+}
+
+function adviseOnLoss({ spec }: ObjectiveResult<Text>, { ledgers, data }: Collected): Text {
+  if (ledgers.some(({ lost, replication }) => lost > 0 && replication === "asynchronous"))
+    return say`Make a replica synchronous, or agree on a limit that allows this loss.`;
+  if (spec.promise.kind === "rpo-writes" && (data?.lost ?? 0) > 0)
+    return say`Unless this drill restored older data, etcd lost what it had synced. Check its disks' write caches, and that --unsafe-no-fsync is off.`;
+  return say`Check how writes reach disks, replicas and backups. The report lists the lost ones.`;
+}
+
+/** No cause is known, so this names only the places that usually show it. */
+function adviseWhereToLook(
+  { spec, recoveredBy, measuredValue }: ObjectiveResult<Text>,
+  evidence: Evidence,
+): Text {
+  const { promise } = spec;
+  if (promise.kind === "detection")
+    return say`Check the alerting rule, and the route of its alert.`;
+  if (recoveredBy === "procedure" || recoveredBy === "runbook")
+    return say`The report times each step of the recovery. Speed up the slowest, or raise the limit.`;
+  if (promise.kind === "rto" && !isServiceRto(spec))
+    return say`Read the logs of the member, node or pod that was slow to return.`;
+  if (recoveredBy === "undo" && measuredValue !== null)
+    return say`Find out what delayed the recovery after the undo. Begin with the start-up log of what the drill took down.`;
+  const worst =
+    findWorstProbe(spec, evidence) ?? pickTimelines(evidence, spec.probes).timelines[0]?.series;
+  if (worst === undefined) return say`Find the cause in the report, and fix it.`;
+  if (worst.type.startsWith("etcd-"))
+    return say`Read etcd's logs from the time of the fault, and check its election timeout and disks.`;
+  const name = nameProbe(worst, evidence);
+  return {
+    api: say`Check the health checks of the API's load balancer, and read the API servers' logs.`,
+    replicas: say`Find out why pods were not ready in time: "kubectl get events -A" shows scheduling and health checks.`,
+    application: say`Read the logs of ${name}, and check whether its requests or health checks need what the drill took down.`,
+    other: say`Find out why ${name} took so long or failed: read the logs of what should have taken over.`,
+  }[classifyProbe(worst.type)];
+}
+
+function countEarlyFailures({ promise, probes }: ObjectiveSpec, evidence: Evidence): number {
+  const fault = evidence.windows.find(({ isFault }) => isFault);
+  if (fault === undefined || !countsRequests(promise)) return 0;
+  const beganMs = fault.buildUpAtMs ?? fault.faultAtMs;
+  return pickTimelines(evidence, probes).timelines.reduce(
+    (sum, { series }) => sum + tallyRequests(series, 0, beganMs - series.deadlineMs).failed,
+    0,
+  );
+}
+
+/** One probe watches the replicas of many workloads. */
+function nameAwaited({ probes }: ObjectiveSpec, { steps }: Collected): Pick<Draft, "cause"> {
+  const names = steps
+    .flatMap(({ intent }) => intent?.evictions ?? [])
+    .filter((each) => each.probes.some((probe) => probes.includes(probe)))
+    .map(({ name }) => name);
+  return names.length === 0 ? {} : { cause: say`The fault took pods of ${joinNames(names)}.` };
+}

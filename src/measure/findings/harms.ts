@@ -1,0 +1,97 @@
+// Findings for the harm that no objective accounts for.
+
+import { ETCD_STORE, type SettledHarm } from "../../core/harm.ts";
+import { declaredProbe } from "../../core/records/customers.ts";
+import { sentence, storedEnglish } from "../../text/layout.ts";
+import { abbreviateList } from "../../text/lists.ts";
+import { counted, say, type Text } from "../../text/say.ts";
+import { splitAdvice } from "../../text/sentences.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { groupBy } from "../../util/group-by.ts";
+import type { Collected } from "../fold/collect.ts";
+import { blocksPass } from "../harms/judge.ts";
+import type { Draft } from "./draft.ts";
+
+type Settled = SettledHarm<Text>;
+
+export function harmDrafts(harms: readonly Settled[], collected: Collected): readonly Draft[] {
+  const open = harms.filter(({ status }) => status !== "judged" && status !== "fault");
+  // One outage reaches several probes.
+  const events = groupBy(
+    open.toSorted((a, b) => b.durationMs - a.durationMs),
+    (harm, index) => (isInterruption(harm) ? `${harm.step} ${harm.status}` : index),
+  );
+  return [...events.values()].flatMap((same) => {
+    const [worst] = same;
+    if (worst === undefined) return [];
+    const subjects = [...new Set(same.map(({ subject }) => declaredProbe(subject)))];
+    const draft: Draft = {
+      kind: worst.kind === "lost-data" ? "loss" : "harm",
+      what: worst.summary,
+      verdict: null,
+      ...describeHarm(worst, abbreviateList(subjects, 1)),
+    };
+    if (worst.status === "failed") return { ...draft, verdict: "missed", limit: say`none allowed` };
+    if (worst.status === "accepted")
+      return {
+        ...draft,
+        limit: say`accepted{@harm}`,
+        cause: sentence(
+          say`the playbook accepts "${draft.subject}": ${storedEnglish(worst.by ?? "")}`,
+        ),
+      };
+    const verdict = blocksPass(worst, collected) ? "inconclusive" : null;
+    if (worst.kind === "unfinished-check") return { ...draft, verdict };
+    return {
+      ...draft,
+      verdict,
+      limit: say`none set`,
+      advice:
+        worst.kind === "lost-data"
+          ? say`Unless this drill restored older data, find out why writes were lost. To get a verdict, set a limit.`
+          : say`No limit covers this harm. Choose one that you accept.`,
+      remedy: {
+        change: "playbook",
+        under: "spec.objectives",
+        line: suggestObjective(worst, subjects),
+      },
+    };
+  });
+}
+
+function isInterruption({ kind }: Settled): boolean {
+  return kind === "outage" || kind === "failed-requests";
+}
+
+function describeHarm(
+  { kind, durationMs, count, summary, lasts, untilUndo }: Settled,
+  names: Text,
+): Partial<Draft> & Pick<Draft, "subject"> {
+  const lasted = formatDuration(durationMs);
+  const time = (lasts ?? untilUndo) === true ? say`at least ${lasted}` : lasted;
+  const of = (figure: Text): Text => say`${figure}: ${names}`;
+  switch (kind) {
+    case "outage":
+      return { subject: of(say`Outage`), figure: time };
+    case "failed-requests":
+      return { subject: of(say`Failed requests`), figure: say`${counted(count, "request")}` };
+    case "lost-heartbeat":
+      return { subject: of(say`No heartbeat`), figure: time, ...splitAdvice(summary) };
+    case "lost-data":
+      return {
+        subject: of(say`Test writes lost`),
+        figure: say`${say`${counted(count, "write")}`} (${lasted})`,
+      };
+    case "changed-data":
+      return { subject: of(say`Data`), figure: say`damaged{@data}` };
+    case "unfinished-check":
+      return { subject: of(say`Data`), figure: say`not measured` };
+  }
+}
+
+/** The limits are examples. One taken from the measurement would only make this run pass. */
+function suggestObjective({ kind, subject }: Settled, probes: readonly string[]): string {
+  if (kind === "lost-data")
+    return subject === ETCD_STORE ? "- { rpo: 1m }" : `- { rpo: 1m, probes: [${subject}] }`;
+  return `- { ${kind === "outage" ? "rto: 30s" : "failedRequests: 0"}, probes: [${probes.join(", ")}] }`;
+}

@@ -1,0 +1,118 @@
+// One finding for each objective, with its bounds and its likely cause.
+
+import { isServiceRto } from "../../core/objective.ts";
+import type { ObjectiveResult } from "../../core/records/record.ts";
+import { messageText, say, type Text } from "../../text/say.ts";
+import { splitAdvice } from "../../text/sentences.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { groupBy } from "../../util/group-by.ts";
+import { runnerTimelines } from "../elsewhere.ts";
+import type { Collected } from "../fold/collect.ts";
+import { limitStrain } from "../fold/limit-usage.ts";
+import { isLoss, isOutage, isService } from "../fold/verdict.ts";
+import { isWidened } from "../fold/words.ts";
+import { boundWindows, objectiveWindow } from "../objectives.ts";
+import { type Evidence, findRecovery, heldTime, pickTimelines } from "../recovery.ts";
+import { overlapMs, type Span } from "../spans.ts";
+import type { Timeline } from "../timeline.ts";
+import { type Draft, WEIGHT } from "./draft.ts";
+import { explainMiss } from "./explain-miss.ts";
+import { limitText, nameObjective } from "./names.ts";
+
+/** Bounds matter once they are this far apart, as a share of the figure. */
+const NOTABLE_SPREAD = 0.2;
+
+type Result = ObjectiveResult<Text>;
+
+export function limitDrafts(
+  objectives: readonly Result[],
+  collected: Collected,
+  evidence: Evidence,
+): readonly Draft[] {
+  const named = objectives.map((result) => ({
+    result,
+    name: nameObjective(result.spec, evidence),
+  }));
+  const namesakes = groupBy(named, ({ name }) => messageText(name));
+  return named.map(({ result, name }): Draft => {
+    const { spec, verdict, because, remedy, measuredValue } = result;
+    const isUnique = namesakes.get(messageText(name))?.length === 1;
+    return {
+      kind: isLoss(result) && (measuredValue ?? 0) > 0 ? "loss" : "limit",
+      event: `objective ${spec.id}`,
+      subject: isUnique ? name : say`${name} (${spec.id})`,
+      what: because,
+      figure: describeFigure(result, collected, evidence),
+      limit: limitText(spec.promise),
+      verdict,
+      weight: weigh(result),
+      ...(remedy !== undefined && { ...splitAdvice(because), remedy }),
+      ...explainMiss(result, collected, evidence),
+    };
+  });
+}
+
+function weigh(result: Result): number {
+  const used = limitStrain(result);
+  if (result.verdict === "inconclusive") return Number(result.remedy !== undefined);
+  // The application's outage says more than that of its replicas or the API.
+  const nearness = Number(result.subject === undefined && result.spec.promise.kind === "rto");
+  if (isService(result))
+    return (isOutage(result) ? WEIGHT.outage : WEIGHT.service) + nearness + used;
+  return (isLoss(result) ? WEIGHT.loss : WEIGHT.other) + used;
+}
+
+function describeFigure(result: Result, collected: Collected, evidence: Evidence): Text {
+  const { spec, verdict, measured, measuredValue, unseen } = result;
+  // A figure beside its limit would read as a verdict.
+  if (
+    verdict === "inconclusive" &&
+    !isLoss(result) &&
+    objectiveWindow(spec, evidence.windows)?.isIncomplete === true
+  )
+    return say`void: step failed`;
+  const { promise } = spec;
+  if (measuredValue === null)
+    return isMissedAfterUndo(result, evidence) ? say`more than ${limitText(promise)}` : measured;
+  if (unseen === true) return say`none seen (≤ ${formatDuration(measuredValue)})`;
+  const isRoundedToLimit = messageText(measured) === messageText(limitText(promise));
+  if (verdict === "missed" && isRoundedToLimit && !isLoss(result))
+    return say`just over ${measured}`;
+  if (promise.kind === "rpo-time")
+    return measuredValue === 0 ? say`none` : say`${measured} of writes`;
+  if (promise.kind !== "rto") return measured;
+  for (const window of boundWindows(spec, evidence)) {
+    const { bounds, longest } = findRecovery(promise.of, window, spec.probes, evidence);
+    if (bounds?.valueMs !== measuredValue) continue;
+    const { lowMs, highMs } = bounds;
+    const isUndecided = lowMs <= promise.limitMs && promise.limitMs < highMs;
+    if (!isUndecided && !(isWidened(bounds) && highMs - lowMs > NOTABLE_SPREAD * measuredValue))
+      break;
+    const fromMs = window.faultAtMs + (longest?.afterFaultMs ?? 0);
+    const why = explainSpread(
+      { fromMs, toMs: fromMs + highMs },
+      pickTimelines(evidence, spec.probes).timelines,
+      collected,
+    );
+    return say`${formatDuration(measuredValue)} (${formatDuration(lowMs)} to ${formatDuration(highMs)}: ${why})`;
+  }
+  return measured;
+}
+
+/** The fault was undone within the limit, and the outage still outlasted it. */
+function isMissedAfterUndo({ spec, verdict, recoveredBy }: Result, evidence: Evidence): boolean {
+  if (verdict !== "missed" || recoveredBy !== "undo" || !isServiceRto(spec)) return false;
+  return boundWindows(spec, evidence).some((window) => heldTime(window) < spec.promise.limitMs);
+}
+
+function explainSpread(
+  { fromMs, toMs }: Span,
+  timelines: readonly Timeline[],
+  { stalls }: Collected,
+): Text {
+  if (timelines.every(({ unsampled }) => overlapMs(unsampled, fromMs, toMs) === 0))
+    return say`coarse sampling`;
+  const stall = stalls.find((each) => each.fromMs < toMs && each.toMs > fromMs);
+  if (stall === undefined || runnerTimelines(timelines).length === 0) return say`samples missing`;
+  return stall.by === "relay" ? say`relay stalled` : say`runner stalled`;
+}

@@ -1,0 +1,112 @@
+// Short names and limits for the rows of a table, for readers who know neither ids nor "RTO".
+
+import { countsRequests, isServiceRto, type ObjectiveSpec } from "../../core/objective.ts";
+import { declaredProbe, REPLICAS_PROBE } from "../../core/records/customers.ts";
+import { formatCount } from "../../text/count.ts";
+import { abbreviateList, distinctTexts } from "../../text/lists.ts";
+import { say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { tallyRequests } from "../availability.ts";
+import { shareText } from "../fold/words.ts";
+import { boundWindows } from "../objectives.ts";
+import { type Evidence, type FaultWindow, findRecovery, pickTimelines } from "../recovery.ts";
+import { countedTimelines } from "../requests.ts";
+import type { Series } from "../series.ts";
+
+const ALARM_NAMES = {
+  pending: say`Outage noticed by an alerting rule`,
+  firing: say`Alarm firing`,
+  received: say`Alarm delivered`,
+  acknowledged: say`Alarm acknowledged`,
+};
+
+const RECOVERY_NAMES = {
+  dataVerified: say`Time to verified data`,
+  redundancyRestored: say`Reduced redundancy`,
+  normalRestored: say`Time to normal`,
+};
+
+const TYPE_NAMES: Readonly<Record<string, Text>> = {
+  "api-read": "API",
+  "api-write": "API",
+  "etcd-read": say`etcd reads`,
+  "etcd-write": say`etcd writes`,
+  service: say`application{@subject}`,
+  "controller-reconcile": say`Kubernetes controllers`,
+  [REPLICAS_PROBE]: say`replicas{@subject}`,
+};
+
+/** API probes share a name, except where one of them decided a result. */
+const API_NAMES: Readonly<Record<string, Text>> = {
+  "api-connect": say`new API connections`,
+  "api-read": say`API reads`,
+  "api-write": say`API writes`,
+};
+
+/** Of an objective's probes, the one that suffered most; undefined if none did. */
+export function findWorstProbe(spec: ObjectiveSpec, evidence: Evidence): Series | undefined {
+  const { promise } = spec;
+  const windows = boundWindows(spec, evidence);
+  const [window] = windows;
+  if (window === undefined) return undefined;
+  const outageMs = ({ probe }: Series, each: FaultWindow): number => {
+    const { unseen, bounds, atLeastMs } = findRecovery("serviceRestored", each, [probe], evidence);
+    return unseen ? 0 : (bounds?.valueMs ?? atLeastMs);
+  };
+  const suffered = countsRequests(promise)
+    ? countedTimelines({ spec, promise, window, evidence }).map(({ series }) => ({
+        series,
+        amount: tallyRequests(series, window.faultAtMs, Infinity).failed,
+      }))
+    : pickTimelines(evidence, spec.probes).timelines.map(({ series }) => ({
+        series,
+        amount: Math.max(...windows.map((each) => outageMs(series, each))),
+      }));
+  return suffered.filter(({ amount }) => amount > 0).toSorted((a, b) => b.amount - a.amount)[0]
+    ?.series;
+}
+
+export function nameProbe({ probe, type }: Series, { placed }: Evidence): Text {
+  const asked = placed.find((each) => each.probe === probe)?.subject;
+  return (
+    asked ??
+    (Object.hasOwn(API_NAMES, probe) ? API_NAMES[probe] : TYPE_NAMES[type]) ??
+    declaredProbe(probe)
+  );
+}
+
+export function nameObjective(spec: ObjectiveSpec, evidence: Evidence): Text {
+  const { promise, probes } = spec;
+  const of = (figure: Text): Text => {
+    const worst = isServiceRto(spec) ? findWorstProbe(spec, evidence) : undefined;
+    const names =
+      worst === undefined
+        ? pickTimelines(evidence, probes).timelines.map(
+            ({ series }) => TYPE_NAMES[series.type] ?? declaredProbe(series.probe),
+          )
+        : [nameProbe(worst, evidence)];
+    return names.length === 0 ? figure : say`${figure}: ${abbreviateList(distinctTexts(names), 1)}`;
+  };
+  switch (promise.kind) {
+    case "rto":
+      return promise.of === "serviceRestored" ? of(say`Outage`) : RECOVERY_NAMES[promise.of];
+    case "rpo-writes":
+    case "rpo-time":
+      return say`Test writes lost`;
+    case "availability":
+      return of(say`Availability`);
+    case "failed-requests":
+    case "failed-share":
+      return probes.length === 0 ? say`Failed requests` : of(say`Failed requests`);
+    case "latency":
+      return of(say`${`p${promise.percentile}`} latency`);
+    case "detection":
+      return ALARM_NAMES[promise.of];
+  }
+}
+
+export function limitText(threshold: ObjectiveSpec["promise"]): string {
+  if ("limitMs" in threshold) return formatDuration(threshold.limitMs);
+  if ("limit" in threshold) return formatCount(threshold.limit);
+  return "atMost" in threshold ? shareText(threshold.atMost) : `≥ ${shareText(threshold.atLeast)}`;
+}

@@ -1,0 +1,109 @@
+// The opening of one run, from its findings.
+
+import type { Outcome } from "../../core/outcome.ts";
+import { type Finding, findLead, isUrgent, type NextStep } from "../../core/records/finding.ts";
+import type { RunRecord } from "../../core/records/record.ts";
+import { joinSentences } from "../../measure/fold/words.ts";
+import { reword, sentence } from "../../text/layout.ts";
+import { joinNames } from "../../text/lists.ts";
+import { type Language, say, type Text } from "../../text/say.ts";
+import { splitLead } from "../../text/sentences.ts";
+import { shorten } from "../columns.ts";
+import { type Blocks, badge, type Inline, verdictBadge } from "../document/model.ts";
+import { bareVerdict, NO_VALUE, stepLabel } from "../format.ts";
+import { OUTCOME_TEXT } from "../terms.ts";
+import { describeOutcome, layOutOpening, type Opening } from "./opening.ts";
+
+export function findingBadge({ verdict }: Finding): Inline {
+  return verdict === null || verdict === "inconclusive"
+    ? badge(verdict ?? "none", say`not judged{@harm}`)
+    : verdictBadge(verdict);
+}
+
+/** `fallback` is the sentence of a run whose findings explain nothing. */
+export function openWithFindings(
+  ending: Pick<RunRecord, "outcome" | "leftBroken">,
+  findings: readonly Finding[],
+  fallback: Text,
+): Opening {
+  const lead = findLead(findings);
+  const outcome = OUTCOME_TEXT[ending.outcome];
+  const others = findings.filter((each) => each !== lead && isWorthNoting(each, ending.outcome));
+  return {
+    ...describeOutcome(ending),
+    line: ending.leftBroken
+      ? say`STILL BROKEN (${outcome})`
+      : reword(outcome, (word) => word.toUpperCase()),
+    sentence: lead?.what ?? fallback,
+    columns: [say`What{@finding}`, say`Measured`, say`Limit`, say`Result`],
+    rows: findings.flatMap((each) =>
+      each.figure === null
+        ? []
+        : [[each.subject, each.figure, each.limit ?? NO_VALUE, findingBadge(each)]],
+    ),
+    cause: lead?.cause,
+    notes: others.map(describeInNote),
+    next: chooseNext(findings, ending.outcome),
+  };
+}
+
+/** A run without a verdict gives one reason: its other doubts mostly follow from that one. */
+function isWorthNoting(finding: Finding, outcome: Outcome): boolean {
+  const { kind, verdict, cause } = finding;
+  if (isUrgent(finding) || cause !== null || isUnjudgedLoss(finding)) return true;
+  if (kind === "caveat") return outcome === "passed" || outcome === "failed";
+  // The row of a limit says it all.
+  return verdict === "missed" && !["limit", "workload", "loss"].includes(kind);
+}
+
+function isUnjudgedLoss({ kind, next }: Finding): boolean {
+  return kind === "loss" && next?.line !== undefined;
+}
+
+function describeInNote(finding: Finding): Text {
+  const { what, cause, next } = finding;
+  return isUnjudgedLoss(finding)
+    ? joinSentences(what, splitLead(next?.text ?? "")[0])
+    : (cause ?? what);
+}
+
+export function chooseNext(ranked: readonly Finding[], outcome: Outcome): NextStep<Text> {
+  const known = ranked.find(({ next }) => next !== null)?.next;
+  if (known != null) return known;
+  if (outcome !== "passed")
+    return { text: say`Find the cause in the report, and fix it.`, commands: [] };
+  const text = ranked.some(({ kind }) => kind === "caveat")
+    ? say`Keep the report as evidence. The notes above don't change the verdict.`
+    : say`Nothing to fix. Keep the report as evidence.`;
+  return { text, commands: [] };
+}
+
+export function openRun(record: RunRecord, language: Language): Blocks {
+  const { playbook, target } = record.run;
+  const opening = openWithFindings(record, record.findings ?? [], bareVerdict(record, language));
+  const title = shorten(playbook.title, 160);
+  const problem = record.journal.problem ?? say`the runner died, or is still running`;
+  return layOutOpening(
+    {
+      ...opening,
+      about: say`${say`Drill`}: ${target.throwAway ? title : say`${title} (${`${target.type}:${target.name}`})`}`,
+      notes: [...opening.notes, ...describeUndo(record)],
+      ...(!record.complete && {
+        word: say`${opening.word}, incomplete record`,
+        notes: [sentence(say`Incomplete: ${problem}`), ...opening.notes],
+      }),
+    },
+    language,
+  );
+}
+
+/** After bad news, the first question is whether the fault is still in place. */
+function describeUndo({ outcome, leftBroken, steps, findings = [] }: RunRecord): readonly Text[] {
+  if (outcome === "passed" || leftBroken || findings.some(({ kind }) => kind === "down")) return [];
+  const undone = steps.filter(
+    ({ faultAtMs, undo }) => faultAtMs !== null && undo?.verified === true,
+  );
+  return undone.length === 0
+    ? []
+    : [sentence(say`${say`Undone and verified`}: ${joinNames(undone.map(stepLabel))}`)];
+}

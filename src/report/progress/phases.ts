@@ -1,0 +1,107 @@
+// Follows a run through its phases: start, baseline, fault, recovery, undo and verification.
+
+import type { PlannedStep } from "../../core/plan.ts";
+import { isRawMeasurement, type RunEvent, type StepIntent } from "../../core/records/event.ts";
+import { openIntents } from "../../core/records/open-intents.ts";
+import { withoutComponents } from "../../measure/fold/fault-text.ts";
+import { changesCluster } from "../../measure/fold/steps.ts";
+import { isRunbookEvent } from "../../measure/runbook/facts.ts";
+import { storedEnglish } from "../../text/layout.ts";
+import { joinNames } from "../../text/lists.ts";
+import { say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import type { ProgressLine } from "./line.ts";
+
+export interface Phases {
+  /** Returns the title of the phase that this event begins, or null. */
+  readonly event: (event: RunEvent) => Text | null;
+  /** Null unless the phase's remaining time is known. */
+  readonly timeLeft: () => Text | null;
+}
+
+const RECOVERY = say`Recovery`;
+const UNDO = say`Undo{@phase}`;
+const VERIFICATION = say`Verification`;
+
+export function followPhases(): Phases {
+  let events: RunEvent[] = [];
+  let current: Text | null = null;
+  let nowMs = 0;
+  let [earliestEndMs, latestEndMs] = [0, 0];
+  return {
+    event: (event) => {
+      const { type, data, atMs } = event;
+      nowMs = atMs;
+      if (isRawMeasurement(event)) return null;
+      if (type === "run.started") events = [];
+      events.push(event);
+      const title = findTitle(event, events);
+      const isNew = title !== null && title !== current;
+      if (isNew) [current, earliestEndMs] = [title, 0];
+      if (type === "probes.started") earliestEndMs = atMs + (data.baselineMs ?? 0);
+      if (type === "hold") earliestEndMs = atMs + data.plannedMs;
+      if (type === "step.injected")
+        latestEndMs =
+          data.faultAtMs + (listPlanned(events).find(({ id }) => id === data.step)?.maxHoldMs ?? 0);
+      return isNew ? title : null;
+    },
+    timeLeft: () => {
+      const until = (ms: number): string => formatDuration(Math.ceil((ms - nowMs) / 1000) * 1000);
+      if (earliestEndMs > nowMs) return say`at least ${until(earliestEndMs)} left`;
+      return current === RECOVERY && latestEndMs > nowMs
+        ? say`at most ${until(latestEndMs)} left`
+        : null;
+    },
+  };
+}
+
+function listPlanned(events: readonly RunEvent[]): readonly PlannedStep[] {
+  return events.find((event) => event.type === "plan.resolved")?.data.plan.steps ?? [];
+}
+
+/** Undefined for a step that breaks nothing, such as a snapshot. */
+function findFault(events: readonly RunEvent[], step: string): StepIntent | undefined {
+  if (events[0]?.type === "run.started" && events[0].data.copyOnly === true) return undefined;
+  return events
+    .flatMap(({ type, data }) => (type === "step.intent" && data.step === step ? [data] : []))
+    .find(
+      ({ breaks, victims, continues }) => continues !== true && changesCluster(breaks, victims),
+    );
+}
+
+function findTitle(event: RunEvent, events: readonly RunEvent[]): Text | null {
+  const { type, data } = event;
+  if (type === "run.started") return say`Start: run ${data.run} (seed ${String(data.seed)})`;
+  if (type === "probes.started") return data.rows.length > 0 ? say`Baseline{@runs}` : null;
+  if (type === "probes.stopped" || (type === "hold" && data.step === "soak")) return VERIFICATION;
+  if (type === "step.started" && data.kind !== "drill")
+    return data.kind === "undo" ? UNDO : storedEnglish(data.name);
+  if (type === "step.intent") {
+    const name = storedEnglish(data.name);
+    if (findFault(events, data.step) === undefined) return name;
+    const victims = withoutComponents(data.victims);
+    return say`${say`Fault`}: ${victims.length === 0 ? name : say`${name} (${joinNames(victims)})`}`;
+  }
+  return findRepairTitle(event, events);
+}
+
+function findRepairTitle({ type, data }: RunEvent, events: readonly RunEvent[]): Text | null {
+  if (type === "act") return data.phase === "undo" ? UNDO : null;
+  // A procedure recovers before its effect is checked.
+  if (type === "step.injected")
+    return (findFault(events, data.step)?.recovers.length ?? 0) > 0 ? RECOVERY : null;
+  if (type === "effect.checked")
+    return data.proved && findFault(events, data.step) !== undefined ? RECOVERY : null;
+  if (type !== "step.undone" || !data.verified || openIntents(events).length > 0) return null;
+  const begun = events.filter((event) => event.type === "step.started");
+  return begun.length === listPlanned(events).length ? VERIFICATION : null;
+}
+
+/** Whether people need an event's line without --verbose. Notes say what a run waits for. */
+export function isNeeded(event: RunEvent, { kind }: ProgressLine): boolean {
+  const { type, data } = event;
+  if (type === "guard.checked" && data.guard === "approval") return true;
+  if (kind === "bad" || isRunbookEvent(event) || ["remark", "alarm.seen", "note"].includes(type))
+    return true;
+  return kind === "warn" && !["observed", "stalled", "data.checked"].includes(type);
+}

@@ -1,0 +1,137 @@
+// One run as a document, and its three formats. Pure: the same record gives the same bytes.
+
+import type { RunRecord } from "../../core/records/record.ts";
+import { ENGLISH, type Language, say, type Text } from "../../text/say.ts";
+import { formatDuration } from "../../util/duration.ts";
+import { isRehearsalOnly } from "../backup/facts.ts";
+import { shorten } from "../columns.ts";
+import { documentHtml, environmentTag } from "../document/html.ts";
+import { documentMarkdown } from "../document/markdown.ts";
+import type { ReportDocument } from "../document/model.ts";
+import { documentText, type TextOptions } from "../document/text.ts";
+import { environmentWord, formatInstant } from "../format.ts";
+import { openRun } from "../opening/one-run.ts";
+import { markedPart } from "../prediction/marked.ts";
+import { joinDetails } from "./runbook.ts";
+import { changesPart, deployedPart, workloadsPart } from "./sections/application.ts";
+import { backupPart } from "./sections/backup.ts";
+import { backupVerdictSection, rebuildSection } from "./sections/backup-verdict.ts";
+import { checksPart } from "./sections/checks.ts";
+import { contextPart, residuePart, runPart } from "./sections/context.ts";
+import { dataLedgerParts, dataPart } from "./sections/data.ts";
+import { evidencePart, notShownPart } from "./sections/evidence.ts";
+import { harmsPart } from "./sections/harms.ts";
+import { marginSection } from "./sections/margin.ts";
+import { methodPart } from "./sections/method.ts";
+import { detailsPart, objectivesPart } from "./sections/objectives.ts";
+import { pictureSection } from "./sections/picture.ts";
+import { probesPart } from "./sections/probes.ts";
+import { recoveriesPart } from "./sections/recoveries.ts";
+import { restoredPart } from "./sections/restored.ts";
+import { RUNBOOK_STYLE, runbookParts } from "./sections/runbook.ts";
+import { sitesSection } from "./sections/sites.ts";
+
+/** GitHub allows 65 536 characters in a comment and counts some twice. This many bytes always fit. */
+const COMMENT_BYTES = 60_000;
+const MAX_LABEL_WIDTH = 160;
+
+/** Sections for the record. A terminal has shown them as progress, and a job's summary is brief. */
+const FOR_THE_RECORD = new Set([
+  "picture",
+  "method",
+  "checks",
+  "probes",
+  "context",
+  "run",
+  "evidence",
+]);
+
+/** `record` must be printed in `language`. */
+export function runDocument(record: RunRecord, language: Language): ReportDocument {
+  const { run } = record;
+  const sections = [
+    isRehearsalOnly(record) ? null : pictureSection(record),
+    rebuildSection(record),
+    backupVerdictSection(record),
+    sitesSection(record),
+    marginSection(record),
+    detailsPart(record, language),
+    objectivesPart(record),
+    workloadsPart(record),
+    changesPart([record]),
+    ...runbookParts(record),
+    markedPart(record),
+    backupPart(record),
+    restoredPart(record),
+    notShownPart(record),
+    methodPart(record),
+    harmsPart(record),
+    recoveriesPart(record),
+    dataPart(record),
+    ...dataLedgerParts(record),
+    checksPart(record),
+    probesPart(record),
+    residuePart(record),
+    deployedPart(record),
+    contextPart(record),
+    runPart(record),
+    evidencePart(record),
+  ];
+  const { type, name, throwAway, disposable } = run.target;
+  return {
+    title: shorten(run.playbook.title, MAX_LABEL_WIDTH),
+    labels: [
+      say`Firedrill report`,
+      environmentTag(environmentWord(run.target), !disposable),
+      ...(throwAway ? [] : [shorten(`${type}:${name}`, MAX_LABEL_WIDTH)]),
+      say`run ${shorten(run.run, MAX_LABEL_WIDTH)}`,
+    ],
+    opening: openRun(record, language),
+    byline: shorten(describeByline(record), 2 * MAX_LABEL_WIDTH),
+    sections: sections.filter((each) => each !== null),
+    style: record.runbooks === undefined ? "" : RUNBOOK_STYLE,
+  };
+}
+
+export function briefDocument(record: RunRecord, language: Language): ReportDocument {
+  const whole = runDocument(record, language);
+  return { ...whole, sections: whole.sections.filter(({ id }) => !FOR_THE_RECORD.has(id)) };
+}
+
+function describeByline({ approval, run, startedAt, finishedAt, durationMs }: RunRecord): Text {
+  const operator = approval?.operator.name ?? run.operator;
+  const [started, took] = [formatInstant(startedAt), formatDuration(durationMs)];
+  return joinDetails([
+    finishedAt === null
+      ? say`${started} · recorded for ${took}, never finished · run by ${operator} on ${run.host.name}`
+      : say`${started} · took ${took} · run by ${operator} on ${run.host.name}`,
+    approval !== undefined && say`approved by ${approval.approver.name}`,
+  ]);
+}
+
+export function renderHtml(
+  record: RunRecord,
+  { language = ENGLISH }: { readonly language?: Language },
+): string {
+  return documentHtml(runDocument(record, language), language);
+}
+
+export function renderMarkdown(record: RunRecord, language: Language = ENGLISH): string {
+  return documentMarkdown(runDocument(record, language), language, COMMENT_BYTES);
+}
+
+interface SummaryOptions extends Omit<TextOptions, "language"> {
+  readonly language?: Language;
+  /** Adds the sections below the first screen. */
+  readonly verbose?: boolean;
+}
+
+export function renderSummary(
+  record: RunRecord,
+  { language = ENGLISH, verbose = false, ...terminal }: SummaryOptions,
+): string {
+  const shown = verbose
+    ? briefDocument(record, language)
+    : { opening: openRun(record, language), sections: [] };
+  return documentText(shown, { ...terminal, language });
+}

@@ -1,0 +1,77 @@
+// Several runs of one command as a document.
+
+import type { Outcome } from "../../core/outcome.ts";
+import type { RunRecord } from "../../core/records/record.ts";
+import { tallyDrills } from "../../measure/exercise/fold.ts";
+import { counted, type Language, say } from "../../text/say.ts";
+import {
+  badge,
+  plainTable,
+  type ReportDocument,
+  type Section,
+  section,
+} from "../document/model.ts";
+import { openRuns, type TabledRun } from "../opening/many-runs.ts";
+import { layOutOpening } from "../opening/opening.ts";
+import { tabulateWorkloads } from "./application.ts";
+import { changesPart } from "./sections/application.ts";
+
+const WORST_FIRST: readonly Outcome[] = [
+  "failed",
+  "error",
+  "aborted",
+  "refused",
+  "inconclusive",
+  "passed",
+];
+
+export interface Suite {
+  readonly runs: readonly TabledRun[];
+  /** Also true if the cluster did not recover between two runs. */
+  readonly leftBroken: boolean;
+}
+
+export function worstOutcome(statuses: readonly TabledRun["status"][]): Outcome {
+  return WORST_FIRST.find((each) => statuses.includes(each)) ?? "error";
+}
+
+export function toSuite(records: readonly RunRecord[]): Suite {
+  return {
+    runs: records.map((record) => ({
+      name: record.run.playbook.name,
+      status: record.outcome,
+      record,
+    })),
+    leftBroken: records.some(({ leftBroken }) => leftBroken),
+  };
+}
+
+export function suiteDocument({ runs, leftBroken }: Suite, language: Language): ReportDocument {
+  const records = runs.flatMap(({ record }) => record ?? []);
+  const outcome = worstOutcome(runs.map(({ status }) => status));
+  const tally = tallyDrills(runs, 0);
+  const opening = openRuns({ outcome, leftBroken }, tally, runs);
+  const unexplained = leftBroken &&
+    !records.some((record) => record.leftBroken) && {
+      sentence: say`The cluster did not recover after the last drill, so the others did not run.`,
+      next: { text: say`See what is wrong, and repair it now:`, commands: ["firedrill status"] },
+    };
+  return {
+    title: say`Suite of ${counted(runs.length, "drill")}`,
+    labels: [],
+    opening: layOutOpening({ ...opening, ...unexplained }, language),
+    sections: [workloadMatrix(records), changesPart(records)].filter((each) => each !== null),
+  };
+}
+
+function workloadMatrix(records: readonly RunRecord[]): Section | null {
+  const matrix = tabulateWorkloads(records);
+  if (matrix === null) return null;
+  const rows = matrix.rows.map(({ workload, cells }) => [
+    workload,
+    ...cells.map((cell) => (cell === null ? "" : badge(cell.verdict, cell.measured))),
+  ]);
+  return section("workloads", say`Workloads`, [
+    plainTable(say`Workloads`, [say`Workload`, ...matrix.columns], rows),
+  ]);
+}

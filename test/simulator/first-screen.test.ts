@@ -1,0 +1,162 @@
+// Every result opens with one screen, and the step that it names leads to a verdict.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { SHIPPED_PLAYBOOKS } from "../../src/app/playbooks/load-playbooks.ts";
+import { parseOptions } from "../../src/cli/command.ts";
+import { help as planHelp } from "../../src/cli/commands/plan.ts";
+import { help as runHelp } from "../../src/cli/commands/run.ts";
+import { findLead, type NextStep } from "../../src/core/records/finding.ts";
+import { renderAs } from "../../src/evidence/reports.ts";
+import { displayWidth } from "../../src/report/columns.ts";
+import { inlineText } from "../../src/report/document/text.ts";
+import { drawClocks } from "../../src/report/live/clocks.ts";
+import { liveRun } from "../../src/report/live/run.ts";
+import { chooseNext } from "../../src/report/opening/one-run.ts";
+import { followPhases } from "../../src/report/progress/phases.ts";
+import { liveStrips } from "../../src/report/run/strips.ts";
+import { ENGLISH, messageText } from "../../src/text/say.ts";
+import { printedRun } from "../support/printed-run.ts";
+import { crashRun, down, FAILED, NOT_SAMPLED } from "../support/synthetic-run.ts";
+import {
+  type Attempt,
+  DISTURBED,
+  DOUBTS,
+  printFirstScreen,
+  RESULTS,
+  simulateEvents,
+} from "./results.ts";
+
+/** The path of the report, and the empty line above it. */
+const REPORT_LINES = 2;
+
+test.each(Object.entries(RESULTS))("%s", async (_name, show) => {
+  const shown = await show();
+  const blocks = shown.document.opening.filter((block) => block !== false);
+  expect(blocks.map(({ type }) => type).join()).toMatch(/^banner(,table)?(,list)?(,action){1,2}$/);
+  const sentence = messageText(blocks.find((block) => block.type === "banner")?.sentence ?? "");
+  expect(sentence.split(" ").length).toBeLessThanOrEqual(25);
+
+  const screen = printFirstScreen(shown);
+  const lines = screen.trimEnd().split("\n");
+  const rows = blocks.find((block) => block.type === "table")?.rows.length ?? 0;
+  expect(lines.length + REPORT_LINES, screen).toBeLessThanOrEqual(25 + Math.max(0, rows - 10));
+  expect(lines.filter((line) => displayWidth(line) > 80)).toEqual([]);
+  expect(screen).toMatchSnapshot();
+});
+
+async function fold(attempt: Attempt) {
+  return printedRun(await simulateEvents(...attempt), { head: "", problem: null });
+}
+
+/** Does what a next step says, using only its words. */
+function follow({ text, line, commands }: NextStep, [, scenario = {}]: Attempt): Attempt {
+  const parsed = commands.map((command) => {
+    const [, verb, ...args] = command.split(" ");
+    return parseOptions(verb === "plan" ? planHelp : runHelp, args);
+  });
+  const [first, last] = [parsed[0], parsed.at(-1)];
+  expect(first?.list("set")).toEqual(last?.list("set"));
+  const { isApproved: _isApproved, ...cluster } = scenario;
+  const again = {
+    ...cluster,
+    set: Object.fromEntries(last?.list("set").map((pair) => pair.split("=")) ?? []),
+    ...(last?.on("plan") &&
+      last.text("plan") === first?.text("out") && { isApproved: true as const }),
+  };
+  const name = last?.positionals[0]?.replace(/\.yaml$/, "") ?? "";
+  if (line === undefined) return [name, again];
+
+  const copied = /init --from ([\w/-]+)/.exec(text)?.[1];
+  const playbook = parse(
+    scenario.text ?? readFileSync(join(SHIPPED_PLAYBOOKS, `${copied}.yaml`), "utf8"),
+  );
+  const { spec } = playbook;
+  if (text.includes("spec.objectives")) spec.objectives.push(...parse(line));
+  else if (text.includes("spec.guards")) spec.guards = parse(line);
+  else if (text.endsWith("into spec.")) Object.assign(spec, parse(line));
+  else
+    Object.assign(
+      spec.method.find((step: { name: string }) => text.includes(`step "${step.name}"`)),
+      parse(line),
+    );
+  return [name, { ...again, text: JSON.stringify(playbook) }];
+}
+
+test.each(Object.entries({ ...DOUBTS, ...DISTURBED }))(
+  "the next step settles: %s",
+  async (name, attempt) => {
+    const { outcome, findings = [] } = await fold(attempt);
+    expect(["passed", "failed"]).not.toContain(outcome);
+    const next = chooseNext(findings, outcome) as NextStep;
+    const settled = await fold(follow(next, name in DISTURBED ? [attempt[0]] : attempt));
+    expect(["passed", "failed"], settled.verdict).toContain(settled.outcome);
+  },
+);
+
+test("a log shows the phases, and the time left where it is known", async () => {
+  const phases = followPhases();
+  const [titles, left] = [[] as string[], new Set<string>()];
+  for (const event of await simulateEvents("leader-crash")) {
+    const title = phases.event(event);
+    if (title !== null) titles.push(messageText(title).replace(/:.*/, ""));
+    left.add(`${titles.at(-1)}: ${messageText(phases.timeLeft() ?? "")}`);
+  }
+  expect(titles).toEqual(["Start", "Baseline", "Fault", "Recovery", "Undo", "Verification"]);
+  expect(left).toContain("Recovery: at least 3 s left");
+});
+
+test.each([
+  ["an election", down(10_000, 11_570), /^1\.5\d s$/],
+  [
+    "a blip after it",
+    (ms: number) => (ms > 12_200 && ms < 12_330 ? FAILED : down(10_000, 11_570)(ms)),
+    /^2\.3\d s$/,
+  ],
+  [
+    "a gap in sampling",
+    (ms: number) => (ms > 11_500 && ms < 12_330 ? NOT_SAMPLED : down(10_000, 11_570)(ms)),
+    /^2\.3\d s \(1\.\d+ s to 2\.3\d s: samples missing\)$/,
+  ],
+])("the live view, the live page and the verdict give %s one number", (_name, behave, figure) => {
+  const [first, ...rest] = crashRun({ behave });
+  if (first?.type !== "run.started") throw new Error("no run");
+  const live = liveRun(first, ENGLISH);
+  for (const event of rest) live.add(event);
+  const lead = findLead(printedRun([first, ...rest], { head: "", problem: null }).findings ?? []);
+  expect(lead?.figure).toMatch(figure);
+  const time = lead?.figure?.replace(/ \(.*/, "");
+  expect(messageText(live.probes()[0]?.text ?? "")).toContain(`was down for ${time}`);
+  expect(messageText(drawClocks(live, 30_000).markup)).toContain(`<b>${time}</b>`);
+});
+
+test("the strip's axis marks the fault below the first failure", async () => {
+  const strips = liveStrips(ENGLISH);
+  for (const event of await simulateEvents("leader-crash")) strips.event(event);
+  const lines = strips.lines(100);
+  const writes = lines.find((line) => line.startsWith("etcd-write")) ?? "";
+  expect(writes).toContain("was down for 1.98 s");
+  expect(lines.at(-2)?.indexOf("▲")).toBe(writes.search(/[▒░]/));
+});
+
+test("every format has the figure and the next step of a finding", async () => {
+  const record = await fold(["leader-crash", { set: { rto: "1s" } }]);
+  const { figure, next } = findLead(record.findings ?? []) ?? {};
+  expect(next?.commands).toEqual(["firedrill run --target memory:model --set rto=1s leader-crash"]);
+  for (const format of ["html", "md", "github", "json", "junit", "ctrf"]) {
+    const [top] = renderAs(record, format).split("<details");
+    for (const part of [figure, next?.commands[0]]) expect(top, format).toContain(part);
+  }
+});
+
+test("the workload with the longest outage comes first", async () => {
+  const shown = await RESULTS["twenty workloads"]?.();
+  const rows =
+    shown?.document.opening.find((block) => block !== false && block.type === "table")?.rows ?? [];
+  const seconds = rows.map(
+    ([, figure = ""]) => Number.parseFloat(messageText(inlineText(figure))) || 0,
+  );
+  expect(new Set(seconds).size).toBeGreaterThan(5);
+  expect(seconds).toEqual(seconds.toSorted((a, b) => b - a));
+});

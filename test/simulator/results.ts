@@ -1,0 +1,233 @@
+// Varied results, for the snapshots of first screens and for scripts/collect-output.ts.
+
+import { join } from "node:path";
+import type { RunEvent } from "../../src/core/records/event.ts";
+import type { RunRecord } from "../../src/core/records/record.ts";
+import { exerciseReader } from "../../src/evidence/exercise/files.ts";
+import { listExercises } from "../../src/journal/exercise-journal.ts";
+import type { ReportDocument } from "../../src/report/document/model.ts";
+import { documentText } from "../../src/report/document/text.ts";
+import { exerciseDocument } from "../../src/report/exercise/document.ts";
+import { runDocument } from "../../src/report/run/document.ts";
+import { suiteDocument, toSuite } from "../../src/report/run/suite.ts";
+import { CHINESE } from "../../src/text/languages.ts";
+import { ENGLISH, type Language } from "../../src/text/say.ts";
+import { SHIPPED_PREFIX } from "../../src/util/files/package-files.ts";
+import { printedRun } from "../support/printed-run.ts";
+import { crashRun, NOT_SAMPLED, SENTINEL_OK } from "../support/synthetic-run.ts";
+import { addPolicyEngine, setFailurePolicy } from "./model/admission.ts";
+import { addCart, forbidDisruptions } from "./model/objects.ts";
+import { applyFake } from "./model/operations.ts";
+import type { World } from "./model/world.ts";
+import type { Stage } from "./simulate.ts";
+import { type Scenario, simulate } from "./simulate.ts";
+
+export type Attempt = readonly [name: string, scenario?: Scenario];
+
+/** Simulates a shipped playbook, or with `text` the user's own. */
+export async function simulateEvents(
+  ...[name, scenario = {}]: Attempt
+): Promise<readonly RunEvent[]> {
+  const file = scenario.text === undefined ? `${SHIPPED_PREFIX}${name}.yaml` : `${name}.yaml`;
+  using run = await simulate(name, { seed: 1, ...scenario, edit: (each) => ({ ...each, file }) });
+  return run.events;
+}
+
+export function ownPlaybook(spec: object): string {
+  const metadata = { name: "ours", title: "Our quarterly drill" };
+  return JSON.stringify({ apiVersion: "firedrill.dev/v2", kind: "Playbook", metadata, spec });
+}
+
+function onHold(act: (stage: Stage) => void): Scenario {
+  return {
+    onEvent: ({ type, data }, stage) => {
+      if (type === "hold" && data.step !== "soak") act(stage);
+    },
+  };
+}
+
+function failing(operation: string, why: string): Scenario {
+  return {
+    before: ({ world }) => {
+      world.intercept = ({ op }) => {
+        if (op === operation) throw new Error(why);
+        return undefined;
+      };
+    },
+  };
+}
+
+const withCart = (world: World) => addCart(world.cluster(), "deployments");
+const SLOW_PODS = { podStartMs: 8000, tolerationMs: 300_000 };
+const SLOW_ELECTION = { electionTimeoutMs: 5500 };
+const CRASH = { name: "Crash", drill: "etcd-member-crash" };
+const NO_FAILOVER: Scenario = { traits: { balancerCheckMs: 3_600_000 } };
+
+/** Runs without a verdict, whose next step is enough to get one. */
+export const DOUBTS: Readonly<Record<string, Attempt>> = {
+  "short hold": ["apiserver-kill", { ...NO_FAILOVER, set: { hold: "5s", rto: "30s" } }],
+  "short hold, own playbook": [
+    "ours",
+    {
+      ...NO_FAILOVER,
+      text: ownPlaybook({
+        objectives: [{ rto: "30s" }],
+        method: [{ name: "Kill", drill: "apiserver-kill", hold: "5s" }],
+      }),
+    },
+  ],
+  "short hold on staging": [
+    "apiserver-kill",
+    { ...NO_FAILOVER, set: { hold: "5s", rto: "30s" }, environment: "staging", isApproved: true },
+  ],
+  "unjudged outage": [
+    "ours",
+    { text: ownPlaybook({ objectives: [{ rpo: "0 writes" }], method: [CRASH] }) },
+  ],
+  "unjudged loss": [
+    "maintenance/upgrade-rehearsal",
+    { set: { nodes: "first", afterwards: "rollBack" } },
+  ],
+  "untested workload": ["application/worker-loss", { set: { node: "w-2" }, prepare: withCart }],
+  "short loss of a real node": [
+    "nodes/worker-poweroff",
+    { set: { hold: "until-recovered", service: "none" }, environment: "staging", isApproved: true },
+  ],
+  "refused on production": ["pod-kill", { environment: "production" }],
+  "refused without a plan": ["leader-crash", { environment: "staging" }],
+  "refused for the quorum": [
+    "ours",
+    {
+      text: ownPlaybook({
+        objectives: [{ rto: "60s" }],
+        method: [{ drill: "etcd-quorum-loss" }],
+      }),
+    },
+  ],
+};
+
+/** Runs that something disturbed. The same command gets a verdict once that has stopped. */
+export const DISTURBED: Readonly<Record<string, Attempt>> = {
+  "fault ended early": [
+    "leader-crash",
+    onHold(({ world }) =>
+      world.clock.after(2000, () =>
+        applyFake(world.cluster(), { op: "member.start", member: "cp-1" }),
+      ),
+    ),
+  ],
+  "no effect": [
+    "leader-crash",
+    {
+      before: ({ world }) => {
+        world.intercept = ({ op }) => (op === "member.stop" ? {} : undefined);
+      },
+    },
+  ],
+  error: ["leader-crash", failing("member.stop", "ssh to cp-1 was refused")],
+  interrupted: ["leader-crash", onHold(({ interrupt }) => interrupt())],
+};
+
+const VERDICTS: Readonly<Record<string, Attempt>> = {
+  "passed crash": ["leader-crash"],
+  "passed demo": ["demo"],
+  "passed drain": ["node-drain"],
+  "passed runbook": ["runbooks/replace-member"],
+  "passed backup": ["backup-rehearsal"],
+  "slow election": ["leader-crash", { traits: SLOW_ELECTION }],
+  "blocked drain": ["node-drain", { prepare: (world) => forbidDisruptions(world.cluster()) }],
+  "still down": [
+    "node-drain",
+    {
+      set: { node: "w-1" },
+      prepare: (world) => addPolicyEngine(world.cluster()),
+      before: ({ world }) => setFailurePolicy(world.cluster(), "Fail"),
+    },
+  ],
+  "still broken": ["leader-crash", failing("member.start", "the disk of cp-1 is full")],
+  "one replica": ["application/worker-loss", { traits: SLOW_PODS, prepare: withCart }],
+  "twenty workloads": [
+    "application/pod-crash",
+    {
+      traits: SLOW_PODS,
+      prepare: (world) => {
+        for (let n = 1; n < 20; n++) addCart(world.cluster(), "deployments", `shop-${n}`);
+      },
+    },
+  ],
+};
+
+const SYNTHETIC: Readonly<Record<string, Parameters<typeof crashRun>[0]>> = {
+  "lost data": { data: { ...SENTINEL_OK, lost: 3, lostMs: 200, lostExamples: [61] } },
+  "busy runner": { behave: (dueMs) => (dueMs > 9000 && dueMs < 17_000 ? NOT_SAMPLED : 3) },
+  "killed runner": { undoVerified: null, seal: false },
+};
+
+async function fold(attempt: Attempt, language = ENGLISH): Promise<RunRecord> {
+  return printedRun(await simulateEvents(...attempt), { head: "", problem: null, language });
+}
+
+export interface ShownResult {
+  readonly document: ReportDocument;
+  readonly language: Language;
+}
+
+function showRun(record: RunRecord, language = ENGLISH): ShownResult {
+  return { document: runDocument(record, language), language };
+}
+
+async function showSuite(
+  attempts: readonly Attempt[],
+  notRun: readonly string[] = [],
+): Promise<ShownResult> {
+  const records = [];
+  for (const attempt of attempts) records.push(await fold(attempt));
+  const { runs, leftBroken } = toSuite(records);
+  const absent = notRun.map((name) => ({ name, status: "not run" as const, record: null }));
+  return {
+    document: suiteDocument({ runs: [...runs, ...absent], leftBroken }, ENGLISH),
+    language: ENGLISH,
+  };
+}
+
+async function showExercise(language: Language): Promise<ShownResult> {
+  const [dir = ""] = listExercises(join(import.meta.dirname, "../../reports/samples/exercise"));
+  return {
+    document: exerciseDocument({ ...exerciseReader(dir)(language), review: null, language }),
+    language,
+  };
+}
+
+export const RESULTS: Readonly<Record<string, () => Promise<ShownResult>>> = {
+  ...Object.fromEntries(
+    Object.entries({ ...VERDICTS, ...DOUBTS, ...DISTURBED }).map(([name, attempt]) => [
+      name,
+      async () => showRun(await fold(attempt)),
+    ]),
+  ),
+  ...Object.fromEntries(
+    Object.entries(SYNTHETIC).map(([name, options]) => [
+      name,
+      async () => showRun(printedRun(crashRun(options), { head: "", problem: null })),
+    ]),
+  ),
+  "failed suite": () =>
+    showSuite([
+      ["demo"],
+      ["application/worker-loss", { traits: SLOW_PODS, prepare: withCart }],
+      ["apiserver-kill"],
+    ]),
+  "incomplete suite": () => showSuite([["leader-crash"]], ["node-drain"]),
+  exercise: () => showExercise(ENGLISH),
+  "exercise in Chinese": () => showExercise(CHINESE),
+  "failure in Chinese": async () =>
+    showRun(await fold(["leader-crash", { traits: SLOW_ELECTION }], CHINESE), CHINESE),
+};
+
+/** At 80 columns, without the random parts of ids. */
+export function printFirstScreen({ document: { opening }, language }: ShownResult): string {
+  return documentText({ opening, sections: [] }, { width: 80, color: false, language }).replace(
+    /(?<=Z-[a-z-]+-)[0-9a-f]{6}\b/g,
+    "7f3a9c",
+  );
+}
