@@ -1,7 +1,7 @@
 // Compares the same work at ten times its usual size. A ratio above 10 means superlinear growth.
 import { foldRun } from "../src/measure/fold/fold.ts";
 import { printRecord } from "../src/measure/fold/print-record.ts";
-import { renderHtml } from "../src/report/run/html/page.ts";
+import { renderHtml } from "../src/report/run/document.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { tempCli } from "../test/e2e/support/cli.ts";
 import { checkReady, pod, type ReadyCluster, readyCluster } from "../test/support/ready-cluster.ts";

@@ -1,7 +1,7 @@
 // Compares folding and rendering a journal of a million samples with just parsing the same lines.
 import { foldRun } from "../src/measure/fold/fold.ts";
 import { printRecord } from "../src/measure/fold/print-record.ts";
-import { renderHtml } from "../src/report/run/html/page.ts";
+import { renderHtml } from "../src/report/run/document.ts";
 import {
   all,
   type Behaviour,
