@@ -80,7 +80,17 @@ function describeFigure(result: Result, collected: Collected, evidence: Evidence
     return say`just over ${measured}`;
   if (promise.kind === "rpo-time")
     return measuredValue === 0 ? say`none` : say`${measured} of writes`;
-  if (promise.kind !== "rto") return measured;
+  return describeBounds(result, collected, evidence) ?? measured;
+}
+
+/** Null unless the bounds of a recovery time are far enough apart to matter. */
+function describeBounds(
+  { spec, measuredValue }: Result,
+  collected: Collected,
+  evidence: Evidence,
+): Text | null {
+  const { promise } = spec;
+  if (promise.kind !== "rto" || measuredValue === null) return null;
   for (const window of boundWindows(spec, evidence)) {
     const { bounds, longest } = findRecovery(promise.of, window, spec.probes, evidence);
     if (bounds?.valueMs !== measuredValue) continue;
@@ -96,7 +106,7 @@ function describeFigure(result: Result, collected: Collected, evidence: Evidence
     );
     return say`${formatDuration(measuredValue)} (${formatDuration(lowMs)} to ${formatDuration(highMs)}: ${why})`;
   }
-  return measured;
+  return null;
 }
 
 /** The fault was undone within the limit, and the outage still outlasted it. */
