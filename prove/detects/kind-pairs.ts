@@ -59,7 +59,7 @@ export const KIND_PAIRS: readonly RealPair<Shop>[] = [
     playbook: "apiserver-all-lost",
     weakness: "The liveness probe fails without the API",
     source: "cloudnativelabs/kube-router/issues/912",
-    says: /restarts [1-9]/,
+    says: /-\w+ restarted/,
     run: ({ cli, target, deploy }, { isWeak, drill }) => {
       const asked = isWeak ? "$KUBERNETES_SERVICE_HOST 443" : "127.0.0.1 8080";
       const livenessProbe = {

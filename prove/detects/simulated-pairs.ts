@@ -158,7 +158,7 @@ export const SIMULATED_PAIRS: readonly SimulatedPair[] = [
   pair("nodes/zone-lost", NO_ROOM, BY_UNDO, "rescheduled"),
   pair("managed/zone-cut-off", onlyPod({ zone: "a" }), BY_UNDO, "customers-back"),
   pair("coredns-outage", SLOW_PODS, /recovered/, "dns-back"),
-  pair("dependencies/database-outage", LIVENESS_ON_DATABASE, /restarts 1/),
+  pair("dependencies/database-outage", LIVENESS_ON_DATABASE, /web-\d+ restarted/),
   pair("dependencies/registry-outage", ALWAYS_PULLS, /workloads are not available/),
   pair(
     "dependencies/login-outage",
@@ -184,7 +184,7 @@ export const SIMULATED_PAIRS: readonly SimulatedPair[] = [
   pair("control-plane/apiserver-crashed", SLOW_API, /recovered/, "through-the-front"),
   pair("control-plane/apiserver-frozen", TCP_CHECKS, NEW_CONNECTIONS, "others-back"),
   pair("control-plane/apiserver-stopped", NO_CHECKS, BY_UNDO, "through-the-front"),
-  pair("apiserver-all-lost", LIVENESS_ON_API, /restarts 1/),
+  pair("apiserver-all-lost", LIVENESS_ON_API, /web-\d+ restarted/),
   ...[
     "apiserver-all-lost",
     "outages/openai-2024",
