@@ -28,7 +28,7 @@ test.each(["", "report.md", "ledger.jsonl"])(
     replaceInFile(join(run.dir, "run.json"), "passed", "failed");
     expect(await invokeCli(run.root, "report", "verify", run.dir)).toMatchObject({
       code: 1,
-      out: expect.stringMatching(/NOT HOLD.*: run.json\n/),
+      out: expect.stringMatching(/NOT VERIFIED.*: run.json\n/),
     });
     replaceInFile(files[0] ?? "", "passed", "failed");
     expect((await invokeCli(run.root, "ledger", "verify")).code).toBe(1);
