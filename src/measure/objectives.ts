@@ -285,7 +285,7 @@ function judgeRto(
       : say`${words.kept} after ${fault}; a pause of up to ${max} may have gone unseen (${limit})`;
   const isLate = longest !== null && longest.afterFaultMs > 0;
   const back = isLate
-    ? say`${words.down} for ${time}, starting ${formatDuration(longest.afterFaultMs)} after ${fault} (${limit})`
+    ? say`${words.down} for ${time} (${limit}), starting ${formatDuration(longest.afterFaultMs)} after ${fault}`
     : say`${words.recovered} ${time} after ${fault} (${limit})`;
   const seen = longest?.isOnly === false ? say`${back}; other interruptions were shorter` : back;
   const fact = unseen ? calm : seen;

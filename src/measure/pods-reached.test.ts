@@ -45,7 +45,7 @@ function act(phase: Act["phase"], op: Op, startedAtMs: number, over: Partial<Act
 
 const reportedSentences = (acts: readonly Act[], text = ENGLISH): readonly string[] =>
   podsReached({ steps: [{ id: "s1", acts }] } as unknown as Collected, [fault]).map((each) =>
-    messageText(each, text),
+    messageText(each.text, text),
   );
 
 test("pod unreachability is timed from the fault, not from the first check", () => {

@@ -93,11 +93,11 @@ export function reachCaveats(
 ): readonly Text[] {
   const isJudged = objectives.some(({ verdict }) => verdict === "inconclusive");
   return evidence.windows.flatMap((window) => {
-    const { lost = [], teamElsewhere } = findReach(collected, window) ?? {};
+    const { teamElsewhere } = findReach(collected, window) ?? {};
     const isMiss = !isJudged && missesAllWatched(collected, window);
-    const dns = lost.filter(({ isDns }) => isDns === true);
+
     return [
-      ...(dns.length === 0 ? [] : [describeLoss(window.stepName, dns)]),
+      ...describeDnsLoss(collected, window),
       ...(teamElsewhere === undefined || missesAllWatched(collected, window)
         ? []
         : [describeIdleDrain(window.stepName, teamElsewhere)]),
@@ -108,6 +108,11 @@ export function reachCaveats(
         : []),
     ];
   });
+}
+
+export function describeDnsLoss(collected: Collected, window: FaultWindow): readonly Text[] {
+  const dns = findReach(collected, window)?.lost.filter(({ isDns }) => isDns === true) ?? [];
+  return dns.length === 0 ? [] : [describeLoss(window.stepName, dns)];
 }
 
 function describeIdleDrain(step: string, teamNodes: readonly string[]): Text {

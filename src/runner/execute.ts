@@ -3,7 +3,7 @@
 
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { errorText, FiredrillError } from "../core/errors.ts";
+import { errorDetails, FiredrillError } from "../core/errors.ts";
 import { exitCode, type Outcome } from "../core/outcome.ts";
 import type { StepIntent } from "../core/records/event.ts";
 import { openIntents } from "../core/records/open-intents.ts";
@@ -177,8 +177,7 @@ export async function runPlaybook(
     if (journal === null) closeActive(options.home, runId);
     const outcome: Outcome =
       expected && (error.code === "LOCKED" || error.code === "GUARD_REFUSED") ? "refused" : "error";
-    const cure = expected ? error.cure : undefined;
-    const why: Text = cure === undefined ? errorText(error) : say`${errorText(error)} (${cure})`;
+    const why = errorDetails(error);
     const result: RunResult = {
       runId,
       dir: journal === null ? null : dir,

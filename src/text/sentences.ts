@@ -1,8 +1,8 @@
 // Splits printed text into sentences. Journals hold whole paragraphs, and a first screen has no room
 // for them.
 
-import { reword } from "./layout.ts";
-import type { Text } from "./say.ts";
+import { reword, upperFirst } from "./layout.ts";
+import { messageText, type Text } from "./say.ts";
 
 const MAX_WORDS = 25;
 /** Three lines of a terminal, for words that are paths or addresses. */
@@ -50,5 +50,23 @@ export function splitAdvice(text: Text): { readonly what: Text; readonly advice:
   return {
     what: reword(text, (words) => split(words)[0]),
     advice: reword(text, (words) => split(words)[1]),
+  };
+}
+
+const SENTENCE_OR_SEMICOLON = /; |(?<=\.) |；|(?<=。)(?=.)/g;
+/** How the cure of a refusal or an error begins. */
+const INSTRUCTION =
+  /^(?:add|ask|check|choose|close|delete|find|fix|free|give|install|make|name|raise|remove|repair|run|see|set|start|stop|sync|to|try|use|wait|write)\b/i;
+
+/** Takes apart "what is wrong; what to do", which journals store as one text. Null without a cure. */
+export function splitCure(text: Text): { readonly what: Text; readonly advice: Text } | null {
+  const english = listSplits(messageText(text), SENTENCE_OR_SEMICOLON);
+  const index = english.findIndex(([, rest]) => INSTRUCTION.test(rest));
+  if (index < 0) return null;
+  const split = (words: string): Halves =>
+    listSplits(words, SENTENCE_OR_SEMICOLON).at(index - english.length) ?? [words, words];
+  return {
+    what: reword(text, (words) => split(words)[0]),
+    advice: reword(text, (words) => upperFirst(split(words)[1])),
   };
 }

@@ -181,7 +181,7 @@ inChromium((tab) => {
       run: { playbook: { name: "long" } },
     });
     await page.getByRole("link").nth(1).click();
-    await page.locator(".verdict.aborted").waitFor();
+    await page.locator(".verdict .word", { hasText: "已中止" }).waitFor();
   });
 
   test("a killed runner shows as a lost connection", async () => {

@@ -7,16 +7,18 @@ import { SHIPPED_PLAYBOOKS } from "../../src/app/playbooks/load-playbooks.ts";
 import { parseOptions } from "../../src/cli/command.ts";
 import { help as planHelp } from "../../src/cli/commands/plan.ts";
 import { help as runHelp } from "../../src/cli/commands/run.ts";
+import { createError, errorAndCure } from "../../src/core/errors.ts";
 import { findLead, type NextStep } from "../../src/core/records/finding.ts";
 import { renderAs } from "../../src/evidence/reports.ts";
 import { displayWidth } from "../../src/report/columns.ts";
-import { inlineText } from "../../src/report/document/text.ts";
+import { documentText, inlineText } from "../../src/report/document/text.ts";
 import { drawClocks } from "../../src/report/live/clocks.ts";
 import { liveRun } from "../../src/report/live/run.ts";
-import { chooseNext } from "../../src/report/opening/one-run.ts";
+import { chooseNext, openUnrecorded } from "../../src/report/opening/one-run.ts";
 import { followPhases } from "../../src/report/progress/phases.ts";
 import { liveStrips } from "../../src/report/run/strips.ts";
-import { ENGLISH, messageText } from "../../src/text/say.ts";
+import { CHINESE } from "../../src/text/languages.ts";
+import { ENGLISH, messageText, say } from "../../src/text/say.ts";
 import { printedRun } from "../support/printed-run.ts";
 import { crashRun, down, FAILED, NOT_SAMPLED } from "../support/synthetic-run.ts";
 import {
@@ -124,10 +126,12 @@ test.each([
   if (first?.type !== "run.started") throw new Error("no run");
   const live = liveRun(first, ENGLISH);
   for (const event of rest) live.add(event);
-  const lead = findLead(printedRun([first, ...rest], { head: "", problem: null }).findings ?? []);
+  const record = printedRun([first, ...rest], { head: "", problem: null });
+  const lead = findLead(record.findings ?? []);
   expect(lead?.figure).toMatch(figure);
   const time = lead?.figure?.replace(/ \(.*/, "");
   expect(messageText(live.probes()[0]?.text ?? "")).toContain(`was down for ${time}`);
+  expect(renderAs(record, "html")).toContain(`longest outage ${time}`);
   expect(messageText(drawClocks(live, 30_000).markup)).toContain(`<b>${time}</b>`);
 });
 
@@ -159,4 +163,19 @@ test("the workload with the longest outage comes first", async () => {
   );
   expect(new Set(seconds).size).toBeGreaterThan(5);
   expect(seconds).toEqual(seconds.toSorted((a, b) => b - a));
+});
+
+test.each([
+  [ENGLISH, /REFUSED.*is using this cluster\.\s+Next: Wait for that run/s],
+  [CHINESE, /下一步：[^；]*firedrill stop r1/],
+])("a refusal without a journal has its cure as the next step", (language, screen) => {
+  const locked = createError(
+    "LOCKED",
+    say`run "${"r1"}" (pid ${"7"}) is using this cluster`,
+    say`wait for that run to finish, or end it with: firedrill stop ${"r1"}`,
+  );
+  const opening = openUnrecorded("refused", errorAndCure(locked), language);
+  expect(documentText({ opening, sections: [] }, { width: 80, color: false, language })).toMatch(
+    screen,
+  );
 });

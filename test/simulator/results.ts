@@ -133,6 +133,8 @@ const VERDICTS: Readonly<Record<string, Attempt>> = {
   "passed demo": ["demo"],
   "passed drain": ["node-drain"],
   "passed runbook": ["runbooks/replace-member"],
+  "passed without DNS": ["network/workers-cut-off"],
+  "passed with a limit of its step": ["outages/datadog-2023"],
   "passed backup": ["backup-rehearsal"],
   "slow election": ["leader-crash", { traits: SLOW_ELECTION }],
   "blocked drain": ["node-drain", { prepare: (world) => forbidDisruptions(world.cluster()) }],

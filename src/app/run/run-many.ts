@@ -80,6 +80,8 @@ export interface RunDone extends RunReports {
   readonly seed: number;
   /** The error that ended the run before a verdict. */
   readonly error?: Text;
+  /** The reason for a refusal that left no journal, such as a lock. */
+  readonly refusal?: Text | undefined;
   readonly runId: string;
   /** The target requires a second person's approval. */
   readonly needsApproval?: boolean;
@@ -372,6 +374,7 @@ async function runOnce(
     shown,
     seed,
     ...(error !== undefined && { error }),
+    ...(result.outcome === "refused" && result.dir === null && { refusal: result.why }),
   };
 }
 

@@ -6,8 +6,8 @@ import { documentText } from "../../report/document/text.ts";
 /** Prints a document's first screen, and with --verbose its sections. */
 export function printDocument(
   io: Io,
-  { opening, sections }: ReportDocument,
-  { language, verbose = false }: Display,
+  { opening, sections }: Pick<ReportDocument, "opening" | "sections">,
+  { language, verbose = false }: Pick<Display, "language" | "verbose">,
 ): void {
   const terminal = { width: io.stdout.columns, color: io.color, language };
   io.stdout.write(`\n${documentText({ opening, sections: verbose ? sections : [] }, terminal)}`);

@@ -6,7 +6,7 @@ import { EXIT } from "../../core/outcome.ts";
 import type { Playbook } from "../../core/playbook.ts";
 import { STATUS_TEXT } from "../../measure/exercise/timeline.ts";
 import type { Suite } from "../../report/run/suite.ts";
-import { printLines, sentence } from "../../text/layout.ts";
+import { printLines } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
@@ -63,16 +63,15 @@ export async function printRuns(
 
 async function printRun(
   io: Io,
-  { shown, dir, error, outcome }: RunDone,
+  { shown, dir, error, refusal, outcome }: RunDone,
   { language, verbose = false }: Display,
   compares: boolean,
 ): Promise<void> {
-  if (error !== undefined) {
-    const text =
-      outcome === "refused"
-        ? sentence(say`the drill did not start: ${error}`)
-        : say`The drill ended with an error: ${error}`;
-    io.stdout.write(printLines(["", text], language));
+  const why = error ?? refusal;
+  if (why !== undefined) {
+    const { openUnrecorded } = await import("../../report/opening/one-run.ts");
+    const opening = openUnrecorded(outcome, why, language);
+    (await import("./document.ts")).printDocument(io, { opening, sections: [] }, { language });
   }
   if (shown === null || dir === null) return;
   const { renderSummary } = await import("../../report/run/document.ts");

@@ -111,7 +111,9 @@ export interface ProbeSummary {
   readonly firstFailureMs: number | null;
   readonly lastFailureMs: number | null;
   readonly firstSuccessAfterMs: number | null;
-  /** Longest time without a success: the primary number. null without two successes. */
+  /** Its longest outage after a fault, timed as objectives are. Only if all of them ended. */
+  readonly outageMs?: number;
+  /** Longest time without a success. null without two successes. */
   readonly longestGap:
     | (Measured & {
         readonly fromMs: number;

@@ -3,6 +3,7 @@ import { recordField } from "../../core/records/recorded.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { groupBy } from "../../util/group-by.ts";
 import { isObject, type Json } from "../../util/json.ts";
 import { unproved } from "../shared/unproved.ts";
 
@@ -64,9 +65,14 @@ export function proveDrained(
   };
 }
 
-/** "pod: reason" for each remaining pod, from the drain's evidence. */
-function describeBlockedPods(blocked: unknown): readonly string[] {
-  return (Array.isArray(blocked) ? blocked : []).flatMap((one: unknown) =>
-    isObject(one) ? [`${String(one["pod"])}: ${String(one["why"])}`] : [],
+/** "pods: reason" for each reason in the drain's evidence. */
+function describeBlockedPods(blocked: unknown): readonly Text[] {
+  const pods = (Array.isArray(blocked) ? blocked : []).filter(isObject);
+  return [...groupBy(pods, (pod) => String(pod["why"]))].map(
+    ([why, same]) =>
+      say`${abbreviateList(
+        same.map((each) => String(each["pod"])),
+        3,
+      )}: ${why}`,
   );
 }

@@ -1,12 +1,14 @@
 // Findings about how a run ended: broken, stopped, refused or voided.
 
-import { reword, sentence } from "../../text/layout.ts";
+import { reword, sentence, storedEnglish } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
-import { splitAdvice } from "../../text/sentences.ts";
+import { splitAdvice, splitCure } from "../../text/sentences.ts";
 import { journalDamageReasons } from "../checkers/ending.ts";
 import type { Collected } from "../fold/collect.ts";
 import { firstClause } from "../fold/left-broken.ts";
 import type { Ending } from "../fold/outcome.ts";
+import { resolveStepName } from "../fold/steps.ts";
+import { joinSentences } from "../fold/words.ts";
 import type { Draft } from "./draft.ts";
 import { shippedName } from "./next-step.ts";
 
@@ -49,7 +51,7 @@ export function endingDrafts(ending: Ending, collected: Collected): readonly Dra
         verdict: "inconclusive",
         ...(outcome === "refused"
           ? settleRefusal(what, index, collected)
-          : { advice: adviseAfterStop(ending) }),
+          : settleStop(what, ending, collected)),
       }),
     ),
     ...voided.map(
@@ -63,12 +65,40 @@ export function endingDrafts(ending: Ending, collected: Collected): readonly Dra
   ];
 }
 
-function adviseAfterStop({ outcome, byGuard }: Ending): Text {
+function settleStop(
+  what: Text,
+  { outcome, byGuard }: Ending,
+  collected: Collected,
+): Partial<Draft> {
   if (outcome === "error")
-    return say`Check the cluster with "firedrill status", and fix that error.`;
-  return byGuard
-    ? say`Find out in the report why the guard fired, and fix that.`
-    : say`This run has no result. Choose a time when it can finish.`;
+    return { advice: adviseAfterError(collected), ...splitCure(what), ...describeReach(collected) };
+  return {
+    advice: byGuard
+      ? say`Find out in the report why the guard fired, and fix that.`
+      : say`This run has no result. Choose a time when it can finish.`,
+  };
+}
+
+/** After an error, people ask first whether anything happened to the cluster. */
+function describeReach({ run, steps }: Collected): Pick<Draft, "cause"> {
+  if (run.copyOnly === true)
+    return { cause: say`This drill injects no fault: it works on a copy.` };
+  const begun = steps.filter(({ intent }) => intent !== null);
+  if (begun.length === 0) return { cause: say`No fault was injected.` };
+  return begun.some((step) => step.injectedAtMs !== null)
+    ? {}
+    : {
+        cause: say`Firedrill failed to inject the whole fault, so this run says nothing about the cluster.`,
+      };
+}
+
+function adviseAfterError(collected: Collected): Text {
+  const step = collected.steps.findLast(({ started }) => started !== null);
+  if (step === undefined) return say`Make sure that "firedrill status" shows a healthy cluster.`;
+  const name = storedEnglish(resolveStepName(step, collected));
+  return step.acts.some(({ ok }) => !ok)
+    ? say`A command of step "${name}" did not succeed. Read its output in the report, and check the machine that it ran on.`
+    : say`Read how far step "${name}" got in the report, and make sure that "firedrill status" shows a healthy cluster.`;
 }
 
 const PLAN_GUARDS = new Set(["consent", "approved plan", "approval"]);
@@ -117,5 +147,17 @@ function settleRefusal(what: Text, index: number, { guards, run }: Collected): P
       advice: say`Nothing was touched. Allow this only if you mean to test it.`,
       remedy: { change: "playbook", under: "spec.guards", line: `${permission}: true` },
     };
-  return { advice: say`Nothing was touched. Fix what is named above.` };
+  const cured = splitCure(what);
+  const advice = cured?.advice ?? adviseOnGuard(guard);
+  return { ...cured, advice: joinSentences(say`Nothing was touched.`, advice) };
+}
+
+/** For a refusal that names no cure itself. */
+function adviseOnGuard(guard: string): Text {
+  if (guard === "capabilities" || guard.startsWith("requires."))
+    return say`Choose a target that has what this playbook needs.`;
+  if (guard === "maxUnavailableMembers")
+    return say`Take fewer members down, or raise spec.guards.maxUnavailableMembers.`;
+  if (guard === "tools and space") return say`Install or free what is missing.`;
+  return say`Remove that cause. "firedrill status" shows the cluster's health.`;
 }

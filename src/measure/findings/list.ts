@@ -4,12 +4,17 @@ import type { WorkloadResult } from "../../core/records/application.ts";
 import type { RunStarted } from "../../core/records/event.ts";
 import { type Finding, rankFindings } from "../../core/records/finding.ts";
 import type { ObjectiveResult, StepResult } from "../../core/records/record.ts";
+import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { splitAdvice } from "../../text/sentences.ts";
+import { formatDuration } from "../../util/duration.ts";
 import type { Collected } from "../fold/collect.ts";
+import { faultText } from "../fold/fault-text.ts";
 import { busyReasons, type Closing, type Ending } from "../fold/outcome.ts";
 import { joinSentences } from "../fold/words.ts";
 import { heartbeatCaveats } from "../harms/node-leases.ts";
+import { podsReached } from "../pods-reached.ts";
+import { describeDnsLoss } from "../reach.ts";
 import { type Evidence, pickTimelines } from "../recovery.ts";
 import { backupDrafts } from "./backups.ts";
 import { type Draft, mergeDrafts, WEIGHT } from "./draft.ts";
@@ -40,7 +45,9 @@ export function listRunFindings(run: JudgedRun): readonly Finding<Text>[] {
       evidence,
     ),
     ...harmDrafts(run.harms, collected),
-    ...goodNews(ending),
+    ...goodNews(run),
+    ...podRouteDrafts(run),
+    ...dnsDrafts(run),
     ...shortHoldDrafts(run),
     ...[...(ending.outcome === "passed" ? [] : busyReasons(run)), ...run.warnings].map(
       (what): Draft => ({ kind: "caveat", subject: say`Note`, what, verdict: null }),
@@ -169,7 +176,32 @@ function shortHoldDrafts({ collected, evidence }: JudgedRun): readonly Draft[] {
   });
 }
 
-function goodNews({ outcome, runbooks, found }: Ending): readonly Draft[] {
+function dnsDrafts({ collected, evidence }: JudgedRun): readonly Draft[] {
+  return evidence.windows
+    .flatMap((window) => describeDnsLoss(collected, window))
+    .map((what) => ({
+      kind: "caveat",
+      subject: say`Note`,
+      what,
+      verdict: null,
+      advice: say`If DNS must survive this fault, run some of its replicas on nodes that the fault leaves alone.`,
+    }));
+}
+
+/** The step sets this limit itself, and fails if it is missed. */
+function podRouteDrafts({ collected, faults }: JudgedRun): readonly Draft[] {
+  return podsReached(collected, faults).map(({ node, lastedMs, limitMs, text }) => ({
+    kind: "limit",
+    subject: say`${say`Outage`}: ${say`pods on ${node}`}`,
+    what: text,
+    figure: formatDuration(lastedMs),
+    limit: formatDuration(limitMs),
+    verdict: "met",
+    weight: WEIGHT.outage,
+  }));
+}
+
+function goodNews({ ending: { outcome, runbooks, found }, faults }: JudgedRun): readonly Draft[] {
   if (outcome !== "passed") return [];
   const news = (what: Text, weight: number): Draft => ({
     kind: "step",
@@ -178,8 +210,10 @@ function goodNews({ outcome, runbooks, found }: Ending): readonly Draft[] {
     verdict: "met",
     weight,
   });
+  const fault = faults.find(({ isFault }) => isFault);
+  const repaired = fault && { cause: sentence(say`the repair began after ${faultText(fault)}`) };
   return [
-    ...runbooks.map((what) => news(what, WEIGHT.repair)),
+    ...runbooks.map((what) => ({ ...news(what, WEIGHT.repair), ...repaired })),
     ...(found === null ? [] : [news(found, WEIGHT.result)]),
   ];
 }

@@ -33,7 +33,8 @@ const TYPE_NAMES: Readonly<Record<string, Text>> = {
   "etcd-write": say`etcd writes`,
   service: say`application{@subject}`,
   "controller-reconcile": say`Kubernetes controllers`,
-  [REPLICAS_PROBE]: say`replicas{@subject}`,
+  "watch-delivery": say`Kubernetes watches`,
+  [REPLICAS_PROBE]: say`some replicas`,
 };
 
 /** API probes share a name, except where one of them decided a result. */
@@ -81,11 +82,13 @@ export function nameObjective(spec: ObjectiveSpec, evidence: Evidence): Text {
     const worst = isServiceRto(spec) ? findWorstProbe(spec, evidence) : undefined;
     const names =
       worst === undefined
-        ? pickTimelines(evidence, probes).timelines.map(
-            ({ series }) => TYPE_NAMES[series.type] ?? declaredProbe(series.probe),
+        ? pickTimelines(evidence, probes).timelines.map(({ series }, _index, all) =>
+            all.length === 1
+              ? nameProbe(series, evidence)
+              : (TYPE_NAMES[series.type] ?? declaredProbe(series.probe)),
           )
         : [nameProbe(worst, evidence)];
-    return names.length === 0 ? figure : say`${figure}: ${abbreviateList(distinctTexts(names), 1)}`;
+    return names.length === 0 ? figure : say`${figure}: ${abbreviateList(distinctTexts(names), 2)}`;
   };
   switch (promise.kind) {
     case "rto":

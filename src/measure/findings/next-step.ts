@@ -73,7 +73,7 @@ function chooseAdvice({ verdict, advice, remedy }: Draft): Text {
   if (remedy?.change === "hold")
     return verdict === null
       ? say`To test heartbeats too, keep the fault in place longer.`
-      : say`To get a verdict, keep the fault in place longer.`;
+      : say`The fault ended too soon for a verdict. Keep it in place longer.`;
   if (advice !== undefined) return advice;
   return verdict === "missed"
     ? say`Fix what is named above. The report has the details.`

@@ -42,6 +42,7 @@ import { listCaveats, unconfirmedRecoveries } from "./caveats.ts";
 import { type Collected, collect } from "./collect.ts";
 import { listFindings } from "./findings.ts";
 import { voidIfLapsed } from "./lapsed-timer.ts";
+import { timeLongestOutage } from "./longest-outage.ts";
 import { listLimitations } from "./not-shown.ts";
 import { type Closing, decide } from "./outcome.ts";
 import { markPredictions } from "./prediction.ts";
@@ -87,7 +88,10 @@ export function foldRun(events: Iterable<RunEvent>, journal: JournalState): RunR
   const customers = viewCustomers(shown.evidence);
   const news = summarizeCustomers(customers, shown.evidence);
   const sites = foldSites(collected, measured.evidence);
-  const probes = shown.rows.map(summarizeProbe);
+  const probes = shown.rows.map((row) => ({
+    ...summarizeProbe(row),
+    ...timeLongestOutage(row, shown.evidence),
+  }));
   const steps = foldSteps(collected, measured.evidence);
   const predictions = markPredictions(collected.predictionEvents, steps);
   return {

@@ -1,4 +1,4 @@
-// How close an objective came to its limit.
+// The share of its limit that an objective used.
 
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import type { Text } from "../../text/say.ts";

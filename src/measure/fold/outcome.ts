@@ -148,7 +148,7 @@ function explainPass(run: Closing & Checked, { findings, remarks, met }: Reasons
   const repaired = sites.switches.length > 0 ? sites.switches : runbookReasons(run, "repaired");
   const reached = [
     ...healingReasons(collected, "met"),
-    ...podsReached(collected, faults),
+    ...podsReached(collected, faults).map(({ text }) => text),
     ...verifiedSnapshot(collected, faults),
   ];
   const restored = [...repaired, ...restoredBackups(collected), ...reached];

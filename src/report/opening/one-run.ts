@@ -7,7 +7,7 @@ import { joinSentences } from "../../measure/fold/words.ts";
 import { reword, sentence } from "../../text/layout.ts";
 import { joinNames } from "../../text/lists.ts";
 import { type Language, say, type Text } from "../../text/say.ts";
-import { splitLead } from "../../text/sentences.ts";
+import { splitCure, splitLead } from "../../text/sentences.ts";
 import { shorten } from "../columns.ts";
 import { type Blocks, badge, type Inline, verdictBadge } from "../document/model.ts";
 import { bareVerdict, NO_VALUE, stepLabel } from "../format.ts";
@@ -42,16 +42,29 @@ export function openWithFindings(
         : [[each.subject, each.figure, each.limit ?? NO_VALUE, findingBadge(each)]],
     ),
     cause: lead?.cause,
-    notes: others.map(describeInNote),
+    notes: [...others.map(describeInNote), ...adviseOnOtherMisses(findings, lead)],
     next: chooseNext(findings, ending.outcome),
   };
+}
+
+/** The next step is about the leading finding, and another limit may have another cause. */
+function adviseOnOtherMisses(findings: readonly Finding[], lead?: Finding): readonly Text[] {
+  const other = findings.find(
+    ({ kind, verdict, next }) =>
+      kind === "limit" && verdict === "missed" && next?.text !== lead?.next?.text,
+  );
+  return other?.next == null ? [] : [say`Also missed: "${other.subject}". ${other.next.text}`];
 }
 
 /** A run without a verdict gives one reason: its other doubts mostly follow from that one. */
 function isWorthNoting(finding: Finding, outcome: Outcome): boolean {
   const { kind, verdict, cause } = finding;
   if (isUrgent(finding) || cause !== null || isUnjudgedLoss(finding)) return true;
-  if (kind === "caveat") return outcome === "passed" || outcome === "failed";
+  // After a failure, a caveat with a next step of its own would compete with the fix.
+  if (kind === "caveat")
+    return (
+      outcome === "passed" || (outcome === "failed" && (finding.next?.commands ?? []).length === 0)
+    );
   // The row of a limit says it all.
   return verdict === "missed" && !["limit", "workload", "loss"].includes(kind);
 }
@@ -73,7 +86,7 @@ export function chooseNext(ranked: readonly Finding[], outcome: Outcome): NextSt
   if (outcome !== "passed")
     return { text: say`Find the cause in the report, and fix it.`, commands: [] };
   const text = ranked.some(({ kind }) => kind === "caveat")
-    ? say`Keep the report as evidence. The notes above don't change the verdict.`
+    ? say`No action is needed for this verdict. Keep the report, with its notes, as evidence.`
     : say`Nothing to fix. Keep the report as evidence.`;
   return { text, commands: [] };
 }
@@ -95,6 +108,20 @@ export function openRun(record: RunRecord, language: Language): Blocks {
     },
     language,
   );
+}
+
+/** For an attempt that ended before it had a journal, such as one on a locked cluster. */
+export function openUnrecorded(outcome: Outcome, error: Text, language: Language): Blocks {
+  const { what, advice } = splitCure(error) ?? {
+    what: error,
+    advice: say`Remove that cause. "firedrill status" shows the cluster's health.`,
+  };
+  const reason =
+    outcome === "refused"
+      ? sentence(say`the drill did not start: ${what}`)
+      : say`The drill ended with an error: ${what}`;
+  const opening = openWithFindings({ outcome, leftBroken: false }, [], reason);
+  return layOutOpening({ ...opening, next: { text: advice, commands: [] } }, language);
 }
 
 /** After bad news, the first question is whether the fault is still in place. */

@@ -87,7 +87,7 @@ export function liveStrips(language: Language): Strips {
       if (event.type === "step.intent")
         isFault = changesCluster(event.data.breaks, event.data.victims);
       if (event.type === "step.injected" && isFault) faultAtMs = event.data.faultAtMs;
-      // Probes that have stopped are silent, which is no outage.
+      // Probes that have stopped are silent, which is not an outage.
       if (event.type === "probes.stopped") stoppedMs = event.data.atMs;
       nowMs = Math.min(stoppedMs, Math.max(nowMs, event.atMs));
       if (event.type === "probes.started") rows = event.data.rows;

@@ -169,6 +169,7 @@ function keyNumber(row: ProbeSummary): Text {
   // A partial outage has many short gaps, so count failed requests instead.
   if (classifyProbe(row.type) === "application" && row.failed > 0)
     return say`${row.failed} of ${counted(row.ok + row.failed, "request")} failed`;
+  if (row.outageMs !== undefined) return say`longest outage ${formatDuration(row.outageMs)}`;
   if (row.longestGap === null) return say`${formatShare(row.availability)} ok`;
   const time = formatDuration(row.longestGap.valueMs);
   // Sampling always ends some time after the last success, so an open gap alone is not an outage.

@@ -15,13 +15,13 @@
       <property name="firedrill.finding.1.subject" value="Note"/>
       <property name="firedrill.finding.1.what" value="No request was sent to your application."/>
       <property name="firedrill.finding.2.kind" value="limit"/>
-      <property name="firedrill.finding.2.subject" value="Outage: replicas"/>
+      <property name="firedrill.finding.2.subject" value="Outage: some replicas"/>
       <property name="firedrill.finding.2.what" value="Replicas recovered 1.54 s after cart-695dcf5767-knvbg/cart was killed (limit 60 s). The system recovered by itself."/>
       <property name="firedrill.finding.2.figure" value="1.54 s"/>
       <property name="firedrill.finding.2.limit" value="60 s"/>
       <property name="firedrill.finding.2.verdict" value="met"/>
       <property name="firedrill.finding.3.kind" value="limit"/>
-      <property name="firedrill.finding.3.subject" value="Availability: API"/>
+      <property name="firedrill.finding.3.subject" value="Availability: API reads"/>
       <property name="firedrill.finding.3.what" value="100 % of 21 requests from probe &quot;api-read&quot; succeeded after cart-695dcf5767-knvbg/cart was killed (objective 95 %)."/>
       <property name="firedrill.finding.3.figure" value="100 %"/>
       <property name="firedrill.finding.3.limit" value="≥ 95 %"/>

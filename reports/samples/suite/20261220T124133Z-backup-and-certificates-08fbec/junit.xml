@@ -25,7 +25,7 @@
       <property name="firedrill.finding.3.limit" value="5 s"/>
       <property name="firedrill.finding.3.verdict" value="met"/>
       <property name="firedrill.finding.4.kind" value="limit"/>
-      <property name="firedrill.finding.4.subject" value="Availability: API"/>
+      <property name="firedrill.finding.4.subject" value="Availability: API reads"/>
       <property name="firedrill.finding.4.what" value="100 % of 8 requests from probe &quot;api-read&quot; succeeded after step &quot;Take a snapshot&quot; (objective 95 %)."/>
       <property name="firedrill.finding.4.figure" value="100 %"/>
       <property name="firedrill.finding.4.limit" value="≥ 95 %"/>

@@ -285,6 +285,6 @@ test("unready pods follow their budget's policy, or are reported with the settin
   expect(await drain(budgeted("AlwaysAllow"))).toMatchObject({ complete: true });
   const { blocked } = await drain(budgeted("IfHealthyBudget"), { timeoutMs: 300 });
   expect(blocked[0]?.why).toMatch(
-    /allows no disruption: 0 of 2 needed are healthy.*unhealthyPodEvictionPolicy: AlwaysAllow/,
+    /allows no disruption: the budget needs 2 healthy, and has 0.*unhealthyPodEvictionPolicy: AlwaysAllow/,
   );
 });

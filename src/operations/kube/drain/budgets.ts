@@ -92,7 +92,7 @@ export function explainBudgetBlock(budget: PodDisruptionBudget): string {
   } = budget.status ?? {};
   if (observedGeneration < (budget.metadata.generation ?? 0))
     return `${name} has not been processed by the controller manager`;
-  const numbers = `${currentHealthy} of ${desiredHealthy} needed are healthy${expectedPods > 0 ? `, of ${expectedPods} expected` : ""}`;
+  const numbers = `the budget needs ${desiredHealthy} healthy, and has ${currentHealthy}${expectedPods > 0 ? ` of ${expectedPods}` : ""}`;
   return disruptionsAllowed > 0
     ? `${name} allowed ${disruptionsAllowed} at a time: ${numbers}`
     : `${name} allows no disruption: ${numbers}`;
