@@ -54,7 +54,7 @@ export function splitAdvice(text: Text): { readonly what: Text; readonly advice:
 }
 
 const SENTENCE_OR_SEMICOLON = /; |(?<=\.) |；|(?<=。)(?=.)/g;
-/** How the cure of a refusal or an error begins. */
+/** The first word of a cure. */
 const INSTRUCTION =
   /^(?:add|ask|check|choose|close|delete|find|fix|free|give|install|make|name|raise|remove|repair|run|see|set|start|stop|sync|to|try|use|wait|write)\b/i;
 

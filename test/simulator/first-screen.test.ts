@@ -179,3 +179,11 @@ test.each([
     screen,
   );
 });
+
+test("an undo step is still the recovery until its first command", async () => {
+  const phases = followPhases();
+  const starts = (await simulateEvents("demo")).filter(
+    (event) => messageText(phases.event(event) ?? "") === "Undo",
+  );
+  expect(new Set(starts.map(({ type }) => type))).toEqual(new Set(["act"]));
+});

@@ -108,7 +108,7 @@ function applyRemedy(remedy: Remedy, advice: Text, same: Rerun, run: RunStarted)
         rerun: { ...same, flags: same.flags.filter(([name]) => name !== remedy.flag) },
       };
     case "hold":
-      return shippedName(run) !== null && Object.hasOwn(run.parameters, "hold")
+      return Object.hasOwn(shippedName(run) === null ? same.set : run.parameters, "hold")
         ? { text: advice, rerun: setting("hold", remedy.value) }
         : editPlaybook(
             advice,

@@ -74,8 +74,9 @@ function findTitle(event: RunEvent, events: readonly RunEvent[]): Text | null {
   if (type === "run.started") return say`Start: run ${data.run} (seed ${String(data.seed)})`;
   if (type === "probes.started") return data.rows.length > 0 ? say`Baseline{@runs}` : null;
   if (type === "probes.stopped" || (type === "hold" && data.step === "soak")) return VERIFICATION;
+  // An undo step may first wait for the recovery.
   if (type === "step.started" && data.kind !== "drill")
-    return data.kind === "undo" ? UNDO : storedEnglish(data.name);
+    return data.kind === "undo" ? null : storedEnglish(data.name);
   if (type === "step.intent") {
     const name = storedEnglish(data.name);
     if (findFault(events, data.step) === undefined) return name;
