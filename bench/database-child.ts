@@ -1,5 +1,5 @@
 // Runs one rehearsal in its own process, to measure its peak memory in isolation.
-import { restoreDatabase } from "../src/backups/database/restore.ts";
+import { restoreDatabase } from "../src/features/backups/database/restore.ts";
 import { monoMs } from "../src/util/clock.ts";
 
 const [from = "", note = ""] = process.argv.slice(2);

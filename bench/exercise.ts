@@ -1,7 +1,7 @@
 // The time from `go` to the fault, in an exercise on a staging cluster. It is compared with the
 // baseline plus 2 s.
 import { dirname, join } from "node:path";
-import { readExercise } from "../src/journal/exercise-journal.ts";
+import { readExercise } from "../src/features/exercises/journal/exercise-journal.ts";
 import { readJournal } from "../src/journal/journal.ts";
 import { pause, tempCli } from "../test/e2e/support/cli.ts";
 import { whyNoKubernetes } from "../test/e2e/support/kube-lab.ts";

@@ -2,7 +2,7 @@
 // records.
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { openBucket } from "../src/clients/bucket/bucket.ts";
+import { openBucket } from "../src/features/buckets/clients/bucket.ts";
 import { mapAtOnce } from "../src/util/at-once.ts";
 import { monoMs } from "../src/util/clock.ts";
 import { attempt } from "../test/support/attempts.ts";

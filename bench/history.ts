@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { RunRecord } from "../src/core/records/record.ts";
 import { drills } from "../src/drills/index.ts";
-import { buildIndex, writeIndex } from "../src/evidence/reports-index.ts";
+import { buildIndex, writeIndex } from "../src/features/audit/evidence/reports-index.ts";
 import { messageText } from "../src/text/say.ts";
 import { sha256 } from "../src/util/digest.ts";
 import { compare, type Group, measure, type Point } from "./compare.ts";

@@ -3,9 +3,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Pod } from "../src/core/kube/objects.ts";
-import { startControlPlane } from "../src/predict/copy/control-plane.ts";
-import { listSurroundings, podManifest } from "../src/predict/copy/objects.ts";
-import { readFromFiles } from "../src/predict/read/from-file.ts";
+import { startControlPlane } from "../src/features/predictions/copy/control-plane.ts";
+import { listSurroundings, podManifest } from "../src/features/predictions/copy/objects.ts";
+import { readFromFiles } from "../src/features/predictions/read/from-file.ts";
 import { findEtcd } from "../src/system/assets/etcd.ts";
 import { findKubernetes } from "../src/system/assets/kube.ts";
 import { mapAtOnce } from "../src/util/at-once.ts";

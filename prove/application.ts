@@ -3,8 +3,8 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { CauseId, LikelyCause } from "../src/core/records/application.ts";
 import type { RunRecord } from "../src/core/records/record.ts";
+import type { CauseId, LikelyCause } from "../src/features/applications/core/records.ts";
 import { type Cli, tempCli } from "../test/e2e/support/cli.ts";
 import { LAB_NAME } from "../test/kind/support/lab.ts";
 import { buildShop, CHART, SHOP_IMAGE } from "../test/support/example-shop.ts";

@@ -2,7 +2,7 @@
 // judges the stored runs again.
 import { writeFileSync } from "node:fs";
 import { loadavg } from "node:os";
-import { toGateRun } from "../src/report/gate/gate-run.ts";
+import { toGateRun } from "../src/features/gate/report/gate-run.ts";
 import { tempCli } from "../test/e2e/support/cli.ts";
 import {
   type MeasuredRun,

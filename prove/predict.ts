@@ -6,8 +6,8 @@ import {
   classifyCourse,
   type ReadyCounts,
   type WorkloadPrediction,
-} from "../src/core/records/prediction.ts";
-import { RESOURCES } from "../src/predict/read/kinds.ts";
+} from "../src/features/predictions/core/records.ts";
+import { RESOURCES } from "../src/features/predictions/read/kinds.ts";
 import { bestEffort } from "../src/util/attempt.ts";
 import { sleep } from "../src/util/clock.ts";
 import { groupBy } from "../src/util/group-by.ts";

@@ -1,7 +1,7 @@
 // Schema of the chart's values: the fleet settings plus the pod-only settings.
 import { z } from "zod";
 import { duration } from "../src/core/fields.ts";
-import { FLEET_VALUES } from "../src/fleet/settings.ts";
+import { FLEET_VALUES } from "../src/features/fleet/settings.ts";
 import { toJsonSchema } from "../src/playbook/schema/json-schema.ts";
 import { ANY_BUCKET_SCHEME } from "../src/util/files/bucket-address.ts";
 

@@ -4,10 +4,13 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { allRules } from "../src/app/check/all-rules.ts";
 import { loadRegistry } from "../src/app/registry.ts";
 import { allHelp } from "../src/cli/commands/index.ts";
 import { cliPage } from "../src/cli/docs-page.ts";
+import { clausesDoc } from "../src/features/audit/report/controls/clauses/docs.ts";
+import { controlsDoc } from "../src/features/audit/report/controls/page.ts";
+import { allRules } from "../src/features/readiness/app/all-rules.ts";
+import { rulesPage } from "../src/features/readiness/docs.ts";
 import {
   assertionsPage,
   type DrillFiles,
@@ -19,9 +22,6 @@ import {
   probesPage,
 } from "../src/playbook/reference/docs.ts";
 import { playbookJsonSchema, suiteJsonSchema } from "../src/playbook/schema/json-schema.ts";
-import { rulesPage } from "../src/readiness/docs.ts";
-import { clausesDoc } from "../src/report/controls/clauses/docs.ts";
-import { controlsDoc } from "../src/report/controls/page.ts";
 import { configJsonSchema } from "../src/targets/profile/json-schema.ts";
 import { chartValuesSchema } from "./chart-values.ts";
 import { trustPage } from "./trust-page.ts";

@@ -1,6 +1,6 @@
 // Usage: node scripts/record-tools.ts PROGRAM...
 // Records the commands and flags of etcd, etcdctl, etcdutl, kubectl or kubeadm in
-// src/runbook/tools.json. Name older releases first.
+// src/features/runbooks/tools.json. Name older releases first.
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, resolve } from "node:path";
@@ -11,9 +11,9 @@ import {
   minorOf,
   type Release,
   type ToolTable,
-} from "../src/runbook/tool-table.ts";
+} from "../src/features/runbooks/tool-table.ts";
 
-const FILE = new URL("../src/runbook/tools.json", import.meta.url);
+const FILE = new URL("../src/features/runbooks/tools.json", import.meta.url);
 const VERSION_ARGS: Record<string, string> = {
   etcd: "--version",
   kubectl: "version --client",

@@ -6,19 +6,19 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { partition } from "@aws-sdk/core/client";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { writeToBucket } from "../src/app/bucket/writing.ts";
 import { noteRefused } from "../src/app/run/refused.ts";
 import { runCli } from "../src/cli/main.ts";
-import { openBucket } from "../src/clients/bucket/bucket.ts";
-import { s3Endpoint, stsSettings } from "../src/clients/bucket/s3/aws-endpoints.ts";
-import { bucketAccess } from "../src/clients/bucket/s3/aws-settings.ts";
+import { openBucket } from "../src/features/buckets/clients/bucket.ts";
+import { s3Endpoint, stsSettings } from "../src/features/buckets/clients/s3/aws-endpoints.ts";
+import { bucketAccess } from "../src/features/buckets/clients/s3/aws-settings.ts";
+import { writeToBucket } from "../src/features/offsite/app/writing.ts";
 import { fakeApiServer, testPki } from "./support/fake-apiserver.ts";
 import { type FakeBucket, fakeBucket } from "./support/fake-bucket.ts";
 import { NO_METADATA } from "./support/no-metadata.ts";
 import { captureIo } from "./support/run-cli.ts";
 import { webServer } from "./support/web-server.ts";
 
-vi.mock("../src/clients/bucket/s3/aws-sdk.ts", { spy: true });
+vi.mock("../src/features/buckets/clients/s3/aws-sdk.ts", { spy: true });
 
 const { signal } = new AbortController();
 const HOUR_MS = 3_600_000;
@@ -188,7 +188,7 @@ test("a misspelt profile is refused, and a quoted one is read", async () => {
 
 test("the machine's role is looked up only after the bucket refuses an anonymous request", async () => {
   const lookUp = vi
-    .mocked((await import("../src/clients/bucket/s3/aws-sdk.ts")).fetchIdentity)
+    .mocked((await import("../src/features/buckets/clients/s3/aws-sdk.ts")).fetchIdentity)
     .mockClear();
   expect(await write(configure(""))).toBeUndefined();
   expect(lookUp).not.toHaveBeenCalled();

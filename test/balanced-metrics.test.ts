@@ -2,10 +2,10 @@
 // sample.
 import { expect, test } from "vitest";
 import { apiErrorRate } from "../src/assertions/api/error-rate.ts";
-import { metric } from "../src/assertions/metric/metric.ts";
 import { type CheckContext, followedKey } from "../src/core/assertion.ts";
-import { startSampling } from "../src/readiness/collect-metrics.ts";
-import { growth } from "../src/readiness/counted.ts";
+import { metric } from "../src/features/alarms/assertions/metric/metric.ts";
+import { startSampling } from "../src/features/readiness/collect-metrics.ts";
+import { growth } from "../src/features/readiness/counted.ts";
 import { fakeKube } from "./support/fake-kube.ts";
 import { memoryTarget } from "./support/memory-target.ts";
 

@@ -11,12 +11,12 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { writeToBucket } from "../src/app/bucket/writing.ts";
 import { noteRefused } from "../src/app/run/refused.ts";
 import { runCli } from "../src/cli/main.ts";
-import { type Bucket, openBucket } from "../src/clients/bucket/bucket.ts";
+import { type Bucket, openBucket } from "../src/features/buckets/clients/bucket.ts";
+import { writeToBucket } from "../src/features/offsite/app/writing.ts";
+import { addAttempts, readAttempts } from "../src/features/offsite/records.ts";
 import { approvalUsedBy } from "../src/runner/guards/used-approvals.ts";
-import { addAttempts, readAttempts } from "../src/store/records.ts";
 import { attempt } from "./support/attempts.ts";
 import { type FakeBucket, fakeBucket } from "./support/fake-bucket.ts";
 import { captureIo } from "./support/run-cli.ts";

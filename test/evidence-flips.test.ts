@@ -6,7 +6,7 @@ import { afterAll, describe, expect, test, vi } from "vitest";
 import { generateKey, parsePublicKey, parseSigner } from "../src/evidence/keys.ts";
 import type { KnownKey } from "../src/evidence/known-keys.ts";
 import { writeTranslated } from "../src/evidence/reports.ts";
-import { recordReview, reviewedRun } from "../src/evidence/review/run.ts";
+import { recordReview, reviewedRun } from "../src/features/exercises/evidence/review/run.ts";
 import { CHINESE } from "../src/text/languages.ts";
 import { failures, signedRun } from "./support/signed-run.ts";
 

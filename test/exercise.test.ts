@@ -8,11 +8,11 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { Io } from "../src/app/io.ts";
 import { runCli } from "../src/cli/main.ts";
 import { createError } from "../src/core/errors.ts";
-import type { ExerciseRecord } from "../src/core/records/exercise-record.ts";
 import type { Target } from "../src/core/target/target.ts";
-import { selectRuns } from "../src/evidence/pack/select.ts";
-import { listExercises } from "../src/journal/exercise-journal.ts";
-import { lastFourQuarters } from "../src/report/history/quarter.ts";
+import { selectRuns } from "../src/features/audit/evidence/pack/select.ts";
+import { lastFourQuarters } from "../src/features/audit/report/history/quarter.ts";
+import type { ExerciseRecord } from "../src/features/exercises/core/records/exercise-record.ts";
+import { listExercises } from "../src/features/exercises/journal/exercise-journal.ts";
 import { say } from "../src/text/say.ts";
 import { type MemoryTarget, memoryTarget } from "./support/memory-target.ts";
 import { needsPrograms } from "./support/needs.ts";
@@ -40,8 +40,8 @@ vi.mock("../src/runner/health.ts", async (original) => {
   };
 });
 // The in-memory cluster has no metrics to wait for.
-vi.mock("../src/readiness/collect.ts", async (original) => {
-  const real = await original<typeof import("../src/readiness/collect.ts")>();
+vi.mock("../src/features/readiness/collect.ts", async (original) => {
+  const real = await original<typeof import("../src/features/readiness/collect.ts")>();
   const collect: typeof real.collect = (options, signal) =>
     real.collect({ ...options, sampleMs: 0 }, signal);
   return { ...real, collect };

@@ -11,8 +11,9 @@ import { captureIo } from "./support/run-cli.ts";
 import { pathWithOnly } from "./support/sandboxes.ts";
 
 vi.mock("../src/operations/etcd/snapshot/written-by.ts", { spy: true });
-vi.mock("../src/backups/database/scratch-postgres.ts", async (original) => {
-  const real = await original<typeof import("../src/backups/database/scratch-postgres.ts")>();
+vi.mock("../src/features/backups/database/scratch-postgres.ts", async (original) => {
+  const real =
+    await original<typeof import("../src/features/backups/database/scratch-postgres.ts")>();
   return {
     ...real,
     postgresFolder: (_major: unknown, signal: AbortSignal) => real.postgresFolder("1", signal),

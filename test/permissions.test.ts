@@ -13,6 +13,7 @@ import {
 } from "../src/core/kube/permission.ts";
 import { type Op, opPermissions } from "../src/core/operations/index.ts";
 import { drills } from "../src/drills/index.ts";
+import { volumeLedgerProber } from "../src/features/databases/probes/probers/volume-ledger.ts";
 import { kubeadm } from "../src/nodes/layouts/kubeadm/index.ts";
 import { type KubeOp, performKubeOp } from "../src/operations/kube/ops.ts";
 import { probes } from "../src/probes/index.ts";
@@ -25,7 +26,6 @@ import type { OpenKube } from "../src/probes/probers/kube-sample.ts";
 import { podNetworkProber } from "../src/probes/probers/pod-network.ts";
 import { podSchedulableProber } from "../src/probes/probers/pod-schedulable.ts";
 import type { Prober, SampleContext } from "../src/probes/probers/prober.ts";
-import { volumeLedgerProber } from "../src/probes/probers/volume-ledger.ts";
 import { watchDeliveryProber } from "../src/probes/probers/watch-delivery.ts";
 import { workloadReadyProber } from "../src/probes/probers/workload-ready.ts";
 import type { PlannedRow } from "../src/probes/rows.ts";

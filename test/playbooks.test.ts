@@ -10,12 +10,12 @@ import { parse, parseDocument } from "yaml";
 import { loadRegistry } from "../src/app/registry.ts";
 import { STARTER } from "../src/cli/commands/init.ts";
 import type { Playbook } from "../src/core/playbook.ts";
+import { parseBaseline } from "../src/features/readiness/baseline.ts";
 import { parsePlaybook } from "../src/playbook/parse.ts";
 import { readPlaybooks } from "../src/playbook/read.ts";
 import { renderProblems } from "../src/playbook/render-problem.ts";
 import { playbookJsonSchema } from "../src/playbook/schema/json-schema.ts";
 import { readSuite } from "../src/playbook/suite.ts";
-import { parseBaseline } from "../src/readiness/baseline.ts";
 import { parseConfig } from "../src/targets/profile/parse.ts";
 
 const root = fileURLToPath(new URL("../", import.meta.url));

@@ -5,10 +5,10 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { loadRegistry } from "../src/app/registry.ts";
 import { runCli } from "../src/cli/main.ts";
-import { openBucket } from "../src/clients/bucket/bucket.ts";
 import type { Source } from "../src/core/records/source.ts";
-import type { Comparison } from "../src/report/gate/comparison.ts";
-import { addAttempts } from "../src/store/records.ts";
+import { openBucket } from "../src/features/buckets/clients/bucket.ts";
+import type { Comparison } from "../src/features/gate/report/comparison.ts";
+import { addAttempts } from "../src/features/offsite/records.ts";
 import { passedRecord } from "./fixtures/record.ts";
 import { attempt } from "./support/attempts.ts";
 import { fakeBucket } from "./support/fake-bucket.ts";
@@ -22,7 +22,7 @@ const PULL = { branch: "fix", commit: "bbbbbbb2", isPullRequest: true, base: "ma
 const BASE = passedRecord();
 
 // Loading these would otherwise count against a test's timeout.
-await Promise.all([loadRegistry(), import("../src/cli/commands/report/regression.ts")]);
+await Promise.all([loadRegistry(), import("../src/features/gate/cli/commands/regression.ts")]);
 
 let dir: string;
 let stored: number;

@@ -15,16 +15,16 @@ import {
   vi,
 } from "vitest";
 import { calls } from "../src/api/calls.ts";
-import { runPlaybooks } from "../src/app/fleet/run-playbooks.ts";
 import { readPlanFile, type SavedPlan } from "../src/app/plan/plan-file.ts";
 import { readNamedPlaybooks, SHIPPED_PLAYBOOKS } from "../src/app/playbooks/load-playbooks.ts";
 import { ARCHIVED_VERSIONS, readReleasedPlaybooks } from "../src/app/playbooks/released.ts";
 import { runCli } from "../src/cli/main.ts";
-import { fleetPrinter } from "../src/cli/print/fleet.ts";
 import type { RunRecord } from "../src/core/records/record.ts";
-import type { FleetCluster } from "../src/fleet/clusters.ts";
-import { OPERATOR_KEY } from "../src/fleet/credentials.ts";
-import type { Fleet } from "../src/fleet/settings.ts";
+import { runPlaybooks } from "../src/features/fleet/app/run-playbooks.ts";
+import { fleetPrinter } from "../src/features/fleet/cli/print.ts";
+import type { FleetCluster } from "../src/features/fleet/clusters.ts";
+import { OPERATOR_KEY } from "../src/features/fleet/credentials.ts";
+import type { Fleet } from "../src/features/fleet/settings.ts";
 import { ENGLISH } from "../src/text/say.ts";
 import { sha256 } from "../src/util/digest.ts";
 import { type CapturedIo, captureIo } from "./support/run-cli.ts";

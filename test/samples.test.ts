@@ -6,13 +6,17 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { drills } from "../src/drills/index.ts";
-import { exerciseFiles } from "../src/evidence/exercise/files.ts";
-import { exerciseRunFolders, verifyExercise } from "../src/evidence/exercise/verify.ts";
 import { readLedger } from "../src/evidence/ledger/read.ts";
 import { derivedFiles } from "../src/evidence/reports.ts";
-import { buildIndex, indexFiles, writtenAsOf } from "../src/evidence/reports-index.ts";
 import { verifyFolder } from "../src/evidence/verify/folder.ts";
-import { listExercises } from "../src/journal/exercise-journal.ts";
+import {
+  buildIndex,
+  indexFiles,
+  writtenAsOf,
+} from "../src/features/audit/evidence/reports-index.ts";
+import { exerciseFiles } from "../src/features/exercises/evidence/files.ts";
+import { exerciseRunFolders, verifyExercise } from "../src/features/exercises/evidence/verify.ts";
+import { listExercises } from "../src/features/exercises/journal/exercise-journal.ts";
 
 const samples = fileURLToPath(new URL("../reports/samples/", import.meta.url));
 const folders = ["", "suite", "exercise"]

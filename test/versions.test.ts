@@ -17,7 +17,7 @@ import {
   NODE_JS,
   SUPPORTED,
 } from "../src/core/versions.ts";
-import { listReleases } from "../src/runbook/tool-table.ts";
+import { listReleases } from "../src/features/runbooks/tool-table.ts";
 
 const root = join(import.meta.dirname, "..");
 const readText = (file: string): string => readFileSync(join(root, file), "utf8");

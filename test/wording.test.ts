@@ -4,9 +4,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { packReadme } from "../src/evidence/pack/readme.ts";
 import { FORMATS, renderAs } from "../src/evidence/reports.ts";
-import { controlsDoc, controlsHtml, controlsMarkdown } from "../src/report/controls/page.ts";
+import { packReadme } from "../src/features/audit/evidence/pack/readme.ts";
+import {
+  controlsDoc,
+  controlsHtml,
+  controlsMarkdown,
+} from "../src/features/audit/report/controls/page.ts";
 import { renderSummary } from "../src/report/run/document.ts";
 import { annotations, renderStepSummary } from "../src/report/run/github.ts";
 import { RECORDS } from "./fixtures/record.ts";

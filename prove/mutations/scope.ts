@@ -9,20 +9,23 @@ export const SCOPE: Readonly<Record<string, readonly string[]>> = {
   ],
   guards: [
     "src/runner/guards/*.ts",
-    "src/runner/sites/guards.ts",
+    "src/features/sites/runner/guards.ts",
     "src/targets/cluster/operations/untraced.ts",
     "src/targets/profile/auto-repair.ts",
-    "src/runner/runbook/plan.ts",
+    "src/features/runbooks/runner/plan.ts",
     "src/core/step-kinds.ts",
     "src/app/target/target-spec.ts",
     "src/runner/plan/digest.ts",
   ],
   undo: ["src/runner/undo/*.ts", "src/runner/hold-until-recovered.ts"],
-  predictions: ["src/predict/trial.ts"],
-  sites: ["src/runner/sites/{referee,writers,progress}.ts", "src/measure/sites/*.ts"],
-  runbook: [
-    "src/runner/runbook/{follow,hand-over,health}.ts",
-    "src/measure/runbook/{facts,fold}.ts",
+  predictions: ["src/features/predictions/trial.ts"],
+  sites: [
+    "src/features/sites/runner/{referee,writers,progress}.ts",
+    "src/features/sites/measure/*.ts",
   ],
-  seal: ["src/rebuild/nodes/seal.ts"],
+  runbook: [
+    "src/features/runbooks/runner/{follow,hand-over,health}.ts",
+    "src/features/runbooks/measure/{facts,fold}.ts",
+  ],
+  seal: ["src/features/rebuild/new-nodes/seal.ts"],
 };

@@ -6,9 +6,9 @@ import { attempt } from "../../test/support/attempts.ts";
 import { fakeBucket } from "../../test/support/fake-bucket.ts";
 import { captureIo } from "../../test/support/run-cli.ts";
 import { openTarget } from "../app/target/open-target.ts";
-import { openBucket } from "../clients/bucket/bucket.ts";
 import { createError } from "../core/errors.ts";
-import { addAttempts } from "../store/records.ts";
+import { openBucket } from "../features/buckets/clients/bucket.ts";
+import { addAttempts } from "../features/offsite/records.ts";
 import { say } from "../text/say.ts";
 import { calls } from "./calls.ts";
 

@@ -1,10 +1,6 @@
 // Maps each API call to its function in `app`. Results are copied field by field, so that nothing
 // becomes public by accident.
 import { existsSync } from "node:fs";
-import { isBucket, RUN_ADDRESS } from "../app/bucket/address.ts";
-import { readFromBucket } from "../app/bucket/as-folder.ts";
-import { writeToBucket } from "../app/bucket/writing.ts";
-import { gateRuns, type SavedComparison } from "../app/gate/gate-runs.ts";
 import type { Io } from "../app/io.ts";
 import { planPlaybook } from "../app/plan/plan.ts";
 import { readPlanFile, type SavedPlan } from "../app/plan/plan-file.ts";
@@ -19,17 +15,21 @@ import { loadSigner } from "../app/signing.ts";
 import { namedTarget, parseTarget, resolveTarget } from "../app/target/use-target.ts";
 import { loadVerifyKeys } from "../app/verify/keys.ts";
 import { resolveRunFolder, verifyEvidence } from "../app/verify/verify.ts";
-import { openBucket } from "../clients/bucket/bucket.ts";
 import { createError } from "../core/errors.ts";
 import { EXIT } from "../core/outcome.ts";
-import { historyName } from "../core/records/bucket-records.ts";
+import { toDeploySpec } from "../features/applications/playbook/schema/deploy.ts";
+import { openBucket } from "../features/buckets/clients/bucket.ts";
+import { gateOption, toComparison } from "../features/gate/api/gate.ts";
+import { gateRuns, type SavedComparison } from "../features/gate/app/gate-runs.ts";
+import { isBucket, RUN_ADDRESS } from "../features/offsite/app/address.ts";
+import { readFromBucket } from "../features/offsite/app/as-folder.ts";
+import { writeToBucket } from "../features/offsite/app/writing.ts";
+import { historyName } from "../features/offsite/core/records/bucket-records.ts";
 import { renderProblems } from "../playbook/render-problem.ts";
-import { toDeploySpec } from "../playbook/schema/deploy.ts";
 import { targetText } from "../targets/index.ts";
 import { ENGLISH, messageText, say, type Text } from "../text/say.ts";
 import { freshSeed } from "../util/random.ts";
 import { redact, redactDeep } from "../util/redact.ts";
-import { gateOption, toComparison } from "./gate.ts";
 import { OPTIONS, readOptions } from "./options.ts";
 import type * as Api from "./types.ts";
 

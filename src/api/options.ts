@@ -1,9 +1,9 @@
 // The options of API calls. Unknown ones are errors: with a misspelt `target`, a drill would pass
 // on a disposable cluster instead.
 import { z } from "zod";
-import { BASELINE_RUNS } from "../app/gate/compare.ts";
 import { createError } from "../core/errors.ts";
-import { deployFields } from "../playbook/schema/deploy.ts";
+import { deployFields } from "../features/applications/playbook/schema/deploy.ts";
+import { BASELINE_RUNS } from "../features/gate/app/compare.ts";
 import { say } from "../text/say.ts";
 
 const text = z.string().min(1);

@@ -1,5 +1,5 @@
 import { createError } from "../core/errors.ts";
-import type { ClusterSchedule } from "../report/history/history.ts";
+import type { ClusterSchedule } from "../features/audit/report/history/history.ts";
 import type { Progress } from "../report/progress/progress.ts";
 import type { OffsiteCopy } from "../runner/offsite.ts";
 import { say } from "../text/say.ts";

@@ -1,5 +1,9 @@
 // The assertion registry: one import and one line per assertion, sorted by id.
 import type { Assertion } from "../core/assertion.ts";
+import { metric } from "../features/alarms/assertions/metric/metric.ts";
+import { replicasCaughtUp } from "../features/databases/assertions/replicas-caught-up.ts";
+import { singlePrimary } from "../features/databases/assertions/single-primary.ts";
+import { volumeIntact } from "../features/databases/assertions/volume-intact.ts";
 import { apiErrorRate } from "./api/error-rate.ts";
 import { apiLatency } from "./api/latency.ts";
 import { apiReady } from "./api/ready.ts";
@@ -17,14 +21,10 @@ import { etcdWritable } from "./etcd/writable.ts";
 import { events } from "./events.ts";
 import { http } from "./http.ts";
 import { leaseHeld } from "./lease-held.ts";
-import { metric } from "./metric/metric.ts";
 import { nodesReady } from "./nodes-ready.ts";
 import { podCommand } from "./pod-command.ts";
 import { podSchedulable } from "./pod-schedulable.ts";
 import { podsReady } from "./pods-ready.ts";
-import { replicasCaughtUp } from "./replicas-caught-up.ts";
-import { singlePrimary } from "./single-primary.ts";
-import { volumeIntact } from "./volume-intact.ts";
 import { watchFresh } from "./watch-fresh.ts";
 import { workloadsAvailable } from "./workloads-available.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { help } from "../features/readiness/cli/commands/check.ts";
 import { parseOptions } from "./command.ts";
-import { help } from "./commands/check.ts";
 
 test("a pattern that the shell has expanded stays with its flag", () => {
   const options = parseOptions(help, "--from a.json b.json c.json --lose node stray".split(" "));

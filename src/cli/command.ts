@@ -2,10 +2,10 @@
 // completion.
 
 import { parseArgs } from "node:util";
-import type { WriteOptions } from "../app/bucket/writing.ts";
 import type { Io } from "../app/io.ts";
 import { createError, FiredrillError } from "../core/errors.ts";
-import type { PullFilter } from "../store/pull.ts";
+import type { WriteOptions } from "../features/offsite/app/writing.ts";
+import type { PullFilter } from "../features/offsite/pull.ts";
 import { type Message, say } from "../text/say.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 

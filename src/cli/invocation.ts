@@ -2,8 +2,8 @@
 
 import type { Io } from "../app/io.ts";
 import type { Invocation } from "../core/records/invocation.ts";
+import { GATE_FLAGS } from "../features/gate/cli/gate-flags.ts";
 import type { ParsedOptions } from "./command.ts";
-import { GATE_FLAGS } from "./gate-flags.ts";
 
 /** They don't change the drill, or a repeat needs new ones. */
 const OMITTED = new Set([

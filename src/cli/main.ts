@@ -108,7 +108,12 @@ async function runCommand(command: Command, args: readonly string[], io: Io): Pr
   const url = selectedBucket(command.help, parseOptions(command.help, args), io);
   return await (url === null
     ? command.run(args, io)
-    : (await import("./bucket/run-on-bucket.ts")).runOnBucket(command, args, url, io));
+    : (await import("../features/offsite/cli/run-on-bucket.ts")).runOnBucket(
+        command,
+        args,
+        url,
+        io,
+      ));
 }
 
 function wantsHelp(command: Command, args: readonly string[]): boolean {

@@ -1,18 +1,18 @@
 import type { z } from "zod";
+import type { BackupVerdict, EarlierRehearsal } from "../features/backups/core/verdict.ts";
+import type { NodeFault } from "../features/predictions/core/records.ts";
+import type { SiteEffect } from "../features/sites/core/records.ts";
 import type { Message, Text } from "../text/say.ts";
 import type { Json } from "../util/json.ts";
-import type { BackupVerdict, EarlierRehearsal } from "./backup/verdict.ts";
 import type { ErrorCode } from "./errors.ts";
 import type { Pair } from "./etcd/partition.ts";
 import type { FaultGoal } from "./fault-goal.ts";
 import type { Permission } from "./kube/permission.ts";
 import type { Op } from "./operations/index.ts";
 import type { ProbeSpec } from "./probe.ts";
-import type { NodeFault } from "./records/prediction.ts";
 import type { FromMessage } from "./records/recorded.ts";
 import type { DoseKind } from "./rise.ts";
 import type { SiteContext } from "./sites/context.ts";
-import type { SiteEffect } from "./sites/records.ts";
 import type { AtRisk } from "./target/at-risk.ts";
 import type { Capability, Target } from "./target/target.ts";
 

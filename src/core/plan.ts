@@ -1,6 +1,7 @@
 // A run's plan, resolved against the live target. It is printed, approved and recorded before
 // anything happens. runner/plan/digest.ts lists the fields that an approval covers.
 
+import type { PredictedLoss } from "../features/predictions/core/records.ts";
 import type { Json } from "../util/json.ts";
 import type { Pair } from "./etcd/partition.ts";
 import type { FaultGoal } from "./fault-goal.ts";
@@ -8,7 +9,6 @@ import type { Acceptance } from "./harm.ts";
 import type { Impact } from "./planning/impact.ts";
 import type { PlannedOperations } from "./planning/operations.ts";
 import type { SuppliedPart } from "./planning/supplied-part.ts";
-import type { PredictedLoss } from "./records/prediction.ts";
 import type { Rise } from "./rise.ts";
 import type { AtRisk } from "./target/at-risk.ts";
 import type { Need } from "./target/need.ts";

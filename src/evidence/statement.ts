@@ -2,8 +2,8 @@
 // artefacts as subjects. We use the evidence files, because a cluster has no digest and cosign
 // compares a file's digest with the subjects.
 
-import type { FoldedExercise } from "../core/records/exercise-record.ts";
 import type { RunRecord } from "../core/records/record.ts";
+import type { FoldedExercise } from "../features/exercises/core/records/exercise-record.ts";
 
 /** in-toto Statement v1 and the test-result predicate v0.1, as of in-toto/attestation 051624c. */
 export const STATEMENT_TYPE = "https://in-toto.io/Statement/v1";

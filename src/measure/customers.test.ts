@@ -13,8 +13,8 @@ import {
 import type { ObjectiveSpec } from "../core/objective.ts";
 import type { Sample } from "../core/records/event.ts";
 import type { RunRecord } from "../core/records/record.ts";
-import { computeCoverage } from "../report/controls/coverage.ts";
-import { summarizeRecord } from "../report/history/summary.ts";
+import { computeCoverage } from "../features/audit/report/controls/coverage.ts";
+import { summarizeRecord } from "../features/audit/report/history/summary.ts";
 import { renderHtml, renderMarkdown, renderSummary } from "../report/run/document.ts";
 
 type Events = NonNullable<CrashOptions["more"]>;

@@ -5,6 +5,9 @@ import type {
   Registry,
   TargetSpec,
 } from "../core/playbook.ts";
+import { toDeploySpec } from "../features/applications/playbook/schema/deploy.ts";
+import { checkRunbookSteps } from "../features/runbooks/playbook/runbook-step.ts";
+import { checkSites } from "../features/sites/playbook/sites.ts";
 import { didYouMean } from "../util/did-you-mean.ts";
 import { sha256 } from "../util/digest.ts";
 import { isObject, ownField } from "../util/json.ts";
@@ -18,13 +21,10 @@ import { findForeignFile, findUnrelatedFile } from "./other-yaml.ts";
 import { readParameters } from "./parameters.ts";
 import { locateFinding, makeProblem } from "./place.ts";
 import { type Finding, sortProblems, unreadableProblem } from "./problem.ts";
-import { checkRunbookSteps } from "./runbook-step.ts";
 import { toAlerting } from "./schema/alerting.ts";
 import { toCanarySpec } from "./schema/canaries.ts";
-import { toDeploySpec } from "./schema/deploy.ts";
 import { API_VERSION, COUNT_RULE, type PlaybookShape, playbookShape } from "./schema/schema.ts";
 import { checkReferences } from "./semantics.ts";
-import { checkSites } from "./sites.ts";
 import { checkSources, type NamedFile } from "./sources.ts";
 import { readStops, type Stops } from "./stops.ts";
 import { readTree, type Tree } from "./tree.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { metric } from "../assertions/metric/metric.ts";
+import { metric } from "../features/alarms/assertions/metric/metric.ts";
 import type { Finding } from "./problem.ts";
 import { readStops } from "./stops.ts";
 

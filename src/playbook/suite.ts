@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import type { Problem } from "../core/playbook.ts";
-import { briefShape, type ExerciseBrief } from "../core/records/exercise.ts";
+import { briefShape, type ExerciseBrief } from "../features/exercises/core/records/exercise.ts";
 import { plainValue } from "./expression.ts";
 import { checkSchema } from "./judge.ts";
 import { findForeignFile } from "./other-yaml.ts";

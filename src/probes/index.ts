@@ -2,6 +2,13 @@
 // probers/.
 
 import type { ProbeKind } from "../core/probe.ts";
+import {
+  commandLedger,
+  mysqlLedger,
+  postgresLedger,
+} from "../features/databases/probes/kinds/ledgers.ts";
+import { volumeLedger } from "../features/databases/probes/kinds/volume-ledger.ts";
+import { siteLedger } from "../features/sites/probes/kinds/site-ledger.ts";
 import { apiRead } from "./kinds/api-read.ts";
 import { apiWrite } from "./kinds/api-write.ts";
 import { command } from "./kinds/command.ts";
@@ -15,13 +22,10 @@ import { etcdWrite } from "./kinds/etcd-write.ts";
 import { http } from "./kinds/http.ts";
 import { kubeRedundancy } from "./kinds/kube-redundancy.ts";
 import { kubeconfig } from "./kinds/kubeconfig.ts";
-import { commandLedger, mysqlLedger, postgresLedger } from "./kinds/ledgers.ts";
 import { podNetwork } from "./kinds/pod-network.ts";
 import { podSchedulable } from "./kinds/pod-schedulable.ts";
 import { service } from "./kinds/service.ts";
-import { siteLedger } from "./kinds/site-ledger.ts";
 import { tcp } from "./kinds/tcp.ts";
-import { volumeLedger } from "./kinds/volume-ledger.ts";
 import { watchDelivery } from "./kinds/watch-delivery.ts";
 import { workloadReady } from "./kinds/workload-ready.ts";
 

@@ -7,6 +7,7 @@ import type { AtRisk } from "../core/target/at-risk.ts";
 import { MAX_SILENCE_MS } from "../core/target/heartbeat.ts";
 import type { Need } from "../core/target/need.ts";
 import type { TargetFacts } from "../core/target/target.ts";
+import { plannedLines } from "../features/predictions/report/text.ts";
 import { messageText } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
 import { groupBy } from "../util/group-by.ts";
@@ -15,7 +16,6 @@ import { redact } from "../util/redact.ts";
 import { shortCommand } from "./columns.ts";
 import { formatInstant } from "./format.ts";
 import { oneLine, plainText } from "./html/escape.ts";
-import { plannedLines } from "./prediction/text.ts";
 import { textTable } from "./text-table.ts";
 
 /**

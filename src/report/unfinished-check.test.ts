@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { passedRecord } from "../../test/fixtures/record.ts";
 import { SENTINEL_OK } from "../../test/support/synthetic-run.ts";
+import { renderOscal } from "../features/audit/report/controls/oscal.ts";
 import { messageJson } from "../text/say.ts";
-import { renderOscal } from "./controls/oscal.ts";
 import { dataPart } from "./run/sections/data.ts";
 
 test.each([

@@ -1,11 +1,12 @@
 // The runner's ways out of its process, apart from the target. A caller may pass its own.
 // Each default is named where it is used, so that a run loads only those that it needs.
+
+import type { findCommit } from "../features/runbooks/commit.ts";
+import type { endBlocks, runBlock } from "../features/runbooks/run-block.ts";
+import type { OpenSitePool } from "../features/sites/probes/databases.ts";
 import type { startProbes } from "../probes/client.ts";
 import type { drainProbe } from "../probes/service/drain.ts";
 import type { placeProbe } from "../probes/service/place.ts";
-import type { OpenSitePool } from "../probes/sites/databases.ts";
-import type { findCommit } from "../runbook/commit.ts";
-import type { endBlocks, runBlock } from "../runbook/run-block.ts";
 import type { OperatingSystem } from "../util/os/types.ts";
 
 export interface Adapters {

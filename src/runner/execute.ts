@@ -11,6 +11,13 @@ import { recordField } from "../core/records/recorded.ts";
 import { subjectField } from "../core/records/subject.ts";
 import { listClusters } from "../core/sites/sites.ts";
 import type { Target } from "../core/target/target.ts";
+import { followRunAlarms } from "../features/alarms/runner/run-alarms.ts";
+import { createListener, type Listener } from "../features/runbooks/runner/listen.ts";
+import { listCustomers } from "../features/sites/runner/customers.ts";
+import { findEarlierSwitch } from "../features/sites/runner/earlier.ts";
+import { watchSiteFaults } from "../features/sites/runner/faults.ts";
+import { findSiteLedgerParams } from "../features/sites/runner/steps.ts";
+import { checkWriters, type SiteSettings, whyKeepCut } from "../features/sites/runner/writers.ts";
 import { createJournal, type Journal, readJournal } from "../journal/journal.ts";
 import { appendLedger, drillsField } from "../journal/ledger.ts";
 import { judge } from "../measure/fold/fold.ts";
@@ -32,7 +39,6 @@ import { awaitEnoughRequests } from "./guards/enough-requests.ts";
 import { keepProbingPods } from "./measuring/late-samples.ts";
 import { type Measuring, startMeasuring } from "./measuring/measuring.ts";
 import { followRelays } from "./measuring/relay-trouble.ts";
-import { followRunAlarms } from "./measuring/run-alarms.ts";
 import { placeServiceProbes } from "./measuring/service-probes.ts";
 import { runMethod } from "./method.ts";
 import { watchNodeLeases } from "./node-leases/watch.ts";
@@ -41,13 +47,7 @@ import { supplyDefaults } from "./plan/supply.ts";
 import { prepareRun, spendApproval } from "./prepare.ts";
 import type { RunOptions } from "./run-options.ts";
 import { runStarted } from "./run-started.ts";
-import { createListener, type Listener } from "./runbook/listen.ts";
 import { holdBetween, listExcusedProbes, settleDown } from "./settle.ts";
-import { listCustomers } from "./sites/customers.ts";
-import { findEarlierSwitch } from "./sites/earlier.ts";
-import { watchSiteFaults } from "./sites/faults.ts";
-import { findSiteLedgerParams } from "./sites/steps.ts";
-import { checkWriters, type SiteSettings, whyKeepCut } from "./sites/writers.ts";
 import { closeActive, lockTarget, openActive, thisProcess } from "./state.ts";
 import type { StepContext } from "./steps/context.ts";
 import { endKeyPhase } from "./steps/key-phase.ts";
@@ -276,7 +276,7 @@ async function runJournaled(
     const open: StepIntent[] = [];
     const referee =
       sites &&
-      (await import("./sites/referee.ts")).createReferee({
+      (await import("../features/sites/runner/referee.ts")).createReferee({
         ...sites,
         target,
         playbook,

@@ -11,6 +11,14 @@ import { STEP_KINDS } from "../core/step-kinds.ts";
 import { relevantFacts, requiredCapabilities } from "../core/target/playbook-needs.ts";
 import { type Residue, type Target, type TargetFacts } from "../core/target/target.ts";
 import type { ClusterView } from "../core/target/view.ts";
+import { checkRule, exerciseDigest } from "../features/exercises/runner/rule.ts";
+import {
+  checkSiteCapabilities,
+  checkSitePermissions,
+  checkSwitch,
+  guardEachCluster,
+  guardEachSite,
+} from "../features/sites/runner/guards.ts";
 import type { Journal } from "../journal/journal.ts";
 import { say, type Text } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
@@ -18,7 +26,6 @@ import type { ResourceStack } from "../util/opened.ts";
 import { RunAborted } from "./abort.ts";
 import { checkExpectation } from "./check.ts";
 import { checkPrecautions, claimCluster } from "./claim.ts";
-import { checkRule, exerciseDigest } from "./exercise/rule.ts";
 import { checkApproval, usedApproval } from "./guards/approval-guards.ts";
 import { checkCleanTarget } from "./guards/clean-target.ts";
 import { checkCredentials } from "./guards/credential-guards.ts";
@@ -39,13 +46,6 @@ import { planDigest } from "./plan/digest.ts";
 import { makeRunPlan, requireDrill } from "./plan/plan.ts";
 import { findResidue, readCluster } from "./recheck.ts";
 import type { RunOptions } from "./run-options.ts";
-import {
-  checkSiteCapabilities,
-  checkSitePermissions,
-  checkSwitch,
-  guardEachCluster,
-  guardEachSite,
-} from "./sites/guards.ts";
 import { withCommands } from "./surroundings.ts";
 import { removeLateKeys } from "./undo/late-keys.ts";
 import type { StopConditions } from "./watch/stop-conditions.ts";

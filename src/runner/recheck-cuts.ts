@@ -5,10 +5,10 @@ import { retryRead } from "../core/patient-read.ts";
 import type { StepIntent } from "../core/records/event.ts";
 import { recordField } from "../core/records/recorded.ts";
 import { siteTarget } from "../core/sites/sites.ts";
+import { siteContext } from "../features/sites/runner/steps.ts";
 import { say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
 import { bindStep, readContext } from "./plan/plan.ts";
-import { siteContext } from "./sites/steps.ts";
 import type { StepContext } from "./steps/context.ts";
 
 /** Short, because the undo waits for it. */

@@ -15,6 +15,7 @@ import { dirname, join } from "node:path";
 import { createError, type FiredrillError } from "../core/errors.ts";
 import { listClusters } from "../core/sites/sites.ts";
 import type { Target } from "../core/target/target.ts";
+import type { SiteSettings } from "../features/sites/runner/writers.ts";
 import { say } from "../text/say.ts";
 import { writeFileAtomic } from "../util/files/atomic-file.ts";
 import { isLocked, takeLock } from "../util/files/kernel-lock.ts";
@@ -22,7 +23,6 @@ import { LockUnsupportedError } from "../util/files/lock-error.ts";
 import { isObject, parseJson } from "../util/json.ts";
 import { bootId, isAlive, processStartTime, UNKNOWN_BOOT } from "../util/process-identity.ts";
 import { randomHex } from "../util/random.ts";
-import type { SiteSettings } from "./sites/writers.ts";
 
 export interface Holder {
   readonly run: string;

@@ -3,11 +3,11 @@
 
 import { createError } from "../core/errors.ts";
 import type { TargetName, TargetType } from "../core/target/target-type.ts";
+import { createSitesType } from "../features/sites/targets/type.ts";
 import { say } from "../text/say.ts";
 import { kindType } from "./kind/type.ts";
 import { localType } from "./local/type.ts";
 import { clusterType } from "./profile/type.ts";
-import { createSitesType } from "./sites/type.ts";
 import { standaloneType } from "./standalone/type.ts";
 
 /** The first is the default. */
@@ -43,4 +43,4 @@ export function requireType({ type, name }: TargetName): TargetType {
   );
 }
 
-export { parseSites, withSites } from "./sites/type.ts";
+export { parseSites, withSites } from "../features/sites/targets/type.ts";

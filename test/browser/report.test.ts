@@ -2,12 +2,16 @@
 // reader support.
 import { expect, test } from "vitest";
 import type { RunRecord } from "../../src/core/records/record.ts";
-import { controlsHtml } from "../../src/report/controls/page.ts";
-import { compareDrills, DEFAULT_RULES, type DrillRuns } from "../../src/report/gate/comparison.ts";
-import { renderComparisonHtml } from "../../src/report/gate/document.ts";
-import type { GateRun, Reading } from "../../src/report/gate/gate-run.ts";
-import type { IndexEntry } from "../../src/report/history/attempts.ts";
-import { renderIndex } from "../../src/report/history/page.ts";
+import { controlsHtml } from "../../src/features/audit/report/controls/page.ts";
+import type { IndexEntry } from "../../src/features/audit/report/history/attempts.ts";
+import { renderIndex } from "../../src/features/audit/report/history/page.ts";
+import {
+  compareDrills,
+  DEFAULT_RULES,
+  type DrillRuns,
+} from "../../src/features/gate/report/comparison.ts";
+import { renderComparisonHtml } from "../../src/features/gate/report/document.ts";
+import type { GateRun, Reading } from "../../src/features/gate/report/gate-run.ts";
 import { renderHtml } from "../../src/report/run/document.ts";
 import { ENGLISH } from "../../src/text/say.ts";
 import { failedRecord, hostileRecord, passedRecord, RECORDS } from "../fixtures/record.ts";

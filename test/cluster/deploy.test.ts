@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { runProgram } from "../../src/deploy/programs.ts";
+import { runProgram } from "../../src/features/applications/deploy/programs.ts";
 import { type Cli, tempCli } from "../e2e/support/cli.ts";
 import { whyNoKind } from "../kind/support/lab.ts";
 import { CHART } from "../support/example-shop.ts";

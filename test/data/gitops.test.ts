@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
-import { restoredCopies } from "../../src/report/backup/facts.ts";
+import { restoredCopies } from "../../src/features/backups/report/facts.ts";
 import { ARGOCD, FLUX, startArgoCd, startFlux } from "../pod/support/gitops.ts";
 import { admin, applyIn, PATIENTLY, startPodLab, whyNoCluster } from "../pod/support/lab.ts";
 import { needs } from "../support/needs.ts";

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { restoredCopies } from "../../src/report/backup/facts.ts";
+import { restoredCopies } from "../../src/features/backups/report/facts.ts";
 import type { Cli } from "../e2e/support/cli.ts";
 import {
   admin,

@@ -3,9 +3,9 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { readInspection } from "../../src/core/backup/inspection.ts";
-import { blockingAnswers, judgeBackup } from "../../src/core/backup/verdict.ts";
-import { rehearseBackup } from "../../src/targets/local/rehearsal/backup.ts";
+import { readInspection } from "../../src/features/backups/core/inspection.ts";
+import { blockingAnswers, judgeBackup } from "../../src/features/backups/core/verdict.ts";
+import { rehearseBackup } from "../../src/features/backups/targets/rehearsal/backup.ts";
 import { sha256 } from "../../src/util/digest.ts";
 import { snapshotBytes, zipBytes } from "../support/backup-files.ts";
 import { makeKit } from "../support/kit.ts";

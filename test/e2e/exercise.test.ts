@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { ExerciseRecord } from "../../src/core/records/exercise-record.ts";
-import { listExercises } from "../../src/journal/exercise-journal.ts";
+import type { ExerciseRecord } from "../../src/features/exercises/core/records/exercise-record.ts";
+import { listExercises } from "../../src/features/exercises/journal/exercise-journal.ts";
 import { WIDE_PROBE } from "../support/wide-limits.ts";
 import { tempCli } from "./support/cli.ts";
 

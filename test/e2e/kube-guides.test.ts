@@ -3,8 +3,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
-import type { ExerciseRecord } from "../../src/core/records/exercise-record.ts";
-import { listExercises, readExercise } from "../../src/journal/exercise-journal.ts";
+import type { ExerciseRecord } from "../../src/features/exercises/core/records/exercise-record.ts";
+import {
+  listExercises,
+  readExercise,
+} from "../../src/features/exercises/journal/exercise-journal.ts";
 import { deployment } from "../../src/operations/kube/sample-workloads.ts";
 import { forProduction } from "../fleet/support/fleet.ts";
 import { kubectl } from "../ssh/support/lab.ts";

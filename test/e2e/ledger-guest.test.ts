@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import type { Engine } from "../../src/core/data/database.ts";
-import type { Store } from "../../src/probes/ledger/prober.ts";
-import { sqlStore } from "../../src/probes/ledger/sql-store.ts";
+import type { Engine } from "../../src/features/databases/core/database.ts";
+import type { Store } from "../../src/features/databases/probes/ledger/prober.ts";
+import { sqlStore } from "../../src/features/databases/probes/ledger/sql-store.ts";
 import type { SampleContext } from "../../src/probes/probers/prober.ts";
 import { needs } from "../support/needs.ts";
 import { reservePort } from "../support/ports.ts";

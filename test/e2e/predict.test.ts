@@ -4,9 +4,12 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import type { Prediction, WorkloadPrediction } from "../../src/core/records/prediction.ts";
-import type { ReadinessReport } from "../../src/core/records/readiness.ts";
 import { isOlderMinor } from "../../src/core/versions.ts";
+import type {
+  Prediction,
+  WorkloadPrediction,
+} from "../../src/features/predictions/core/records.ts";
+import type { ReadinessReport } from "../../src/features/readiness/core/records.ts";
 import { needs } from "../support/needs.ts";
 import {
   apartBy,

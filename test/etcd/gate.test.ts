@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type * as Api from "../../src/api/types.ts";
-import { openBucket } from "../../src/clients/bucket/bucket.ts";
+import { openBucket } from "../../src/features/buckets/clients/bucket.ts";
 import { packageDir, tempCli } from "../e2e/support/cli.ts";
 import { fakeBucket } from "../support/fake-bucket.ts";
 

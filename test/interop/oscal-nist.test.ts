@@ -7,7 +7,7 @@ import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { foldRunFolder, renderRun } from "../../src/evidence/reports.ts";
-import { type OscalRun, renderOscal } from "../../src/report/controls/oscal.ts";
+import { type OscalRun, renderOscal } from "../../src/features/audit/report/controls/oscal.ts";
 import { ENGLISH } from "../../src/text/say.ts";
 import { sha256 } from "../../src/util/digest.ts";
 import { hostileRecord, RECORDS } from "../fixtures/record.ts";

@@ -10,7 +10,7 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { fetchBackup, findBackup } from "../../src/backups/find.ts";
+import { fetchBackup, findBackup } from "../../src/features/backups/find.ts";
 import { needs } from "../support/needs.ts";
 
 /**

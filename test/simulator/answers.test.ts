@@ -1,9 +1,9 @@
 // People can amend their answers until the run ends, and a doubt without an answer never passes.
 import { expect, test } from "vitest";
-import { parseReply } from "../../src/app/runbook/replies.ts";
-import { remarkLines, stageRows } from "../../src/report/run/runbook.ts";
-import { toAmendment } from "../../src/runner/runbook/amend.ts";
-import { openInbox } from "../../src/runner/runbook/inbox.ts";
+import { parseReply } from "../../src/features/runbooks/app/replies.ts";
+import { remarkLines, stageRows } from "../../src/features/runbooks/report/stage-rows.ts";
+import { toAmendment } from "../../src/features/runbooks/runner/amend.ts";
+import { openInbox } from "../../src/features/runbooks/runner/inbox.ts";
 import { listActive } from "../../src/runner/state.ts";
 import { messageText } from "../../src/text/say.ts";
 import { printedRun } from "../support/printed-run.ts";

@@ -1,7 +1,7 @@
 // suites/application judges each workload apart, and never passes one that it didn't test.
 import { expect, test } from "vitest";
-import { splitByNode } from "../../src/app/run/by-node.ts";
 import type { Service } from "../../src/core/kube/objects.ts";
+import { splitByNode } from "../../src/features/applications/app/by-node.ts";
 import { foldRun } from "../../src/measure/fold/fold.ts";
 import { printRecord } from "../../src/measure/fold/print-record.ts";
 import { drill } from "./drill.ts";

@@ -1,8 +1,8 @@
 // Adds attempts with a chosen ending to one reports folder.
 import { cpSync, renameSync, rmSync } from "node:fs";
-import { finding } from "../../src/core/backup/inspection.ts";
 import type { Target } from "../../src/core/target/target.ts";
 import { writeReports } from "../../src/evidence/reports.ts";
+import { finding } from "../../src/features/backups/core/inspection.ts";
 import { isObject, type Json } from "../../src/util/json.ts";
 import { goodInspection, goodRebuild } from "../support/inspections.ts";
 import { at } from "./drill.ts";

@@ -5,14 +5,17 @@ import { basename, join } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { readLedger } from "../../src/evidence/ledger/read.ts";
-import { writePack } from "../../src/evidence/pack/write.ts";
 import { foldRunFolder } from "../../src/evidence/reports.ts";
-import { buildIndex } from "../../src/evidence/reports-index.ts";
-import { type ClausesModel, clausesModel } from "../../src/report/controls/clauses/model.ts";
-import { indexModel } from "../../src/report/history/model.ts";
-import { renderMetrics } from "../../src/report/history/openmetrics.ts";
-import { type Period, parseDays } from "../../src/report/history/quarter.ts";
-import { buildTrend } from "../../src/report/history/trend.ts";
+import { writePack } from "../../src/features/audit/evidence/pack/write.ts";
+import { buildIndex } from "../../src/features/audit/evidence/reports-index.ts";
+import {
+  type ClausesModel,
+  clausesModel,
+} from "../../src/features/audit/report/controls/clauses/model.ts";
+import { indexModel } from "../../src/features/audit/report/history/model.ts";
+import { renderMetrics } from "../../src/features/audit/report/history/openmetrics.ts";
+import { type Period, parseDays } from "../../src/features/audit/report/history/quarter.ts";
+import { buildTrend } from "../../src/features/audit/report/history/trend.ts";
 import { addAttempt, ENDINGS, REHEARSALS } from "./attempts.ts";
 import { registry } from "./playbooks.ts";
 

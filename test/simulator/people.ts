@@ -1,9 +1,14 @@
 // Those who follow a runbook: people who answer from a script, or the shell that runs its blocks.
 import { basename } from "node:path";
 import type { RunEvent } from "../../src/core/records/event.ts";
-import type { Assessment, Doubt, Stage, StageAnswer } from "../../src/core/records/runbook.ts";
+import type {
+  Assessment,
+  Doubt,
+  Stage,
+  StageAnswer,
+} from "../../src/features/runbooks/core/records/runbook.ts";
+import { openInbox, type Question } from "../../src/features/runbooks/runner/inbox.ts";
 import type { Adapters } from "../../src/runner/adapters.ts";
-import { openInbox, type Question } from "../../src/runner/runbook/inbox.ts";
 import { listActive } from "../../src/runner/state.ts";
 import { sleep } from "../../src/util/clock.ts";
 import type { World } from "./model/world.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Plan, PlannedStep } from "../../src/core/plan.ts";
+import { ruleDigest } from "../../src/features/exercises/runner/rule.ts";
 import { renderApprovable } from "../../src/report/plan-text.ts";
-import { ruleDigest } from "../../src/runner/exercise/rule.ts";
 import {
   PLAN_FIELDS,
   planDigest,

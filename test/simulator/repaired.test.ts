@@ -2,9 +2,9 @@
 
 import { expect, test } from "vitest";
 import type { Target } from "../../src/core/target/target.ts";
+import { proposeRunbookFixes } from "../../src/features/runbooks/measure/proposals.ts";
 import { foldRun } from "../../src/measure/fold/fold.ts";
 import { printRecord } from "../../src/measure/fold/print-record.ts";
-import { proposeRunbookFixes } from "../../src/measure/runbook/proposals.ts";
 import { messageText } from "../../src/text/say.ts";
 import { drill, listEvents } from "./drill.ts";
 

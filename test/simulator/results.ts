@@ -3,11 +3,11 @@
 import { join } from "node:path";
 import type { RunEvent } from "../../src/core/records/event.ts";
 import type { RunRecord } from "../../src/core/records/record.ts";
-import { exerciseReader } from "../../src/evidence/exercise/files.ts";
-import { listExercises } from "../../src/journal/exercise-journal.ts";
+import { exerciseReader } from "../../src/features/exercises/evidence/files.ts";
+import { listExercises } from "../../src/features/exercises/journal/exercise-journal.ts";
+import { exerciseDocument } from "../../src/features/exercises/report/document.ts";
 import type { ReportDocument } from "../../src/report/document/model.ts";
 import { documentText } from "../../src/report/document/text.ts";
-import { exerciseDocument } from "../../src/report/exercise/document.ts";
 import { runDocument } from "../../src/report/run/document.ts";
 import { suiteDocument, toSuite } from "../../src/report/run/suite.ts";
 import { CHINESE } from "../../src/text/languages.ts";

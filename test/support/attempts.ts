@@ -1,4 +1,4 @@
-import type { Attempt } from "../../src/core/records/bucket-records.ts";
+import type { Attempt } from "../../src/features/offsite/core/records/bucket-records.ts";
 
 const EXIT_CODES: Readonly<Record<string, number>> = {
   passed: 0,

@@ -1,15 +1,19 @@
 // A prediction's set-up with a stand-in for the scheduler: the first node with CPU to spare wins.
 import type { AnyObject } from "../../src/core/kube/api-signs.ts";
-import type { NodeFault } from "../../src/core/records/prediction.ts";
-import type { Objects, SourceNode, SourcePod } from "../../src/predict/cluster.ts";
-import type { Copy, Placement, Stage } from "../../src/predict/copy/copy.ts";
-import { listDepartures } from "../../src/predict/departures.ts";
-import { readTimers } from "../../src/predict/eviction.ts";
-import { type Cluster, indexCluster } from "../../src/predict/index-cluster.ts";
-import { KINDS, RESOURCES } from "../../src/predict/read/kinds.ts";
-import { readStatusGroups } from "../../src/predict/read/node-groups.ts";
-import { allocatable, sumRequests, takesOrdinaryPods } from "../../src/predict/room.ts";
-import type { Setup } from "../../src/predict/trial.ts";
+import type { Objects, SourceNode, SourcePod } from "../../src/features/predictions/cluster.ts";
+import type { Copy, Placement, Stage } from "../../src/features/predictions/copy/copy.ts";
+import type { NodeFault } from "../../src/features/predictions/core/records.ts";
+import { listDepartures } from "../../src/features/predictions/departures.ts";
+import { readTimers } from "../../src/features/predictions/eviction.ts";
+import { type Cluster, indexCluster } from "../../src/features/predictions/index-cluster.ts";
+import { KINDS, RESOURCES } from "../../src/features/predictions/read/kinds.ts";
+import { readStatusGroups } from "../../src/features/predictions/read/node-groups.ts";
+import {
+  allocatable,
+  sumRequests,
+  takesOrdinaryPods,
+} from "../../src/features/predictions/room.ts";
+import type { Setup } from "../../src/features/predictions/trial.ts";
 
 export type Items = readonly (AnyObject | readonly AnyObject[])[];
 

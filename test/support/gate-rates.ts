@@ -1,7 +1,7 @@
 // The regression gate's error rates, by drawing from measured runs.
 import { readFileSync } from "node:fs";
-import { compareDrills, DEFAULT_RULES } from "../../src/report/gate/comparison.ts";
-import type { GateRun } from "../../src/report/gate/gate-run.ts";
+import { compareDrills, DEFAULT_RULES } from "../../src/features/gate/report/comparison.ts";
+import type { GateRun } from "../../src/features/gate/report/gate-run.ts";
 
 /** Written by `npm run prove:gate -- --keep`. */
 export const RUNS_FILE: URL = new URL("../fixtures/leader-crash-runs.jsonl", import.meta.url);

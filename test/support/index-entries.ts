@@ -3,10 +3,17 @@
 import type { ObjectiveSpec } from "../../src/core/objective.ts";
 import type { RunStarted } from "../../src/core/records/event.ts";
 import type { RunRecord } from "../../src/core/records/record.ts";
-import { type AuditedAttempt, auditAttempts } from "../../src/report/controls/attempts.ts";
-import { type IndexEntry } from "../../src/report/history/attempts.ts";
-import { type IndexInput, type IndexModel, indexModel } from "../../src/report/history/model.ts";
-import { summarizeRecord } from "../../src/report/history/summary.ts";
+import {
+  type AuditedAttempt,
+  auditAttempts,
+} from "../../src/features/audit/report/controls/attempts.ts";
+import { type IndexEntry } from "../../src/features/audit/report/history/attempts.ts";
+import {
+  type IndexInput,
+  type IndexModel,
+  indexModel,
+} from "../../src/features/audit/report/history/model.ts";
+import { summarizeRecord } from "../../src/features/audit/report/history/summary.ts";
 
 type Started = Omit<Partial<RunStarted>, "playbook" | "target"> & {
   readonly playbook?: Partial<RunStarted["playbook"]>;

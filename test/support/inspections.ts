@@ -1,11 +1,15 @@
-import { type Amount, type BackupInspection, finding } from "../../src/core/backup/inspection.ts";
+import {
+  type Amount,
+  type BackupInspection,
+  finding,
+} from "../../src/features/backups/core/inspection.ts";
 import {
   LEVELS,
   type Level,
   type Reading,
   type Rebuild,
   reading,
-} from "../../src/core/backup/rebuild.ts";
+} from "../../src/features/backups/core/rebuild.ts";
 
 export const INSPECTED_AT = "2026-12-26T12:00:00.000Z";
 

@@ -1,7 +1,11 @@
 // The objects of a lost cluster, as a rebuild reads them from its snapshot.
 import type { AnyObject } from "../../src/core/kube/api-signs.ts";
-import { matchKit } from "../../src/rebuild/kit-files.ts";
-import { emptyOriginal, findDistribution, recordObject } from "../../src/rebuild/original.ts";
+import { matchKit } from "../../src/features/backups/kit/kit-files.ts";
+import {
+  emptyOriginal,
+  findDistribution,
+  recordObject,
+} from "../../src/features/backups/kit/original.ts";
 
 export const KEYS = [
   "ca.crt",

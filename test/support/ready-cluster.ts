@@ -2,14 +2,14 @@
 // two workers and a shop. Tests break it.
 import { durabilityFromSettings } from "../../src/core/etcd/durability.ts";
 import type { KubeClient } from "../../src/core/kube/client.ts";
-import type { Acceptance, ReadinessReport } from "../../src/core/records/readiness.ts";
 import type { MetricComponent, MetricsPage } from "../../src/core/target/metrics.ts";
 import type { ClockOffset, Healer } from "../../src/core/target/precautions.ts";
 import type { NodeCertificate, Target } from "../../src/core/target/target.ts";
 import type { ClusterView, MemberView } from "../../src/core/target/view.ts";
-import { collect, type OutsideCluster } from "../../src/readiness/collect.ts";
-import { judge } from "../../src/readiness/judge.ts";
-import { rules } from "../../src/readiness/rules/index.ts";
+import { collect, type OutsideCluster } from "../../src/features/readiness/collect.ts";
+import type { Acceptance, ReadinessReport } from "../../src/features/readiness/core/records.ts";
+import { judge } from "../../src/features/readiness/judge.ts";
+import { rules } from "../../src/features/readiness/rules/index.ts";
 import { ENGLISH, type Language } from "../../src/text/say.ts";
 import { fakeTraffic } from "./fake-traffic.ts";
 import { memoryTarget } from "./memory-target.ts";

@@ -2,7 +2,11 @@
 // s, during step 2.
 import type { RunEvent } from "../../src/core/records/event.ts";
 import type { RunRecord } from "../../src/core/records/record.ts";
-import type { RunbookEnded, RunbookStarted, StageAnswer } from "../../src/core/records/runbook.ts";
+import type {
+  RunbookEnded,
+  RunbookStarted,
+  StageAnswer,
+} from "../../src/features/runbooks/core/records/runbook.ts";
 import { printedRun } from "./printed-run.ts";
 import { type CrashOptions, crashRun, down, RPO_0, RTO_5S } from "./synthetic-run.ts";
 

@@ -1,7 +1,7 @@
-import type { Runbook } from "../../src/core/runbook/document.ts";
-import { attachContent } from "../../src/runbook/content/attach.ts";
-import { readOutline } from "../../src/runbook/outline.ts";
-import { splitSteps } from "../../src/runbook/split.ts";
+import { attachContent } from "../../src/features/runbooks/content/attach.ts";
+import type { Runbook } from "../../src/features/runbooks/core/document.ts";
+import { readOutline } from "../../src/features/runbooks/outline.ts";
+import { splitSteps } from "../../src/features/runbooks/split.ts";
 
 export function fence(code: string, info = "sh"): string {
   return `\n\`\`\`${info}\n${code}\n\`\`\`\n\n`;

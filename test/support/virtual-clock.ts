@@ -3,10 +3,10 @@
 import { type Clock, withClock } from "../../src/util/clock.ts";
 
 // The runner loads these on demand, and virtual time would run on while it waits for the disk.
-await import("../../src/probes/sites/databases.ts");
-await import("../../src/runner/runbook/hand-over.ts");
-await import("../../src/runner/runbook/plan.ts");
-await import("../../src/runner/sites/referee.ts");
+await import("../../src/features/sites/probes/databases.ts");
+await import("../../src/features/runbooks/runner/hand-over.ts");
+await import("../../src/features/runbooks/runner/plan.ts");
+await import("../../src/features/sites/runner/referee.ts");
 
 const EPOCH_MS = Date.UTC(2026, 0, 15, 9);
 const MAX_RUN_MS = 24 * 3_600_000;

@@ -3,10 +3,13 @@ import { resolve } from "node:path";
 import { createError } from "../../core/errors.ts";
 import { DIGEST_VERSION, type Plan } from "../../core/plan.ts";
 import { approvalTarget, type PlanOrigin } from "../../core/records/approval.ts";
-import { type ExercisePlan, isExercisePlan } from "../../core/records/exercise.ts";
-import { predictedLossShape } from "../../core/records/prediction.ts";
 import type { Target } from "../../core/target/target.ts";
-import { computeDigests, exerciseDigest } from "../../runner/exercise/rule.ts";
+import {
+  type ExercisePlan,
+  isExercisePlan,
+} from "../../features/exercises/core/records/exercise.ts";
+import { computeDigests, exerciseDigest } from "../../features/exercises/runner/rule.ts";
+import { predictedLossShape } from "../../features/predictions/core/records.ts";
 import { planDigest } from "../../runner/plan/digest.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";

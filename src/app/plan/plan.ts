@@ -59,7 +59,12 @@ export async function planPlaybook(io: Io, options: PlanOptions): Promise<Planne
     }
     const [plan = previewed] =
       options.predict === true
-        ? await (await import("./predict.ts")).addPredictions(io, target, registry, [previewed])
+        ? await (await import("../../features/predictions/app/predict.ts")).addPredictions(
+            io,
+            target,
+            registry,
+            [previewed],
+          )
         : [];
     const digest = planDigest(plan);
     if (out !== undefined) writePlanFile(io, out, plan, digest, target);

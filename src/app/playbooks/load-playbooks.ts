@@ -164,7 +164,7 @@ export async function fitToTarget(
     registry,
   ] = await Promise.all([
     import("../../runner/plan/look-up.ts"),
-    import("../../runner/plan/look-up-application.ts"),
+    import("../../features/applications/runner/look-up-application.ts"),
     import("../../runner/guards/measurable.ts"),
     import("../../runner/plan/pace.ts"),
     import("../../runner/plan/supply.ts"),

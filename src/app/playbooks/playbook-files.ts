@@ -32,10 +32,14 @@ export async function withFiles(
       const beside = isShipped
         ? packageFile(join("playbooks", playbook.file.slice(SHIPPED_PREFIX.length)))
         : playbook.file;
-      const loaded = (await import("./runbook-file.ts")).loadRunbook(step, named, {
-        path: resolveFilePath(named.name, beside, cwd),
-        cwd,
-      });
+      const loaded = (await import("../../features/runbooks/app/runbook-file.ts")).loadRunbook(
+        step,
+        named,
+        {
+          path: resolveFilePath(named.name, beside, cwd),
+          cwd,
+        },
+      );
       method[named.step] = loaded.step;
       problems.push(...loaded.problems);
       continue;

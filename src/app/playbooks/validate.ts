@@ -1,11 +1,11 @@
 import { isExampleSource } from "../../core/example-source.ts";
 import type { Problem } from "../../core/playbook.ts";
+import type { CheckedRunbook } from "../../features/runbooks/app/validate-runbooks.ts";
 import { sortProblems } from "../../playbook/problem.ts";
 import type { PlaybookTexts } from "../../playbook/read.ts";
 import type { Io } from "../io.ts";
 import { loadRegistry } from "../registry.ts";
 import { type LoadedPlaybook, parseAll, readNamedPlaybooks } from "./load-playbooks.ts";
-import type { CheckedRunbook } from "./validate-runbooks.ts";
 
 export interface Validated {
   readonly files: readonly {
@@ -70,7 +70,7 @@ export async function validateFiles(
     method.flatMap((spec) => (spec.kind === "runbook" ? [{ file, spec }] : [])),
   );
   if (named.length + specs.length === 0) return { ...validated, sources: read.sources };
-  const { validateRunbook } = await import("./validate-runbooks.ts");
+  const { validateRunbook } = await import("../../features/runbooks/app/validate-runbooks.ts");
   const alone = named.map((file) => validateRunbook(io.cwd, file, Object.keys(set), versions));
   const linked = specs.map(({ file, spec }) => ({
     playbook: file,

@@ -5,9 +5,9 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { createError, errorText } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { historyName } from "../../core/records/bucket-records.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import type { TargetName } from "../../core/target/target-type.ts";
+import { historyName } from "../../features/offsite/core/records/bucket-records.ts";
 import { type ActiveRun, isRunnerAlive, listActive } from "../../runner/state.ts";
 import type { Recovered } from "../../runner/undo/sweep.ts";
 import { targetText, withSites } from "../../targets/index.ts";
@@ -94,7 +94,7 @@ export async function recover(
   const { bucketUrl, target, run, dryRun, forget } = options;
   const work = (inner: Io): Promise<Recovery> => recoverOpenRuns(inner, options, listen(inner));
   if (bucketUrl === null && !existsSync(join(io.home, "outbox"))) return work(io);
-  const { withOpenRuns } = await import("../bucket/open-runs.ts");
+  const { withOpenRuns } = await import("../../features/offsite/app/open-runs.ts");
   const cluster = target === null ? null : historyName(targetText(target));
   return withOpenRuns(
     io,

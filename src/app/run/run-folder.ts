@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { createError } from "../../core/errors.ts";
-import { isExercise } from "../../journal/exercise-journal.ts";
+import { isExercise } from "../../features/exercises/journal/exercise-journal.ts";
 import { say } from "../../text/say.ts";
 import { isFolder } from "../../util/files/is-folder.ts";
 import type { Io } from "../io.ts";

@@ -1,6 +1,5 @@
 // Runs playbooks in sequence, each on its target, and returns their outcomes.
 
-import { isSetUpError } from "../../core/deploy.ts";
 import { createError, errorAndCure, errorText, FiredrillError } from "../../core/errors.ts";
 import { EXIT, type Outcome } from "../../core/outcome.ts";
 import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
@@ -8,6 +7,11 @@ import { type Invocation, plainInvocation } from "../../core/records/invocation.
 import type { Target } from "../../core/target/target.ts";
 import type { TargetOverrides } from "../../core/target/target-type.ts";
 import type { CountersignedPlan } from "../../evidence/approval/two-people.ts";
+import { splitByNode } from "../../features/applications/app/by-node.ts";
+import { deployToNamed, withServiceNeed } from "../../features/applications/app/deploy.ts";
+import { isSetUpError } from "../../features/applications/core/deploy.ts";
+import { predictionWatcher } from "../../features/predictions/app/watch-predictions.ts";
+import { hasRunbook, requireBlindable } from "../../features/runbooks/app/people.ts";
 import { preloadProbes } from "../../probes/client.ts";
 import type { Progress } from "../../report/progress/progress.ts";
 import { needsApproval } from "../../runner/guards/approval-guards.ts";
@@ -23,7 +27,6 @@ import type { Io } from "../io.ts";
 import type { SavedPlan } from "../plan/plan-file.ts";
 import { fitToTarget, type LoadedPlaybook } from "../playbooks/load-playbooks.ts";
 import type { Display } from "../progress.ts";
-import { hasRunbook, requireBlindable } from "../runbook/people.ts";
 import { specFor } from "../target/target-spec.ts";
 import {
   namedTarget,
@@ -32,13 +35,10 @@ import {
   useTarget,
 } from "../target/use-target.ts";
 import { judgeApproval } from "./approval.ts";
-import { splitByNode } from "./by-node.ts";
-import { deployToNamed, withServiceNeed } from "./deploy.ts";
 import { runInTurn } from "./in-turn.ts";
 import { noteRefused } from "./refused.ts";
 import { type ReportOptions, type RunReports, reportRun } from "./reports.ts";
 import { requireReportsFolder } from "./reports-folder.ts";
-import { predictionWatcher } from "./watch-predictions.ts";
 import { webhooksFor } from "./webhooks.ts";
 
 export interface RunManyOptions extends Display, ReportOptions {

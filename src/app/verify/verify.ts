@@ -2,11 +2,11 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { readSignatures } from "../../evidence/approval/signed-then.ts";
-import { exerciseRunFolders, verifyExercise } from "../../evidence/exercise/verify.ts";
 import type { KnownKey } from "../../evidence/known-keys.ts";
 import { verifyFolder } from "../../evidence/verify/folder.ts";
 import type { VerifyResult } from "../../evidence/verify/verify.ts";
-import { isExercise } from "../../journal/exercise-journal.ts";
+import { exerciseRunFolders, verifyExercise } from "../../features/exercises/evidence/verify.ts";
+import { isExercise } from "../../features/exercises/journal/exercise-journal.ts";
 import type { Io } from "../io.ts";
 import { runFolder } from "../run/run-folder.ts";
 

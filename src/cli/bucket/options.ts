@@ -1,8 +1,8 @@
 // Options that select a bucket and a cluster in it.
 
-import { isBucket, RUN_ADDRESS } from "../../app/bucket/address.ts";
 import type { Io } from "../../app/io.ts";
 import { createError } from "../../core/errors.ts";
+import { isBucket, RUN_ADDRESS } from "../../features/offsite/app/address.ts";
 import { say } from "../../text/say.ts";
 import type { CommandHelp, OptionHelp, ParsedOptions } from "../command.ts";
 

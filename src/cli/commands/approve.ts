@@ -142,7 +142,9 @@ async function describeExercise(
   { exercise, digest }: SavedExercise,
   verbose: boolean,
 ): Promise<Approvable> {
-  const { totalLongestMs, renderExercisePlan } = await import("../../report/exercise/plan-text.ts");
+  const { totalLongestMs, renderExercisePlan } = await import(
+    "../../features/exercises/report/plan-text.ts"
+  );
   const { name, target, drills } = exercise;
   const signs =
     "An approval signs this digest, the cluster and a time window. It counts for one exercise, run by another person.\n";

@@ -70,8 +70,8 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 /** Prints a `firedrill check` rule. Returns false if there is no such rule. */
 async function explainRule(io: Io, id: string): Promise<boolean> {
   const [{ allRules }, { ruleText }] = await Promise.all([
-    import("../../app/check/all-rules.ts"),
-    import("../../readiness/docs.ts"),
+    import("../../features/readiness/app/all-rules.ts"),
+    import("../../features/readiness/docs.ts"),
   ]);
   const rule = allRules.find((each) => each.id === id);
   if (rule !== undefined) io.stdout.write(ruleText(rule));

@@ -22,7 +22,7 @@ export const commands: readonly CommandEntry[] = [
   {
     name: "check",
     summary: "find the weaknesses that would turn a failure into an outage",
-    load: () => import("./check.ts"),
+    load: () => import("../../features/readiness/cli/commands/check.ts"),
   },
   {
     name: "run",
@@ -47,12 +47,12 @@ export const commands: readonly CommandEntry[] = [
   {
     name: "rehearse-backup",
     summary: "restore a copy of a backup, and report what is in it",
-    load: () => import("./rehearse-backup.ts"),
+    load: () => import("../../features/backups/cli/commands/rehearse-backup.ts"),
   },
   {
     name: "kit",
     summary: "list or collect the files that a rebuild needs beside the snapshot",
-    load: () => import("./kit.ts"),
+    load: () => import("../../features/rebuild/cli/commands/kit.ts"),
   },
   {
     name: "recover",
@@ -67,17 +67,17 @@ export const commands: readonly CommandEntry[] = [
   {
     name: "note",
     summary: "add a note or a decision to a run or an exercise",
-    load: () => import("./note.ts"),
+    load: () => import("../../features/exercises/cli/commands/note.ts"),
   },
   {
     name: "answer",
     summary: "answer a waiting exercise, or a step of a runbook",
-    load: () => import("./answer.ts"),
+    load: () => import("../../features/exercises/cli/commands/answer.ts"),
   },
   {
     name: "overdue",
     summary: "list a bucket's clusters that missed a drill or were left broken",
-    load: () => import("./overdue.ts"),
+    load: () => import("../../features/offsite/cli/commands/overdue.ts"),
   },
   {
     name: "up",
@@ -142,7 +142,7 @@ export const commands: readonly CommandEntry[] = [
   {
     name: "report review",
     summary: "record or show the review of a run",
-    load: () => import("./report/review.ts"),
+    load: () => import("../../features/exercises/cli/commands/review.ts"),
   },
   {
     name: "report verify",
@@ -152,47 +152,47 @@ export const commands: readonly CommandEntry[] = [
   {
     name: "report index",
     summary: "write an overview of all runs in a reports folder",
-    load: () => import("./report/index.ts"),
+    load: () => import("../../features/audit/cli/commands/report-index.ts"),
   },
   {
     name: "report pack",
     summary: "pack a period's evidence into a folder or tarball for an auditor",
-    load: () => import("./report/pack.ts"),
+    load: () => import("../../features/audit/cli/commands/pack.ts"),
   },
   {
     name: "report diff",
     summary: "compare two runs or two quarters",
-    load: () => import("./report/diff.ts"),
+    load: () => import("../../features/audit/cli/commands/diff.ts"),
   },
   {
     name: "report trend",
     summary: "show each measured objective over time",
-    load: () => import("./report/trend.ts"),
+    load: () => import("../../features/audit/cli/commands/trend.ts"),
   },
   {
     name: "report clauses",
     summary: "show a period's evidence and gaps, by scenario and clause",
-    load: () => import("./report/clauses.ts"),
+    load: () => import("../../features/audit/cli/commands/clauses.ts"),
   },
   {
     name: "report merge",
     summary: "gather the reports of several CI jobs into one folder and index",
-    load: () => import("./report/merge.ts"),
+    load: () => import("../../features/audit/cli/commands/merge.ts"),
   },
   {
     name: "report retire",
     summary: "stop expecting drills of a backup, database or service that is gone",
-    load: () => import("./report/retire.ts"),
+    load: () => import("../../features/audit/cli/commands/retire.ts"),
   },
   {
     name: "report serve",
     summary: "browse the reports of a folder or a private bucket",
-    load: () => import("./report/serve.ts"),
+    load: () => import("../../features/offsite/cli/commands/serve.ts"),
   },
   {
     name: "report send",
     summary: "upload reports that have not reached their bucket",
-    load: () => import("./report/send.ts"),
+    load: () => import("../../features/offsite/cli/commands/send.ts"),
   },
   {
     name: "ledger verify",
@@ -207,22 +207,22 @@ export const commands: readonly CommandEntry[] = [
   {
     name: "fleet check",
     summary: "check a fleet's settings, clusters and bucket; breaks nothing",
-    load: () => import("./fleet/check.ts"),
+    load: () => import("../../features/fleet/cli/commands/check.ts"),
   },
   {
     name: "fleet start",
     summary: "drill every cluster of a fleet, one Job for each wave",
-    load: () => import("./fleet/start.ts"),
+    load: () => import("../../features/fleet/cli/commands/start.ts"),
   },
   {
     name: "fleet fetch",
     summary: "in a wave's pod: fetch one cluster's credentials and the playbooks",
-    load: () => import("./fleet/fetch.ts"),
+    load: () => import("../../features/fleet/cli/commands/fetch.ts"),
   },
   {
     name: "fleet drill",
     summary: "in a wave's pod: drill that cluster",
-    load: () => import("./fleet/drill.ts"),
+    load: () => import("../../features/fleet/cli/commands/drill.ts"),
   },
   {
     name: "keys init",

@@ -160,7 +160,7 @@ async function runbookPlaybook(
   file: string,
   folder: string,
 ): Promise<Draft> {
-  const { draftRunbookPlaybook } = await import("../init/runbook.ts");
+  const { draftRunbookPlaybook } = await import("../../features/runbooks/cli/init.ts");
   const cluster = options.on("for") ? await namedCluster(options) : null;
   return await draftRunbookPlaybook(io, { file, folder, header: SCHEMA_HEADER, cluster });
 }
@@ -183,13 +183,15 @@ async function exercise(
   folder: string,
   language: Language,
 ): Promise<Draft> {
-  const { draftExercise, suitePath } = await import("../init/exercise.ts");
+  const { draftExercise, suitePath } = await import(
+    "../../features/exercises/cli/init/exercise.ts"
+  );
   const { openTarget } = await import("../../app/target/open-target.ts");
   const [given = "", configFile] = [options.text("for"), options.text("config-file")];
   const named = await namedCluster(options);
   const suite = suitePath(folder, named.name);
   refuseExisting(io, [suite]);
-  const { chooseBackups } = await import("../init/backups.ts");
+  const { chooseBackups } = await import("../../features/exercises/cli/init/backups.ts");
   const { chooseKey } = await import("../init/signing-key.ts");
   const backups = await chooseBackups(io, options.text("backups"));
   const key = options.on("unsigned") ? null : chooseKey(io, options.text("key"));

@@ -93,7 +93,7 @@ function section(rows: readonly Row[], io: Io): Section {
 async function partRows(what: string | undefined): Promise<readonly Row[] | null> {
   if (what === "targets") return targetTypes.flatMap(({ forms }) => forms);
   if (what === "rules") {
-    const { allRules } = await import("../../app/check/all-rules.ts");
+    const { allRules } = await import("../../features/readiness/app/all-rules.ts");
     return allRules.map(({ id, severity, title }) => ({ id, severity, title: messageText(title) }));
   }
   const registry = await loadRegistry();

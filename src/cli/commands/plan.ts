@@ -100,7 +100,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   };
   const { printExercisePlan, printPlan } = await import("../print/plan.ts");
   if (loaded === undefined || playbooks.length > 1 || suite?.brief != null) {
-    const planned = await (await import("../../app/exercise/plan.ts")).planExercise(io, {
+    const planned = await (await import("../../features/exercises/app/plan.ts")).planExercise(io, {
       ...asked,
       playbooks,
       suite,

@@ -114,12 +114,13 @@ const READERS = [
   {
     flag: "check",
     who: "firedrill check",
-    load: async () => (await import("../../readiness/permissions.ts")).CHECK_PERMISSIONS,
+    load: async () => (await import("../../features/readiness/permissions.ts")).CHECK_PERMISSIONS,
   },
   {
     flag: "predict",
     who: "predictions",
-    load: async () => (await import("../../predict/read/kinds.ts")).PREDICT_PERMISSIONS,
+    load: async () =>
+      (await import("../../features/predictions/read/kinds.ts")).PREDICT_PERMISSIONS,
   },
 ];
 

@@ -1,17 +1,25 @@
-import { gateRuns } from "../../app/gate/gate-runs.ts";
 import type { Io } from "../../app/io.ts";
 import type { SavedExercise } from "../../app/plan/plan-file.ts";
 import { loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
 import { loadApproval } from "../../app/run/approval.ts";
-import type { LivePage } from "../../app/run/live-page.ts";
 import { resolveReportsDir } from "../../app/run/reports-folder.ts";
 import { runMany, runsExit, worstExit } from "../../app/run/run-many.ts";
 import { loadSigner } from "../../app/signing.ts";
-import { DEPLOY_FLAGS, isSetUpError } from "../../core/deploy.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { historyName } from "../../core/records/bucket-records.ts";
+import { DEPLOY_OPTIONS } from "../../features/applications/cli/deploy-flags.ts";
+import { DEPLOY_FLAGS, isSetUpError } from "../../features/applications/core/deploy.ts";
+import { gateRuns } from "../../features/gate/app/gate-runs.ts";
+import {
+  COMPARE_OPTION,
+  compareFlag,
+  GATE_FLAGS,
+  GATE_OPTIONS,
+} from "../../features/gate/cli/gate-flags.ts";
+import { printComparison } from "../../features/gate/cli/print/comparison.ts";
+import type { LivePage } from "../../features/live-page/app/live-page.ts";
+import { historyName } from "../../features/offsite/core/records/bucket-records.ts";
 import { type Language, say } from "../../text/say.ts";
 import { shellWords } from "../../util/shell-words.ts";
 import { reportsOption } from "../bucket/options.ts";
@@ -22,12 +30,9 @@ import {
   type ParsedOptions,
   parseOptions,
 } from "../command.ts";
-import { DEPLOY_OPTIONS } from "../deploy-flags.ts";
-import { COMPARE_OPTION, compareFlag, GATE_FLAGS, GATE_OPTIONS } from "../gate-flags.ts";
 import { describeInvocation } from "../invocation.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { numberFlag, setFlags, timeFlag } from "../parse-flags.ts";
-import { printComparison } from "../print/comparison.ts";
 import { printGithubSummary, printRuns } from "../print/runs.ts";
 import { APPROVAL_OPTIONS, approvalFiles, displayFlags, KEY_OPTION } from "../run-flags.ts";
 import {
@@ -262,7 +267,7 @@ async function openPage(
   language: Language,
 ): Promise<LivePage | null> {
   if (!options.on("web")) return null;
-  const { openLivePage } = await import("../../app/run/live-page.ts");
+  const { openLivePage } = await import("../../features/live-page/app/live-page.ts");
   return openLivePage(io, {
     language,
     operator: options.text("operator") ?? io.user,
@@ -305,9 +310,9 @@ async function startExercise(
       say`leave out: ${shellWords(extra)}`,
     );
   const [{ runExercise }, { printExercise }, { exerciseDisplay }] = await Promise.all([
-    import("../../app/exercise/run.ts"),
-    import("../print/exercise.ts"),
-    import("../progress/screen.ts"),
+    import("../../features/exercises/app/run.ts"),
+    import("../../features/exercises/cli/print.ts"),
+    import("../../features/exercises/cli/progress/screen.ts"),
   ]);
   await using page = await openPage(io, options, display.language);
   const result = await runExercise(page?.io ?? io, saved, {

@@ -1,19 +1,23 @@
 import type { Io } from "../../app/io.ts";
-import { readSwitch } from "../../app/recover/read-switch.ts";
-import { findOpenRunbook, findRunDoubt, type OpenRunbook } from "../../app/runbook/participate.ts";
 import { describedClusters } from "../../app/target/described-clusters.ts";
 import { createTargetHost, isOutOfReach, openTarget } from "../../app/target/open-target.ts";
 import { parseNamed } from "../../app/target/use-target.ts";
 import { errorLine, FiredrillError } from "../../core/errors.ts";
 import type { KubeComponentView } from "../../core/kube/client.ts";
 import { EXIT } from "../../core/outcome.ts";
-import type { Doubt, WeakSpot } from "../../core/records/runbook.ts";
 import { SITES_TYPE } from "../../core/sites/sites.ts";
 import { harmfulResidue, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ListedTarget, TargetName } from "../../core/target/target-type.ts";
 import type { ClusterView } from "../../core/target/view.ts";
+import {
+  findOpenRunbook,
+  findRunDoubt,
+  type OpenRunbook,
+} from "../../features/runbooks/app/participate.ts";
+import type { Doubt, WeakSpot } from "../../features/runbooks/core/records/runbook.ts";
+import { doubtQuestion, stageLabel } from "../../features/runbooks/report/progress.ts";
+import { readSwitch } from "../../features/sites/app/read-switch.ts";
 import { plainText } from "../../report/html/escape.ts";
-import { doubtQuestion, stageLabel } from "../../report/progress/runbook.ts";
 import { answerCommand, assessCommand, describeNet } from "../../report/progress/stage.ts";
 import {
   type LeftDown,

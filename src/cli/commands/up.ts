@@ -3,15 +3,15 @@ import type { Io } from "../../app/io.ts";
 import { createTargetHost } from "../../app/target/open-target.ts";
 import { requireSupportedType } from "../../app/target/platform.ts";
 import { checkName, parseTarget } from "../../app/target/use-target.ts";
-import { DEPLOY_FLAGS } from "../../core/deploy.ts";
 import { createError } from "../../core/errors.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { StartRequest } from "../../core/target/target-type.ts";
+import { DEPLOY_OPTIONS, deployFlags } from "../../features/applications/cli/deploy-flags.ts";
+import { DEPLOY_FLAGS } from "../../features/applications/core/deploy.ts";
 import { targetTypes } from "../../targets/index.ts";
 import { messageText, say } from "../../text/say.ts";
 import { parseSize } from "../../util/size.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions } from "../command.ts";
-import { DEPLOY_OPTIONS, deployFlags } from "../deploy-flags.ts";
 import { copyKubeconfig, requireOwnKubeconfig } from "../kubeconfig-file.ts";
 import { expectPositionals, membersFlag, numberFlag } from "../parse-flags.ts";
 import { KIND_OPTIONS, withKubernetesFlag } from "../target-flags.ts";
@@ -186,7 +186,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const kubeconfig = options.text("kubeconfig");
   if (kubeconfig !== undefined) requireOwnKubeconfig(io, target, kubeconfig);
   if (wanted.deploy !== undefined)
-    (await import("../../app/run/deploy.ts")).requireNoRun(io, target);
+    (await import("../../features/applications/app/deploy.ts")).requireNoRun(io, target);
   const started = await maker.start(
     createTargetHost(io, (what) => io.stderr.write(`${messageText(what)}\n`)),
     wanted,

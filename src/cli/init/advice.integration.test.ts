@@ -9,10 +9,15 @@ import { healthyDeployment } from "../../../test/support/workloads.ts";
 import { SHIPPED_PLAYBOOKS } from "../../app/playbooks/load-playbooks.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { Node, Service } from "../../core/kube/objects.ts";
+import {
+  type Tailor,
+  type Tailored,
+  tailorDrain,
+  tailorPodKill,
+} from "../../features/exercises/cli/init/tailor.ts";
 import { shippedNames } from "../../playbook/shipped.ts";
 import { copyShippedPlaybook } from "./copy.ts";
 import { describeNextSteps } from "./next-steps.ts";
-import { type Tailor, type Tailored, tailorDrain, tailorPodKill } from "./tailor.ts";
 
 function folder(): string {
   const cwd = mkdtempSync(join(tmpdir(), "fd-init-"));

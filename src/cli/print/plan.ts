@@ -1,8 +1,8 @@
-import type { PlannedExercise } from "../../app/exercise/plan.ts";
 import type { Io } from "../../app/io.ts";
 import type { Planned } from "../../app/plan/plan.ts";
 import { EXIT } from "../../core/outcome.ts";
-import { renderExercisePlan } from "../../report/exercise/plan-text.ts";
+import type { PlannedExercise } from "../../features/exercises/app/plan.ts";
+import { renderExercisePlan } from "../../features/exercises/report/plan-text.ts";
 import { oneLine } from "../../report/html/escape.ts";
 import { renderPlan } from "../../report/plan-text.ts";
 import { targetText } from "../../targets/index.ts";

@@ -4,7 +4,7 @@ import type { Display } from "../../app/progress.ts";
 import type { RunDone } from "../../app/run/run-many.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook } from "../../core/playbook.ts";
-import { STATUS_TEXT } from "../../measure/exercise/timeline.ts";
+import { STATUS_TEXT } from "../../features/exercises/measure/timeline.ts";
 import type { Suite } from "../../report/run/suite.ts";
 import { printLines } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
@@ -78,8 +78,10 @@ async function printRun(
   const width = io.stdout.columns;
   io.stdout.write(`\n${renderSummary(shown, { color: io.color, width, language, verbose })}\n`);
   if (!compares) return;
-  const runs = (await import("../../evidence/previous-run.ts")).withPreviousRun(dir);
-  const { renderSinceLastRun } = await import("../../report/history/since-last-run.ts");
+  const runs = (await import("../../features/audit/evidence/previous-run.ts")).withPreviousRun(dir);
+  const { renderSinceLastRun } = await import(
+    "../../features/audit/report/history/since-last-run.ts"
+  );
   if (runs !== null) io.stdout.write(`${renderSinceLastRun(runs, width, language)}\n`);
 }
 

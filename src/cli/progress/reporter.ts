@@ -9,7 +9,7 @@ export const terminalReporter: Reporter = {
   onEvent: printEvent,
   openProgress: async (io, display, hasRunbook) => {
     if (display.blind !== true && !hasRunbook) return await openProgress(io, display);
-    const { guideRunbooks } = await import("./guide.ts");
+    const { guideRunbooks } = await import("../../features/runbooks/cli/progress/guide.ts");
     return guideRunbooks(io, await openProgress({ ...io, isTTY: false }, display), display);
   },
 };

@@ -1,4 +1,6 @@
 // Reads the settings of a workload that decide whether its requests survive a fault.
+
+import type { WorkloadTraits } from "../../features/applications/core/records.ts";
 import { budgetNeed } from "../kube/budgets.ts";
 import {
   type KubeObject,
@@ -9,7 +11,6 @@ import {
   type Workload,
 } from "../kube/objects.ts";
 import { type FoundWorkload, readWorkloadStatus } from "../kube/workload-status.ts";
-import type { WorkloadTraits } from "../records/application.ts";
 import { ownerKind } from "../records/reach.ts";
 import { type AppWorkload, findServingContainer } from "./workloads.ts";
 

@@ -1,7 +1,12 @@
 // Answers "Is it recent?" for every kind of backup.
+
+import {
+  type BackupFinding,
+  type BackupInspection,
+  finding,
+} from "../../features/backups/core/inspection.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { type BackupFinding, type BackupInspection, finding } from "./inspection.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;

@@ -2,11 +2,11 @@
 // an operation's name.
 
 import { z } from "zod";
+import type { Disruption } from "../../features/applications/core/records.ts";
 import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { Permission } from "../kube/permission.ts";
 import type { Verdict } from "../outcome.ts";
-import type { Disruption } from "../records/application.ts";
 import type { RunSurroundings, Surroundings } from "../target/surroundings.ts";
 import type { Hit } from "./harms.ts";
 import type { EndCheck } from "./lasting.ts";

@@ -1,8 +1,8 @@
 // Reads results from operations that have run.
 
+import { type BackupEvidence, backupEvidence } from "../../features/backups/core/evidence.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { isObject, ownField } from "../../util/json.ts";
-import { type BackupEvidence, backupEvidence } from "../backup/evidence.ts";
 import type { Act } from "../records/event.ts";
 import type { Op } from "./index.ts";
 

@@ -1,8 +1,13 @@
 // Journal events, one per line. The journal is the only source of truth for a run.
 
+import type { WorkloadWatched } from "../../features/applications/core/records.ts";
+import type { BackupVerdict } from "../../features/backups/core/verdict.ts";
+import type { PartOfExercise } from "../../features/exercises/core/records/exercise.ts";
+import type { PredictionEvent } from "../../features/predictions/core/records.ts";
+import type { RunbookEvent } from "../../features/runbooks/core/records/runbook.ts";
+import type { SiteEffect, SiteEvent } from "../../features/sites/core/records.ts";
 import type { Message } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
-import type { BackupVerdict } from "../backup/verdict.ts";
 import type { DataLedgerCheck } from "../data/data-ledger.ts";
 import type { HoldProof } from "../drill.ts";
 import type { FaultGoal } from "../fault-goal.ts";
@@ -12,24 +17,19 @@ import type { Op } from "../operations/index.ts";
 import type { Outcome, Verdict } from "../outcome.ts";
 import type { Plan, PlannedStep } from "../plan.ts";
 import type { Rise } from "../rise.ts";
-import type { SiteEffect, SiteEvent } from "../sites/records.ts";
 import type { Environment } from "../target/environment.ts";
 import type { Residue, TargetFacts } from "../target/target.ts";
 import type { AlarmSeen } from "./alarm.ts";
-import type { WorkloadWatched } from "./application.ts";
 import type { UsedApproval } from "./approval.ts";
 import type { ProbeClock, ProbePlaced, ProbeSkipped } from "./customers.ts";
 import type { StillDown } from "./down.ts";
 import type { Eviction } from "./eviction.ts";
-import type { PartOfExercise } from "./exercise.ts";
 import type { Invocation } from "./invocation.ts";
 import type { LeasesChecked } from "./node-leases.ts";
-import type { PredictionEvent } from "./prediction.ts";
 import type { PressureReading } from "./pressure.ts";
 import type { Reach } from "./reach.ts";
 import type { FromMessage } from "./recorded.ts";
 import type { Rules } from "./rules.ts";
-import type { RunbookEvent } from "./runbook.ts";
 import type { Source } from "./source.ts";
 
 export interface ProbeRow {

@@ -1,5 +1,10 @@
 // run.json, computed from a journal. Every report is derived from it and adds no facts.
 
+import type { WorkloadResult } from "../../features/applications/core/records.ts";
+import type { MarkedPrediction } from "../../features/predictions/core/records.ts";
+import type { Remark } from "../../features/runbooks/core/records/runbook.ts";
+import type { RunbookResult } from "../../features/runbooks/core/records/runbook-result.ts";
+import type { SitesResult } from "../../features/sites/core/records.ts";
 import type { DataLedgerCheck } from "../data/data-ledger.ts";
 import type { FaultGoal } from "../fault-goal.ts";
 import type { RecoveryKind } from "../fields.ts";
@@ -8,10 +13,8 @@ import type { ObjectiveSpec } from "../objective.ts";
 import type { Outcome, Verdict } from "../outcome.ts";
 import type { Plan } from "../plan.ts";
 import type { Margin } from "../rise.ts";
-import type { SitesResult } from "../sites/records.ts";
 import type { Residue, TargetFacts } from "../target/target.ts";
 import type { AlarmSeen } from "./alarm.ts";
-import type { WorkloadResult } from "./application.ts";
 import type { UsedApproval } from "./approval.ts";
 import type { ProbePlaced } from "./customers.ts";
 import type {
@@ -23,11 +26,8 @@ import type {
   SentinelCheck,
 } from "./event.ts";
 import type { Finding, Remedy } from "./finding.ts";
-import type { MarkedPrediction } from "./prediction.ts";
 import type { PressureSummary } from "./pressure.ts";
 import type { Reach } from "./reach.ts";
-import type { Remark } from "./runbook.ts";
-import type { RunbookResult } from "./runbook-result.ts";
 
 /** A measured duration. Objectives are judged on `highMs`. */
 export interface Measured {

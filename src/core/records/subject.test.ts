@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { historyName } from "../../features/offsite/core/records/bucket-records.ts";
 import type { Json } from "../../util/json.ts";
 import { backupSubject } from "../backup/subject.ts";
 import type { Playbook } from "../playbook.ts";
-import { historyName } from "./bucket-records.ts";
 import type { RunRecord } from "./record.ts";
 import { lastingTarget, runSubject, subjectField } from "./subject.ts";
 

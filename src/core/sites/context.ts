@@ -1,7 +1,8 @@
 // The view that a drill has of the two sites.
+
+import type { SiteGoal, SiteSpec } from "../../features/sites/core/records.ts";
 import type { Text } from "../../text/say.ts";
 import type { Target } from "../target/target.ts";
-import type { SiteGoal, SiteSpec } from "./records.ts";
 
 /** Each function describes what is wrong, and returns null if nothing is. */
 export interface SiteObserver {

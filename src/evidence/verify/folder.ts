@@ -3,13 +3,13 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { CRLF_PROBLEM, hasCrlf, withLf } from "../../core/line-ends.ts";
+import { verifyRedacted } from "../../features/audit/evidence/redact/verify.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
 import { version } from "../../util/version.ts";
 import type { KnownKey } from "../known-keys.ts";
 import { ledgerToRead, readLedgerFile } from "../ledger/read.ts";
-import { verifyRedacted } from "../redact/verify.ts";
 import { derivedFiles, REDACTION_FILE } from "../reports.ts";
 import { classifyFiles, digestFile, parseSums, SUMS_FILE } from "../sums.ts";
 import type { ApprovalRequest } from "./approval.ts";

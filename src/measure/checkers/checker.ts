@@ -3,15 +3,15 @@
 import { errorText } from "../../core/errors.ts";
 import type { SettledHarm } from "../../core/harm.ts";
 import type { Verdict } from "../../core/outcome.ts";
-import type { WorkloadResult } from "../../core/records/application.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
-import type { RunbookResult } from "../../core/records/runbook-result.ts";
+import type { WorkloadResult } from "../../features/applications/core/records.ts";
+import type { RunbookResult } from "../../features/runbooks/core/records/runbook-result.ts";
+import type { SiteFindings } from "../../features/sites/measure/words.ts";
 import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { splitAdvice } from "../../text/sentences.ts";
 import type { Draft } from "../findings/draft.ts";
 import type { Collected } from "../fold/collect.ts";
-import type { SiteFindings } from "../sites/words.ts";
 
 /** The parts of a run that a checker may read. */
 export interface Checked {

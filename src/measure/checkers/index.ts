@@ -1,15 +1,15 @@
 // All checkers. Results with the same verdict are reported in this order.
 
-import type { RunbookResult } from "../../core/records/runbook-result.ts";
+import { checkWorkloads } from "../../features/applications/measure/workloads.ts";
+import type { RunbookResult } from "../../features/runbooks/core/records/runbook-result.ts";
+import { describeRunbook } from "../../features/runbooks/measure/words.ts";
 import { storedEnglish } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { checkWorkloads } from "../application/workloads.ts";
 import { listFindings } from "../fold/findings.ts";
 import { quotedList } from "../fold/words.ts";
 import { checkHarms } from "../harms/judge.ts";
 import { healingReasons } from "../healing.ts";
-import { describeRunbook } from "../runbook/words.ts";
 import {
   type Checked,
   type Checker,

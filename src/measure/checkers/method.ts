@@ -1,9 +1,9 @@
 // Whether the steps ran, had their effect, and passed their checks.
 
-import { backupHeadline } from "../../core/backup/headline.ts";
-import { blockingAnswers } from "../../core/backup/verdict.ts";
 import type { AssertionChecked } from "../../core/records/event.ts";
 import { checkTitle, recordedProblem, recordedText } from "../../core/records/recorded.ts";
+import { backupHeadline } from "../../features/backups/core/headline.ts";
+import { blockingAnswers } from "../../features/backups/core/verdict.ts";
 import { sentence, storedEnglish } from "../../text/layout.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { splitAdvice } from "../../text/sentences.ts";

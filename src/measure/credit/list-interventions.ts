@@ -2,8 +2,8 @@
 
 import { type Op, opFacts } from "../../core/operations/index.ts";
 import type { ActPhase } from "../../core/records/event.ts";
+import { findRunbook } from "../../features/runbooks/measure/facts.ts";
 import type { Collected } from "../fold/collect.ts";
-import { findRunbook } from "../runbook/facts.ts";
 import type { Intervention } from "./interventions.ts";
 
 /** All of a run, in time order. */

@@ -7,6 +7,7 @@ import { isCustomerProbe } from "../../core/records/customers.ts";
 import type { Remedy } from "../../core/records/finding.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { hasRule } from "../../core/records/rules.ts";
+import { denyCredit } from "../../features/runbooks/measure/credit.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { holdFor } from "../findings/remedy.ts";
@@ -21,7 +22,6 @@ import {
   pickTimelines,
   type RecoveryFinding,
 } from "../recovery.ts";
-import { denyCredit } from "../runbook/credit.ts";
 import { wasFailingAt } from "./interventions.ts";
 
 export function nameRecoverer(

@@ -1,9 +1,10 @@
 // Turns all that a run found into ranked findings. It changes no verdict.
 
-import type { WorkloadResult } from "../../core/records/application.ts";
 import type { RunStarted } from "../../core/records/event.ts";
 import { type Finding, rankFindings } from "../../core/records/finding.ts";
 import type { ObjectiveResult, StepResult } from "../../core/records/record.ts";
+import type { WorkloadResult } from "../../features/applications/core/records.ts";
+import { backupDrafts } from "../../features/backups/measure/backup-drafts.ts";
 import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { splitAdvice } from "../../text/sentences.ts";
@@ -16,7 +17,6 @@ import { heartbeatCaveats } from "../harms/node-leases.ts";
 import { podsReached } from "../pods-reached.ts";
 import { describeDnsLoss } from "../reach.ts";
 import { type Evidence, pickTimelines } from "../recovery.ts";
-import { backupDrafts } from "./backups.ts";
 import { type Draft, mergeDrafts, WEIGHT } from "./draft.ts";
 import { endingDrafts } from "./ending.ts";
 import { harmDrafts } from "./harms.ts";

@@ -1,6 +1,5 @@
 // Groups a journal's events by subject in one pass, without judging them.
 
-import { readVerdict } from "../../core/backup/verdict.ts";
 import type { DataLedgerCheck } from "../../core/data/data-ledger.ts";
 import { createError } from "../../core/errors.ts";
 import type { ObjectiveSpec } from "../../core/objective.ts";
@@ -19,20 +18,21 @@ import type {
   StepIntent,
 } from "../../core/records/event.ts";
 import type { LeasesChecked } from "../../core/records/node-leases.ts";
-import type { SiteEvent } from "../../core/sites/records.ts";
 import type { Residue, TargetFacts } from "../../core/target/target.ts";
-import { say } from "../../text/say.ts";
-import type { Sighting } from "../leaders.ts";
-import type { Observed } from "../recovery.ts";
+import { readVerdict } from "../../features/backups/core/verdict.ts";
+import type { TimedPredictionEvent } from "../../features/predictions/measure/mark-predictions.ts";
 import {
   collectRunbooks,
   isRunbookEvent,
   type RunbookFacts,
   type TimedRunbookEvent,
-} from "../runbook/facts.ts";
+} from "../../features/runbooks/measure/facts.ts";
+import type { SiteEvent } from "../../features/sites/core/records.ts";
+import { say } from "../../text/say.ts";
+import type { Sighting } from "../leaders.ts";
+import type { Observed } from "../recovery.ts";
 import { collectSeries, type Series, type SeriesCollector } from "../series.ts";
 import { withoutSkipped } from "./optional.ts";
-import type { TimedPredictionEvent } from "./prediction.ts";
 import { rewordedEffect, rewordedGuard } from "./reworded.ts";
 
 /** Everything the journal records about one step. */

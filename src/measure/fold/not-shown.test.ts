@@ -23,8 +23,8 @@ import {
   SENTINEL_OK,
   type Timed,
 } from "../../../test/support/synthetic-run.ts";
-import { judgeBackup } from "../../core/backup/verdict.ts";
 import { type Op } from "../../core/operations/index.ts";
+import { judgeBackup } from "../../features/backups/core/verdict.ts";
 
 const USUAL = [
   "A pause between",

@@ -26,11 +26,11 @@ import {
   SENTINEL_OK,
   type Timed,
 } from "../../../test/support/synthetic-run.ts";
-import type { BackupInspection } from "../../core/backup/inspection.ts";
-import { judgeBackup } from "../../core/backup/verdict.ts";
 import type { Op } from "../../core/operations/index.ts";
 import type { Plan, PlannedStep } from "../../core/plan.ts";
 import type { CheckedEffect } from "../../core/records/event.ts";
+import type { BackupInspection } from "../../features/backups/core/inspection.ts";
+import { judgeBackup } from "../../features/backups/core/verdict.ts";
 import { judge } from "./fold.ts";
 
 type Row = [name: string, options: CrashOptions, outcome: string, reasons: string[]];

@@ -1,12 +1,12 @@
 // Decides a run's outcome and the reasons for it. A run never passes without evidence.
 
-import { backupHeadline } from "../../core/backup/headline.ts";
-import { restoredEvidence, restoredText } from "../../core/backup/restored.ts";
 import { opFacts } from "../../core/operations/index.ts";
 import { rehearsalEvidence } from "../../core/operations/results.ts";
 import type { Outcome, Verdict } from "../../core/outcome.ts";
 import type { ObjectiveResult } from "../../core/records/record.ts";
 import { recordedText } from "../../core/records/recorded.ts";
+import { backupHeadline } from "../../features/backups/core/headline.ts";
+import { restoredEvidence, restoredText } from "../../features/backups/core/restored.ts";
 import { sentence } from "../../text/layout.ts";
 import { distinctTexts } from "../../text/lists.ts";
 import { counted, say, type Text } from "../../text/say.ts";

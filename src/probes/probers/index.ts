@@ -1,9 +1,14 @@
 // The sampling implementation of each probe kind. Only the probe worker loads this, because it
 // pulls in gRPC.
+
+import { commandStore } from "../../features/databases/probes/ledger/command-store.ts";
+import { dataLedgerProber } from "../../features/databases/probes/ledger/prober.ts";
+import { sqlStore } from "../../features/databases/probes/ledger/sql-store.ts";
+import {
+  startDataLedger,
+  volumeLedgerProber,
+} from "../../features/databases/probes/probers/volume-ledger.ts";
 import { commandFeed } from "../command/feed.ts";
-import { commandStore } from "../ledger/command-store.ts";
-import { dataLedgerProber } from "../ledger/prober.ts";
-import { sqlStore } from "../ledger/sql-store.ts";
 import { serviceFeed } from "../service/feed.ts";
 import { apiReadProber } from "./api-read.ts";
 import { apiWriteProber } from "./api-write.ts";
@@ -22,7 +27,6 @@ import { podNetworkProber } from "./pod-network.ts";
 import { canaryPod, podSchedulableProber } from "./pod-schedulable.ts";
 import type { Feed, ProberKind, SampleContext, Trial } from "./prober.ts";
 import { tcpProber } from "./tcp.ts";
-import { startDataLedger, volumeLedgerProber } from "./volume-ledger.ts";
 import { watchDeliveryProber } from "./watch-delivery.ts";
 import { workloadReadyProber } from "./workload-ready.ts";
 

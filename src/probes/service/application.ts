@@ -17,7 +17,7 @@ import {
   type PodDisruptionBudget,
   type Service,
 } from "../../core/kube/objects.ts";
-import type { WorkloadTraits } from "../../core/records/application.ts";
+import type { WorkloadTraits } from "../../features/applications/core/records.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { ServiceParams } from "../kinds/service.ts";

@@ -1,10 +1,10 @@
 // The opening of a suite or an exercise: one table for all its runs.
 
 import type { Outcome } from "../../core/outcome.ts";
-import type { DrillResult } from "../../core/records/exercise.ts";
 import { type Finding, findLead, isUrgent, rankFindings } from "../../core/records/finding.ts";
 import type { RunRecord } from "../../core/records/record.ts";
-import { STATUS_TEXT } from "../../measure/exercise/timeline.ts";
+import type { DrillResult } from "../../features/exercises/core/records/exercise.ts";
+import { STATUS_TEXT } from "../../features/exercises/measure/timeline.ts";
 import { joinSentences } from "../../measure/fold/words.ts";
 import { joinNames } from "../../text/lists.ts";
 import { messageText, say, type Text } from "../../text/say.ts";

@@ -3,9 +3,9 @@
 import type { PlannedStep } from "../../core/plan.ts";
 import { isRawMeasurement, type RunEvent, type StepIntent } from "../../core/records/event.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
+import { isRunbookEvent } from "../../features/runbooks/measure/facts.ts";
 import { withoutComponents } from "../../measure/fold/fault-text.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
-import { isRunbookEvent } from "../../measure/runbook/facts.ts";
 import { storedEnglish } from "../../text/layout.ts";
 import { joinNames } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";

@@ -1,6 +1,5 @@
 // Progress messages for a run, one sentence per event, shared by terminal and log output.
 
-import { readInspection } from "../../core/backup/inspection.ts";
 import { recordedLimits } from "../../core/limits.ts";
 import { hasUnknownEffect } from "../../core/operations/custom.ts";
 import { describeKept, wasNotNeeded } from "../../core/operations/results.ts";
@@ -9,9 +8,11 @@ import { declaredProbe } from "../../core/records/customers.ts";
 import type { EventOf, EventType, RunEvent } from "../../core/records/event.ts";
 import { recordedText } from "../../core/records/recorded.ts";
 import { harmfulResidue } from "../../core/target/target.ts";
-import { REACHED_TEXT } from "../../measure/detection.ts";
+import { REACHED_TEXT } from "../../features/alarms/measure/detection.ts";
+import { readInspection } from "../../features/backups/core/inspection.ts";
+import { runbookLine } from "../../features/runbooks/report/progress.ts";
+import { ROLE_TEXT } from "../../features/sites/measure/words.ts";
 import { dataLedgerFinding } from "../../measure/ledgers.ts";
-import { ROLE_TEXT } from "../../measure/sites/words.ts";
 import { storedEnglish } from "../../text/layout.ts";
 import { joinTexts, listNames } from "../../text/lists.ts";
 import { counted, type Language, messageText, say, type Text } from "../../text/say.ts";
@@ -21,7 +22,6 @@ import { guardName } from "../format.ts";
 import { plainText } from "../html/escape.ts";
 import { ACT_TEXT } from "../terms.ts";
 import type { ProgressLine } from "./line.ts";
-import { runbookLine } from "./runbook.ts";
 
 const OBSERVED_TEXT = {
   dataVerified: (detail: Text) => say`data checked: ${detail}`,

@@ -1,14 +1,19 @@
 // The open stage of a runbook, in full.
 
 import type { EventOf, RunEvent } from "../../core/records/event.ts";
-import type { Doubt, Stage } from "../../core/records/runbook.ts";
-import type { RunbookFacts } from "../../measure/runbook/facts.ts";
+import type { Doubt, Stage } from "../../features/runbooks/core/records/runbook.ts";
+import type { RunbookFacts } from "../../features/runbooks/measure/facts.ts";
+import { doubtQuestion } from "../../features/runbooks/report/progress.ts";
+import {
+  describeMachines,
+  selectPreface,
+  selectSetup,
+  selectStep,
+} from "../../features/runbooks/report/select.ts";
+import { codeText, contentLines, titleText } from "../../features/runbooks/report/text.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { oneLine } from "../html/escape.ts";
-import { describeMachines, selectPreface, selectSetup, selectStep } from "../runbook/select.ts";
-import { codeText, contentLines, titleText } from "../runbook/text.ts";
-import { doubtQuestion } from "./runbook.ts";
 
 export type HandOver = Extract<RunEvent, { type: "runbook.started" }>;
 

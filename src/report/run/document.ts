@@ -1,9 +1,24 @@
 // One run as a document, and its three formats. Pure: the same record gives the same bytes.
 
 import type { RunRecord } from "../../core/records/record.ts";
+import {
+  changesPart,
+  deployedPart,
+  workloadsPart,
+} from "../../features/applications/report/sections.ts";
+import { isRehearsalOnly } from "../../features/backups/report/facts.ts";
+import { backupPart } from "../../features/backups/report/sections/backup.ts";
+import {
+  backupVerdictSection,
+  rebuildSection,
+} from "../../features/backups/report/sections/backup-verdict.ts";
+import { restoredPart } from "../../features/backups/report/sections/restored.ts";
+import { markedPart } from "../../features/predictions/report/marked.ts";
+import { RUNBOOK_STYLE, runbookParts } from "../../features/runbooks/report/sections.ts";
+import { joinDetails } from "../../features/runbooks/report/stage-rows.ts";
+import { sitesSection } from "../../features/sites/report/sections.ts";
 import { ENGLISH, type Language, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { isRehearsalOnly } from "../backup/facts.ts";
 import { shorten } from "../columns.ts";
 import { documentHtml, environmentTag } from "../document/html.ts";
 import { documentMarkdown } from "../document/markdown.ts";
@@ -11,11 +26,6 @@ import type { ReportDocument } from "../document/model.ts";
 import { documentText, type TextOptions } from "../document/text.ts";
 import { environmentWord, formatInstant } from "../format.ts";
 import { openRun } from "../opening/one-run.ts";
-import { markedPart } from "../prediction/marked.ts";
-import { joinDetails } from "./runbook.ts";
-import { changesPart, deployedPart, workloadsPart } from "./sections/application.ts";
-import { backupPart } from "./sections/backup.ts";
-import { backupVerdictSection, rebuildSection } from "./sections/backup-verdict.ts";
 import { checksPart } from "./sections/checks.ts";
 import { contextPart, residuePart, runPart } from "./sections/context.ts";
 import { dataLedgerParts, dataPart } from "./sections/data.ts";
@@ -27,9 +37,6 @@ import { detailsPart, objectivesPart } from "./sections/objectives.ts";
 import { pictureSection } from "./sections/picture.ts";
 import { probesPart } from "./sections/probes.ts";
 import { recoveriesPart } from "./sections/recoveries.ts";
-import { restoredPart } from "./sections/restored.ts";
-import { RUNBOOK_STYLE, runbookParts } from "./sections/runbook.ts";
-import { sitesSection } from "./sections/sites.ts";
 
 /** GitHub allows 65 536 characters in a comment and counts some twice. This many bytes always fit. */
 const COMMENT_BYTES = 60_000;

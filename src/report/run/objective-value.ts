@@ -1,9 +1,9 @@
 // Formats an objective's measured value in its unit.
 
+import type { ObjectiveSummary } from "../../features/audit/report/history/summary.ts";
 import { counted, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { formatShare, NO_VALUE } from "../format.ts";
-import type { ObjectiveSummary } from "../history/summary.ts";
 
 /** "1.24 s", "14 writes", "98.1 %". */
 export function valueText(kind: ObjectiveSummary["kind"], value: number | null): Text {

@@ -2,7 +2,9 @@
 
 import type { Outcome } from "../../core/outcome.ts";
 import type { RunRecord } from "../../core/records/record.ts";
-import { tallyDrills } from "../../measure/exercise/fold.ts";
+import { changesPart } from "../../features/applications/report/sections.ts";
+import { tabulateWorkloads } from "../../features/applications/report/workload-table.ts";
+import { tallyDrills } from "../../features/exercises/measure/fold.ts";
 import { counted, type Language, say } from "../../text/say.ts";
 import {
   badge,
@@ -13,8 +15,6 @@ import {
 } from "../document/model.ts";
 import { openRuns, type TabledRun } from "../opening/many-runs.ts";
 import { layOutOpening } from "../opening/opening.ts";
-import { tabulateWorkloads } from "./application.ts";
-import { changesPart } from "./sections/application.ts";
 
 const WORST_FIRST: readonly Outcome[] = [
   "failed",

@@ -3,14 +3,14 @@
 // because they would bury the objectives.
 
 import { countsRequests } from "../../core/objective.ts";
-import type { WorkloadResult } from "../../core/records/application.ts";
 import type { AssertionChecked } from "../../core/records/event.ts";
 import type { ObjectiveResult, RunRecord } from "../../core/records/record.ts";
-import type { RunbookResult } from "../../core/records/runbook-result.ts";
-import { describeRunbook } from "../../measure/runbook/words.ts";
+import type { WorkloadResult } from "../../features/applications/core/records.ts";
+import type { RunbookResult } from "../../features/runbooks/core/records/runbook-result.ts";
+import { describeRunbook } from "../../features/runbooks/measure/words.ts";
+import { joinDetails, stageRows } from "../../features/runbooks/report/stage-rows.ts";
 import { messageText } from "../../text/say.ts";
 import { oneLine } from "../html/escape.ts";
-import { joinDetails, stageRows } from "./runbook.ts";
 
 export interface TestCase {
   readonly group: "runbook" | "objective" | "workload" | "check" | "run";

@@ -2,6 +2,7 @@
 // creates no links.
 
 import type { Notice, WebhookFormat } from "../../core/records/notice.ts";
+import { joinDetails } from "../../features/runbooks/report/stage-rows.ts";
 import { concat, joinWith } from "../../text/layout.ts";
 import { listNames } from "../../text/lists.ts";
 import { type Language, messageText, say, type Text } from "../../text/say.ts";
@@ -12,7 +13,6 @@ import { plainText } from "../html/escape.ts";
 import { openWithFindings } from "../opening/one-run.ts";
 import { layOutOpening } from "../opening/opening.ts";
 import { OUTCOME_TEXT } from "../terms.ts";
-import { joinDetails } from "./runbook.ts";
 
 /** The request's body, as JSON. */
 export function webhookBody(notice: Notice, format: WebhookFormat, language: Language): string {

@@ -1,7 +1,6 @@
 // Kubernetes API permissions that a run needs beyond opening and reading its target, checked in one
 // pass before anything is touched.
 
-import { SCRATCH_PREFIX } from "../../core/backup/velero.ts";
 import { DELIVER_CONFIGMAPS } from "../../core/kube/canary-permissions.ts";
 import {
   accessText,
@@ -23,6 +22,7 @@ import {
 import { recordField } from "../../core/records/recorded.ts";
 import { isOptionalProbe } from "../../core/target/playbook-needs.ts";
 import type { Target } from "../../core/target/target.ts";
+import { SCRATCH_PREFIX } from "../../features/backups/core/velero.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { GuardFinding } from "./finding.ts";

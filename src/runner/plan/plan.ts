@@ -19,13 +19,13 @@ import type { SiteContext } from "../../core/sites/context.ts";
 import { siteTarget, splitBySite } from "../../core/sites/sites.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
+import { readSiteStep, siteContext } from "../../features/sites/runner/steps.ts";
 import { messageText, say } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import { seededRandom } from "../../util/random.ts";
 import { timeForSize } from "../../util/size.ts";
 import { readCluster, retryUntilPicked } from "../recheck.ts";
 import type { RunOptions } from "../run-options.ts";
-import { readSiteStep, siteContext } from "../sites/steps.ts";
 import { mayUndoEarly, type StepOps } from "../undo/early-undo.ts";
 import { UNDO_BUDGET_MS } from "../undo/undo.ts";
 import { requireHealable } from "../watch/faults.ts";
@@ -234,7 +234,7 @@ export async function makePlan(
     const runbook =
       step.kind === "runbook" &&
       (await (
-        await import("../runbook/plan.ts")
+        await import("../../features/runbooks/runner/plan.ts")
       ).planRunbook(step, handed, strictest, seen, signal, sites));
     const open = drills.filter(
       ({ endsAt, recovers }) => recovers.length === 0 && (endsAt < 0 || endsAt > index),

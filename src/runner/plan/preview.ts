@@ -4,6 +4,14 @@ import type { Plan } from "../../core/plan.ts";
 import { sitePlan } from "../../core/sites/sites.ts";
 import type { TargetFacts } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
+import { previewAlarms } from "../../features/alarms/runner/run-alarms.ts";
+import {
+  checkSiteCapabilities,
+  checkSitePermissions,
+  checkSwitch,
+  guardEachCluster,
+  guardEachSite,
+} from "../../features/sites/runner/guards.ts";
 import { wallNow } from "../../util/clock.ts";
 import { checkPrecautions } from "../claim.ts";
 import { checkCredentials } from "../guards/credential-guards.ts";
@@ -12,19 +20,11 @@ import { checkFreeze } from "../guards/freeze-guards.ts";
 import { checkBlastRadius, checkNeeds } from "../guards/guards.ts";
 import { checkMeasurable } from "../guards/measurable.ts";
 import { checkTarget } from "../guards/target-guards.ts";
-import { previewAlarms } from "../measuring/run-alarms.ts";
 import { previewServiceProbes } from "../measuring/service-probes.ts";
 import { withCanaries } from "../measuring/with-canaries.ts";
 import { checkEachRequires } from "../prepare.ts";
 import { readCluster } from "../recheck.ts";
 import type { RunOptions } from "../run-options.ts";
-import {
-  checkSiteCapabilities,
-  checkSitePermissions,
-  checkSwitch,
-  guardEachCluster,
-  guardEachSite,
-} from "../sites/guards.ts";
 import { resolveSurroundings, surroundCommands, withCommands } from "../surroundings.ts";
 import { gentlePace } from "./pace.ts";
 import { makePlan } from "./plan.ts";

@@ -1,13 +1,13 @@
 // Shows that an injected fault had its effect, and that it lasted.
 import type { Proof } from "../../core/drill.ts";
 import { recordField } from "../../core/records/recorded.ts";
+import { backupHistory } from "../../features/backups/runner/backup-history.ts";
 import { say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
 import { formatDuration } from "../../util/duration.ts";
 import type { Json } from "../../util/json.ts";
 import { performOps } from "../acts.ts";
 import { holdFault } from "../hold.ts";
-import { backupHistory } from "../plan/backup-history.ts";
 import { listServiceLimits } from "../plan/goal.ts";
 import { EFFECT_WITHIN_MS } from "../plan/plan.ts";
 import { type Effect, proveEffect } from "../prove-effect.ts";

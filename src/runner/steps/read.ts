@@ -13,6 +13,7 @@ import { watchingProbes } from "../../core/records/reach.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { isHandedOver } from "../../core/runbook/net.ts";
 import type { Target } from "../../core/target/target.ts";
+import { siteContext } from "../../features/sites/runner/steps.ts";
 import { say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
 import type { ActContext } from "../acts.ts";
@@ -29,7 +30,6 @@ import {
 import { readReach } from "../plan/reach.ts";
 import { slowChecksMs } from "../plan/slow-checks.ts";
 import { retryUntilPicked } from "../recheck.ts";
-import { siteContext } from "../sites/steps.ts";
 import type { StepContext, Turn } from "./context.ts";
 import { readEvictions } from "./evictions.ts";
 

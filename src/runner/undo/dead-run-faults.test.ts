@@ -8,9 +8,9 @@ import { intent, runStarted } from "../../../test/support/synthetic-run.ts";
 import { type Op } from "../../core/operations/index.ts";
 import { type EventBody, type RunStarted, type StepIntent } from "../../core/records/event.ts";
 import { type UndoTimerState } from "../../core/target/target.ts";
+import { type Writers } from "../../features/sites/runner/writers.ts";
 import { createJournal } from "../../journal/journal.ts";
 import { say } from "../../text/say.ts";
-import { type Writers } from "../sites/writers.ts";
 import { type ActiveRun } from "../state.ts";
 import { assessDeadRun } from "./dead-run.ts";
 

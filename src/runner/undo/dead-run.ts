@@ -6,12 +6,12 @@ import type { RunEvent, StepIntent } from "../../core/records/event.ts";
 import { openIntents } from "../../core/records/open-intents.ts";
 import { harmfulResidue, type Residue, type UndoTimerState } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
+import { isSwitchUnfinished, lastFencedSite } from "../../features/sites/runner/progress.ts";
+import type { Writers } from "../../features/sites/runner/writers.ts";
 import { readJournal } from "../../journal/journal.ts";
 import { firingTime } from "../../measure/fold/fired-timer.ts";
 import { changesCluster } from "../../measure/fold/steps.ts";
 import { messageText } from "../../text/say.ts";
-import { isSwitchUnfinished, lastFencedSite } from "../sites/progress.ts";
-import type { Writers } from "../sites/writers.ts";
 import type { ActiveRun } from "../state.ts";
 import { problemMessage, undoProblems, undoTimerId } from "./undo.ts";
 

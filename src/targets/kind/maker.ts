@@ -1,10 +1,5 @@
 // Creates kind clusters as requested by a playbook, the options of `run`, or `firedrill up`.
-import {
-  DEPLOY_FLAGS,
-  type DeploySpec,
-  deploysAnything,
-  overrideDeploy,
-} from "../../core/deploy.ts";
+
 import type { KindTargetSpec, TargetSpec } from "../../core/playbook.ts";
 import type {
   StartedTarget,
@@ -12,6 +7,12 @@ import type {
   TargetHost,
   TargetMaker,
 } from "../../core/target/target-type.ts";
+import {
+  DEPLOY_FLAGS,
+  type DeploySpec,
+  deploysAnything,
+  overrideDeploy,
+} from "../../features/applications/core/deploy.ts";
 import { say } from "../../text/say.ts";
 import { randomHex } from "../../util/random.ts";
 
@@ -166,7 +167,12 @@ async function makeKind(
     onProgress,
   };
   if (deploysAnything(spec.deploy))
-    return (await import("./deploy.ts")).createAndDeploy(options, spec.deploy, cwd, signal);
+    return (await import("../../features/applications/targets/kind/deploy.ts")).createAndDeploy(
+      options,
+      spec.deploy,
+      cwd,
+      signal,
+    );
   await checkKind(options, false, signal);
   await createKind(options, signal);
 }
@@ -177,5 +183,10 @@ async function deploy(
   spec: DeploySpec,
   signal: AbortSignal,
 ): Promise<void> {
-  await (await import("./deploy.ts")).deployToExisting(host, name, spec, signal);
+  await (await import("../../features/applications/targets/kind/deploy.ts")).deployToExisting(
+    host,
+    name,
+    spec,
+    signal,
+  );
 }

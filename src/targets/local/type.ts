@@ -1,8 +1,8 @@
 // The "local" target type: etcd members and Kubernetes processes on this machine.
 import type { ListedTarget, TargetType } from "../../core/target/target-type.ts";
+import { rehearsalPrograms } from "../../features/backups/targets/rehearsal/programs.ts";
 import { formatSize } from "../../util/size.ts";
 import { localMaker } from "./maker.ts";
-import { rehearsalPrograms } from "./rehearsal/programs.ts";
 
 export const localType: TargetType = {
   type: "local",

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { KubeClient } from "../../core/kube/client.ts";
-import type { RehearseOp } from "../local/rehearsal/backup.ts";
+import type { RehearseOp } from "../../features/backups/targets/rehearsal/backup.ts";
 import { clusterBackups, tieToCluster } from "./backups.ts";
 
 const OP: RehearseOp = {

@@ -1,17 +1,17 @@
 // Restores a cluster's backup on the runner's machine, so that an exercise can include it.
 import { join } from "node:path";
 import { clusterUid } from "../../clients/kube/inventory.ts";
-import { volumePlace } from "../../core/data/volume-access.ts";
 import { createError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { TargetHost } from "../../core/target/target-type.ts";
+import { volumePlace } from "../../features/backups/core/data/volume-access.ts";
+import type { BackupOp } from "../../features/backups/targets/rehearsal/backup.ts";
+import { rehearsalPrograms } from "../../features/backups/targets/rehearsal/programs.ts";
+import { backupEntry } from "../../features/backups/targets/rehearsal/rehearse.ts";
 import type { OpEntry } from "../../operations/op-table.ts";
 import { findEtcd } from "../../system/assets/etcd.ts";
 import { findOptions } from "../../system/assets/find-options.ts";
 import { say } from "../../text/say.ts";
-import type { BackupOp } from "../local/rehearsal/backup.ts";
-import { rehearsalPrograms } from "../local/rehearsal/programs.ts";
-import { backupEntry } from "../local/rehearsal/rehearse.ts";
 
 interface Cluster {
   readonly name: string;

@@ -1,12 +1,19 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { createError } from "../../core/errors.ts";
-import { backupOperations } from "../../core/operations/backups.ts";
 import { type Op, opFacts } from "../../core/operations/index.ts";
-import { rebuildOperations } from "../../core/operations/rebuild.ts";
 import { describeLack } from "../../core/target/need.ts";
 import { CAPABILITIES, type Capability, type Target } from "../../core/target/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
+import { backupOperations } from "../../features/backups/core/operations/backups.ts";
+import { rehearsalPrograms } from "../../features/backups/targets/rehearsal/programs.ts";
+import { backupEntry } from "../../features/backups/targets/rehearsal/rehearse.ts";
+import { rebuildOperations } from "../../features/rebuild/core/operations.ts";
+import {
+  findCopies,
+  openRebuilder,
+  type RebuildOptions,
+} from "../../features/rebuild/targets/rebuild.ts";
 import { customOps } from "../../operations/custom-ops.ts";
 import { RESTORE_TOOL } from "../../operations/etcd/snapshot/needs.ts";
 import { findNeeds } from "../../operations/need-checks.ts";
@@ -24,12 +31,9 @@ import {
   tieGuardian,
 } from "../cluster/undo-timers/guardian.ts";
 import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
-import { rehearsalPrograms } from "../local/rehearsal/programs.ts";
-import { backupEntry } from "../local/rehearsal/rehearse.ts";
 import { freezeWindows } from "../profile/freeze.ts";
 import { type StandaloneProfile, standaloneProfile } from "../profile/standalone.ts";
 import { isDisposableName, standaloneDir } from "./folders.ts";
-import { findCopies, openRebuilder, type RebuildOptions } from "./rebuild.ts";
 import { noCluster, WITHOUT_CLUSTER } from "./without-cluster.ts";
 
 export function openStandalone(host: TargetHost, request: OpenRequest): Target {

@@ -51,7 +51,7 @@ export const standaloneType: TargetType = {
         say`to remove the target's profile: firedrill target remove ${name}`,
       );
     const { endGuardians } = await import("../cluster/undo-timers/guardian.ts");
-    const stopped = await (await import("../../rebuild/discard.ts")).discardCopies(
+    const stopped = await (await import("../../features/rebuild/discard.ts")).discardCopies(
       standaloneDir(home, name),
       signal,
     );

@@ -2,10 +2,10 @@
 // many backups.
 import { chmodSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { restoreDatabase } from "../../../src/backups/database/restore.ts";
-import type { BackupInspection } from "../../../src/core/backup/inspection.ts";
-import { blockingAnswers, judgeBackup } from "../../../src/core/backup/verdict.ts";
 import type { OpOf } from "../../../src/core/operations/index.ts";
+import type { BackupInspection } from "../../../src/features/backups/core/inspection.ts";
+import { blockingAnswers, judgeBackup } from "../../../src/features/backups/core/verdict.ts";
+import { restoreDatabase } from "../../../src/features/backups/database/restore.ts";
 import { randomHex } from "../../../src/util/random.ts";
 import type { Postgres } from "./postgres.ts";
 

@@ -1,4 +1,4 @@
-import type { Links } from "../../../src/web/protocol.ts";
+import type { Links } from "../../../src/features/live-page/web/protocol.ts";
 import { pause, type Started } from "./cli.ts";
 
 /** Waits for the links that `run --web` prints. */

@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFailed } from "vitest";
 import { parse, stringify } from "yaml";
-import { openBucket } from "../../../src/clients/bucket/bucket.ts";
-import type { Attempt } from "../../../src/core/records/bucket-records.ts";
+import { openBucket } from "../../../src/features/buckets/clients/bucket.ts";
+import type { Attempt } from "../../../src/features/offsite/core/records/bucket-records.ts";
+import { readAttempts } from "../../../src/features/offsite/records.ts";
 import { demoWorkloads } from "../../../src/operations/kube/sample-workloads.ts";
-import { readAttempts } from "../../../src/store/records.ts";
 import { type Cli, type Ended, packageDir, root, tempCli } from "../../e2e/support/cli.ts";
 import { NO_METADATA } from "../../support/no-metadata.ts";
 

@@ -1,5 +1,5 @@
 // PostgreSQL at two sites, and the name that sends customers to one of them.
-import type { Pool } from "../../../src/clients/sql/pool.ts";
+import type { Pool } from "../../../src/features/databases/clients/pool.ts";
 import { sleep } from "../../../src/util/clock.ts";
 import type { World } from "./world.ts";
 

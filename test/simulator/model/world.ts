@@ -4,7 +4,7 @@ import type { Op } from "../../../src/core/operations/index.ts";
 import type { Playbook } from "../../../src/core/playbook.ts";
 import type { Environment } from "../../../src/core/target/environment.ts";
 import type { Target } from "../../../src/core/target/target.ts";
-import { openSites } from "../../../src/targets/sites/open.ts";
+import { openSites } from "../../../src/features/sites/targets/open.ts";
 import { say } from "../../../src/text/say.ts";
 import type { Json } from "../../../src/util/json.ts";
 import { type VirtualClock, virtualClock } from "../../support/virtual-clock.ts";

@@ -1,10 +1,10 @@
-import type { BackupInspection } from "../../../src/core/backup/inspection.ts";
+import type { BackupInspection } from "../../../src/features/backups/core/inspection.ts";
+import type { restoreOperations } from "../../../src/features/backups/core/operations/restores.ts";
 import {
   type RestoreSummary,
   restoredItem,
   summarizeRestore,
-} from "../../../src/core/backup/restored.ts";
-import type { restoreOperations } from "../../../src/core/operations/restores.ts";
+} from "../../../src/features/backups/core/restored.ts";
 import { goodInspection } from "../inspections.ts";
 import { namespaceFakes } from "./namespaces.ts";
 import { type Fakes, reachApi } from "./world.ts";

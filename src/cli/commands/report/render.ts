@@ -6,7 +6,7 @@ import { runFolder } from "../../../app/run/run-folder.ts";
 import { loadSigner } from "../../../app/signing.ts";
 import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
-import { isExercise } from "../../../journal/exercise-journal.ts";
+import { isExercise } from "../../../features/exercises/journal/exercise-journal.ts";
 import { printLines } from "../../../text/layout.ts";
 import { say } from "../../../text/say.ts";
 import { reportsOption } from "../../bucket/options.ts";
@@ -65,7 +65,9 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     throw createError("USAGE", say`no run was specified`, say`name its folder`);
   const language = await languageFor(io, help, options);
   const { renderRun, reportPage, samplesCsv } = await import("../../../evidence/reports.ts");
-  const { renderExercise, writeExercise } = await import("../../../evidence/exercise/files.ts");
+  const { renderExercise, writeExercise } = await import(
+    "../../../features/exercises/evidence/files.ts"
+  );
   if (format !== undefined) {
     if (runs.length !== 1)
       throw createError("USAGE", say`--format takes only one run`, say`name one folder`);

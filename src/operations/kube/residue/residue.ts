@@ -22,12 +22,12 @@ import { WEBHOOK_CONFIGURATIONS } from "../../../core/kube/webhooks.ts";
 import type { Op } from "../../../core/operations/index.ts";
 import { joinClauses, recordField } from "../../../core/records/recorded.ts";
 import type { Residue } from "../../../core/target/target.ts";
+import { findFences } from "../../../features/backups/operations/velero/fence.ts";
 import { say } from "../../../text/say.ts";
 import { findStrayCanaries, strayResidue } from "../canaries.ts";
 import { FLOOD_RESOURCES } from "../flood/ops.ts";
 import { findDeletionBlocker } from "../namespace-held.ts";
 import { removedLabels } from "../node-label.ts";
-import { findFences } from "../restore/velero/fence.ts";
 import { findFloods } from "./flood.ts";
 import { findHeldWebhooks, withWebhookBypass } from "./webhooks.ts";
 

@@ -5,6 +5,7 @@ import { measuresCluster } from "../../../core/records/event.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { sourceName } from "../../../core/records/source.ts";
 import { harmfulResidue, type Residue } from "../../../core/target/target.ts";
+import { deviationLines } from "../../../features/runbooks/report/stage-rows.ts";
 import { lookUpWord } from "../../../text/layout.ts";
 import { listNames } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
@@ -27,7 +28,6 @@ import {
   formatJson,
   NO_VALUE,
 } from "../../format.ts";
-import { deviationLines } from "../runbook.ts";
 
 const PRECAUTIONS_TEXT = {
   identity: say`Cluster identity`,

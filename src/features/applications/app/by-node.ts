@@ -1,0 +1,40 @@
+// A playbook that takes one node away from an application runs once for each node that it needs to
+// reach every workload.
+
+import type { LoadedPlaybook } from "../../../app/playbooks/load-playbooks.ts";
+import { FiredrillError } from "../../../core/errors.ts";
+import type { Target } from "../../../core/target/target.ts";
+
+/** The playbook itself if one node will do, or if the user has chosen the node. */
+export async function splitByNode(
+  playbook: LoadedPlaybook,
+  { kube, environment }: Target,
+  signal: AbortSignal,
+): Promise<readonly LoadedPlaybook[]> {
+  const { lookups = [], withValues } = playbook;
+  const node = lookups.find(({ find }) => find === "application.node");
+  const workloads = lookups.find(({ find }) => find === "application.workloads");
+  // Elsewhere, one approved plan stands for one run.
+  const maySplit = environment === "disposable" && kube !== null && node?.isSet === false;
+  if (!maySplit || workloads === undefined || withValues === undefined) return [playbook];
+  const { readNodeGroups } = await import("../core/by-node.ts");
+  const groups = await readNodeGroups(kube, workloads.value, signal).catch((error: unknown) => {
+    // The run meets the same error, and records it.
+    if (error instanceof FiredrillError) return [];
+    throw error;
+  });
+  if (groups.length < 2) return [playbook];
+  // An earlier drain may have moved all pods of another group to this one's node.
+  const bystanders = lookups.find(({ find, isSet }) => find === "application.bystanders" && !isSet);
+  return await Promise.all(
+    groups.map(async (group) => {
+      const others = groups.flatMap((each) => (each === group ? [] : each.workloads));
+      const own = {
+        [`${playbook.name}.${workloads.parameter}`]: group.workloads.join(","),
+        ...(bystanders && { [`${playbook.name}.${bystanders.parameter}`]: others.join(",") }),
+      };
+      const narrowed = (await withValues(own)) ?? playbook;
+      return { ...narrowed, withValues: (values) => withValues({ ...values, ...own }) };
+    }),
+  );
+}

@@ -1,0 +1,87 @@
+// A team's own application on a disposable cluster: what to deploy, and the record of it.
+import { FiredrillError } from "../../../core/errors.ts";
+
+/** Manifests, a Kustomize folder or a Helm chart. Paths are absolute or start at the cwd. */
+export interface DeploySource {
+  readonly path: string;
+  /** For objects that name none; null means "default". */
+  readonly namespace: string | null;
+  /** A chart's release; null uses the chart's name. */
+  readonly release: string | null;
+  /** A chart's values files. */
+  readonly values: readonly string[];
+  /** A chart's values, as `helm --set` takes them. */
+  readonly set: readonly string[];
+}
+
+export interface DeploySpec {
+  /** Deployed in this order. */
+  readonly sources: readonly DeploySource[];
+  /** Images of the local Docker, or archives of images. */
+  readonly images: readonly string[];
+  /** Time without progress after which pods count as stuck; null uses the default. */
+  readonly withinMs: number | null;
+  /** The playbooks send requests to Services, so a deployment without one is a mistake. */
+  readonly needsService?: true;
+}
+
+export const DEPLOY_FLAGS = [
+  "deploy",
+  "values",
+  "helm-set",
+  "release",
+  "namespace",
+  "load-image",
+  "deploy-timeout",
+] as const;
+
+const NOTHING_TO_DEPLOY: DeploySpec = { sources: [], images: [], withinMs: null };
+
+export function deploysAnything(spec: DeploySpec | undefined): spec is DeploySpec {
+  return spec !== undefined && spec.sources.length + spec.images.length > 0;
+}
+
+/** Each part of `flags` that is given replaces the playbook's. */
+export function overrideDeploy(
+  written: DeploySpec = NOTHING_TO_DEPLOY,
+  flags: DeploySpec = NOTHING_TO_DEPLOY,
+): DeploySpec {
+  return {
+    sources: flags.sources.length > 0 ? flags.sources : written.sources,
+    images: flags.images.length > 0 ? flags.images : written.images,
+    withinMs: flags.withinMs ?? written.withinMs,
+  };
+}
+
+export function isSetUpError(error: unknown): error is FiredrillError {
+  return error instanceof FiredrillError && error.code.startsWith("DEPLOY_");
+}
+
+export type SourceType = "chart" | "kustomization" | "manifests";
+
+export interface DeployedSource {
+  readonly type: SourceType;
+  /** Relative to the folder that Firedrill ran in. */
+  readonly path: string;
+  readonly namespace: string;
+  /** A chart's name and version. */
+  readonly chart?: string;
+  readonly release?: string;
+  readonly objects: number;
+  /** "sha256:…" of the objects. Secret values are left out, so that none can be guessed from it. */
+  readonly digest: string;
+  /** RFC 3339. */
+  readonly at: string;
+}
+
+export interface DeployedImage {
+  readonly name: string;
+  /** "sha256:…": the ID of a loaded image, or the digest that the node pulled. */
+  readonly digest: string;
+  readonly isLoaded: boolean;
+}
+
+export interface Deployed {
+  readonly sources: readonly DeployedSource[];
+  readonly images: readonly DeployedImage[];
+}

@@ -1,0 +1,90 @@
+// What a run records about each workload of a team's application, and its result for each.
+import type { Verdict } from "../../../core/outcome.ts";
+import type { FromMessage } from "../../../core/records/recorded.ts";
+
+/** A workload's settings before the fault. It holds no variable, command or other free text. */
+export interface WorkloadTraits {
+  /** "shop/web" */
+  readonly name: string;
+  readonly kind: string;
+  readonly replicas: number;
+  /** The HorizontalPodAutoscaler that sets `replicas`. */
+  readonly autoscaler?: string;
+  readonly hasVolumeClaim?: boolean;
+  /** The labels that select its pods. */
+  readonly labels: Readonly<Record<string, string>>;
+  readonly pods: readonly { readonly name: string; readonly node: string }[];
+  /** The container that answers its Service, and the port's name or number. */
+  readonly container: string;
+  readonly port: number | string;
+  readonly hasReadinessProbe: boolean;
+  readonly hasPreStop: boolean;
+  readonly gracePeriodS: number;
+  readonly rolloutStopsAll: boolean;
+  /** The rule that pulls its pods together, or else whether one keeps them apart. */
+  readonly placement: "nodeName" | "nodeSelector" | "podAffinity" | "spread" | "any";
+  readonly budgets: readonly {
+    readonly name: string;
+    /** Such as "minAvailable: 2". */
+    readonly setting: string;
+    /** It allows no eviction even while all pods are ready. */
+    readonly blocks: boolean;
+  }[];
+}
+
+/** A workload that a `service` probe was to ask, recorded before the first sample. */
+export interface WorkloadWatched extends FromMessage {
+  readonly traits: WorkloadTraits;
+  /** The probes that ask its Services. */
+  readonly probes: readonly string[];
+  /** The reason that none does. */
+  readonly unasked?: string;
+  /** Another run tests it, so this one's fault need not reach it. */
+  readonly isBystander?: boolean;
+}
+
+/** An operation's effect on the pods of workloads. */
+export interface Disruption {
+  readonly type: "restart" | "crash" | "eviction" | "node";
+  /** Workloads and pods are "NAMESPACE/NAME". */
+  readonly workloads?: readonly string[];
+  readonly pods?: readonly string[];
+  readonly nodes?: readonly string[];
+  /** Workloads or pods that the operation could not replace, through their own fault. */
+  readonly stuck?: readonly string[];
+}
+
+export type CauseId =
+  | "one-replica"
+  | "no-readiness-probe"
+  | "no-time-to-drain"
+  | "rollout-stops-all"
+  | "one-node"
+  | "no-budget"
+  | "blocking-budget";
+
+/** A setting that can explain a failure, and the change that removes it. */
+export interface LikelyCause<Words = string> {
+  readonly id: CauseId;
+  /** Two sentences: the cause, and what to do. */
+  readonly text: Words;
+  /** A strategic merge patch in YAML, or a whole object that is missing. Empty if there is none. */
+  readonly patch: string;
+}
+
+export interface WorkloadResult<Words = string> {
+  readonly name: string;
+  readonly kind: string;
+  readonly verdict: Verdict;
+  /** For a table: "0 requests", "3.1 s". */
+  readonly measured: Words;
+  /** Absent if no objective judged it, and up to 0.5. */
+  readonly limit?: string;
+  /** From 0 to 1, and 0.5 at the limit. It only orders workloads. Set together with `limit`. */
+  readonly strain?: number;
+  readonly because: Words;
+  /** Such as "GET http://web.shop.svc:80/". */
+  readonly requests: readonly string[];
+  /** Empty unless the verdict is "missed". */
+  readonly causes: readonly LikelyCause<Words>[];
+}

@@ -1,0 +1,80 @@
+// Helm charts: their name, their values, and the arguments that pass both to helm.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { parseDocument } from "yaml";
+import { savedText } from "../../../util/files/decode-text.ts";
+import { ownField } from "../../../util/json.ts";
+import type { DeploySource } from "../core/deploy.ts";
+import { type ProgramCall, type ProgramOutput, runProgram } from "./programs.ts";
+import { findValueSecrets, isSecretPath } from "./secrets.ts";
+
+export interface Chart extends DeploySource {
+  readonly namespace: string;
+  readonly release: string;
+}
+
+/** Reads the output of `helm show chart`. */
+export function readChartName(shown: string): { readonly name: string; readonly version: string } {
+  const chart: unknown = parseDocument(shown, { schema: "failsafe" }).toJS();
+  return { name: String(ownField(chart, "name")), version: String(ownField(chart, "version")) };
+}
+
+export function findChartSecrets({ values, set }: DeploySource): readonly string[] {
+  const inFiles = values.flatMap((file) => {
+    const document = parseDocument(savedText(readFileSync(file)), { schema: "failsafe" });
+    // helm reports a broken file by its line number.
+    return document.errors.length > 0 ? [] : findValueSecrets(document.toJS({ maxAliasCount: -1 }));
+  });
+  return [...inFiles, ...splitPairs(set).flatMap((pair) => readSecretPair(pair)?.value ?? [])];
+}
+
+/** Runs `helm VERB… RELEASE CHART` with the chart's namespace and values. */
+export async function runHelm(
+  verb: readonly string[],
+  chart: Chart,
+  call: ProgramCall,
+  signal: AbortSignal,
+): Promise<ProgramOutput> {
+  const folder = mkdtempSync(join(tmpdir(), "firedrill-values-"));
+  // Any user of the machine can read a program's arguments, so a secret goes through a file.
+  const setArgs = splitPairs(chart.set).map((pair, index) => {
+    const secret = readSecretPair(pair);
+    if (secret === null) return `--set=${pair}`;
+    const file = join(folder, String(index));
+    writeFileSync(file, secret.value, { mode: 0o600 });
+    return `--set-file=${secret.name}=${file}`;
+  });
+  const args = [
+    ...verb,
+    `--namespace=${chart.namespace}`,
+    // helm reads this flag as a line of CSV.
+    ...chart.values.map((file) => `--values="${file.replaceAll('"', '""')}"`),
+    ...setArgs,
+    "--",
+    chart.release,
+    chart.path,
+  ];
+  try {
+    return await runProgram("helm", args, call, signal);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** helm separates pairs by commas, except behind a backslash or inside a list. */
+function splitPairs(set: readonly string[]): readonly string[] {
+  return set.flatMap((pairs) => pairs.match(/(?:=\{[^}]*\}|\\.|[^,])+/gs) ?? []);
+}
+
+function readSecretPair(pair: string): { readonly name: string; readonly value: string } | null {
+  const [name = "", ...rest] = pair.split("=");
+  const value = rest.join("=");
+  // A file can only hold a string.
+  const isString = !/^(?:true|false|null|\{.*\}|)$/is.test(value);
+  // A chart's schema may require a number for a setting such as tokenTTL.
+  const isAmount = /^\d+$/.test(value) && !/(?:password|secret|token|key)$/i.test(name);
+  return isString && !isAmount && isSecretPath(name)
+    ? { name, value: value.replaceAll(/\\(.)/gs, "$1") }
+    : null;
+}

@@ -1,0 +1,124 @@
+// Explains why a workload is not ready, with its pod's events and last log lines.
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { type KubeEvent, objectName, type Pod } from "../../../core/kube/objects.ts";
+import { concat } from "../../../text/layout.ts";
+import { type Message, say, type Text } from "../../../text/say.ts";
+import { orUnknown } from "../../../util/attempt.ts";
+import { compareText } from "../../../util/compare.ts";
+import type { SetUpProblem } from "./problems.ts";
+import { lastLines } from "./programs.ts";
+import type { Waiting } from "./readiness.ts";
+import type { Mask } from "./secrets.ts";
+
+const MAX_EVENTS = 5;
+const MAX_LOG_LINES = 10;
+/** A secret of several lines is masked line by line, so a cut through it reveals nothing. */
+const LOG_QUERY = `tailLines=${MAX_LOG_LINES}&limitBytes=1048576`;
+
+export interface DiagnosisContext {
+  readonly kube: KubeClient;
+  readonly mask: Mask;
+}
+
+export async function diagnose(
+  waiting: Waiting,
+  context: DiagnosisContext,
+  signal: AbortSignal,
+): Promise<SetUpProblem> {
+  const { pod, trouble } = waiting;
+  const [events, log] = await Promise.all([
+    readEvents(waiting, context, signal),
+    pod === undefined ? [] : readLog(pod, trouble?.container, context, signal),
+  ]);
+  const [message = ""] = lastLines(context.mask(trouble?.message ?? "").replaceAll("\n", " "), 1);
+  return { ...describeTrouble(waiting, message), details: [...events, ...log] };
+}
+
+function describeTrouble({ name, pod, trouble }: Waiting, message: string): SetUpProblem {
+  const container = trouble?.container ?? "";
+  switch (trouble?.type) {
+    case "image":
+      return {
+        what: say`${name} can't get the image "${findImage(pod, container)}"`,
+        cure: say`check its name and pull secret; if the job built it, add --load-image`,
+      };
+    case "config":
+      return {
+        what: say`${name} can't start container "${container}": ${message}`,
+        cure: say`deploy the Secret or ConfigMap that it needs, or correct its settings`,
+      };
+    case "crash":
+      return {
+        what: say`container "${container}" of ${name} keeps crashing`,
+        cure: say`fix the error in its log, or deploy the services that it depends on`,
+      };
+    case "placement":
+      return {
+        what: say`no node can run a pod of ${name}: ${message}`,
+        cure: say`lower its requests or relax its placement rules for this cluster, or add workers with --config`,
+      };
+    case "creation":
+      return {
+        what: say`Kubernetes can't create the pods of ${name}: ${message}`,
+        cure: say`fix the object that the message names`,
+      };
+    case "failed":
+      return {
+        what: say`Job ${name} failed: ${message}`,
+        cure: say`fix the error in its log, or deploy the services that it depends on`,
+      };
+    case undefined:
+      return {
+        what: say`${name} did not become ready`,
+        cure: say`fix the cause in its events or log; if it is only slow, raise --deploy-timeout`,
+      };
+  }
+}
+
+function findImage(pod: Pod | undefined, container: string): string {
+  const { initContainers = [], containers = [] } = pod?.spec ?? {};
+  return [...initContainers, ...containers].find(({ name }) => name === container)?.image ?? "";
+}
+
+async function readEvents(
+  { object, pod }: Waiting,
+  { kube, mask }: DiagnosisContext,
+  signal: AbortSignal,
+): Promise<readonly Text[]> {
+  const subject = pod ?? object;
+  const { name, namespace = "" } = subject.metadata;
+  const query = { namespace, fieldSelector: `involvedObject.name=${name}` };
+  const listed = await orUnknown(kube.list<KubeEvent>("events", query, signal));
+  if (listed === null) return [say`its events could not be read`];
+  const time = (event: KubeEvent): string => event.lastTimestamp ?? event.eventTime ?? "";
+  const lines = listed.items
+    .toSorted((a, b) => compareText(time(a), time(b)))
+    .map(({ reason = "", message = "" }) => `${reason}: ${mask(message).replaceAll("\n", " ")}`);
+  return section(say`events of ${objectName(subject)}:`, lastLines(lines.join("\n"), MAX_EVENTS));
+}
+
+async function readLog(
+  pod: Pod,
+  troubled: string | undefined,
+  { kube, mask }: DiagnosisContext,
+  signal: AbortSignal,
+): Promise<readonly Text[]> {
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
+  const status = [...initContainerStatuses, ...containerStatuses].find(({ name, ready }) =>
+    troubled === undefined ? !ready : name === troubled,
+  );
+  const hasRun = status?.state?.waiting === undefined || status.restartCount > 0;
+  if (status === undefined || !hasRun) return [];
+  const { name, namespace = "" } = pod.metadata;
+  const path = `/api/v1/namespaces/${namespace}/pods/${name}/log?container=${status.name}&${LOG_QUERY}`;
+  const answer = await orUnknown(kube.raw(path, {}, signal));
+  if (answer?.status !== 200) return [say`its log could not be read`];
+  const lines = lastLines(mask(answer.body), MAX_LOG_LINES);
+  return lines.length === 0
+    ? [say`container "${status.name}" has logged nothing`]
+    : section(say`last log lines of container "${status.name}":`, lines);
+}
+
+function section(title: Message, lines: readonly string[]): readonly Text[] {
+  return lines.length === 0 ? [] : [title, ...lines.map((line) => concat`  ${line}`)];
+}

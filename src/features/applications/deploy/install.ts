@@ -1,0 +1,156 @@
+// Installs one source through the real helm or kubectl.
+import type { KubeClient } from "../../../core/kube/client.ts";
+import { kubeErrorStatus } from "../../../core/kube/status.ts";
+import { say } from "../../../text/say.ts";
+import { monoMs, sleep } from "../../../util/clock.ts";
+import { runHelm } from "./chart.ts";
+import {
+  isDefinition,
+  listAllObjects,
+  type ManifestDocument,
+  type ManifestObject,
+  splitDocuments,
+} from "./documents.ts";
+import { describeUndefinedKind } from "./prepare.ts";
+import { type SetUpProblem, setUpError } from "./problems.ts";
+import { lastLines, type ProgramOutput, runProgram } from "./programs.ts";
+import type { Rendered } from "./render.ts";
+import type { Mask } from "./secrets.ts";
+
+/** Only a program that hangs reaches this: a stuck hook is noticed from its pod. */
+const INSTALL_MS = 30 * 60_000;
+const CALL_MS = 120_000;
+/**
+ * A webhook's Service answers a few seconds after its pod is ready, and `kubectl wait` fails on a
+ * definition that has no status yet.
+ */
+const TOO_EARLY = /failed calling webhook|\.status\.conditions accessor error/;
+const PATIENCE_MS = 60_000;
+const RETRY_PAUSE_MS = 2000;
+
+export interface InstallContext {
+  readonly kube: KubeClient;
+  readonly kubeconfig: string;
+  readonly mask: Mask;
+}
+
+/** Returns the objects that it installed. Throws DEPLOY_FAILED if the cluster rejects one. */
+export async function installSource(
+  source: Rendered,
+  context: InstallContext,
+  signal: AbortSignal,
+): Promise<readonly ManifestObject[]> {
+  const attempt = async (call: () => Promise<ProgramOutput>): Promise<string> => {
+    const output = await retryIfEarly(call, signal);
+    if (output.ok) return output.stdout;
+    throw setUpError("DEPLOY_FAILED", explainRejection(source, context.mask(output.stderr)));
+  };
+  const { kubeconfig } = context;
+  if (source.type !== "chart") {
+    await createNamespaces(source, context.kube, signal);
+    for (const { args, input } of planApply(source))
+      await attempt(() =>
+        runProgram("kubectl", args, { kubeconfig, input, timeoutMs: CALL_MS }, signal),
+      );
+    return listAllObjects(source.documents);
+  }
+  const chart = { ...source, release: source.release ?? "" };
+  const call = { kubeconfig, timeoutMs: INSTALL_MS };
+  const install = ["upgrade", "--install", "--create-namespace", `--timeout=${INSTALL_MS}ms`];
+  const named = [`--namespace=${chart.namespace}`, "--", chart.release];
+  await attempt(async () => {
+    const output = await runHelm(install, chart, call, signal);
+    // The next try would be an upgrade, which skips the hooks of an installation.
+    if (!output.ok && TOO_EARLY.test(output.stderr) && output.stdout.includes("Installing it now"))
+      await runProgram("helm", ["uninstall", "--no-hooks", ...named], call, signal);
+    return output;
+  });
+  // With a cluster to look at, a chart may render other objects than it did without.
+  const get = ["get", "manifest", ...named];
+  const manifest = await attempt(() => runProgram("helm", get, call, signal));
+  return listAllObjects(splitDocuments(manifest, source.label).documents);
+}
+
+/** Leaves an existing one alone, since applying it would drop its labels. */
+async function createNamespaces(
+  { documents, namespace }: Rendered,
+  kube: KubeClient,
+  signal: AbortSignal,
+): Promise<void> {
+  const used = listAllObjects(documents).flatMap(({ metadata }) => metadata.namespace ?? []);
+  for (const name of new Set([namespace, ...used]))
+    await kube.create("namespaces", { metadata: { name } }, {}, signal).catch((error: unknown) => {
+      // kubectl reports a name that the cluster rejects, with the object that uses it.
+      if (![409, 422].includes(kubeErrorStatus(error)?.code ?? 0)) throw error;
+    });
+}
+
+interface KubectlCall {
+  readonly args: readonly string[];
+  readonly input: string;
+}
+
+/** Definitions and namespaces go first, so that the order of files doesn't matter. */
+function planApply({ documents, namespace }: Rendered): readonly KubectlCall[] {
+  const objects = listAllObjects(documents);
+  const definitions = toList(objects.filter(isDefinition));
+  const namespaces = toList(objects.filter(({ kind }) => kind === "Namespace"));
+  const others = documents.filter((document) => !document.objects.every(isDefinition));
+  const isElsewhere = (document: ManifestDocument): boolean =>
+    document.objects.some(({ metadata }) => (metadata.namespace ?? namespace) !== namespace);
+  // Client-side apply can't store a definition of more than 256 KiB.
+  const onServer = ["apply", "--server-side", "--force-conflicts", "-f", "-"];
+  return [
+    // Their labels decide on sidecars and pod security, so they must be set before any pod exists.
+    { args: ["apply", "-f", "-"], input: namespaces },
+    { args: onServer, input: definitions },
+    { args: ["wait", "--for=condition=Established", "-f", "-"], input: definitions },
+    // kubectl refuses objects that name another namespace than its flag.
+    { args: ["apply", "-f", "-"], input: joinDocuments(others.filter(isElsewhere)) },
+    {
+      args: ["apply", `--namespace=${namespace}`, "-f", "-"],
+      input: joinDocuments(others.filter((document) => !isElsewhere(document))),
+    },
+  ].filter(({ input }) => input !== "");
+}
+
+function toList(items: readonly object[]): string {
+  return items.length === 0 ? "" : JSON.stringify({ apiVersion: "v1", kind: "List", items });
+}
+
+function joinDocuments(documents: readonly ManifestDocument[]): string {
+  return documents.map(({ text }) => `---\n${text}\n`).join("");
+}
+
+async function retryIfEarly(
+  call: () => Promise<ProgramOutput>,
+  signal: AbortSignal,
+): Promise<ProgramOutput> {
+  const untilMs = monoMs() + PATIENCE_MS;
+  for (;;) {
+    const output = await call();
+    if (output.ok || !TOO_EARLY.test(output.stderr) || monoMs() > untilMs) return output;
+    await sleep(RETRY_PAUSE_MS, signal);
+  }
+}
+
+function explainRejection({ label, type }: Rendered, stderr: string): readonly SetUpProblem[] {
+  const unknown = new Set(
+    [...stderr.matchAll(/no matches for kind "(\w+)" in version "([\w./-]+)"/g)].map(
+      ([, kind, version]) => `${kind} (${version})`,
+    ),
+  );
+  const inChart = say`deploy its CustomResourceDefinition first, or move that to the chart's folder crds/; helm does not wait for one in templates/`;
+  if (unknown.size > 0)
+    return [...unknown].map((kind) => ({
+      ...describeUndefinedKind(label, kind),
+      ...(type === "chart" && { cure: inChart }),
+    }));
+  return [
+    {
+      what: say`"${label}" could not be installed`,
+      details: lastLines(stderr),
+      cure: say`fix the object that the message names`,
+    },
+  ];
+}

@@ -1,0 +1,151 @@
+// Finds all that is wrong with a deployment before there is a cluster.
+
+import { isSystemNamespace } from "../../../core/kube/workload-status.ts";
+import type { NeededProgram } from "../../../system/requirements.ts";
+import { say } from "../../../text/say.ts";
+import { ownField } from "../../../util/json.ts";
+import type { DeploySpec } from "../core/deploy.ts";
+import {
+  apiGroup,
+  isCustomResource,
+  isDefinition,
+  listAllObjects,
+  listContainers,
+  type ManifestObject,
+} from "./documents.ts";
+import { hasMovingTag, isSameImage } from "./image-name.ts";
+import type { SetUpProblem } from "./problems.ts";
+import { type Rendered, renderSource, resolveSource } from "./render.ts";
+
+export interface PrepareOptions {
+  readonly cwd: string;
+  readonly kubeVersion: string | null;
+  /** The cluster doesn't exist yet, so it has nothing but these sources. */
+  readonly isNewCluster: boolean;
+}
+
+const PROGRAMS = {
+  kubectl: say`install kubectl (https://kubernetes.io/docs/tasks/tools/) and put it on PATH`,
+  helm: say`install Helm (https://helm.sh/docs/intro/install/) and put it on PATH`,
+};
+
+export function listNeededPrograms(spec: DeploySpec, cwd: string): readonly NeededProgram[] {
+  const types = spec.sources.map((source) => resolveSource(source, cwd).type);
+  const names = new Set(types.map((type) => (type === "chart" ? "helm" : "kubectl")));
+  return [...names].map((name) => ({ name, neededBy: "--deploy", cure: PROGRAMS[name] }));
+}
+
+/** False for a network plugin alone, whose cluster still needs the sample workloads. */
+export function hasApplication(sources: readonly Rendered[]): boolean {
+  return sources.some(({ namespace, documents }) =>
+    listAllObjects(documents).some(
+      (object) =>
+        (object.kind === "Service" || listContainers(object).length > 0) &&
+        !isSystemNamespace(object.metadata.namespace ?? namespace),
+    ),
+  );
+}
+
+/** An operator's pods, and those of a chart that isn't rendered yet, may too. */
+export function mayTolerateTaints(sources: readonly Rendered[]): boolean {
+  return (
+    sources.length === 0 ||
+    sources.some(
+      ({ documents }) =>
+        documents.length === 0 ||
+        documents.some(
+          ({ text, objects }) =>
+            /tolerations|nodeName/.test(text) || objects.some(isCustomResource),
+        ),
+    )
+  );
+}
+
+export async function prepareSources(
+  spec: DeploySpec,
+  { cwd, kubeVersion, isNewCluster }: PrepareOptions,
+  signal: AbortSignal,
+): Promise<{ readonly sources: readonly Rendered[]; readonly problems: readonly SetUpProblem[] }> {
+  const sources = await Promise.all(
+    spec.sources.map((source, index) =>
+      renderSource(
+        resolveSource(source, cwd),
+        { cwd, kubeVersion, followsOthers: index > 0 || !isNewCluster },
+        signal,
+      ),
+    ),
+  );
+  const isComplete = isNewCluster && sources.every(({ documents }) => documents.length > 0);
+  const problems = [
+    ...sources.flatMap((source) => source.problems),
+    ...sources.flatMap((source) => checkPullPolicies(source, spec.images)),
+    ...(isComplete ? checkDefinitions(sources) : []),
+    ...(isComplete && spec.needsService === true ? checkServices(sources) : []),
+  ];
+  return { sources, problems };
+}
+
+/** A node that pulls a loaded image fails, or drills another build than the job's. */
+function checkPullPolicies(
+  { label, documents }: Rendered,
+  loaded: readonly string[],
+): readonly SetUpProblem[] {
+  return listAllObjects(documents).flatMap((object) =>
+    listContainers(object).flatMap(({ image, imagePullPolicy }) => {
+      if (typeof image !== "string" || !loaded.some((name) => isSameImage(name, image))) return [];
+      const isAlwaysPulled = (imagePullPolicy ?? (hasMovingTag(image) && "Always")) === "Always";
+      if (!isAlwaysPulled) return [];
+      return {
+        what: say`${object.kind} "${object.metadata.name}" in "${label}" always pulls "${image}", so it would ignore the loaded image`,
+        cure: say`set imagePullPolicy to IfNotPresent; with the tag "latest", it defaults to Always`,
+      };
+    }),
+  );
+}
+
+function checkDefinitions(sources: readonly Rendered[]): readonly SetUpProblem[] {
+  const defined = sources.map(
+    ({ documents }) => new Set(listAllObjects(documents).filter(isDefinition).map(definedKind)),
+  );
+  return sources.flatMap(({ label, documents }, index) => {
+    const used = listAllObjects(documents).filter(isCustomResource);
+    const kinds = new Set(used.map((object) => `${object.kind}.${apiGroup(object)}`));
+    return [...kinds].flatMap((kind): readonly SetUpProblem[] => {
+      const definedAt = defined.findIndex((each) => each.has(kind));
+      const later = definedAt > index ? sources[definedAt] : undefined;
+      if (later !== undefined)
+        return [
+          {
+            what: say`"${label}" uses ${kind} before "${later.label}" defines it`,
+            cure: say`deploy "${later.label}" first`,
+          },
+        ];
+      // An operator from an earlier source may add definitions when it starts.
+      return definedAt === -1 && index === 0 ? [describeUndefinedKind(label, kind)] : [];
+    });
+  });
+}
+
+export function describeUndefinedKind(label: string, kind: string): SetUpProblem {
+  return {
+    what: say`"${label}" uses ${kind}, which the cluster does not know`,
+    cure: say`deploy its CustomResourceDefinition first, or turn that object off in the chart's values`,
+  };
+}
+
+function definedKind({ spec }: ManifestObject): string {
+  return `${String(ownField(ownField(spec, "names"), "kind"))}.${String(ownField(spec, "group"))}`;
+}
+
+function checkServices(sources: readonly Rendered[]): readonly SetUpProblem[] {
+  const objects = sources.flatMap(({ documents }) => listAllObjects(documents));
+  // An operator may create Services for its custom resources.
+  const mayServe = objects.some((object) => object.kind === "Service" || isCustomResource(object));
+  if (mayServe || sources.length === 0) return [];
+  return [
+    {
+      what: say`there is no Service in "${sources.map(({ label }) => label).join(", ")}", so there is nothing to send requests to`,
+      cure: say`add a Service in front of each workload that takes requests`,
+    },
+  ];
+}

@@ -1,0 +1,34 @@
+// Problems of the set-up. They end a command before any drill, so they are never a verdict.
+import { createError, type FiredrillError } from "../../../core/errors.ts";
+import { concat, joinWith } from "../../../text/layout.ts";
+import { counted, type Message, say, type Text } from "../../../text/say.ts";
+
+export interface SetUpProblem {
+  readonly what: Message;
+  readonly cure: Text;
+  /** Lines of another program, such as events and logs. */
+  readonly details?: readonly Text[];
+}
+
+const MAX_PROBLEMS = 20;
+
+/** One error for all problems. DEPLOY_INVALID blames the files, DEPLOY_FAILED their result. */
+export function setUpError(
+  code: "DEPLOY_INVALID" | "DEPLOY_FAILED",
+  problems: readonly SetUpProblem[],
+): FiredrillError {
+  const [only] = problems;
+  const heading = say`the set-up has ${counted(problems.length, "problem")}, so no drill was run:`;
+  if (only !== undefined && problems.length === 1)
+    return createError(code, say`${heading} ${withDetails(only, "    ")}{@sentences}`, only.cure);
+  const shown = problems
+    .slice(0, MAX_PROBLEMS)
+    .map((each) => concat`  - ${withDetails(each, "      ")}\n    ${say`next: `}${each.cure}`);
+  const more = problems.length - shown.length;
+  const lines = [heading, ...shown, ...(more > 0 ? [concat`  ${say`and ${more} more`}`] : [])];
+  return createError(code, say`${joinWith(lines, "\n")}`);
+}
+
+function withDetails({ what, details = [] }: SetUpProblem, indent: string): Text {
+  return joinWith([what, ...details.map((line) => concat`${indent}${line}`)], "\n");
+}

@@ -1,0 +1,63 @@
+// Runs kubectl and helm so that they can reach only the cluster that they are given.
+import { devNull } from "node:os";
+import { runTool } from "../../../system/exec.ts";
+import { unsetAllBut } from "../../../system/tool-env.ts";
+
+/** Others, such as HELM_KUBEAPISERVER, would override the kubeconfig and aim at another cluster. */
+const KEPT_VARIABLES =
+  /^(?:PATH|HOME|USER|LANG|TMPDIR|XDG_\w+|SSH_AUTH_SOCK|SSL_CERT_\w+|(?:HTTPS?|NO)_PROXY|(?:ASDF|MISE)_\w+)$/i;
+/** A shim or wrapper, as mise and MicroK8s install, sets variables and flags. The last flag wins. */
+const CLEARED_FLAGS = {
+  kubectl: ["--context=", "--server="],
+  helm: ["--kube-context=", "--kube-apiserver=", "--kube-token="],
+};
+const MAX_OUTPUT_LINES = 12;
+const MAX_LINE_LENGTH = 400;
+
+export interface ProgramCall {
+  /** Null for work that needs no cluster. */
+  readonly kubeconfig: string | null;
+  readonly timeoutMs: number;
+  readonly input?: string;
+}
+
+export interface ProgramOutput {
+  readonly ok: boolean;
+  readonly stdout: string;
+  /** Not yet masked: cutting it first could leave half of a secret. */
+  readonly stderr: string;
+}
+
+export async function runProgram(
+  program: "kubectl" | "helm",
+  args: readonly string[],
+  { kubeconfig, ...call }: ProgramCall,
+  signal: AbortSignal,
+): Promise<ProgramOutput> {
+  const env = {
+    ...unsetAllBut(KEPT_VARIABLES),
+    KUBECONFIG: kubeconfig ?? devNull,
+    KUBERC: "off",
+  };
+  const operands = args.includes("--") ? args.indexOf("--") : args.length;
+  const aim = [`--kubeconfig=${env.KUBECONFIG}`, ...CLEARED_FLAGS[program]];
+  const stderr: string[] = [];
+  const options = { ...call, env, allowFailure: true, ownGroup: true };
+  const { exitCode, stdout } = await runTool(
+    program,
+    args.toSpliced(operands, 0, ...aim),
+    { ...options, onErrorLine: (line) => stderr.push(line) },
+    signal,
+  );
+  return { ok: exitCode === 0, stdout, stderr: stderr.join("\n") };
+}
+
+/** The last lines of masked output, each cut to a readable length. */
+export function lastLines(masked: string, count = MAX_OUTPUT_LINES): readonly string[] {
+  return masked
+    .split(/\r?\n/)
+    .map((line) => line.replaceAll(/\p{Cc}(?:\[[\d;]*m)?/gu, " ").trimEnd())
+    .filter((line) => line !== "")
+    .slice(-count)
+    .map((line) => (line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)}…` : line));
+}

@@ -1,0 +1,133 @@
+// Decides from the cluster's objects what a deployment still waits for.
+import {
+  findCondition,
+  isPodHealthy,
+  type KubeObject,
+  objectName,
+  type Pod,
+  selectorMatches,
+} from "../../../core/kube/objects.ts";
+import { isRolledOut } from "../../../core/kube/rollout.ts";
+import { type FoundWorkload, readWorkloadStatus } from "../../../core/kube/workload-status.ts";
+import { compareText } from "../../../util/compare.ts";
+import { groupBy } from "../../../util/group-by.ts";
+
+export interface Job extends KubeObject {
+  readonly status?: Pick<NonNullable<Pod["status"]>, "conditions">;
+}
+
+export interface ClusterObjects {
+  readonly workloads: readonly FoundWorkload[];
+  readonly jobs: readonly Job[];
+  readonly pods: readonly Pod[];
+  /** Until then, a pod that no node can run may only be waiting for the network plugin. */
+  readonly areNodesReady: boolean;
+}
+
+/** A workload, Job or pod that is not ready. */
+export interface Waiting {
+  readonly object: KubeObject;
+  /** "shop/web" */
+  readonly name: string;
+  /** Its pod that shows best why; undefined if it has none. */
+  readonly pod: Pod | undefined;
+  readonly trouble: Trouble | null;
+}
+
+export interface Trouble {
+  readonly type: "image" | "config" | "crash" | "placement" | "creation" | "failed";
+  /** Kubernetes' own words. */
+  readonly message: string;
+  readonly container?: string;
+  /** Waiting can't help. */
+  readonly isFinal: boolean;
+}
+
+const CONTROLLERS = ["ReplicaSet", "StatefulSet", "DaemonSet", "Job"];
+const IMAGE_REASONS = /^(?:ErrImage|ImagePullBackOff|InvalidImageName|ImageInspectError)/;
+const NO_SUCH_IMAGE = /not found|denied|unauthorized|invalid|NeverPull|no match for platform/i;
+/** An application that starts before its database crashes a few times, and then works. */
+const MIN_CRASHES = 3;
+
+export function listWaiting(objects: ClusterObjects): readonly Waiting[] {
+  const { workloads, jobs, areNodesReady } = objects;
+  const pods = objects.pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+  const describe = (object: KubeObject, own: readonly Pod[]): Waiting => {
+    const unready = own.filter((pod) => !hasArrived(pod));
+    const pod = unready.find((each) => findTrouble(each, areNodesReady) !== null) ?? unready[0];
+    const trouble = findOwnTrouble(object) ?? (pod && findTrouble(pod, areNodesReady)) ?? null;
+    return { object, name: objectName(object), pod, trouble };
+  };
+  const byNamespace = groupBy(pods, ({ metadata }) => metadata.namespace);
+  const beside = ({ metadata }: KubeObject): readonly Pod[] =>
+    byNamespace.get(metadata.namespace) ?? [];
+  const rolling = workloads
+    .filter((workload) => !isRolledOut(workload))
+    .map((workload) => describe(workload.object, currentPods(workload, beside(workload.object))));
+  const running = jobs
+    .filter((job) => !isOwnedBy(job, "CronJob") && !hasCondition(job, "Complete"))
+    .map((job) =>
+      describe(
+        job,
+        beside(job).filter((pod) => isOwnedBy(pod, "Job", job.metadata.name)),
+      ),
+    );
+  // Operators own their pods directly.
+  const others = pods
+    .filter((pod) => !hasArrived(pod) && !CONTROLLERS.some((kind) => isOwnedBy(pod, kind)))
+    .map((pod) => describe(pod, [pod]));
+  return [...rolling, ...running, ...others];
+}
+
+export function hasArrived(pod: Pod): boolean {
+  return isPodHealthy(pod) || pod.status?.phase === "Succeeded";
+}
+
+/** Pods of an earlier version may stay broken until their replacements are ready. */
+function currentPods({ kind, object }: FoundWorkload, pods: readonly Pod[]): readonly Pod[] {
+  if (!readWorkloadStatus(kind, object).observed) return [];
+  const own = pods.filter((pod) => selectorMatches(object.spec?.selector, pod.metadata.labels));
+  const created = ({ metadata }: Pod): string => metadata.creationTimestamp ?? "";
+  const newestFirst = own.toSorted((a, b) => compareText(created(b), created(a)));
+  const version = (pod: Pod | undefined): string | undefined =>
+    pod?.metadata.labels?.["pod-template-hash"];
+  return newestFirst.filter((pod) => version(pod) === version(newestFirst[0]));
+}
+
+function isOwnedBy({ metadata }: KubeObject, kind: string, name?: string): boolean {
+  return (metadata.ownerReferences ?? []).some(
+    (owner) => owner.kind === kind && (name ?? owner.name) === owner.name,
+  );
+}
+
+function hasCondition(object: Job, type: string): boolean {
+  return findCondition(object, type)?.status === "True";
+}
+
+function findOwnTrouble(object: Job): Trouble | null {
+  const message = (type: string): string => findCondition(object, type)?.message ?? type;
+  if (hasCondition(object, "Failed"))
+    return { type: "failed", message: message("Failed"), isFinal: true };
+  return hasCondition(object, "ReplicaFailure")
+    ? { type: "creation", message: message("ReplicaFailure"), isFinal: false }
+    : null;
+}
+
+function findTrouble(pod: Pod, areNodesReady: boolean): Trouble | null {
+  const scheduled = findCondition(pod, "PodScheduled");
+  if (scheduled?.status === "False" && areNodesReady)
+    return { type: "placement", message: scheduled.message ?? "", isFinal: false };
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
+  for (const { name, ready, restartCount, state } of [
+    ...initContainerStatuses,
+    ...containerStatuses,
+  ]) {
+    const { reason = "", message = reason } = state?.waiting ?? {};
+    const about = { container: name, message };
+    if (IMAGE_REASONS.test(reason))
+      return { type: "image", ...about, isFinal: NO_SUCH_IMAGE.test(`${reason} ${message}`) };
+    if (reason.startsWith("CreateContainer")) return { type: "config", ...about, isFinal: false };
+    if (!ready && restartCount >= MIN_CRASHES) return { type: "crash", ...about, isFinal: false };
+  }
+  return null;
+}

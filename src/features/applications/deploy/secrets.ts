@@ -1,0 +1,120 @@
+// Keeps the secret values of a deployment out of messages and digests.
+import { sha256 } from "../../../util/digest.ts";
+import { isObject, stableStringify } from "../../../util/json.ts";
+import { redactOutput } from "../../../util/redact.ts";
+import { listContainers, type ManifestObject } from "./documents.ts";
+
+const SECRET_NAME =
+  /passw|passphrase|secret|token|credential|(?:dsn|key|pass|pwd)$|(?:api|access|private).?key/i;
+/** Such a setting only names a secret. */
+const REFERENCE_NAME = /^existing|(?:name|ref|file|path)$/i;
+/** These settings have a "key" that only names a label or an entry. */
+const SELECTOR_NAME = /^(?:tolerations|affinity|topology\w+)$|ref$/i;
+/** Masking shorter values would garble every line, and hide nothing worth hiding. */
+const MIN_LENGTH = 4;
+
+function isSecretName(name: string): boolean {
+  return SECRET_NAME.test(name) && !REFERENCE_NAME.test(name);
+}
+
+/** `path` is the name of a chart's value, as `helm --set` takes it. */
+export function isSecretPath(path: string): boolean {
+  const names = path.split(/(?<!\\)\./).map((name) => name.replace(/(?:\[\d+\])+$/, ""));
+  const decisive = names.find((name) => SELECTOR_NAME.test(name) || isSecretName(name));
+  return decisive !== undefined && !SELECTOR_NAME.test(decisive);
+}
+
+/** The values of Secrets, and of variables with the name of a secret. */
+export function findManifestSecrets(objects: readonly ManifestObject[]): readonly string[] {
+  return objects.flatMap((object) => {
+    if (object.kind !== "Secret") return listSecretVariables(object).flatMap(listScalars);
+    const encoded = listScalars(object["data"]);
+    const decoded = encoded.map((value) => Buffer.from(value, "base64").toString());
+    return [...encoded, ...decoded, ...listScalars(object["stringData"])];
+  });
+}
+
+function listSecretVariables(object: ManifestObject): readonly unknown[] {
+  return listContainers(object)
+    .flatMap(({ env }) => [env].flat().filter(isObject))
+    .flatMap(({ name, value }) => (isSecretName(String(name)) ? [value] : []));
+}
+
+/** A chart's values that are stored below the name of a secret. */
+export function findValueSecrets(values: unknown): readonly string[] {
+  if (typeof values !== "object" || values === null) return [];
+  return Object.entries(values)
+    .filter(([name]) => !SELECTOR_NAME.test(name))
+    .flatMap(([name, value]) =>
+      isSecretName(name) ? listScalars(value) : findValueSecrets(value),
+    );
+}
+
+function listScalars(value: unknown): readonly string[] {
+  if (typeof value === "string" || typeof value === "number") return [String(value)];
+  return typeof value === "object" && value !== null
+    ? Object.values(value).flatMap(listScalars)
+    : [];
+}
+
+/** Removes secrets from the output of another program. */
+export type Mask = (output: string) => string;
+
+export function createMask(secrets: readonly string[]): Mask {
+  const spellings = secrets
+    .flatMap((value) =>
+      [
+        value,
+        ...value.split("\n").map((line) => line.trim()),
+        /:\/\/[^/:@\s]*:([^@\s]+)@/.exec(value)?.[1] ?? "",
+        quoteForJson(value),
+        quoteForGo(value),
+        // kubectl quotes its own annotation with the last applied object.
+        quoteForJson(quoteForGo(value)),
+        encodeURIComponent(Buffer.from(value).toString()),
+        Buffer.from(value).toString("base64"),
+      ].filter(() => value.length >= MIN_LENGTH),
+    )
+    .filter((spelling) => spelling.length >= MIN_LENGTH);
+  const longestFirst = [...new Set(spellings)].toSorted((a, b) => b.length - a.length);
+  return (output) =>
+    redactOutput(
+      longestFirst.reduce((rest, value) => rest.replaceAll(value, "[redacted]"), output),
+      {},
+    );
+}
+
+function quoteForJson(value: string): string {
+  return JSON.stringify(value).slice(1, -1);
+}
+
+function quoteForGo(value: string): string {
+  return quoteForJson(value).replaceAll(
+    /[&<>]/g,
+    (sign) => `\\u00${Buffer.from(sign).toString("hex")}`,
+  );
+}
+
+/**
+ * Digests the objects without their secret values, since the rest of a chart is public and a weak
+ * password could be guessed from the digest.
+ */
+export function digestObjects(objects: readonly ManifestObject[]): string {
+  const lines = objects.map((object) => JSON.stringify(object, omitSecrets)).map(sortKeys);
+  return `sha256:${sha256(lines.toSorted().join("\n"))}`;
+}
+
+function sortKeys(json: string): string {
+  return stableStringify(JSON.parse(json));
+}
+
+function omitSecrets(key: string, value: unknown): unknown {
+  // Charts put a digest of their Secret here, so that pods restart when it changes.
+  if (key.startsWith("checksum/")) return undefined;
+  if (!isObject(value)) return value;
+  if (value["kind"] === "Secret") {
+    const keys = [value["data"], value["stringData"]].filter(isObject).flatMap(Object.keys);
+    return { ...value, data: keys.toSorted(), stringData: undefined };
+  }
+  return isSecretName(String(value["name"])) ? { ...value, value: undefined } : value;
+}

@@ -1,0 +1,115 @@
+import { z } from "zod";
+import { SELECTION_HELP, selectionField } from "../../../../core/application/selection.ts";
+import {
+  type AppWorkload,
+  READ_APPLICATION,
+  readApplication,
+} from "../../../../core/application/workloads.ts";
+import { defineDrill, type Proof, type ReadContext } from "../../../../core/drill.ts";
+import { createError } from "../../../../core/errors.ts";
+import { duration } from "../../../../core/fields.ts";
+import { objectName, type Pod } from "../../../../core/kube/objects.ts";
+import { opPermissions } from "../../../../core/operations/index.ts";
+import { listUnfinished, type UnfinishedRollout } from "../../../../core/operations/workloads.ts";
+import { recordField } from "../../../../core/records/recorded.ts";
+import { LIST_WITHIN_MS, requireKube } from "../../../../drills/shared/kube/kube.ts";
+import { asFingerprint } from "../../../../drills/shared/own.ts";
+import { unproved } from "../../../../drills/shared/unproved.ts";
+import { abbreviateList } from "../../../../text/lists.ts";
+import { counted, say } from "../../../../text/say.ts";
+import { formatDuration } from "../../../../util/duration.ts";
+
+type Fingerprint = { readonly oldPods: readonly string[] };
+
+/** Replaces every pod of some workloads, as a release does. */
+export const rollingRestart = defineDrill({
+  id: "rolling-restart",
+  scenario: "change",
+  title: "Restart workloads",
+  summary:
+    "Restarts workloads as `kubectl rollout restart` does, four at a time, on a disposable cluster. Shows whether requests fail during a release.",
+  needs: ["kube"],
+  blastRadius: "none",
+  watchers: ["customers"],
+  params: z.strictObject({
+    workloads: selectionField()
+      .default("all")
+      .describe(`Which of the workloads behind a Service: ${SELECTION_HELP}`),
+    timeout: duration().prefault("5m").describe("Time limit for all rollouts together."),
+  }),
+  effect: "Each workload has all of its replicas, and none of its old pods exists any more.",
+  undoes: "Nothing: the new pods differ from the old ones only by the annotation restartedAt.",
+  permissions: () => [...READ_APPLICATION, ...opPermissions({ op: "kube.restart" })],
+  proveAfter: "break",
+  proves: "event",
+  prepare: async (context, params) => {
+    if (context.target.environment !== "disposable")
+      throw createError(
+        "GUARD_REFUSED",
+        say`rolling-restart runs only on disposable clusters, because a rollout that gets stuck can't be undone`,
+        say`deploy the application to one: --target kind --deploy PATH`,
+      );
+    const found = await readApplication(requireKube(context), params.workloads, context.signal);
+    const restartable = found.filter(canRestart);
+    if (restartable.length === 0)
+      throw createError(
+        "NOTHING_PICKED",
+        say`no Deployment, StatefulSet or DaemonSet would replace the pods of ${abbreviateList(found.map(({ name }) => name))}`,
+        say`choose workloads that are not paused, and whose update strategy replaces all pods`,
+      );
+    return {
+      workloads: restartable.flatMap(({ controller }) => {
+        const { namespace = "", name = "" } = controller?.object.metadata ?? {};
+        return controller === undefined ? [] : [{ resource: controller.kind, namespace, name }];
+      }),
+      uids: restartable.flatMap(({ pods }) => pods.map(({ metadata }) => metadata.uid ?? "")),
+    };
+  },
+  plan: ({ workloads }, { timeout }) => ({
+    breaks: [{ op: "kube.restart", workloads, timeoutMs: timeout }],
+    recovers: [],
+    undo: [],
+    cleanup: [],
+    membersDown: [],
+    output: { workloads: workloads.map(({ namespace, name }) => `${namespace}/${name}`) },
+  }),
+  fingerprint: async (context: ReadContext, { uids }): Promise<Fingerprint> => {
+    const query = { deadlineMs: LIST_WITHIN_MS };
+    const { items } = await requireKube(context).list<Pod>("pods", query, context.signal);
+    const old = items.filter(({ metadata }) => uids.includes(metadata.uid ?? ""));
+    const running = old.filter(({ status }) => status?.phase === "Running");
+    return { oldPods: running.map(objectName) };
+  },
+  prove: (before, after, _state, [evidence = null], { timeout }) => {
+    const unfinished = listUnfinished(evidence);
+    const worst = unfinished.find(({ reason }) => reason === "unready") ?? unfinished[0];
+    if (worst !== undefined) return explainUnfinished(worst, timeout);
+    const [was, is] = [asFingerprint<Fingerprint>(before), asFingerprint<Fingerprint>(after)];
+    if (is.oldPods.length > 0) return unproved(say`still there: ${abbreviateList(is.oldPods, 5)}`);
+    if (was.oldPods.length === 0) return unproved(say`no pod ran before the restart`);
+    const because = say`replaced ${counted(was.oldPods.length, "pod")}: ${abbreviateList(was.oldPods, 5)}`;
+    return { proved: true, ...recordField("because", because) };
+  },
+});
+
+function canRestart({ controller }: AppWorkload): boolean {
+  const { paused = false, updateStrategy } = controller?.object.spec ?? {};
+  const keepsOldPods =
+    updateStrategy?.type === "OnDelete" || (updateStrategy?.rollingUpdate?.partition ?? 0) > 0;
+  return controller !== undefined && !paused && !keepsOldPods;
+}
+
+/** Only pods that stay unready are the application's fault. A small cluster is not. */
+function explainUnfinished({ workload, reason, message }: UnfinishedRollout, ms: number): Proof {
+  const limit = formatDuration(ms);
+  if (reason === "unready")
+    return {
+      ...unproved(say`the new pods of ${workload} did not become ready within ${limit}`),
+      failed: true,
+    };
+  return unproved(
+    reason === "unschedulable"
+      ? say`no node has room for a new pod of ${workload} (${message}); add a worker with --config, or let the rollout stop an old pod first`
+      : say`the rollout of ${workload} was still under way after ${limit}; raise the step's timeout`,
+  );
+}

@@ -1,0 +1,128 @@
+// The changes that reports propose, as YAML that `kubectl patch` and Kustomize take as it is.
+import type { WorkloadTraits } from "../core/records.ts";
+
+/** Enough for every node to learn that a pod is leaving. */
+export const PRE_STOP_S = 5;
+export const MIN_GRACE_S = 30;
+
+export function replicasPatch(traits: WorkloadTraits): string {
+  const spread = traits.placement === "spread" ? [] : inPod(spreadLines(traits));
+  return patchWorkload(traits, ["replicas: 2", ...spread]);
+}
+
+export function autoscalerPatch({ name }: WorkloadTraits, autoscaler: string): string {
+  const [namespace] = name.split("/");
+  return toDocument("autoscaling/v2", "HorizontalPodAutoscaler", `${namespace}/${autoscaler}`, [
+    "minReplicas: 2",
+  ]);
+}
+
+export function rolloutPatch(traits: WorkloadTraits): string {
+  return patchWorkload(traits, [
+    "strategy:",
+    "  type: RollingUpdate",
+    "  rollingUpdate: { maxUnavailable: 0, maxSurge: 1 }",
+  ]);
+}
+
+export function spreadPatch(traits: WorkloadTraits): string {
+  return patchWorkload(traits, inPod(spreadLines(traits)));
+}
+
+const REMOVE_PIN: Readonly<Record<WorkloadTraits["placement"], readonly string[]>> = {
+  nodeName: ["nodeName: null"],
+  nodeSelector: ["nodeSelector: { kubernetes.io/hostname: null }"],
+  podAffinity: ["affinity: { podAffinity: null }"],
+  spread: [],
+  any: [],
+};
+
+function spreadLines({ kind, labels, placement }: WorkloadTraits): readonly string[] {
+  return [
+    ...REMOVE_PIN[placement],
+    "topologySpreadConstraints:",
+    "  - topologyKey: kubernetes.io/hostname",
+    "    maxSkew: 1",
+    "    whenUnsatisfiable: DoNotSchedule",
+    // Otherwise a lost, drained or control plane node counts as empty, and blocks new pods.
+    "    nodeTaintsPolicy: Honor",
+    ...(kind === "Deployment" ? ["    matchLabelKeys: [pod-template-hash]"] : []),
+    "    labelSelector:",
+    ...indent(matchLabels(labels), 3),
+  ];
+}
+
+export function readinessPatch(traits: WorkloadTraits, path: string | null): string {
+  const check =
+    path === null
+      ? `tcpSocket: { port: ${traits.port} }`
+      : `httpGet: { path: ${JSON.stringify(path)}, port: ${traits.port} }`;
+  const probe = ["readinessProbe:", `  ${check}`, "  periodSeconds: 2"];
+  return patchWorkload(traits, inPod(inContainer(traits, probe)));
+}
+
+export function drainTimePatch(traits: WorkloadTraits): string {
+  const grace =
+    traits.gracePeriodS >= 2 * PRE_STOP_S ? [] : [`terminationGracePeriodSeconds: ${MIN_GRACE_S}`];
+  const hook = ["lifecycle:", `  preStop: { sleep: { seconds: ${PRE_STOP_S} } }`];
+  return patchWorkload(
+    traits,
+    inPod([...grace, ...(traits.hasPreStop ? [] : inContainer(traits, hook))]),
+  );
+}
+
+export function budgetPatch({ name }: WorkloadTraits, budget: string): string {
+  const [namespace] = name.split("/");
+  return toDocument("policy/v1", "PodDisruptionBudget", `${namespace}/${budget}`, [
+    "minAvailable: null",
+    "maxUnavailable: 1",
+  ]);
+}
+
+export function newBudget({ name, labels }: WorkloadTraits): string {
+  return toDocument("policy/v1", "PodDisruptionBudget", name, [
+    "maxUnavailable: 1",
+    "selector:",
+    ...indent(matchLabels(labels)),
+  ]);
+}
+
+function matchLabels(labels: WorkloadTraits["labels"]): readonly string[] {
+  const pairs = Object.entries(labels).map(([key, value]) => `${key}: ${JSON.stringify(value)}`);
+  return ["matchLabels:", ...indent(pairs)];
+}
+
+function inContainer({ container }: WorkloadTraits, lines: readonly string[]): readonly string[] {
+  return ["containers:", `  - name: ${container}`, ...indent(lines, 2)];
+}
+
+function inPod(lines: readonly string[]): readonly string[] {
+  return ["template:", "  spec:", ...indent(lines, 2)];
+}
+
+/** Empty for an operator's pods, whose settings have other names. */
+function patchWorkload({ kind, name }: WorkloadTraits, spec: readonly string[]): string {
+  return ["Deployment", "StatefulSet", "DaemonSet"].includes(kind)
+    ? toDocument("apps/v1", kind, name, spec)
+    : "";
+}
+
+function toDocument(
+  apiVersion: string,
+  kind: string,
+  fullName: string,
+  spec: readonly string[],
+): string {
+  const [namespace, name] = fullName.split("/");
+  return [
+    `apiVersion: ${apiVersion}`,
+    `kind: ${kind}`,
+    `metadata: { name: ${name}, namespace: ${namespace} }`,
+    "spec:",
+    ...indent(spec),
+  ].join("\n");
+}
+
+function indent(lines: readonly string[], levels = 1): readonly string[] {
+  return lines.map((line) => "  ".repeat(levels) + line);
+}

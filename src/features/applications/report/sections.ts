@@ -1,0 +1,67 @@
+// Each workload's result with the changes to make, and what was deployed.
+import type { RunRecord } from "../../../core/records/record.ts";
+import {
+  code,
+  listing,
+  paragraph,
+  phrase,
+  plainTable,
+  type Section,
+  table,
+  verdictBadge,
+  withNote,
+} from "../../../report/document/model.ts";
+import { listNames } from "../../../text/lists.ts";
+import { say } from "../../../text/say.ts";
+import { DEPLOYED_COLUMNS, listCauses, listDeployed } from "./workload-table.ts";
+
+export function workloadsPart({ workloads }: RunRecord): Section | null {
+  if (workloads === undefined) return null;
+  const title = say`Workloads`;
+  const rows = workloads.map(({ name, kind, verdict, measured, because, requests }) => [
+    withNote(name, kind),
+    verdictBadge(verdict),
+    withNote(measured, verdict === "inconclusive" ? because : ""),
+    phrase(...requests.map(code)),
+  ]);
+  const columns = [say`Workload`, say`Verdict`, say`Measured`, say`Request`];
+  return {
+    id: "workloads",
+    title,
+    summary: String(rows.length),
+    body: [plainTable(title, columns, rows)],
+  };
+}
+
+export function changesPart(records: readonly RunRecord[]): Section | null {
+  const causes = listCauses(records);
+  if (causes.length === 0) return null;
+  return {
+    id: "changes",
+    title: say`Changes to make`,
+    summary: String(causes.length),
+    isOpen: true,
+    body: causes.flatMap(({ text, patch }) => [paragraph(text), patch !== "" && listing(patch)]),
+  };
+}
+
+export function deployedPart({ facts }: RunRecord): Section | null {
+  const deployed = facts?.deployed;
+  if (deployed === undefined) return null;
+  return {
+    id: "deployed",
+    title: say`Deployed`,
+    summary: listNames(deployed.sources.map(({ path, chart }) => chart ?? path)),
+    body: [
+      table({
+        caption: say`Deployed`,
+        captionHidden: true,
+        columns: DEPLOYED_COLUMNS.map((title) => ({ title })),
+        rows: listDeployed(deployed).map(([name, about, digest]) => [name, about, code(digest)]),
+      }),
+      paragraph(
+        say`The digest of manifests or a chart covers every object, without secret values.`,
+      ),
+    ],
+  };
+}

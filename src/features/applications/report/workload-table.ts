@@ -1,0 +1,70 @@
+// The results of an application's workloads, as the terminal and Markdown show them.
+
+import type { RunRecord } from "../../../core/records/record.ts";
+import { counted, say, type Text } from "../../../text/say.ts";
+import { groupBy } from "../../../util/group-by.ts";
+import type { Deployed } from "../core/deploy.ts";
+import type { LikelyCause, WorkloadResult } from "../core/records.ts";
+
+/** Each cause once, although it may explain several runs. */
+export function listCauses(records: readonly RunRecord[]): readonly LikelyCause[] {
+  const all = records.flatMap(({ workloads = [] }) => workloads.flatMap(({ causes }) => causes));
+  return [...new Map(all.map((cause) => [cause.patch || cause.text, cause])).values()];
+}
+
+export interface WorkloadTable {
+  /** The playbooks' titles. */
+  readonly columns: readonly string[];
+  readonly rows: readonly {
+    readonly workload: string;
+    /** Null where the playbook did not judge the workload. */
+    readonly cells: readonly (WorkloadResult | null)[];
+  }[];
+}
+
+const WORST_FIRST = ["missed", "inconclusive", "met"];
+
+/** Workloads against playbooks, with the worst run of each. Null if none was judged. */
+export function tabulateWorkloads(records: readonly RunRecord[]): WorkloadTable | null {
+  const judged = records.filter(({ workloads }) => workloads !== undefined);
+  if (judged.length === 0) return null;
+  const byPlaybook = [...groupBy(judged, ({ run }) => run.playbook.title)];
+  const listResults = (some: readonly RunRecord[]): readonly WorkloadResult[] =>
+    some
+      .flatMap(({ workloads = [] }) => workloads)
+      .toSorted((a, b) => WORST_FIRST.indexOf(a.verdict) - WORST_FIRST.indexOf(b.verdict));
+  const names = new Set(listResults(judged).map(({ name }) => name));
+  return {
+    columns: byPlaybook.map(([title]) => title),
+    rows: [...names].map((workload) => ({
+      workload,
+      cells: byPlaybook.map(
+        ([, runs]) => listResults(runs).find(({ name }) => name === workload) ?? null,
+      ),
+    })),
+  };
+}
+
+const SOURCE_TEXT = {
+  chart: say`Helm chart`,
+  kustomization: say`Kustomize folder`,
+  manifests: say`Manifests`,
+};
+
+export const DEPLOYED_COLUMNS: readonly Text[] = [say`Name`, say`Type`, say`Digest`];
+
+export function listDeployed({
+  sources,
+  images,
+}: Deployed): readonly (readonly [name: string, about: Text, digest: string])[] {
+  return [
+    ...sources.map(({ type, path, chart, namespace, objects, digest }) => {
+      const about = say`${SOURCE_TEXT[type]}, ${counted(objects, "object")}, namespace ${namespace}`;
+      return [chart === undefined ? path : `${path} (${chart})`, about, digest] as const;
+    }),
+    ...images.map(
+      ({ name, isLoaded, digest }) =>
+        [name, isLoaded ? say`Loaded image` : say`Image`, digest] as const,
+    ),
+  ];
+}

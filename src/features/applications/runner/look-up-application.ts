@@ -1,0 +1,31 @@
+// Finds the node that reaches most of an application, and the time that its loss may take.
+
+import type { Lookup } from "../../../core/findable.ts";
+import { retryRead } from "../../../core/patient-read.ts";
+import { NODE_GRACE, settingMs } from "../../../core/target/settings.ts";
+import type { Target } from "../../../core/target/target.ts";
+import { readNodeGroups } from "../core/by-node.ts";
+
+/** The node controller's next round, the endpoints' way to every node, and a request's timeout. */
+const TAKE_OVER_S = 20;
+
+/** Values by parameter. If nothing fits, the default stays. */
+export async function lookUpApplication(
+  lookups: readonly Lookup[],
+  target: Target,
+  signal: AbortSignal,
+): Promise<Readonly<Record<string, string>>> {
+  const selected = lookups.find(({ find }) => find === "application.workloads")?.value ?? "all";
+  const found: Record<string, string> = {};
+  for (const { parameter, find } of lookups.filter(({ isSet }) => !isSet)) {
+    if (find === "application.node" && target.kube !== null) {
+      const [first] = await readNodeGroups(target.kube, selected, signal);
+      if (first?.node !== undefined) found[parameter] = first.node;
+    }
+    if (find === "rto.node-lost") {
+      const graceMs = settingMs(await retryRead(() => target.facts(signal), signal), NODE_GRACE);
+      if (graceMs !== undefined) found[parameter] = `${Math.ceil(graceMs / 1000) + TAKE_OVER_S}s`;
+    }
+  }
+  return found;
+}

@@ -1,0 +1,212 @@
+// Deploys a team's application to a kind cluster, and keeps the record of it for reports.
+import { openKube } from "../../../../clients/kube/client.ts";
+import { createError } from "../../../../core/errors.ts";
+import type { KubeClient } from "../../../../core/kube/client.ts";
+import type { Pod } from "../../../../core/kube/objects.ts";
+import { PROBES_NAMESPACE } from "../../../../core/kube/permission.ts";
+import type { TargetHost } from "../../../../core/target/target-type.ts";
+import { IMAGES } from "../../../../core/versions.ts";
+import { createObject, untilNodesReady } from "../../../../operations/kube/fill.ts";
+import type { Manifest } from "../../../../operations/kube/sample-workloads.ts";
+import { requirePrograms } from "../../../../system/requirements.ts";
+import { kindContainers, unknownCluster } from "../../../../targets/kind/cluster.ts";
+import {
+  bringsOwnNetwork,
+  type CreateKindOptions,
+  checkKind,
+  createKind,
+  removeUnfinished,
+} from "../../../../targets/kind/create.ts";
+import { type RelayMode, reachKindApi, relayMode } from "../../../../targets/kind/reach.ts";
+import { isOwnCluster, readRecord } from "../../../../targets/kind/record.ts";
+import { say, type Text } from "../../../../text/say.ts";
+import { bestEffort } from "../../../../util/attempt.ts";
+import { deadline } from "../../../../util/clock.ts";
+import type { Deployed, DeploySpec } from "../../core/deploy.ts";
+import { deploySources } from "../../deploy/deploy.ts";
+import { isSameImage } from "../../deploy/image-name.ts";
+import {
+  hasApplication,
+  listNeededPrograms,
+  mayTolerateTaints,
+  type PrepareOptions,
+  prepareSources,
+} from "../../deploy/prepare.ts";
+import { setUpError } from "../../deploy/problems.ts";
+import type { Rendered } from "../../deploy/render.ts";
+import { readDeployed, writeDeployed } from "./deployed.ts";
+import { describeMissingImage, findImage, type LocalImage, loadImages } from "./images.ts";
+
+const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
+const NODES_READY_MS = 600_000;
+const POLL_MS = 250;
+const PROBES: Manifest = {
+  resource: "namespaces",
+  object: { apiVersion: "v1", kind: "Namespace", metadata: { name: PROBES_NAMESPACE } },
+};
+
+interface Deployment {
+  readonly sources: readonly Rendered[];
+  readonly images: readonly LocalImage[];
+  /** The probing pod's image, if this machine can spare the nodes a pull. */
+  readonly probeImage: LocalImage | null;
+  readonly withinMs: number | null;
+}
+
+interface Destination {
+  readonly home: string;
+  readonly name: string;
+  readonly relay?: RelayMode;
+  /** False if the sources have to bring a network plugin first. */
+  readonly hasNetwork: boolean;
+  readonly throwAway?: boolean;
+  readonly onProgress: (what: Text) => void;
+}
+
+/** A cluster for one run is deleted if the deployment fails. One that stays is kept for a look. */
+export async function createAndDeploy(
+  options: CreateKindOptions,
+  spec: DeploySpec,
+  cwd: string,
+  signal: AbortSignal,
+): Promise<void> {
+  const { home, name, image, throwAway, onProgress } = options;
+  const programs = listNeededPrograms(spec, cwd);
+  await checkKind({ ...options, programs }, spec.sources.length > 0, signal);
+  const kubeVersion = /:v(\d+\.\d+\.\d+)/.exec(image ?? "")?.[1] ?? null;
+  const deployment = await prepare(spec, { cwd, kubeVersion, isNewCluster: true }, signal);
+  await createKind(
+    { ...options, deployment: { hasApplication: hasApplication(deployment.sources) } },
+    signal,
+  );
+  try {
+    const hasNetwork = !bringsOwnNetwork(options.configFile);
+    await deploy(deployment, { ...options, hasNetwork }, signal);
+  } catch (error) {
+    if (throwAway) await removeUnfinished(home, name);
+    else
+      onProgress(
+        say`kept the cluster; deploy again, or delete it with: firedrill down kind:${name}`,
+      );
+    throw error;
+  }
+}
+
+/** Only this home's own clusters have a kubeconfig that is known to lead nowhere else. */
+export async function deployToExisting(
+  { home, cwd, env, onProgress }: TargetHost,
+  name: string,
+  spec: DeploySpec,
+  signal: AbortSignal,
+): Promise<void> {
+  const containers = await kindContainers(name, signal);
+  if (containers.length === 0) throw await unknownCluster(name, signal);
+  const record = readRecord(home, name);
+  if (record?.complete !== true || !isOwnCluster(record, containers))
+    throw createError(
+      "GUARD_REFUSED",
+      say`Firedrill did not create kind cluster "${name}" from this FIREDRILL_HOME, so it will not deploy to it`,
+      say`use a disposable cluster: --target kind`,
+    );
+  await requirePrograms(listNeededPrograms(spec, cwd));
+  const deployment = await prepare(spec, { cwd, kubeVersion: null, isNewCluster: false }, signal);
+  const destination = { home, name, relay: relayMode(env), hasNetwork: false, onProgress };
+  await deploy(deployment, destination, signal);
+}
+
+/** Throws DEPLOY_INVALID with all problems that show without a cluster. */
+async function prepare(
+  spec: DeploySpec,
+  options: PrepareOptions,
+  signal: AbortSignal,
+): Promise<Deployment> {
+  const needsProbeImage =
+    options.isNewCluster && !spec.images.some((name) => isSameImage(name, IMAGES.serviceProbe));
+  const [{ sources, problems }, probeImage, ...images] = await Promise.all([
+    prepareSources(spec, options, signal),
+    needsProbeImage ? findImage(IMAGES.serviceProbe, options.cwd, signal) : null,
+    ...spec.images.map((name) => findImage(name, options.cwd, signal)),
+  ]);
+  const missing = spec.images.filter((_name, index) => images[index] === null);
+  if (problems.length + missing.length > 0)
+    throw setUpError("DEPLOY_INVALID", [...problems, ...missing.map(describeMissingImage)]);
+  const found = images.filter((image) => image !== null);
+  return { sources, images: found, probeImage, withinMs: spec.withinMs };
+}
+
+async function deploy(
+  { sources, images, probeImage, withinMs }: Deployment,
+  { home, name, relay = "auto", hasNetwork, throwAway, onProgress }: Destination,
+  signal: AbortSignal,
+): Promise<void> {
+  const containers = await kindContainers(name, signal);
+  const nodes = containers.filter(({ role }) => role !== "load-balancer");
+  const controlPlanes = nodes.flatMap((node) => (node.role === "control-plane" ? node.name : []));
+  await using api = await reachKindApi(home, { name, containers }, relay, signal);
+  const { kubeconfig, front } = api;
+  using kube = openKube({ kubeconfig, front, context: null, servers: [] });
+  // Reports must not name an earlier deployment for one that failed half-way.
+  const earlier = readDeployed(home, name);
+  writeDeployed(home, name, null);
+
+  if (images.length > 0) onProgress(say`loading ${images.map((each) => each.name).join(", ")}`);
+  // The control plane's taint keeps other pods off it, so it needs none of their images.
+  const workers = nodes.flatMap((node) => (node.role === "worker" ? node.name : []));
+  const users = throwAway === true && !mayTolerateTaints(sources) ? workers : [];
+  await Promise.all([
+    loadImages(name, images, users, signal),
+    // If this fails, the node pulls the image.
+    bestEffort(loadImages(name, probeImage === null ? [] : [probeImage], controlPlanes, signal)),
+    // Deleting a namespace for its probing pod would cost every run six seconds.
+    createObject(kube, PROBES, signal),
+  ]);
+  // Pods that are placed before all nodes are ready would gather on the first.
+  if (hasNetwork) {
+    using budget = deadline(
+      say`waiting for kind cluster ${name} to be ready`,
+      NODES_READY_MS,
+      signal,
+    );
+    await untilNodesReady(kube, nodes.length, POLL_MS, budget.signal, () => undefined);
+  }
+  await keepDnsOnControlPlane(kube, controlPlanes, signal);
+  const deployed = await deploySources(sources, { kube, kubeconfig, withinMs, onProgress }, signal);
+  writeDeployed(home, name, mergeRecords(earlier, deployed, images));
+}
+
+function mergeRecords(
+  earlier: Deployed | null,
+  now: Deployed,
+  loaded: readonly LocalImage[],
+): Deployed {
+  const key = ({ namespace, release, path }: Deployed["sources"][number]): string =>
+    `${namespace} ${release ?? path}`;
+  const sources = [...(earlier?.sources ?? []), ...now.sources];
+  const running = now.images.filter(
+    (image) => !loaded.some(({ name }) => isSameImage(name, image.name)),
+  );
+  return {
+    sources: [...new Map(sources.map((source) => [key(source), source])).values()],
+    images: [...loaded.map(({ archive: _archive, ...image }) => image), ...running],
+  };
+}
+
+/**
+ * kind leaves both DNS pods on whichever node is ready first. If that is a worker, its loss would
+ * fail every application.
+ */
+async function keepDnsOnControlPlane(
+  kube: KubeClient,
+  controlPlanes: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
+  const query = { namespace: "kube-system" };
+  const dns = await kube.list<Pod>("pods", { ...query, labelSelector: "k8s-app=kube-dns" }, signal);
+  if (
+    dns.items.length > 0 &&
+    dns.items.every(({ spec }) => controlPlanes.includes(spec?.nodeName ?? ""))
+  )
+    return;
+  const template = { spec: { nodeSelector: { [CONTROL_PLANE]: "" } } };
+  await kube.patch("deployments", "coredns", { spec: { template } }, query, signal);
+}

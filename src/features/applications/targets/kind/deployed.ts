@@ -1,0 +1,27 @@
+// The record of what was deployed to a kind cluster.
+import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { kindDir } from "../../../../targets/kind/record.ts";
+import { writeFileAtomic } from "../../../../util/files/atomic-file.ts";
+import { ownField, parseJson } from "../../../../util/json.ts";
+import type { Deployed } from "../../core/deploy.ts";
+
+const FORMAT = 1;
+
+function recordFile(home: string, name: string): string {
+  return join(kindDir(home, name), "deployed.json");
+}
+
+/** Null if Firedrill has deployed nothing from this home. */
+export function readDeployed(home: string, name: string): Deployed | null {
+  const file = recordFile(home, name);
+  const stored = existsSync(file) ? parseJson(readFileSync(file, "utf8")) : undefined;
+  return ownField(stored, "format") === FORMAT ? (ownField(stored, "deployed") as Deployed) : null;
+}
+
+export function writeDeployed(home: string, name: string, deployed: Deployed | null): void {
+  const file = recordFile(home, name);
+  if (deployed === null) return rmSync(file, { force: true });
+  mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
+  writeFileAtomic(file, `${JSON.stringify({ format: FORMAT, deployed }, null, 2)}\n`);
+}

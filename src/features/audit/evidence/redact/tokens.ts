@@ -1,0 +1,33 @@
+// A token replaces a removed value with a digest of salt and value. Given both, anyone can check a
+// disclosure; the token alone reveals nothing.
+import { hmacSha256, sha256 } from "../../../../util/digest.ts";
+
+export interface Disclosure {
+  readonly value: string;
+  /** 64 hex digits, unique per value, so that disclosing one reveals nothing about the others. */
+  readonly salt: string;
+  /** The replacement in the redacted copy. */
+  readonly token: string;
+}
+
+export interface Tokens {
+  readonly tokenOf: (value: string) => string;
+  /** Every replaced value, sorted by token, for the owner to keep. */
+  readonly disclosures: () => readonly Disclosure[];
+}
+
+/** `secret`: 64 hex digits that stay with the owner; the same secret gives the same tokens. */
+export function makeTokens(secret: string): Tokens {
+  const known = new Map<string, Disclosure>();
+  return {
+    tokenOf: (value) => {
+      const before = known.get(value);
+      if (before !== undefined) return before.token;
+      const salt = hmacSha256(secret, value);
+      const token = `redacted:sha256:${sha256(`${salt}${value}`)}`;
+      known.set(value, { value, salt, token });
+      return token;
+    },
+    disclosures: () => [...known.values()].sort((a, b) => (a.token < b.token ? -1 : 1)),
+  };
+}

@@ -1,0 +1,185 @@
+// Verifies a redacted copy against the signed original: the signed file list, the line digests that
+// it covers, and every line.
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { judgeKey, type KnownKey } from "../../../../evidence/known-keys.ts";
+import { DIGESTS_FILE, derivedFiles, REDACTION_FILE } from "../../../../evidence/reports.ts";
+import { parseSums } from "../../../../evidence/sums.ts";
+import type { Check, CheckResults } from "../../../../evidence/verify/check.ts";
+import { checkFiles, checkRebuilt } from "../../../../evidence/verify/files.ts";
+import {
+  checkLedger,
+  type LedgerView,
+  redactionCaveats,
+} from "../../../../evidence/verify/ledger.ts";
+import { LIMITS, type VerifyResult } from "../../../../evidence/verify/verify.ts";
+import { counted, type Message, say } from "../../../../text/say.ts";
+import { sha256 } from "../../../../util/digest.ts";
+import { version } from "../../../../util/version.ts";
+import { parseDigests, type RedactedJournal, readRedactedJournal } from "./read.ts";
+import { ORIGINAL_SIGNATURE, ORIGINAL_SUMS } from "./run.ts";
+
+export interface RedactedOptions {
+  /** Keys trusted to have signed the original; empty skips the check. */
+  readonly keys: readonly KnownKey[];
+  readonly ledger: LedgerView | null;
+}
+
+/** Checks a redacted copy of a run's folder. */
+export function verifyRedacted(dir: string, { keys, ledger }: RedactedOptions): VerifyResult {
+  const digests = parseDigests(readTextFile(dir, DIGESTS_FILE) ?? "none");
+  const journal = readRedactedJournal(readTextFile(dir, "events.jsonl") ?? "", digests ?? []);
+  const started = journal.events.find((event) => event.type === "run.started");
+  const finished = journal.events.findLast((event) => event.type === "run.finished");
+  const rebuilt = journal.problem === null && started !== undefined ? derivedFiles(dir) : null;
+  const versions = {
+    ran: redactorVersion(dir) ?? started?.data.tool.version ?? null,
+    now: version(),
+  };
+  const files = checkFiles(dir, rebuilt, true, versions);
+  const compared: CheckResults =
+    rebuilt === null ? { checks: [], notChecked: [] } : checkRebuilt(dir, rebuilt, versions);
+  const attempts = checkLedger(ledger, {
+    run: started?.data.run ?? null,
+    ledgerHead: started?.data.ledgerHead ?? null,
+    head: journal.head,
+  });
+  const signature = checkSignature(
+    dir,
+    keys,
+    finished === undefined ? null : Date.parse(finished.ts),
+  );
+  const checks: readonly Check[] = [
+    ...files.checks,
+    checkOriginal(dir, digests !== null),
+    ...journalChecks(journal),
+    ...compared.checks,
+    ...attempts.checks,
+    ...signature.checks,
+  ];
+  const failed = checks.find(({ ok }) => !ok);
+  return {
+    run: started?.data.run ?? null,
+    ok: failed === undefined,
+    checks,
+    firstProblem: failed?.detail ?? null,
+    notChecked: [
+      ...redactionCaveats("events.jsonl", journal.redactedLines),
+      say`the original run's other files (a redacted copy omits these files and keeps only their digests, in ${ORIGINAL_SUMS})`,
+      ...files.notChecked,
+      ...compared.notChecked,
+      ...attempts.notChecked,
+      ...signature.notChecked,
+      ...(journal.events.some(({ type }) => type === "approval.used")
+        ? [say`who approved the run (a redacted copy leaves out the signed approval)`]
+        : []),
+      say`the attestation and the review (a redacted copy leaves them out)`,
+      ...LIMITS,
+    ],
+  };
+}
+
+/**
+ * The version that wrote the copy's reports. Null if unrecorded, as in 0.1.0; it was then at least
+ * the version that ran the drill.
+ */
+function redactorVersion(dir: string): string | null {
+  const marker = readTextFile(dir, REDACTION_FILE);
+  return marker === null ? null : (/^ "version": "([^"]*)",?$/m.exec(marker)?.[1] ?? null);
+}
+
+/** The original's file list must match this exact list of line digests. */
+function checkOriginal(dir: string, wellFormed: boolean): Check {
+  const sums = readTextFile(dir, ORIGINAL_SUMS);
+  const name = "original";
+  if (sums === null)
+    return {
+      name,
+      ok: false,
+      detail: say`${ORIGINAL_SUMS} is missing: the original run was never sealed, or the file was left out`,
+    };
+  if (!wellFormed)
+    return {
+      name,
+      ok: false,
+      detail: say`${DIGESTS_FILE} is missing or damaged: expected one digest per line`,
+    };
+  const { digests, problem } = parseSums(sums, ORIGINAL_SUMS);
+  if (problem !== null) return { name, ok: false, detail: problem };
+  const ok = digests.get(DIGESTS_FILE) === sha256(readFileSync(join(dir, DIGESTS_FILE)));
+  const files = { file: DIGESTS_FILE, sums: ORIGINAL_SUMS };
+  return {
+    name,
+    ok,
+    detail: ok
+      ? say`${files.file} matches its digest in ${files.sums}`
+      : say`${files.file} does not match its digest in ${files.sums}`,
+  };
+}
+
+function journalChecks({
+  problem,
+  events,
+  redactedLines,
+  sealed,
+}: RedactedJournal): readonly Check[] {
+  if (problem !== null)
+    return [{ name: "journal", ok: false, detail: say`${"events.jsonl"}: ${problem}` }];
+  const lines = events.length;
+  return [
+    {
+      name: "journal",
+      ok: true,
+      detail: say`events.jsonl: ${counted(lines - redactedLines, "line")} unchanged, ${redactedLines} redacted, hash chain intact`,
+    },
+    {
+      name: "sealed",
+      ok: sealed,
+      detail: sealed
+        ? say`sealed after ${counted(lines - 1, "line")}`
+        : say`events.jsonl ends at line ${lines} without its final seal entry, so either the file was truncated or the run never finished`,
+    },
+  ];
+}
+
+function checkSignature(
+  dir: string,
+  keys: readonly KnownKey[],
+  finishedAt: number | null,
+): CheckResults {
+  const isSigned = existsSync(join(dir, ORIGINAL_SIGNATURE));
+  if (keys.length === 0)
+    return {
+      checks: [],
+      notChecked: [
+        isSigned
+          ? say`who signed the run (no public key was given: use --key or --keys)`
+          : say`the signature (the run is unsigned)`,
+      ],
+    };
+  const check = (ok: boolean, detail: Message): CheckResults => ({
+    checks: [{ name: "signature", ok, detail }],
+    notChecked: [],
+  });
+  if (!isSigned) return check(false, say`${ORIGINAL_SIGNATURE} is missing: the run is not signed`);
+  const sums = existsSync(join(dir, ORIGINAL_SUMS))
+    ? readFileSync(join(dir, ORIGINAL_SUMS))
+    : Buffer.alloc(0);
+  const signature = readFileSync(join(dir, ORIGINAL_SIGNATURE));
+  const signedBy = keys.find(({ publicKey }) => publicKey.verify(sums, signature));
+  if (signedBy === undefined)
+    return check(
+      false,
+      say`${ORIGINAL_SIGNATURE} does not match ${ORIGINAL_SUMS}: one of the files was changed, or the run was signed with an unknown key`,
+    );
+  const { problem } = judgeKey(keys, signedBy.keyId, "run", finishedAt);
+  return check(
+    problem === null,
+    problem ?? say`"${signedBy.name}" signed ${ORIGINAL_SUMS} (key ${signedBy.keyId})`,
+  );
+}
+
+function readTextFile(dir: string, name: string): string | null {
+  const file = join(dir, name);
+  return existsSync(file) ? readFileSync(file, "utf8") : null;
+}

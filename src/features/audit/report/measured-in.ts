@@ -1,0 +1,60 @@
+// Turns the English-only values in run.json into translatable messages for the index.
+
+import { RECOVERY_KINDS } from "../../../core/fields.ts";
+import { ALARM_STAGES } from "../../../core/records/alarm.ts";
+import { recordedText } from "../../../core/records/recorded.ts";
+import { thresholdText } from "../../../measure/fold/words.ts";
+import { storedEnglish } from "../../../text/layout.ts";
+import { counted, type Message, say, type Text } from "../../../text/say.ts";
+import type { ObjectiveSummary } from "./history/summary.ts";
+
+/** The measured value. Unrecognized wording stays as recorded. */
+export function measuredMessage({ kind, value, measured }: ObjectiveSummary): Text {
+  if (kind === "rpo-writes" && value !== null)
+    return recordedText(measured, say`${counted(value, "write")}`);
+  if (kind === "failed-requests" && value !== null) return say`${counted(value, "request")}`;
+  for (const [pattern, message] of MEASURED) {
+    const found = pattern.exec(measured);
+    if (found !== null) return message(...found.slice(1));
+  }
+  return storedEnglish(measured);
+}
+
+/** The objective's limit, worded for its kind. */
+export function thresholdMessage({ kind, of, limit, percentile = 99 }: ObjectiveSummary): Text {
+  switch (kind) {
+    case "rto":
+      return thresholdText({
+        kind,
+        limitMs: limit,
+        of: RECOVERY_KINDS.find((each) => each === of) ?? "serviceRestored",
+      });
+    case "rpo-time":
+      return thresholdText({ kind, limitMs: limit });
+    case "rpo-writes":
+      return thresholdText({ kind, limit });
+    case "detection":
+      return thresholdText({
+        kind,
+        limitMs: limit,
+        of: ALARM_STAGES.find((each) => each === of) ?? "received",
+        alert: "",
+      });
+    case "failed-requests":
+      return thresholdText({ kind, limit });
+    case "failed-share":
+      return thresholdText({ kind, atMost: limit });
+    case "latency":
+      return thresholdText({ kind, limitMs: limit, percentile });
+    case "availability":
+      return thresholdText({ kind, atLeast: limit });
+  }
+}
+
+/** Measurement wordings in the run.json of released versions. */
+const MEASURED: readonly (readonly [RegExp, (...times: readonly string[]) => Message])[] = [
+  [/^more than (.+)$/, (time) => say`more than ${time}`],
+  [/^at least (.+)$/, (time) => say`at least ${time}`],
+  [/^no interruption seen \(up to (.+)\)$/, (time) => say`no interruption seen (up to ${time})`],
+  [/^([^()]+) \(([^()]+) to ([^()]+)\)$/, (time, low, high) => say`${time} (${low} to ${high})`],
+];

@@ -1,0 +1,65 @@
+// Ties a snapshot to the cluster that it came from.
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { emit, type Io } from "../../../../app/io.ts";
+import { openTarget } from "../../../../app/target/open-target.ts";
+import {
+  namedTarget,
+  resolveTarget,
+  type TargetChoice,
+} from "../../../../app/target/use-target.ts";
+import { createError } from "../../../../core/errors.ts";
+import type { RunRecord } from "../../../../core/records/record.ts";
+import { targetText } from "../../../../targets/index.ts";
+import { say } from "../../../../text/say.ts";
+import { ifMissing } from "../../../../util/attempt.ts";
+import { isObject, parseJson } from "../../../../util/json.ts";
+import type { Comparison } from "../../core/evidence.ts";
+import { rehearsedBackups } from "../../report/facts.ts";
+
+/** Counts the objects in the `--against` cluster. Read-only. */
+export async function countClusterObjects(io: Io, choice: TargetChoice): Promise<Comparison> {
+  const request = resolveTarget(choice);
+  const name = namedTarget(request);
+  if (name === null)
+    throw createError(
+      "USAGE",
+      say`--against "${choice.target ?? ""}" is missing a cluster name`,
+      say`for example: --against cluster:prod, or --against cluster --context prod`,
+    );
+  await using target = await openTarget(io, { ...request, ...name }, io.interrupted);
+  const what = targetText(name);
+  if (target.kube === null)
+    throw createError(
+      "USAGE",
+      say`cannot count objects: ${what} has no Kubernetes API`,
+      say`leave --against out`,
+    );
+  const { clusterUid, countObjects } = await import("../../../../clients/kube/inventory.ts");
+  emit(io, { type: "progress", text: `counting the objects of ${what}` });
+  const cluster = await clusterUid(target.kube, io.interrupted);
+  return {
+    what,
+    cluster,
+    objects: (await countObjects(target.kube, io.interrupted)).objects,
+    mustMatch: true,
+  };
+}
+
+/** The clusters whose backups a run rehearsed, by the uid of their namespace kube-system. */
+export function rehearsedClusters(reportsDir: string, run: string): readonly string[] {
+  const record = parseJson(readText(join(reportsDir, run, "run.json")));
+  if (!isObject(record) || !Array.isArray(record["steps"])) return [];
+  return rehearsedBackups(record as unknown as RunRecord).flatMap(({ found: { kubernetes } }) =>
+    kubernetes?.servedInMs == null ? [] : (kubernetes.cluster ?? []),
+  );
+}
+
+function readText(file: string): string {
+  try {
+    return readFileSync(file, "utf8");
+  } catch (error) {
+    return ifMissing("")(error);
+  }
+}

@@ -1,0 +1,189 @@
+// Identifies a file's content by its first bytes, cheaply enough for many files, even in a bucket.
+import { createReadStream } from "node:fs";
+import { beginsLikeDatabase } from "../../clients/etcd/database.ts";
+import { errorSummary, errorText, FiredrillError } from "../../core/errors.ts";
+import { detectOtherFormat } from "../../operations/etcd/backup.ts";
+import { detectPacking, unpackHead } from "../../system/sandbox/unpack.ts";
+import { beginsLikeTar, type EntryPiece, tarPieces } from "../../system/tar.ts";
+import { say, type Text } from "../../text/say.ts";
+import { DUMP_PART, type DumpFormat, readDumpHeader } from "./dump-header.ts";
+import type { BackupKind, FoundBackup } from "./found.ts";
+
+export type Content = {
+  readonly archive?: "tar" | "zip";
+  /** From a dump's header. */
+  readonly at?: Date;
+  /** Modification time of the inner file, from gzip's header. */
+  readonly packedAt?: Date;
+} & (
+  | { readonly kind: "snapshot" }
+  | { readonly kind: "dump"; readonly format: DumpFormat; readonly database: string | null }
+  /** May hold a backup, but Firedrill can't read it. */
+  | { readonly kind: "opaque"; readonly why: Text; readonly cure?: Text | undefined }
+  /**
+   * sqlite, mysql: other programs' backups. other: text, nothing, or an archive of other things.
+   * binary: bytes of no known format.
+   */
+  | { readonly kind: "sqlite" | "mysql" | "other" | "binary" }
+);
+
+/** Reads the start of a file. */
+export type Peek = (sizeBytes: number) => Promise<Buffer>;
+
+const PLAIN_BYTES = 4096;
+/** zstd outputs nothing until it has a full block of up to 128 KiB. */
+const BLOCK_BYTES = 256 * 1024;
+/** Room for a cluster's certificates and manifests in front of its snapshot. */
+const ARCHIVE_BYTES = 1024 ** 2;
+const UNPACKED_BYTES = 8 * ARCHIVE_BYTES;
+
+const WRAPPERS = String.raw`(\.(gz|zip|zstd?|xz|bz2|lz4|enc|gpg|pgp|age|aes))*$`;
+/** File names that indicate a backup. */
+export const BACKUP_NAME: Readonly<Record<BackupKind, RegExp>> = {
+  etcd: new RegExp(String.raw`\.(db|snap|snapshot)${WRAPPERS}`, "i"),
+  dump: new RegExp(String.raw`\.(p?sql|pgsql|dump|dmp|pgdump|backup)${WRAPPERS}`, "i"),
+};
+/** Raw ciphertext has no signature, so only the name shows it. */
+const ENCRYPTED_NAME = /\.(enc|encrypted|aes|kms|crypt|gpg|pgp)$/i;
+
+export function backupKind({ kind }: Content): BackupKind | null {
+  if (kind === "snapshot") return "etcd";
+  return kind === "dump" ? "dump" : null;
+}
+
+export async function detectContent(
+  found: Pick<FoundBackup, "file" | "sizeBytes">,
+  peek: Peek,
+  signal: AbortSignal,
+): Promise<Content> {
+  const { file, sizeBytes } = found;
+  if (sizeBytes === 0) return { kind: "other" };
+  try {
+    const first = await peek(PLAIN_BYTES);
+    const packing = detectPacking(first);
+    const unpack = async (bytes: number, maxBytes: number): Promise<Buffer> => {
+      const head = first.length >= sizeBytes ? first : await peek(bytes);
+      return packing === null
+        ? head
+        : firstBytes(ignoreTruncation(unpackHead(file, head, packing, signal)), maxBytes);
+    };
+    const isSettled = packing === null && readDumpHeader(first)?.format !== "dumpall";
+    const inner = isSettled ? first : await unpack(BLOCK_BYTES, BLOCK_BYTES);
+    const dated = packing === "gzip" &&
+      first.length >= 8 &&
+      first.readUInt32LE(4) > 0 && { packedAt: new Date(first.readUInt32LE(4) * 1000) };
+    if (packing === "zip") {
+      const content = plainContent(file, inner);
+      return { ...(backupKind(content) === null ? unknownArchive(file) : content), archive: "zip" };
+    }
+    if (!beginsLikeTar(inner)) return { ...dated, ...plainContent(file, inner) };
+    const tar = await unpack(ARCHIVE_BYTES, UNPACKED_BYTES);
+    return {
+      ...dated,
+      ...(await tarContent(file, tar, sizeBytes > ARCHIVE_BYTES || tar.length >= UNPACKED_BYTES)),
+      archive: "tar",
+    };
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof FiredrillError)
+      return { kind: "opaque", why: errorSummary(error), cure: error.cure };
+    return { kind: "opaque", why: say`"${file}" cannot be read: ${errorText(error)}` };
+  }
+}
+
+async function tarContent(file: string, head: Buffer, goesOn: boolean): Promise<Content> {
+  let fallback: Content = goesOn ? unknownArchive(file) : { kind: "other" };
+  for await (const piece of ignoreTruncation(tarPieces([head]))) {
+    if (!piece.isFirst) continue;
+    const content = plainContent(piece.name, piece.bytes);
+    if (DUMP_PART.test(piece.name)) fallback = asDirectory(content);
+    else if (startsBackup("etcd", piece) || startsBackup("dump", piece)) {
+      if (content.kind === "snapshot" || (content.kind === "dump" && content.format !== "dumpall"))
+        return content;
+      if (fallback.kind !== "dump")
+        fallback = content.kind === "dump" ? content : unknownArchive(file);
+    }
+    if (fallback.kind === "dump" && fallback.at !== undefined) break;
+  }
+  return fallback;
+}
+
+/** A directory dump, with the details from its toc.dat. */
+export function asDirectory(toc: Content): Content {
+  return toc.kind === "dump"
+    ? { ...toc, format: "directory" }
+    : { kind: "dump", format: "directory", database: null };
+}
+
+function unknownArchive(file: string): Content {
+  return { kind: "opaque", why: say`no backup was found at the start of the archive "${file}"` };
+}
+
+function plainContent(file: string, head: Buffer): Content {
+  if (beginsLikeDatabase(head)) return { kind: "snapshot" };
+  const dump = readDumpHeader(head);
+  if (dump !== null)
+    return {
+      kind: "dump",
+      format: dump.format,
+      database: dump.database,
+      ...(dump.at !== null && { at: dump.at }),
+    };
+  const start = head.toString("latin1", 0, PLAIN_BYTES);
+  if (start.startsWith("SQLite format")) return { kind: "sqlite" };
+  if (/^-- (MySQL|MariaDB) dump/m.test(start)) return { kind: "mysql" };
+  const format = detectPacking(head) === null ? detectOtherFormat(head) : say`compressed twice`;
+  if (format !== undefined) return { kind: "opaque", why: say`"${file}" is ${format}{@format}` };
+  if (head.length > 0 && ENCRYPTED_NAME.test(file))
+    return { kind: "opaque", why: say`"${file}" looks encrypted` };
+  return { kind: head.subarray(0, PLAIN_BYTES).some((byte) => byte < 7) ? "binary" : "other" };
+}
+
+/**
+ * Whether this piece starts an archive's backup, intact or not. `member` is a copy of etcd's data
+ * folder, and `._` files are macOS metadata.
+ */
+export function startsBackup(kind: BackupKind, { name, bytes, isFirst }: EntryPiece): boolean {
+  if (!isFirst || /(^|\/)(member\/|\._)/.test(name)) return false;
+  const content = plainContent(name, bytes);
+  return (
+    backupKind(content) === kind || (!isForeign(content, kind) && BACKUP_NAME[kind].test(name))
+  );
+}
+
+/** Whether the content is known to be something else, regardless of its name. */
+export function isForeign(content: Content, kind: BackupKind): boolean {
+  return (
+    content.kind === "sqlite" || content.kind === "mysql" || (backupKind(content) ?? kind) !== kind
+  );
+}
+
+export function peekFile(file: string): Peek {
+  return (sizeBytes) => firstBytes(createReadStream(file, { end: sizeBytes - 1 }), sizeBytes);
+}
+
+/** Reads until it has at least `sizeBytes`. */
+export async function firstBytes(
+  source: AsyncIterable<Uint8Array>,
+  sizeBytes: number,
+): Promise<Buffer> {
+  const pieces: Uint8Array[] = [];
+  let readBytes = 0;
+  for await (const piece of source) {
+    pieces.push(piece);
+    readBytes += piece.length;
+    if (readBytes >= sizeBytes) break;
+  }
+  return Buffer.concat(pieces);
+}
+
+/** Ignores the errors from reading a truncated prefix of a file, but not a missing program. */
+async function* ignoreTruncation<T>(
+  source: AsyncIterable<T> | Iterable<T>,
+): AsyncGenerator<T, void, void> {
+  try {
+    yield* source;
+  } catch (error) {
+    if (error instanceof FiredrillError) throw error;
+  }
+}

@@ -1,0 +1,257 @@
+// Answers "Does it hold enough data?" from counts: the backup's own, the live original's, and the
+// last rehearsal's.
+import { z } from "zod";
+import { joinTexts } from "../../../text/lists.ts";
+import { counted, say, type Text } from "../../../text/say.ts";
+import { groupBy } from "../../../util/group-by.ts";
+import { formatSize } from "../../../util/size.ts";
+import { type Amount, amountShape, type BackupFinding, finding } from "./inspection.ts";
+
+/** A row without a name is its part's total. `earlier` is the last rehearsal's count. */
+export const contentShape = amountShape.extend({ earlier: z.number().nullable() });
+export type Content = z.output<typeof contentShape>;
+
+/** Named rows beyond these count in the totals only. */
+const MAX_ROWS = 2000;
+const MAX_NOTED = 10;
+/**
+ * A count below these fractions has shrunk sharply. The live threshold is lower because the
+ * original has had time to grow.
+ */
+const SHARE_OF_EARLIER = 2 / 3;
+const SHARE_OF_LIVE = 1 / 2;
+/** Smaller counts fluctuate that much every day. */
+const MIN_COMPARED: Readonly<Record<Amount["unit"], number>> = {
+  rows: 10,
+  files: 10,
+  objects: 10,
+  keys: 10,
+  bytes: 64 * 1024,
+};
+/** Smaller tables that become empty are usually queues or locks. */
+const MIN_LOST_ROWS = 100;
+
+/** Categories are judged separately: a namespace's objects don't make up for its empty volumes. */
+const CATEGORIES: Readonly<Record<Amount["unit"], "tables" | "volumes" | "objects">> = {
+  rows: "tables",
+  files: "volumes",
+  bytes: "volumes",
+  objects: "objects",
+  keys: "objects",
+};
+const ALL_EMPTY = {
+  tables: say`no table has a row`,
+  volumes: say`every volume is empty`,
+  objects: say`the backup contains none of your objects`,
+};
+
+export interface Contents {
+  readonly rows: readonly Content[];
+  readonly findings: readonly BackupFinding[];
+}
+
+/** `ignore` lists parts and tables that may be empty or missing. */
+export function judgeContents(
+  amounts: readonly Amount[] | null,
+  earlier: readonly Content[],
+  ignore: readonly string[],
+): Contents {
+  if (amounts === null)
+    return {
+      rows: [],
+      findings: [finding("enough", "unknown", say`its contents were not counted`)],
+    };
+  const before = new Map(earlier.map((row) => [rowKey(row), row.count]));
+  const named = amounts.filter(({ name }) => name !== "").toSorted((a, b) => b.count - a.count);
+  const rows = [...partTotals(amounts), ...named].map((row) => ({
+    ...row,
+    earlier: before.get(rowKey(row)) ?? null,
+  }));
+  const isJudged = ({ part, name }: Amount): boolean =>
+    !ignore.includes(part) && !ignore.includes(name);
+  const [judged, totals] = [rows.filter(isJudged), rows.filter(isTotal)];
+  const empty = findEmptyCategories(totals, isJudged);
+  const changes =
+    empty.length > 0
+      ? []
+      : [...compareParts(judged), ...findMissing(rows, earlier.filter(isJudged), earlier)];
+  const problems = [
+    ...empty,
+    ...changes.filter(({ answer }) => answer === "no"),
+    ...changes.filter(({ answer }) => answer !== "no"),
+  ];
+  const more = problems.length - MAX_NOTED;
+  return {
+    rows: rows.slice(0, totals.length + MAX_ROWS),
+    findings: [
+      ...problems.slice(0, MAX_NOTED),
+      ...(more > 0
+        ? [finding("enough", "warning", say`${counted(more, "more difference")} not listed`)]
+        : []),
+      ...(empty.length === 0
+        ? [finding("enough", "yes", say`it holds ${describeContents(rows)}`)]
+        : []),
+    ],
+  };
+}
+
+function rowKey({ part, name, unit }: Amount): string {
+  return JSON.stringify([part, name, unit]);
+}
+
+function isTotal({ name }: Amount): boolean {
+  return name === "";
+}
+
+function sum(counts: readonly number[]): number {
+  return counts.reduce((all, count) => all + count, 0);
+}
+
+function partTotals(amounts: readonly Amount[]): readonly Amount[] {
+  return [...groupBy(amounts, (row) => rowKey({ ...row, name: "" })).values()].flatMap((group) => {
+    const [first] = group;
+    if (first === undefined) return [];
+    const live = group.flatMap((row) => row.live ?? []);
+    const count = sum(group.map((row) => row.count));
+    return [
+      group.find(isTotal) ?? {
+        part: first.part,
+        name: "",
+        unit: first.unit,
+        count,
+        live: live.length === 0 ? null : sum(live),
+      },
+    ];
+  });
+}
+
+/** A completely empty backup fails regardless of `ignore`. */
+function findEmptyCategories(
+  totals: readonly Content[],
+  isJudged: (row: Amount) => boolean,
+): readonly BackupFinding[] {
+  const cure = say`check that the backup job reads from the right source`;
+  const isEmpty = (rows: readonly Content[]): boolean => rows.every(({ count }) => count === 0);
+  if (totals.length === 0)
+    return [finding("enough", "no", say`the backup contains none of your data`, cure)];
+  return [...groupBy(totals, ({ unit }) => CATEGORIES[unit])].flatMap(([sort, rows]) =>
+    isEmpty(rows) && (isEmpty(totals) || rows.some(isJudged))
+      ? [finding("enough", "no", ALL_EMPTY[sort], cure)]
+      : [],
+  );
+}
+
+function compareParts(rows: readonly Content[]): readonly BackupFinding[] {
+  return [...groupBy(rows, ({ part }) => part)].flatMap(([part, own]) => {
+    const totals = own.filter(isTotal);
+    if (totals.every(({ count }) => count === 0)) {
+      const other = totals.map(describeOther).find((text) => text !== null);
+      return other === undefined
+        ? [finding("enough", "warning", say`${part} is empty`)]
+        : [finding("enough", "no", say`${part} is empty; ${other}`, ignoreCure(part))];
+    }
+    // Report a smaller total only if no individual table explains it.
+    const inTables = own.filter((row) => !isTotal(row)).flatMap(compareRow);
+    return inTables.length > 0 ? inTables : totals.flatMap(compareRow).slice(0, 1);
+  });
+}
+
+function compareRow(row: Content): readonly BackupFinding[] {
+  const { name, unit, count, earlier, live } = row;
+  if (row.lost !== undefined) {
+    const had = say`the live original has ${formatAmount(live ?? 0, unit)}`;
+    const note =
+      row.lost === "table"
+        ? say`${rowName(row)} is missing; ${had}`
+        : say`${rowName(row)} is empty; ${had}`;
+    return [finding("enough", "no", note, ignoreCure(name))];
+  }
+  const hasShrunk = (other: number | null, share: number): boolean =>
+    other !== null &&
+    (other >= MIN_COMPARED[unit] || (unit === "rows" && count === 0)) &&
+    count < other * share;
+  const other = describeOther({
+    ...row,
+    earlier: hasShrunk(earlier, SHARE_OF_EARLIER) ? earlier : null,
+    live: hasShrunk(live, SHARE_OF_LIVE) ? live : null,
+  });
+  if (other === null) return [];
+  const note = say`${rowName(row)} has ${formatAmount(count, unit)}; ${other}`;
+  // Only the last rehearsal shows that the rows are older than the backup.
+  const isLost = unit === "rows" && count === 0 && (earlier ?? 0) >= MIN_LOST_ROWS;
+  return [
+    isLost ? finding("enough", "no", note, ignoreCure(name)) : finding("enough", "warning", note),
+  ];
+}
+
+/**
+ * Fails a backup that lost one of several databases, or a table that held much of its database.
+ * Anything else is a warning, since it can change with a release.
+ */
+function findMissing(
+  rows: readonly Content[],
+  judged: readonly Content[],
+  earlier: readonly Content[],
+): readonly BackupFinding[] {
+  const [keys, parts] = [new Set(rows.map(rowKey)), new Set(rows.map(({ part }) => part))];
+  const gone = judged.filter((row) =>
+    isTotal(row)
+      ? !parts.has(row.part) && row.unit !== "files"
+      : parts.has(row.part) && row.unit === "rows" && !keys.has(rowKey(row)),
+  );
+  const shrunk = new Set(
+    rows
+      .filter((row) => isTotal(row) && row.count < (row.earlier ?? 0) * SHARE_OF_EARLIER)
+      .map(({ part }) => part),
+  );
+  const hadSeveral = earlier.filter(isTotal).length > 1;
+  return gone
+    .filter(({ count }) => count > 0)
+    .map((row) => {
+      const note = say`${rowName(row)} is missing; the last rehearsal had ${formatAmount(row.count, row.unit)}`;
+      const isLost =
+        row.unit === "rows" &&
+        (isTotal(row) ? hadSeveral : row.count >= MIN_LOST_ROWS && shrunk.has(row.part));
+      return isLost
+        ? finding("enough", "no", note, ignoreCure(row.name || row.part))
+        : finding("enough", "warning", note);
+    });
+}
+
+function describeOther({ earlier, live, unit }: Content): Text | null {
+  if (earlier !== null && earlier > 0)
+    return say`the last rehearsal had ${formatAmount(earlier, unit)}`;
+  return live !== null && live > 0 ? say`the live original has ${formatAmount(live, unit)}` : null;
+}
+
+function ignoreCure(name: string): Text {
+  return say`check the backup job, or accept the difference with --ignore "${name}"`;
+}
+
+export function rowName({ part, name }: Amount): Text {
+  return name === "" ? part : say`${name} in ${part}`;
+}
+
+export function formatAmount(count: number, unit: Amount["unit"]): Text {
+  switch (unit) {
+    case "rows":
+      return say`${counted(count, "row")}`;
+    case "files":
+      return say`${counted(count, "file")}`;
+    case "objects":
+      return say`${counted(count, "object")}`;
+    case "keys":
+      return say`${counted(count, "key")}`;
+    case "bytes":
+      return formatSize(count);
+  }
+}
+
+/** "1,204 rows", "19 objects, 50 files, 1000 KiB". */
+export function describeContents(rows: readonly Content[]): Text {
+  const units = [...groupBy(rows.filter(isTotal), ({ unit }) => unit)];
+  return joinTexts(
+    units.map(([unit, totals]) => formatAmount(sum(totals.map(({ count }) => count)), unit)),
+    ",",
+  );
+}

@@ -1,0 +1,148 @@
+// Facts that an operation gathers about any kind of backup. `verdict.ts` judges them.
+import { z } from "zod";
+import { recordedText } from "../../../core/records/recorded.ts";
+import { isMessage, type Message, messageText, say, type Text } from "../../../text/say.ts";
+import { storedMessage } from "../../../text/stored.ts";
+import { isObject, type Json } from "../../../util/json.ts";
+
+/**
+ * Is it the right one? Is it recent? Is it complete? Does it hold enough data? Could you open it in
+ * a real disaster?
+ */
+export const QUESTIONS = ["right", "recent", "whole", "enough", "opens"] as const;
+export type Question = (typeof QUESTIONS)[number];
+
+const message = z.preprocess(storedMessage, z.custom<Message>(isMessage)).nullable().catch(null);
+
+export const findingShape = z.object({
+  question: z.enum(QUESTIONS),
+  /**
+   * A warning neither passes nor fails its question, and is repeated in the headline. "unknown" is
+   * shown as "could not check".
+   */
+  answer: z.enum(["yes", "no", "unknown", "warning"]),
+  note: z.string(),
+  message,
+  cure: z.string().nullable(),
+  cureMessage: message,
+  /** The restore ran out of time, which says nothing about damage. */
+  isLate: z.literal(true).exactOptional(),
+  /** The data is intact, but a restored copy would reject writes. */
+  isReadOnly: z.literal(true).exactOptional(),
+});
+export type BackupFinding = z.output<typeof findingShape>;
+
+export const amountShape = z.object({
+  /**
+   * The part that must not be empty, in the form that `ignore` uses: "Database shop", "Volume
+   * shop/data", "Namespace shop", "etcd".
+   */
+  part: z.string(),
+  /** A table or object kind; empty for the part's total. */
+  name: z.string(),
+  unit: z.enum(["rows", "files", "bytes", "objects", "keys"]),
+  count: z.number(),
+  /**
+   * The live original's count, possibly estimated. Null if it wasn't read or is newer than the
+   * backup.
+   */
+  live: z.number().nullable(),
+  /** The original is known to have had this table, or rows in it, before the backup. */
+  lost: z.enum(["table", "rows"]).exactOptional(),
+});
+export type Amount = z.output<typeof amountShape>;
+
+export const isolationShape = z.object({
+  /**
+   * sandbox: confined by the kernel. user: ran as a user that owns nothing else. inspected: no
+   * outside path was reachable. cluster: a fenced copy.
+   */
+  by: z.enum(["sandbox", "user", "inspected", "cluster"]),
+  note: z.string(),
+  message,
+});
+export type Isolation = z.output<typeof isolationShape>;
+
+export const inspectionShape = z.object({
+  kind: z.enum(["etcd", "k3s", "velero", "cnpg", "pgbackrest", "dump", "command"]),
+  /** The exact source: a file, an object, or a label with its repository. */
+  source: z.string(),
+  /** named: the user specified this backup. newest: Firedrill or the user's program chose it. */
+  picked: z.enum(["named", "newest"]),
+  /**
+   * Timestamp of the restored data, RFC 3339; for a WAL archive, the point that recovery reached.
+   * Null if unknown.
+   */
+  dataAt: z.string().nullable(),
+  /** The origin of `dataAt`. "name" and "file" are fallbacks for formats that hold no time. */
+  datedBy: z.enum(["content", "recovery", "name", "file"]),
+  /** RFC 3339. Age is measured up to this time, so a long restore doesn't add to it. */
+  startedAt: z.string(),
+  /** `intervalMs` is the longest gap between two scheduled runs; null if unknown. */
+  schedule: z
+    .object({ name: z.string(), intervalMs: z.number().nullable(), paused: z.boolean() })
+    .nullable(),
+  /**
+   * Times of the newest backups of the same series, this one included, RFC 3339. Twenty are enough.
+   */
+  seriesAt: z.array(z.string()),
+  /** Null when no program read the backup. */
+  isolation: isolationShape.nullable(),
+  findings: z.array(findingShape),
+  /**
+   * Completed counts of user data only, excluding anything that PostgreSQL or Kubernetes creates
+   * itself. Null if the rehearsal ended before counting.
+   */
+  amounts: z.array(amountShape).nullable(),
+});
+export type BackupInspection = z.output<typeof inspectionShape>;
+
+/** `note` is a lower-case clause without a full stop; `cure` is in the imperative. */
+export function finding(
+  question: Question,
+  answer: BackupFinding["answer"],
+  note: Text,
+  cure: Text | null = null,
+): BackupFinding {
+  return {
+    question,
+    answer,
+    note: messageText(note),
+    message: toMessage(note),
+    cure: cure === null ? null : messageText(cure),
+    cureMessage: toMessage(cure),
+  };
+}
+
+export function readOnlyFinding(answer: "no" | "warning", note: Text, cure: Text): BackupFinding {
+  return { ...finding("whole", answer, note, cure), isReadOnly: true };
+}
+
+export function isolation(by: Isolation["by"], note: Text): Isolation {
+  return { by, note: messageText(note), message: toMessage(note) };
+}
+
+function toMessage(text: Text | null): Message | null {
+  return typeof text === "string" ? null : text;
+}
+
+/**
+ * The field `inspection` of an operation's evidence. Null for other operations, and in journals up
+ * to 0.3.0.
+ */
+export function readInspection(evidence: Json | undefined): BackupInspection | null {
+  return isObject(evidence)
+    ? (inspectionShape.safeParse(evidence["inspection"]).data ?? null)
+    : null;
+}
+
+/** The note, followed by its cure. */
+export function findingText({
+  note,
+  message,
+  cure,
+  cureMessage,
+}: Omit<BackupFinding, "question">): Text {
+  const what = recordedText(note, message);
+  return cure === null ? what : say`${what}; ${recordedText(cure, cureMessage)}`;
+}

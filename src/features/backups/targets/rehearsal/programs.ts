@@ -1,0 +1,26 @@
+// The programs of a rehearsal, which are looked up only when a backup needs them.
+import type { TargetHost } from "../../../../core/target/target-type.ts";
+import type { EtcdTools } from "../../../../system/assets/etcd-probe.ts";
+import { findOptions } from "../../../../system/assets/find-options.ts";
+import type { RehearsalContext } from "./backup.ts";
+
+export type RehearsalPrograms = Pick<RehearsalContext, "kubeTools" | "etcdOf" | "env">;
+
+export function rehearsalPrograms(host: TargetHost): RehearsalPrograms {
+  const options = findOptions(host, host.onProgress);
+  // Remembers failures too, so that a machine without a network waits only once.
+  const etcds = new Map<string, Promise<EtcdTools>>();
+  return {
+    env: host.env,
+    etcdOf: async (minor, signal) => {
+      const { findEtcd } = await import("../../../../system/assets/etcd.ts");
+      const etcd = etcds.get(minor) ?? findEtcd(options, signal, minor);
+      etcds.set(minor, etcd);
+      return etcd;
+    },
+    kubeTools: async (signal) => {
+      const { findKubernetes } = await import("../../../../system/assets/kube.ts");
+      return findKubernetes(options, { kwok: false }, signal);
+    },
+  };
+}

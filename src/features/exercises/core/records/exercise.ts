@@ -1,0 +1,313 @@
+// An exercise: several drills under one plan, one approval and one report. Its journal names the
+// runs; each run keeps its own.
+import { z } from "zod";
+import type { ObjectiveSpec } from "../../../../core/objective.ts";
+import type { Outcome } from "../../../../core/outcome.ts";
+import type { Plan } from "../../../../core/plan.ts";
+import type { UsedApproval } from "../../../../core/records/approval.ts";
+import type { Environment } from "../../../../core/target/environment.ts";
+import type { Text } from "../../../../text/say.ts";
+import type { Severity } from "../../../readiness/core/records.ts";
+import type { RunbookTimes } from "../../../runbooks/core/records/runbook-result.ts";
+
+const words = (description: string): z.ZodString =>
+  z.string().min(1).max(2000).meta({ description });
+const path = (description: string): z.ZodString =>
+  words(description)
+    .regex(/^[^-\n].*$/, "write a path")
+    .meta({ description });
+const people = z.array(
+  z.strictObject({
+    name: words("A person or a team."),
+    role: words("What they do in the exercise.").optional(),
+  }),
+);
+const testedAssumption = z.strictObject({
+  assumption: words("An assumption."),
+  testedBy: z.array(words("A playbook's metadata.name.")).min(1).meta({
+    description: "The drills that test this assumption. The report shows their results next to it.",
+  }),
+});
+
+/**
+ * `spec.exercise` of a suite, as written by its authors. Firedrill records its statements, and
+ * verifies none of them.
+ */
+export const briefShape = z.strictObject({
+  scenario: words("What is assumed to have happened.").optional(),
+  risk: words("The risk that the scenario comes from, as your risk register names it.").optional(),
+  owner: words("Who follows up on findings. Defaults to each playbook's owner.").optional(),
+  participants: people.default([]).meta({ description: "Who takes part." }),
+  absent: people.default([]).meta({
+    description: "People who deliberately sit out, to show that recovery doesn't depend on them.",
+  }),
+  providers: z
+    .array(words("A provider."))
+    .default([])
+    .meta({ description: "Providers involved in the scenario." }),
+  assumptions: z
+    .array(z.union([words("An assumption."), testedAssumption]))
+    .default([])
+    .meta({ description: "Assumptions that the exercise tests." }),
+  recoveryPlan: words("The recovery plan that is rehearsed, with its revision.").optional(),
+  backups: path(
+    "The folder or bucket with your etcd backups, for the check before the first drill.",
+  ).optional(),
+  baseline: path("A file with accepted findings of `firedrill check`.").optional(),
+  signingKey: path(
+    "The file of the private key that signs the reports. --key and FIREDRILL_SIGNING_KEY override it.",
+  ).optional(),
+});
+export type ExerciseBrief = Readonly<z.infer<typeof briefShape>>;
+
+export function assumptionText(stated: ExerciseBrief["assumptions"][number]): string {
+  return typeof stated === "string" ? stated : stated.assumption;
+}
+
+/** A loss that a drill causes on purpose. */
+export type Danger = "data" | "quorum" | "api";
+
+/** An objective's limit, and who chose it. */
+export interface PlannedLimit {
+  readonly id: string;
+  readonly promise: ObjectiveSpec["promise"];
+  /** The value is the one that Firedrill ships. */
+  readonly isDefault: boolean;
+  /** The team's own words on where it comes from; null for none, or for Firedrill's. */
+  readonly source: string | null;
+}
+
+export interface PlannedDrill {
+  readonly title: string;
+  readonly file: string;
+  /**
+   * Parameters that were set, or looked up in the cluster. The run uses these without repeating the
+   * lookups.
+   */
+  readonly set: Readonly<Record<string, string>>;
+  readonly dangers: readonly Danger[];
+  /** Maximum duration, including the undo. */
+  readonly longestMs: number;
+  /** Its objectives in words, in plans of 0.4.0 and 0.5.0. */
+  readonly limits?: readonly string[];
+  /** Absent in plans up to 0.5.0. */
+  readonly objectives?: readonly PlannedLimit[];
+  /** The victims are those picked at planning time. The run picks again by the same rule. */
+  readonly plan: Plan;
+}
+
+/** Unlike a single run's plan, all of this is covered by its digest. */
+export interface ExercisePlan {
+  readonly name: string;
+  readonly title: string;
+  /** The suites and playbooks on the planner's command line. */
+  readonly named: readonly string[];
+  readonly brief: ExerciseBrief | null;
+  readonly target: {
+    readonly type: string;
+    readonly name: string;
+    readonly environment: Environment;
+    readonly fingerprint: string;
+    readonly versions: Readonly<Record<string, string>>;
+  };
+  readonly plannedBy: string;
+  readonly plannedAt: string;
+  readonly drills: readonly PlannedDrill[];
+  /** Playbooks that can't run on this cluster. */
+  readonly leftOut: readonly {
+    readonly playbook: string;
+    readonly title: string;
+    readonly reasons: readonly Text[];
+  }[];
+}
+
+const strings = z.record(z.string(), z.string());
+const planShape = z.object({
+  name: z.string().regex(/^[a-z0-9-]+$/),
+  title: z.string(),
+  named: z.array(z.string()),
+  brief: briefShape.nullable(),
+  target: z.object({
+    type: z.string(),
+    name: z.string(),
+    environment: z.string(),
+    fingerprint: z.string(),
+    versions: strings,
+  }),
+  plannedBy: z.string(),
+  plannedAt: z.string(),
+  drills: z
+    .array(
+      z.object({
+        title: z.string(),
+        file: z.string(),
+        set: strings,
+        dangers: z.array(z.string()),
+        longestMs: z.number(),
+        limits: z.array(z.string()).optional(),
+        objectives: z.array(z.object({ id: z.string(), promise: z.object({}) })).optional(),
+      }),
+    )
+    .min(1),
+  leftOut: z.array(
+    z.object({ playbook: z.string(), title: z.string(), reasons: z.array(z.unknown()) }),
+  ),
+});
+
+/** Validates everything except each drill's own plan. */
+export function isExercisePlan(value: unknown): value is ExercisePlan {
+  return planShape.safeParse(value).success;
+}
+
+/**
+ * Components of an exercise's digest, which let a single run prove that the approval covered it.
+ */
+export interface ExerciseDigests {
+  readonly content: string;
+  /** For each drill: its playbook, parameters, seed and cluster. */
+  readonly rules: readonly string[];
+}
+
+/** A run's reference to its exercise. Drills are numbered from 1. */
+export interface PartOfExercise extends ExerciseDigests {
+  readonly id: string;
+  readonly drill: number;
+}
+
+export const ANSWERS = ["go", "skip", "stop"] as const;
+export type Answer = (typeof ANSWERS)[number];
+
+/**
+ * `broken`: damage by a drill. `incident`: damage by something else. `guard`: a window, a freeze,
+ * an unhealthy cluster or a suspended runner.
+ */
+export type PauseCause = "stopped" | "guard" | "incident" | "broken" | "error";
+
+/** The baseline for the next exercise. */
+export interface ExerciseResult {
+  readonly id: string;
+  readonly startedAt: string;
+  readonly drills: readonly DrillResult[];
+}
+
+export interface DrillResult {
+  readonly playbook: string;
+  readonly status: Outcome | "skipped" | "interrupted" | "not run";
+  /** By objective; 0 where no interruption was seen. */
+  readonly recoveriesMs: Readonly<Record<string, number>>;
+  readonly lostWrites: number | null;
+  readonly runbooks?: readonly RunbookTimes[];
+}
+
+/** What `firedrill check` found before a session's first drill. */
+export interface ExerciseCheck<Words = Readonly<Record<string, string>>> {
+  readonly checkedAt: string;
+  /** The reason that the cluster could not be checked. */
+  readonly problem: Words | null;
+  /** Open findings by rule and severity, worst first. The journal has their words by language. */
+  readonly findings: readonly {
+    readonly rule: string;
+    readonly severity: Severity;
+    readonly count: number;
+    readonly what: Words;
+    readonly fix: Words;
+  }[];
+  readonly accepted: number;
+  readonly passed: number;
+  readonly notChecked: readonly { readonly rule: string; readonly why: Words }[];
+}
+
+interface Session {
+  readonly by: string;
+  readonly host: string;
+  readonly version: string;
+  readonly approval: UsedApproval | null;
+  /** The id of the signing key; null without one. Absent up to 0.5.0, like `check`. */
+  readonly signedBy?: string | null;
+  readonly check?: ExerciseCheck;
+}
+
+interface EventData {
+  readonly "exercise.started": Session & {
+    readonly id: string;
+    readonly digest: string;
+    readonly plan: ExercisePlan;
+    readonly previous: ExerciseResult | null;
+  };
+  readonly "exercise.continued": Session;
+  readonly "drill.asked": { readonly drill: number };
+  readonly "drill.answered": {
+    readonly drill: number;
+    readonly answer: Answer;
+    readonly by: string;
+    readonly reason?: string;
+  };
+  readonly "drill.started": { readonly drill: number; readonly run: string };
+  /**
+   * `events` and `head` pin the run's journal at this point. An interrupted drill runs again when
+   * the exercise continues.
+   */
+  readonly "drill.ended": {
+    readonly drill: number;
+    readonly run: string;
+    readonly interrupted: boolean;
+    readonly events: number;
+    readonly head: string;
+  };
+  readonly note: { readonly kind: "note" | "decision"; readonly text: string; readonly by: string };
+  /** `voids` is a drill later found to have been disturbed by an incident. */
+  readonly "exercise.paused": {
+    readonly cause: PauseCause;
+    readonly why: Text;
+    readonly voids?: number;
+  };
+  /** Its `check` also knows of the restores that the exercise drilled. */
+  readonly "exercise.finished": { readonly health: Text; readonly check?: ExerciseCheck };
+}
+
+export type ExerciseEventBody = {
+  [Type in keyof EventData]: { readonly type: Type; readonly data: EventData[Type] };
+}[keyof EventData];
+export type ExerciseEvent = {
+  readonly seq: number;
+  readonly ts: string;
+  readonly prev: string;
+} & ExerciseEventBody;
+export type ExerciseStarted = Extract<ExerciseEvent, { type: "exercise.started" }>;
+export type ExerciseEvents = readonly [ExerciseStarted, ...ExerciseEvent[]];
+
+export interface DrillProgress {
+  readonly drill: number;
+  readonly planned: PlannedDrill;
+  readonly state: "waiting" | "running" | "interrupted" | "skipped" | "done";
+  /** Its runs, oldest first. */
+  readonly runs: readonly string[];
+}
+
+export function drillProgress(events: ExerciseEvents): readonly DrillProgress[] {
+  return events[0].data.plan.drills.map((planned, index) => {
+    const drill = index + 1;
+    const runs: string[] = [];
+    let state: DrillProgress["state"] = "waiting";
+    for (const { type, data } of events) {
+      if (type === "exercise.paused" && data.voids === drill) state = "interrupted";
+      if (!("drill" in data) || data.drill !== drill) continue;
+      if (type === "drill.answered" && data.answer === "skip") state = "skipped";
+      if (type === "drill.ended") state = data.interrupted ? "interrupted" : "done";
+      if (type === "drill.started") {
+        state = "running";
+        runs.push(data.run);
+      }
+    }
+    return { drill, planned, state, runs };
+  });
+}
+
+export function drillsLeft(events: ExerciseEvents): readonly DrillProgress[] {
+  return drillProgress(events).filter(({ state }) => state !== "done" && state !== "skipped");
+}
+
+/** The runner's last event. Skips notes and answers, which people can add at any time. */
+export function lastStep(events: ExerciseEvents): ExerciseEvent {
+  return events.findLast(({ type }) => type !== "note" && type !== "drill.answered") ?? events[0];
+}

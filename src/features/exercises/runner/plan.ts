@@ -1,0 +1,78 @@
+// Resolves each playbook of an exercise against the live cluster.
+
+import { errorAndCure, FiredrillError } from "../../../core/errors.ts";
+import type { Playbook } from "../../../core/playbook.ts";
+import type { TargetFacts } from "../../../core/target/target.ts";
+import type { GuardFinding } from "../../../runner/guards/finding.ts";
+import { findDangers } from "../../../runner/guards/guards.ts";
+import { type PreviewRequest, previewRun } from "../../../runner/plan/preview.ts";
+import type { Text } from "../../../text/say.ts";
+import type { PlannedDrill } from "../core/records/exercise.ts";
+
+/**
+ * These guards check current conditions, not the drill, so they may pass on the day of the
+ * exercise.
+ */
+const MOMENTARY: ReadonlySet<string> = new Set([
+  "freeze",
+  "credentials",
+  "changes under way",
+  "etcd members",
+  "clocks",
+]);
+
+export interface Resolved {
+  /** Null where it can't run on this cluster. */
+  readonly drill: PlannedDrill | null;
+  readonly reasons: readonly Text[];
+  /** Guards that would refuse it right now. */
+  readonly notNow: readonly GuardFinding[];
+}
+
+export async function resolveDrill(
+  request: PreviewRequest,
+  facts: TargetFacts,
+  signal: AbortSignal,
+): Promise<Resolved> {
+  const { playbook, registry } = request;
+  try {
+    const { plan, findings, view } = await previewRun(request, facts, signal);
+    const refusals = findings.filter(({ ok }) => !ok);
+    const notNow = refusals.filter(({ guard }) => MOMENTARY.has(guard));
+    const reasons = refusals
+      .filter(({ guard }) => !MOMENTARY.has(guard))
+      .map(({ message, detail }) => message ?? detail);
+    if (plan === null || reasons.length > 0) return { drill: null, reasons, notNow };
+    // Free space and this machine's folders mean nothing to an approver.
+    const { needs: _needs, commands: _commands, longestMs = 0, ...shown } = plan;
+    const { title, file } = playbook;
+    const dangers = findDangers(registry, plan, view);
+    return {
+      drill: {
+        title,
+        file,
+        set: pinnedParameters(playbook),
+        dangers,
+        longestMs,
+        plan: shown,
+      },
+      reasons,
+      notNow,
+    };
+  } catch (error) {
+    signal.throwIfAborted();
+    if (!(error instanceof FiredrillError)) throw error;
+    return { drill: null, reasons: [errorAndCure(error)], notNow: [] };
+  }
+}
+
+function pinnedParameters({ parameters, lookups = [] }: Playbook): PlannedDrill["set"] {
+  return Object.fromEntries(
+    Object.entries(parameters)
+      .filter(
+        ([name, each]) =>
+          each.value !== each.default || lookups.some(({ parameter }) => parameter === name),
+      )
+      .map(([name, { value }]) => [name, String(value)]),
+  );
+}

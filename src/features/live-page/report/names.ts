@@ -1,0 +1,77 @@
+// Probes and machines as people on a call would name them.
+import { KUBE_ROLES, type KubeRole } from "../../../core/kube/client.ts";
+import type { ProbeRow } from "../../../core/records/event.ts";
+import { classifyProbe } from "../../../measure/layers.ts";
+import { isClientProbe } from "../../../measure/recovery.ts";
+import { listNames } from "../../../text/lists.ts";
+import { say, type Text } from "../../../text/say.ts";
+import { findEvents, isConcealed, type LiveRun } from "./run.ts";
+
+const DATABASE_WRITES = say`Database writes`;
+/** A probe of any other type watches something of the team's, which its own name says best. */
+const PROBE_TEXT: Readonly<Record<string, Text>> = {
+  "api-read": say`Kubernetes API reads`,
+  "api-write": say`Kubernetes API writes`,
+  "controller-reconcile": say`Kubernetes controllers`,
+  dns: say`DNS lookups`,
+  "etcd-read": say`etcd reads`,
+  "etcd-redundancy": say`etcd members`,
+  "etcd-status": say`etcd status calls`,
+  "etcd-watch": say`etcd watches`,
+  "etcd-write": say`etcd writes`,
+  "kube-redundancy": say`Control plane, nodes and pods`,
+  kubeconfig: say`Logins to the cluster`,
+  "mysql-ledger": DATABASE_WRITES,
+  "pod-network": say`Traffic between pods`,
+  "pod-schedulable": say`Scheduling of new pods`,
+  "postgres-ledger": DATABASE_WRITES,
+  "site-ledger": DATABASE_WRITES,
+  "volume-ledger": say`Volume writes`,
+  "watch-delivery": say`Kubernetes watches`,
+  "workload-ready": say`Workloads`,
+};
+/** v2 supplies it beside "api-read", with the same type. */
+const API_CONNECT = "api-connect";
+
+const ROLE_TEXT: Readonly<Record<KubeRole, (node: string) => Text>> = {
+  apiserver: (node) => say`the API server on ${node}`,
+  "controller-manager": (node) => say`the controller manager on ${node}`,
+  scheduler: (node) => say`the scheduler on ${node}`,
+  kubelet: (node) => say`the kubelet on ${node}`,
+};
+
+/**
+ * By probe id. A name can give away the victim, so a blind run numbers the probes that act as
+ * clients, and leaves out the others.
+ */
+export function probeNames(run: LiveRun): ReadonlyMap<string, Text> {
+  const rows = findEvents(run, "probes.started").flatMap(({ data }) => data.rows);
+  if (!isConcealed(run)) return new Map(rows.map((row) => [row.probe, nameProbe(row, rows)]));
+  const clients = rows
+    .filter(({ type }) => isClientProbe(type) && classifyProbe(type) !== "replicas")
+    .map(({ probe }) => probe);
+  return new Map([...new Set(clients)].map((probe, index) => [probe, `#${index + 1}`]));
+}
+
+function nameProbe({ probe, type }: ProbeRow, rows: readonly ProbeRow[]): Text {
+  const [id = probe, ...places] = probe.split("@");
+  const known = PROBE_TEXT[type];
+  if (known === undefined) return places.length === 0 ? id : say`${id} (${listNames(places)})`;
+  if (probe === API_CONNECT) return say`New connections to the Kubernetes API`;
+  const hasTwin = rows.some(
+    (row) => PROBE_TEXT[row.type] === known && row.probe !== probe && row.probe !== API_CONNECT,
+  );
+  return hasTwin && probe !== type ? say`${known} (${probe})` : known;
+}
+
+/** A victim or an endpoint, with the machine that people would log in to. */
+export function namePlace(run: LiveRun, name: string): Text {
+  const plan = findEvents(run, "plan.resolved")[0]?.data.plan;
+  const machine = Object.entries(plan?.memberMachines ?? {}).find(([member]) => member === name);
+  if (machine !== undefined) return say`etcd member ${name} on ${machine[1]}`;
+  const role = KUBE_ROLES.find((each) => name.startsWith(`${each}-`));
+  // A local target only numbers its processes.
+  const isOnMachine =
+    run.started.target.type !== "local" && plan?.target.components?.includes(name) === true;
+  return role !== undefined && isOnMachine ? ROLE_TEXT[role](name.slice(role.length + 1)) : name;
+}

@@ -1,0 +1,50 @@
+// The pods behind each webhook that fails closed, and the pods that it has to admit.
+import { selectorMatches } from "../../core/kube/objects.ts";
+import { groupBy } from "../../util/group-by.ts";
+import type { Admission, Objects, SourcePod, Webhook } from "./cluster.ts";
+
+export interface ServedWebhook extends Webhook {
+  /** The ready pods behind its Service. Empty if it is down already. */
+  readonly backends: readonly SourcePod[];
+  readonly mustAdmit: (admission: Admission, pod: SourcePod) => boolean;
+}
+
+type GuardingWebhook = Omit<ServedWebhook, "backends">;
+
+export function listWebhooks(objects: Objects): readonly GuardingWebhook[] {
+  const namespaces = new Map(objects.namespaces.map(({ name, labels }) => [name, labels]));
+  const all = [
+    ...objects.validatingwebhookconfigurations,
+    ...objects.mutatingwebhookconfigurations,
+  ].flat();
+  return all.map((webhook) => ({
+    ...webhook,
+    mustAdmit: (admission, { namespace, labels }) =>
+      webhook.guards.includes(admission) &&
+      selectorMatches(
+        webhook.namespaceSelector,
+        namespaces.get(namespace) ?? { "kubernetes.io/metadata.name": namespace },
+      ) &&
+      selectorMatches(webhook.objectSelector, labels),
+  }));
+}
+
+/** Leaves out those whose Service has no selector, or was not read. */
+export function indexWebhooks(objects: Objects): readonly ServedWebhook[] {
+  const ready = groupBy(
+    objects.pods.filter(({ isReady }) => isReady),
+    ({ namespace }) => namespace,
+  );
+  const services = new Map(
+    objects.services.map((each) => [`${each.metadata.namespace}/${each.metadata.name}`, each]),
+  );
+  return listWebhooks(objects).flatMap((webhook) => {
+    const { namespace, name } = webhook.service;
+    const matchLabels = services.get(`${namespace}/${name}`)?.selector;
+    if (matchLabels === undefined) return [];
+    const backends = (ready.get(namespace) ?? []).filter(({ labels }) =>
+      selectorMatches({ matchLabels }, labels),
+    );
+    return [{ ...webhook, backends }];
+  });
+}

@@ -1,0 +1,7 @@
+import { lossRules } from "../../predictions/rules.ts";
+import type { Rule } from "../rule.ts";
+import { rules } from "../rules/index.ts";
+import { standbyRules } from "../standby/rules.ts";
+
+/** With those that only `--against`, `--lose` and `--drain` run. */
+export const allRules: readonly Rule[] = [...rules, ...standbyRules, ...lossRules()];

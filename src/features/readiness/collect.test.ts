@@ -1,0 +1,72 @@
+import { expect, test } from "vitest";
+import { checkReady, pod, readyCluster } from "../../../test/support/ready-cluster.ts";
+import { subjectGroup, subjectResource } from "../../core/kube/permission.ts";
+import { CHECK_PERMISSIONS } from "./permissions.ts";
+
+test("with only a kubeconfig, API-based rules run and the rest are listed with a reason", async () => {
+  const cluster = { ...readyCluster(), reachable: false };
+  const { findings, notChecked, passed } = await checkReady(cluster);
+  expect(findings).toEqual([]);
+  expect(notChecked.map(({ rule }) => rule)).toEqual([
+    "etcd-health",
+    "etcd-database",
+    "etcd-fsync",
+    "etcd-commit",
+    "certificates",
+    "kubelet-server",
+    "clocks",
+  ]);
+  expect(notChecked[4]?.why).toContain("add SSH");
+  // Members are counted by their pods.
+  expect(passed).toContain("etcd-members");
+  cluster.api["/api/v1/pods"].shift();
+  expect((await checkReady(cluster)).findings.map(({ id }) => id)).toEqual(["etcd-members"]);
+});
+
+test("a forbidden resource skips only the rules that need it", async () => {
+  const cluster = readyCluster();
+  cluster.refused["/api/v1/services"] = 403;
+  const { findings, notChecked } = await checkReady(cluster);
+  expect(findings).toEqual([]);
+  const why = "not allowed to read services: grant access with a ClusterRole";
+  expect(notChecked).toEqual([
+    { rule: "single-replica", why },
+    { rule: "webhooks", why },
+  ]);
+});
+
+test("long lists are read page by page", async () => {
+  const cluster = readyCluster();
+  for (let index = 0; index < 1200; index++)
+    cluster.api["/api/v1/pods"].push(pod("many", `p-${index}`, "w-1", {}, "DaemonSet", "many"));
+  expect((await checkReady(cluster)).findings).toEqual([]);
+  expect(cluster.asked.filter((path) => path.startsWith("/api/v1/pods"))).toEqual([
+    "/api/v1/pods?limit=500",
+    "/api/v1/pods?limit=500&continue=500",
+    "/api/v1/pods?limit=500&continue=1000",
+  ]);
+});
+
+test("an API error marks the affected rules as not checked instead of aborting", async () => {
+  const cluster = readyCluster();
+  cluster.refused["/apis/policy/v1/poddisruptionbudgets"] = 500;
+  expect((await checkReady(cluster)).notChecked).toEqual([
+    { rule: "disruption-budgets", why: "/apis/policy/v1/poddisruptionbudgets: HTTP 500" },
+  ]);
+});
+
+test("the check role grants exactly the lists that are read", async () => {
+  const cluster = readyCluster();
+  delete cluster.api["/apis/metrics.k8s.io/v1beta1/nodes"];
+  await checkReady(cluster);
+  const read = cluster.asked.flatMap((path) => {
+    const [, group = "", resource = ""] =
+      /^\/apis?\/(?:([a-z0-9.]+)\/)?v[^/]+\/(?:namespaces\/[^/]+\/)?([a-z]+)(?:\?|$)/.exec(path) ??
+      [];
+    return resource === "" ? [] : [`${resource}.${group}`];
+  });
+  const listed = CHECK_PERMISSIONS.filter(({ verbs }) => verbs.includes("list")).map(
+    ({ on }) => `${subjectResource(on)}.${subjectGroup(on)}`,
+  );
+  expect(new Set(listed)).toEqual(new Set(read));
+});

@@ -1,0 +1,22 @@
+import { distinctTexts } from "../../text/lists.ts";
+import type { Component, ScrapePair } from "./counted.ts";
+import type { RuleFinding, Unchecked } from "./rule.ts";
+
+/**
+ * Evaluates each process of a component separately. Unreadable processes are reported, with
+ * duplicate reasons merged.
+ */
+export function eachProcess(
+  { processes, unread }: Component,
+  judge: (counted: ScrapePair) => RuleFinding | Unchecked | null | readonly RuleFinding[],
+): readonly (RuleFinding | Unchecked)[] {
+  const judged = processes.flatMap((counted) => judge(counted) ?? []);
+  const reasons = distinctTexts([
+    ...unread,
+    ...judged.flatMap((each) => ("unchecked" in each ? [each.unchecked] : [])),
+  ]);
+  return [
+    ...judged.filter((each) => "what" in each),
+    ...reasons.map((unchecked) => ({ unchecked })),
+  ];
+}

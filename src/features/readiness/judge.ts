@@ -1,0 +1,140 @@
+// Builds the report from a snapshot. Runs every rule once, separates accepted findings, and lists
+// what could not be checked and why.
+import { OTHER_SERVER } from "../../core/kube/balanced-metrics.ts";
+import { distinctTexts } from "../../text/lists.ts";
+import { type Language, messageText, say, type Text } from "../../text/say.ts";
+import {
+  type Acceptance,
+  type ReadinessFinding,
+  type ReadinessReport,
+  SEVERITIES,
+} from "./core/records.ts";
+import type { Rule, RuleFinding, Unchecked } from "./rule.ts";
+import type { ClusterFacts, Item, Read } from "./seen.ts";
+
+const MISSING_TEXT = {
+  noKube: () => say`this target has no Kubernetes`,
+  noNodes: () => say`cannot log in to any node: add SSH to the cluster's profile`,
+  oneMachine: () => say`the whole cluster runs on this one machine`,
+  noEtcd: () =>
+    say`etcd is not visible in the API, and Firedrill cannot log in to a node to find it`,
+  noEtcdAccess: () =>
+    say`cannot reach etcd from here: add its hosts or endpoints to firedrill.config.yaml`,
+  forbidden: (resource: Text) =>
+    say`not allowed to read ${resource}: grant access with a ClusterRole`,
+  failed: (why: Text) => why,
+  notServed: (what: Text) => say`the cluster does not serve ${what}`,
+  otherServer: () => OTHER_SERVER,
+  notSampled: () => say`metrics were not sampled: run again without "--sample 0s"`,
+  disposable: () => say`a disposable cluster needs no backup`,
+};
+
+export interface JudgeInput {
+  readonly cluster: { readonly [K in Item]?: Read<ClusterFacts[K]> };
+  readonly rules: readonly Rule[];
+  readonly accepted: readonly Acceptance[];
+  readonly target: ReadinessReport["target"];
+  /** How the user selected the target. Default: by its name. */
+  readonly targetFlags?: string;
+  readonly at: Date;
+  readonly prediction?: ReadinessReport["prediction"];
+}
+
+/** Pure: the same snapshot gives the same report, in any language. */
+export function judge(
+  { cluster: snapshot, rules, accepted, target, targetFlags, at, prediction }: JudgeInput,
+  language: Language,
+): ReadinessReport {
+  const print = (text: Text): string => messageText(text, language);
+  const flags = targetFlags ?? `--target ${target.type}:${target.name}`;
+  const judged = rules.map((rule) => ({
+    rule,
+    said: judgeOne(rule, snapshot, at.getTime(), flags),
+  }));
+  const found = judged
+    .flatMap(({ rule, said }) =>
+      said
+        .filter((each): each is RuleFinding => "what" in each)
+        .map((each) => toFinding(rule, each, print)),
+    )
+    .toSorted((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
+  const today = at.toISOString().slice(0, 10);
+  const sorted = found.map((finding) => {
+    const entries = accepted.filter((entry) => matchesAcceptance(entry, finding.id));
+    const acceptance = entries.find(({ until }) => until >= today);
+    return { finding, acceptance, expired: acceptance === undefined ? entries[0] : undefined };
+  });
+  // One baseline serves checks with and without a prediction.
+  const isForThisCheck = ({ finding }: Acceptance): boolean =>
+    finding.startsWith("loss-") === (prediction !== undefined);
+  return {
+    schema: "firedrill.dev/check/v1",
+    checkedAt: at.toISOString(),
+    target,
+    rules: rules.map(({ id, title, why, fix, source }) => ({
+      id,
+      title: print(title),
+      why: print(why),
+      fix: print(fix),
+      source,
+    })),
+    findings: sorted.flatMap(({ finding, acceptance, expired }) =>
+      acceptance === undefined ? [{ ...finding, ...(expired && { expired }) }] : [],
+    ),
+    accepted: sorted.flatMap(({ finding, acceptance }) =>
+      acceptance === undefined ? [] : [{ ...finding, acceptance }],
+    ),
+    notChecked: judged.flatMap(({ rule, said }) =>
+      said.flatMap((each) =>
+        "unchecked" in each ? [{ rule: rule.id, why: print(each.unchecked) }] : [],
+      ),
+    ),
+    passed: judged.flatMap(({ rule, said }) => (said.length === 0 ? [rule.id] : [])),
+    unmatched: accepted.filter(
+      (entry) => isForThisCheck(entry) && !found.some(({ id }) => matchesAcceptance(entry, id)),
+    ),
+    ...(prediction && { prediction }),
+  };
+}
+
+function judgeOne(
+  rule: Rule,
+  snapshot: JudgeInput["cluster"],
+  nowMs: number,
+  targetFlags: string,
+): readonly (RuleFinding | Unchecked)[] {
+  const reasons = rule.needs.flatMap((item) => {
+    const read = snapshot[item];
+    if (read === undefined) throw new Error(`${item} was not read`);
+    return "missing" in read ? [MISSING_TEXT[read.missing.kind](read.missing.detail)] : [];
+  });
+  if (reasons.length > 0) return distinctTexts(reasons).map((unchecked) => ({ unchecked }));
+  const seen = Object.fromEntries(
+    Object.entries(snapshot).flatMap(([item, read]) =>
+      "value" in read ? [[item, read.value]] : [],
+    ),
+  );
+  return rule.judge(seen as unknown as ClusterFacts, nowMs, targetFlags);
+}
+
+function toFinding(
+  { id, severity }: Rule,
+  found: RuleFinding,
+  print: (text: Text) => string,
+): ReadinessFinding {
+  const { subject, what, evidence = [], fix } = found;
+  return {
+    id: subject === "" ? id : `${id}/${subject}`,
+    rule: id,
+    severity: found.severity ?? severity,
+    subject,
+    what: print(what),
+    evidence: evidence.map(print),
+    ...(fix !== undefined && { fix: print(fix) }),
+  };
+}
+
+/** A trailing star matches any suffix. */
+function matchesAcceptance({ finding }: Acceptance, id: string): boolean {
+  return finding.endsWith("*") ? id.startsWith(finding.slice(0, -1)) : id === finding;
+}

@@ -1,0 +1,41 @@
+// Permissions that `firedrill check` needs beyond opening its target and reading its state.
+// Anything it may not read is listed as not checked.
+
+import type { KubeSubject, Permission } from "../../core/kube/permission.ts";
+import { METRIC_PERMISSIONS } from "../../core/target/metrics.ts";
+import { type Message, say } from "../../text/say.ts";
+
+const lists = (purpose: Message, ...all: readonly KubeSubject[]): readonly Permission[] =>
+  all.map((on) => ({ verbs: ["list"], on, purpose }));
+
+export const CHECK_PERMISSIONS: readonly Permission[] = [
+  ...lists(say`see nodes and what runs on them`, "nodes", "pods"),
+  ...lists(
+    say`find workloads with a single point of failure`,
+    "deployments",
+    "statefulsets",
+    "services",
+  ),
+  ...lists(say`find PodDisruptionBudgets that block node drains`, "poddisruptionbudgets"),
+  ...lists(
+    say`find webhooks that fail closed`,
+    "validatingwebhookconfigurations.admissionregistration.k8s.io",
+    "mutatingwebhookconfigurations.admissionregistration.k8s.io",
+  ),
+  ...lists(say`find aggregated APIs that are down`, "apiservices.apiregistration.k8s.io"),
+  ...lists(say`see how much memory nodes use`, "nodes.metrics.k8s.io"),
+  ...lists(
+    say`find backups of etcd`,
+    "cronjobs.batch",
+    "etcdsnapshotfiles.k3s.cattle.io",
+    "backups.velero.io",
+  ),
+  {
+    verbs: ["list"],
+    on: "leases",
+    namespace: "kube-system",
+    purpose: say`find the current leader`,
+  },
+  { verbs: ["get"], on: "nodes/proxy", purpose: say`read kubelets' settings` },
+  ...Object.values(METRIC_PERMISSIONS).flat(),
+];

@@ -1,0 +1,84 @@
+import { objectName } from "../../../core/kube/objects.ts";
+import { say } from "../../../text/say.ts";
+import { groupBy } from "../../../util/group-by.ts";
+import { budgetManager, isMovedByOperator } from "../managed-budgets.ts";
+import { defineRule, type RuleFinding } from "../rule.ts";
+import { indexBySelector, ownerKey, staysOnNode } from "../workloads.ts";
+
+export const disruptionBudgets = defineRule({
+  id: "disruption-budgets",
+  title: say`Disruption budgets allow node drains`,
+  why: say`A PodDisruptionBudget that allows no evictions blocks both kubectl drain and any upgrade that drains nodes.`,
+  fix: say`Allow one pod to be unavailable (maxUnavailable: 1), or run one more replica than minAvailable.`,
+  severity: "medium",
+  needs: ["budgets", "pods"],
+  source: "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
+  judge: ({ budgets, pods }, _nowMs, targetFlags) => {
+    const covering = indexBySelector(budgets, ({ spec }) => spec?.selector);
+    const coverage = pods
+      .map((pod) => ({ pod, by: covering(pod) }))
+      .filter(({ by }) => by.length > 0);
+    const coveredBy = groupBy(
+      coverage.flatMap(({ pod, by }) => by.map((budget) => ({ budget, pod }))),
+      ({ budget }) => budget,
+    );
+    const podsByOwner = groupBy(pods, ownerKey);
+    const blocking = budgets.flatMap((budget): readonly RuleFinding[] => {
+      const {
+        expectedPods = 0,
+        desiredHealthy = 0,
+        currentHealthy = 0,
+        disruptionsAllowed = 0,
+      } = budget.status ?? {};
+      const name = objectName(budget);
+      if (expectedPods === 0 || disruptionsAllowed > 0) return [];
+      const covered = (coveredBy.get(budget) ?? []).map(({ pod }) => pod);
+      if (covered.length > 0 && covered.every(staysOnNode)) return [];
+      if (desiredHealthy >= expectedPods) {
+        if (isMovedByOperator(budget, covered, podsByOwner))
+          return [
+            {
+              subject: name,
+              severity: "low",
+              what: say`${name} blocks evictions until its operator has moved the workload off the cordoned node.`,
+              fix: say`Leave the PodDisruptionBudget as it is. To confirm that a drain completes: firedrill run ${targetFlags} node-drain.`,
+            },
+          ];
+        const manager = budgetManager(budget);
+        return [
+          {
+            subject: name,
+            what: say`${name} requires ${desiredHealthy} of ${expectedPods} pods to be available, so none can ever be evicted.`,
+            ...(manager !== null && {
+              fix: say`Add an instance or relax the disruption budget in ${manager}. Don't edit the PodDisruptionBudget directly, because the operator will revert the change.`,
+            }),
+          },
+        ];
+      }
+      return currentHealthy <= desiredHealthy
+        ? [
+            {
+              subject: name,
+              what: say`${name} has ${currentHealthy} healthy pods and requires ${desiredHealthy}, so evictions are currently blocked.`,
+              fix: say`Find out why the pods covered by this PodDisruptionBudget are not ready.`,
+            },
+          ]
+        : [];
+    });
+    const seen = new Set<string>();
+    const overlapping = coverage.flatMap(({ pod, by }): readonly RuleFinding[] => {
+      const names = by.map(({ metadata }) => metadata.name);
+      const subject = `${pod.namespace}/${names.join("+")}`;
+      if (names.length < 2 || staysOnNode(pod) || seen.has(subject)) return [];
+      seen.add(subject);
+      return [
+        {
+          subject,
+          what: say`${`${pod.namespace}/${pod.name}`} is covered by several PodDisruptionBudgets (${names.join(", ")}), so the pod can never be evicted.`,
+          fix: say`Make sure that each pod matches only one PodDisruptionBudget.`,
+        },
+      ];
+    });
+    return [...blocking, ...overlapping];
+  },
+});

@@ -1,0 +1,29 @@
+import { counted, say } from "../../../../text/say.ts";
+import { capNames } from "../../../../util/capped.ts";
+import { defineRule } from "../../rule.ts";
+
+const MIN_MEMBERS = 3;
+
+export const etcdMembers = defineRule({
+  id: "etcd-members",
+  title: say`etcd has an odd number of members, at least three`,
+  why: say`With one or two members, any failure stops etcd. A fourth or sixth member adds no fault tolerance, only another machine that can fail.`,
+  fix: say`Add or remove a member until there are three or five.`,
+  severity: "high",
+  needs: ["etcd"],
+  source: "https://etcd.io/docs/v3.6/faq/#why-an-odd-number-of-cluster-members",
+  judge: ({ etcd }) => {
+    const voters = [
+      ...etcd.members.filter(({ said }) => said?.learner !== true && said?.unlisted !== true),
+      ...etcd.strays.filter(({ learner }) => !learner),
+    ].map(({ name }) => name);
+    const count = voters.length;
+    if (count >= MIN_MEMBERS && count % 2 === 1) return [];
+    const severity = count >= MIN_MEMBERS ? "medium" : "high";
+    const what =
+      count < 3
+        ? say`etcd has ${counted(count, "member")} and cannot survive a failure.`
+        : say`etcd has ${counted(count, "member")} and can survive losing ${Math.floor((count - 1) / 2)} of them.`;
+    return [{ subject: "", severity, what, evidence: [capNames(voters)] }];
+  },
+});

@@ -1,0 +1,62 @@
+import { say } from "../../../text/say.ts";
+import { defineRule, type RuleFinding, type Unchecked } from "../rule.ts";
+
+/**
+ * Four times the default lease duration of 15 s, since clocks may differ and a takeover takes up to
+ * 22 s.
+ */
+const STALE_MS = 60_000;
+
+export const leaderElection = defineRule({
+  id: "leader-election",
+  title: say`Controller manager and scheduler elect a leader`,
+  why: say`If the scheduler or the controller manager has no leader, pods are not scheduled, replaced or cleaned up. Without leader election, a standby cannot take over.`,
+  fix: say`Start every instance with --leader-elect=true, and check the expected leader's log.`,
+  severity: "high",
+  needs: ["leases", "pods", "planes", "conventions", "datastore"],
+  source: "https://kubernetes.io/docs/concepts/architecture/leases/",
+  judge: ({ leases, pods, planes, conventions, datastore }, nowMs) => {
+    if (leases.length === 0 && !conventions.electsAlone && planes.all.length <= 1)
+      return [
+        {
+          unchecked: say`this distribution doesn't use leader election when it has only one server`,
+        },
+      ];
+    const off = pods.filter(
+      ({ isStatic, args }) => isStatic && args.some((arg) => /^--leader-elect=false$/.test(arg)),
+    );
+    const withoutElection = new Set(off.map(({ labels }) => labels["component"]));
+    const held = Object.values(conventions.leases).flatMap(
+      ({ name }): readonly (RuleFinding | Unchecked)[] => {
+        if (withoutElection.has(name)) return [];
+        const spec = leases.find(({ metadata }) => metadata.name === name)?.spec;
+        if (spec === undefined && datastore === "provider")
+          return [
+            {
+              unchecked: say`your Kubernetes provider does not expose the leader election lease ${name}`,
+            },
+          ];
+        const { holderIdentity = "", renewTime = "", leaseDurationSeconds = 0 } = spec ?? {};
+        if (holderIdentity === "")
+          return [{ subject: name, what: say`The leader election lease ${name} has no holder.` }];
+        const ageMs = nowMs - Date.parse(renewTime);
+        return ageMs > Math.max(STALE_MS, 2 * leaseDurationSeconds * 1000)
+          ? [
+              {
+                subject: name,
+                what: say`${holderIdentity.split("_")[0] ?? ""} holds the lease ${name}, and last renewed it ${Math.round(ageMs / 1000)} s ago.`,
+              },
+            ]
+          : [];
+      },
+    );
+    return [
+      ...held,
+      ...off.map(({ name }) => ({
+        subject: name,
+        severity: "medium" as const,
+        what: say`${name} runs with --leader-elect=false.`,
+      })),
+    ];
+  },
+});

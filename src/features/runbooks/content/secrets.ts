@@ -1,0 +1,41 @@
+// The whole file goes into the journal, whose own redaction sees only one string at a time.
+
+import { redactOutput } from "../../../util/redact.ts";
+import { joinSpans, type Row, type Span } from "../core/content.ts";
+
+const SECRET_IN_ADDRESS =
+  /([?&#][\w-]{0,40}(?:token|secret|signature|credential|password)=|[?&](?:sig|key|auth)=|hooks\.slack\.com\/services\/)[^\s&#"']+/gi;
+
+export function redactText(text: string): string {
+  return redactOutput(text, {}).replace(SECRET_IN_ADDRESS, "$1[redacted]");
+}
+
+/** Also finds a secret whose name is in another span, as in "**Password:** `x`". */
+export function redactSpans(spans: readonly Span[]): readonly Span[] {
+  const whole = spans.map(({ text, address }) => (address ? "" : text)).join("");
+  const clean = redactText(whole);
+  let [read, written] = [0, 0];
+  return spans.map((span) => {
+    if (span.address) return { ...span, text: redactText(span.text) };
+    if (clean === whole) return span;
+    read += span.text.length;
+    const [from, soFar] = [written, redactText(whole.slice(0, read))];
+    while (written < soFar.length && soFar[written] === clean[written]) written += 1;
+    return { ...span, text: clean.slice(from, written) };
+  });
+}
+
+/**
+ * Hides a single word in a table, below or beside a cell such as "Password". `rows` ends with the
+ * cells to its left.
+ */
+export function redactCell(cell: readonly Span[], rows: readonly Row[]): readonly Span[] {
+  const left = rows.at(-1) ?? [];
+  const labels = [left.at(-1), rows[0]?.[left.length]].map((label) => joinSpans(label ?? []));
+  const isNamed = labels.some((label) =>
+    /(?:password|passphrase|token|(?:api|access|secret)[ _-]?key|密码):?$/i.test(label),
+  );
+  return rows.length > 1 && isNamed && /^[^\s/<$]\S*$/.test(joinSpans(cell))
+    ? [{ text: "[redacted]" }]
+    : cell;
+}

@@ -1,0 +1,168 @@
+// Journal events of a runbook. `step` is the playbook's step, and a *stage* is one timed part of
+// following the runbook.
+
+import type { FromMessage } from "../../../../core/records/recorded.ts";
+import type { Piece } from "../content.ts";
+import type { RunbookStep } from "../document.ts";
+
+/**
+ * People first notice the fault, then decide on the runbook, then take its numbered steps.
+ * Firedrill itself only takes the steps.
+ */
+export type Stage = "notice" | "decide" | number;
+
+export const STAGE_ANSWERS = ["done", "skipped", "other"] as const;
+export const MAX_REMARK_LENGTH = 2000;
+
+export interface StageAnswer {
+  readonly step: string;
+  readonly stage: Stage;
+  /**
+   * "other" means that people did something else, which `note` describes. Only Firedrill answers
+   * "failed".
+   */
+  readonly answer: (typeof STAGE_ANSWERS)[number] | "failed";
+  readonly by: string;
+  readonly note?: string;
+}
+
+export interface StageAsked extends Pick<StageAnswer, "step" | "stage"> {
+  /**
+   * Whether the cluster was healthy when people began a numbered step. Missing in older journals,
+   * whose `runbook.ended` has already weighed the answers.
+   */
+  readonly wasHealthy?: boolean;
+}
+
+/** From the worst to the best. */
+export const ASSESSMENTS = ["no", "unsure", "yes"] as const;
+
+/**
+ * People's word on whether the runbook was enough, or whether a step that they replaced would have
+ * worked as written.
+ */
+export interface Assessment extends Pick<StageAnswer, "step" | "by" | "note"> {
+  /** Null for the whole runbook. */
+  readonly stage: number | null;
+  readonly answer: (typeof ASSESSMENTS)[number];
+}
+
+/** A reason why the runbook can't pass without an assessment. */
+export interface Doubt extends Pick<Assessment, "step" | "stage"> {
+  readonly kind: "replaced" | "late" | "unwatched" | "corrected" | "noted";
+}
+
+export interface DoubtRaised extends Doubt {
+  /** The run waits for an answer until then, in ms since its start. */
+  readonly untilMs: number;
+}
+
+/** What people may add until the run ends. It never replaces an earlier event. */
+export type Amendment =
+  | { readonly type: "runbook.corrected"; readonly data: StageAnswer }
+  | { readonly type: "runbook.assessed"; readonly data: Assessment };
+
+/** A participant's note on any run. */
+export interface Remark {
+  readonly kind: "note" | "decision";
+  readonly text: string;
+  readonly by: string;
+}
+
+/**
+ * A step with its placeholders filled in, except those that differ by machine. A blind run leaves
+ * out whatever names a victim.
+ */
+export interface ShownStep extends Omit<RunbookStep, "markedTitle"> {
+  /** Machines, or "runner". Empty if the playbook doesn't say. */
+  readonly on: readonly string[];
+}
+
+/** The hand-over: from here on, others may have changed the cluster. */
+export interface RunbookStarted {
+  readonly step: string;
+  readonly file: string;
+  readonly sha256: string;
+  /** The last commit that changed the file; null outside git, or if the file has changed since. */
+  readonly commit: string | null;
+  readonly title: string | null;
+  readonly by: "people" | "firedrill";
+  /** The playbook's steps whose faults it has to repair. */
+  readonly faults: readonly string[];
+  readonly limitMs: number;
+  /** When the runner undoes the faults itself, in ms since the run's start. */
+  readonly netAtMs: number;
+  /** Time from the last step to a healthy cluster. Missing for a rebuild, and in older journals. */
+  readonly healthyWithinMs?: number;
+  /** Variables that point people's tools at a cluster that Firedrill created. */
+  readonly variables?: Readonly<Record<string, string>>;
+  readonly steps: readonly ShownStep[];
+  /** The whole file. Missing up to 0.4. */
+  readonly content?: readonly Piece[];
+}
+
+/** One block that Firedrill ran on one machine. */
+export interface BlockRan {
+  readonly step: string;
+  readonly stage: number;
+  readonly line: number;
+  readonly on: string;
+  readonly tookMs: number;
+  /** Null if it timed out. */
+  readonly exitCode: number | null;
+  /** Only with `showOutput`, and redacted. */
+  readonly output?: string;
+}
+
+/** Recorded at the first check, and at each change. */
+export interface RunbookHealth extends FromMessage {
+  readonly step: string;
+  /** The probes succeed. */
+  readonly isServing: boolean;
+  /** The runbook's checks pass as well. */
+  readonly isHealthy: boolean;
+  readonly because: string;
+}
+
+/**
+ * Missing if the run was stopped or killed first. People's answers may still deny the runbook the
+ * credit for a repair, so the record has the final result.
+ */
+export interface RunbookEnded extends FromMessage {
+  readonly step: string;
+  /** "untested" makes the run inconclusive. */
+  readonly result: "repaired" | "failed" | "untested";
+  /** The cluster was still broken, so the undo that follows has to repair it. */
+  readonly netFired: boolean;
+  /** The place to blame for a failure. */
+  readonly at: { readonly stage: number; readonly line: number } | null;
+  /** A clause. */
+  readonly because: string;
+}
+
+/** Something that works now, but will break at a restart, an upgrade or a join. */
+export interface WeakSpot extends FromMessage {
+  readonly kind:
+    | "peer-url"
+    | "data-ephemeral"
+    | "data-temporary"
+    | "upgrade-reverts"
+    | "forced"
+    | "second-manifest"
+    | "unchecked";
+  readonly severity: "high" | "medium" | "low";
+  /** The cause and its cure. */
+  readonly what: string;
+}
+
+export type RunbookEvent =
+  | { readonly type: "runbook.fragile"; readonly data: WeakSpot & { readonly step: string } }
+  | { readonly type: "runbook.started"; readonly data: RunbookStarted }
+  | { readonly type: "runbook.asked"; readonly data: StageAsked }
+  | { readonly type: "runbook.doubted"; readonly data: DoubtRaised }
+  | Amendment
+  | { readonly type: "runbook.answered"; readonly data: StageAnswer }
+  | { readonly type: "runbook.ran"; readonly data: BlockRan }
+  | { readonly type: "runbook.health"; readonly data: RunbookHealth }
+  | { readonly type: "runbook.ended"; readonly data: RunbookEnded }
+  | { readonly type: "remark"; readonly data: Remark };

@@ -1,0 +1,18 @@
+import type { RunbookSpec, RunbookStepSettings } from "../../../core/playbook.ts";
+import type { RunbookStep } from "./document.ts";
+
+export function matchesKey({ number, title, parts }: RunbookStep, key: string): boolean {
+  return [
+    String(number),
+    title,
+    ...parts.map((part) => (part.kind === "block" ? part.name : undefined)),
+  ].includes(key);
+}
+
+export function stepSettings(
+  { steps, on }: RunbookSpec,
+  step: RunbookStep,
+): Omit<RunbookStepSettings, "key"> {
+  const own = steps.find(({ key }) => matchesKey(step, key));
+  return { mayFail: false, skip: false, expect: [], ...own, on: own?.on ?? on };
+}

@@ -1,0 +1,264 @@
+// Runs a guard on each site, and refuses a method that could end with two writers.
+
+import type { Playbook, Registry } from "../../../core/playbook.ts";
+import { recordField } from "../../../core/records/recorded.ts";
+import {
+  describeSiteFlags,
+  type SitePart,
+  siteTarget,
+  splitBySite,
+} from "../../../core/sites/sites.ts";
+import { STEP_KINDS } from "../../../core/step-kinds.ts";
+import type { Target } from "../../../core/target/target.ts";
+import type { ClusterView } from "../../../core/target/view.ts";
+import type { GuardFinding } from "../../../runner/guards/finding.ts";
+import { checkCapabilities } from "../../../runner/guards/guards.ts";
+import { checkPermissions } from "../../../runner/guards/permissions.ts";
+import { readCluster } from "../../../runner/recheck.ts";
+import { type PlaybookContext, resolveSurroundings } from "../../../runner/surroundings.ts";
+import { type Message, say } from "../../../text/say.ts";
+import { formatDuration } from "../../../util/duration.ts";
+import { SITE_LEDGER } from "../core/records.ts";
+import { describeFailingArchive, mayDemote } from "./demotion.ts";
+import { findSiteLedgerParams, otherSite, readSiteStep } from "./steps.ts";
+import { readSites, type SiteState } from "./writers.ts";
+
+/** The kubelet forgets a container's restarts once it has run this long. */
+const BACK_OFF_RESET_MS = 10 * 60_000;
+
+type Findings = readonly GuardFinding[];
+
+export async function guardEachSite(
+  playbook: Playbook,
+  target: Target,
+  check: (part: SitePart) => Promise<Findings> | Findings,
+): Promise<Findings> {
+  const found = splitBySite(playbook, target).map(async (part) => {
+    const [{ site }, findings] = [part, await check(part)];
+    return site === undefined
+      ? findings
+      : findings.map((each) => ({
+          ...each,
+          ...recordField("detail", say`${site}: ${each.message ?? each.detail}`),
+        }));
+  });
+  return (await Promise.all(found)).flat();
+}
+
+/** For guards that need a cluster. `view` is that of `target`. */
+export function guardEachCluster(
+  { playbook, target }: Pick<PlaybookContext, "playbook" | "target">,
+  view: ClusterView,
+  check: (part: SitePart, view: ClusterView) => Promise<Findings> | Findings,
+  signal: AbortSignal,
+): Promise<Findings> {
+  return guardEachSite(playbook, target, async (part) =>
+    part.target.sites !== undefined
+      ? []
+      : check(part, part.site === undefined ? view : await readCluster(part.target, signal)),
+  );
+}
+
+export async function checkSiteCapabilities(
+  playbook: Playbook,
+  registry: Registry,
+  target: Target,
+): Promise<Findings> {
+  const [wanted, given] = [
+    (playbook.sites ?? []).map(({ name }) => name).toSorted(),
+    [...(target.sites?.targets.keys() ?? [])],
+  ];
+  if (wanted.join() === given.join())
+    return await guardEachSite(playbook, target, (part) => [
+      checkCapabilities(part.playbook, registry, part.target),
+    ]);
+  return [
+    refusal(
+      wanted.length === 0
+        ? say`the playbook has no sites; use --target`
+        : describeSiteFlags(wanted),
+    ),
+  ];
+}
+
+/** The data ledger names no site, and uses both. */
+export function checkSitePermissions(
+  playbook: Playbook,
+  registry: Registry,
+  target: Target,
+  signal: AbortSignal,
+): Promise<Findings> {
+  return guardEachSite(playbook, target, (part) => {
+    const dataLedgers = playbook.probes
+      .filter(({ type }) => type === SITE_LEDGER)
+      .map((each) => ({
+        ...each,
+        params: { ...each.params, ...findSiteLedgerParams(playbook)?.at[part.site ?? ""], at: {} },
+      }));
+    return checkPermissions(
+      { ...part.playbook, probes: [...part.playbook.probes, ...dataLedgers] },
+      registry,
+      part.target,
+      signal,
+    );
+  });
+}
+
+function refusal(why: Message): GuardFinding {
+  return { guard: "sites", ok: false, ...recordField("detail", why) };
+}
+
+/** Only reads. Whether the standby keeps up shows once the data ledger writes. */
+export async function checkSwitch(
+  context: PlaybookContext,
+  signal: AbortSignal,
+): Promise<Findings> {
+  const { playbook, registry, target, shell } = context;
+  if (target.sites === undefined) return [];
+  const params = findSiteLedgerParams(playbook);
+  const found = await readSites(
+    {
+      target,
+      params,
+      surroundings: resolveSurroundings(context, "plan").own,
+      env: shell?.env ?? {},
+      adapters: context.adapters,
+    },
+    new Map(),
+    signal,
+  );
+  const writers = found.filter(({ state }) => state === "writable").map(({ site }) => site);
+  const first = playbook.method
+    .map((step) => readSiteStep(step, registry))
+    .find((step) => step !== null);
+  // A site that the first step rebuilds may be down.
+  const silent = found.filter(
+    ({ site, state }) =>
+      state === "unknown" && !(first?.site === site && first.becomes === "standby"),
+  );
+  const hasFence = playbook.method.some(
+    (step) => readSiteStep(step, registry)?.fence !== undefined,
+  );
+  const problems = [
+    ...(hasFence ? findUnlogged(found, params?.accept ?? []) : []),
+    ...(params === undefined
+      ? []
+      : silent.map(
+          ({ site, why = "" }) => say`the database at "${site}" can't be reached: ${why}`,
+        )),
+    ...(writers.length > 1 ? [say`both sites accept writes`] : []),
+    ...(params !== undefined && writers.length + silent.length === 0
+      ? [say`no site accepts writes`]
+      : []),
+    ...findFailingArchives(playbook, registry, found),
+    ...findUnsafeSteps(playbook, registry, writers.length === 1 ? writers[0] : undefined),
+  ];
+  if (problems.length > 0) return problems.map(refusal);
+  const notes = [
+    ...writers.map(
+      (site) =>
+        say`only site "${site}" accepts writes, and the playbook never promotes a site without first fencing the one it replaces`,
+    ),
+    ...(hasFence ? found.flatMap((each) => listWarnings(each, target)) : []),
+  ];
+  return notes.map((note) => ({ guard: "sites", ok: true, ...recordField("detail", note) }));
+}
+
+function findUnlogged(
+  found: readonly SiteState[],
+  accepted: readonly string[],
+): readonly Message[] {
+  const list = (key: "unlogged" | "unloggedSequences"): string =>
+    [...new Set(found.flatMap((each) => each[key] ?? []))]
+      .filter((name) => !accepted.includes(name))
+      .join(", ");
+  const [tables, sequences] = [list("unlogged"), list("unloggedSequences")];
+  return [
+    ...(tables === ""
+      ? []
+      : [
+          say`switching sites empties the unlogged tables ${tables}; to allow that, list them under "accept" in the site-ledger probe`,
+        ]),
+    ...(sequences === ""
+      ? []
+      : [
+          say`switching sites resets the unlogged sequences ${sequences}; to allow that, list them under "accept" in the site-ledger probe`,
+        ]),
+  ];
+}
+
+function listWarnings(
+  { site, state, slot, upMs = BACK_OFF_RESET_MS }: SiteState,
+  target: Target,
+): readonly Message[] {
+  if (state === "readOnly" && slot !== undefined)
+    return [
+      say`"${site}" reads the replication slot "${slot}", and slots don't replicate; make sure that your runbook creates one at the new writer`,
+    ];
+  if (state === "writable" && upMs < BACK_OFF_RESET_MS && siteTarget(target, site).kube !== null)
+    return [
+      say`the database at "${site}" started ${formatDuration(upMs)} ago; if a step restarts its container, Kubernetes may delay that by up to 5 min, unless it has run for 10 min`,
+    ];
+  return [];
+}
+
+function findFailingArchives(
+  { method }: Playbook,
+  registry: Registry,
+  found: readonly SiteState[],
+): readonly Message[] {
+  const steps = method.flatMap((step) => readSiteStep(step, registry) ?? []);
+  const demoted = new Set(
+    steps.filter(({ fence }) => fence !== undefined && mayDemote(fence)).map(({ site }) => site),
+  );
+  return found.flatMap(({ site, unarchivedWal }) =>
+    unarchivedWal !== undefined && demoted.has(site)
+      ? [describeFailingArchive(site, unarchivedWal)]
+      : [],
+  );
+}
+
+/** Without `firstWriter`, either site may be the one that writes. */
+export function findUnsafeSteps(
+  playbook: Playbook,
+  registry: Registry,
+  firstWriter: string | undefined,
+): readonly Message[] {
+  const problems: Message[] = [];
+  const cuts = new Map<string, { readonly site: string; readonly isStateless: boolean }>();
+  const fenced = new Set<string>();
+  let writer = firstWriter;
+  for (const step of playbook.method) {
+    if (step.kind === "undo") cuts.delete(step.of);
+    const { site, cuts: cut, fence, becomes, mayPromote } = readSiteStep(step, registry) ?? {};
+    if (site === undefined) continue;
+    if (cut !== undefined)
+      cuts.set(step.name, { site, isStateless: cut.isStateless && firstWriter === undefined });
+    if (fence !== undefined) fenced.add(site);
+    if (mayPromote !== true) continue;
+    const lost = [...cuts.values()];
+    const atRisk =
+      becomes === "writer"
+        ? [otherSite(playbook, site)]
+        : lost.flatMap((each) =>
+            each.isStateless || (writer ?? each.site) !== each.site ? [] : each.site,
+          );
+    const open = atRisk.find((each) => !fenced.has(each));
+    if (becomes !== undefined && writer === site)
+      problems.push(
+        say`step "${step.name}" can't work, because site "${site}" will be the writer at that point`,
+      );
+    else if (open !== undefined)
+      problems.push(
+        say`"${step.name}" may promote a site while "${open}" can still write; put a site-fence step before it`,
+      );
+    if (lost.some((each) => each.site === site))
+      problems.push(
+        say`step "${step.name}" runs at site "${site}", which an earlier step cuts off`,
+      );
+    if (becomes !== undefined) fenced.delete(site);
+    if (becomes === "writer") writer = site;
+    if (STEP_KINDS[step.kind].ends === "all") cuts.clear();
+  }
+  return problems;
+}

@@ -1,0 +1,47 @@
+// The part that each step of a method plays in a switch.
+import type { MethodStep, Playbook, Registry } from "../../../core/playbook.ts";
+import type { SiteContext, SiteObserver } from "../../../core/sites/context.ts";
+import { siteTarget } from "../../../core/sites/sites.ts";
+import type { Target } from "../../../core/target/target.ts";
+import { SITE_LEDGER, type SiteEffect } from "../core/records.ts";
+import type { SiteLedgerParams } from "../probes/kinds/site-ledger.ts";
+
+export interface SiteStep extends SiteEffect {
+  readonly site: string;
+  /** It runs the team's own commands, which may promote a site. */
+  readonly mayPromote: boolean;
+}
+
+export function readSiteStep(step: MethodStep, registry: Registry): SiteStep | null {
+  if (!("site" in step) || step.site === undefined) return null;
+  if (step.kind === "runbook") return { site: step.site, becomes: step.becomes, mayPromote: true };
+  const drill = registry.drills.find(({ id }) => id === step.drill);
+  const effect = drill?.bind(step.with).siteEffect;
+  const isCustom =
+    drill?.needs.some((need) => ["command", "nodeCommand", "operator"].includes(need)) === true;
+  return { ...effect, site: step.site, mayPromote: isCustom && effect?.fence === undefined };
+}
+
+export function otherSite({ sites = [] }: Pick<Playbook, "sites">, site: string): string {
+  return sites.find(({ name }) => name !== site)?.name ?? "";
+}
+
+export function siteContext(
+  { sites = [] }: Playbook,
+  runTarget: Target,
+  site: string | undefined,
+  observer?: SiteObserver,
+): SiteContext | undefined {
+  const [own, other] = [
+    sites.find(({ name }) => name === site),
+    sites.find(({ name }) => name !== site),
+  ];
+  return (
+    own &&
+    other && { own, other: { ...other, target: siteTarget(runTarget, other.name) }, observer }
+  );
+}
+
+export function findSiteLedgerParams({ probes }: Playbook): SiteLedgerParams | undefined {
+  return probes.find(({ type }) => type === SITE_LEDGER)?.params as SiteLedgerParams | undefined;
+}
