@@ -20,7 +20,7 @@ const minutes = (count: number): Suite => ({
 const shared: Suite = { isolate: false, maxWorkers: availableParallelism(), ...minutes(2) };
 
 const real: Suite = {
-  globalSetup: ["test/setup-etcd.ts", "test/setup-package.ts"],
+  globalSetup: ["test/setup/etcd.ts", "test/setup/package.ts"],
   maxWorkers: 1,
   // Tests compare entire cluster states, and the failure message alone must show the difference.
   chaiConfig: { truncateThreshold: 0 },
@@ -37,7 +37,7 @@ export const SUITES: readonly Suite[] = [
   {
     name: "integration",
     include: ["src/**/*.integration.test.ts", "test/*.test.ts"],
-    globalSetup: ["test/setup-etcd.ts"],
+    globalSetup: ["test/setup/etcd.ts"],
     // Much of the time is spent waiting for processes and polls.
     maxWorkers: 2 * availableParallelism(),
     ...minutes(3),
@@ -57,7 +57,7 @@ export default defineConfig({
     ],
     // Suites run one at a time, in this order.
     projects: SUITES.map((suite, index) => ({
-      test: { ...suite, setupFiles: ["test/setup-seed.ts"], sequence: { groupOrder: index + 1 } },
+      test: { ...suite, setupFiles: ["test/setup/seed.ts"], sequence: { groupOrder: index + 1 } },
     })),
   },
 });

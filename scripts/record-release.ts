@@ -13,7 +13,7 @@ import { packageFile } from "../src/util/files/package-files.ts";
 import { version } from "../src/util/version.ts";
 import { fakeBucket } from "../test/support/fake-bucket.ts";
 
-/** Journals keep their paths, and test/released.test.ts replaces this one. */
+/** Journals keep their paths, and test/integration/released/released.test.ts replaces this one. */
 const ROOT = "/srv/drills";
 const BIN = join(ROOT, "package/bin/firedrill.js");
 const ARCHIVES = packageFile("test/fixtures/released");

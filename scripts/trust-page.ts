@@ -73,7 +73,7 @@ const CLAIMS: readonly Claim[] = [
   {
     results: { "": "truth" },
     title: "Times have an error bar, and loss is counted",
-    how: "A server drops all requests for a random time, and writes down when it answers again. That is compared with the report of a probe that fires every 100 ms. Then the runner is frozen at random, and random writes are deleted from etcd during a run. `test/says-no.test.ts` lists every assertion and probe that says yes to a dead cluster; there is none.",
+    how: "A server drops all requests for a random time, and writes down when it answers again. That is compared with the report of a probe that fires every 100 ms. Then the runner is frozen at random, and random writes are deleted from etcd during a run. `test/integration/drills/says-no.test.ts` lists every assertion and probe that says yes to a dead cluster; there is none.",
     notCovered:
       "A probe can't see a recovery before its next request, so a time can be late by one interval plus that request's own duration. So p99 lies right at the goal, and on a busy machine it can miss it.",
   },

@@ -37,7 +37,7 @@ export default defineConfig({
   test: {
     include: ["src/**/*.test.ts", "test/simulator/**/*.test.ts"],
     exclude: ["**/*.integration.test.ts"],
-    setupFiles: ["test/setup-seed.ts", "prove/mutations/setup.ts"],
+    setupFiles: ["test/setup/seed.ts", "prove/mutations/setup.ts"],
     isolate: false,
     testTimeout: 300_000,
     sequence: { sequencer: NearestFirst, setupFiles: "list" },

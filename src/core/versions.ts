@@ -1,5 +1,5 @@
 // The supported versions, and every image and download that Firedrill uses. Change them here:
-// `npm run generate` updates docs/reference/versions.md, and test/versions.test.ts names each other
+// `npm run generate` updates docs/reference/versions.md, and test/integration/repository/versions.test.ts names each other
 // file that has to follow.
 
 /** Minor releases. `usual` is downloaded when nothing asks for another. */

@@ -1,5 +1,5 @@
 // Control plane drills, and the effect of etcd drills on the control plane. See also
-// test/drills.contract.test.ts.
+// test/integration/drills/drills.contract.test.ts.
 import { describe, expect, test } from "vitest";
 import {
   bound,

@@ -1,5 +1,5 @@
 // Behaviour specific to individual drills. The contract they all share is in
-// test/drills.contract.test.ts.
+// test/integration/drills/drills.contract.test.ts.
 import { expect, test } from "vitest";
 import { contextFor, type MemoryTarget, memoryTarget } from "../../test/support/memory-target.ts";
 import { mentions, reports } from "../../test/support/message-values.ts";

@@ -1,4 +1,4 @@
-// Behaviour specific to drills on node machines. See also test/drills.contract.test.ts.
+// Behaviour specific to drills on node machines. See also test/integration/drills/drills.contract.test.ts.
 
 import { describe, expect, test } from "vitest";
 import {

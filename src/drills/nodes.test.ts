@@ -1,4 +1,4 @@
-// Behaviour specific to node, pod and DNS drills. See also test/drills.contract.test.ts.
+// Behaviour specific to node, pod and DNS drills. See also test/integration/drills/drills.contract.test.ts.
 import { describe, expect, test } from "vitest";
 import {
   bound,

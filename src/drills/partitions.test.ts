@@ -1,4 +1,4 @@
-// Network partitions between nodes and between etcd members. See also test/drills.contract.test.ts.
+// Network partitions between nodes and between etcd members. See also test/integration/drills/drills.contract.test.ts.
 
 import { describe, expect, test } from "vitest";
 import {

@@ -1,4 +1,4 @@
-// Behaviour specific to losing a whole zone. See also test/drills.contract.test.ts.
+// Behaviour specific to losing a whole zone. See also test/integration/drills/drills.contract.test.ts.
 import { describe, expect, test } from "vitest";
 import {
   kubernetes,

@@ -1,4 +1,4 @@
-// The cosign command of docs/reference/evidence.md. test/evidence-docs.test.ts runs the others.
+// The cosign command of docs/reference/evidence.md. test/integration/evidence/evidence-docs.test.ts runs the others.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";

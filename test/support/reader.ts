@@ -1,4 +1,4 @@
-// A reader of the docs, who pastes their commands into a shell. test/documented-commands.test.ts
+// A reader of the docs, who pastes their commands into a shell. test/integration/repository/documented-commands.test.ts
 // checks that none is left out.
 import { spawn } from "node:child_process";
 import { once } from "node:events";

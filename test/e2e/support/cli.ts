@@ -15,7 +15,7 @@ import { operatingSystem } from "../../../src/util/os/index.ts";
 
 export const root: string = fileURLToPath(new URL("../../../", import.meta.url));
 const packed = process.env["FIREDRILL_TEST_PACKAGE"];
-/** The package under test, from test/setup-package.ts. Proofs and benchmarks run the checkout. */
+/** The package under test, from test/setup/package.ts. Proofs and benchmarks run the checkout. */
 export const packageDir: string = packed ?? root;
 /** The command that starts it. */
 export const FIREDRILL: readonly string[] = [

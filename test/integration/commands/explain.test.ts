@@ -1,0 +1,92 @@
+// The examples that `explain` prints are generated from the schemas. Each must be valid when pasted
+// into a playbook.
+import { expect, test } from "vitest";
+import { loadRegistry } from "../../../src/app/registry.ts";
+import { allFields } from "../../../src/playbook/fields.ts";
+import { parsePlaybook } from "../../../src/playbook/parse.ts";
+import {
+  explainAssertion,
+  explainDrill,
+  explainProbe,
+  explanationMarkdown,
+  explanationText,
+} from "../../../src/playbook/reference/explain.ts";
+import { invokeCli } from "../../support/run-cli.ts";
+
+const registry = await loadRegistry();
+const HEAD =
+  "apiVersion: firedrill.dev/v1\nkind: Playbook\nmetadata: { name: n, title: t }\nspec:\n";
+const CRASH = "  method:\n    - { name: Kill, drill: etcd-member-crash }\n";
+const indented = (text: string | null): string => (text ?? "").replaceAll(/^/gm, "    ");
+
+function problems(text: string): readonly string[] {
+  const result = parsePlaybook(text, "e.yaml", registry, { set: {} });
+  return "problems" in result ? result.problems.map(({ message }) => message) : [];
+}
+
+test.each(registry.drills)("the example of drill $id is valid", (drill) => {
+  const ledger =
+    drill.id === "site-switch" ? "  probes: { rows: { type: site-ledger, database: app } }\n" : "";
+  expect(problems(`${HEAD}${ledger}  method:\n${indented(explainDrill(drill).example)}\n`)).toEqual(
+    [],
+  );
+});
+
+test.each(registry.assertions)("the example of assertion $id is valid", (assertion) => {
+  expect(
+    problems(`${HEAD}${CRASH}  steadyState:\n${indented(explainAssertion(assertion).example)}\n`),
+  ).toEqual([]);
+});
+
+test.each(registry.probes)("the example of probe $id is valid", (probe) => {
+  expect(problems(`${HEAD}${CRASH}  probes:\n${indented(explainProbe(probe).example)}\n`)).toEqual(
+    [],
+  );
+});
+
+test("text and Markdown both contain every fact, and the text fits a terminal", () => {
+  for (const drill of registry.drills) {
+    const explanation = explainDrill(drill);
+    for (const text of [explanationText(explanation), explanationMarkdown(explanation, 2)]) {
+      const words = text.replaceAll(/\s+/g, " ");
+      for (const part of [drill.id, drill.title, drill.summary, drill.effect, drill.undoes])
+        expect(words).toContain(part.replaceAll(/\s+/g, " "));
+    }
+    expect(
+      Math.max(
+        ...explanationText(explanation)
+          .split("\n")
+          .map((line) => line.length),
+      ),
+      drill.id,
+    ).toBeLessThanOrEqual(120);
+  }
+});
+
+test("every part of the playbook format lists described fields", () => {
+  const fields = allFields(registry);
+  expect(fields.map(({ name }) => name)).toEqual(
+    expect.arrayContaining([
+      "metadata",
+      "spec",
+      "spec.objectives",
+      "spec.probes",
+      "spec.guards",
+      "spec.method",
+      "spec.after",
+    ]),
+  );
+  for (const { name, rows } of fields) {
+    expect(rows.length, name).toBeGreaterThan(0);
+    for (const row of rows) expect(row.description, `${name}.${row.name}`).toBeTruthy();
+  }
+});
+
+test.each([
+  ["rto", "RTO: Recovery time"],
+  ["steadyState", "steady state: "],
+  ["Sentinel", "sentinel: "],
+])("the word %s is explained", async (word, start) => {
+  const { code, out } = await invokeCli(import.meta.dirname, "explain", word);
+  expect([code, out.slice(0, start.length)]).toEqual([0, start]);
+});
