@@ -3,8 +3,8 @@
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { openBucket } from "../src/features/buckets/clients/bucket.ts";
-import { mapAtOnce } from "../src/util/at-once.ts";
 import { monoMs } from "../src/util/clock.ts";
+import { mapAtOnce } from "../src/util/map-at-once.ts";
 import { attempt } from "../test/support/attempts.ts";
 import { NO_METADATA } from "../test/support/no-metadata.ts";
 import { compare, type Group, type Point, type Result } from "./compare.ts";

@@ -8,9 +8,9 @@ import { listSurroundings, podManifest } from "../src/features/predictions/copy/
 import { readFromFiles } from "../src/features/predictions/read/from-file.ts";
 import { findEtcd } from "../src/system/assets/etcd.ts";
 import { findKubernetes } from "../src/system/assets/kube.ts";
-import { mapAtOnce } from "../src/util/at-once.ts";
 import { every, monoMs } from "../src/util/clock.ts";
 import { deferred } from "../src/util/deferred.ts";
+import { mapAtOnce } from "../src/util/map-at-once.ts";
 import { type Cli, tempCli } from "../test/e2e/support/cli.ts";
 import { whyNoKubernetes } from "../test/e2e/support/kube-lab.ts";
 import { node, pods, requesting, spreadOver, toList, ZONE } from "../test/support/saved-cluster.ts";

@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
-import { resourceStack } from "../src/util/opened.ts";
+import { resourceStack } from "../src/util/resource-stack.ts";
 import { type Cli, processesNaming, tempCli } from "../test/e2e/support/cli.ts";
 import { DockerProxy, daemonSocket } from "../test/kind/support/docker-proxy.ts";
 import { type Differs, judgeNodes, startJudged } from "./judge.ts";

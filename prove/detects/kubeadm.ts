@@ -3,7 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { openKube } from "../../src/clients/kube/client.ts";
 import { bestEffort } from "../../src/util/attempt.ts";
-import { resourceStack } from "../../src/util/opened.ts";
+import { resourceStack } from "../../src/util/resource-stack.ts";
 import { type Cli, tempCli } from "../../test/e2e/support/cli.ts";
 import { clusters, kubectl, type Machines } from "../../test/ssh/support/lab.ts";
 import { PROBE_IMAGE } from "./shop.ts";

@@ -1,6 +1,6 @@
 // Runs the pairs on real etcd, PostgreSQL, kind and kubeadm. `--only` matches "GROUP PLAYBOOK".
 
-import { resourceStack } from "../../src/util/opened.ts";
+import { resourceStack } from "../../src/util/resource-stack.ts";
 import { startPostgres } from "../../test/e2e/support/postgres.ts";
 import { whyNoMachines } from "../../test/ssh/support/lab.ts";
 import type { Result, Trial } from "../result.ts";

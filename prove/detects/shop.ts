@@ -1,6 +1,6 @@
 // A kind cluster of three nodes, into which each run deploys its own version of a shop.
 import { execFileSync } from "node:child_process";
-import { resourceStack } from "../../src/util/opened.ts";
+import { resourceStack } from "../../src/util/resource-stack.ts";
 import { image, type KindLab, startKindLab } from "../../test/kind/support/lab.ts";
 
 export const PROBE_IMAGE = "node:24-bookworm-slim";

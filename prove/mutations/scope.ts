@@ -10,7 +10,7 @@ export const SCOPE: Readonly<Record<string, readonly string[]>> = {
   guards: [
     "src/runner/guards/*.ts",
     "src/features/sites/runner/guards.ts",
-    "src/targets/cluster/operations/untraced.ts",
+    "src/targets/cluster/operations/require-trace.ts",
     "src/targets/profile/auto-repair.ts",
     "src/features/runbooks/runner/plan.ts",
     "src/core/step-kinds.ts",

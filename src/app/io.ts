@@ -3,8 +3,8 @@ import type { ClusterSchedule } from "../features/audit/report/history/history.t
 import type { Progress } from "../report/progress/progress.ts";
 import type { OffsiteCopy } from "../runner/offsite.ts";
 import { say } from "../text/say.ts";
+import type { Display } from "./display.ts";
 import type { AppEvent } from "./events.ts";
-import type { Display } from "./progress.ts";
 
 /** An output stream. */
 export interface Sink {

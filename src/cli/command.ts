@@ -4,7 +4,7 @@
 import { parseArgs } from "node:util";
 import type { Io } from "../app/io.ts";
 import { createError, FiredrillError } from "../core/errors.ts";
-import type { WriteOptions } from "../features/offsite/app/writing.ts";
+import type { WriteOptions } from "../features/offsite/app/write-to-bucket.ts";
 import type { PullFilter } from "../features/offsite/pull.ts";
 import { type Message, say } from "../text/say.ts";
 import { didYouMean } from "../util/did-you-mean.ts";

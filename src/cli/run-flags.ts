@@ -1,6 +1,6 @@
 // Flags shared by the commands that run drills.
 
-import type { Display } from "../app/progress.ts";
+import type { Display } from "../app/display.ts";
 import type { ApprovalFiles } from "../app/run/approval.ts";
 import type { KeyFiles } from "../app/verify/keys.ts";
 import type { Language } from "../text/say.ts";

@@ -8,7 +8,6 @@ import { judgeDetection } from "../features/alarms/measure/detection.ts";
 import { sentence, storedEnglish } from "../text/layout.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
-import { runnerTimelines } from "./elsewhere.ts";
 import { destroysAllData, faultText } from "./fold/fault-text.ts";
 import {
   isWidened,
@@ -30,6 +29,7 @@ import {
 import { describeCountedFaults, findShortfall, judgeRequests, type Shortfall } from "./requests.ts";
 import { judgeRpo, type SentinelEvidence } from "./rpo.ts";
 import { lostTime } from "./timeline.ts";
+import { runnerTimelines } from "./trusted-series.ts";
 
 const RECOVERED_TEXT = {
   writes: say`writes recovered`,

@@ -13,7 +13,7 @@ import {
   requestsNeeded,
   tallyRequests,
 } from "./availability.ts";
-import { holdFor } from "./findings/remedy.ts";
+import { holdFor } from "./findings/hold-for.ts";
 import { faultText } from "./fold/fault-text.ts";
 import { shareText, thresholdText } from "./fold/words.ts";
 import { type Judged, unmeasured } from "./judged.ts";

@@ -4,7 +4,7 @@ import type { z } from "zod";
 import type { Problem } from "../core/playbook.ts";
 import { isObject } from "../util/json.ts";
 import { checkSchema } from "./judge.ts";
-import { locateFinding, makeProblem } from "./place.ts";
+import { locateFinding, makeProblem } from "./locate-finding.ts";
 import { type Finding, sortProblems } from "./problem.ts";
 import { readTree, type Tree } from "./tree.ts";
 

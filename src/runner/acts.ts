@@ -10,7 +10,7 @@ import { bestEffort } from "../util/attempt.ts";
 import { sleep } from "../util/clock.ts";
 import type { Json } from "../util/json.ts";
 import { withProgress } from "../util/op-progress.ts";
-import { batchOps, type Numbered } from "./side-by-side.ts";
+import { batchOps, type Numbered } from "./batch-ops.ts";
 import type { StopHeartbeat } from "./undo/heartbeat.ts";
 
 /** Pause between two tries of an undo operation, ms. */

@@ -5,7 +5,7 @@ import { recordedText, recordField } from "../core/records/recorded.ts";
 import type { Claim, Precautions } from "../core/target/precautions.ts";
 import { CHINESE } from "../text/languages.ts";
 import { messageText, say } from "../text/say.ts";
-import { resourceStack } from "../util/opened.ts";
+import { resourceStack } from "../util/resource-stack.ts";
 import { claimCluster } from "./claim.ts";
 
 async function claimGuard(

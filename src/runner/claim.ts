@@ -8,7 +8,7 @@ import type { Target } from "../core/target/target.ts";
 import type { ClusterView } from "../core/target/view.ts";
 import { say } from "../text/say.ts";
 import { deadline } from "../util/clock.ts";
-import type { ResourceStack } from "../util/opened.ts";
+import type { ResourceStack } from "../util/resource-stack.ts";
 import type { GuardFinding } from "./guards/finding.ts";
 import { checkCircumstances } from "./guards/precaution-guards.ts";
 

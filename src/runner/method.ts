@@ -34,7 +34,7 @@ interface StepRunner<Step> {
   readonly run: (method: MethodRun, step: Step, index: number) => Promise<boolean>;
 }
 
-const loadHandOver = () => import("../features/runbooks/runner/hand-over.ts");
+const loadHandOver = () => import("../features/runbooks/runner/runbook-step.ts");
 
 /** How each kind of step runs. `core/step-kinds.ts` declares which faults it ends. */
 const RUNNERS: { readonly [Kind in StepKind]: StepRunner<StepOfKind<Kind>> } = {

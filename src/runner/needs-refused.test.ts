@@ -13,10 +13,10 @@ import { parsePlaybook } from "../playbook/parse.ts";
 import { renderPlan } from "../report/plan-text.ts";
 import { CHINESE } from "../text/languages.ts";
 import { messageText } from "../text/say.ts";
-import { runPlaybook } from "./execute.ts";
 import { checkNeeds } from "./guards/guards.ts";
 import { planDigest } from "./plan/digest.ts";
 import { makePlan } from "./plan/plan.ts";
+import { runPlaybook } from "./run-playbook.ts";
 
 const BOOK = `apiVersion: firedrill.dev/v1
 kind: Playbook

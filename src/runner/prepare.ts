@@ -22,7 +22,7 @@ import {
 import type { Journal } from "../journal/journal.ts";
 import { say, type Text } from "../text/say.ts";
 import { wallNow } from "../util/clock.ts";
-import type { ResourceStack } from "../util/opened.ts";
+import type { ResourceStack } from "../util/resource-stack.ts";
 import { RunAborted } from "./abort.ts";
 import { checkExpectation } from "./check.ts";
 import { checkPrecautions, claimCluster } from "./claim.ts";

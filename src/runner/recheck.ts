@@ -3,7 +3,7 @@
 
 import { createError, FiredrillError, isTransient } from "../core/errors.ts";
 import { retryRead } from "../core/patient-read.ts";
-import { hasAllResponses } from "../core/records/answers.ts";
+import { hasAllResponses } from "../core/records/unresponsive.ts";
 import { harmfulResidue, type Residue, type Target } from "../core/target/target.ts";
 import type { ClusterView } from "../core/target/view.ts";
 import { type Message, say } from "../text/say.ts";

@@ -10,7 +10,7 @@ import { defineAssertion } from "../core/assertion.ts";
 import { runNamespace } from "../core/kube/client.ts";
 import { ensureNamespace } from "../core/kube/run-namespace.ts";
 import { parsePlaybook } from "../playbook/parse.ts";
-import { runPlaybook } from "./execute.ts";
+import { runPlaybook } from "./run-playbook.ts";
 
 test("a refused run deletes its namespace and stays refused", async () => {
   const dir = mkdtempSync(join(tmpdir(), "fd-refused-"));

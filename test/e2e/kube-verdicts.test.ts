@@ -5,7 +5,7 @@ import { loadRegistry } from "../../src/app/registry.ts";
 import type { Drill } from "../../src/core/drill.ts";
 import { drills } from "../../src/drills/index.ts";
 import { parsePlaybook } from "../../src/playbook/parse.ts";
-import { runPlaybook } from "../../src/runner/execute.ts";
+import { runPlaybook } from "../../src/runner/run-playbook.ts";
 import { openLocal } from "../../src/targets/local/open.ts";
 import { needs } from "../support/needs.ts";
 import { pause, readRunEvents } from "./support/cli.ts";

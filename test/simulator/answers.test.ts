@@ -1,6 +1,6 @@
 // People can amend their answers until the run ends, and a doubt without an answer never passes.
 import { expect, test } from "vitest";
-import { parseReply } from "../../src/features/runbooks/app/replies.ts";
+import { parseReply } from "../../src/features/runbooks/app/parse-reply.ts";
 import { remarkLines, stageRows } from "../../src/features/runbooks/report/stage-rows.ts";
 import { toAmendment } from "../../src/features/runbooks/runner/amend.ts";
 import { openInbox } from "../../src/features/runbooks/runner/inbox.ts";

@@ -9,7 +9,7 @@ import type { RunEvent } from "../../src/core/records/event.ts";
 import type { Target } from "../../src/core/target/target.ts";
 import { drills } from "../../src/drills/index.ts";
 import { parsePlaybook } from "../../src/playbook/parse.ts";
-import { runPlaybook } from "../../src/runner/execute.ts";
+import { runPlaybook } from "../../src/runner/run-playbook.ts";
 import { type Cli, pause, readRunEvents } from "../e2e/support/cli.ts";
 import {
   expectBrokenThenRestored,

@@ -4,7 +4,7 @@ import { type Clock, withClock } from "../../src/util/clock.ts";
 
 // The runner loads these on demand, and virtual time would run on while it waits for the disk.
 await import("../../src/features/sites/probes/databases.ts");
-await import("../../src/features/runbooks/runner/hand-over.ts");
+await import("../../src/features/runbooks/runner/runbook-step.ts");
 await import("../../src/features/runbooks/runner/plan.ts");
 await import("../../src/features/sites/runner/referee.ts");
 

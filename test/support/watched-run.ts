@@ -13,7 +13,7 @@ import type { Precautions } from "../../src/core/target/precautions.ts";
 import type { Target, UndoTimer } from "../../src/core/target/target.ts";
 import { parsePlaybook } from "../../src/playbook/parse.ts";
 import { RunAborted } from "../../src/runner/abort.ts";
-import { type RunResult, runPlaybook } from "../../src/runner/execute.ts";
+import { type RunResult, runPlaybook } from "../../src/runner/run-playbook.ts";
 import { listActive, openActive } from "../../src/runner/state.ts";
 import { recoverRun } from "../../src/runner/undo/recover.ts";
 import { sleep } from "../../src/util/clock.ts";

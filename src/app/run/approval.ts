@@ -5,7 +5,7 @@ import { resolve } from "node:path";
 import { createError } from "../../core/errors.ts";
 import type { Approval } from "../../core/records/approval.ts";
 import type { Target } from "../../core/target/target.ts";
-import type { CountersignedPlan } from "../../evidence/approval/two-people.ts";
+import type { CountersignedPlan } from "../../evidence/approval/countersign.ts";
 import { needsApproval } from "../../runner/guards/approval-guards.ts";
 import { say } from "../../text/say.ts";
 import { emit, type Io } from "../io.ts";
@@ -35,7 +35,7 @@ export async function loadApproval(
   }
   const [{ approvalFilePath, readApproval }, { countersign }] = await Promise.all([
     import("../../evidence/approval/approval-file.ts"),
-    import("../../evidence/approval/two-people.ts"),
+    import("../../evidence/approval/countersign.ts"),
   ]);
   const file = named ?? approvalFilePath(planFile);
   const path = resolve(io.cwd, file);
@@ -56,6 +56,6 @@ export async function judgeApproval(
   signed: CountersignedPlan | null,
 ): Promise<Approval | null> {
   if (signed === null || target.approvers === undefined || !needsApproval(target)) return null;
-  const { readSigners } = await import("../../evidence/approval/two-people.ts");
+  const { readSigners } = await import("../../evidence/approval/countersign.ts");
   return readSigners(signed, target.approvers, io.interrupted);
 }

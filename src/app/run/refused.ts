@@ -26,7 +26,7 @@ export async function noteRefused(
   },
 ): Promise<readonly string[]> {
   const [{ newRunId }, { appendLedger, drillsField }] = await Promise.all([
-    import("../../runner/execute.ts"),
+    import("../../runner/run-playbook.ts"),
     import("../../journal/ledger.ts"),
   ]);
   const where = targetText({ type: target.type ?? "", name: target.name ?? "" });

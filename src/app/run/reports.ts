@@ -5,7 +5,7 @@ import { errorText } from "../../core/errors.ts";
 import type { RunRecord } from "../../core/records/record.ts";
 import type { Signer } from "../../evidence/keys.ts";
 import type { Progress } from "../../report/progress/progress.ts";
-import type { RunResult } from "../../runner/execute.ts";
+import type { RunResult } from "../../runner/run-playbook.ts";
 import { type Language, say, type Text } from "../../text/say.ts";
 import type { Io } from "../io.ts";
 import { sealFolder } from "../signing.ts";

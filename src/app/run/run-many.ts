@@ -6,7 +6,7 @@ import type { Playbook, Registry, TargetSpec } from "../../core/playbook.ts";
 import { type Invocation, plainInvocation } from "../../core/records/invocation.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { TargetOverrides } from "../../core/target/target-type.ts";
-import type { CountersignedPlan } from "../../evidence/approval/two-people.ts";
+import type { CountersignedPlan } from "../../evidence/approval/countersign.ts";
 import { splitByNode } from "../../features/applications/app/by-node.ts";
 import { deployToNamed, withServiceNeed } from "../../features/applications/app/deploy.ts";
 import { isSetUpError } from "../../features/applications/core/deploy.ts";
@@ -23,10 +23,10 @@ import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { freshSeed } from "../../util/random.ts";
 import { version } from "../../util/version.ts";
+import type { Display } from "../display.ts";
 import type { Io } from "../io.ts";
 import type { SavedPlan } from "../plan/plan-file.ts";
 import { fitToTarget, type LoadedPlaybook } from "../playbooks/load-playbooks.ts";
-import type { Display } from "../progress.ts";
 import { specFor } from "../target/target-spec.ts";
 import {
   namedTarget,
@@ -35,10 +35,10 @@ import {
   useTarget,
 } from "../target/use-target.ts";
 import { judgeApproval } from "./approval.ts";
-import { runInTurn } from "./in-turn.ts";
 import { noteRefused } from "./refused.ts";
 import { type ReportOptions, type RunReports, reportRun } from "./reports.ts";
-import { requireReportsFolder } from "./reports-folder.ts";
+import { requireReportsFolder } from "./resolve-reports-dir.ts";
+import { runInTurn } from "./run-in-turn.ts";
 import { webhooksFor } from "./webhooks.ts";
 
 export interface RunManyOptions extends Display, ReportOptions {
@@ -325,7 +325,7 @@ async function runOnce(
   progress: Progress,
   index: number,
 ): Promise<RunDone> {
-  const { runPlaybook } = await import("../../runner/execute.ts");
+  const { runPlaybook } = await import("../../runner/run-playbook.ts");
   const { repeat = 1, saved } = options;
   const firstSeed = saved?.plan.seed ?? options.seed;
   const seed = firstSeed === undefined ? freshSeed() : firstSeed + index - 1;

@@ -76,7 +76,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const [{ readPlanFile }, { approvalFilePath, writeApproval }, { signPlan }] = await Promise.all([
     import("../../app/plan/plan-file.ts"),
     import("../../evidence/approval/approval-file.ts"),
-    import("../../evidence/approval/two-people.ts"),
+    import("../../evidence/approval/countersign.ts"),
   ]);
   const saved = readPlanFile(io, file);
   const { text, subject, neededMs, longestMs } = await ("exercise" in saved

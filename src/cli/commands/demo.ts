@@ -1,7 +1,7 @@
 import type { Io } from "../../app/io.ts";
 import { loadPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
-import { resolveReportsDir } from "../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../app/run/resolve-reports-dir.ts";
 import { runMany, runsExit } from "../../app/run/run-many.ts";
 import { EXIT } from "../../core/outcome.ts";
 import { concat, printLines } from "../../text/layout.ts";

@@ -5,7 +5,7 @@ import { type Language, say } from "../../text/say.ts";
 import { shellWords } from "../../util/shell-words.ts";
 import { type CommandHelp, type ParsedOptions, parseOptions, usage } from "../command.ts";
 import { copyShippedPlaybook, copyShippedRunbooks } from "../init/copy.ts";
-import { type Draft, refuseExisting, writeDraft } from "../init/files.ts";
+import { type Draft, refuseExisting, writeDraft } from "../init/write-draft.ts";
 import { LANG_OPTION, languageFor } from "../lang.ts";
 import { expectPositionals } from "../parse-flags.ts";
 import { CONFIG_OPTION } from "../target-flags.ts";

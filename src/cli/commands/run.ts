@@ -3,7 +3,7 @@ import type { SavedExercise } from "../../app/plan/plan-file.ts";
 import { loadPlaybooks, readNamedPlaybooks } from "../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../app/registry.ts";
 import { loadApproval } from "../../app/run/approval.ts";
-import { resolveReportsDir } from "../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../app/run/resolve-reports-dir.ts";
 import { runMany, runsExit, worstExit } from "../../app/run/run-many.ts";
 import { loadSigner } from "../../app/signing.ts";
 import { createError } from "../../core/errors.ts";
@@ -312,7 +312,7 @@ async function startExercise(
   const [{ runExercise }, { printExercise }, { exerciseDisplay }] = await Promise.all([
     import("../../features/exercises/app/run.ts"),
     import("../../features/exercises/cli/print.ts"),
-    import("../../features/exercises/cli/progress/screen.ts"),
+    import("../../features/exercises/cli/progress/exercise-display.ts"),
   ]);
   await using page = await openPage(io, options, display.language);
   const result = await runExercise(page?.io ?? io, saved, {

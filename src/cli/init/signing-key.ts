@@ -5,7 +5,7 @@ import type { Io } from "../../app/io.ts";
 import { loadSigner } from "../../app/signing.ts";
 import { makeKeyFiles, showKey } from "../../evidence/key-files.ts";
 import { say } from "../../text/say.ts";
-import type { Draft } from "./files.ts";
+import type { Draft } from "./write-draft.ts";
 
 interface ChosenKey {
   /** For the suite. Undefined if an environment variable holds the key itself. */

@@ -1,5 +1,5 @@
+import type { Display } from "../../app/display.ts";
 import type { Io } from "../../app/io.ts";
-import type { Display } from "../../app/progress.ts";
 import type { ReportDocument } from "../../report/document/model.ts";
 import { documentText } from "../../report/document/text.ts";
 

@@ -1,5 +1,5 @@
+import type { Display } from "../../app/display.ts";
 import type { Io } from "../../app/io.ts";
-import type { Display } from "../../app/progress.ts";
 import type { Recovery, RecoveryListener } from "../../app/recover/recover.ts";
 import { SITES_TYPE } from "../../core/sites/sites.ts";
 import { targetTypes } from "../../targets/index.ts";

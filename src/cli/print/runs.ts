@@ -1,6 +1,6 @@
 import { relative } from "node:path";
+import type { Display } from "../../app/display.ts";
 import type { Io } from "../../app/io.ts";
-import type { Display } from "../../app/progress.ts";
 import type { RunDone } from "../../app/run/run-many.ts";
 import { EXIT } from "../../core/outcome.ts";
 import type { Playbook } from "../../core/playbook.ts";

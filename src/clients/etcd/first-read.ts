@@ -3,7 +3,7 @@
 // mistake that for an outage.
 
 import type { KubeClient } from "../../core/kube/client.ts";
-import { findUnresponsive } from "../../core/records/answers.ts";
+import { findUnresponsive } from "../../core/records/unresponsive.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import type { EtcdClients } from "./client.ts";
 

@@ -2,8 +2,8 @@
 // guard relies on the list being complete.
 import { z } from "zod";
 import { say } from "../../text/say.ts";
-import { mapAtOnce } from "../../util/at-once.ts";
 import { parseJson } from "../../util/json.ts";
+import { mapAtOnce } from "../../util/map-at-once.ts";
 import { createError } from "../errors.ts";
 import { retryRaw } from "../patient-kube.ts";
 import type { KubeClient } from "./client.ts";

@@ -8,8 +8,8 @@ import type { Json } from "../../util/json.ts";
 import type { Permission } from "../kube/permission.ts";
 import type { Verdict } from "../outcome.ts";
 import type { RunSurroundings, Surroundings } from "../target/surroundings.ts";
+import type { EndCheck } from "./end-checks.ts";
 import type { Hit } from "./harms.ts";
-import type { EndCheck } from "./lasting.ts";
 import type { UndoCheck } from "./undone.ts";
 
 /** An etcd member, by name. */

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { type Message, say } from "../../text/say.ts";
 import type { ClusterView } from "../target/view.ts";
 import { member, node, operation, tag } from "./define.ts";
-import { isMachineUp } from "./lasting.ts";
+import { isMachineUp } from "./end-checks.ts";
 
 const linkState = z.strictObject({
   from: member,

@@ -5,7 +5,7 @@ import { ownField } from "../../util/json.ts";
 import type { Node } from "../kube/objects.ts";
 import { FOLLOW } from "../kube/permission.ts";
 import { node, operation, tag } from "./define.ts";
-import { fieldManager } from "./lasting.ts";
+import { fieldManager } from "./end-checks.ts";
 import { hasResidue } from "./undone.ts";
 
 export const nodeOperations = [

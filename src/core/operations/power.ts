@@ -3,7 +3,7 @@ import { z } from "zod";
 import { say } from "../../text/say.ts";
 import { POWER_TEXT } from "../target/view.ts";
 import { node, operation } from "./define.ts";
-import { isMachineUp } from "./lasting.ts";
+import { isMachineUp } from "./end-checks.ts";
 
 /** A workload, as "demo/web", and its number of pods. */
 const workload = z.strictObject({ name: z.string().min(1), pods: z.number().int().positive() });

@@ -5,7 +5,7 @@ import { say } from "../../text/say.ts";
 import { findComponent } from "../kube/client.ts";
 import { type ClusterView, findMember, findReplacedNode } from "../target/view.ts";
 import { type ClusterPart, member, node, operation } from "./define.ts";
-import { detectRestart, detectResume } from "./lasting.ts";
+import { detectRestart, detectResume } from "./end-checks.ts";
 import type { Observed, UndoProblem } from "./undone.ts";
 
 const component = z.string().min(1);

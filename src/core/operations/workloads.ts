@@ -5,7 +5,7 @@ import type { Json } from "../../util/json.ts";
 import { objectName, type Workload } from "../kube/objects.ts";
 import { WORKLOAD_KINDS } from "../kube/workload-status.ts";
 import { operation, tag } from "./define.ts";
-import { fieldManager } from "./lasting.ts";
+import { fieldManager } from "./end-checks.ts";
 import { hasResidue } from "./undone.ts";
 
 /** A rollout that had not finished when `kube.restart` returned. */

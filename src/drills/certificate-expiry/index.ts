@@ -3,12 +3,12 @@ import { defineDrill, type StepPlan } from "../../core/drill.ts";
 import { createError } from "../../core/errors.ts";
 import type { Op } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import {
   chooseControlPlane,
   controlPlaneNode,
   type RenewalState,
 } from "../shared/certified-node.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { restart, waitServed } from "../shared/restart-certified.ts";
 import { type ExpiryFingerprint, proveExpired, readExpiry } from "./prove.ts";
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { chooseControlPlane, controlPlaneNode } from "../shared/certified-node.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { restart, waitServed } from "../shared/restart-certified.ts";
 import { proveRenewed, type RenewalFingerprint, readRenewal } from "./prove.ts";
 

@@ -22,9 +22,9 @@ import { counted, type Message, say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { groupBy } from "../../util/group-by.ts";
 import { isObject, type Json } from "../../util/json.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
 import { nodesInventory, refuseSecondOff, waitForAllRecovery } from "../shared/nodes.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { powerLoss, switchOff } from "../shared/power.ts";
 import { unproved } from "../shared/unproved.ts";
 

@@ -5,7 +5,7 @@ import { commandExit } from "../../core/operations/commands.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { inheritField, inheritKubeconfig } from "../../core/target/surroundings.ts";
 import { say } from "../../text/say.ts";
-import { asFingerprint } from "../shared/own.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { unproved } from "../shared/unproved.ts";
 
 type Fingerprint = { readonly exitCode: number | null };

@@ -7,8 +7,8 @@ import { recordField } from "../../core/records/recorded.ts";
 import { membersOn } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { requireKube } from "../shared/kube/kube.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 import { listContainers, pickVictims, type Victim } from "./pick.ts";
 

@@ -12,8 +12,8 @@ import {
 import { type Op, opPermissions } from "../../core/operations/index.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { type Message, say } from "../../text/say.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { requireKube } from "../shared/kube/kube.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 import { autoscalerWarnings } from "./autoscaler.ts";
 

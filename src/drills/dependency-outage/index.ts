@@ -1,8 +1,8 @@
 import { defineDrill } from "../../core/drill.ts";
 import { createError } from "../../core/errors.ts";
 import { say } from "../../text/say.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { PICK_NODE } from "../shared/nodes.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { addressPermissions, refuseClusterTraffic, resolveAll } from "./addresses.ts";
 import { outageParams, splitAddresses } from "./params.ts";
 import {

@@ -6,8 +6,8 @@ import { recordField } from "../../core/records/recorded.ts";
 import { findMember } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 import { ownField } from "../../util/json.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { prepareMemberDisks, releaseDisks, requireDisks } from "../shared/disks.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { undoDown } from "../shared/processes.ts";
 import { unproved } from "../shared/unproved.ts";
 

@@ -13,6 +13,7 @@ import { memberMachine } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import {
   type DiskState,
   prepareMemberDisks,
@@ -22,7 +23,6 @@ import {
 } from "../shared/disks.ts";
 import { pickPod } from "../shared/kube/pick-pod.ts";
 import { requireMachines } from "../shared/nodes.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 
 type Fingerprint = { readonly syncs: SyncCounts; readonly leader: string | null };

@@ -7,8 +7,8 @@ import type { MemberView } from "../../core/target/view.ts";
 import { type Message, say } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
 import { ownField } from "../../util/json.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { prepareMemberDisks, releaseDisks, requireLeasesSafe } from "../shared/disks.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { waitFor } from "../shared/processes.ts";
 import { unproved } from "../shared/unproved.ts";
 

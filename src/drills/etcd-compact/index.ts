@@ -2,7 +2,7 @@ import { z } from "zod";
 import { defineDrill } from "../../core/drill.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { say } from "../../text/say.ts";
-import { asFingerprint } from "../shared/own.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { pickRunning } from "../shared/pick.ts";
 import { unproved } from "../shared/unproved.ts";
 

@@ -8,8 +8,8 @@ import { recordField } from "../../core/records/recorded.ts";
 import { findMember } from "../../core/target/view.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { serversLosingEtcd } from "../shared/component-view.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { listVoters, pickOne } from "../shared/pick.ts";
 import {
   capturePrior,

@@ -5,7 +5,7 @@ import { memberSelector } from "../../core/fields.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { findMember } from "../../core/target/view.ts";
 import { type Message, say } from "../../text/say.ts";
-import { asFingerprint } from "../shared/own.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { pickOne } from "../shared/pick.ts";
 
 type Fingerprint = { readonly leader: string | null; readonly term: number | null };

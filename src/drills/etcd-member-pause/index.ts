@@ -4,7 +4,7 @@ import { memberSelector } from "../../core/fields.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { findMember, processIdentity } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
-import { asFingerprint } from "../shared/own.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { prepareDown, waitFor } from "../shared/processes.ts";
 
 type Fingerprint = {

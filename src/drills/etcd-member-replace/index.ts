@@ -6,8 +6,8 @@ import { memberSelector } from "../../core/fields.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { findMember } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { serversLosingEtcd } from "../shared/component-view.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { pickOne, spareVoters } from "../shared/pick.ts";
 import { unproved } from "../shared/unproved.ts";
 

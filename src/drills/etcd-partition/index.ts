@@ -5,6 +5,7 @@ import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { type ClusterView, findMember, type LinkView } from "../../core/target/view.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { sleep } from "../../util/clock.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { serversLosingEtcd } from "../shared/component-view.ts";
 import { findLeaderless, findStaleFollowers } from "../shared/leaderless.ts";
 import { findRaftLeak } from "../shared/leaks.ts";
@@ -16,7 +17,6 @@ import {
   linkViews,
   sidesBetween,
 } from "../shared/links.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { pickRunning } from "../shared/pick.ts";
 import { leaderlessText, pluckNames } from "../shared/processes.ts";
 import { unproved } from "../shared/unproved.ts";

@@ -6,9 +6,9 @@ import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { type ClusterView, databaseBytes, memberMachine } from "../../core/target/view.ts";
 import { type Message, say } from "../../text/say.ts";
 import { monoMs, wallNow } from "../../util/clock.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { serversLosingEtcd } from "../shared/component-view.ts";
 import { startControlPlane, stopControlPlane } from "../shared/control-plane.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { listVoters } from "../shared/pick.ts";
 import {
   capturePrior,

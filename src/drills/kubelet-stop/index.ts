@@ -4,17 +4,17 @@ import { opPermissions } from "../../core/operations/index.ts";
 import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { type ComponentFingerprint, proveGone, readComponents } from "../shared/components.ts";
-import { NODE_CHOICES, PICK_NODE, pickNode, requireMachines } from "../shared/nodes.ts";
-import { asFingerprint } from "../shared/own.ts";
-import { goneText } from "../shared/processes.ts";
 import {
   NOTICED_WITHIN_MS,
   type NodeReadiness,
   proveNodeNotReady,
   READ_NODE,
   readNodeReadiness,
-} from "../shared/silence.ts";
+} from "../shared/node-readiness.ts";
+import { NODE_CHOICES, PICK_NODE, pickNode, requireMachines } from "../shared/nodes.ts";
+import { goneText } from "../shared/processes.ts";
 import { unproved } from "../shared/unproved.ts";
 
 type Fingerprint = NodeReadiness & {

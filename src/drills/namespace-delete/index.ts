@@ -9,10 +9,10 @@ import { databaseBytes } from "../../core/target/view.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { counted, type Message, say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { acceptField, checkReach, REACH_PERMISSION } from "../shared/kube/deletion-reach.ts";
 import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
 import { findDeletable } from "../shared/kube/namespaces.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { snapshotFile, snapshotSource } from "../shared/snapshot-file.ts";
 import { unproved } from "../shared/unproved.ts";
 

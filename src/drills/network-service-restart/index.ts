@@ -6,6 +6,7 @@ import { opPermissions } from "../../core/operations/index.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { counted, say } from "../../text/say.ts";
 import { isObject, type Json } from "../../util/json.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { PODS_ON_NODE } from "../shared/kube/kube.ts";
 import {
   NODE_CHOICES,
@@ -15,9 +16,8 @@ import {
   requireMachines,
   waitForRecovery,
 } from "../shared/nodes.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
-import { pickReached } from "./pods.ts";
+import { pickReached } from "./pick-reached.ts";
 
 type Fingerprint = {
   /** Identifies the current start of the node's network service; null if it has none. */

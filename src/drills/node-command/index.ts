@@ -12,6 +12,7 @@ import { recordField } from "../../core/records/recorded.ts";
 import type { CommandEffect } from "../../core/target/command-effect.ts";
 import { joinNames } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import {
   NODE_CHOICES,
   type NodesInventory,
@@ -22,7 +23,6 @@ import {
   requireMachines,
   waitForAllRecovery,
 } from "../shared/nodes.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 
 type Fingerprint = { readonly [node: string]: CommandEffect | null };

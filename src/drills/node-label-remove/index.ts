@@ -7,8 +7,8 @@ import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import type { AtRisk } from "../../core/target/at-risk.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { counted, say } from "../../text/say.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 
 /** Nodes that have the label. */

@@ -7,6 +7,7 @@ import { recordField } from "../../core/records/recorded.ts";
 import { describeTolerations } from "../../core/target/tolerations.ts";
 import { joinTexts } from "../../text/lists.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import {
   type ComponentFingerprint,
   proveGone,
@@ -26,6 +27,13 @@ import { podLosses } from "../shared/kube/pod-losses.ts";
 import { nodesWithRules } from "../shared/leaks.ts";
 import { dataLedgerNode, READ_DATA_LEDGER_NODE } from "../shared/ledger-node.ts";
 import {
+  NOTICED_WITHIN_MS,
+  type NodeReadiness,
+  proveNodeNotReady,
+  READ_NODE,
+  readNodeReadiness,
+} from "../shared/node-readiness.ts";
+import {
   findNodeMachine,
   NODE_CHOICES,
   nodesInventory,
@@ -36,15 +44,7 @@ import {
   requirePowerControl,
   waitForAllRecovery,
 } from "../shared/nodes.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { provePower, switchOff } from "../shared/power.ts";
-import {
-  NOTICED_WITHIN_MS,
-  type NodeReadiness,
-  proveNodeNotReady,
-  READ_NODE,
-  readNodeReadiness,
-} from "../shared/silence.ts";
 import { unproved } from "../shared/unproved.ts";
 import { AT_RISK_PERMISSIONS, findAtRisk, listRiskInputs } from "./at-risk.ts";
 import { planCut, prepareCut } from "./cut.ts";

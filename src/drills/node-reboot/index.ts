@@ -5,6 +5,7 @@ import { opPermissions } from "../../core/operations/index.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { listNodePods, PODS_ON_NODE } from "../shared/kube/kube.ts";
 import {
   findNodeMachine,
@@ -16,7 +17,6 @@ import {
   requireMachines,
   waitForRecovery,
 } from "../shared/nodes.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { unproved } from "../shared/unproved.ts";
 
 type Fingerprint = {

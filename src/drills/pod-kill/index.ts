@@ -8,9 +8,9 @@ import { isProbingPod } from "../../core/records/customers.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { LIST_WITHIN_MS, requireKube } from "../shared/kube/kube.ts";
 import { podLosses } from "../shared/kube/pod-losses.ts";
-import { asFingerprint } from "../shared/own.ts";
 import { sample } from "../shared/sample.ts";
 import { unproved } from "../shared/unproved.ts";
 

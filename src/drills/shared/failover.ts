@@ -8,9 +8,9 @@ import type { LeaseView } from "../../core/kube/client.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
+import { asFingerprint } from "./as-fingerprint.ts";
 import { componentsWithRole, isComponentRunning } from "./component-view.ts";
 import { type ComponentFingerprint, proveGone, readComponents } from "./components.ts";
-import { asFingerprint } from "./own.ts";
 import { pluckNames } from "./processes.ts";
 import { unproved } from "./unproved.ts";
 

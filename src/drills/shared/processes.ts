@@ -6,8 +6,8 @@ import { joinClauses, recordField } from "../../core/records/recorded.ts";
 import { type ClusterView, findMember, processIdentity } from "../../core/target/view.ts";
 import { type Message, say, type Text } from "../../text/say.ts";
 import type { Json } from "../../util/json.ts";
+import { asFingerprint } from "./as-fingerprint.ts";
 import { componentsStoppedWithMembers, serversLosingEtcd } from "./component-view.ts";
-import { asFingerprint } from "./own.ts";
 import { pickRunning } from "./pick.ts";
 import { unproved } from "./unproved.ts";
 

@@ -3,7 +3,7 @@ import { defineDrill, type StepPlan } from "../../core/drill.ts";
 import { duration } from "../../core/fields.ts";
 import { opPermissions } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
-import { asFingerprint } from "../shared/own.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { preflight } from "./preflight.ts";
 import { proveUpgraded } from "./prove.ts";
 import { readVersions, type UpgradeFingerprint } from "./read-state.ts";

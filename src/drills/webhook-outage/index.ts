@@ -5,7 +5,7 @@ import { DEAD_WEBHOOK, WEBHOOK_CONFIGURATIONS } from "../../core/kube/webhooks.t
 import { withWebhooksOpen } from "../../core/operations/builders.ts";
 import { type Op, opPermissions } from "../../core/operations/index.ts";
 import { say } from "../../text/say.ts";
-import { asFingerprint } from "../shared/own.ts";
+import { asFingerprint } from "../shared/as-fingerprint.ts";
 import { type Attempt, attemptPod, proveRefused } from "./attempt.ts";
 import { chooseWebhooks } from "./choose.ts";
 

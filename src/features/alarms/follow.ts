@@ -7,7 +7,7 @@ import {
 } from "../../core/records/alarm.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { every } from "../../util/clock.ts";
-import { resourceStack } from "../../util/opened.ts";
+import { resourceStack } from "../../util/resource-stack.ts";
 import { findSilenceAuthor } from "./alertmanager.ts";
 import { type Labelling, readAlarmStage, readLabelling, readRules } from "./prometheus.ts";
 import { openReceiver, type ReceivedAlarm } from "./receiver.ts";

@@ -1,8 +1,8 @@
 // Derives the subjects missing from 0.3 records from the runs' own files.
 
 import type { RunRecord } from "../../core/records/record.ts";
-import { mapAtOnce } from "../../util/at-once.ts";
 import { isObject, parseJson } from "../../util/json.ts";
+import { mapAtOnce } from "../../util/map-at-once.ts";
 import type { Bucket } from "../buckets/clients/bucket.ts";
 import { type Attempt, type SubjectFields, subjectFields } from "./core/records/bucket-records.ts";
 

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { ledgerFile } from "../../journal/ledger.ts";
-import { newRunId } from "../../runner/execute.ts";
+import { newRunId } from "../../runner/run-playbook.ts";
 import { listActive } from "../../runner/state.ts";
 import { wallNow } from "../../util/clock.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";

@@ -3,8 +3,8 @@
 
 import { errorAndCure, FiredrillError } from "../../core/errors.ts";
 import { ENGLISH, type Language } from "../../text/say.ts";
-import { mapAtOnce } from "../../util/at-once.ts";
 import { DAY_MS, formatDuration } from "../../util/duration.ts";
+import { mapAtOnce } from "../../util/map-at-once.ts";
 import { parseRetirement } from "../audit/evidence/retirements.ts";
 import type { ClusterSchedule } from "../audit/report/history/history.ts";
 import type { Retirement } from "../audit/report/history/subjects.ts";

@@ -7,9 +7,9 @@ import type { Node } from "../../core/kube/objects.ts";
 import type { KubeletServer } from "../../core/target/kubelet-server.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
-import { mapAtOnce } from "../../util/at-once.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { monoMs } from "../../util/clock.ts";
+import { mapAtOnce } from "../../util/map-at-once.ts";
 import { attempt, missing, readOne } from "./read-list.ts";
 import type { CertificateOnNode, Etcd, KubeletSettings, Planes, PodSummary, Read } from "./seen.ts";
 

@@ -15,8 +15,8 @@ import {
   parseMetrics,
   type Scrape,
 } from "../../util/metrics/text.ts";
-import type { Component } from "./counted.ts";
 import { missing } from "./read-list.ts";
+import type { Component } from "./scrape-pair.ts";
 import type { Read } from "./seen.ts";
 
 /** The metrics that rules use. The rest is skipped, since an API server's page can be 10 MB. */

@@ -1,6 +1,6 @@
 import { distinctTexts } from "../../text/lists.ts";
-import type { Component, ScrapePair } from "./counted.ts";
 import type { RuleFinding, Unchecked } from "./rule.ts";
+import type { Component, ScrapePair } from "./scrape-pair.ts";
 
 /**
  * Evaluates each process of a component separately. Unreadable processes are reported, with

@@ -17,7 +17,7 @@ import type { ClockOffset, Healer } from "../../core/target/precautions.ts";
 import type { NodeCertificate } from "../../core/target/target.ts";
 import type { MemberView, StrayMember } from "../../core/target/view.ts";
 import type { Text } from "../../text/say.ts";
-import type { Component } from "./counted.ts";
+import type { Component } from "./scrape-pair.ts";
 import type { StandbyFacts } from "./standby/facts.ts";
 
 /** One control plane instance. */

@@ -10,7 +10,7 @@ import { hasRule } from "../../core/records/rules.ts";
 import { denyCredit } from "../../features/runbooks/measure/credit.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { holdFor } from "../findings/remedy.ts";
+import { holdFor } from "../findings/hold-for.ts";
 import type { Collected } from "../fold/collect.ts";
 import { faultText } from "../fold/fault-text.ts";
 import { joinSentences, quotedList } from "../fold/words.ts";

@@ -20,10 +20,10 @@ import { type Evidence, pickTimelines } from "../recovery.ts";
 import { type Draft, mergeDrafts, WEIGHT } from "./draft.ts";
 import { endingDrafts } from "./ending.ts";
 import { harmDrafts } from "./harms.ts";
+import { holdFor } from "./hold-for.ts";
 import { limitDrafts } from "./limits.ts";
 import { limitText } from "./names.ts";
 import { fitNextStep } from "./next-step.ts";
-import { holdFor } from "./remedy.ts";
 
 export interface JudgedRun extends Omit<Closing, "finished" | "problem"> {
   readonly collected: Collected;

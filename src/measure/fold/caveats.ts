@@ -6,10 +6,10 @@ import { recordedText } from "../../core/records/recorded.ts";
 import { sentence } from "../../text/layout.ts";
 import { say, type Text } from "../../text/say.ts";
 import { formatDuration } from "../../util/duration.ts";
-import { undeliveredSamples } from "../elsewhere.ts";
 import { layerTimelines, reachedApplication } from "../layers.ts";
 import { tooFewRequests } from "../objectives.ts";
 import { type Evidence, pickTimelines } from "../recovery.ts";
+import { undeliveredSamples } from "../trusted-series.ts";
 
 /** A sentence for each measurement that shows less than "passed" suggests. */
 export function listCaveats(

@@ -32,8 +32,8 @@ import { say } from "../../text/say.ts";
 import type { Sighting } from "../leaders.ts";
 import type { Observed } from "../recovery.ts";
 import { collectSeries, type Series, type SeriesCollector } from "../series.ts";
-import { withoutSkipped } from "./optional.ts";
 import { rewordedEffect, rewordedGuard } from "./reworded.ts";
+import { withoutSkipped } from "./without-skipped.ts";
 
 /** Everything the journal records about one step. */
 export interface StepFacts {

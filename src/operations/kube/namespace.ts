@@ -6,7 +6,7 @@ import { kubeErrorStatus } from "../../core/kube/status.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
-import { findDeletionBlocker } from "./namespace-held.ts";
+import { findDeletionBlocker } from "./deletion-blocker.ts";
 
 /**
  * Timeout for a namespace's deletion. The controller manager starts 5 s after the request

@@ -16,8 +16,8 @@ import type { OpOf } from "../../core/operations/index.ts";
 import type { RestartEvidence, UnfinishedRollout } from "../../core/operations/workloads.ts";
 import { retryRead } from "../../core/patient-read.ts";
 import { say } from "../../text/say.ts";
-import { mapAtOnce } from "../../util/at-once.ts";
 import { monoMs, sleep, wallNow } from "../../util/clock.ts";
+import { mapAtOnce } from "../../util/map-at-once.ts";
 
 type RestartOp = OpOf<"kube.restart">;
 

@@ -5,7 +5,7 @@ import type { Namespace } from "../../core/kube/objects.ts";
 import { say } from "../../text/say.ts";
 import { deadline, monoMs, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
-import { findDeletionBlocker } from "./namespace-held.ts";
+import { findDeletionBlocker } from "./deletion-blocker.ts";
 
 /** Pods terminate gracefully, and some are slow. */
 const GONE_WITHIN_MS = 240_000;

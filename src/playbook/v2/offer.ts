@@ -1,8 +1,9 @@
 // Completes a parsed v2 playbook: its undo steps, and the watchers that depend on the target.
+
+import { findEndingStep, isHandedOver } from "../../core/ending-step.ts";
 import { snapshotSources } from "../../core/fields.ts";
 import type { Expectation, MethodStep, Playbook, Registry } from "../../core/playbook.ts";
 import { type ProbeSpec, suppliedProbe } from "../../core/probe.ts";
-import { findEndingStep, isHandedOver } from "../../core/runbook/net.ts";
 import { ownField, stableStringify } from "../../util/json.ts";
 import { type Filled, STEP_NAMES, takeName, watchesCluster } from "./fill.ts";
 import { KEYS_KEPT, standardChecks } from "./standard.ts";

@@ -9,7 +9,7 @@ import { SAMPLE } from "../../core/probe.ts";
 import type { Sample } from "../../core/records/event.ts";
 import { monoMs } from "../../util/clock.ts";
 import { sha256 } from "../../util/digest.ts";
-import { resourceStack } from "../../util/opened.ts";
+import { resourceStack } from "../../util/resource-stack.ts";
 import { drainJob } from "./drain.ts";
 import { serviceFeed } from "./feed.ts";
 import { openLink } from "./link.ts";

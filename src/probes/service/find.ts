@@ -9,7 +9,7 @@ import { isFiredrillObject } from "../../core/kube/run-namespace.ts";
 import { isSystemNamespace } from "../../core/kube/workload-status.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { say } from "../../text/say.ts";
-import { mapAtOnce } from "../../util/at-once.ts";
+import { mapAtOnce } from "../../util/map-at-once.ts";
 import { SERVICE_NAME, type ServiceParams } from "../kinds/service.ts";
 import { findApplicationRequests, type WatchedWorkload } from "./application.ts";
 import {

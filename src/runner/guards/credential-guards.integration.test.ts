@@ -8,8 +8,8 @@ import { buildKubeconfig } from "../../clients/kube/kubeconfig-text.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { credentialEnds } from "../../targets/cluster/credential-ends.ts";
 import { createPki } from "../../targets/local/pki.ts";
-import { runPlaybook } from "../execute.ts";
 import { previewRun } from "../plan/preview.ts";
+import { runPlaybook } from "../run-playbook.ts";
 import { checkCredentials } from "./credential-guards.ts";
 
 const { signal } = new AbortController();

@@ -15,7 +15,7 @@ import { createError } from "../../core/errors.ts";
 import type { Circumstances, Precautions } from "../../core/target/precautions.ts";
 import { parsePlaybook } from "../../playbook/parse.ts";
 import { say } from "../../text/say.ts";
-import { type RunResult, runPlaybook } from "../execute.ts";
+import { type RunResult, runPlaybook } from "../run-playbook.ts";
 import { checkConsent, checkTarget } from "./target-guards.ts";
 
 let dir: string;

@@ -10,7 +10,7 @@ import {
 import type { Target } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import type { Json } from "../../util/json.ts";
-import { resourceStack } from "../../util/opened.ts";
+import { resourceStack } from "../../util/resource-stack.ts";
 import { followKeys, type KeyFollower } from "./follow-keys.ts";
 
 export interface CheckContexts extends AsyncDisposable {

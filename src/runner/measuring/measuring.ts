@@ -21,7 +21,7 @@ import { say, type Text } from "../../text/say.ts";
 import { bestEffort } from "../../util/attempt.ts";
 import { deadline, sleep } from "../../util/clock.ts";
 import type { Json } from "../../util/json.ts";
-import { resourceStack } from "../../util/opened.ts";
+import { resourceStack } from "../../util/resource-stack.ts";
 import { appendIfPossible } from "../acts.ts";
 import type { Adapters } from "../adapters.ts";
 import { type Live, liveProbes } from "../live.ts";

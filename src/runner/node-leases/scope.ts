@@ -1,9 +1,10 @@
 // Which faults the nodes' leases are watched for, and what each of those faults excuses.
+
+import { isHandedOver } from "../../core/ending-step.ts";
 import type { Permission } from "../../core/kube/permission.ts";
 import { opFacts } from "../../core/operations/index.ts";
 import type { Playbook, Registry } from "../../core/playbook.ts";
 import type { StepIntent } from "../../core/records/event.ts";
-import { isHandedOver } from "../../core/runbook/net.ts";
 import { type ClusterView, memberMachine } from "../../core/target/view.ts";
 import { say } from "../../text/say.ts";
 

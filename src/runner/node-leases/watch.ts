@@ -18,8 +18,8 @@ import { awaitsTakeOver, type Leader, listLeaders, updateLeader } from "./leader
 import { pauseMs, pollLeases } from "./poll.ts";
 import { isOverdue, type LeaseReading } from "./renewals.ts";
 import { closesConnections, listRiskySteps, listServerNodes, listVictimNodes } from "./scope.ts";
+import { trackWrites } from "./track-writes.ts";
 import { isGivenUp, isOpen, noteUndo, summarizeTrial, type Trial } from "./trial.ts";
-import { trackWrites } from "./writable.ts";
 
 const WAIT_STEP_MS = 100;
 const MAX_BASELINE_MS = 25_000;

@@ -1,11 +1,11 @@
 // Whether a fault is one to survive, and how long it may then be held.
 
+import { isHandedOver } from "../../core/ending-step.ts";
 import type { FaultGoal } from "../../core/fault-goal.ts";
 import { quorumSize } from "../../core/kube/selector.ts";
 import { isServiceRto, type ServiceRto } from "../../core/objective.ts";
 import type { Plan, PlannedStep } from "../../core/plan.ts";
 import type { DrillStep, Playbook } from "../../core/playbook.ts";
-import { isHandedOver } from "../../core/runbook/net.ts";
 
 /** An outage may begin this long after its fault, as when Kubernetes notices a silent node. */
 export const MAX_ONSET_MS = 60_000;

@@ -5,6 +5,7 @@ import {
   type ReadContext,
   type StepPlan,
 } from "../../core/drill.ts";
+import { findEndingStep, isHandedOver } from "../../core/ending-step.ts";
 import { createError } from "../../core/errors.ts";
 import { handOverMembers } from "../../core/operations/builders.ts";
 import { type Op, opFacts } from "../../core/operations/index.ts";
@@ -14,7 +15,6 @@ import { planOperations } from "../../core/planning/operations.ts";
 import type { MethodStep, Playbook, Registry } from "../../core/playbook.ts";
 import type { ProbeSpec } from "../../core/probe.ts";
 import { watchingProbes } from "../../core/records/reach.ts";
-import { findEndingStep, isHandedOver } from "../../core/runbook/net.ts";
 import type { SiteContext } from "../../core/sites/context.ts";
 import { siteTarget, splitBySite } from "../../core/sites/sites.ts";
 import type { Target } from "../../core/target/target.ts";

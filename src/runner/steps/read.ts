@@ -7,11 +7,11 @@ import {
   type ReadContext,
   type StepPlan,
 } from "../../core/drill.ts";
+import { isHandedOver } from "../../core/ending-step.ts";
 import type { DrillStep } from "../../core/playbook.ts";
 import type { StepIntent } from "../../core/records/event.ts";
 import { watchingProbes } from "../../core/records/reach.ts";
 import { recordField } from "../../core/records/recorded.ts";
-import { isHandedOver } from "../../core/runbook/net.ts";
 import type { Target } from "../../core/target/target.ts";
 import { siteContext } from "../../features/sites/runner/steps.ts";
 import { say, type Text } from "../../text/say.ts";

@@ -1,9 +1,9 @@
 // Decides which faults are undone as soon as their runner is gone. All others wait for their
 // deadline.
 import type { StepPlan } from "../../core/drill.ts";
+import { isHandedOver } from "../../core/ending-step.ts";
 import { opFacts } from "../../core/operations/index.ts";
 import type { MethodStep } from "../../core/playbook.ts";
-import { isHandedOver } from "../../core/runbook/net.ts";
 
 export type StepOps = Pick<StepPlan, "breaks" | "recovers" | "undo">;
 

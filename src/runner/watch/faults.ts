@@ -3,8 +3,8 @@
 
 import { createError } from "../../core/errors.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
+import type { EndCheck } from "../../core/operations/end-checks.ts";
 import { type Op, opFacts } from "../../core/operations/index.ts";
-import type { EndCheck } from "../../core/operations/lasting.ts";
 import type { StepIntent } from "../../core/records/event.ts";
 import { recordField } from "../../core/records/recorded.ts";
 import type { CommandEffectReader } from "../../core/target/command-effect.ts";

@@ -2,8 +2,8 @@
 
 import { describeSplit } from "../../core/etcd/voters.ts";
 import { findComponent, isComponentUp } from "../../core/kube/client.ts";
-import { hasReadLeases } from "../../core/records/answers.ts";
 import { joinClauses, recordField } from "../../core/records/recorded.ts";
+import { hasReadLeases } from "../../core/records/unresponsive.ts";
 import { CAUGHT_UP_ENTRIES, type ClusterView, findReplacedNode } from "../../core/target/view.ts";
 import type { Journal } from "../../journal/journal.ts";
 import type { Observed } from "../../measure/recovery.ts";

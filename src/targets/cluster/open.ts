@@ -20,7 +20,7 @@ import type { Layout } from "../../nodes/layouts/layout.ts";
 import { backupFor } from "../../operations/etcd/backup-unpack.ts";
 import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import type { RelayedPorts } from "../../util/net/relayed.ts";
-import { resourceStack } from "../../util/opened.ts";
+import { resourceStack } from "../../util/resource-stack.ts";
 import { detectCapabilities } from "./capabilities.ts";
 import { connectCluster, type KubeEndpoint } from "./connection/connection.ts";
 import type { EtcdEndpoints } from "./connection/etcd-access.ts";

@@ -3,9 +3,9 @@
 import { docker } from "../../nodes/access/docker/command.ts";
 import { dockerNode } from "../../nodes/access/docker/node.ts";
 import type { NodeMachine } from "../../nodes/access/node-access.ts";
+import { planAddressRepair, refuseMoved, restoreAddresses } from "./address-repair.ts";
 import { requireBalancer } from "./balancer.ts";
 import type { KindContainer } from "./cluster.ts";
-import { planAddressRepair, refuseMoved, restoreAddresses } from "./put-back.ts";
 import { type KnownAddress, readAddresses, writeAddresses } from "./record.ts";
 
 /** A node's current or last known address. */

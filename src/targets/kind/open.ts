@@ -10,7 +10,7 @@ import type { EtcdTools } from "../../system/assets/etcd-probe.ts";
 import { findShortenedGrace } from "../../system/constants.ts";
 import { say } from "../../text/say.ts";
 import { cacheFolder } from "../../util/files/user-folders.ts";
-import { resourceStack } from "../../util/opened.ts";
+import { resourceStack } from "../../util/resource-stack.ts";
 import { openCluster } from "../cluster/open.ts";
 import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
 import { requireBalancer } from "./balancer.ts";

@@ -11,7 +11,7 @@ import { say } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";
 import { relayedUrl } from "../../util/net/relayed.ts";
-import { resourceStack } from "../../util/opened.ts";
+import { resourceStack } from "../../util/resource-stack.ts";
 import { API_PORT, apiUrl, ETCD_CLIENT_PORT, ETCD_PEER_PORT } from "../cluster/places.ts";
 import { type KindContainer, kindFrontUrl } from "./cluster.ts";
 import { kindMachines } from "./nodes.ts";

@@ -18,7 +18,7 @@ import { messageText } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { sleep } from "../../util/clock.ts";
 import { groupBy } from "../../util/group-by.ts";
-import { resourceStack } from "../../util/opened.ts";
+import { resourceStack } from "../../util/resource-stack.ts";
 import { chooseProfile } from "./choose.ts";
 import { detectLayout } from "./layout.ts";
 import { allMemories, clusterDir } from "./memory.ts";

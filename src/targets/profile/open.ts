@@ -9,12 +9,11 @@ import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { wallNow } from "../../util/clock.ts";
-import { resourceStack } from "../../util/opened.ts";
+import { resourceStack } from "../../util/resource-stack.ts";
 import { type OpenClusterOptions, openCluster } from "../cluster/open.ts";
 import { guardianLaunch } from "../cluster/undo-timers/guardian-launch.ts";
 import { withStatedRepair } from "./auto-repair.ts";
 import { clusterBackups } from "./backups.ts";
-import { openProfileWorkers } from "./by-pod.ts";
 import { type ChosenProfile, chooseProfile } from "./choose.ts";
 import { freezeWindows } from "./freeze.ts";
 import { compareIdentity } from "./identity.ts";
@@ -24,6 +23,7 @@ import { allMemories, clusterDir, type KnownNode, writeMemory } from "./memory.t
 import { hostsRunner } from "./own-cluster.ts";
 import { targetPermissions } from "./permissions.ts";
 import { type Profile } from "./profile.ts";
+import { openProfileWorkers } from "./profile-workers.ts";
 import { type FirstRead, readProfileState, readStateHurriedly } from "./read-state.ts";
 import { effectiveRules } from "./rules.ts";
 

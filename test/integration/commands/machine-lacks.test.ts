@@ -4,13 +4,13 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { runCli } from "../../../src/cli/main.ts";
-import { snapshotFormatVersion } from "../../../src/operations/etcd/snapshot/written-by.ts";
+import { snapshotFormatVersion } from "../../../src/operations/etcd/snapshot/format-version.ts";
 import { fakePrograms } from "../../support/fake-programs.ts";
 import { startOneEtcd, toolsOnPath } from "../../support/one-etcd.ts";
 import { captureIo } from "../../support/run-cli.ts";
 import { pathWithOnly } from "../../support/sandboxes.ts";
 
-vi.mock("../../../src/operations/etcd/snapshot/written-by.ts", { spy: true });
+vi.mock("../../../src/operations/etcd/snapshot/format-version.ts", { spy: true });
 vi.mock("../../../src/features/backups/database/scratch-postgres.ts", async (original) => {
   const real =
     await original<typeof import("../../../src/features/backups/database/scratch-postgres.ts")>();

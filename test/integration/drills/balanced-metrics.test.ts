@@ -5,7 +5,7 @@ import { apiErrorRate } from "../../../src/assertions/api/error-rate.ts";
 import { type CheckContext, followedKey } from "../../../src/core/assertion.ts";
 import { metric } from "../../../src/features/alarms/assertions/metric/metric.ts";
 import { startSampling } from "../../../src/features/readiness/collect-metrics.ts";
-import { growth } from "../../../src/features/readiness/counted.ts";
+import { growth } from "../../../src/features/readiness/scrape-pair.ts";
 import { fakeKube } from "../../support/fake-kube.ts";
 import { memoryTarget } from "../../support/memory-target.ts";
 

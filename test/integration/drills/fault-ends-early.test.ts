@@ -10,7 +10,7 @@ import { drills } from "../../../src/drills/index.ts";
 import { type Journal } from "../../../src/journal/journal.ts";
 import { scale } from "../../../src/operations/kube/scale.ts";
 import { parsePlaybook } from "../../../src/playbook/parse.ts";
-import { runPlaybook } from "../../../src/runner/execute.ts";
+import { runPlaybook } from "../../../src/runner/run-playbook.ts";
 import { watchFaults } from "../../../src/runner/watch/faults.ts";
 import { deferred, unlessAborted } from "../../../src/util/deferred.ts";
 import { poll } from "../../../src/util/poll.ts";

@@ -6,9 +6,9 @@ import type { Plan } from "../../../src/core/plan.ts";
 import type { Target } from "../../../src/core/target/target.ts";
 import { drills } from "../../../src/drills/index.ts";
 import { parsePlaybook } from "../../../src/playbook/parse.ts";
-import { runPlaybook } from "../../../src/runner/execute.ts";
 import { planDigest } from "../../../src/runner/plan/digest.ts";
 import { makePlan } from "../../../src/runner/plan/plan.ts";
+import { runPlaybook } from "../../../src/runner/run-playbook.ts";
 import { memoryTarget } from "../../support/memory-target.ts";
 
 const { signal } = new AbortController();

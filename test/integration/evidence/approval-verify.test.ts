@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import type { ApprovedPlan, UsedApproval } from "../../../src/core/records/approval.ts";
 import type { RunEvent } from "../../../src/core/records/event.ts";
-import { signPlan } from "../../../src/evidence/approval/two-people.ts";
+import { signPlan } from "../../../src/evidence/approval/countersign.ts";
 import { writeReports } from "../../../src/evidence/reports.ts";
 import { planDigest } from "../../../src/runner/plan/digest.ts";
 import { sha256 } from "../../../src/util/digest.ts";

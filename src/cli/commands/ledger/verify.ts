@@ -1,7 +1,7 @@
 import { existsSync, statSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../app/run/resolve-reports-dir.ts";
 import { createError } from "../../../core/errors.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { messageJson, say } from "../../../text/say.ts";

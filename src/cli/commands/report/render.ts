@@ -1,7 +1,7 @@
 import { relative } from "node:path";
 import type { Io } from "../../../app/io.ts";
 import { writeRunReports } from "../../../app/run/reports.ts";
-import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../app/run/resolve-reports-dir.ts";
 import { runFolder } from "../../../app/run/run-folder.ts";
 import { loadSigner } from "../../../app/signing.ts";
 import { createError } from "../../../core/errors.ts";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, relative, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../app/run/resolve-reports-dir.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import type { VerifyResult } from "../../../evidence/verify/verify.ts";
 import { displayWidth, padColumns } from "../../../report/columns.ts";

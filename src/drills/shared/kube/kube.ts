@@ -6,7 +6,7 @@ import type { Pod } from "../../../core/kube/objects.ts";
 import type { Permission } from "../../../core/kube/permission.ts";
 import { isProbingPod } from "../../../core/records/customers.ts";
 import { say } from "../../../text/say.ts";
-import { withReadFallback } from "./kube-anywhere.ts";
+import { withReadFallback } from "./read-fallback.ts";
 
 /** Timeout for a cluster-wide list; 20,000 pods are forty pages. */
 export const LIST_WITHIN_MS = 30_000;

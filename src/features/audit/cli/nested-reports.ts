@@ -3,7 +3,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import type { Io } from "../../../app/io.ts";
-import { holdsRuns, isRun, reportsFolders } from "../../../app/run/reports-folders.ts";
+import { holdsRuns, isRun, reportsFolders } from "../../../app/run/find-reports-folders.ts";
 import { createError } from "../../../core/errors.ts";
 import { downloadedLedgers } from "../../../evidence/ledger/downloaded.ts";
 import { abbreviateList } from "../../../text/lists.ts";

@@ -13,7 +13,7 @@ import { captureIo } from "../../../../test/support/run-cli.ts";
 import { webServer } from "../../../../test/support/web-server.ts";
 import { noteRefused } from "../../../app/run/refused.ts";
 import { runCli } from "../../../cli/main.ts";
-import { writeToBucket } from "../../offsite/app/writing.ts";
+import { writeToBucket } from "../../offsite/app/write-to-bucket.ts";
 import { openBucket } from "../clients/bucket.ts";
 import { s3Endpoint, stsSettings } from "../clients/s3/aws-endpoints.ts";
 import { bucketAccess } from "../clients/s3/aws-settings.ts";

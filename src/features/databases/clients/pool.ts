@@ -13,7 +13,7 @@ import type { KubeObject } from "../../../core/kube/objects.ts";
 import { say } from "../../../text/say.ts";
 import { unlessAborted } from "../../../util/deferred.ts";
 import { pastedValue, savedText } from "../../../util/files/decode-text.ts";
-import { resourceStack } from "../../../util/opened.ts";
+import { resourceStack } from "../../../util/resource-stack.ts";
 import type { Database, Engine } from "../core/database.ts";
 import type { Driver, Login, Query } from "./session.ts";
 

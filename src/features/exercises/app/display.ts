@@ -1,7 +1,7 @@
 // What an exercise needs from its caller to show progress and to ask before each drill.
 
+import type { Display } from "../../../app/display.ts";
 import type { Io } from "../../../app/io.ts";
-import type { Display } from "../../../app/progress.ts";
 import type { Progress } from "../../../report/progress/progress.ts";
 import type { Language } from "../../../text/say.ts";
 import type { Answer, DrillProgress } from "../core/records/exercise.ts";

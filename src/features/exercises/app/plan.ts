@@ -12,7 +12,7 @@ import { oneLine } from "../../../report/html/escape.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import type { ExercisePlan } from "../core/records/exercise.ts";
-import { resolveDrill } from "../runner/plan.ts";
+import { resolveDrill } from "../runner/resolve-drill.ts";
 import { computeDigests, exerciseDigest } from "../runner/rule.ts";
 import { traceLimits } from "./limit-origins.ts";
 

@@ -2,15 +2,15 @@
 
 import { hostname } from "node:os";
 import { basename, join } from "node:path";
+import type { Display } from "../../../app/display.ts";
 import { emit, type Io } from "../../../app/io.ts";
 import type { SavedExercise } from "../../../app/plan/plan-file.ts";
-import type { Display } from "../../../app/progress.ts";
 import { tryRecoverRun } from "../../../app/recover/recover-run.ts";
 import { loadRegistry } from "../../../app/registry.ts";
 import { type ApprovalFiles, loadApproval } from "../../../app/run/approval.ts";
 import { noteRefused } from "../../../app/run/refused.ts";
 import { reportRun } from "../../../app/run/reports.ts";
-import { requireReportsFolder } from "../../../app/run/reports-folder.ts";
+import { requireReportsFolder } from "../../../app/run/resolve-reports-dir.ts";
 import { webhooksFor } from "../../../app/run/webhooks.ts";
 import { sealFolder } from "../../../app/signing.ts";
 import { resolveTarget, type TargetChoice, useTarget } from "../../../app/target/use-target.ts";
@@ -18,10 +18,10 @@ import { createError, FiredrillError } from "../../../core/errors.ts";
 import type { Playbook, Registry } from "../../../core/playbook.ts";
 import type { Approval } from "../../../core/records/approval.ts";
 import type { Target } from "../../../core/target/target.ts";
-import { readSigners } from "../../../evidence/approval/two-people.ts";
+import { readSigners } from "../../../evidence/approval/countersign.ts";
 import type { Signer } from "../../../evidence/keys.ts";
-import { newRunId, runPlaybook } from "../../../runner/execute.ts";
 import { usedApproval } from "../../../runner/guards/approval-guards.ts";
+import { newRunId, runPlaybook } from "../../../runner/run-playbook.ts";
 import { isRunnerAlive, listActive } from "../../../runner/state.ts";
 import { targetText } from "../../../targets/index.ts";
 import { joinTexts } from "../../../text/lists.ts";
@@ -51,8 +51,8 @@ import { closeOpenDrill, conductExercise, type DrillHooks } from "../runner/cond
 import { windowProblem } from "../runner/pause.ts";
 import { computeDigests } from "../runner/rule.ts";
 import { approvalProblems, clusterDrift, plannedPlaybook } from "./admit.ts";
+import { canContinue } from "./current-exercise.ts";
 import type { ExerciseDisplay, Screen } from "./display.ts";
-import { canContinue } from "./find.ts";
 import { readReadiness } from "./readiness.ts";
 import { exerciseSigner } from "./signer.ts";
 

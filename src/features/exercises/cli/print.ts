@@ -1,6 +1,6 @@
 import { join, relative } from "node:path";
+import type { Display } from "../../../app/display.ts";
 import type { Io } from "../../../app/io.ts";
-import type { Display } from "../../../app/progress.ts";
 import { reportToGithub } from "../../../cli/github-summary.ts";
 import { printDocument } from "../../../cli/print/document.ts";
 import { rankFindings } from "../../../core/records/finding.ts";

@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { Problem } from "../../../core/playbook.ts";
 import { plainValue } from "../../../playbook/expression.ts";
 import { checkSchema } from "../../../playbook/judge.ts";
-import { locateFinding, makeProblem } from "../../../playbook/place.ts";
+import { locateFinding, makeProblem } from "../../../playbook/locate-finding.ts";
 import { type Finding, sortProblems, unreadableProblem } from "../../../playbook/problem.ts";
 import { readTree } from "../../../playbook/tree.ts";
 import {

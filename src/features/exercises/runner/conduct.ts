@@ -14,7 +14,7 @@ import { closeActive, lockCluster, openActive, thisProcess } from "../../../runn
 import { joinNames } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { DeadlineError } from "../../../util/clock.ts";
-import { resourceStack } from "../../../util/opened.ts";
+import { resourceStack } from "../../../util/resource-stack.ts";
 import {
   type Answer,
   type DrillProgress,

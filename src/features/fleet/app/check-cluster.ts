@@ -15,7 +15,7 @@ import { bucketPlace } from "../../../util/files/bucket-address.ts";
 import { freshSeed } from "../../../util/random.ts";
 import { listObjects } from "../../buckets/clients/objects.ts";
 import { openStore } from "../../buckets/clients/open-store.ts";
-import { resolveDrill } from "../../exercises/runner/plan.ts";
+import { resolveDrill } from "../../exercises/runner/resolve-drill.ts";
 import { refusePeopleInFleet } from "../../runbooks/app/people.ts";
 import type { FleetCluster } from "../clusters.ts";
 import { fetchCredentials, profileText } from "../credentials.ts";

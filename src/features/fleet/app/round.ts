@@ -12,11 +12,11 @@ import type { KubeObject, OwnerReference } from "../../../core/kube/objects.ts";
 import { EXIT } from "../../../core/outcome.ts";
 import { abbreviateList } from "../../../text/lists.ts";
 import { ENGLISH, say, type Text } from "../../../text/say.ts";
-import { mapAtOnce } from "../../../util/at-once.ts";
 import { orUnknown } from "../../../util/attempt.ts";
 import { wallNow } from "../../../util/clock.ts";
+import { mapAtOnce } from "../../../util/map-at-once.ts";
 import { type Bucket, openBucket } from "../../buckets/clients/bucket.ts";
-import { proveWritable, writeToBucket } from "../../offsite/app/writing.ts";
+import { proveWritable, writeToBucket } from "../../offsite/app/write-to-bucket.ts";
 import type { FleetRecord } from "../../offsite/core/records/bucket-records.ts";
 import {
   MAX_CONCURRENT,

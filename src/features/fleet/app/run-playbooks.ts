@@ -12,8 +12,8 @@ import {
 } from "../../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../../app/registry.ts";
 import { type ApprovalFiles, loadApproval } from "../../../app/run/approval.ts";
-import { runInTurn } from "../../../app/run/in-turn.ts";
-import { resolveReportsDir } from "../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../app/run/resolve-reports-dir.ts";
+import { runInTurn } from "../../../app/run/run-in-turn.ts";
 import { type RunDone, runMany } from "../../../app/run/run-many.ts";
 import { loadSigner } from "../../../app/signing.ts";
 import { openTarget } from "../../../app/target/open-target.ts";

@@ -6,7 +6,7 @@ import type { Language } from "../../../text/say.ts";
 import { printIndex } from "../../audit/cli/print/index-page.ts";
 import { printRehearsal } from "../../backups/cli/print/rehearsal.ts";
 import { printExercise } from "../../exercises/cli/print.ts";
-import { exerciseDisplay } from "../../exercises/cli/progress/screen.ts";
+import { exerciseDisplay } from "../../exercises/cli/progress/exercise-display.ts";
 import type { FleetPrinter } from "../app/pod.ts";
 
 /** Makes a pod's log match the output of the equivalent commands. */

@@ -49,7 +49,7 @@ async function saveComparison(
   comparison: Comparison,
   { reportsDir, language }: Output,
 ): Promise<string> {
-  const { newRunId } = await import("../../../runner/execute.ts");
+  const { newRunId } = await import("../../../runner/run-playbook.ts");
   const dir = join(reportsDir, newRunId("comparison"));
   writeFileAtomic(join(dir, "comparison.json"), `${messageJson(comparison, 1)}\n`, REPORT_MODE);
   const english = await writeComparisonPage(join(dir, "comparison.html"), comparison, ENGLISH);

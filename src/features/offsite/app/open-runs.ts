@@ -9,14 +9,14 @@ import type { TargetName } from "../../../core/target/target-type.ts";
 import { takeOver } from "../../../runner/claim.ts";
 import { closeActive, listActive, openActive } from "../../../runner/state.ts";
 import { say, type Text } from "../../../text/say.ts";
-import { mapAtOnce } from "../../../util/at-once.ts";
 import { DeadlineError, deadline } from "../../../util/clock.ts";
+import { mapAtOnce } from "../../../util/map-at-once.ts";
 import { type Bucket, openBucket } from "../../buckets/clients/bucket.ts";
 import type { Attempt } from "../core/records/bucket-records.ts";
 import { adoptWriter, openOutbox, outboxReports, waitingOutboxes } from "../outbox.ts";
 import { MAX_CONCURRENT, readAttempts, recordNames } from "../records.ts";
-import { rewriteOutput, withAddress } from "./as-folder.ts";
-import { sendWaiting, sendWithinMs } from "./writing.ts";
+import { rewriteOutput, withAddress } from "./read-from-bucket.ts";
+import { sendWaiting, sendWithinMs } from "./write-to-bucket.ts";
 
 const FIRST_ANSWER_MS = 15_000;
 

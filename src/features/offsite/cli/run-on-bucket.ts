@@ -4,8 +4,8 @@ import type { Io } from "../../../app/io.ts";
 import { type Command, parseOptions } from "../../../cli/command.ts";
 import { openBucket } from "../../buckets/clients/bucket.ts";
 import { RUN_ADDRESS } from "../app/address.ts";
-import { asBucket, readFromBucket } from "../app/as-folder.ts";
-import { writeToBucket } from "../app/writing.ts";
+import { asBucket, readFromBucket } from "../app/read-from-bucket.ts";
+import { writeToBucket } from "../app/write-to-bucket.ts";
 
 export async function runOnBucket(
   command: Command,

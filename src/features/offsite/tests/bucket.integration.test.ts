@@ -19,7 +19,7 @@ import { noteRefused } from "../../../app/run/refused.ts";
 import { runCli } from "../../../cli/main.ts";
 import { approvalUsedBy } from "../../../runner/guards/used-approvals.ts";
 import { type Bucket, openBucket } from "../../buckets/clients/bucket.ts";
-import { writeToBucket } from "../app/writing.ts";
+import { writeToBucket } from "../app/write-to-bucket.ts";
 import { addAttempts, readAttempts } from "../records.ts";
 
 const { signal } = new AbortController();

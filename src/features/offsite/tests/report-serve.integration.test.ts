@@ -15,7 +15,7 @@ import { deferred } from "../../../util/deferred.ts";
 import { sha256 } from "../../../util/digest.ts";
 import { DAY_MS } from "../../../util/duration.ts";
 import { openBucket } from "../../buckets/clients/bucket.ts";
-import { writeToBucket } from "../app/writing.ts";
+import { writeToBucket } from "../app/write-to-bucket.ts";
 import { addAttempts } from "../records.ts";
 
 const SAMPLES = join(import.meta.dirname, "../../../../reports/samples/exercise");

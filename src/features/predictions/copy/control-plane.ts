@@ -25,8 +25,8 @@ import { kubePaths, localUrl } from "../../../targets/local/target-kubernetes.ts
 import { say } from "../../../text/say.ts";
 import { orUnknown } from "../../../util/attempt.ts";
 import { deadline } from "../../../util/clock.ts";
-import { resourceStack } from "../../../util/opened.ts";
 import { poll } from "../../../util/poll.ts";
+import { resourceStack } from "../../../util/resource-stack.ts";
 import { PACKING_SCHEDULER } from "../cluster.ts";
 
 export interface Programs {

@@ -2,8 +2,8 @@
 
 import { kubeErrorStatus } from "../../../core/kube/status.ts";
 import { say } from "../../../text/say.ts";
-import { mapAtOnce } from "../../../util/at-once.ts";
 import { deadline } from "../../../util/clock.ts";
+import { mapAtOnce } from "../../../util/map-at-once.ts";
 import type { Objects, PodRules, SourceNode, SourcePod } from "../cluster.ts";
 import { dependsOnPods } from "../cluster.ts";
 import type { NodeFault } from "../core/records.ts";

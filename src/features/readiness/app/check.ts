@@ -103,7 +103,7 @@ async function predictLosses(
   options: CheckOptions,
   questions: readonly Question[],
 ): Promise<Omit<JudgeInput, "accepted">> {
-  const { predictForFiles, predictForTarget } = await import("./losses.ts");
+  const { predictForFiles, predictForTarget } = await import("./predict-losses.ts");
   const { from = [] } = options;
   if (from.length > 0) return predictForFiles(io, from, questions);
   await using target = await openCheckTarget(io, await chooseTarget(io, options));

@@ -1,7 +1,7 @@
 import { counted, say } from "../../../text/say.ts";
-import { growth } from "../counted.ts";
 import { eachProcess } from "../each-process.ts";
 import { defineRule } from "../rule.ts";
+import { growth } from "../scrape-pair.ts";
 
 const MAX_ERROR_RATIO = 0.01;
 /** A single error in a hundred requests may be noise. */

@@ -1,8 +1,8 @@
 import { say } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
-import { p99Ms } from "../counted.ts";
 import { eachProcess } from "../each-process.ts";
 import { defineRule } from "../rule.ts";
+import { p99Ms } from "../scrape-pair.ts";
 
 const SLOW_MS = 1000;
 /**

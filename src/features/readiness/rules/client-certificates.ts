@@ -1,7 +1,7 @@
 import { say } from "../../../text/say.ts";
-import { growthUpTo } from "../counted.ts";
 import { eachProcess } from "../each-process.ts";
 import { defineRule } from "../rule.ts";
+import { growthUpTo } from "../scrape-pair.ts";
 
 const WEEK_S = 604_800;
 

@@ -1,6 +1,6 @@
 import { say } from "../../../text/say.ts";
-import { gauge } from "../counted.ts";
 import { defineRule } from "../rule.ts";
+import { gauge } from "../scrape-pair.ts";
 import { parseVersion } from "../versions.ts";
 
 export const deprecatedApis = defineRule({

@@ -1,7 +1,7 @@
 import { say } from "../../../text/say.ts";
 import { formatDuration } from "../../../util/duration.ts";
-import { p99Ms } from "../counted.ts";
 import { defineRule } from "../rule.ts";
+import { p99Ms } from "../scrape-pair.ts";
 
 const SLOW_MS = 5000;
 

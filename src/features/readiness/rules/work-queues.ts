@@ -1,7 +1,7 @@
 import { counted, say } from "../../../text/say.ts";
-import { gauge } from "../counted.ts";
 import { eachProcess } from "../each-process.ts";
 import { defineRule } from "../rule.ts";
+import { gauge } from "../scrape-pair.ts";
 
 const BACKLOG_DEPTH = 100;
 

@@ -1,7 +1,7 @@
 // Drafts the playbook that drills a runbook, for `init --runbook`.
 import type { Io } from "../../../app/io.ts";
 import { describedClusters } from "../../../app/target/described-clusters.ts";
-import { type Draft, refuseExisting } from "../../../cli/init/files.ts";
+import { type Draft, refuseExisting } from "../../../cli/init/write-draft.ts";
 import type { TargetName } from "../../../core/target/target-type.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { shellWords } from "../../../util/shell-words.ts";

@@ -1,5 +1,5 @@
+import { isHandedOver } from "../../../core/ending-step.ts";
 import type { Expectation, MethodStep, Registry, RunbookSpec } from "../../../core/playbook.ts";
-import { isHandedOver } from "../../../core/runbook/net.ts";
 import { readExpectations } from "../../../playbook/expectation.ts";
 import { checkSchema, type Judge } from "../../../playbook/judge.ts";
 import type { Path, Report } from "../../../playbook/problem.ts";

@@ -1,6 +1,7 @@
 // Plans a runbook step, and refuses one whose blocks or net could do harm.
 
 import { planVictims, type StepPlan } from "../../../core/drill.ts";
+import { sparesRepairs } from "../../../core/ending-step.ts";
 import { createError } from "../../../core/errors.ts";
 import { votingMembers } from "../../../core/etcd/voters.ts";
 import { quorumSize } from "../../../core/kube/selector.ts";
@@ -8,7 +9,6 @@ import { opFacts } from "../../../core/operations/index.ts";
 import { retryRead } from "../../../core/patient-read.ts";
 import type { PlannedListing, PlannedStep } from "../../../core/plan.ts";
 import type { RunbookSpec } from "../../../core/playbook.ts";
-import { sparesRepairs } from "../../../core/runbook/net.ts";
 import type { Target } from "../../../core/target/target.ts";
 import type { ClusterView } from "../../../core/target/view.ts";
 import { type Message, say } from "../../../text/say.ts";

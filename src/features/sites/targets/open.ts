@@ -11,7 +11,7 @@ import { joinTexts } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { compareText } from "../../../util/compare.ts";
 import { sha256 } from "../../../util/digest.ts";
-import { resourceStack } from "../../../util/opened.ts";
+import { resourceStack } from "../../../util/resource-stack.ts";
 import { openSwitchAccess } from "./switch-access.ts";
 
 type Sites = ReadonlyMap<string, Target>;

@@ -6,7 +6,7 @@ import {
   type PodDisruptionBudget,
   selectorMatches,
 } from "../../../core/kube/objects.ts";
-import { combineDisposables } from "../../../util/together.ts";
+import { combineDisposables } from "../../../util/combine-disposables.ts";
 
 export interface Budgets extends Disposable {
   /** The budgets whose selectors match a pod. */

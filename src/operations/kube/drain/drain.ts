@@ -5,12 +5,12 @@ import type { KubeClient } from "../../../core/kube/client.ts";
 import type { DrainConsent } from "../../../core/kube/drain-filter.ts";
 import { bestEffort } from "../../../util/attempt.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
-import { combineDisposables } from "../../../util/together.ts";
+import { combineDisposables } from "../../../util/combine-disposables.ts";
 import { followBudgets } from "./budgets.ts";
-import { type EvictionOutcome, requestEviction } from "./call.ts";
 import { LANE_TUNING, type Lanes, type LaneTuning, openLanes } from "./lanes.ts";
 import { planDrain } from "./plan.ts";
 import { followNode, type PodEviction, podEviction } from "./pods.ts";
+import { type EvictionOutcome, requestEviction } from "./request-eviction.ts";
 import { buildDrainResult, type DrainResult, type NodeDrained } from "./result.ts";
 
 export type { DrainResult } from "./result.ts";

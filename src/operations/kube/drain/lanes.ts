@@ -12,8 +12,8 @@ import {
 import { objectName, type Pod } from "../../../core/kube/objects.ts";
 import { monoMs } from "../../../util/clock.ts";
 import type { Budgets } from "./budgets.ts";
-import type { EvictionOutcome } from "./call.ts";
 import type { PodEviction } from "./pods.ts";
+import type { EvictionOutcome } from "./request-eviction.ts";
 
 export interface LaneTuning {
   /** Concurrent calls for pods without a budget. */

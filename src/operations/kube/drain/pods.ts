@@ -3,8 +3,8 @@ import { FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { type KubeObject, objectName, type Pod } from "../../../core/kube/objects.ts";
 import { every, monoMs } from "../../../util/clock.ts";
-import { combineDisposables } from "../../../util/together.ts";
-import type { EvictionOutcome } from "./call.ts";
+import { combineDisposables } from "../../../util/combine-disposables.ts";
+import type { EvictionOutcome } from "./request-eviction.ts";
 
 /** The state of one pod's eviction, updated from the watch and from call responses. */
 export interface PodEviction {

@@ -26,7 +26,7 @@ import type { ClusterView, LinkView } from "../../../core/target/view.ts";
 import { type NodeMachine, nodePresence, type Workers } from "../../../nodes/access/node-access.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { componentName, type Role } from "../../../nodes/layouts/processes.ts";
-import { combineDisposables } from "../../../util/together.ts";
+import { combineDisposables } from "../../../util/combine-disposables.ts";
 import { leadsTo } from "../connection/control-planes.ts";
 import type { LocatedMember } from "../context.ts";
 import { apiUrl } from "../places.ts";

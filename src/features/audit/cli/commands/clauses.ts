@@ -1,6 +1,6 @@
 import { join, relative } from "node:path";
 import type { Io } from "../../../../app/io.ts";
-import { resolveReportsDir } from "../../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../../app/run/resolve-reports-dir.ts";
 import { expectFolder } from "../../../../app/run/run-folder.ts";
 import { reportsOption } from "../../../../cli/bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions, usage } from "../../../../cli/command.ts";

@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import type { Io } from "../../../../app/io.ts";
-import { forbiddenFolders, reportsFolders } from "../../../../app/run/reports-folders.ts";
+import { forbiddenFolders, reportsFolders } from "../../../../app/run/find-reports-folders.ts";
 import { expectFolder } from "../../../../app/run/run-folder.ts";
 import { type CommandHelp, optionsToArgs, parseOptions } from "../../../../cli/command.ts";
 import { LANG_OPTION } from "../../../../cli/lang.ts";

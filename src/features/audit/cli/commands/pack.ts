@@ -1,7 +1,7 @@
 import { relative, resolve } from "node:path";
 import type { Io } from "../../../../app/io.ts";
 import { loadRegistry } from "../../../../app/registry.ts";
-import { resolveReportsDir } from "../../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../../app/run/resolve-reports-dir.ts";
 import { CLUSTER_OPTION, reportsOption, selectedClusters } from "../../../../cli/bucket/options.ts";
 import {
   type BucketUser,

@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import type { Io } from "../../../../app/io.ts";
-import { resolveReportsDir } from "../../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../../app/run/resolve-reports-dir.ts";
 import { expectFolder } from "../../../../app/run/run-folder.ts";
 import {
   CLUSTER_OPTION,

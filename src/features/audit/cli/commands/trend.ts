@@ -1,6 +1,6 @@
 import { relative, resolve } from "node:path";
 import type { Io } from "../../../../app/io.ts";
-import { resolveReportsDir } from "../../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../../app/run/resolve-reports-dir.ts";
 import { expectFolder } from "../../../../app/run/run-folder.ts";
 import { CLUSTER_OPTION, reportsOption, selectedClusters } from "../../../../cli/bucket/options.ts";
 import { type BucketUser, type CommandHelp, parseOptions } from "../../../../cli/command.ts";

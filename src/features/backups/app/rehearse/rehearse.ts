@@ -2,9 +2,9 @@
 
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import type { Display } from "../../../../app/display.ts";
 import type { Io } from "../../../../app/io.ts";
 import { loadPlaybooks, readNamedPlaybooks } from "../../../../app/playbooks/load-playbooks.ts";
-import type { Display } from "../../../../app/progress.ts";
 import { loadRegistry } from "../../../../app/registry.ts";
 import { type RunDone, runMany, runsExit } from "../../../../app/run/run-many.ts";
 import { loadSigner } from "../../../../app/signing.ts";

@@ -1,5 +1,5 @@
 import type { Io } from "../../../../app/io.ts";
-import { resolveReportsDir } from "../../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../../app/run/resolve-reports-dir.ts";
 import { reportsOption } from "../../../../cli/bucket/options.ts";
 import {
   type BucketUser,

@@ -1,5 +1,5 @@
+import type { Display } from "../../../../app/display.ts";
 import type { Io } from "../../../../app/io.ts";
-import type { Display } from "../../../../app/progress.ts";
 import type { PlanPrinting } from "../../../../cli/print/plan.ts";
 import { printRuns } from "../../../../cli/print/runs.ts";
 import { printLines } from "../../../../text/layout.ts";

@@ -5,8 +5,13 @@ import type { KubeEvent, Pod } from "../../../../core/kube/objects.ts";
 import type { VeleroJob } from "../../core/velero.ts";
 import { type Copy, compareObjects, parseResourceList } from "./compare.ts";
 import type { SavedObject } from "./contents.ts";
-import { countObjects, findMissingFromBackup, missingReferences, readOriginal } from "./enough.ts";
 import type { SavedVolume } from "./files.ts";
+import {
+  countObjects,
+  findMissingFromBackup,
+  missingReferences,
+  readOriginal,
+} from "./missing-objects.ts";
 import { type Outcome, outcomeFindings } from "./outcome.ts";
 import { readSeries } from "./series.ts";
 import {

@@ -22,9 +22,14 @@ import { type Backup, readBackup } from "./backup.ts";
 import { compareObjects, relevantErrors, thingName } from "./compare.ts";
 import type { SavedObject } from "./contents.ts";
 import { listTransfers } from "./discard.ts";
-import { countObjects, findMissingFromBackup, missingReferences, readOriginal } from "./enough.ts";
 import { diskIds, raiseFence } from "./fence.ts";
 import { type VeleroFiles, veleroFiles } from "./files.ts";
+import {
+  countObjects,
+  findMissingFromBackup,
+  missingReferences,
+  readOriginal,
+} from "./missing-objects.ts";
 import {
   flagged,
   missing,

@@ -7,12 +7,12 @@ import type { Op, OpOf } from "../../../../core/operations/index.ts";
 import { isOlderMinor } from "../../../../core/versions.ts";
 import { NAME_ANOTHER, readBackup } from "../../../../operations/etcd/backup.ts";
 import type { ScratchMember } from "../../../../operations/etcd/scratch/member.ts";
+import { snapshotFormatVersion } from "../../../../operations/etcd/snapshot/format-version.ts";
 import { readSnapshotTime } from "../../../../operations/etcd/snapshot/time.ts";
 import {
   type SnapshotReport,
   verifySnapshot,
 } from "../../../../operations/etcd/snapshot/verify.ts";
-import { snapshotFormatVersion } from "../../../../operations/etcd/snapshot/written-by.ts";
 import { type EtcdTools } from "../../../../system/assets/etcd-probe.ts";
 import type { KubeTools } from "../../../../system/assets/kube.ts";
 import { weakestIsolation } from "../../../../system/sandbox/isolation.ts";
@@ -32,9 +32,9 @@ import { type ReadContents, readContents } from "./contents.ts";
 import { countAmounts, judgeServed } from "./findings.ts";
 import { judgeKit, judgeLockedSecrets } from "./kit.ts";
 import { type OnObject } from "./objects.ts";
+import { isFull, judgeSpace, readStoredQuota, type SnapshotSpace } from "./snapshot-space.ts";
 import { readStoredCluster, type StoredCluster } from "./stored.ts";
 import { readStoredSetup } from "./stored-setup.ts";
-import { isFull, judgeSpace, readStoredQuota, type SnapshotSpace } from "./writable.ts";
 
 export type BackupOp = Extract<Op, { op: `backup.${string}` }>;
 export type RehearseOp = OpOf<"backup.rehearse">;

@@ -1,6 +1,6 @@
 // An etcd reads the snapshots of older releases, but may refuse those of newer ones.
 import { isOlderMinor } from "../../../../core/versions.ts";
-import { snapshotFormatVersion } from "../../../../operations/etcd/snapshot/written-by.ts";
+import { snapshotFormatVersion } from "../../../../operations/etcd/snapshot/format-version.ts";
 import type { EtcdTools } from "../../../../system/assets/etcd-probe.ts";
 import { onCode } from "../../../../util/attempt.ts";
 

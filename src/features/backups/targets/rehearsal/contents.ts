@@ -11,8 +11,8 @@ import type { BackupContents } from "../../core/evidence.ts";
 import type { BackupFinding } from "../../core/inspection.ts";
 import { startScratchApi } from "./api.ts";
 import { type ObjectSurvey, type OnObject, surveyObjects } from "./objects.ts";
+import { tryApiWrite } from "./snapshot-space.ts";
 import { readKeys } from "./stored.ts";
-import { tryApiWrite } from "./writable.ts";
 
 /** kubeadm's default, for a backup that doesn't record its range. */
 const DEFAULT_RANGE = "10.96.0.0/12";

@@ -4,6 +4,7 @@ import { createError } from "../../../../core/errors.ts";
 import { type Node, OUT_OF_SERVICE, objectName, type Pod } from "../../../../core/kube/objects.ts";
 import { type Op, opPermissions } from "../../../../core/operations/index.ts";
 import { joinClauses, recordField } from "../../../../core/records/recorded.ts";
+import { asFingerprint } from "../../../../drills/shared/as-fingerprint.ts";
 import {
   LIST_WITHIN_MS,
   listNodePods,
@@ -11,6 +12,13 @@ import {
   requireKube,
 } from "../../../../drills/shared/kube/kube.ts";
 import { dataLedgerNode, READ_DATA_LEDGER_NODE } from "../../../../drills/shared/ledger-node.ts";
+import {
+  NOTICED_WITHIN_MS,
+  type NodeReadiness,
+  proveNodeNotReady,
+  READ_NODE,
+  readNodeReadiness,
+} from "../../../../drills/shared/node-readiness.ts";
 import {
   findNodeMachine,
   NODE_CHOICES,
@@ -21,16 +29,8 @@ import {
   refuseSecondOff,
   waitForRecovery,
 } from "../../../../drills/shared/nodes.ts";
-import { asFingerprint } from "../../../../drills/shared/own.ts";
 import { powerLoss, provePower, switchOff } from "../../../../drills/shared/power.ts";
 import { sample } from "../../../../drills/shared/sample.ts";
-import {
-  NOTICED_WITHIN_MS,
-  type NodeReadiness,
-  proveNodeNotReady,
-  READ_NODE,
-  readNodeReadiness,
-} from "../../../../drills/shared/silence.ts";
 import { unproved } from "../../../../drills/shared/unproved.ts";
 import { abbreviateList } from "../../../../text/lists.ts";
 import { say } from "../../../../text/say.ts";

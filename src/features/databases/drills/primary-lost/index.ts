@@ -4,7 +4,7 @@ import { createError } from "../../../../core/errors.ts";
 import { execPermissions } from "../../../../core/kube/pod-output.ts";
 import { recordField } from "../../../../core/records/recorded.ts";
 import { CAPABILITIES } from "../../../../core/target/target.ts";
-import { NOTICED_WITHIN_MS } from "../../../../drills/shared/silence.ts";
+import { NOTICED_WITHIN_MS } from "../../../../drills/shared/node-readiness.ts";
 import { say } from "../../../../text/say.ts";
 import { databasePods } from "../../core/postgres-pods.ts";
 import { findPrimary } from "./primary.ts";

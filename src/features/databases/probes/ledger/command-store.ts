@@ -8,7 +8,7 @@ import { commandPlace } from "../../../../system/command-surroundings.ts";
 import { runTool } from "../../../../system/exec.ts";
 import { say } from "../../../../text/say.ts";
 import { unlessAborted } from "../../../../util/deferred.ts";
-import { resourceStack } from "../../../../util/opened.ts";
+import { resourceStack } from "../../../../util/resource-stack.ts";
 import { commandLedgerParams } from "../kinds/ledgers.ts";
 import type { Store } from "./prober.ts";
 

@@ -12,15 +12,15 @@ import { EXIT } from "../../../../core/outcome.ts";
 import { oneLine } from "../../../../report/html/escape.ts";
 import { isRunnerAlive, listActive, requestStop } from "../../../../runner/state.ts";
 import { messageText, say } from "../../../../text/say.ts";
+import { parseReply } from "../../../runbooks/app/parse-reply.ts";
 import { sendReply } from "../../../runbooks/app/participate.ts";
-import { parseReply } from "../../../runbooks/app/replies.ts";
 import {
   describeAssessment,
   describeCorrection,
   describeStageAnswer,
 } from "../../../runbooks/report/progress.ts";
 import { isAssessment } from "../../../runbooks/runner/amend.ts";
-import { currentExercise, shownExercise } from "../../app/find.ts";
+import { currentExercise, shownExercise } from "../../app/current-exercise.ts";
 import { ANSWERS } from "../../core/records/exercise.ts";
 import { recordAnswer } from "../../runner/question.ts";
 

@@ -1,5 +1,5 @@
 import type { Io } from "../../../../app/io.ts";
-import { resolveReportsDir } from "../../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../../app/run/resolve-reports-dir.ts";
 import { selectedBucket } from "../../../../cli/bucket/options.ts";
 import {
   type CommandHelp,
@@ -14,7 +14,7 @@ import { listActive } from "../../../../runner/state.ts";
 import { ENGLISH, say } from "../../../../text/say.ts";
 import { addRemark } from "../../../runbooks/app/participate.ts";
 import { MAX_REMARK_LENGTH } from "../../../runbooks/core/records/runbook.ts";
-import { currentExercise, shownExercise } from "../../app/find.ts";
+import { currentExercise, shownExercise } from "../../app/current-exercise.ts";
 import { exerciseSigner } from "../../app/signer.ts";
 import { lastStep } from "../../core/records/exercise.ts";
 import { appendExercise, readExercise } from "../../journal/exercise-journal.ts";

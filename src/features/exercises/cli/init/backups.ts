@@ -1,7 +1,7 @@
 // Asks where a team keeps its etcd backups, for `init --for`.
 
 import type { Io } from "../../../../app/io.ts";
-import { askIfTerminal } from "../../../../cli/init/files.ts";
+import { askIfTerminal } from "../../../../cli/init/write-draft.ts";
 import { createError } from "../../../../core/errors.ts";
 import { say } from "../../../../text/say.ts";
 import { findBackups, resolveBackupsPath } from "../../../readiness/app/inputs.ts";

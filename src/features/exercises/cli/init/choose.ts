@@ -10,7 +10,7 @@ import { sentence } from "../../../../text/layout.ts";
 import { distinctTexts } from "../../../../text/lists.ts";
 import { type Message, say, type Text } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
-import { type Resolved, resolveDrill } from "../../runner/plan.ts";
+import { type Resolved, resolveDrill } from "../../runner/resolve-drill.ts";
 import { type Candidate, listCandidates } from "./candidates.ts";
 import type { Tailored } from "./tailor.ts";
 

@@ -6,7 +6,7 @@ import { memoryTarget } from "../../../../../test/support/memory-target.ts";
 import { captureIo, invokeCli } from "../../../../../test/support/run-cli.ts";
 import { loadPlaybooks } from "../../../../app/playbooks/load-playbooks.ts";
 import { loadRegistry } from "../../../../app/registry.ts";
-import { writeDraft } from "../../../../cli/init/files.ts";
+import { writeDraft } from "../../../../cli/init/write-draft.ts";
 import { readSuite } from "../../../../playbook/suite.ts";
 import { CHINESE } from "../../../../text/languages.ts";
 import { printLines } from "../../../../text/layout.ts";

@@ -1,7 +1,7 @@
 // Drafts a first exercise for one cluster, for `init --for`.
 import { join } from "node:path";
 import type { Io } from "../../../../app/io.ts";
-import type { Draft } from "../../../../cli/init/files.ts";
+import type { Draft } from "../../../../cli/init/write-draft.ts";
 import { createError } from "../../../../core/errors.ts";
 import type { Target } from "../../../../core/target/target.ts";
 import { oneLine } from "../../../../report/html/escape.ts";

@@ -1,6 +1,6 @@
 import { relative } from "node:path";
+import type { Display } from "../../../../app/display.ts";
 import type { Io } from "../../../../app/io.ts";
-import type { Display } from "../../../../app/progress.ts";
 import { printLines } from "../../../../text/layout.ts";
 import { messageJson, say } from "../../../../text/say.ts";
 import type { SavedComparison } from "../../app/gate-runs.ts";

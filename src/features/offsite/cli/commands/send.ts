@@ -26,7 +26,7 @@ export const help: CommandHelp = {
 
 export async function run(args: readonly string[], io: Io): Promise<number> {
   expectPositionals(help, parseOptions(help, args), 0, 0);
-  const { sendWaiting, sendWithinMs } = await import("../../app/writing.ts");
+  const { sendWaiting, sendWithinMs } = await import("../../app/write-to-bucket.ts");
   const { sent, waiting } = await sendWaiting(io, sendWithinMs(io));
   if (waiting === 0)
     io.stdout.write(

@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
 import type { Io } from "../../../../app/io.ts";
-import { resolveReportsDir } from "../../../../app/run/reports-folder.ts";
+import { resolveReportsDir } from "../../../../app/run/resolve-reports-dir.ts";
 import { expectFolder } from "../../../../app/run/run-folder.ts";
 import { reportsOption, selectedBucket } from "../../../../cli/bucket/options.ts";
 import { type CommandHelp, parseOptions, usage } from "../../../../cli/command.ts";

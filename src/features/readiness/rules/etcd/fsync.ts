@@ -1,8 +1,8 @@
 import { say } from "../../../../text/say.ts";
 import { formatDuration } from "../../../../util/duration.ts";
-import { p99Ms } from "../../counted.ts";
 import { eachProcess } from "../../each-process.ts";
 import { defineRule } from "../../rule.ts";
+import { p99Ms } from "../../scrape-pair.ts";
 
 const SLOW_MS = 10;
 /** The default heartbeat interval; beyond it, followers don't hear from the leader in time. */

@@ -1,5 +1,5 @@
 import { counted, say } from "../../../../text/say.ts";
-import { capNames } from "../../../../util/capped.ts";
+import { capNames } from "../../../../util/cap-names.ts";
 import { defineRule } from "../../rule.ts";
 
 const MIN_MEMBERS = 3;

@@ -1,5 +1,5 @@
 import { say } from "../../../../text/say.ts";
-import { capNames } from "../../../../util/capped.ts";
+import { capNames } from "../../../../util/cap-names.ts";
 import { defineRule, type RuleFinding } from "../../rule.ts";
 import { isOlder, parseVersion } from "../../versions.ts";
 

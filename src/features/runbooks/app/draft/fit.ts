@@ -11,7 +11,7 @@ import { readCluster } from "../../../../runner/recheck.ts";
 import { joinTexts } from "../../../../text/lists.ts";
 import { counted, say, type Text } from "../../../../text/say.ts";
 import { sha256 } from "../../../../util/digest.ts";
-import { type Resolved, resolveDrill } from "../../../exercises/runner/plan.ts";
+import { type Resolved, resolveDrill } from "../../../exercises/runner/resolve-drill.ts";
 import type { Fault } from "./fault.ts";
 import { ALL_DANGERS, draftText, GUARDS, type Sketch } from "./text.ts";
 

@@ -1,7 +1,7 @@
 // Guides people through a runbook at the runner's terminal.
 
+import type { Display } from "../../../../app/display.ts";
 import type { Io } from "../../../../app/io.ts";
-import type { Display } from "../../../../app/progress.ts";
 import type { RunEvent, RunStarted } from "../../../../core/records/event.ts";
 import { plainText } from "../../../../report/html/escape.ts";
 import type { Progress } from "../../../../report/progress/progress.ts";

@@ -10,7 +10,7 @@ import { printLines } from "../../../../text/layout.ts";
 import { type Language, messageText, say, type Text } from "../../../../text/say.ts";
 import { orUnknown } from "../../../../util/attempt.ts";
 import { monoMs } from "../../../../util/clock.ts";
-import { parseReply } from "../../app/replies.ts";
+import { parseReply } from "../../app/parse-reply.ts";
 import type { Doubt } from "../../core/records/runbook.ts";
 import { doubtQuestion, stageLabel } from "../../report/progress.ts";
 import { isAssessment, type Reply, toAmendment } from "../../runner/amend.ts";

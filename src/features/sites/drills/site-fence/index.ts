@@ -3,7 +3,7 @@ import { defineDrill } from "../../../../core/drill.ts";
 import { duration } from "../../../../core/fields.ts";
 import { commandExit } from "../../../../core/operations/commands.ts";
 import { recordField } from "../../../../core/records/recorded.ts";
-import { asFingerprint } from "../../../../drills/shared/own.ts";
+import { asFingerprint } from "../../../../drills/shared/as-fingerprint.ts";
 import { unproved } from "../../../../drills/shared/unproved.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import { shellWords } from "../../../../util/shell-words.ts";

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { defineDrill } from "../../../../core/drill.ts";
 import { duration } from "../../../../core/fields.ts";
 import { recordField } from "../../../../core/records/recorded.ts";
-import { asFingerprint } from "../../../../drills/shared/own.ts";
+import { asFingerprint } from "../../../../drills/shared/as-fingerprint.ts";
 import { unproved } from "../../../../drills/shared/unproved.ts";
 import { say, type Text } from "../../../../text/say.ts";
 import { monoMs } from "../../../../util/clock.ts";

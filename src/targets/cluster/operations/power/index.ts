@@ -30,7 +30,7 @@ import {
   type OperationNames,
   skipOnNode,
 } from "../family.ts";
-import { requireTrace } from "../untraced.ts";
+import { requireTrace } from "../require-trace.ts";
 import { isMarkedOff, powerMarks } from "./marks.ts";
 import { waitNodesReady } from "./wait-ready.ts";
 import { waitReturned } from "./wait-returned.ts";

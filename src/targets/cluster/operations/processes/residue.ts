@@ -9,7 +9,7 @@ import { componentName, isRunning, type Role } from "../../../../nodes/layouts/p
 import { repairProcess } from "../../../../operations/etcd/residue.ts";
 import { say } from "../../../../text/say.ts";
 import type { Leftovers, NodeLeftovers } from "../family.ts";
-import { requireTrace } from "../untraced.ts";
+import { requireTrace } from "../require-trace.ts";
 
 /** Kubelets that are down and processes that are paused. */
 export function stalledResidue(found: Leftovers): readonly Residue[] {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { resourceStack } from "./opened.ts";
+import { resourceStack } from "./resource-stack.ts";
 
 test("resources are disposed in reverse order even if one fails, and kept ones only on request", async () => {
   const gone: string[] = [];

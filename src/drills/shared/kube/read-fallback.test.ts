@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { createError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { say } from "../../../text/say.ts";
-import { withReadFallback } from "./kube-anywhere.ts";
+import { withReadFallback } from "./read-fallback.ts";
 
 const never = new AbortController().signal;
 const silent = (): never => {

@@ -1,8 +1,8 @@
 // A fault that is handed over to a runbook must yield to a correct repair, and its undo must not
 // destroy one.
-import { type Op, opFacts } from "../operations/index.ts";
-import type { MethodStep } from "../playbook.ts";
-import { endsFault } from "../step-kinds.ts";
+import { type Op, opFacts } from "./operations/index.ts";
+import type { MethodStep } from "./playbook.ts";
+import { endsFault } from "./step-kinds.ts";
 
 /**
  * Index of the step that ends the fault of the step at `index`: its undo or a runbook. -1 if the

@@ -14,8 +14,8 @@ import { type Target } from "../../../core/target/target.ts";
 import { type DeferredProof, type StepContext } from "../../../runner/steps/context.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
 import { type StageAnswer } from "../core/records/runbook.ts";
-import { runRunbookStep } from "./hand-over.ts";
 import { openInbox } from "./inbox.ts";
+import { runRunbookStep } from "./runbook-step.ts";
 
 const { signal } = new AbortController();
 const CLEANUP: Op = { op: "snapshot.remove", file: "/old-data" };

@@ -2,8 +2,8 @@
 
 import { statSync } from "node:fs";
 import { join } from "node:path";
+import type { Display } from "../../../../app/display.ts";
 import type { Io } from "../../../../app/io.ts";
-import type { Display } from "../../../../app/progress.ts";
 import { openProgress } from "../../../../cli/progress/open.ts";
 import { FiredrillError } from "../../../../core/errors.ts";
 import { oneLine } from "../../../../report/html/escape.ts";

@@ -4,7 +4,7 @@ import { ENGLISH } from "../../../../text/say.ts";
 import { deferred } from "../../../../util/deferred.ts";
 import type { Screen } from "../../app/display.ts";
 import type { DrillProgress } from "../../core/records/exercise.ts";
-import { stepPrompt } from "./screen.ts";
+import { stepPrompt } from "./exercise-display.ts";
 
 const next = { drill: 1, planned: { title: "Crash" } } as DrillProgress;
 const { signal } = new AbortController();

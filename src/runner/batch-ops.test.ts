@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Op } from "../core/operations/index.ts";
-import { batchOps } from "./side-by-side.ts";
+import { batchOps } from "./batch-ops.ts";
 
 const batchIndexes = (ops: readonly Op[]): readonly (readonly number[])[] =>
   batchOps(ops).map((batch) => batch.map(({ index }) => index));

@@ -8,7 +8,7 @@ import { messageText } from "../../../../text/say.ts";
 import { backupHeadline } from "../../core/headline.ts";
 import { judgeBackup } from "../../core/verdict.ts";
 import { type RehearseOp, rehearseBackup } from "./backup.ts";
-import { judgeSpace, tryApiWrite } from "./writable.ts";
+import { judgeSpace, tryApiWrite } from "./snapshot-space.ts";
 
 const { signal } = new AbortController();
 const GIB = 1024 ** 3;

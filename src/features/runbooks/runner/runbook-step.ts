@@ -1,9 +1,9 @@
 // A runbook step: hands the open faults over, has the runbook followed, and then undoes whatever is
 // left of them.
 
+import { findEndingStep } from "../../../core/ending-step.ts";
 import { retryRead } from "../../../core/patient-read.ts";
 import type { RunbookSpec } from "../../../core/playbook.ts";
-import { findEndingStep } from "../../../core/runbook/net.ts";
 import type { Target } from "../../../core/target/target.ts";
 import { actOn, performOpsWithRetries } from "../../../runner/acts.ts";
 import { stepIds } from "../../../runner/plan/plan.ts";
