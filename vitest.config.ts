@@ -36,7 +36,7 @@ export const SUITES: readonly Suite[] = [
   folder("crash-points", { ...shared, ...minutes(20) }),
   {
     name: "integration",
-    include: ["src/**/*.integration.test.ts", "test/*.test.ts"],
+    include: ["src/**/*.integration.test.ts", "test/integration/**/*.test.ts"],
     globalSetup: ["test/setup/etcd.ts"],
     // Much of the time is spent waiting for processes and polls.
     maxWorkers: 2 * availableParallelism(),

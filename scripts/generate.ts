@@ -24,6 +24,8 @@ import {
 import { playbookJsonSchema, suiteJsonSchema } from "../src/playbook/schema/json-schema.ts";
 import { configJsonSchema } from "../src/targets/profile/json-schema.ts";
 import { chartValuesSchema } from "./chart-values.ts";
+import { DRILL_FOLDERS } from "./drill-folders.ts";
+import { joinedFiles } from "./features/join.ts";
 import { trustPage } from "./trust-page.ts";
 import { versionsPage } from "./versions-page.ts";
 
@@ -35,6 +37,7 @@ export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
   const registry = await loadRegistry();
   const helps = await allHelp();
   return new Map([
+    ...joinedFiles(),
     ["schema/playbook.schema.json", `${JSON.stringify(playbookJsonSchema(registry), null, 2)}\n`],
     ["schema/suite.schema.json", `${JSON.stringify(suiteJsonSchema(), null, 2)}\n`],
     ["schema/config.schema.json", `${JSON.stringify(configJsonSchema(), null, 2)}\n`],
@@ -70,8 +73,8 @@ export async function staleFiles(): Promise<readonly string[]> {
 
 function drillFiles(id: string): DrillFiles {
   return {
-    notes: readText(`src/drills/${id}/notes.md`),
-    example: readText(`src/drills/${id}/example.yaml`),
+    notes: readText(`${DRILL_FOLDERS.get(id)}/notes.md`),
+    example: readText(`${DRILL_FOLDERS.get(id)}/example.yaml`),
   };
 }
 

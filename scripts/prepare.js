@@ -38,7 +38,7 @@ const PROGRAMS = [
   { name: "targets/kind/relay", source: "targets/kind/relay/worker", whole: true },
   { name: "targets/kube/flood", source: "operations/kube/flood/main", whole: true },
   { name: "targets/local/supervisor", whole: true },
-  { name: "web/worker", whole: true },
+  { name: "web/worker", source: "features/live-page/web/worker", whole: true },
 ];
 
 /**
@@ -124,6 +124,9 @@ async function build() {
   rmSync(fromRoot("dist"), { recursive: true, force: true });
   const modules = new Set();
   for (const { name, source = name, sharedWith = [], whole } of PROGRAMS) {
+    // A feature's program goes with its folder.
+    const feature = /^features\/[^/]+/.exec(source)?.[0];
+    if (feature !== undefined && !existsSync(fromRoot(`src/${feature}`))) continue;
     const bundle = await rolldown({
       cwd: root,
       input: {

@@ -1,9 +1,6 @@
 // The assertion registry: one import and one line per assertion, sorted by id.
 import type { Assertion } from "../core/assertion.ts";
-import { metric } from "../features/alarms/assertions/metric/metric.ts";
-import { replicasCaughtUp } from "../features/databases/assertions/replicas-caught-up.ts";
-import { singlePrimary } from "../features/databases/assertions/single-primary.ts";
-import { volumeIntact } from "../features/databases/assertions/volume-intact.ts";
+import { featureAssertions } from "../features/joined/assertions.ts";
 import { apiErrorRate } from "./api/error-rate.ts";
 import { apiLatency } from "./api/latency.ts";
 import { apiReady } from "./api/ready.ts";
@@ -44,16 +41,13 @@ export const assertions: readonly Assertion[] = [
   keysKept,
   keyspaceIntact,
   leaseHeld,
-  metric,
   nodesReady,
   pdbRespected,
   podCommand,
   podSchedulable,
   podsReady,
-  replicasCaughtUp,
-  singlePrimary,
   snapshotFresh,
-  volumeIntact,
   watchFresh,
   workloadsAvailable,
-];
+  ...featureAssertions,
+].toSorted((a, b) => (a.id < b.id ? -1 : 1));

@@ -1,20 +1,7 @@
 // The drill registry: one import and one line per drill, sorted by id.
 
 import type { Drill } from "../core/drill.ts";
-import { rollingRestart } from "../features/applications/drills/rolling-restart/index.ts";
-import { backupRehearsal } from "../features/backups/drills/backup-rehearsal/index.ts";
-import { cnpgRestore } from "../features/backups/drills/cnpg-restore/index.ts";
-import { databaseRestore } from "../features/backups/drills/database-restore/index.ts";
-import { gitopsRebuild } from "../features/backups/drills/gitops-rebuild/index.ts";
-import { veleroRestore } from "../features/backups/drills/velero-restore/index.ts";
-import { nodeLostWithVolumes } from "../features/databases/drills/node-lost-with-volumes/index.ts";
-import { primaryLost } from "../features/databases/drills/primary-lost/index.ts";
-import { clusterRebuild } from "../features/rebuild/drills/cluster-rebuild/index.ts";
-import { etcdClusterDamage } from "../features/runbooks/drills/etcd-cluster-damage/index.ts";
-import { etcdMemberDamage } from "../features/runbooks/drills/etcd-member-damage/index.ts";
-import { siteFence } from "../features/sites/drills/site-fence/index.ts";
-import { siteOutage } from "../features/sites/drills/site-outage/index.ts";
-import { siteSwitch } from "../features/sites/drills/site-switch/index.ts";
+import { featureDrills } from "../features/joined/drills.ts";
 import { apiOverload } from "./api-overload/index.ts";
 import { apiserverKill } from "./apiserver-kill/index.ts";
 import { apiserverPause } from "./apiserver-pause/index.ts";
@@ -64,22 +51,17 @@ export const drills: readonly Drill[] = [
   apiOverload,
   apiserverKill,
   apiserverPause,
-  backupRehearsal,
   certificateExpiry,
   certificateRenewal,
-  clusterRebuild,
-  cnpgRestore,
   coldStart,
   command,
   containerKill,
   controllerManagerFailover,
   corednsOutage,
-  databaseRestore,
   dependencyOutage,
   diskFull,
   diskSlow,
   diskStall,
-  etcdClusterDamage,
   etcdCompact,
   etcdCorruptMember,
   etcdDefrag,
@@ -87,7 +69,6 @@ export const drills: readonly Drill[] = [
   etcdForceNewCluster,
   etcdLeaderMove,
   etcdMemberCrash,
-  etcdMemberDamage,
   etcdMemberPause,
   etcdMemberReplace,
   etcdMemberStop,
@@ -96,7 +77,6 @@ export const drills: readonly Drill[] = [
   etcdQuorumLoss,
   etcdSnapshot,
   etcdSnapshotRestore,
-  gitopsRebuild,
   kubeletStop,
   manual,
   namespaceDelete,
@@ -105,18 +85,12 @@ export const drills: readonly Drill[] = [
   nodeCommand,
   nodeDrain,
   nodeLabelRemove,
-  nodeLostWithVolumes,
   nodeOffline,
   nodeReboot,
   podKill,
-  primaryLost({ pod: podKill, network: dependencyOutage, node: nodeOffline }),
-  rollingRestart,
   schedulerFailover,
   serverLost,
-  siteFence,
-  siteOutage,
-  siteSwitch,
   upgradeRehearsal,
-  veleroRestore,
   webhookOutage,
-];
+  ...featureDrills,
+].toSorted((a, b) => (a.id < b.id ? -1 : 1));

@@ -2,13 +2,7 @@
 // probers/.
 
 import type { ProbeKind } from "../core/probe.ts";
-import {
-  commandLedger,
-  mysqlLedger,
-  postgresLedger,
-} from "../features/databases/probes/kinds/ledgers.ts";
-import { volumeLedger } from "../features/databases/probes/kinds/volume-ledger.ts";
-import { siteLedger } from "../features/sites/probes/kinds/site-ledger.ts";
+import { featureProbes } from "../features/joined/probes.ts";
 import { apiRead } from "./kinds/api-read.ts";
 import { apiWrite } from "./kinds/api-write.ts";
 import { command } from "./kinds/command.ts";
@@ -33,7 +27,6 @@ export const probes: readonly ProbeKind[] = [
   apiRead,
   apiWrite,
   command,
-  commandLedger,
   controllerReconcile,
   dns,
   etcdRead,
@@ -44,14 +37,11 @@ export const probes: readonly ProbeKind[] = [
   http,
   kubeRedundancy,
   kubeconfig,
-  mysqlLedger,
   podNetwork,
   podSchedulable,
-  postgresLedger,
   service,
-  siteLedger,
   tcp,
-  volumeLedger,
   watchDelivery,
   workloadReady,
-];
+  ...featureProbes,
+].toSorted((a, b) => (a.id < b.id ? -1 : 1));

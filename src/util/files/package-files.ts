@@ -35,6 +35,7 @@ export type Program =
 const SOURCES: Readonly<Partial<Record<Program, string>>> = {
   "targets/kind/relay": "targets/kind/relay/worker",
   "targets/kube/flood": "operations/kube/flood/main",
+  "web/worker": "features/live-page/web/worker",
 };
 
 /** The entry file of one of Firedrill's programs. */

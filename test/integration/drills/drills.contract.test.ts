@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
+import { DRILL_FOLDERS } from "../../../scripts/drill-folders.ts";
 import type { BoundDrill, ReadContext, StepPlan } from "../../../src/core/drill.ts";
 import { type Op, opsSchema } from "../../../src/core/operations/index.ts";
 import { drills } from "../../../src/drills/index.ts";
@@ -57,7 +58,7 @@ describe.each(drills.map((drill) => [drill.id, drill] as const))("%s", (id, dril
   });
 
   test("has notes and a minimal example playbook", () => {
-    const folder = join(import.meta.dirname, "../../..", "src", "drills", id);
+    const folder = join(import.meta.dirname, "../../..", DRILL_FOLDERS.get(id) ?? id);
     expect(existsSync(join(folder, "notes.md"))).toBe(true);
     expect(readFileSync(join(folder, "example.yaml"), "utf8")).toContain(`drill: ${id}\n`);
   });

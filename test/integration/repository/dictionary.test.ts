@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { DRILL_FOLDERS } from "../../../scripts/drill-folders.ts";
 import { ARCHIVED_VERSIONS, readReleasedPlaybooks } from "../../../src/app/playbooks/released.ts";
 import { assertions } from "../../../src/assertions/index.ts";
 import { STARTER } from "../../../src/cli/commands/init.ts";
@@ -25,7 +26,7 @@ interface Document {
 }
 
 const root = fileURLToPath(new URL("../../../", import.meta.url));
-const documents = ["playbooks", "examples", "src/drills"]
+const documents = ["playbooks", "examples", ...DRILL_FOLDERS.values()]
   .flatMap((folder) =>
     readdirSync(`${root}${folder}`, { recursive: true, encoding: "utf8" }).map(
       (name) => `${root}${folder}/${name}`,

@@ -7,6 +7,7 @@ import { Ajv } from "ajv";
 import formats from "ajv-formats";
 import { expect, test } from "vitest";
 import { parse, parseDocument } from "yaml";
+import { DRILL_FOLDERS } from "../../../scripts/drill-folders.ts";
 import { loadRegistry } from "../../../src/app/registry.ts";
 import { STARTER } from "../../../src/cli/commands/init.ts";
 import type { Playbook } from "../../../src/core/playbook.ts";
@@ -45,7 +46,7 @@ function listFiles(folder: string, suffix: string): readonly string[] {
 
 const suites = listFiles("playbooks/suites", ".yaml");
 const shipped = listFiles("playbooks", ".yaml").filter((file) => !suites.includes(file));
-const examples = listFiles("src/drills", "example.yaml");
+const examples = listFiles("src", "example.yaml");
 
 test.each([...shipped, ...examples])("%s", (file) => {
   const text = readFileSync(join(root, file), "utf8");
@@ -76,7 +77,7 @@ test("every drill has an example that runs it, and a playbook of its name or of 
     .flatMap((folder) => listFiles(`playbooks/${folder}`, ".yaml"))
     .flatMap((file) => loadPlaybook(readFileSync(join(root, file), "utf8"), file).method);
   for (const { id } of registry.drills) {
-    const example = join("src/drills", id, "example.yaml");
+    const example = join(DRILL_FOLDERS.get(id) ?? id, "example.yaml");
     const steps = loadPlaybook(readFileSync(join(root, example), "utf8"), example).method;
     expect(
       steps.some((step) => step.kind === "drill" && step.drill === id),

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { DRILL_FOLDERS } from "../../../scripts/drill-folders.ts";
 import { FORMATS, renderAs } from "../../../src/evidence/reports.ts";
 import { packReadme } from "../../../src/features/audit/evidence/pack/readme.ts";
 import {
@@ -67,7 +68,7 @@ test("no report of any outcome or format uses a banned word", () => {
 
 test("no document, playbook or example uses a banned word", () => {
   const named = ["README.md", "CHANGELOG.md", "CONTRIBUTING.md", "ARCHITECTURE.md"];
-  const below = ["docs", "playbooks", "examples", "src/drills"].flatMap((folder) =>
+  const below = ["docs", "playbooks", "examples", ...DRILL_FOLDERS.values()].flatMap((folder) =>
     (readdirSync(join(root, folder), { recursive: true }) as string[]).flatMap((name) =>
       /\.(?:md|ya?ml)$/.test(name) ? [join(folder, name)] : [],
     ),
@@ -98,7 +99,7 @@ test("help, messages and documents use only the terms disposable cluster and aut
   );
   const texts = [
     "README.md",
-    ...["docs", "playbooks", "examples", "src/drills"].flatMap((folder) =>
+    ...["docs", "playbooks", "examples", ...DRILL_FOLDERS.values()].flatMap((folder) =>
       listFiles(folder, /\.(?:md|ya?ml)$/),
     ),
   ];

@@ -1,0 +1,16 @@
+/**
+ * The places where features join the core. A feature's `adds/SEAM.ts` exports one array, named like
+ * the file. Each seam gives the type of its items and that type's file, or null to infer it.
+ */
+export const SEAMS: Readonly<Record<string, readonly [type: string, file: string] | null>> = {
+  // Playbooks and targets.
+  drills: ["Drill", "core/drill.ts"],
+  assertions: ["Assertion", "core/assertion.ts"],
+  probes: ["ProbeKind", "core/probe.ts"],
+
+  // The runner.
+
+  // Verdicts, reports and evidence.
+
+  // Commands and the library.
+};

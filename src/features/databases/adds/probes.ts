@@ -1,0 +1,10 @@
+import type { ProbeKind } from "../../../core/probe.ts";
+import { commandLedger, mysqlLedger, postgresLedger } from "../probes/kinds/ledgers.ts";
+import { volumeLedger } from "../probes/kinds/volume-ledger.ts";
+
+export const probes: readonly ProbeKind[] = [
+  commandLedger,
+  mysqlLedger,
+  postgresLedger,
+  volumeLedger,
+];

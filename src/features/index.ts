@@ -1,0 +1,22 @@
+/**
+ * Every feature, with the features that it may import. After a change, `npm run generate` joins
+ * their `adds` folders again.
+ */
+export const FEATURES: Readonly<Record<string, readonly string[]>> = {
+  alarms: [],
+  applications: [],
+  audit: ["backups", "exercises", "runbooks"],
+  backups: ["buckets", "databases"],
+  buckets: [],
+  databases: [],
+  exercises: ["predictions", "readiness", "runbooks"],
+  fleet: ["audit", "backups", "buckets", "exercises", "offsite", "runbooks"],
+  gate: ["audit", "backups", "buckets", "offsite"],
+  "live-page": ["alarms", "exercises", "runbooks", "sites"],
+  offsite: ["audit", "backups", "buckets", "exercises"],
+  predictions: [],
+  readiness: ["backups", "buckets", "predictions", "runbooks"],
+  rebuild: ["backups"],
+  runbooks: ["backups"],
+  sites: ["databases"],
+};
