@@ -4,10 +4,10 @@
 import { countsRequests, type ObjectiveSpec } from "../core/objective.ts";
 import type { Verdict } from "../core/outcome.ts";
 import type { Measured, ObjectiveResult } from "../core/records/record.ts";
-import { judgeDetection } from "../features/alarms/measure/detection.ts";
 import { sentence, storedEnglish } from "../text/layout.ts";
 import { say, type Text } from "../text/say.ts";
 import { formatDuration } from "../util/duration.ts";
+import { judgeDetection } from "./detection.ts";
 import { destroysAllData, faultText } from "./fold/fault-text.ts";
 import {
   isWidened,

@@ -3,11 +3,8 @@
 // dies.
 
 import { z } from "zod";
-import { backupOperations } from "../../features/backups/core/operations/backups.ts";
-import { restoreOperations } from "../../features/backups/core/operations/restores.ts";
-import { rebuildOperations } from "../../features/rebuild/core/operations.ts";
-import { siteOperations } from "../../features/sites/core/operations.ts";
 import type { Permission } from "../kube/permission.ts";
+import { backupOperations } from "./backups.ts";
 import { certificateOperations } from "./certificates.ts";
 import { customOperations } from "./custom.ts";
 import { dataOperations, resetOperations } from "./data.ts";
@@ -23,8 +20,11 @@ import { nodeCommandOperations } from "./node-commands.ts";
 import { nodeOperations } from "./nodes.ts";
 import { powerOperations } from "./power.ts";
 import { processOperations } from "./processes.ts";
+import { rebuildOperations } from "./rebuild.ts";
 import { schemaPosition } from "./released-order.ts";
+import { restoreOperations } from "./restores.ts";
 import { routeOperations } from "./routes.ts";
+import { siteOperations } from "./sites.ts";
 import { snapshotOperations } from "./snapshots.ts";
 import { upgradeOperations } from "./upgrade.ts";
 import { webhookOperations } from "./webhooks.ts";

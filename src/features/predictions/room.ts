@@ -1,5 +1,5 @@
 // Sums of requests. They describe the room that is left, and never decide whether a pod fits.
-import { parseQuantity } from "../readiness/quantity.ts";
+import { parseQuantity } from "../../util/parse-quantity.ts";
 import type { Resources, SourceNode, SourcePod } from "./cluster.ts";
 import type { Placement } from "./copy/copy.ts";
 import type { Cluster } from "./index-cluster.ts";

@@ -1,7 +1,7 @@
 // After a resize in place, a pod's spec, its status and its owner's template can all differ.
 import { type AnyObject, getObjects, getPath, getString } from "../../core/kube/api-signs.ts";
 import { sha256 } from "../../util/digest.ts";
-import { parseQuantity } from "../readiness/quantity.ts";
+import { parseQuantity } from "../../util/parse-quantity.ts";
 import type { Labels, PodRules, Sized, Sizes } from "./cluster.ts";
 
 const RESIZABLE = ["cpu", "memory"];

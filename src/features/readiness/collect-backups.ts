@@ -3,8 +3,8 @@
 import { type AnyObject, getObjects, getPath, getString } from "../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import { say } from "../../text/say.ts";
+import { readList } from "../predictions/read/read-list.ts";
 import { etcdOwner, type Surroundings } from "./etcd-owner.ts";
-import { readList } from "./read-list.ts";
 import type { BackupSummary, Datastore, Read } from "./seen.ts";
 
 interface Cluster extends Surroundings {

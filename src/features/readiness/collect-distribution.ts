@@ -8,8 +8,8 @@ import {
 } from "../../core/kube/distributions.ts";
 import type { Node } from "../../core/kube/objects.ts";
 import type { ClusterView } from "../../core/target/view.ts";
+import { readOne } from "../predictions/read/read-list.ts";
 import { isControlPlane } from "./collect-machines.ts";
-import { readOne } from "./read-list.ts";
 import type { Datastore, PodSummary } from "./seen.ts";
 
 /** Detects conventions from whatever is readable, falling back to kubeadm's. */

@@ -10,7 +10,7 @@ import type { ClusterView } from "../../core/target/view.ts";
 import { orUnknown } from "../../util/attempt.ts";
 import { monoMs } from "../../util/clock.ts";
 import { mapAtOnce } from "../../util/map-at-once.ts";
-import { attempt, missing, readOne } from "./read-list.ts";
+import { attempt, missing, readOne } from "../predictions/read/read-list.ts";
 import type { CertificateOnNode, Etcd, KubeletSettings, Planes, PodSummary, Read } from "./seen.ts";
 
 const ZONE = "topology.kubernetes.io/zone";

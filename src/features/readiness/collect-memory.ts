@@ -4,8 +4,8 @@ import { getString } from "../../core/kube/api-signs.ts";
 import type { KubeClient } from "../../core/kube/client.ts";
 import type { Node } from "../../core/kube/objects.ts";
 import { metricValue, parseMetrics } from "../../util/metrics/text.ts";
-import { parseQuantity } from "./quantity.ts";
-import { attempt, missing, readList } from "./read-list.ts";
+import { parseQuantity } from "../../util/parse-quantity.ts";
+import { attempt, missing, readList } from "../predictions/read/read-list.ts";
 import type { NodeMemory, Read } from "./seen.ts";
 
 const WORKING_SET = "node_memory_working_set_bytes";

@@ -15,7 +15,7 @@ import {
   parseMetrics,
   type Scrape,
 } from "../../util/metrics/text.ts";
-import { missing } from "./read-list.ts";
+import { missing } from "../predictions/read/read-list.ts";
 import type { Component } from "./scrape-pair.ts";
 import type { Read } from "./seen.ts";
 

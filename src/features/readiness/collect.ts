@@ -7,6 +7,7 @@ import type { Circumstances } from "../../core/target/precautions.ts";
 import type { Target } from "../../core/target/target.ts";
 import type { ClusterView } from "../../core/target/view.ts";
 import { messageText } from "../../text/say.ts";
+import { attempt, missing, readList, readOne } from "../predictions/read/read-list.ts";
 import { backupsInCluster } from "./collect-backups.ts";
 import { detectConventions, detectDatastore, isEtcdExternal } from "./collect-distribution.ts";
 import {
@@ -27,7 +28,6 @@ import {
   keepWebhooks,
   keepWorkload,
 } from "./keep.ts";
-import { attempt, missing, readList, readOne } from "./read-list.ts";
 import type { BackupSummary, ClusterSnapshot, Read, RestoreResult } from "./seen.ts";
 import { type KitCheck } from "./seen.ts";
 

@@ -10,8 +10,8 @@ import { joinTexts } from "../../text/lists.ts";
 import { say, type Text } from "../../text/say.ts";
 import { readKitFiles } from "../backups/kit/kit-files.ts";
 import { emptyOriginal, findDistribution, recordSetup } from "../backups/kit/original.ts";
+import { isTrue } from "../backups/kit/workload.ts";
 import { KIT_TOKEN } from "../backups/kit-folder.ts";
-import { isTrue } from "./workload.ts";
 
 const SYSTEM = "/api/v1/namespaces/kube-system";
 const SEALING_KEYS = "sealed-secrets-keys.json";

@@ -3,7 +3,7 @@
 import { parseDocument } from "yaml";
 import { type AnyObject, getString } from "../../core/kube/api-signs.ts";
 import { isObject } from "../../util/json.ts";
-import { qualifiedName } from "./workload.ts";
+import { qualifiedName } from "../backups/kit/workload.ts";
 
 const SETTINGS_KEY: ReadonlyMap<string, string> = new Map([
   ["kube-system/kube-proxy", "config.conf"],

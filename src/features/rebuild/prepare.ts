@@ -17,13 +17,13 @@ import { formatSize } from "../../util/size.ts";
 import { NEW_NODES, type Reading, reading } from "../backups/core/rebuild.ts";
 import { type KitMatch, matchKit } from "../backups/kit/kit-files.ts";
 import { type Distribution, findDistribution, type Original } from "../backups/kit/original.ts";
+import { findNetworkPlugin } from "../backups/kit/workload.ts";
 import { KIT_TOKEN, openKit } from "../backups/kit-folder.ts";
 import { findNodeImage, readFreeMemory, startContainers } from "./new-nodes/containers.ts";
 import { type NewNode, type NewNodes, type Spares, writeNote } from "./new-nodes/new-nodes.ts";
 import { resolveMirror, sealNodes } from "./new-nodes/seal.ts";
 import { connectSpares, inspectSpares } from "./new-nodes/spares.ts";
 import { claimNodes, requireRelease, type Stock, stockNodes } from "./new-nodes/stock.ts";
-import { findNetworkPlugin } from "./workload.ts";
 
 /**
  * Three nodes run 330 pods, but their control plane has to replace every pod of the snapshot, at 20

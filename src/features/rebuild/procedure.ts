@@ -8,7 +8,7 @@ import { messageText } from "../../text/say.ts";
 import { shellWords } from "../../util/shell-words.ts";
 import type { Rebuild } from "../backups/core/rebuild.ts";
 import type { Distribution, Original } from "../backups/kit/original.ts";
-import { podContainers } from "./workload.ts";
+import { podContainers } from "../backups/kit/workload.ts";
 
 export type Procedure = Readonly<Record<"restore" | "join", readonly RebuildStep[]>>;
 

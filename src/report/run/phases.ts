@@ -8,9 +8,9 @@ import type {
   RunRecord,
   StepResult,
 } from "../../core/records/record.ts";
-import { REACHED_TEXT } from "../../features/alarms/measure/detection.ts";
 import type { RunbookResult } from "../../features/runbooks/core/records/runbook-result.ts";
 import { SITE_FENCE, SITE_SWITCH } from "../../features/sites/core/records.ts";
+import { REACHED_TEXT } from "../../measure/detection.ts";
 import type { Span } from "../../measure/spans.ts";
 import { reword, upperFirst } from "../../text/layout.ts";
 import { messageText, say, type Text } from "../../text/say.ts";

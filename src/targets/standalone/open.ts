@@ -1,14 +1,14 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { createError } from "../../core/errors.ts";
+import { backupOperations } from "../../core/operations/backups.ts";
 import { type Op, opFacts } from "../../core/operations/index.ts";
+import { rebuildOperations } from "../../core/operations/rebuild.ts";
 import { describeLack } from "../../core/target/need.ts";
 import { CAPABILITIES, type Capability, type Target } from "../../core/target/target.ts";
 import type { OpenRequest, TargetHost } from "../../core/target/target-type.ts";
-import { backupOperations } from "../../features/backups/core/operations/backups.ts";
 import { rehearsalPrograms } from "../../features/backups/targets/rehearsal/programs.ts";
 import { backupEntry } from "../../features/backups/targets/rehearsal/rehearse.ts";
-import { rebuildOperations } from "../../features/rebuild/core/operations.ts";
 import {
   findCopies,
   openRebuilder,

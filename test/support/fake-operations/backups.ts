@@ -1,6 +1,6 @@
+import type { backupOperations } from "../../../src/core/operations/backups.ts";
+import { type rebuildOperations } from "../../../src/core/operations/rebuild.ts";
 import { finding, QUESTIONS } from "../../../src/features/backups/core/inspection.ts";
-import type { backupOperations } from "../../../src/features/backups/core/operations/backups.ts";
-import { type rebuildOperations } from "../../../src/features/rebuild/core/operations.ts";
 import { sha256 } from "../../../src/util/digest.ts";
 import { goodInspection, goodRebuild } from "../inspections.ts";
 import { allBack } from "./restores.ts";

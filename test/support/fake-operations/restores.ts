@@ -1,5 +1,5 @@
+import type { restoreOperations } from "../../../src/core/operations/restores.ts";
 import type { BackupInspection } from "../../../src/features/backups/core/inspection.ts";
-import type { restoreOperations } from "../../../src/features/backups/core/operations/restores.ts";
 import {
   type RestoreSummary,
   restoredItem,

@@ -1,4 +1,4 @@
-import type { siteOperations } from "../../../src/features/sites/core/operations.ts";
+import type { siteOperations } from "../../../src/core/operations/sites.ts";
 import { machineUp } from "../fake-machines.ts";
 import type { Fakes } from "./world.ts";
 

@@ -5,6 +5,7 @@ import type { Playbook } from "../../../core/playbook.ts";
 import { ALARM_STAGES, type AlarmStage } from "../../../core/records/alarm.ts";
 import { recordField } from "../../../core/records/recorded.ts";
 import { type Journal, readJournal } from "../../../journal/journal.ts";
+import type { DetectionThreshold } from "../../../measure/detection.ts";
 import { collect } from "../../../measure/fold/collect.ts";
 import { measureRun } from "../../../measure/fold/steps.ts";
 import { objectiveWindow } from "../../../measure/objectives.ts";
@@ -15,7 +16,6 @@ import { type Message, say } from "../../../text/say.ts";
 import { monoMs, sleep } from "../../../util/clock.ts";
 import { formatDuration } from "../../../util/duration.ts";
 import { type Alarms, followAlarms } from "../follow.ts";
-import type { DetectionThreshold } from "../measure/detection.ts";
 
 /** Most Prometheus setups evaluate rules at most four times a minute. */
 const POLL_EVERY_MS = 2000;

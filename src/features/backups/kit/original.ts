@@ -11,7 +11,7 @@ import type {
 import { chooseLayout, resolveLayout } from "../../../nodes/layouts/index.ts";
 import type { Layout } from "../../../nodes/layouts/layout.ts";
 import { say } from "../../../text/say.ts";
-import { type Content, contentName, readContent } from "../../rebuild/content.ts";
+import { type Content, contentName, readContent } from "./content.ts";
 import {
   isLeaving,
   podContainers,
@@ -20,7 +20,7 @@ import {
   recordWorkloadPod,
   type Workload,
   workloadName,
-} from "../../rebuild/workload.ts";
+} from "./workload.ts";
 
 export interface Original extends ClusterSetup {
   readonly nodes: AnyObject[];

@@ -1,6 +1,8 @@
 // A rehearsal's time to restore against its `within`. It is read from the steps, so stored runs
 // have it too, and it never changes an outcome.
 
+import { backupOperations } from "../../../core/operations/backups.ts";
+import { rebuildOperations } from "../../../core/operations/rebuild.ts";
 import { rehearsalEvidence } from "../../../core/operations/results.ts";
 import type { Verdict } from "../../../core/outcome.ts";
 import type { ObjectiveResult, RunRecord, StepResult } from "../../../core/records/record.ts";
@@ -8,8 +10,6 @@ import { thresholdText } from "../../../measure/fold/words.ts";
 import { messageText, say, type Text } from "../../../text/say.ts";
 import { formatDuration, parseDuration } from "../../../util/duration.ts";
 import { ownField } from "../../../util/json.ts";
-import { rebuildOperations } from "../../rebuild/core/operations.ts";
-import { backupOperations } from "../core/operations/backups.ts";
 import { findRebuildProblem } from "../core/rebuild.ts";
 import { restoredEvidence } from "../core/restored.ts";
 import { blockingAnswers, readVerdict } from "../core/verdict.ts";

@@ -1,7 +1,7 @@
 import { STEP_LABEL } from "../../../core/kube/client.ts";
+import type { restoreOperations } from "../../../core/operations/restores.ts";
 import type { KubeOpContext } from "../../../operations/kube/context.ts";
 import type { ApiCalls } from "../../../operations/op-table.ts";
-import type { restoreOperations } from "../core/operations/restores.ts";
 import { scratchNamespace } from "../core/velero.ts";
 import { discardCnpgCopy, restoreCnpg } from "./cnpg/cnpg.ts";
 import { rebuildFromGit } from "./gitops.ts";

@@ -1,5 +1,6 @@
 // Backup facts as names and values, shared by the terminal and the report.
 
+import { backupOperations } from "../../../core/operations/backups.ts";
 import { rehearsalEvidence } from "../../../core/operations/results.ts";
 import type { RunRecord } from "../../../core/records/record.ts";
 import { formatInstant } from "../../../report/format.ts";
@@ -14,7 +15,6 @@ import {
   comparisonSchema,
   differences,
 } from "../core/evidence.ts";
-import { backupOperations } from "../core/operations/backups.ts";
 import { itemsWithState, type RestoreSummary, restoredEvidence } from "../core/restored.ts";
 
 type Fact = readonly [name: Text, value: Text];

@@ -3,6 +3,7 @@
 import type { ObjectiveSpec } from "../../../core/objective.ts";
 import { ALARM_STAGES } from "../../../core/records/alarm.ts";
 import { declaredProbe } from "../../../core/records/customers.ts";
+import { type DetectionThreshold, REACHED_TEXT } from "../../../measure/detection.ts";
 import { isAbout, isClientProbe } from "../../../measure/recovery.ts";
 import { type Markup, markup } from "../../../report/html/markup.ts";
 import { recoveryName } from "../../../report/terms.ts";
@@ -10,7 +11,6 @@ import { abbreviateList } from "../../../text/lists.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { formatDuration, parseDuration } from "../../../util/duration.ts";
 import { ownField } from "../../../util/json.ts";
-import { type DetectionThreshold, REACHED_TEXT } from "../../alarms/measure/detection.ts";
 import type { RunbookStarted } from "../../runbooks/core/records/runbook.ts";
 import { findOpenDoubt } from "../../runbooks/measure/credit.ts";
 import { collectRunbooks } from "../../runbooks/measure/facts.ts";

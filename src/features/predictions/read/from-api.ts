@@ -3,11 +3,11 @@
 import { createError } from "../../../core/errors.ts";
 import { getObjects, getPath, getString, type RawKube } from "../../../core/kube/api-signs.ts";
 import { say } from "../../../text/say.ts";
-import { readList, readOne } from "../../readiness/read-list.ts";
 import type { Objects, Resource, Snapshot } from "../cluster.ts";
 import { AUTOSCALER_STATUS, KINDS, listPath, RESOURCES } from "./kinds.ts";
 import { requireWithinLimit } from "./limits.ts";
 import { readStatusGroups } from "./node-groups.ts";
+import { readList, readOne } from "./read-list.ts";
 
 const NEEDED: readonly Resource[] = ["nodes", "pods"];
 

@@ -12,7 +12,7 @@ import { flagValue } from "../../../system/flag-of.ts";
 import { say } from "../../../text/say.ts";
 import { isObject } from "../../../util/json.ts";
 import { urlHost } from "../../../util/net/address.ts";
-import { parseQuantity } from "../../readiness/quantity.ts";
+import { parseQuantity } from "../../../util/parse-quantity.ts";
 import { findController, ownerKey } from "../../readiness/workloads.ts";
 import {
   type Controller,

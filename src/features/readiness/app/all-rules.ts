@@ -1,4 +1,4 @@
-import { lossRules } from "../../predictions/rules.ts";
+import { lossRules } from "../loss-rules.ts";
 import type { Rule } from "../rule.ts";
 import { rules } from "../rules/index.ts";
 import { standbyRules } from "../standby/rules.ts";

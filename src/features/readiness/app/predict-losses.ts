@@ -11,10 +11,10 @@ import type { Snapshot } from "../../predictions/cluster.ts";
 import type { Prediction } from "../../predictions/core/records.ts";
 import { predict } from "../../predictions/predict.ts";
 import { sortLosses } from "../../predictions/report/order.ts";
-import { lossRules } from "../../predictions/rules.ts";
 import { listScenarios, type Question } from "../../predictions/scenarios.ts";
 import type { ReadinessReport } from "../core/records.ts";
 import type { JudgeInput } from "../judge.ts";
+import { lossRules } from "../loss-rules.ts";
 
 const MAX_NAMES = 3;
 

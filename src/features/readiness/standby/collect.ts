@@ -4,8 +4,8 @@ import { type AnyObject, getObjects, getPath, getString } from "../../../core/ku
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { runInPod } from "../../../core/kube/pod-output.ts";
 import { podReferences } from "../../../core/kube/pod-references.ts";
-import { parseQuantity } from "../quantity.ts";
-import { readList } from "../read-list.ts";
+import { parseQuantity } from "../../../util/parse-quantity.ts";
+import { readList } from "../../predictions/read/read-list.ts";
 import type { Read } from "../seen.ts";
 import type {
   Amounts,

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { KubeClient } from "../../../core/kube/client.ts";
 import { ENGLISH } from "../../../text/say.ts";
+import { parseQuantity } from "../../../util/parse-quantity.ts";
 import { judge } from "../judge.ts";
-import { parseQuantity } from "../quantity.ts";
 import { collectBoth } from "./collect.ts";
 import type { DatabaseServer } from "./facts.ts";
 import { standbyRules } from "./rules.ts";

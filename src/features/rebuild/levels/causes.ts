@@ -9,7 +9,12 @@ import { say } from "../../../text/say.ts";
 import { isObject } from "../../../util/json.ts";
 import { NEW_NODES, reading } from "../../backups/core/rebuild.ts";
 import type { Original } from "../../backups/kit/original.ts";
-import { findController, findNetworkPlugin, isTrue, type Workload } from "../workload.ts";
+import {
+  findController,
+  findNetworkPlugin,
+  isTrue,
+  type Workload,
+} from "../../backups/kit/workload.ts";
 import { type Checked, final } from "./checks.ts";
 
 const MAX_QUOTE = 200;

@@ -16,8 +16,8 @@ import {
   type Rebuild,
   reading,
 } from "../../backups/core/rebuild.ts";
+import { findNetworkPlugin } from "../../backups/kit/workload.ts";
 import { requireSealed } from "../new-nodes/seal.ts";
-import { findNetworkPlugin } from "../workload.ts";
 import { selects } from "./causes.ts";
 import {
   type CheckContext,

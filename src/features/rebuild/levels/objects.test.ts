@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { originalOf } from "../../../../test/support/lost-cluster.ts";
 import type { AnyObject } from "../../../core/kube/api-signs.ts";
 import { sha256 } from "../../../util/digest.ts";
-import { readContent } from "../content.ts";
+import { readContent } from "../../backups/kit/content.ts";
 import type { CheckContext } from "./checks.ts";
 import { checkObjects } from "./objects.ts";
 

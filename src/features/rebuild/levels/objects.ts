@@ -5,7 +5,12 @@ import { abbreviateList } from "../../../text/lists.ts";
 import { counted, say, type Text } from "../../../text/say.ts";
 import { isObject } from "../../../util/json.ts";
 import { reading } from "../../backups/core/rebuild.ts";
-import { type Change, CONTENT_KINDS, compareContent, contentName } from "../content.ts";
+import {
+  type Change,
+  CONTENT_KINDS,
+  compareContent,
+  contentName,
+} from "../../backups/kit/content.ts";
 import { type CheckContext, type Checked, final, isIgnored } from "./checks.ts";
 
 /** Secrets and ConfigMaps can be 1 MiB each, and a script may print 64 MiB. */

@@ -10,7 +10,12 @@ import { groupBy } from "../../../util/group-by.ts";
 import { findingText } from "../../backups/core/inspection.ts";
 import { reading } from "../../backups/core/rebuild.ts";
 import type { Original } from "../../backups/kit/original.ts";
-import { isTrue, listTeamWorkloads, type Workload, workloadName } from "../workload.ts";
+import {
+  isTrue,
+  listTeamWorkloads,
+  type Workload,
+  workloadName,
+} from "../../backups/kit/workload.ts";
 import { findCause, findLostVolume, findOwnFault, type Situation } from "./causes.ts";
 import { type CheckContext, type Checked, isIgnored, listNewNodes } from "./checks.ts";
 

@@ -11,7 +11,7 @@ import { readScript } from "../../../system/read-script.ts";
 import { type Message, say } from "../../../text/say.ts";
 import { NODE_FOLDER, NODE_SNAPSHOT } from "../../backups/core/rebuild.ts";
 import type { Distribution, Original } from "../../backups/kit/original.ts";
-import { podContainers, workloadName } from "../workload.ts";
+import { podContainers, workloadName } from "../../backups/kit/workload.ts";
 import { exportVariables, type NewNode, type NewNodes, onEach } from "./new-nodes.ts";
 import type { Mirror } from "./seal.ts";
 

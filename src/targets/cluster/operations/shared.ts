@@ -4,9 +4,9 @@
 import { createError } from "../../../core/errors.ts";
 import { floodName } from "../../../core/kube/flood.ts";
 import { deadWebhookName } from "../../../core/kube/webhooks.ts";
+import { backupOperations } from "../../../core/operations/backups.ts";
 import { type Op, type OpOf, opFacts } from "../../../core/operations/index.ts";
-import { backupOperations } from "../../../features/backups/core/operations/backups.ts";
-import { rebuildOperations } from "../../../features/rebuild/core/operations.ts";
+import { rebuildOperations } from "../../../core/operations/rebuild.ts";
 import { customOps } from "../../../operations/custom-ops.ts";
 import { etcdOps } from "../../../operations/etcd/ops.ts";
 import { FLOOD_RESOURCES } from "../../../operations/kube/flood/ops.ts";

@@ -4,10 +4,10 @@
 import type { EtcdClients } from "../../../clients/etcd/client.ts";
 import { createError, FiredrillError } from "../../../core/errors.ts";
 import type { KubeClient } from "../../../core/kube/client.ts";
+import { backupOperations } from "../../../core/operations/backups.ts";
 import { dataOperations } from "../../../core/operations/data.ts";
 import { OPERATIONS, type Op, type OpOf } from "../../../core/operations/index.ts";
 import { snapshotOperations } from "../../../core/operations/snapshots.ts";
-import { backupOperations } from "../../../features/backups/core/operations/backups.ts";
 import type { RehearsalPrograms } from "../../../features/backups/targets/rehearsal/programs.ts";
 import { backupEntry } from "../../../features/backups/targets/rehearsal/rehearse.ts";
 import { customOps } from "../../../operations/custom-ops.ts";

@@ -3,7 +3,7 @@ import type { Outcome } from "../../../../core/outcome.ts";
 import { MAX_SUBJECT_LENGTH } from "../../../../core/records/subject.ts";
 import { OUTCOME_SIGN } from "../../../../report/format.ts";
 import { oneLine } from "../../../../report/html/escape.ts";
-import { backupFamilies } from "../../../offsite/report/backup-families.ts";
+import { backupFamilies } from "./backup-families.ts";
 import type { OpenFinding } from "./findings.ts";
 import type { PlaybookHistory } from "./history.ts";
 import { type Family, type Labels, metricsText } from "./metrics-text.ts";

@@ -1,12 +1,12 @@
 // A fleet's status as metrics. Due dates are timestamps, so an alarm fires even if pushes stop.
 
+import { backupFamilies } from "../../../audit/report/history/backup-families.ts";
 import {
   type Family,
   type Labels,
   metricsText,
 } from "../../../audit/report/history/metrics-text.ts";
 import { type SubjectKey, subjectDetail } from "../../../audit/report/history/subjects.ts";
-import { backupFamilies } from "../backup-families.ts";
 import type { ClusterStatus, Finding, FleetStatus, PlaybookStatus } from "./status.ts";
 
 /** The label is `target`, because many Prometheus set-ups add a `cluster` of their own. */

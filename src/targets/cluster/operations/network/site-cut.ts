@@ -1,7 +1,7 @@
 // Cuts one node of a site off from customers and from the other site.
 import { networkInterfaces } from "node:os";
 import type { OpOf } from "../../../../core/operations/index.ts";
-import type { siteOperations } from "../../../../features/sites/core/operations.ts";
+import type { siteOperations } from "../../../../core/operations/sites.ts";
 import type { NodeMachine, OwnConnection } from "../../../../nodes/access/node-access.ts";
 import { needsPacketFilter } from "../../../../nodes/access/node-needs.ts";
 import { ruleComment } from "../../../../nodes/layouts/own-paths.ts";

@@ -1,9 +1,9 @@
 // Compares the data of a Secret or ConfigMap in the copy with the snapshot's. Values are kept only
 // as digests under a random key, and neither leaves this process.
 import { randomBytes } from "node:crypto";
-import { type AnyObject, getObjects, getPath, getString } from "../../core/kube/api-signs.ts";
-import { hmacSha256 } from "../../util/digest.ts";
-import { readComponentSettings } from "./component-settings.ts";
+import { type AnyObject, getObjects, getPath, getString } from "../../../core/kube/api-signs.ts";
+import { hmacSha256 } from "../../../util/digest.ts";
+import { readComponentSettings } from "../../rebuild/component-settings.ts";
 import { isInSystemNamespace, qualifiedName } from "./workload.ts";
 
 const KEY = randomBytes(32).toString("hex");

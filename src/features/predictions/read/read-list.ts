@@ -1,10 +1,10 @@
 // Reads lists page by page and keeps only the fields that rules use, so that a hundred thousand
 // pods fit in memory.
-import { errorLine, FiredrillError } from "../../core/errors.ts";
-import type { AnyObject, RawKube } from "../../core/kube/api-signs.ts";
-import { DeadlineError } from "../../util/clock.ts";
-import { isObject, parseJson } from "../../util/json.ts";
-import type { Missing, Read } from "./seen.ts";
+import { errorLine, FiredrillError } from "../../../core/errors.ts";
+import type { AnyObject, RawKube } from "../../../core/kube/api-signs.ts";
+import { DeadlineError } from "../../../util/clock.ts";
+import { isObject, parseJson } from "../../../util/json.ts";
+import type { Missing, Read } from "../../readiness/seen.ts";
 
 const PAGE = 500;
 /** Allows for a page of large pods over a slow link. */

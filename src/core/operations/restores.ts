@@ -1,15 +1,15 @@
 // Restores the user's objects and data through the Kubernetes API, as a copy beside the original or
 // from git.
 import { z } from "zod";
-import { APPLIERS } from "../../../../core/backup/gitops.ts";
-import type { KubeSubject, KubeVerb, Permission } from "../../../../core/kube/permission.ts";
-import { execPermissions } from "../../../../core/kube/pod-output.ts";
-import { operation, tag } from "../../../../core/operations/define.ts";
-import { hasResidue } from "../../../../core/operations/undone.ts";
-import { type Message, say } from "../../../../text/say.ts";
-import { cnpgPlace } from "../data/cloudnative-pg.ts";
-import { databaseCheck } from "../data/database-check.ts";
-import { COMPARED_RESOURCES, COPY_MODES } from "../velero.ts";
+import { cnpgPlace } from "../../features/backups/core/data/cloudnative-pg.ts";
+import { databaseCheck } from "../../features/backups/core/data/database-check.ts";
+import { COMPARED_RESOURCES, COPY_MODES } from "../../features/backups/core/velero.ts";
+import { type Message, say } from "../../text/say.ts";
+import { APPLIERS } from "../backup/gitops.ts";
+import type { KubeSubject, KubeVerb, Permission } from "../kube/permission.ts";
+import { execPermissions } from "../kube/pod-output.ts";
+import { operation, tag } from "./define.ts";
+import { hasResidue } from "./undone.ts";
 
 const name = z.string().min(1);
 const timeoutMs = z.number().positive();

@@ -1,19 +1,19 @@
 // Judges whether an alarm reached the required stage, and how long after the fault.
 
-import type { ObjectiveSpec } from "../../../core/objective.ts";
+import type { ObjectiveSpec } from "../core/objective.ts";
 import {
   ALARM_STAGES,
   type AlarmSeen,
   type AlarmSight,
   type AlarmStage,
-} from "../../../core/records/alarm.ts";
-import { faultText } from "../../../measure/fold/fault-text.ts";
-import { type Judged, unmeasured } from "../../../measure/judged.ts";
-import { type Evidence, type FaultWindow, heldTime } from "../../../measure/recovery.ts";
-import { roundMs } from "../../../measure/timeline.ts";
-import { sentence } from "../../../text/layout.ts";
-import { say, type Text } from "../../../text/say.ts";
-import { formatDuration } from "../../../util/duration.ts";
+} from "../core/records/alarm.ts";
+import { sentence } from "../text/layout.ts";
+import { say, type Text } from "../text/say.ts";
+import { formatDuration } from "../util/duration.ts";
+import { faultText } from "./fold/fault-text.ts";
+import { type Judged, unmeasured } from "./judged.ts";
+import { type Evidence, type FaultWindow, heldTime } from "./recovery.ts";
+import { roundMs } from "./timeline.ts";
 
 const STAGE_TEXT = {
   pending: say`pending`,

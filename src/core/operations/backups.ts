@@ -1,10 +1,14 @@
 // Operations that boot a backup in isolation on the runner's machine.
 import { z } from "zod";
-import { type Permission } from "../../../../core/kube/permission.ts";
-import { type Known, operation, tag } from "../../../../core/operations/define.ts";
-import { databaseCheck } from "../data/database-check.ts";
-import { volumeAccess, volumePermissions, volumePlace } from "../data/volume-access.ts";
-import { comparisonSchema } from "../evidence.ts";
+import { databaseCheck } from "../../features/backups/core/data/database-check.ts";
+import {
+  volumeAccess,
+  volumePermissions,
+  volumePlace,
+} from "../../features/backups/core/data/volume-access.ts";
+import { comparisonSchema } from "../../features/backups/core/evidence.ts";
+import { type Permission } from "../kube/permission.ts";
+import { type Known, operation, tag } from "./define.ts";
 
 const rehearsal = {
   tag,

@@ -1,8 +1,8 @@
 // Cutting a whole site off. `network.heal` undoes it.
 import { z } from "zod";
-import { node, operation, tag } from "../../../core/operations/define.ts";
-import { detectRemovedRules } from "../../../core/operations/network.ts";
-import { say } from "../../../text/say.ts";
+import { say } from "../../text/say.ts";
+import { node, operation, tag } from "./define.ts";
+import { detectRemovedRules } from "./network.ts";
 
 export const siteOperations = [
   /**

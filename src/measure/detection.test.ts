@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { mentions, reports } from "../../../../test/support/message-values.ts";
-import { printedRun } from "../../../../test/support/printed-run.ts";
-import { crashRun, heldRequests, RTO_5S } from "../../../../test/support/synthetic-run.ts";
-import type { ObjectiveSpec } from "../../../core/objective.ts";
-import type { AlarmSeen } from "../../../core/records/alarm.ts";
-import type { EventBody } from "../../../core/records/event.ts";
-import type { RunRecord } from "../../../core/records/record.ts";
-import { CHINESE } from "../../../text/languages.ts";
+import { mentions, reports } from "../../test/support/message-values.ts";
+import { printedRun } from "../../test/support/printed-run.ts";
+import { crashRun, heldRequests, RTO_5S } from "../../test/support/synthetic-run.ts";
+import type { ObjectiveSpec } from "../core/objective.ts";
+import type { AlarmSeen } from "../core/records/alarm.ts";
+import type { EventBody } from "../core/records/event.ts";
+import type { RunRecord } from "../core/records/record.ts";
+import { CHINESE } from "../text/languages.ts";
 
 const WHOLE = { head: "h".repeat(64), problem: null };
 type DetectionThreshold = Extract<ObjectiveSpec["promise"], { kind: "detection" }>;

@@ -1,8 +1,8 @@
 // Age and size of each backup at its latest rehearsal, under the same names for a folder and for a
 // bucket.
 
-import type { Family, Labels } from "../../audit/report/history/metrics-text.ts";
-import type { BackupFigures } from "../../backups/core/figures.ts";
+import type { BackupFigures } from "../../../backups/core/figures.ts";
+import type { Family, Labels } from "./metrics-text.ts";
 
 export function backupFamilies(
   backups: readonly (readonly [Labels, BackupFigures])[],

@@ -1,7 +1,7 @@
 // Operations that rebuild a cluster from its backup, on new and sealed nodes.
 import { z } from "zod";
-import { operation, tag } from "../../../core/operations/define.ts";
-import { snapshotPermissions, snapshotSource } from "../../backups/core/operations/backups.ts";
+import { snapshotPermissions, snapshotSource } from "./backups.ts";
+import { operation, tag } from "./define.ts";
 
 const levels = {
   tag,

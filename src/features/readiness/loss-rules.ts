@@ -4,11 +4,11 @@ import { sentence } from "../../text/layout.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { messageText, say, type Text } from "../../text/say.ts";
 import { groupBy } from "../../util/group-by.ts";
-import type { Severity } from "../readiness/core/records.ts";
-import type { Rule, RuleFinding, Unchecked } from "../readiness/rule.ts";
-import { stopsControlPlane } from "./control-plane-loss.ts";
-import type { Answer, PredictedLoss, WorkloadPrediction } from "./core/records.ts";
-import { describeCondition, describeCures, describeOutlook } from "./report/words.ts";
+import { stopsControlPlane } from "../predictions/control-plane-loss.ts";
+import type { Answer, PredictedLoss, WorkloadPrediction } from "../predictions/core/records.ts";
+import { describeCondition, describeCures, describeOutlook } from "../predictions/report/words.ts";
+import type { Severity } from "./core/records.ts";
+import type { Rule, RuleFinding, Unchecked } from "./rule.ts";
 
 type Loss = PredictedLoss<Text>;
 

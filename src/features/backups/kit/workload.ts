@@ -1,8 +1,8 @@
 // The workloads that a snapshot asks for. In a dying cluster their pods are unready or gone, so
 // controllers count as well as pods.
-import { type AnyObject, getObjects, getPath, getString } from "../../core/kube/api-signs.ts";
-import { findCondition } from "../../core/kube/objects.ts";
-import { podReferences } from "../../core/kube/pod-references.ts";
+import { type AnyObject, getObjects, getPath, getString } from "../../../core/kube/api-signs.ts";
+import { findCondition } from "../../../core/kube/objects.ts";
+import { podReferences } from "../../../core/kube/pod-references.ts";
 
 export interface Workload {
   /** "Deployment shop/web". */
