@@ -16,8 +16,16 @@ const minutes = (count: number): Suite => ({
   expect: { poll: { timeout: 60_000 } },
 });
 
-/** Importing the source again for each file would cost more than the tests themselves. */
-const shared: Suite = { isolate: false, maxWorkers: availableParallelism(), ...minutes(2) };
+/**
+ * Importing the source again for each file would cost more than the tests themselves. Node loads it
+ * directly, because Vite's runner turns each use of an import into a getter's call.
+ */
+const shared: Suite = {
+  isolate: false,
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  maxWorkers: availableParallelism(),
+  ...minutes(2),
+};
 
 const real: Suite = {
   globalSetup: ["test/setup/etcd.ts", "test/setup/package.ts"],
