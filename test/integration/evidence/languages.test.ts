@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { sentencesInSource } from "../../../scripts/translations/sentences-in-source.ts";
 import type { Io } from "../../../src/app/io.ts";
 import type { RunDone } from "../../../src/app/run/run-many.ts";
 import type { Command } from "../../../src/cli/command.ts";
@@ -23,7 +24,6 @@ import { renderSummary } from "../../../src/report/run/document.ts";
 import { CHINESE } from "../../../src/text/languages.ts";
 import { ENGLISH, messageText } from "../../../src/text/say.ts";
 import { printedRun } from "../../support/printed-run.ts";
-import { sentencesInSource } from "../../support/sentences.ts";
 import { sampleRuns, signedRun } from "../../support/signed-run.ts";
 import { crashRun, down, NOT_SAMPLED, SENTINEL_OK } from "../../support/synthetic-run.ts";
 

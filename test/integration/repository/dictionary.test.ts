@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { DRILL_FOLDERS } from "../../../scripts/drill-folders.ts";
+import { sentencesInSource } from "../../../scripts/translations/sentences-in-source.ts";
 import { ARCHIVED_VERSIONS, readReleasedPlaybooks } from "../../../src/app/playbooks/released.ts";
 import { assertions } from "../../../src/assertions/index.ts";
 import { STARTER } from "../../../src/cli/commands/init.ts";
@@ -14,7 +15,6 @@ import { CHINESE } from "../../../src/text/languages.ts";
 import releasedCodes from "../../../src/text/released-codes.json" with { type: "json" };
 import { sha256 } from "../../../src/util/digest.ts";
 import retired from "../../fixtures/retired-sentences.json" with { type: "json" };
-import { sentencesInSource } from "../../support/sentences.ts";
 
 interface Document {
   readonly metadata?: { readonly title?: string; readonly description?: string };
