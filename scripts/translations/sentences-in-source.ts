@@ -6,8 +6,8 @@ import { type ESTree, Visitor } from "rolldown/utils";
 import { type Counted, counted, oneOrMany, say } from "../../src/text/say.ts";
 
 export interface Sentences {
-  /** Each sentence, with a file that uses it. */
-  readonly said: ReadonlyMap<string, string>;
+  /** Each sentence, with the files that use it. */
+  readonly said: ReadonlyMap<string, readonly string[]>;
   /** By sentence, the slots that repeat an earlier value: a translation may leave them out. */
   readonly repeated: ReadonlyMap<string, readonly number[]>;
   /** Plain strings, which a run may store and a report may then translate. */
@@ -22,7 +22,11 @@ export interface Sentences {
 const src = fileURLToPath(new URL("../../src/", import.meta.url));
 
 export function sentencesInSource(): Sentences {
-  const [said, plain, unreadable] = [new Map<string, string>(), new Set<string>(), [] as string[]];
+  const [said, plain, unreadable] = [
+    new Map<string, string[]>(),
+    new Set<string>(),
+    [] as string[],
+  ];
   const repeated = new Map<string, readonly number[]>();
   for (const file of readdirSync(src, { recursive: true, encoding: "utf8" })) {
     if (!/(?<!\.test|\.d|text\/say)\.ts$/.test(file)) continue;
@@ -36,7 +40,7 @@ export function sentencesInSource(): Sentences {
           ({ value }) => value.cooked,
         ) as unknown as TemplateStringsArray;
         const sentence = say(parts, ...quasi.expressions.map((slot) => parseCount(slot) ?? "")).say;
-        said.set(sentence, file);
+        said.set(sentence, [...(said.get(sentence) ?? []), file]);
         const values = quasi.expressions.map(({ start, end }) =>
           source.slice(start, end).replace(/^(?:counted|oneOrMany|formatCount)\(([^,)]*).*/, "$1"),
         );

@@ -1,83 +1,38 @@
-// The Chinese dictionary has every sentence of the source and of shipped playbooks, and no others.
+// Every sentence that can reach a report has its Chinese, also those of released versions.
 
-import { readdirSync, readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { parse } from "yaml";
-import { DRILL_FOLDERS } from "../../../scripts/drill-folders.ts";
-import { sentencesInSource } from "../../../scripts/translations/sentences-in-source.ts";
-import { ARCHIVED_VERSIONS, readReleasedPlaybooks } from "../../../src/app/playbooks/released.ts";
-import { assertions } from "../../../src/assertions/index.ts";
-import { STARTER } from "../../../src/cli/commands/init.ts";
-import { isExampleSource } from "../../../src/core/example-source.ts";
-import { drills } from "../../../src/drills/index.ts";
+import {
+  documents,
+  inSource,
+  isInUse,
+  storedTexts,
+} from "../../../scripts/translations/texts-in-use.ts";
 import { CHINESE } from "../../../src/text/languages.ts";
 import releasedCodes from "../../../src/text/released-codes.json" with { type: "json" };
+import { messageText, say } from "../../../src/text/say.ts";
+import current from "../../../src/text/zh-cn.json" with { type: "json" };
+import retired from "../../../src/text/zh-cn-retired.json" with { type: "json" };
 import { sha256 } from "../../../src/util/digest.ts";
-import retired from "../../fixtures/retired-sentences.json" with { type: "json" };
 
-interface Document {
-  readonly metadata?: { readonly title?: string; readonly description?: string };
-  readonly spec?: {
-    readonly method?: readonly { readonly name: string }[];
-    readonly accept?: readonly { readonly reason: string }[];
-    readonly objectives?: readonly { readonly source?: string }[];
-  };
-}
+const { said, repeated, unreadable } = inSource;
 
-const root = fileURLToPath(new URL("../../../", import.meta.url));
-const documents = ["playbooks", "examples", ...DRILL_FOLDERS.values()]
-  .flatMap((folder) =>
-    readdirSync(`${root}${folder}`, { recursive: true, encoding: "utf8" }).map(
-      (name) => `${root}${folder}/${name}`,
-    ),
-  )
-  .filter((file) => file.endsWith(".yaml") && !file.includes("/chart/"))
-  .map((file) => readFileSync(file, "utf8"))
-  .concat(
-    STARTER,
-    ARCHIVED_VERSIONS.flatMap((version) => [...readReleasedPlaybooks(version).values()]),
-  )
-  .map((text) => parse(text) as Document);
-
-const names = documents
-  .flatMap(({ metadata, spec }) => [
-    metadata?.title,
-    ...(spec?.method ?? []).map(({ name }) => name),
-  ])
-  .concat(documents.flatMap(({ spec }) => (spec?.accept ?? []).map(({ reason }) => reason)))
-  .concat([...drills, ...assertions].map(({ title }) => title))
-  .filter((name) => name !== undefined);
-
-const descriptions = documents.flatMap(({ metadata }) => metadata?.description ?? []);
-const sources = documents.flatMap(({ spec }) =>
-  (spec?.objectives ?? []).flatMap(({ source }) => source ?? []),
-);
-const { said, repeated, plain, unreadable } = sentencesInSource();
-
-/** Settings whose names or values are composed by targets and stored in English. */
-const SETTINGS = [
-  ...["controller manager", "scheduler"].flatMap((who) =>
-    ["lease duration", "renew deadline", "retry period"].map((what) => `${who} ${what}`),
-  ),
-  ...["10000", "100000", "2 GiB"].map((value) => `${value} (default)`),
-  "1000 ms (each member waits 1 to 2 times that)",
-];
+/** Commands, and problems with their input, print to a terminal only. */
+const OUTSIDE_REPORTS =
+  /^(?:features\/[^/]+\/)?(?:cli|api|playbook(?!\/v2))\/|^app\/|^features\/(?:fleet|offsite)\/(?!report\/)/;
 
 /** Each English text that needs a translation, with its origin. */
 const wanted = new Map([
-  ...SETTINGS.map((setting) => [setting, "a setting"] as const),
-  ...[...Object.values(releasedCodes).map(([sentence = ""]) => sentence), ...retired].map(
-    (sentence) => [sentence, "released journals"] as const,
+  ...Object.values(releasedCodes).map(
+    ([sentence = ""]) => [sentence, "released journals"] as const,
   ),
-  ...[...names, ...descriptions, ...sources.filter((source) => !isExampleSource(source))].map(
-    (text) => [text, "shipped"] as const,
+  ...storedTexts.map((text) => [text, "shipped"] as const),
+  ...[...said].flatMap(([sentence, files]) =>
+    files.filter((file) => !OUTSIDE_REPORTS.test(file)).map((file) => [sentence, file] as const),
   ),
-  ...said,
 ]);
 const entries = Object.entries(CHINESE.words);
 
-test("every sentence has a Chinese translation", () => {
+test("every sentence of a report has a Chinese translation", () => {
   expect(unreadable).toEqual([]);
   expect(
     [...wanted]
@@ -86,12 +41,20 @@ test("every sentence has a Chinese translation", () => {
   ).toEqual([]);
 });
 
-// A sentence that a released version wrote into journals keeps its Chinese: list it in
-// fixtures/retired-sentences.json.
-test("every Chinese translation is still used", () => {
-  expect(
-    Object.keys(CHINESE.words).filter((english) => !wanted.has(english) && !plain.has(english)),
-  ).toEqual([]);
+test("a sentence without a translation is printed in English", () => {
+  expect(messageText(say`a new sentence about ${say`Drill`}`, CHINESE)).toBe(
+    "a new sentence about 演练",
+  );
+});
+
+test("`npm run generate` has retired every unused translation", () => {
+  expect(Object.keys(current).filter((english) => !isInUse(english))).toEqual([]);
+});
+
+test("retired translations are only ever added to", () => {
+  expect(sha256(JSON.stringify(Object.entries(retired).slice(0, 2352)))).toBe(
+    "1b1930e968e1da28ceb3ebab6d7539d0f3696e673640cda16315ff5f8b6a15e3",
+  );
 });
 
 test("every translation is in Chinese and keeps its sentence's placeholders", () => {
@@ -99,7 +62,8 @@ test("every translation is in Chinese and keeps its sentence's placeholders", ()
     [...text.matchAll(/\{(\d+)[:}]/g)].map(([, index = ""]) => index);
   const wrong = entries.filter(([english, chinese]) => {
     // Only the source shows which slots repeat a value, so a retired sentence may leave out any.
-    const isRetired = !said.has(english) && wanted.get(english) === "released journals";
+    const isRetired =
+      !said.has(english) && (english in retired || wanted.get(english) === "released journals");
     const values = slots(english).filter(
       (index) => !isRetired && !repeated.get(english)?.includes(Number(index)),
     );
