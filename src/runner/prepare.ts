@@ -11,7 +11,6 @@ import { STEP_KINDS } from "../core/step-kinds.ts";
 import { relevantFacts, requiredCapabilities } from "../core/target/playbook-needs.ts";
 import { type Residue, type Target, type TargetFacts } from "../core/target/target.ts";
 import type { ClusterView } from "../core/target/view.ts";
-import { checkRule, exerciseDigest } from "../features/exercises/runner/rule.ts";
 import {
   checkSiteCapabilities,
   checkSitePermissions,
@@ -44,6 +43,7 @@ import { approvalUsedBy, useApproval } from "./guards/used-approvals.ts";
 import { withCanaries } from "./measuring/with-canaries.ts";
 import { planDigest } from "./plan/digest.ts";
 import { makeRunPlan, requireDrill } from "./plan/plan.ts";
+import { checkRule, exerciseDigest } from "./plan/rule.ts";
 import { findResidue, readCluster } from "./recheck.ts";
 import type { RunOptions } from "./run-options.ts";
 import { withCommands } from "./surroundings.ts";

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import type { Plan, PlannedStep } from "../../src/core/plan.ts";
-import { ruleDigest } from "../../src/features/exercises/runner/rule.ts";
 import { renderApprovable } from "../../src/report/plan-text.ts";
 import {
   PLAN_FIELDS,
@@ -9,6 +8,7 @@ import {
   STEP_FIELDS,
 } from "../../src/runner/plan/digest.ts";
 import { findPlanChanges } from "../../src/runner/plan/plan-changes.ts";
+import { ruleDigest } from "../../src/runner/plan/rule.ts";
 import { messageText } from "../../src/text/say.ts";
 import { at, drill, listEvents } from "./drill.ts";
 import type { Scenario } from "./simulate.ts";

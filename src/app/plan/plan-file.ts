@@ -8,9 +8,9 @@ import {
   type ExercisePlan,
   isExercisePlan,
 } from "../../features/exercises/core/records/exercise.ts";
-import { computeDigests, exerciseDigest } from "../../features/exercises/runner/rule.ts";
 import { predictedLossShape } from "../../features/predictions/core/records.ts";
 import { planDigest } from "../../runner/plan/digest.ts";
+import { computeDigests, exerciseDigest } from "../../runner/plan/rule.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";

@@ -2,8 +2,8 @@
 // match, and the signatures are valid.
 import { isOnePerson, type UsedApproval } from "../../core/records/approval.ts";
 import type { RunRecord } from "../../core/records/record.ts";
-import { exerciseDigest, ruleDigest } from "../../features/exercises/runner/rule.ts";
 import { planDigest } from "../../runner/plan/digest.ts";
+import { exerciseDigest, ruleDigest } from "../../runner/plan/rule.ts";
 import { type Message, say } from "../../text/say.ts";
 import type { SignerRole } from "../approval/open-signature.ts";
 import type { ApprovalSignatures, SignatureCheck } from "../approval/signed-then.ts";

@@ -21,6 +21,7 @@ import type { Target } from "../../../core/target/target.ts";
 import { readSigners } from "../../../evidence/approval/countersign.ts";
 import type { Signer } from "../../../evidence/keys.ts";
 import { usedApproval } from "../../../runner/guards/approval-guards.ts";
+import { computeDigests } from "../../../runner/plan/rule.ts";
 import { newRunId, runPlaybook } from "../../../runner/run-playbook.ts";
 import { isRunnerAlive, listActive } from "../../../runner/state.ts";
 import { targetText } from "../../../targets/index.ts";
@@ -49,7 +50,6 @@ import {
 import type { ShownExercise } from "../report/summary.ts";
 import { closeOpenDrill, conductExercise, type DrillHooks } from "../runner/conduct.ts";
 import { windowProblem } from "../runner/pause.ts";
-import { computeDigests } from "../runner/rule.ts";
 import { approvalProblems, clusterDrift, plannedPlaybook } from "./admit.ts";
 import { canContinue } from "./current-exercise.ts";
 import type { ExerciseDisplay, Screen } from "./display.ts";

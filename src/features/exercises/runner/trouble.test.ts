@@ -7,10 +7,10 @@ import type { Plan } from "../../../core/plan.ts";
 import type { EventBody, RunEvent } from "../../../core/records/event.ts";
 import type { Target } from "../../../core/target/target.ts";
 import type { Journal } from "../../../journal/journal.ts";
+import { checkRule } from "../../../runner/plan/rule.ts";
 import { stopConditions } from "../../../runner/watch/stop-conditions.ts";
 import { sleep, withClock } from "../../../util/clock.ts";
 import { watchBystanders } from "./bystanders.ts";
-import { checkRule } from "./rule.ts";
 
 const signal = new AbortController().signal;
 

@@ -1,16 +1,19 @@
 // An exercise approves a victim rule for each drill, such as "the leader", because each drill may
 // change the next one's victims.
 
-import type { Plan } from "../../../core/plan.ts";
-import { recordField } from "../../../core/records/recorded.ts";
-import type { GuardFinding } from "../../../runner/guards/finding.ts";
-import { ruleDigestV1 } from "../../../runner/plan/digest-v1.ts";
-import { findRunbookChanges } from "../../../runner/plan/plan-changes.ts";
-import { abbreviateList } from "../../../text/lists.ts";
-import { type Message, say } from "../../../text/say.ts";
-import { sha256 } from "../../../util/digest.ts";
-import { stableStringify } from "../../../util/json.ts";
-import type { ExerciseDigests, ExercisePlan } from "../core/records/exercise.ts";
+import type { Plan } from "../../core/plan.ts";
+import { recordField } from "../../core/records/recorded.ts";
+import type {
+  ExerciseDigests,
+  ExercisePlan,
+} from "../../features/exercises/core/records/exercise.ts";
+import { abbreviateList } from "../../text/lists.ts";
+import { type Message, say } from "../../text/say.ts";
+import { sha256 } from "../../util/digest.ts";
+import { stableStringify } from "../../util/json.ts";
+import type { GuardFinding } from "../guards/finding.ts";
+import { ruleDigestV1 } from "./digest-v1.ts";
+import { findRunbookChanges } from "./plan-changes.ts";
 
 /** Digest of everything that determines how victims are picked. */
 export function ruleDigest(plan: Plan): string {
