@@ -8,9 +8,10 @@ import {
   type ExercisePlan,
   isExercisePlan,
 } from "../../features/exercises/core/records/exercise.ts";
+import { computeDigests } from "../../features/exercises/runner/compute-digests.ts";
 import { predictedLossShape } from "../../features/predictions/core/records.ts";
 import { planDigest } from "../../runner/plan/digest.ts";
-import { computeDigests, exerciseDigest } from "../../runner/plan/rule.ts";
+import { exerciseDigest } from "../../runner/plan/rule.ts";
 import { say } from "../../text/say.ts";
 import { wallNow } from "../../util/clock.ts";
 import { writeFileAtomic } from "../../util/files/atomic-file.ts";

@@ -3,10 +3,7 @@
 
 import type { Plan } from "../../core/plan.ts";
 import { recordField } from "../../core/records/recorded.ts";
-import type {
-  ExerciseDigests,
-  ExercisePlan,
-} from "../../features/exercises/core/records/exercise.ts";
+import type { ExerciseDigests } from "../../features/exercises/core/records/exercise.ts";
 import { abbreviateList } from "../../text/lists.ts";
 import { type Message, say } from "../../text/say.ts";
 import { sha256 } from "../../util/digest.ts";
@@ -32,13 +29,6 @@ export function ruleDigest(plan: Plan): string {
       suppliedParts,
     }),
   );
-}
-
-export function computeDigests(exercise: ExercisePlan): ExerciseDigests {
-  return {
-    content: sha256(stableStringify(exercise)),
-    rules: exercise.drills.map(({ plan }) => ruleDigest(plan)),
-  };
 }
 
 export function exerciseDigest({ content, rules }: ExerciseDigests): string {

@@ -9,10 +9,11 @@ import { EXIT } from "../../../core/outcome.ts";
 import type { Registry } from "../../../core/playbook.ts";
 import type { Suite } from "../../../playbook/suite.ts";
 import { oneLine } from "../../../report/html/escape.ts";
-import { computeDigests, exerciseDigest } from "../../../runner/plan/rule.ts";
+import { exerciseDigest } from "../../../runner/plan/rule.ts";
 import { say, type Text } from "../../../text/say.ts";
 import { wallNow } from "../../../util/clock.ts";
 import type { ExercisePlan } from "../core/records/exercise.ts";
+import { computeDigests } from "../runner/compute-digests.ts";
 import { resolveDrill } from "../runner/resolve-drill.ts";
 import { traceLimits } from "./limit-origins.ts";
 

@@ -21,7 +21,6 @@ import type { Target } from "../../../core/target/target.ts";
 import { readSigners } from "../../../evidence/approval/countersign.ts";
 import type { Signer } from "../../../evidence/keys.ts";
 import { usedApproval } from "../../../runner/guards/approval-guards.ts";
-import { computeDigests } from "../../../runner/plan/rule.ts";
 import { newRunId, runPlaybook } from "../../../runner/run-playbook.ts";
 import { isRunnerAlive, listActive } from "../../../runner/state.ts";
 import { targetText } from "../../../targets/index.ts";
@@ -48,6 +47,7 @@ import {
   startExercise,
 } from "../journal/exercise-journal.ts";
 import type { ShownExercise } from "../report/summary.ts";
+import { computeDigests } from "../runner/compute-digests.ts";
 import { closeOpenDrill, conductExercise, type DrillHooks } from "../runner/conduct.ts";
 import { windowProblem } from "../runner/pause.ts";
 import { approvalProblems, clusterDrift, plannedPlaybook } from "./admit.ts";

@@ -9,13 +9,14 @@ import { checkFiles, checkRebuilt } from "../../../evidence/verify/files.ts";
 import { withLineEnds } from "../../../evidence/verify/folder.ts";
 import { checkSignatures } from "../../../evidence/verify/signatures.ts";
 import { LIMITS, type VerifyResult } from "../../../evidence/verify/verify.ts";
-import { computeDigests, exerciseDigest } from "../../../runner/plan/rule.ts";
+import { exerciseDigest } from "../../../runner/plan/rule.ts";
 import { distinctTexts } from "../../../text/lists.ts";
 import { counted, ENGLISH, say, type Text } from "../../../text/say.ts";
 import { version } from "../../../util/version.ts";
 import { drillProgress, type ExerciseEvents } from "../core/records/exercise.ts";
 import { readExercise } from "../journal/exercise-journal.ts";
 import type { Runs } from "../measure/fold.ts";
+import { computeDigests } from "../runner/compute-digests.ts";
 import { exerciseFiles, exerciseReader, siblingRunDir } from "./files.ts";
 import { NOT_REVIEWED, verifyReview } from "./review/verify.ts";
 

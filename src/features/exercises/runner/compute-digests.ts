@@ -1,0 +1,11 @@
+import { ruleDigest } from "../../../runner/plan/rule.ts";
+import { sha256 } from "../../../util/digest.ts";
+import { stableStringify } from "../../../util/json.ts";
+import type { ExerciseDigests, ExercisePlan } from "../core/records/exercise.ts";
+
+export function computeDigests(exercise: ExercisePlan): ExerciseDigests {
+  return {
+    content: sha256(stableStringify(exercise)),
+    rules: exercise.drills.map(({ plan }) => ruleDigest(plan)),
+  };
+}
